@@ -14,10 +14,10 @@ add_library(nines_engine STATIC
   statistics/confidence_interval.cpp
   statistics/quantile_sketch.cpp
   statistics/censored_times.cpp
-  run/addresses.cpp
+  run/draw_addresses.cpp
   run/blocks.cpp
   run/fluids.cpp
-  run/evaluation_cache.cpp
+  run/signal_function_cache.cpp
   run/simulator.cpp
   run/simulator_actions.cpp
   run/simulator_draws.cpp

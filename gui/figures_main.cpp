@@ -21,7 +21,7 @@ namespace {
 using namespace nines;
 using namespace nines::gui;
 constexpr std::size_t kMaxDesignsPerChart = 24;
-constexpr std::size_t kMaxDetailedDesigns = 6;  // only the first designs get their own charts
+constexpr std::size_t kMaxDesignsWithOwnCharts = 6;
 
 constexpr int kFullChartWidth = 760;
 constexpr int kHalfChartWidth = 480;  // two charts fit side by side
@@ -52,11 +52,12 @@ Json chart_to_json(const Chart& chart, const std::string& design_label) {
           {"dark", render_svg(chart, dark_theme(), width)}};
 }
 
-/// Builds the `RunResult` of one design. Replays its stored blocks to get the convergence curve.
-RunResult rebuild_run_result(const EstimatedDesign& design, const DesignResult& merged,
-                             const Store& store) {
-  const CompiledDesign& compiled = merged.compiled();
-  RunResult result;
+/// Builds one design's `CampaignResult`. Merges its stored blocks of runs again to chart
+/// convergence.
+CampaignResult rebuild_run_result(const EstimatedDesign& design,
+                                  const DesignResultAccumulator& merged, const Store& store) {
+  const CompiledDesign& compiled = merged.compiled_design();
+  CampaignResult result;
   result.topology_name = compiled.topology->name;
   result.campaign = compiled.campaign;
   result.outcome = merged.outcome();
@@ -64,20 +65,22 @@ RunResult rebuild_run_result(const EstimatedDesign& design, const DesignResult& 
   for (const CompiledGroup& group : compiled.system->groups)
     result.group_names.push_back(group.name);
   result.convergence.resize(design.estimates.services.size());
-  DesignResult replayed(merged.compiled_shared(), merged.summary().runs);
-  replayed.request_blocks(merged.merged_blocks());
+  DesignResultAccumulator replayed(merged.compiled_design_ptr(), merged.summary().runs);
+  replayed.request_blocks_up_to(merged.merged_block_count());
   Campaign campaign = compiled.campaign;
   campaign.precision_measure = "unavailability";
   std::uint64_t next_check_blocks = 1;
-  store.for_each_block(static_cast<std::uint32_t>(design.index), [&](const StoredBlock& block) {
-    if (block.index >= kFirstLegacyBranchBlock) return;
+  store.for_each_block(static_cast<std::uint32_t>(design.index), [&](const SerializedBlockResult&
+                                                                         block) {
+    if (block.block_index >= kFirstLegacyRareEventBlock) return;
     replayed.add_block(block);
-    if (replayed.merged_blocks() < next_check_blocks &&
-        replayed.merged_blocks() != merged.merged_blocks())
+    if (replayed.merged_block_count() < next_check_blocks &&
+        replayed.merged_block_count() != merged.merged_block_count())
       return;
-    next_check_blocks = next_precision_check(next_check_blocks);
+    next_check_blocks = next_precision_check_block(next_check_blocks);
     const RunsSummary& partial_summary = replayed.summary();
-    const double span_s = partial_summary.observed_s / static_cast<double>(partial_summary.runs);
+    const double span_s =
+        partial_summary.total_simulated_s / static_cast<double>(partial_summary.runs);
     for (std::size_t s = 0; s < partial_summary.services.size(); ++s) {
       const Estimate downtime = estimate_precision_measure(
           *compiled.system, campaign, partial_summary, partial_summary.services[s]);
@@ -98,14 +101,15 @@ std::vector<ParetoPoint> compute_pareto_points(const StudyEstimates& estimates,
     ParetoPoint point;
     point.cost_per_year = design.estimates.costs->total.value;
     for (const ServiceEstimates& s : design.estimates.services) {
-      if (!s.parent && s.downtime_per_year_s.value >= point.downtime_per_year_s.value) {
+      if (!s.parent_service_index &&
+          s.downtime_per_year_s.value >= point.downtime_per_year_s.value) {
         point.downtime_per_year_s = s.downtime_per_year_s;
       }
     }
     points.push_back(point);
   }
   for (ParetoPoint& a : points) {
-    a.is_on_front = std::none_of(points.begin(), points.end(), [&](const ParetoPoint& b) {
+    a.is_on_pareto_front = std::none_of(points.begin(), points.end(), [&](const ParetoPoint& b) {
       const double a_downtime_s = a.downtime_per_year_s.value;
       const double b_downtime_s = b.downtime_per_year_s.value;
       return b.cost_per_year <= a.cost_per_year && b_downtime_s <= a_downtime_s &&
@@ -115,19 +119,19 @@ std::vector<ParetoPoint> compute_pareto_points(const StudyEstimates& estimates,
   return points;
 }
 
-void add_charts(const RunResult& result, const std::string& design, Json& charts) {
+void append_first_service_charts(const CampaignResult& result, const std::string& design,
+                                 Json& charts) {
   // Only the first service is charted; the report's tables cover the others.
   for (const Chart& chart : make_result_charts(result, 0)) {
-    if (!chart.empty())
-      charts.push_back(chart_to_json(chart, design));  // a chart is empty if it has no data
+    if (!chart.empty()) charts.push_back(chart_to_json(chart, design));
   }
 }
 
 /// Reads the serialised result of one simulation from standard input and renders its charts.
-Json render_run_charts(const std::string& design) {
+Json render_run_charts_from_stdin(const std::string& design) {
   const std::string bytes(std::istreambuf_iterator<char>(std::cin), {});
   Json charts = Json::array();
-  add_charts(deserialize_chart_data(bytes), design, charts);
+  append_first_service_charts(deserialize_chart_data(bytes), design, charts);
   return {{"version", version()}, {"figures", std::move(charts)}};
 }
 
@@ -138,18 +142,18 @@ Json render_study_charts(const std::string& path) {
   DesignCache designs(loaded);
   Json design_charts = Json::array();
   const StudyEstimates estimates = estimate_study(
-      designs, store, [&](const EstimatedDesign& design, const DesignResult& merged) {
-        if (design.index >= kMaxDetailedDesigns || design.runs == 0) return;
-        add_charts(rebuild_run_result(design, merged, store), study.label(design.index),
-                   design_charts);
+      designs, store, [&](const EstimatedDesign& design, const DesignResultAccumulator& merged) {
+        if (design.index >= kMaxDesignsWithOwnCharts || design.runs == 0) return;
+        append_first_service_charts(rebuild_run_result(design, merged, store),
+                                    study.design_label(design.index), design_charts);
       });
   Json charts = Json::array();
-  const RateBasis& rate_basis = estimates.designs.front().estimates.rate_basis;
+  const RateReportingPeriod& rate_basis = estimates.designs.front().estimates.rate_basis;
   const Comparison comparison = to_comparison(study, estimates, kMaxDesignsPerChart);
   if (comparison.designs.size() > 1) {
     charts.push_back(chart_to_json(make_downtime_by_design_chart(comparison, 0), ""));
-    charts.push_back(
-        chart_to_json(make_differences_chart(comparison, ComparedMeasure::unavailability), ""));
+    charts.push_back(chart_to_json(
+        make_baseline_differences_chart(comparison, ComparedMeasure::unavailability), ""));
   }
   std::string currency;
   const std::vector<ParetoPoint> points = compute_pareto_points(estimates, currency);
@@ -160,7 +164,7 @@ Json render_study_charts(const std::string& path) {
   if (!points.empty() && cheapest->cost_per_year < most_expensive->cost_per_year)
     charts.push_back(chart_to_json(make_pareto_chart(points, currency, rate_basis), ""));
   if (study.sweep == SweepKind::one_at_a_time) {
-    const std::string service = loaded.base->topology->services.front().name;
+    const std::string service = loaded.base_topology->topology->services.front().name;
     const auto bars = make_tornado_bars(study, estimates, ComparedMeasure::unavailability, service);
     if (!bars.empty()) charts.push_back(chart_to_json(make_tornado_chart(bars, rate_basis), ""));
   }
@@ -185,9 +189,10 @@ int main(int argc, char** argv) {
   QApplication app(argc, argv);
   QApplication::setStyle("Fusion");
   try {
-    std::printf(
-        "%s\n",
-        (is_single_run ? render_run_charts(argv[2]) : render_study_charts(argv[1])).dump().c_str());
+    std::printf("%s\n", (is_single_run ? render_run_charts_from_stdin(argv[2])
+                                       : render_study_charts(argv[1]))
+                            .dump()
+                            .c_str());
     return 0;
   } catch (const std::exception& error) {
     std::fprintf(stderr, "nines-figures: %s\n", error.what());

@@ -21,7 +21,7 @@ constexpr int kBadInputExitCode = 3;
 /// Returns `name` if it is a path; otherwise looks it up in the topology library, as the CLI does.
 QString resolve_topology_path(const QString& name) {
   if (QFileInfo::exists(name) || name.contains('/')) return name;
-  const std::string library_file = nines::library_path(name.toStdString());
+  const std::string library_file = nines::library_topology_path(name.toStdString());
   return library_file.empty() ? name : QString::fromStdString(library_file);
 }
 
@@ -36,10 +36,11 @@ void write_lesson_sheets(const QString& lesson_path, const QString& handout_path
     QApplication::installTranslator(&diagram_translator);
   const std::atomic<bool> never_cancelled{false};
   if (!handout_path.isEmpty())
-    save_sheet(lesson, nines::report::make_handout(lesson, language), handout_path);
-  if (!notes_path.isEmpty())
-    save_sheet(lesson, nines::report::make_teacher_notes(lesson, language, never_cancelled),
-               notes_path);
+    save_lesson_sheet(lesson, nines::report::make_handout(lesson, language), handout_path);
+  if (!notes_path.isEmpty()) {
+    save_lesson_sheet(lesson, nines::report::make_teacher_notes(lesson, language, never_cancelled),
+                      notes_path);
+  }
 }
 
 }  // namespace
@@ -94,8 +95,9 @@ int main(int argc, char** argv) {
                             parser.value(notes));
       }
       if (!parser.isSet(export_option)) return 0;
-      export_charts(resolve_topology_path(parser.value(export_option)), parser.value(charts),
-                    parser.isSet(dark) ? dark_theme() : light_theme());
+      simulate_and_export_charts(resolve_topology_path(parser.value(export_option)),
+                                 parser.value(charts),
+                                 parser.isSet(dark) ? dark_theme() : light_theme());
     } catch (const std::exception& error) {
       std::fprintf(stderr, "nines-gui: %s\n", error.what());
       return kBadInputExitCode;
@@ -113,11 +115,12 @@ int main(int argc, char** argv) {
   }
   MainWindow window;
   window.show();
-  const bool recovered = window.offer_recoveries();
+  const bool recovered = window.offer_crash_recovery();
   const QStringList files = parser.positionalArguments();
   // A recovered document takes precedence over the start page and the FILE argument.
-  if (!recovered)
+  if (!recovered) {
     files.isEmpty() ? window.show_start_page()
                     : void(window.open(resolve_topology_path(files.front())));
+  }
   return QApplication::exec();
 }

@@ -32,8 +32,8 @@ QString settings_file(const QString& folder) {
   return base + "/nines-gui.ini";
 }
 
-/// Returns the folder for recovery files, under $XDG_STATE_HOME (XDG Base Directory Specification
-/// 0.8; Qt supports it only from 6.7). Moves an older folder there from the data directory.
+/// Returns the recovery folder, by default in $XDG_STATE_HOME (XDG Base Directory Specification
+/// 0.8; in Qt only from 6.7). Migrates a recovery folder found in the application data directory.
 QString recovery_folder(const QString& folder) {
   if (!folder.isEmpty()) return folder + "/recovery";
   const QString data_dir = QStandardPaths::writableLocation(QStandardPaths::AppLocalDataLocation);
@@ -77,10 +77,10 @@ MainWindow::MainWindow(const QString& settings_folder)
   make_actions();
   make_lesson_actions();
   make_menus();
-  recovery_ = std::make_unique<Recovery>(document_, recovery_folder(settings_folder));
+  crash_recovery_ = std::make_unique<Recovery>(document_, recovery_folder(settings_folder));
 
   connect(&document_, &Document::changed, this, [this] {
-    status_label_->clear();  // the message referred to the previous text
+    status_label_->clear();  // the status message referred to the document before this edit
     update_outline();
     update_title();
   });
@@ -92,12 +92,12 @@ MainWindow::MainWindow(const QString& settings_folder)
   resize(1366, 768);
   restoreGeometry(settings_.value("geometry").toByteArray());
   fit_to_screen();
-  set_dark(settings_.value("dark", false).toBool());
-  set_text_size(settings_.value("text-size", 100).toInt());
+  set_dark_theme(settings_.value("dark", false).toBool());
+  set_text_size_percent(settings_.value("text-size", 100).toInt());
   const QString language = settings_.value("language").toString();
-  apply_language(!language.isEmpty()                               ? language
-                 : QLocale::system().language() == QLocale::Korean ? "ko"
-                                                                   : "en");
+  apply_language_without_saving(!language.isEmpty()                               ? language
+                                : QLocale::system().language() == QLocale::Korean ? "ko"
+                                                                                  : "en");
   next_step_bar_->set_suppressed(false);
   update_problems_table();
   update_outline();
@@ -105,7 +105,7 @@ MainWindow::MainWindow(const QString& settings_folder)
   update_recent_files();
 }
 
-/// The saved geometry may come from another screen or a maximised window, so clamp it.
+/// Shrinks the window to the screen: its saved size may be from another screen, or maximised.
 void MainWindow::fit_to_screen() {
   constexpr int kTitleBarHeight = 40;
   const QRect available_area = screen()->availableGeometry().adjusted(0, kTitleBarHeight, 0, 0);
@@ -122,7 +122,7 @@ MainWindow::~MainWindow() {
   delete centralWidget();  // the pages refer to `document_`, so they must be destroyed first
   disconnect(&document_.undo_stack(), nullptr, this, nullptr);
   qApp->removeTranslator(&translator_);
-  qApp->removeTranslator(&library_translator_);
+  qApp->removeTranslator(&topology_library_translator_);
   qApp->removeTranslator(&qt_translator_);
 }
 
@@ -130,20 +130,20 @@ MainWindow::~MainWindow() {
 
 void MainWindow::set_language(const QString& language) {
   settings_.setValue("language", language);
-  apply_language(language);
+  apply_language_without_saving(language);
 }
 
 /// Installs the translators without saving the choice, so the system language can stay the default.
-void MainWindow::apply_language(const QString& language) {
+void MainWindow::apply_language_without_saving(const QString& language) {
   language_ = language;
-  for (QTranslator* t : {&translator_, &library_translator_, &qt_translator_}) {
+  for (QTranslator* t : {&translator_, &topology_library_translator_, &qt_translator_}) {
     qApp->removeTranslator(t);
   }
-  load_phrases(":/translations/phrases_" + language + ".txt");
+  load_message_templates(":/translations/phrases_" + language + ".txt");
   if (language != "en") {
     if (translator_.load(":/translations/nines_" + language)) qApp->installTranslator(&translator_);
-    if (library_translator_.load(":/translations/library_" + language)) {
-      qApp->installTranslator(&library_translator_);
+    if (topology_library_translator_.load(":/translations/library_" + language)) {
+      qApp->installTranslator(&topology_library_translator_);
     }
     if (qt_translator_.load("qtbase_" + language,
                             QLibraryInfo::path(QLibraryInfo::TranslationsPath))) {
@@ -154,7 +154,7 @@ void MainWindow::apply_language(const QString& language) {
   actions_["korean"]->setChecked(language == "ko");
 }
 
-void MainWindow::set_dark(bool dark) {
+void MainWindow::set_dark_theme(bool dark) {
   is_dark_ = dark;
   settings_.setValue("dark", dark);
   actions_["dark"]->setChecked(dark);
@@ -169,7 +169,7 @@ void MainWindow::refresh_theme() {
   const Theme theme = is_dark_ ? dark_theme() : light_theme();
   for (const auto& [icon_action, name] : action_icons_)
     icon_action->setIcon(themed_icon(name, theme));
-  run_button_->setIcon(icon_pixmap("run", theme.on_accent, 24));
+  run_button_->setIcon(icon_pixmap("run", theme.text_on_accent, 24));
   notify_appearance_changed(*this);
   scene_->set_theme(theme);
   update_problems_table();
@@ -183,7 +183,7 @@ void MainWindow::changeEvent(QEvent* event) {
     update_recent_files();
     scene_->set_theme(scene_->theme());  // rebuilds the diagram, whose labels are translated
   }
-  // Check the file on activation too, because network file systems do not report changes.
+  // On window activation, look for external edits, as network file systems do not report them.
   if (event->type() == QEvent::ActivationChange && isActiveWindow()) {
     QTimer::singleShot(0, this, &MainWindow::check_for_external_change);
   }
@@ -204,7 +204,7 @@ void MainWindow::update_title() {
 
 void MainWindow::on_selection_changed(const QStringList& names) {
   property_sheet_->set_selection(names);
-  brief_form_->set_selection(names);
+  short_property_form_->set_selection(names);
   if (is_syncing_selection_ || names.size() != 1) return;
   is_syncing_selection_ = true;
   for (int row = 0; row < outline_table_->rowCount(); ++row) {
@@ -216,7 +216,8 @@ void MainWindow::on_selection_changed(const QStringList& names) {
 }
 
 void MainWindow::prompt_rename(const QString& name) {
-  if (!locate_entry(document_.loaded().root, name.toStdString())) return;  // not a named YAML entry
+  if (!locate_entry(document_.load_result().root, name.toStdString()))
+    return;  // not a named YAML entry
   QString bare_name = name;
   bare_name.remove("domain:");
   apply_rename(name, ask_name(tr("Rename %1").arg(bare_name), bare_name));
@@ -226,13 +227,14 @@ void MainWindow::apply_rename(const QString& name, const QString& new_name) {
   QString bare_name = name;
   bare_name.remove("domain:");
   if (new_name.isEmpty() || new_name == bare_name) return;
-  const std::string error = validate_new_name(document_.loaded().root, new_name.toStdString());
+  const std::string error =
+      validation_error_for_new_name(document_.load_result().root, new_name.toStdString());
   if (!error.empty()) {
     show_status_message(translate_message(error));
     return;
   }
-  const bool renamed =
-      document_.apply_edit(tr("Rename %1 to %2").arg(bare_name, new_name), [&](DocumentEdit& edit) {
+  const bool renamed = document_.apply_edit(
+      tr("Rename %1 to %2").arg(bare_name, new_name), [&](EditableYamlText& edit) {
         return rename_element(edit, name.toStdString(), new_name.toStdString());
       });
   if (!renamed) return;
@@ -242,7 +244,7 @@ void MainWindow::apply_rename(const QString& name, const QString& new_name) {
 }
 
 void MainWindow::show_context_menu(const QString& name, QPoint global_pos) {
-  if (playback_panel_->is_active()) {
+  if (playback_panel_->is_in_playback_mode()) {
     if (name.isEmpty()) return;
     QMenu* menu = playback_panel_->make_context_menu(name);
     if (menu->isEmpty()) {
@@ -272,7 +274,7 @@ void MainWindow::add_what_if_actions(QMenu& menu, const QString& element) {
                                     : translate_message(alternative.errors.front().message);
           return show_status_message(tr("%1: that design does not work. %2").arg(name(), error));
         }
-        compare_page_->add_what_if(name, alternative.topology);
+        compare_page_->compare_with_what_if_design(name, alternative.topology);
         show_page(Page::compare);
       });
 }
@@ -291,7 +293,7 @@ void MainWindow::show_about_dialog() {
 
 void MainWindow::show_page(Page page) {
   if (central_stack_->currentWidget() == slide_view_) set_presentation_mode(false);
-  central_stack_->setCurrentWidget(main_splitter_);
+  central_stack_->setCurrentWidget(lesson_and_pages_splitter_);
   page_tabs_->setCurrentIndex(static_cast<int>(page));
   update_status_bar();
 }
@@ -317,27 +319,27 @@ void MainWindow::close_bottom_panel() {
 }
 void MainWindow::show_side_tab(SideTab tab) {
   show_page(Page::design);
-  if (side_tabs_->isHidden() && !is_presenting_) close_bottom_panel();
+  if (side_tabs_->isHidden() && !is_in_presentation_mode_) close_bottom_panel();
   side_tabs_->setCurrentIndex(static_cast<int>(tab));
 }
 
 void MainWindow::commit_pending_edits() {
-  property_sheet_->commit();
-  brief_form_->commit();
+  property_sheet_->commit_pending_edit();
+  short_property_form_->commit_pending_edit();
 }
 
 bool MainWindow::is_busy() const {
   return results_page_->job().state() != SimulationJob::State::idle ||
-         results_page_->drawing().is_busy() || compare_page_->is_running() ||
-         plan_page_->is_running() || playback_panel_->is_finding_outage() ||
+         results_page_->result_diagram().is_busy() || compare_page_->is_running() ||
+         plan_page_->is_running() || playback_panel_->is_searching_for_outage() ||
          results_page_->is_writing_report() || structure_panel_->is_running() ||
-         problems_.is_busy() || start_page_->is_busy() || lesson_flow_->is_checking() ||
-         teacher_notes_task_.is_running();
+         problems_.is_searching_for_fixes() || start_page_->is_simulating_examples() ||
+         lesson_flow_->is_grading() || teacher_notes_task_.is_running();
 }
 
 void MainWindow::run_simulation() {
   commit_pending_edits();
-  if (!document_.topology()) {
+  if (!document_.validated_topology()) {
     show_page(Page::design);
     show_status_message(problems_.diagnostics().empty()
                             ? next_step_bar_->message()
@@ -346,7 +348,7 @@ void MainWindow::run_simulation() {
     return;
   }
   show_page(Page::results);
-  results_page_->start();
+  results_page_->start_simulation();
 }
 
 }  // namespace nines::gui

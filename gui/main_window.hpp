@@ -48,24 +48,24 @@ class MainWindow final : public QMainWindow {
   /// Opens a topology, lesson or `.cfg` file. On failure, shows the error and returns false.
   bool open(const QString& path);
   /// Converts another program's configuration to a topology, and lists any warnings in a dialog.
-  bool import_config(const QString& path);
+  bool import_third_party_config(const QString& path);
   bool open_library_topology(const QString& name);
   /// Opens a file's contents as a new unsaved document, so that the file is never overwritten.
-  bool open_copy(const QString& path);
+  bool open_as_unsaved_copy(const QString& path);
   bool save();
   bool save_as(const QString& path);
   void new_document();
   void show_start_page();
   /// Offers to restore unsaved work left by a crash. Returns true if a document was restored.
-  bool offer_recoveries();
+  bool offer_crash_recovery();
 
   void set_language(const QString& language);  ///< "en" or "ko"
-  void set_dark(bool dark);
+  void set_dark_theme(bool dark);
   bool is_dark() const { return is_dark_; }
-  void set_text_size(int percent);
+  void set_text_size_percent(int percent);
   /// Presentation mode enlarges the text and hides the editing tools; results go full screen.
   void set_presentation_mode(bool enabled);
-  bool is_presenting() const { return is_presenting_; }
+  bool is_presenting() const { return is_in_presentation_mode_; }
 
   enum class Page : unsigned char { design, results, compare, plan, lessons };
   void show_page(Page page);
@@ -83,7 +83,7 @@ class MainWindow final : public QMainWindow {
 
   Document& document() { return document_; }
   CanvasScene& scene() { return *scene_; }
-  CanvasView& canvas() { return *view_; }
+  CanvasView& canvas() { return *canvas_view_; }
   YamlEditor& editor() { return *editor_; }
   PropertySheet& property_sheet() { return *property_sheet_; }
   ResultsPage& results_page() { return *results_page_; }
@@ -92,7 +92,7 @@ class MainWindow final : public QMainWindow {
   PlaybackPanel& playback_panel() { return *playback_panel_; }
   StructurePanel& structure_panel() { return *structure_panel_; }
   LessonsPage& lessons_page() { return *lessons_page_; }
-  LastPage& last_page() { return *last_page_; }
+  LastPage& lesson_score_page() { return *lesson_score_page_; }
   LessonPanel& lesson_panel() { return *lesson_panel_; }
   StartPage& start_page() { return *start_page_; }
   NextStepBar& next_step_bar() { return *next_step_bar_; }
@@ -101,7 +101,7 @@ class MainWindow final : public QMainWindow {
   /// Returns true while any page or panel has a background task running.
   bool is_busy() const;
   QTableWidget& outline_table() { return *outline_table_; }
-  QListWidget& palette_list() { return *palette_; }
+  QListWidget& component_palette() { return *component_palette_; }
   QAction* action(const QString& name) const { return actions_.at(name); }
   const std::map<QString, QAction*>& actions() const { return actions_; }
 
@@ -109,8 +109,8 @@ class MainWindow final : public QMainWindow {
   enum class SaveChoice : unsigned char { save, discard, cancel };
   std::function<SaveChoice()> ask_about_changes;
   /// The user's reply when both the document and its file changed. Tests replace the callback.
-  enum class ConflictChoice : unsigned char { reload, save_as, overwrite, cancel };
-  std::function<ConflictChoice()> ask_about_conflict;
+  enum class FileConflictChoice : unsigned char { reload, save_as, overwrite, cancel };
+  std::function<FileConflictChoice()> ask_about_conflict;
   /// Prompts for a name; returns an empty string if cancelled. Tests replace this callback.
   std::function<QString(const QString& title, const QString& initial_name)> ask_name;
 
@@ -128,23 +128,23 @@ class MainWindow final : public QMainWindow {
   void make_menus();
   void make_pages();
   QWidget* make_design_page();
-  QWidget* make_corner_toolbar();
+  QWidget* make_tab_bar_corner_toolbar();
   void make_status_bar();
-  void connect_pages();
-  void apply_language(const QString& language);
+  void connect_page_signals();
+  void apply_language_without_saving(const QString& language);
   void fit_to_screen();
   void resize_panels();
   void commit_pending_edits();
   void update_status_bar();
   void go_to_problem(std::size_t problem_index);
-  void connect_lessons();
+  void connect_lesson_signals();
   void make_lesson_actions();
   void export_lesson_file(const QString& title, const QString& suffix, const QString& filter,
                           const std::function<void(const Lesson&, const QString& path)>& write);
-  bool confirm_discard_exercises();
+  bool confirm_discard_exercise_answers();
   bool load_lesson(const QString& path);
   void show_lesson_errors(const QString& path, const QString& errors);
-  bool exercise_has_editable_keys() const;
+  bool exercise_allows_property_edits() const;
   void update_problems_table();
   void update_outline();
   void update_title();
@@ -153,10 +153,10 @@ class MainWindow final : public QMainWindow {
   void refresh_theme();
   bool confirm_discard_changes();
   void check_for_external_change();
-  bool resolve_conflict();
-  ConflictChoice show_conflict_dialog();
+  bool resolve_file_conflict();
+  FileConflictChoice show_conflict_dialog();
   void reload();
-  void load_unsaved_copy(const QString& yaml, const QString& name);
+  void open_yaml_as_unsaved_copy(const QString& yaml, const QString& name);
   void prompt_rename(const QString& name);
   void apply_rename(const QString& name, const QString& new_name);
   void on_selection_changed(const QStringList& names);
@@ -169,11 +169,12 @@ class MainWindow final : public QMainWindow {
   Document document_;
   Problems problems_{document_};
   FileWatcher file_watcher_{document_};
-  QByteArray prompted_fingerprint_;  ///< file hash when the conflict dialog was last shown
-  std::unique_ptr<Recovery> recovery_;
+  QByteArray
+      file_hash_at_last_conflict_prompt_;  ///< file hash when the conflict dialog was last shown
+  std::unique_ptr<Recovery> crash_recovery_;
   Retranslator retranslator_;
   QTranslator translator_;
-  QTranslator library_translator_;
+  QTranslator topology_library_translator_;
   QTranslator qt_translator_;
   QString language_ = "en";
   bool is_dark_ = false;
@@ -181,7 +182,7 @@ class MainWindow final : public QMainWindow {
   bool outline_is_stale_ = false;
 
   CanvasScene* scene_ = nullptr;
-  CanvasView* view_ = nullptr;
+  CanvasView* canvas_view_ = nullptr;
   YamlEditor* editor_ = nullptr;
   PropertySheet* property_sheet_ = nullptr;
   ResultsPage* results_page_ = nullptr;
@@ -191,12 +192,12 @@ class MainWindow final : public QMainWindow {
   StructurePanel* structure_panel_ = nullptr;
   LessonsPage* lessons_page_ = nullptr;
   LessonPanel* lesson_panel_ = nullptr;
-  LastPage* last_page_ = nullptr;
+  LastPage* lesson_score_page_ = nullptr;
   BackgroundTask teacher_notes_task_;
   LessonFlow* lesson_flow_ = nullptr;
-  Palette* palette_ = nullptr;
+  Palette* component_palette_ = nullptr;
   NextStepBar* next_step_bar_ = nullptr;
-  BriefForm* brief_form_ = nullptr;
+  BriefForm* short_property_form_ = nullptr;
   SlideView* slide_view_ = nullptr;
   QTableWidget* problems_table_ = nullptr;
   QTableWidget* outline_table_ = nullptr;
@@ -204,19 +205,19 @@ class MainWindow final : public QMainWindow {
   QStackedWidget* bottom_panels_ = nullptr;
   std::vector<QPushButton*> bottom_panel_buttons_;
   QTabWidget* side_tabs_ = nullptr;
-  QSplitter* design_splitter_ = nullptr;
-  QSplitter* canvas_splitter_ = nullptr;
-  QSplitter* main_splitter_ = nullptr;
+  QSplitter* design_page_splitter_ = nullptr;
+  QSplitter* canvas_and_bottom_panel_splitter_ = nullptr;
+  QSplitter* lesson_and_pages_splitter_ = nullptr;
   StartPage* start_page_ = nullptr;
   QStackedWidget* central_stack_ = nullptr;
   QPushButton* run_button_ = nullptr;
   QLabel* zoom_label_ = nullptr;
-  QMenu* recent_menu_ = nullptr;
+  QMenu* recent_files_menu_ = nullptr;
   QLabel* status_label_ = nullptr;
   std::map<QString, QAction*> actions_;
   std::vector<std::pair<QAction*, QString>> action_icons_;
-  QString path_before_lesson_;  ///< the file to reopen when the lesson ends
-  bool is_presenting_ = false;
+  QString document_path_before_lesson_;  ///< the file to reopen when the lesson ends
+  bool is_in_presentation_mode_ = false;
   bool is_narrow_ = false;
   Qt::WindowStates state_before_fullscreen_;
   int text_size_percent_ = 100;

@@ -18,7 +18,7 @@ QAction* MainWindow::add_action(const QString& name, const QString& icon_name,
   new_action->setObjectName(name);
   new_action->setShortcut(shortcut);
   if (!icon_name.isEmpty()) action_icons_.emplace_back(new_action, icon_name);
-  retranslator_.add([new_action, label] {
+  retranslator_.add_text_setter([new_action, label] {
     new_action->setText(label());
     QString tooltip = label().remove('&');
     if (!new_action->shortcut().isEmpty()) {
@@ -60,7 +60,7 @@ void MainWindow::make_actions() {
         if (!confirm_discard_changes()) return;
         const QString path = QFileDialog::getOpenFileName(this, tr("Import a configuration"), {},
                                                           tr("HAProxy (*.cfg);;All files (*)"));
-        if (!path.isEmpty()) import_config(path);
+        if (!path.isEmpty()) import_third_party_config(path);
       });
   define_action(
       "save", "save", Keys::Save, [] { return tr("&Save"); }, [this] { save(); });
@@ -86,7 +86,7 @@ void MainWindow::make_actions() {
   define_action(
       "save-figures", "", Keys("Ctrl+Shift+C"), [] { return tr("Save all &figures…"); },
       [this] {
-        if (!results_page_->raw_result()) {
+        if (!results_page_->result_without_symmetry_averaging()) {
           show_status_message(tr("There is no result yet."));
           return;
         }
@@ -97,9 +97,9 @@ void MainWindow::make_actions() {
         const std::string contents =
             path.endsWith(".json")
                 ? format_result_json(*results_page_->snapshot().diagram_content.topology,
-                                     *results_page_->raw_result())
+                                     *results_page_->result_without_symmetry_averaging())
                 : format_result_csv(*results_page_->snapshot().diagram_content.topology,
-                                    *results_page_->raw_result());
+                                    *results_page_->result_without_symmetry_averaging());
         if (!file.open(QIODevice::WriteOnly) ||
             file.write(contents.data(), static_cast<qint64>(contents.size())) < 0) {
           QMessageBox::warning(this, tr("Save all figures"), path + ": " + file.errorString());
@@ -136,10 +136,10 @@ void MainWindow::make_actions() {
   // Qt's actions reset their labels on these later signals, so overwrite the labels again.
   connect(&document_.undo_stack(), &QUndoStack::undoTextChanged, this, update_undo_labels);
   connect(&document_.undo_stack(), &QUndoStack::redoTextChanged, this, update_undo_labels);
-  retranslator_.add(update_undo_labels);
+  retranslator_.add_text_setter(update_undo_labels);
   const auto canvas_handler = [this](void (CanvasView::*handler)()) {
     return [this, handler] {
-      if (!view_->is_read_only()) (view_->*handler)();
+      if (!canvas_view_->is_read_only()) (canvas_view_->*handler)();
     };
   };
   // These shortcuts apply only while the canvas has focus, so that text fields keep their own.
@@ -149,7 +149,7 @@ void MainWindow::make_actions() {
     QAction* new_action = define_action(name, "", shortcut, label, canvas_handler(handler));
     removeAction(new_action);
     new_action->setShortcutContext(Qt::WidgetShortcut);
-    view_->addAction(new_action);
+    canvas_view_->addAction(new_action);
     return new_action;
   };
   add_canvas_action(
@@ -176,24 +176,24 @@ void MainWindow::make_actions() {
   QAction* link_action = define_action(
       "connect", "connect", Keys("Ctrl+L"), [] { return tr("Draw &links"); },
       [this] {
-        view_->set_tool(actions_["connect"]->isChecked() ? CanvasView::Tool::link
-                                                         : CanvasView::Tool::select);
+        canvas_view_->set_tool(actions_["connect"]->isChecked() ? CanvasView::Tool::link
+                                                                : CanvasView::Tool::select);
       });
   QAction* stream_action = define_action(
       "stream", "stream", Keys("Ctrl+Shift+L"), [] { return tr("Draw replication &streams"); },
       [this] {
-        view_->set_tool(actions_["stream"]->isChecked() ? CanvasView::Tool::stream
-                                                        : CanvasView::Tool::select);
+        canvas_view_->set_tool(actions_["stream"]->isChecked() ? CanvasView::Tool::stream
+                                                               : CanvasView::Tool::select);
       });
   link_action->setCheckable(true);
   stream_action->setCheckable(true);
-  connect(view_, &CanvasView::tool_changed, this, [this, link_action, stream_action] {
-    link_action->setChecked(view_->tool() == CanvasView::Tool::link);
-    stream_action->setChecked(view_->tool() == CanvasView::Tool::stream);
+  connect(canvas_view_, &CanvasView::tool_changed, this, [this, link_action, stream_action] {
+    link_action->setChecked(canvas_view_->tool() == CanvasView::Tool::link);
+    stream_action->setChecked(canvas_view_->tool() == CanvasView::Tool::stream);
   });
   define_action(
       "link", "link", Keys("Ctrl+K"), [] { return tr("Lin&k what is selected"); },
-      canvas_handler(&CanvasView::link_selected));
+      canvas_handler(&CanvasView::link_selected_to_hub));
   int shortcut_digit = 1;
   for (const Policy& policy : all_policies()) {
     const QString name = to_qstring(policy.schema.name);
@@ -202,12 +202,12 @@ void MainWindow::make_actions() {
                   [name, policy_name = policy.schema.name] {
                     return translate_message(policy_name).replace('_', '-');
                   },
-                  [this, name] { view_->group_selected(name); })
+                  [this, name] { canvas_view_->group_selected(name); })
         ->setData(name);
   }
   define_action(
       "group", "group", Keys("Ctrl+G"), [] { return tr("&Group what is selected"); },
-      [this] { view_->group_selected("active_active"); });
+      [this] { canvas_view_->group_selected("active_active"); });
   define_action(
       "domain", "domain", Keys("Ctrl+Shift+G"), [] { return tr("Put into a &domain"); },
       canvas_handler(&CanvasView::put_selection_in_rack));
@@ -217,7 +217,8 @@ void MainWindow::make_actions() {
   const auto add_align_action = [&](const char* name, const char* shortcut,
                                     const std::function<QString()>& label,
                                     CanvasView::Alignment edge) {
-    define_action(name, "", Keys(shortcut), label, [this, edge] { view_->align(edge); });
+    define_action(name, "", Keys(shortcut), label,
+                  [this, edge] { canvas_view_->align_selected(edge); });
   };
   add_align_action(
       "align-left", "Alt+Shift+Left", [] { return tr("Align &left"); },
@@ -243,19 +244,21 @@ void MainWindow::make_actions() {
       canvas_handler(&CanvasView::switch_to_free_layout));
   define_action(
       "twin", "", Keys("Ctrl+T"), [] { return tr("D&ouble this part"); },
-      canvas_handler(&CanvasView::clone_selected));
+      canvas_handler(&CanvasView::clone_selected_for_redundancy));
 
   // View actions.
   define_action(
-      "zoom-in", "", Keys::ZoomIn, [] { return tr("Zoom &in"); }, [this] { view_->zoom_by(1.25); });
+      "zoom-in", "", Keys::ZoomIn, [] { return tr("Zoom &in"); },
+      [this] { canvas_view_->zoom_by(1.25); });
   define_action(
       "zoom-out", "", Keys::ZoomOut, [] { return tr("Zoom &out"); },
-      [this] { view_->zoom_by(0.8); });
+      [this] { canvas_view_->zoom_by(0.8); });
   define_action(
-      "fit", "fit", Keys("Ctrl+0"), [] { return tr("&Fit"); }, [this] { view_->fit_all(); });
+      "fit", "fit", Keys("Ctrl+0"), [] { return tr("&Fit"); },
+      [this] { canvas_view_->zoom_to_whole_diagram(); });
   QAction* dark_action = define_action(
       "dark", "", Keys("Ctrl+Shift+D"), [] { return tr("&Dark"); },
-      [this] { set_dark(actions_["dark"]->isChecked()); });
+      [this] { set_dark_theme(actions_["dark"]->isChecked()); });
   dark_action->setCheckable(true);
   define_action(
       "present", "", Keys("F11"), [] { return tr("&Presentation"); },
@@ -265,7 +268,7 @@ void MainWindow::make_actions() {
     QAction* size_action = define_action(
         QStringLiteral("text-size-%1").arg(percent).toUtf8().constData(), "", {},
         [percent] { return QStringLiteral("%1 %").arg(percent); },
-        [this, percent] { set_text_size(percent); });
+        [this, percent] { set_text_size_percent(percent); });
     size_action->setData(percent);
     size_action->setCheckable(true);
   }
@@ -307,7 +310,7 @@ void MainWindow::make_actions() {
       "side-brief", "", Keys("Alt+0"), [] { return tr("Brie&f"); },
       [this] {
         show_side_tab(SideTab::brief);
-        brief_form_->focus_first_field();
+        short_property_form_->focus_first_field();
       });
   define_action(
       "side-properties", "", Keys("Alt+5"), [] { return tr("P&roperties"); },
@@ -333,13 +336,13 @@ void MainWindow::make_actions() {
       });
   define_action(
       "stop", "stop", Keys("Ctrl+."), [] { return tr("&Stop"); },
-      [this] { results_page_->job().stop(); });
+      [this] { results_page_->job().stop_with_partial_result(); });
   define_action(
       "solve", "exact", Keys("Ctrl+Shift+X"), [] { return tr("Solve &exactly"); },
       [this] {
         commit_pending_edits();
         show_page(Page::results);
-        results_page_->solve_exactly();
+        results_page_->solve_markov_chain();
       });
   define_action(
       "spof", "spof", Keys("Ctrl+Shift+F"), [] { return tr("Find single points of &failure"); },
@@ -347,7 +350,7 @@ void MainWindow::make_actions() {
         commit_pending_edits();
         show_page(Page::design);
         show_bottom_panel(BottomPanel::structure);
-        structure_panel_->start();
+        structure_panel_->start_analysis();
       });
   define_action(
       "playback", "", Keys("F9"), [] { return tr("&Begin or end playback"); },
@@ -355,19 +358,19 @@ void MainWindow::make_actions() {
         commit_pending_edits();
         show_page(Page::design);
         show_bottom_panel(BottomPanel::playback);
-        playback_panel_->is_active() ? playback_panel_->end_playback()
-                                     : void(playback_panel_->begin_playback());
+        playback_panel_->is_in_playback_mode() ? playback_panel_->end_playback()
+                                               : void(playback_panel_->begin_playback());
       });
   define_action(
       "play", "", Keys("F10"), [] { return tr("P&lay or pause"); },
       [this] {
         playback_panel_->is_playing() ? playback_panel_->pause() : playback_panel_->play();
       });
-  // "step" and "back" get their shortcuts in `update_status_bar`.
+  // The playback actions "step" and "back" get their shortcuts in `update_status_bar`.
   define_action(
       "step", "step", {}, [] { return tr("On to the &next event"); },
       [this] {
-        if (!playback_panel_->is_active()) show_bottom_panel(BottomPanel::playback);
+        if (!playback_panel_->is_in_playback_mode()) show_bottom_panel(BottomPanel::playback);
         playback_panel_->step_forward();
       });
   define_action(
@@ -377,7 +380,7 @@ void MainWindow::make_actions() {
       "compare-this", "", Keys("Ctrl+Shift+K"), [] { return tr("Add to the &comparison"); },
       [this] {
         commit_pending_edits();
-        compare_page_->add_open_design();
+        compare_page_->add_current_design();
         show_page(Page::compare);
       });
   define_action(
@@ -389,14 +392,14 @@ void MainWindow::make_menus() {
                                const std::vector<const char*>& names) {
     QMenu* new_menu =
         parent == nullptr ? menuBar()->addMenu(QString()) : parent->addMenu(QString());
-    retranslator_.add([new_menu, label] { new_menu->setTitle(label()); });
+    retranslator_.add_text_setter([new_menu, label] { new_menu->setTitle(label()); });
     for (const char* name : names) {
       name == nullptr ? void(new_menu->addSeparator()) : new_menu->addAction(actions_.at(name));
     }
     return new_menu;
   };
   QMenu* file_menu = add_menu(nullptr, [] { return tr("&File"); }, {"new", "open", "import"});
-  recent_menu_ = add_menu(file_menu, [] { return tr("Open &recent"); }, {});
+  recent_files_menu_ = add_menu(file_menu, [] { return tr("Open &recent"); }, {});
   add_menu(file_menu, [] { return tr("&Lesson"); }, {"pack-lesson", "handout", "notes"});
   for (const char* name : {"save", "save-as", "save-canvas", "save-charts", "save-figures", "print",
                            "start", "quit"}) {
@@ -432,7 +435,7 @@ void MainWindow::make_menus() {
             "step", nullptr, "compare-this"});
   add_menu(nullptr, [] { return tr("&Help"); }, {"page-lessons", "about"});
 
-  page_tabs_->setCornerWidget(make_corner_toolbar());
+  page_tabs_->setCornerWidget(make_tab_bar_corner_toolbar());
 }
 
 }  // namespace nines::gui

@@ -50,7 +50,7 @@ void MainWindow::new_document() {
 
 bool MainWindow::open(const QString& path) {
   if (is_lesson_file(to_utf8(path))) return load_lesson(path);
-  if (path.endsWith(".cfg")) return import_config(path);
+  if (path.endsWith(".cfg")) return import_third_party_config(path);
   playback_panel_->end_playback();
   structure_panel_->clear();
   try {
@@ -60,13 +60,13 @@ bool MainWindow::open(const QString& path) {
     return false;
   }
   add_recent_file(document_.path());
-  view_->fit();
+  canvas_view_->zoom_to_fit_legibly();
   show_page(Page::design);
   if (problems_.diagnostics().size() > 1) show_bottom_panel(BottomPanel::problems);
   return true;
 }
 
-bool MainWindow::import_config(const QString& path) {
+bool MainWindow::import_third_party_config(const QString& path) {
   std::optional<ImportResult> imported;
   try {
     imported = import_file(path.toStdString());
@@ -94,34 +94,34 @@ bool MainWindow::import_config(const QString& path) {
   }
   playback_panel_->end_playback();
   structure_panel_->clear();
-  document_.open_unsaved(to_qstring(imported->topology_yaml), {},
-                         QFileInfo(path).completeBaseName() + ".yaml");
-  next_step_bar_->show_import_notice();
-  view_->fit();
+  document_.open_text_as_modified(to_qstring(imported->topology_yaml), {},
+                                  QFileInfo(path).completeBaseName() + ".yaml");
+  next_step_bar_->show_default_failure_rates_notice();
+  canvas_view_->zoom_to_fit_legibly();
   show_page(Page::design);
   return true;
 }
 
 bool MainWindow::open_library_topology(const QString& name) {
-  return open_copy(to_qstring(library_path(name.toStdString())));
+  return open_as_unsaved_copy(to_qstring(library_topology_path(name.toStdString())));
 }
 
-bool MainWindow::open_copy(const QString& path) {
+bool MainWindow::open_as_unsaved_copy(const QString& path) {
   if (!confirm_discard_changes()) return false;
   QFile file(path);
   if (!file.open(QIODevice::ReadOnly)) {
     show_status_message(path + ": " + file.errorString());
     return false;
   }
-  load_unsaved_copy(QString::fromUtf8(file.readAll()), QFileInfo(path).fileName());
+  open_yaml_as_unsaved_copy(QString::fromUtf8(file.readAll()), QFileInfo(path).fileName());
   return true;
 }
 
-void MainWindow::load_unsaved_copy(const QString& yaml, const QString& name) {
+void MainWindow::open_yaml_as_unsaved_copy(const QString& yaml, const QString& name) {
   playback_panel_->end_playback();
   structure_panel_->clear();
-  document_.open_copy(yaml, name);
-  view_->fit();
+  document_.open_text_as_unmodified(yaml, name);
+  canvas_view_->zoom_to_fit_legibly();
   show_page(Page::design);
 }
 
@@ -131,7 +131,7 @@ bool MainWindow::save() {
     actions_["save-as"]->trigger();
     return !document_.is_modified();
   }
-  return document_.is_modified_on_disk() ? resolve_conflict() : save_as(document_.path());
+  return document_.is_modified_on_disk() ? resolve_file_conflict() : save_as(document_.path());
 }
 
 /// Reloads the file if another program changed it. With unsaved edits, asks the user instead.
@@ -140,42 +140,44 @@ void MainWindow::check_for_external_change() {
   if (QApplication::activeModalWidget() != nullptr || !document_.is_modified_on_disk()) return;
   commit_pending_edits();
   if (!document_.is_modified()) return reload();
-  if (isActiveWindow() && prompted_fingerprint_ != document_.disk_fingerprint()) resolve_conflict();
+  if (isActiveWindow() && file_hash_at_last_conflict_prompt_ != document_.current_file_hash())
+    resolve_file_conflict();
 }
 
 /// Asks the user whether to reload, overwrite or save elsewhere. Returns true if it saved.
-bool MainWindow::resolve_conflict() {
-  prompted_fingerprint_ = document_.disk_fingerprint();
+bool MainWindow::resolve_file_conflict() {
+  file_hash_at_last_conflict_prompt_ = document_.current_file_hash();
   switch (ask_about_conflict()) {
-    case ConflictChoice::reload:
+    case FileConflictChoice::reload:
       reload();
       return false;
-    case ConflictChoice::save_as:
+    case FileConflictChoice::save_as:
       actions_["save-as"]->trigger();
       return !document_.is_modified();
-    case ConflictChoice::overwrite:
+    case FileConflictChoice::overwrite:
       return save_as(document_.path());
-    case ConflictChoice::cancel:
+    case FileConflictChoice::cancel:
       break;
   }
   return false;
 }
 
-MainWindow::ConflictChoice MainWindow::show_conflict_dialog() {
+MainWindow::FileConflictChoice MainWindow::show_conflict_dialog() {
   QMessageBox box(
       QMessageBox::Warning, tr("Changed by another program"),
       tr("%1 has been changed by another program, and differs from the design in this window.")
           .arg(document_.name()),
       QMessageBox::Cancel, this);
   box.setTextFormat(Qt::PlainText);
-  const std::map<QAbstractButton*, ConflictChoice> choices{
-      {box.addButton(tr("Reload"), QMessageBox::AcceptRole), ConflictChoice::reload},
-      {box.addButton(tr("Save as…"), QMessageBox::AcceptRole), ConflictChoice::save_as},
-      {box.addButton(tr("Overwrite"), QMessageBox::DestructiveRole), ConflictChoice::overwrite}};
+  const std::map<QAbstractButton*, FileConflictChoice> choices{
+      {box.addButton(tr("Reload"), QMessageBox::AcceptRole), FileConflictChoice::reload},
+      {box.addButton(tr("Save as…"), QMessageBox::AcceptRole), FileConflictChoice::save_as},
+      {box.addButton(tr("Overwrite"), QMessageBox::DestructiveRole),
+       FileConflictChoice::overwrite}};
   box.setDefaultButton(QMessageBox::Cancel);
   box.exec();
   const auto chosen = choices.find(box.clickedButton());
-  return chosen == choices.end() ? ConflictChoice::cancel : chosen->second;
+  return chosen == choices.end() ? FileConflictChoice::cancel : chosen->second;
 }
 
 void MainWindow::reload() {
@@ -211,20 +213,20 @@ void MainWindow::add_recent_file(const QString& path) {
 }
 
 void MainWindow::update_recent_files() {
-  if (recent_menu_ == nullptr) return;
-  recent_menu_->clear();
+  if (recent_files_menu_ == nullptr) return;
+  recent_files_menu_->clear();
   const QStringList paths = settings_.value("recent").toStringList();
   start_page_->set_recent_files(paths);
   for (const QString& path : paths) {
-    recent_menu_->addAction(QDir::toNativeSeparators(path), this, [this, path] {
+    recent_files_menu_->addAction(QDir::toNativeSeparators(path), this, [this, path] {
       if (confirm_discard_changes()) open(path);
     });
   }
-  recent_menu_->setEnabled(!recent_menu_->isEmpty());
+  recent_files_menu_->setEnabled(!recent_files_menu_->isEmpty());
 }
 
-bool MainWindow::offer_recoveries() {
-  for (const Recovery::Snapshot& snapshot : recovery_->orphaned_snapshots()) {
+bool MainWindow::offer_crash_recovery() {
+  for (const Recovery::Snapshot& snapshot : crash_recovery_->orphaned_snapshots()) {
     const QString name = snapshot.document_path.isEmpty() ? tr("a topology that was never saved")
                                                           : snapshot.document_path;
     const auto answer = QMessageBox::question(
@@ -234,10 +236,11 @@ bool MainWindow::offer_recoveries() {
         QMessageBox::Yes | QMessageBox::No | QMessageBox::Ignore);
     if (answer == QMessageBox::Ignore) continue;
     if (answer == QMessageBox::Yes) {
-      document_.open_unsaved(snapshot.text, snapshot.document_path, {}, snapshot.base_fingerprint);
-      recovery_->save_snapshot();
+      document_.open_text_as_modified(snapshot.text, snapshot.document_path, {},
+                                      snapshot.base_file_hash);
+      crash_recovery_->save_snapshot();
       Recovery::discard(snapshot);
-      if (document_.is_modified_on_disk()) resolve_conflict();
+      if (document_.is_modified_on_disk()) resolve_file_conflict();
       return true;
     }
     Recovery::discard(snapshot);
@@ -246,11 +249,11 @@ bool MainWindow::offer_recoveries() {
 }
 
 void MainWindow::closeEvent(QCloseEvent* event) {
-  if (!confirm_discard_exercises() || !confirm_discard_changes()) {
+  if (!confirm_discard_exercise_answers() || !confirm_discard_changes()) {
     event->ignore();
     return;
   }
-  results_page_->job().stop();
+  results_page_->job().stop_with_partial_result();
   playback_panel_->pause();
   settings_.setValue("geometry", saveGeometry());
   event->accept();
@@ -271,8 +274,8 @@ void MainWindow::dropEvent(QDropEvent* event) {
 void MainWindow::export_diagram(const QString& path) {
   try {
     const bool shows_result =
-        page_tabs_->currentWidget() == results_page_ && results_page_->drawing().isVisible();
-    save_diagram(shows_result ? results_page_->drawing().diagram() : *scene_, path,
+        page_tabs_->currentWidget() == results_page_ && results_page_->result_diagram().isVisible();
+    save_diagram(shows_result ? results_page_->result_diagram().diagram() : *scene_, path,
                  document_.name());
     show_status_message(tr("Saved."));
   } catch (const std::exception& error) {

@@ -23,56 +23,59 @@ constexpr double kMinPresentationTextScale = 1.5;
 
 }  // namespace
 
-void MainWindow::connect_lessons() {
+void MainWindow::connect_lesson_signals() {
   connect(lessons_page_, &LessonsPage::lesson_requested, this, &MainWindow::begin_lesson);
   connect(lessons_page_, &LessonsPage::open_file_requested, this,
           [this] { actions_.at("open")->trigger(); });
   lesson_flow_ = new LessonFlow(
       {*lesson_panel_, *results_page_, *compare_page_, *structure_panel_, *playback_panel_,
        document_, *scene_,
-       [this](const QString& yaml, const QString& name) { load_unsaved_copy(yaml, name); }},
+       [this](const QString& yaml, const QString& name) { open_yaml_as_unsaved_copy(yaml, name); }},
       this);
   connect(lesson_flow_, &LessonFlow::status_message, this, &MainWindow::show_status_message);
   connect(lesson_panel_, &LessonPanel::step_started, this, &MainWindow::resize_panels);
-  connect(&lesson_panel_->exercise_box(), &ExerciseBox::action_requested, this,
+  connect(&lesson_panel_->exercise_box(), &ExerciseBox::window_action_requested, this,
           [this](const QString& action_name) {
-            if (action_name != "undo" && scene_->selected_names().isEmpty())
+            if (action_name != "undo" && scene_->selected_names().isEmpty()) {
               return QToolTip::showText(QCursor::pos(), tr("Click a part of the drawing first."),
                                         lesson_panel_);
+            }
             actions_.at(action_name)->trigger();
           });
-  connect(lesson_panel_, &LessonPanel::finished, this, [this] {
+  connect(lesson_panel_, &LessonPanel::last_step_completed, this, [this] {
     playback_panel_->end_playback();
-    last_page_->show_progress(&lesson_panel_->progress());
-    central_stack_->setCurrentWidget(last_page_);
-    last_page_->setFocus();
+    lesson_score_page_->show_progress(&lesson_panel_->progress());
+    central_stack_->setCurrentWidget(lesson_score_page_);
+    lesson_score_page_->setFocus();
     update_status_bar();
   });
-  connect(last_page_, &LastPage::back_requested, this, [this] { show_page(Page::design); });
+  connect(lesson_score_page_, &LastPage::back_requested, this, [this] { show_page(Page::design); });
   const auto end_lesson = [this] {
-    if (confirm_discard_exercises()) lesson_panel_->end_lesson();
+    if (confirm_discard_exercise_answers()) lesson_panel_->end_lesson();
   };
-  connect(last_page_, &LastPage::end_requested, this, end_lesson);
-  connect(lesson_panel_, &LessonPanel::end_requested, this, end_lesson);
+  connect(lesson_score_page_, &LastPage::end_lesson_requested, this, end_lesson);
+  connect(lesson_panel_, &LessonPanel::end_lesson_requested, this, end_lesson);
   connect(&teacher_notes_task_, &BackgroundTask::failed, this,
           [this](const QString& message) { QMessageBox::warning(this, tr("Lesson"), message); });
-  connect(lesson_flow_, &LessonFlow::action_page_requested, this, [this](StepAction step_action) {
-    if (step_action == StepAction::inject_failures) return show_bottom_panel(BottomPanel::playback);
-    results_page_->show_view(ResultsPage::View::summary);
-    show_page(step_action == StepAction::simulate  ? Page::results
-              : step_action == StepAction::compare ? Page::compare
-                                                   : Page::design);
-  });
-  connect(lesson_panel_, &LessonPanel::ended, this, [this] {
-    last_page_->show_progress(nullptr);
+  connect(lesson_flow_, &LessonFlow::show_page_for_action_requested, this,
+          [this](StepAction step_action) {
+            if (step_action == StepAction::inject_failures)
+              return show_bottom_panel(BottomPanel::playback);
+            results_page_->show_view(ResultsPage::View::summary);
+            show_page(step_action == StepAction::simulate  ? Page::results
+                      : step_action == StepAction::compare ? Page::compare
+                                                           : Page::design);
+          });
+  connect(lesson_panel_, &LessonPanel::lesson_closed, this, [this] {
+    lesson_score_page_->show_progress(nullptr);
     for (const char* name : kLessonActions) actions_.at(name)->setEnabled(false);
     set_presentation_mode(false);
     playback_panel_->end_playback();
     structure_panel_->clear();
     compare_page_->restore_designs();
-    // Discard the class's edits to the lesson's topology without asking to save them.
+    // Discard the student's edits to the lesson's topology without asking to save them.
     if (document_.path().isEmpty()) document_.undo_stack().setClean();
-    if (!path_before_lesson_.isEmpty()) open(path_before_lesson_);
+    if (!document_path_before_lesson_.isEmpty()) open(document_path_before_lesson_);
     show_page(Page::lessons);
   });
 }
@@ -82,8 +85,8 @@ void MainWindow::begin_lesson(const QString& path) {
   if (confirm_discard_changes()) load_lesson(path);
 }
 
-bool MainWindow::confirm_discard_exercises() {
-  if (!lesson_panel_->is_active() || lesson_panel_->progress().is_saved) return true;
+bool MainWindow::confirm_discard_exercise_answers() {
+  if (!lesson_panel_->is_active() || lesson_panel_->progress().all_attempts_saved) return true;
   return QMessageBox::question(this, tr("Lesson"),
                                tr("Your exercises are neither saved nor handed in; the last page "
                                   "does that. End the lesson all the same?"),
@@ -99,13 +102,13 @@ bool MainWindow::load_lesson(const QString& path) {
     show_lesson_errors(path, to_qstring(error.what()));
     return false;
   }
-  if (!confirm_discard_exercises()) return false;
+  if (!confirm_discard_exercise_answers()) return false;
   if (!lesson_panel_->is_active()) {
-    path_before_lesson_ = document_.path();
+    document_path_before_lesson_ = document_.path();
     compare_page_->stash_designs();
   }
   lessons_page_->remember_lesson(lesson);
-  last_page_->show_progress(nullptr);
+  lesson_score_page_->show_progress(nullptr);
   for (const char* name : kLessonActions) actions_.at(name)->setEnabled(true);
   show_page(Page::design);
   set_presentation_mode(true);
@@ -135,7 +138,7 @@ void MainWindow::show_lesson_errors(const QString& path, const QString& errors) 
     QTimer::singleShot(0, this, [this, path] { load_lesson(path); });
 }
 
-bool MainWindow::exercise_has_editable_keys() const {
+bool MainWindow::exercise_allows_property_edits() const {
   return lesson_panel_ != nullptr && lesson_panel_->is_active() &&
          !lesson_panel_->step().goals.editable_keys.empty();
 }
@@ -154,10 +157,10 @@ void MainWindow::export_lesson_file(
 
 void MainWindow::make_lesson_actions() {
   const auto write_packed = [](const Lesson& lesson, const QString& path) {
-    report::write_output(to_utf8(path), pack_lesson(lesson));
+    report::write_output(to_utf8(path), to_self_contained_yaml(lesson));
   };
   const auto write_handout = [](const Lesson& lesson, const QString& path) {
-    save_sheet(lesson, report::make_handout(lesson, report::detect_language(lesson)), path);
+    save_lesson_sheet(lesson, report::make_handout(lesson, report::detect_language(lesson)), path);
   };
   const auto write_notes = [this](const Lesson& lesson, const QString& path) {
     teacher_notes_task_.start([this, lesson, path](const std::atomic<bool>& cancelled) {
@@ -165,7 +168,7 @@ void MainWindow::make_lesson_actions() {
           [this, lesson, path,
            sheet = report::make_teacher_notes(lesson, report::detect_language(lesson), cancelled)] {
             try {
-              save_sheet(lesson, sheet, path);
+              save_lesson_sheet(lesson, sheet, path);
             } catch (const std::exception& error) {
               Q_EMIT teacher_notes_task_.failed(translate_message(error.what()));
             }
@@ -198,9 +201,11 @@ void MainWindow::set_presentation_mode(bool enabled) {
   actions_["present"]->setChecked(enabled);
   // The results page has its own full-screen view; other pages only hide their controls.
   const bool is_fullscreen = central_stack_->currentWidget() == slide_view_;
-  if (enabled ? !is_presenting_ && page_tabs_->currentWidget() == results_page_ : is_fullscreen) {
+  if (enabled ? !is_in_presentation_mode_ && page_tabs_->currentWidget() == results_page_
+              : is_fullscreen) {
     if (enabled && !is_fullscreen) state_before_fullscreen_ = windowState();
-    central_stack_->setCurrentWidget(enabled ? static_cast<QWidget*>(slide_view_) : main_splitter_);
+    central_stack_->setCurrentWidget(enabled ? static_cast<QWidget*>(slide_view_)
+                                             : lesson_and_pages_splitter_);
     menuBar()->setVisible(!enabled);
     statusBar()->setVisible(!enabled);
     setWindowState(enabled ? state_before_fullscreen_ | Qt::WindowFullScreen
@@ -209,34 +214,36 @@ void MainWindow::set_presentation_mode(bool enabled) {
     if (enabled) slide_view_->setFocus();
     return;
   }
-  is_presenting_ = enabled;
-  for (QWidget* widget : std::initializer_list<QWidget*>{palette_, page_tabs_->cornerWidget(),
-                                                         page_tabs_->tabBar(), statusBar()}) {
+  is_in_presentation_mode_ = enabled;
+  for (QWidget* widget : std::initializer_list<QWidget*>{
+           component_palette_, page_tabs_->cornerWidget(), page_tabs_->tabBar(), statusBar()}) {
     widget->setVisible(!enabled);
   }
-  next_step_bar_->set_suppressed(enabled || playback_panel_->is_active());
+  next_step_bar_->set_suppressed(enabled || playback_panel_->is_in_playback_mode());
   playback_panel_->set_advanced_controls_visible(!enabled);
   results_page_->set_controls_visible(!enabled);
   compare_page_->set_controls_visible(!enabled);
   scene_->clearSelection();
-  set_text_size(text_size_percent_);
-  playback_panel_->is_active() ? show_bottom_panel(BottomPanel::playback) : close_bottom_panel();
-  view_->fit();
+  set_text_size_percent(text_size_percent_);
+  playback_panel_->is_in_playback_mode() ? show_bottom_panel(BottomPanel::playback)
+                                         : close_bottom_panel();
+  canvas_view_->zoom_to_fit_legibly();
 }
 
-void MainWindow::set_text_size(int percent) {
+void MainWindow::set_text_size_percent(int percent) {
   text_size_percent_ = percent;
   settings_.setValue("text-size", percent);
   for (const auto& [name, size_action] : actions_) {
     if (name.startsWith("text-size-"))
       size_action->setChecked(size_action->data().toInt() == percent);
   }
-  set_text_scale(std::max(percent / 100.0, is_presenting_ ? kMinPresentationTextScale : 1.0));
+  set_text_scale(
+      std::max(percent / 100.0, is_in_presentation_mode_ ? kMinPresentationTextScale : 1.0));
   for (QPushButton* const button : bottom_panel_buttons_)
     button->setFont(scaled_font(FontSize::caption));
   notify_appearance_changed(*this);
   resize_panels();
-  view_->refit();
+  canvas_view_->refit_if_auto_fit();
   QFont font = editor_->font();
   font.setPixelSize(scaled_px(12));
   editor_->setFont(font);

@@ -15,7 +15,7 @@ void MainWindow::update_problems_table() {
   problems_table_->setRowCount(static_cast<int>(diagnostics.size()));
   for (std::size_t i = 0; i < diagnostics.size(); ++i) {
     const int row = static_cast<int>(i);
-    const auto position = document_.loaded().source.position(diagnostics[i].span.begin);
+    const auto position = document_.load_result().source.position(diagnostics[i].span.begin);
     problems_table_->setItem(row, 0, make_cell(QString::number(position.line)));
     problems_table_->setItem(
         row, 1,
@@ -23,12 +23,12 @@ void MainWindow::update_problems_table() {
             translate_message(diagnostics[i].message) +
             (diagnostics[i].hint.empty() ? "" : "\n" + translate_message(diagnostics[i].hint))));
     constexpr std::size_t kMaxFixButtons = 50;
-    if (problems_.is_busy() || i >= kMaxFixButtons) {
+    if (problems_.is_searching_for_fixes() || i >= kMaxFixButtons) {
       problems_table_->removeCellWidget(row, 2);
       continue;
     }
     QPushButton* const button = make_button(ButtonRole::link);
-    button->setText(problems_.fix_label(i).replace("&", "&&"));
+    button->setText(problems_.fix_button_label(i).replace("&", "&&"));
     connect(button, &QPushButton::clicked, this, [this, i] { problems_.apply_fix(i); });
     problems_table_->setCellWidget(row, 2, button);
   }
@@ -43,7 +43,7 @@ void MainWindow::go_to_problem(std::size_t problem_index) {
   const SourceSpan span = problems_.diagnostics()[problem_index].span;
   show_side_tab(SideTab::text);
   editor_->select_span(span);
-  const KeyPath path = key_path_at(document_.loaded().root, span.begin);
+  const KeyPath path = key_path_at(document_.load_result().root, span.begin);
   if (path.size() > 1) {
     const QString name = (path[0] == "domains" ? "domain:" : "") + to_qstring(path[1]);
     scene_->select({name});
@@ -59,22 +59,24 @@ void MainWindow::update_outline() {
   if (outline_is_stale_) return;
   const Topology& topology = document_.displayed_topology();
   const QSignalBlocker blocker(outline_table_);
-  const YamlValue& root = document_.loaded().root;
+  const YamlValue& root = document_.load_result().root;
   struct OutlineRow {
     QString kind, name, related, element_name;
   };
   std::vector<OutlineRow> rows;
   for (const TopologyComponent& c : topology.components) {
     QStringList related;
-    for (const std::size_t d : c.domains) related << display_name(topology.components[d].name);
-    for (const std::size_t end : c.link_ends) related << to_qstring(topology.components[end].name);
+    for (const std::size_t d : c.failure_domains)
+      related << display_name(topology.components[d].name);
+    for (const std::size_t end : c.link_end_components)
+      related << to_qstring(topology.components[end].name);
     rows.push_back({c.kind == nullptr ? tr("component")
                                       : translate_message(c.kind->schema.name).replace('_', ' '),
                     display_name(c.name), related.join(", "), to_qstring(c.name)});
   }
   for (const TopologyGroup& g : topology.groups) {
     QStringList related;
-    for (const EntityRef ref : g.members) {
+    for (const ComponentOrGroupRef ref : g.members) {
       related << to_qstring(ref.is_group ? topology.groups[ref.index].name
                                          : topology.components[ref.index].name);
     }
@@ -91,7 +93,7 @@ void MainWindow::update_outline() {
     rows.push_back({tr("service"), to_qstring(s.name), related.join(" → "), to_qstring(s.name)});
   }
   for (const PlannedWork& w : topology.planned_work) {
-    // The element name stays empty: maintenance is edited in the form of the whole topology.
+    // An empty element name (last field) opens the topology's form, where planned work is edited.
     rows.push_back({tr("planned work"), to_qstring(w.name), to_qstring(w.target_names()), {}});
   }
   for (const TopologyAlert& a : topology.alerts) {
@@ -105,7 +107,7 @@ void MainWindow::update_outline() {
   }
   outline_table_->setRowCount(static_cast<int>(rows.size()));
   std::map<std::string, QStringList> problems_by_key;
-  for (const Diagnostic& d : document_.loaded().errors_or_warnings()) {
+  for (const Diagnostic& d : document_.load_result().errors_or_warnings()) {
     const KeyPath path = key_path_at(root, d.span.begin);
     if (path.size() > 1) problems_by_key[path[1]] << translate_message(d.message);
   }

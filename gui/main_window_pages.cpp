@@ -19,13 +19,13 @@ constexpr int kNarrowWindowWidth = 950;
 }  // namespace
 
 QWidget* MainWindow::make_design_page() {
-  view_ = new CanvasView(document_, *scene_);
+  canvas_view_ = new CanvasView(document_, *scene_);
   editor_ = new YamlEditor(document_);
   property_sheet_ = new PropertySheet(document_);
-  brief_form_ = new BriefForm(document_);
-  playback_panel_ = new PlaybackPanel(document_, *scene_, *view_);
+  short_property_form_ = new BriefForm(document_);
+  playback_panel_ = new PlaybackPanel(document_, *scene_, *canvas_view_);
   structure_panel_ = new StructurePanel(document_, *scene_);
-  palette_ = new Palette;
+  component_palette_ = new Palette;
   next_step_bar_ = new NextStepBar(document_, problems_);
   problems_table_ = make_table("problems", 3);
   outline_table_ = make_table("outline", 4);
@@ -38,7 +38,8 @@ QWidget* MainWindow::make_design_page() {
   side_tabs_ = new QTabWidget;
   side_tabs_->setDocumentMode(true);
   side_tabs_->setTabPosition(QTabWidget::South);
-  for (QWidget* tab : std::initializer_list<QWidget*>{brief_form_, property_sheet_, editor_})
+  for (QWidget* tab :
+       std::initializer_list<QWidget*>{short_property_form_, property_sheet_, editor_})
     side_tabs_->addTab(tab, {});
   bottom_panels_ = new QStackedWidget;
   for (QWidget* panel : std::initializer_list<QWidget*>{problems_table_, outline_table_,
@@ -49,37 +50,39 @@ QWidget* MainWindow::make_design_page() {
   column->setContentsMargins(0, 0, 0, 0);
   column->setSpacing(0);
   column->addWidget(next_step_bar_);
-  column->addWidget(view_, 1);
-  canvas_splitter_ = new QSplitter(Qt::Vertical);
-  canvas_splitter_->addWidget(canvas_area);
-  canvas_splitter_->addWidget(bottom_panels_);
-  canvas_splitter_->setStretchFactor(0, 1);
+  column->addWidget(canvas_view_, 1);
+  canvas_and_bottom_panel_splitter_ = new QSplitter(Qt::Vertical);
+  canvas_and_bottom_panel_splitter_->addWidget(canvas_area);
+  canvas_and_bottom_panel_splitter_->addWidget(bottom_panels_);
+  canvas_and_bottom_panel_splitter_->setStretchFactor(0, 1);
   bottom_panels_->setMinimumHeight(kControlHeight);  // otherwise large text squeezes the canvas
   bottom_panels_->hide();
-  design_splitter_ = new QSplitter(Qt::Horizontal);
-  design_splitter_->addWidget(palette_);
-  design_splitter_->addWidget(canvas_splitter_);
-  design_splitter_->addWidget(side_tabs_);
-  design_splitter_->setStretchFactor(1, 1);
-  return design_splitter_;
+  design_page_splitter_ = new QSplitter(Qt::Horizontal);
+  design_page_splitter_->addWidget(component_palette_);
+  design_page_splitter_->addWidget(canvas_and_bottom_panel_splitter_);
+  design_page_splitter_->addWidget(side_tabs_);
+  design_page_splitter_->setStretchFactor(1, 1);
+  return design_page_splitter_;
 }
 
 /// Sets the splitter sizes. If the window is narrow for its text size, the palette shows only
 /// icons, and opening a bottom panel hides the side tabs.
 void MainWindow::resize_panels() {
   is_narrow_ = width() < scaled_px(kNarrowWindowWidth);
-  side_tabs_->setVisible((!is_presenting_ || exercise_has_editable_keys()) &&
+  side_tabs_->setVisible((!is_in_presentation_mode_ || exercise_allows_property_edits()) &&
                          (!is_narrow_ || bottom_panels_->isHidden()));
   const int palette_width = scaled_px(is_narrow_ ? Palette::kIconOnlyWidth : 176);
   const int side_width = scaled_px(is_narrow_ ? 264 : 288);
-  palette_->setMinimumWidth(scaled_px(Palette::kIconOnlyWidth));
-  design_splitter_->setSizes(
+  component_palette_->setMinimumWidth(scaled_px(Palette::kIconOnlyWidth));
+  design_page_splitter_->setSizes(
       {palette_width,
        std::max(side_width, width() - palette_width - (side_tabs_->isHidden() ? 0 : side_width)),
        side_width});
-  const int panel_height = std::min(scaled_px(200), canvas_splitter_->height() / 2);
-  canvas_splitter_->setSizes({canvas_splitter_->height() - panel_height, panel_height});
-  main_splitter_->setSizes({2 * width() / 5, 3 * width() / 5});
+  const int panel_height =
+      std::min(scaled_px(200), canvas_and_bottom_panel_splitter_->height() / 2);
+  canvas_and_bottom_panel_splitter_->setSizes(
+      {canvas_and_bottom_panel_splitter_->height() - panel_height, panel_height});
+  lesson_and_pages_splitter_->setSizes({2 * width() / 5, 3 * width() / 5});
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event) {
@@ -87,7 +90,7 @@ void MainWindow::resizeEvent(QResizeEvent* event) {
   if (is_narrow_ != (width() < scaled_px(kNarrowWindowWidth))) resize_panels();
 }
 
-QWidget* MainWindow::make_corner_toolbar() {
+QWidget* MainWindow::make_tab_bar_corner_toolbar() {
   auto* corner = new QWidget;
   corner->setObjectName("tools");
   auto* row = new QHBoxLayout(corner);
@@ -101,7 +104,7 @@ QWidget* MainWindow::make_corner_toolbar() {
   run_button_ = make_button(ButtonRole::primary, "run");
   row->addSpacing(kSpacing);
   row->addWidget(run_button_);
-  retranslator_.add([this] { run_button_->setText(tr("Run")); });
+  retranslator_.add_text_setter([this] { run_button_->setText(tr("Run")); });
   connect(run_button_, &QPushButton::clicked, this, &MainWindow::run_simulation);
   return corner;
 }
@@ -128,14 +131,14 @@ void MainWindow::make_status_bar() {
 }
 
 void MainWindow::update_status_bar() {
-  const bool on_design_page =
-      central_stack_->currentWidget() == main_splitter_ && page_tabs_->currentIndex() == 0;
-  // "." and "," have no modifier, so bind them only in playback, not while a number is typed.
+  const bool on_design_page = central_stack_->currentWidget() == lesson_and_pages_splitter_ &&
+                              page_tabs_->currentIndex() == 0;
+  // The shortcuts "." and "," would swallow typed characters, so bind them only during playback.
   for (const auto& [name, key] : {std::pair("step", "."), {"back", ","}}) {
     const auto action = actions_.find(name);
     if (action == actions_.end()) continue;
     action->second->setShortcut(
-        QKeySequence(on_design_page && playback_panel_->is_active() ? key : ""));
+        QKeySequence(on_design_page && playback_panel_->is_in_playback_mode() ? key : ""));
   }
   const auto problem_count = static_cast<int>(problems_.diagnostics().size());
   const QStringList labels{
@@ -147,19 +150,19 @@ void MainWindow::update_status_bar() {
     button->setChecked(!bottom_panels_->isHidden() && bottom_panels_->currentIndex() == i);
     button->setVisible(on_design_page);
   }
-  const auto stacked_count = std::ranges::count_if(scene_->components(), [](const auto& c) {
-    return c.second->stack_top()->stacked_items().size() > 1;
+  const auto stacked_count = std::ranges::count_if(scene_->component_items(), [](const auto& c) {
+    return c.second->visible_item_of_stack()->stacked_items().size() > 1;
   });
   const QString stack_note = stacked_count == 0 ? QString()
                                                 : tr("%1 parts, %2 of them in stacks")
-                                                          .arg(scene_->components().size())
+                                                          .arg(scene_->component_items().size())
                                                           .arg(stacked_count) +
                                                       "    ";
-  const report::RunSummary* const summary =
+  const report::RunSummaryText* const summary =
       page_tabs_->currentWidget() == results_page_ ? results_page_->snapshot().summary() : nullptr;
-  zoom_label_->setText(on_design_page ? stack_note + format_share(view_->zoom())
-                       : summary != nullptr && main_splitter_->isVisible()
-                           ? tr("%1; ranges are 95 % sure").arg(to_qstring(summary->runs_text))
+  zoom_label_->setText(on_design_page ? stack_note + format_whole_percent(canvas_view_->zoom())
+                       : summary != nullptr && lesson_and_pages_splitter_->isVisible()
+                           ? tr("%1; ranges are 95 % sure").arg(to_qstring(summary->run_count_text))
                            : QString());
 }
 
@@ -169,7 +172,7 @@ void MainWindow::make_pages() {
   plan_page_ = new PlanPage(document_);
   lessons_page_ =
       new LessonsPage(RecentLessons(QFileInfo(settings_.fileName()).dir().filePath("lessons")));
-  last_page_ = new LastPage;
+  lesson_score_page_ = new LastPage;
   lesson_panel_ = new LessonPanel;
   lesson_panel_->hide();
   page_tabs_ = new QTabWidget;
@@ -178,19 +181,19 @@ void MainWindow::make_pages() {
   for (QWidget* page : std::initializer_list<QWidget*>{make_design_page(), results_page_,
                                                        compare_page_, plan_page_, lessons_page_})
     page_tabs_->addTab(page, {});
-  main_splitter_ = new QSplitter(Qt::Horizontal);
-  main_splitter_->addWidget(lesson_panel_);
-  main_splitter_->addWidget(page_tabs_);
-  main_splitter_->setStretchFactor(1, 1);
+  lesson_and_pages_splitter_ = new QSplitter(Qt::Horizontal);
+  lesson_and_pages_splitter_->addWidget(lesson_panel_);
+  lesson_and_pages_splitter_->addWidget(page_tabs_);
+  lesson_and_pages_splitter_->setStretchFactor(1, 1);
   start_page_ = new StartPage;
   slide_view_ = new SlideView;
   central_stack_ = new QStackedWidget;
-  for (QWidget* screen_widget :
-       std::initializer_list<QWidget*>{main_splitter_, start_page_, slide_view_, last_page_})
+  for (QWidget* screen_widget : std::initializer_list<QWidget*>{
+           lesson_and_pages_splitter_, start_page_, slide_view_, lesson_score_page_})
     central_stack_->addWidget(screen_widget);
   setCentralWidget(central_stack_);
   make_status_bar();
-  retranslator_.add([this] {
+  retranslator_.add_text_setter([this] {
     page_tabs_->setTabText(0, tr("Design"));
     page_tabs_->setTabText(1, tr("Results"));
     page_tabs_->setTabText(2, tr("Compare"));
@@ -204,58 +207,59 @@ void MainWindow::make_pages() {
     outline_table_->setHorizontalHeaderLabels(
         {tr("kind"), tr("name"), tr("in or with"), tr("state")});
     outline_table_->setAccessibleName(tr("Outline: everything there is, as a table"));
-    view_->setAccessibleName(tr("Canvas; the outline has the same as a table"));
+    canvas_view_->setAccessibleName(tr("Canvas; the outline has the same as a table"));
     update_problems_table();
     update_outline();
     update_title();
   });
-  connect_pages();
+  connect_page_signals();
 }
 
-void MainWindow::connect_pages() {
+void MainWindow::connect_page_signals() {
   connect(&document_, &Document::edit_rejected, this, [this](const QString& description) {
     show_status_message(
         tr("%1: the text as it is written does not allow it. Change it there.").arg(description));
   });
-  // The selection belonged to the previous document.
+  // Clear the selection when another document is opened.
   connect(&document_, &Document::opened, this, [this] {
     scene_->clearSelection();
     on_selection_changed({});
   });
   connect(scene_, &CanvasScene::selection_changed, this, &MainWindow::on_selection_changed);
-  connect(view_, &CanvasView::context_menu_requested, this, &MainWindow::show_context_menu);
-  connect(view_, &CanvasView::rename_requested, this, &MainWindow::prompt_rename);
-  connect(view_, &CanvasView::name_edited, this, &MainWindow::apply_rename);
+  connect(canvas_view_, &CanvasView::context_menu_requested, this, &MainWindow::show_context_menu);
+  connect(canvas_view_, &CanvasView::rename_requested, this, &MainWindow::prompt_rename);
+  connect(canvas_view_, &CanvasView::name_edited, this, &MainWindow::apply_rename);
   connect(property_sheet_, &PropertySheet::rename_requested, this, &MainWindow::prompt_rename);
-  connect(view_, &CanvasView::status_message, this, &MainWindow::show_status_message);
+  connect(canvas_view_, &CanvasView::status_message, this, &MainWindow::show_status_message);
   connect(results_page_, &ResultsPage::status_message, this, &MainWindow::show_status_message);
   connect(compare_page_, &ComparePage::status_message, this, &MainWindow::show_status_message);
   connect(plan_page_, &PlanPage::status_message, this, &MainWindow::show_status_message);
   connect(plan_page_, &PlanPage::open_design_requested, this,
           [this](const QString& yaml, const QString& name) {
-            if (confirm_discard_changes()) load_unsaved_copy(yaml, name);
+            if (confirm_discard_changes()) open_yaml_as_unsaved_copy(yaml, name);
           });
   connect(playback_panel_, &PlaybackPanel::status_message, this, &MainWindow::show_status_message);
   connect(structure_panel_, &StructurePanel::status_message, this,
           &MainWindow::show_status_message);
-  connect(palette_, &Palette::add_requested, this,
-          [this](const QString& kind) { view_->add_from_palette(kind); });
+  connect(component_palette_, &Palette::add_requested, this,
+          [this](const QString& kind) { canvas_view_->add_palette_entry_to_design(kind); });
   connect(problems_table_, &QTableWidget::cellActivated, this,
           [this](int row) { go_to_problem(static_cast<std::size_t>(row)); });
-  connect(brief_form_, &BriefForm::clone_requested, view_, &CanvasView::clone_selected);
-  connect(brief_form_, &BriefForm::what_if_requested, this,
+  connect(short_property_form_, &BriefForm::clone_requested, canvas_view_,
+          &CanvasView::clone_selected_for_redundancy);
+  connect(short_property_form_, &BriefForm::what_if_requested, this,
           [this](const QString& element, QPoint global_pos) {
             auto* menu = new QMenu(this);
             menu->setAttribute(Qt::WA_DeleteOnClose);
             add_what_if_actions(*menu, element);
             menu->popup(global_pos);
           });
-  connect(next_step_bar_, &NextStepBar::failure_rates_requested, this, [this] {
+  connect(next_step_bar_, &NextStepBar::review_failure_rates_requested, this, [this] {
     const auto& components = document_.displayed_topology().components;
     const auto server = std::ranges::find_if(components, [](const auto& c) {
       return c.is_network_node() && !c.failure_modes().empty();
     });
-    if (server != components.end()) view_->select_and_show(to_qstring(server->name));
+    if (server != components.end()) canvas_view_->select_and_show(to_qstring(server->name));
     show_side_tab(SideTab::brief);
   });
   connect(results_page_, &ResultsPage::snapshot_changed, this, [this] {
@@ -264,7 +268,7 @@ void MainWindow::connect_pages() {
   });
   connect(slide_view_, &SlideView::exit_requested, this, [this] { set_presentation_mode(false); });
   connect(page_tabs_, &QTabWidget::currentChanged, this, &MainWindow::update_status_bar);
-  connect(view_, &DiagramView::zoom_changed, this, &MainWindow::update_status_bar);
+  connect(canvas_view_, &DiagramView::zoom_changed, this, &MainWindow::update_status_bar);
   connect(
       start_page_, &StartPage::forget_file_requested, this,
       [this](const QString& path) {
@@ -278,9 +282,9 @@ void MainWindow::connect_pages() {
     if (is_syncing_selection_ || row < 0 || outline_table_->item(row, 1) == nullptr) return;
     const QString name = outline_table_->item(row, 1)->data(Qt::UserRole).toString();
     is_syncing_selection_ = true;
-    view_->select_and_show(name);
+    canvas_view_->select_and_show(name);
     property_sheet_->show_element(name);
-    brief_form_->set_selection({name});
+    short_property_form_->set_selection({name});
     is_syncing_selection_ = false;
   });
   connect(outline_table_, &QTableWidget::cellActivated, this, [this](int row) {
@@ -288,16 +292,17 @@ void MainWindow::connect_pages() {
   });
   connect(lessons_page_, &LessonsPage::open_topology_requested, this,
           &MainWindow::open_library_topology);
-  connect(lessons_page_, &LessonsPage::compare_topology_requested, this,
-          [this](const QString& name) {
-            compare_page_->add_file(to_qstring(library_path(name.toStdString())));
-            show_page(Page::compare);
-          });
+  connect(
+      lessons_page_, &LessonsPage::compare_topology_requested, this, [this](const QString& name) {
+        compare_page_->add_design_from_file(to_qstring(library_topology_path(name.toStdString())));
+        show_page(Page::compare);
+      });
   connect(playback_panel_, &PlaybackPanel::active_changed, this, [this](bool active) {
     update_outline();
     update_status_bar();
-    next_step_bar_->set_suppressed(active || is_presenting_);
-    if (is_presenting_) active ? show_bottom_panel(BottomPanel::playback) : close_bottom_panel();
+    next_step_bar_->set_suppressed(active || is_in_presentation_mode_);
+    if (is_in_presentation_mode_)
+      active ? show_bottom_panel(BottomPanel::playback) : close_bottom_panel();
   });
   connect(start_page_, &StartPage::action_requested, this,
           [this](const QString& name) { actions_.at(name)->trigger(); });
@@ -306,7 +311,7 @@ void MainWindow::connect_pages() {
   connect(start_page_, &StartPage::open_file_requested, this, [this](const QString& path) {
     if (confirm_discard_changes()) open(path);
   });
-  connect_lessons();
+  connect_lesson_signals();
 }
 
 }  // namespace nines::gui

@@ -20,15 +20,15 @@ static_assert(Simulation::Options{}.horizon_s == kYear_s, "as `nines run`");
 namespace {
 
 template <class LoadedType>
-std::shared_ptr<const LoadedType> make_loaded_or_throw(nines::LoadResult loaded) {
+std::shared_ptr<const LoadedType> compile_or_throw(nines::LoadResult loaded) {
   std::string diagnostics = format_diagnostics(loaded.errors_or_warnings(), loaded.source);
   if (!loaded.topology) throw std::runtime_error(diagnostics);
   loaded.topology->system();  // compile now, so that errors are thrown on loading
   return std::make_shared<LoadedType>(LoadedType{loaded.topology, std::move(diagnostics)});
 }
 
-Results simulate_with_options(const PreparedTopology& topology, const Simulation::Options& options,
-                              Sampling sampling) {
+Results simulate_with_options(const LazilyCompiledTopology& topology,
+                              const Simulation::Options& options, Sampling sampling) {
   Campaign campaign = default_campaign(topology);
   campaign.sampling = sampling;
   campaign.runs = options.runs;
@@ -37,12 +37,12 @@ Results simulate_with_options(const PreparedTopology& topology, const Simulation
   campaign.confidence = options.confidence;
   campaign.threads = options.threads;
   campaign.steady_state = options.steady_state;
-  const RunResult result = simulate(topology, campaign);
+  const CampaignResult result = simulate(topology, campaign);
   Results results;
   results.runs = result.outcome.summary.runs;
   for (const NamedEstimate& named : flatten_estimates(result.estimates)) {
-    results.figures[named.subject][named.measure] = {named.estimate.value, named.estimate.low,
-                                                     named.estimate.high};
+    results.figures[named.service_or_group][named.measure] = {
+        named.estimate.value, named.estimate.low, named.estimate.high};
   }
   return results;
 }
@@ -52,17 +52,16 @@ Results simulate_with_options(const PreparedTopology& topology, const Simulation
 Simulation::Simulation(std::shared_ptr<const Loaded> loaded) : loaded_(std::move(loaded)) {}
 
 Simulation::Simulation(const std::string& path_or_name)
-    : loaded_(
-          make_loaded_or_throw<Loaded>(load_topology_file(resolve_topology_path(path_or_name)))) {}
+    : loaded_(compile_or_throw<Loaded>(load_topology_file(resolve_topology_path(path_or_name)))) {}
 
 Simulation Simulation::from_text(const std::string& text, const std::string& name) {
-  return Simulation(make_loaded_or_throw<Loaded>(load_topology(name, text, {})));
+  return Simulation(compile_or_throw<Loaded>(load_topology(name, text, {})));
 }
 
 const std::string& Simulation::warnings() const { return loaded_->warnings; }
 
 Results Simulation::run(const Options& options) const {
-  return simulate_with_options(*loaded_->topology, options, Sampling::fixed);
+  return simulate_with_options(*loaded_->topology, options, Sampling::fixed_run_count);
 }
 
 Results Simulation::run_as_needed(const Options& options) const {

@@ -23,7 +23,7 @@ class [[gnu::visibility("default")]] Results {
   /// Estimates by service or group name ("" for the whole topology), then by measure. The measures
   /// are those of `nines run --csv`, such as "availability" and "downtime_per_year_s".
   std::map<std::string, std::map<std::string, Range>> figures;
-  std::uint64_t runs = 0;  ///< number of simulated runs
+  std::uint64_t runs = 0;
 
   /// Returns one estimate. Throws std::out_of_range, listing the valid names, if it does not exist.
   const Range& at(const std::string& subject, const std::string& figure) const;
@@ -50,8 +50,8 @@ class [[gnu::visibility("default")]] Simulation {
   /// std::invalid_argument if an option is invalid.
   Results run(const Options& options) const;
   Results run() const { return run(Options{}); }
-  /// Simulates as `nines run` does by default: up to `options.runs` plain runs, then rare-event
-  /// sampling. Use it for designs whose outages are too rare for plain runs.
+  /// Simulates as `nines run` does by default: up to `options.runs` plain Monte Carlo runs, then
+  /// rare-event sampling. Use it for designs whose outages are too rare for plain Monte Carlo.
   Results run_as_needed(const Options& options) const;
   Results run_as_needed() const { return run_as_needed(Options{}); }
 

@@ -87,7 +87,7 @@ endif()
 
 nines_test(engine_tests LABEL engine
   SOURCES engine/run/event_queue_test.cpp engine/random/random_test.cpp
-    engine/contract/builder_test.cpp engine/contract/evaluations_test.cpp
+    engine/contract/builder_test.cpp engine/contract/signal_functions_test.cpp
     engine/contract/failure_modes_test.cpp engine/contract/fluid_levels_test.cpp
     engine/contract/full_model_test.cpp engine/contract/reactions_test.cpp
     engine/base/cores_test.cpp engine/run/fluids_test.cpp engine/statistics/statistics_test.cpp
@@ -113,7 +113,7 @@ nines_test(models_tests LABEL models
     models/mechanisms/empty_primary_test.cpp models/mechanisms/experiment_test.cpp
     models/mechanisms/failover_test.cpp models/generated/failover_invariants_test.cpp
     models/generated/replication_invariants_test.cpp models/generated/topology_invariants_test.cpp
-    models/mechanisms/quorum_data_test.cpp models/mechanisms/hosts_test.cpp
+    models/mechanisms/quorum_durability_test.cpp models/mechanisms/hosts_test.cpp
     models/compiled/load_test.cpp models/mechanisms/replacement_test.cpp
     models/mechanisms/missed_writes_test.cpp models/compiled/network_test.cpp
     models/mechanisms/overload_test.cpp
@@ -228,7 +228,7 @@ if(NINES_GUI)
   add_executable(gui_tests gui/results/classroom_test.cpp gui/canvas/draw_test.cpp
     gui/document/file_on_disk_test.cpp
     gui/forms/keyboard_test.cpp gui/korean_test.cpp gui/lessons/lesson_test.cpp
-    gui/style/text_fit_test.cpp gui/main.cpp gui/results/meeting_test.cpp gui/plan/plan_test.cpp
+    gui/style/text_fit_test.cpp gui/main.cpp gui/results/design_review_test.cpp gui/plan/plan_test.cpp
     gui/robustness_test.cpp
     gui/results/run_test.cpp gui/snapshot_test.cpp)
   target_link_libraries(gui_tests PRIVATE nines_driver nines_test_paths nlohmann_json::nlohmann_json)

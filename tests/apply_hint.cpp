@@ -50,16 +50,16 @@ std::vector<std::string> split_top_level(const std::string& text,
   return parts;
 }
 
-class HintApplier {
+class DiagnosticHintApplier {
  public:
-  HintApplier(const SourceText& source, const Diagnostic& diagnostic)
-      : source_(source), span_(diagnostic.span), hint_(diagnostic.hint) {
+  DiagnosticHintApplier(const SourceText& source, const Diagnostic& diagnostic)
+      : source_(source), diagnostic_span_(diagnostic.span), hint_(diagnostic.hint) {
     Diagnostics ignored;
     root_ = parse_yaml(source, ignored);
-    visit(root_, nullptr, 0);
+    collect_map_entries(root_, nullptr, 0);
   }
 
-  std::vector<std::string> edited_texts() {
+  std::vector<std::string> source_text_per_suggestion() {
     std::smatch match;
     if (std::regex_match(hint_, match, std::regex("did you mean '(.*)'\\?"))) {
       return {replace_span(quote_like_original(match[1]))};
@@ -74,7 +74,7 @@ class HintApplier {
     if (std::regex_match(hint_, match, std::regex("begin with '(.*)' and see `.*`"))) {
       return {replace_span(match[1].str() + "\n")};
     }
-    if (hint_ == "leave it out") return {apply_edits(source_.text(), {{span_, ""}})};
+    if (hint_ == "leave it out") return {apply_edits(source_.text(), {{diagnostic_span_, ""}})};
     if (!hint_.starts_with("write ")) return {};
     // Drop the explanation that follows the suggested text.
     const std::string suggestion = split_top_level(hint_.substr(6), {"; ", ", if ", ", as "})[0];
@@ -91,33 +91,34 @@ class HintApplier {
   }
 
  private:
-  /// Walks the YAML tree to fill `entries_` and to find `enclosing_map_`, where new keys go.
-  void visit(const YamlValue& node, const MapEntry* entry, std::size_t depth) {
-    if (node.kind == YamlValue::Kind::map && node.span.begin <= span_.begin &&
-        span_.begin <= node.span.end) {
+  /// Walks the YAML tree to fill `all_map_entries_` and find `enclosing_map_`, where new keys go.
+  void collect_map_entries(const YamlValue& node, const MapEntry* entry, std::size_t depth) {
+    if (node.kind == YamlValue::Kind::map && node.span.begin <= diagnostic_span_.begin &&
+        diagnostic_span_.begin <= node.span.end) {
       enclosing_map_ = &node;
     }
     for (const MapEntry& child : node.entries) {
-      entries_.push_back({depth, entry == nullptr ? "" : entry->key.text, &child});
-      visit(child.value, &child, depth + 1);
+      all_map_entries_.push_back({depth, entry == nullptr ? "" : entry->key.text, &child});
+      collect_map_entries(child.value, &child, depth + 1);
       // A diagnostic on a named element points at its name, but new keys go in the element's map.
       static const std::set<std::string> kSectionsWithoutElements{"objectives", "costs", "plan",
                                                                   "sweep"};
       if (depth == 1 && entry != nullptr && kSectionsWithoutElements.count(entry->key.text) == 0 &&
-          child.key.span.begin == span_.begin && child.value.kind == YamlValue::Kind::map) {
+          child.key.span.begin == diagnostic_span_.begin &&
+          child.value.kind == YamlValue::Kind::map) {
         enclosing_map_ = &child.value;
       }
     }
-    for (const YamlValue& item : node.items) visit(item, entry, depth + 1);
+    for (const YamlValue& item : node.items) collect_map_entries(item, entry, depth + 1);
   }
 
   std::string replace_span(const std::string& text) const {
-    return apply_edits(source_.text(), {{span_, text}});
+    return apply_edits(source_.text(), {{diagnostic_span_, text}});
   }
 
   /// Returns `name`, in double quotes if the text that it replaces is quoted.
   std::string quote_like_original(const std::string& name) const {
-    return source_.text_at(span_).starts_with('"') ? "\"" + name + "\"" : name;
+    return source_.text_at(diagnostic_span_).starts_with('"') ? "\"" + name + "\"" : name;
   }
 
   std::optional<std::string> apply_suggestion(const std::string& text,
@@ -128,37 +129,38 @@ class HintApplier {
     }
     static const std::regex key_value_pattern("([a-z_0-9-]+): (.*)");
     static const std::regex entry_pattern("[\"a-zA-Z_]+:[^]*");
-    const std::string underlined(source_.text_at(span_));
+    const std::string underlined(source_.text_at(diagnostic_span_));
     if (!std::regex_match(text, match, key_value_pattern) ||
         (target.empty() && std::regex_match(underlined, entry_pattern))) {
       return replace_span(text);
     }
-    const std::vector<const YamlValue*> maps = find_target_maps(target);
+    const std::vector<const YamlValue*> maps = find_yaml_maps_named_by(target);
     if (maps.empty()) return std::nullopt;
     std::vector<Edit> edits;
     for (const std::string& assignment : split_top_level(text, {" and "})) {
       if (!std::regex_match(assignment, match, key_value_pattern)) return std::nullopt;
-      for (const YamlValue* map : maps) edits.push_back(set_key_edit(*map, match[1], match[2]));
+      for (const YamlValue* map : maps)
+        edits.push_back(make_set_key_edit(*map, match[1], match[2]));
     }
     return apply_edits(source_.text(), edits);
   }
 
   /// Returns the maps meant by a hint's phrase, such as "service 's'", "a failure mode" or "it".
-  std::vector<const YamlValue*> find_target_maps(const std::string& target) const {
+  std::vector<const YamlValue*> find_yaml_maps_named_by(const std::string& target) const {
     if (target.empty() || target == "it") return {enclosing_map_};
     std::smatch match;
     std::vector<const YamlValue*> maps;
     if (target == "the topology" || target == "the study") {
       maps.push_back(&root_);
     } else if (target == "a failure mode") {
-      for (const IndexedEntry& candidate : entries_) {
+      for (const NestedMapEntry& candidate : all_map_entries_) {
         if (candidate.parent_key == "failures" && maps.empty())
           maps.push_back(&candidate.entry->value);
       }
     } else if (const YamlValue* section = root_.find(target); section != nullptr) {
       maps.push_back(section);
     } else if (std::regex_match(target, match, std::regex("[a-z ]+ '(.*)'"))) {
-      for (const IndexedEntry& candidate : entries_) {
+      for (const NestedMapEntry& candidate : all_map_entries_) {
         std::string problem;
         const std::vector<std::string> names =
             expand_name_range(candidate.entry->key.text, problem);
@@ -170,7 +172,8 @@ class HintApplier {
     return maps;
   }
 
-  Edit set_key_edit(const YamlValue& map, const std::string& key, const std::string& value) const {
+  Edit make_set_key_edit(const YamlValue& map, const std::string& key,
+                         const std::string& value) const {
     if (const YamlValue* old_value = map.find(key)) return {old_value->span, value};
     const std::uint32_t begin = map.span.begin;
     if (source_.text()[begin] == '{') {
@@ -181,28 +184,28 @@ class HintApplier {
     return {{begin, begin}, key + ": " + value + "\n" + indent};
   }
 
-  struct IndexedEntry {
+  struct NestedMapEntry {
     std::size_t depth;
     std::string parent_key;
     const MapEntry* entry;
   };
 
   const SourceText& source_;
-  SourceSpan span_;
+  SourceSpan diagnostic_span_;
   std::string hint_;
   YamlValue root_;
   const YamlValue* enclosing_map_ = &root_;
-  std::vector<IndexedEntry> entries_;
+  std::vector<NestedMapEntry> all_map_entries_;
 };
 
 }  // namespace
 
 std::vector<std::string> apply_hint(const SourceText& source, const Diagnostic& diagnostic) {
-  return HintApplier(source, diagnostic).edited_texts();
+  return DiagnosticHintApplier(source, diagnostic).source_text_per_suggestion();
 }
 
-std::string check_hint(const SourceText& source, const Diagnostic& diagnostic,
-                       const Validator& validate) {
+std::string explain_hint_failure(const SourceText& source, const Diagnostic& diagnostic,
+                                 const Validator& validate) {
   const std::vector<std::string> texts = apply_hint(source, diagnostic);
   if (texts.empty()) return "offers nothing to type";
   // Allow new errors if the hint gives only a key without its value, or only a file's first line.

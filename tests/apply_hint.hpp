@@ -18,7 +18,7 @@ using Validator = std::function<std::vector<Diagnostic>(const std::string& text)
 
 /// Returns "" if applying the hint fixes `diagnostic`. Otherwise returns the reason: the hint
 /// suggests no edit, the diagnostic remains, or the edit causes a new diagnostic.
-std::string check_hint(const SourceText& source, const Diagnostic& diagnostic,
-                       const Validator& validate);
+std::string explain_hint_failure(const SourceText& source, const Diagnostic& diagnostic,
+                                 const Validator& validate);
 
 }  // namespace nines::test

@@ -39,7 +39,7 @@ inline std::vector<std::string> code_blocks(const std::filesystem::path& path,
   return blocks;
 }
 
-inline bool is_study(const std::string& block) { return block.starts_with("nines-study:"); }
-inline bool is_lesson(const std::string& block) { return block.starts_with("nines-lesson:"); }
+inline bool is_study_yaml(const std::string& block) { return block.starts_with("nines-study:"); }
+inline bool is_lesson_yaml(const std::string& block) { return block.starts_with("nines-lesson:"); }
 
 }  // namespace nines::test

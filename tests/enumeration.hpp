@@ -21,7 +21,7 @@ inline double enumerated_availability(const System& system, std::size_t service 
   for (std::size_t c = 0; c < model.components.size(); ++c) {
     const Component& component = model.components[c];
     if (component.mode_count == 0) continue;
-    const Mode& mode = model.modes[component.first_mode];
+    const FailureMode& mode = model.failure_modes[component.first_mode];
     const double mttf_s = model.distribution(mode.lifetime).mean();
     const double mttr_s = model.distribution(mode.repair_time).mean();
     failing.push_back({ComponentId(static_cast<std::uint32_t>(c)), mttr_s / (mttf_s + mttr_s)});

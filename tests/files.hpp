@@ -20,7 +20,7 @@ inline std::string file_contents(const std::filesystem::path& path) {
 }
 
 /// Returns the sorted stems of the YAML files in `folder`, except support files named `_*`.
-inline std::vector<std::string> yaml_files(const std::filesystem::path& folder) {
+inline std::vector<std::string> yaml_file_stems(const std::filesystem::path& folder) {
   std::vector<std::string> names;
   for (const auto& entry : std::filesystem::directory_iterator(folder)) {
     const std::string name = entry.path().stem().string();
@@ -31,7 +31,8 @@ inline std::vector<std::string> yaml_files(const std::filesystem::path& folder) 
 }
 
 /// Returns a valid name for a parameterized test: "cold-spare" becomes "cold_spare".
-inline std::string test_name(const testing::TestParamInfo<std::string>& param_info) {
+inline std::string sanitized_test_param_name(
+    const testing::TestParamInfo<std::string>& param_info) {
   std::string name = param_info.param;
   std::replace(name.begin(), name.end(), '-', '_');
   return name;

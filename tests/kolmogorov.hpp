@@ -36,7 +36,7 @@ inline double ks_distance(const std::vector<double>& a, const std::vector<double
 
 /// Returns the KS distance that samples of sizes n and m from one distribution exceed with
 /// probability p. Uses Smirnov's limit: sqrt(-ln(p / 2) / 2) * sqrt((n + m) / (n m)).
-inline double ks_critical(std::size_t n, std::size_t m, double p) {
+inline double ks_critical_value(std::size_t n, std::size_t m, double p) {
   const auto a = static_cast<double>(n);
   const auto b = static_cast<double>(m);
   return std::sqrt(-0.5 * std::log(0.5 * p)) * std::sqrt((a + b) / (a * b));

@@ -19,19 +19,20 @@
 namespace nines::test {
 
 struct CommandResult {
-  int code = -1;
-  std::string out;
-  std::string err;
+  int exit_code = -1;
+  std::string stdout_text;
+  std::string stderr_text;
 };
 
-inline CommandResult nines(const std::string& arguments) {
+inline CommandResult run_nines_cli(const std::string& arguments) {
   static int call_count = 0;
   const std::filesystem::path base =
       std::filesystem::path(testing::TempDir()) /
       ("nines-cli-" + std::to_string(getpid()) + "-" + std::to_string(++call_count));
   const std::string out = base.string() + ".out", err = base.string() + ".err";
   const int status = std::system(
-      (nines_program() + " " + arguments + " >" + out + " 2>" + err + " </dev/null").c_str());
+      (nines_executable_path() + " " + arguments + " >" + out + " 2>" + err + " </dev/null")
+          .c_str());
   CommandResult result{WIFEXITED(status) ? WEXITSTATUS(status) : -1, file_contents(out),
                        file_contents(err)};
   std::filesystem::remove(out);
@@ -46,12 +47,11 @@ inline std::filesystem::path write_temp_file(const std::string& name, const std:
   return path;
 }
 
-/// Signals `nines` via `kill_commands` ($p: its pid). Returns {seconds until it exits, exit code}.
-inline std::pair<double, int> time_to_stop(const std::string& arguments,
-                                           const std::string& kill_commands,
-                                           const std::string& stdout_path = "/dev/null",
-                                           double delay_s = 0.5) {
-  const std::string script = nines_program() + " " + arguments + " >" + stdout_path +
+/// Runs nines, then the shell `kill_commands` ($p: its pid). Returns {seconds to exit, exit code}.
+inline std::pair<double, int> measure_exit_after_signal(
+    const std::string& arguments, const std::string& kill_commands,
+    const std::string& stdout_path = "/dev/null", double delay_s = 0.5) {
+  const std::string script = nines_executable_path() + " " + arguments + " >" + stdout_path +
                              " 2>/dev/null & p=$!; sleep " + std::to_string(delay_s) +
                              "; b=$(date +%s%N); " + kill_commands +
                              " wait $p; c=$?; e=$(date +%s%N); echo $(((e - b) / 1000000)) $c";

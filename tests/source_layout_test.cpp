@@ -39,7 +39,7 @@ std::vector<std::string> read_lines(const fs::path& path) {
   return out;
 }
 
-int layer_of(const std::string& path) {
+int layer_index_of(const std::string& path) {
   for (std::size_t i = 0; i < kLayers.size(); ++i) {
     if (path.starts_with(std::string(kLayers[i]) + "/")) return static_cast<int>(i);
   }
@@ -57,10 +57,11 @@ TEST(Layers, IncludeOnlyTheSameOrLowerLayers) {
         if (!std::regex_search(line, match, include)) continue;
         ++checked;
         const std::string included = match[1];
-        EXPECT_LE(layer_of(included), layer_of(relative)) << relative << " climbs to " << included;
+        EXPECT_LE(layer_index_of(included), layer_index_of(relative))
+            << relative << " climbs to " << included;
         EXPECT_FALSE(included.starts_with("tests/")) << relative << " includes " << included;
         if (included.starts_with("Q") || included.find("Qt") == 0) {
-          EXPECT_EQ(layer_of(relative), 4) << relative << " includes Qt";
+          EXPECT_EQ(layer_index_of(relative), 4) << relative << " includes Qt";
         }
         if (included.starts_with("yaml-cpp")) {
           EXPECT_EQ(relative, "topologies/language/reader.cpp") << "includes " << included;
@@ -77,7 +78,7 @@ TEST(Layers, IncludeOnlyTheSameOrLowerLayers) {
 
 /// Returns the first two directories of `path`, such as "studies/report", or just "gui" for a file
 /// directly in a layer.
-std::string folder_of(const std::string& path) {
+std::string module_folder_of(const std::string& path) {
   const std::size_t first = path.find('/');
   const std::size_t second = path.find('/', first + 1);
   return path.substr(0, second == std::string::npos ? first : second);
@@ -89,11 +90,12 @@ TEST(Folders, HaveNoIncludeCycles) {
   std::map<std::string, std::set<std::string>> includes;
   for (const char* layer : kLayers) {
     for (const fs::path& path : source_files(layer)) {
-      const std::string folder = folder_of(fs::relative(path, kSourceRoot).string());
+      const std::string folder = module_folder_of(fs::relative(path, kSourceRoot).string());
       std::set<std::string>& dependencies = includes[folder];
       for (const std::string& line : read_lines(path)) {
         std::smatch match;
-        if (std::regex_search(line, match, include)) dependencies.insert(folder_of(match[1]));
+        if (std::regex_search(line, match, include))
+          dependencies.insert(module_folder_of(match[1]));
       }
       dependencies.erase(folder);
       EXPECT_FALSE(folder.starts_with("gui") && dependencies.contains("studies/cli")) << path;
@@ -158,7 +160,7 @@ TEST(GuiTests, UseNoQTestAssertions) {
   EXPECT_GT(checked, 3u);
 }
 
-TEST(Library, EveryTopologyHasAnIntroductoryComment) {
+TEST(TopologyLibraryFiles, EveryTopologyHasAnIntroductoryComment) {
   std::size_t count = 0;
   for (const auto& entry : fs::directory_iterator(kSourceRoot / "topologies/library")) {
     if (entry.path().extension() != ".yaml") continue;
@@ -190,7 +192,7 @@ std::string function_name_at(const std::vector<std::string>& text, std::size_t l
 TEST(SizeLimits, HoldForFilesAndFunctions) {
   // These functions are flat tables or switches, which would be no clearer if split.
   const std::set<std::string> exempt{"service_measures", "group_measures", "make_study_schema",
-                                     "parse_call"};
+                                     "parse_distribution_call"};
   std::size_t checked = 0;
   for (const char* folder : {"models", "topologies", "studies"}) {
     for (const fs::path& path : source_files(folder)) {

@@ -52,7 +52,7 @@ class ByteReader {
     throw_corrupt();
   }
   /// Reads an item count. Throws if it exceeds the bytes left, since each item takes at least one.
-  std::size_t read_length() {
+  std::size_t read_item_count() {
     const std::uint64_t value = read_varint();
     if (value > bytes_.size()) throw_corrupt();
     return static_cast<std::size_t>(value);
@@ -68,7 +68,7 @@ class ByteReader {
     return std::bit_cast<float>(bits);
   }
   std::string read_string() {
-    const std::size_t length = read_length();
+    const std::size_t length = read_item_count();
     std::string value(bytes_.substr(0, length));
     bytes_.remove_prefix(length);
     return value;

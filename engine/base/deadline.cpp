@@ -4,8 +4,9 @@
 
 namespace nines {
 
-Deadline::Deadline(const std::atomic<bool>* interrupted, std::optional<double> limit_s)
-    : interrupted_(interrupted) {
+CancellationWatchdog::CancellationWatchdog(const std::atomic<bool>* interrupted,
+                                           std::optional<double> limit_s)
+    : interrupt_flag_(interrupted) {
   using Clock = std::chrono::steady_clock;
   constexpr double kMaxLimit_s = 1e9;  // avoids overflowing the clock's 64-bit nanoseconds
   if (limit_s) {
@@ -14,25 +15,25 @@ Deadline::Deadline(const std::atomic<bool>* interrupted, std::optional<double> l
   }
   poll_thread_ = std::thread([this] {
     std::unique_lock lock(mutex_);
-    while (!cancelled_ && !finished_cv_.wait_for(lock, std::chrono::milliseconds(10),
-                                                 [this] { return finished_; })) {
+    while (!cancelled_ && !shutdown_cv_.wait_for(lock, std::chrono::milliseconds(10),
+                                                 [this] { return is_shutting_down_; })) {
       poll();
     }
   });
 }
 
-Deadline::~Deadline() {
+CancellationWatchdog::~CancellationWatchdog() {
   {
     const std::lock_guard lock(mutex_);
-    finished_ = true;
+    is_shutting_down_ = true;
   }
-  finished_cv_.notify_one();
+  shutdown_cv_.notify_one();
   poll_thread_.join();
 }
 
-void Deadline::poll() {
+void CancellationWatchdog::poll() {
   Reason cause = Reason::none;
-  if (interrupted_ != nullptr && interrupted_->load()) {
+  if (interrupt_flag_ != nullptr && interrupt_flag_->load()) {
     cause = Reason::interrupt;
   } else if (expiry_ && std::chrono::steady_clock::now() >= *expiry_) {
     cause = Reason::time_limit;

@@ -11,16 +11,16 @@
 
 namespace nines {
 
-/// Polls both conditions every 10 ms on its own thread, and sets the `cancelled()` flag.
-class Deadline {
+/// Polls the interrupt flag and the time limit every 10 ms on its own thread; sets `cancelled()`.
+class CancellationWatchdog {
  public:
   enum class Reason : std::uint8_t { none, time_limit, interrupt };
 
   /// `interrupted` may be null, and `limit_s` may be empty.
-  Deadline(const std::atomic<bool>* interrupted, std::optional<double> limit_s);
-  ~Deadline();
-  Deadline(const Deadline&) = delete;
-  Deadline& operator=(const Deadline&) = delete;
+  CancellationWatchdog(const std::atomic<bool>* interrupted, std::optional<double> limit_s);
+  ~CancellationWatchdog();
+  CancellationWatchdog(const CancellationWatchdog&) = delete;
+  CancellationWatchdog& operator=(const CancellationWatchdog&) = delete;
 
   const std::atomic<bool>& cancelled() const { return cancelled_; }
   /// Sets the `cancelled()` flag without changing `reason()`.
@@ -30,13 +30,13 @@ class Deadline {
  private:
   void poll();
 
-  const std::atomic<bool>* interrupted_;
+  const std::atomic<bool>* interrupt_flag_;
   std::optional<std::chrono::steady_clock::time_point> expiry_;
   std::atomic<bool> cancelled_ = false;
   std::atomic<Reason> reason_ = Reason::none;
   std::mutex mutex_;
-  std::condition_variable finished_cv_;
-  bool finished_ = false;
+  std::condition_variable shutdown_cv_;
+  bool is_shutting_down_ = false;
   std::thread poll_thread_;
 };
 

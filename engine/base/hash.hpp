@@ -1,4 +1,4 @@
-// Hashes that are identical on every machine and build. They key random streams and stored inputs.
+// Hashes for naming random streams and identifying inputs; the same on every machine and build.
 #pragma once
 
 #include <bit>

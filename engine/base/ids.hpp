@@ -1,4 +1,4 @@
-// Typed indices into a model's tables, so that a ModeId cannot be passed as a CellId.
+// Typed indices into a model's tables, so that a TimerId cannot be passed as a VariableId.
 //
 // This folder holds small, independent utilities that every layer uses.
 #pragma once
@@ -11,13 +11,13 @@
 namespace nines {
 
 enum class DistributionId : std::uint32_t {};
-enum class ModeId : std::uint32_t {};  ///< a failure mode; its slot has the same index
+enum class FailureModeId : std::uint32_t {};  ///< equal to the mode's EventSourceId
 enum class ComponentId : std::uint32_t {};
-enum class SlotId : std::uint32_t {};  ///< the pending event of a mode, restart or timer
+enum class EventSourceId : std::uint32_t {};  ///< a failure mode, component restart or timer
 enum class SignalId : std::uint32_t {};
-enum class CellId : std::uint32_t {};
+enum class VariableId : std::uint32_t {};
 enum class FluidId : std::uint32_t {};
-enum class EvaluationId : std::uint32_t {};
+enum class SignalFunctionId : std::uint32_t {};
 enum class MeasureId : std::uint32_t {};
 enum class ReactionId : std::uint32_t {};
 enum class TimerId : std::uint32_t {};

@@ -28,10 +28,14 @@ std::uint32_t combine_surrogates(std::uint32_t high, std::uint32_t low) {
 enum class ByteOrder : unsigned char { not_utf16, little_endian, big_endian };
 ByteOrder detect_byte_order(std::string_view bytes) {
   if (bytes.size() < 2 || bytes.size() % 2 != 0) return ByteOrder::not_utf16;
-  const auto a = static_cast<unsigned char>(bytes[0]);
-  const auto b = static_cast<unsigned char>(bytes[1]);
-  if ((a == 0xFF && b == 0xFE) || (a != 0 && a < 0x80 && b == 0)) return ByteOrder::little_endian;
-  if ((a == 0xFE && b == 0xFF) || (a == 0 && b != 0 && b < 0x80)) return ByteOrder::big_endian;
+  const auto first_byte = static_cast<unsigned char>(bytes[0]);
+  const auto second_byte = static_cast<unsigned char>(bytes[1]);
+  if ((first_byte == 0xFF && second_byte == 0xFE) ||
+      (first_byte != 0 && first_byte < 0x80 && second_byte == 0))
+    return ByteOrder::little_endian;
+  if ((first_byte == 0xFE && second_byte == 0xFF) ||
+      (first_byte == 0 && second_byte != 0 && second_byte < 0x80))
+    return ByteOrder::big_endian;
   return ByteOrder::not_utf16;
 }
 

@@ -23,7 +23,7 @@ std::string shell_quote_path(std::string_view path);
 /// The normalised contents of a file or pipe.
 struct TextFile {
   std::string text;
-  std::size_t size_bytes = 0;  ///< if this exceeds `max_bytes`, `text` is empty
+  std::size_t size_bytes = 0;  ///< `text` is empty if this exceeds the limit of `read_text_file`
 };
 /// Reads `path` ("-" is stdin). Throws std::runtime_error with the path and the system's message.
 TextFile read_text_file(const std::string& path, std::size_t max_bytes);

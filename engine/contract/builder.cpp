@@ -19,17 +19,17 @@ Id next_id(const std::vector<T>& table) {
   return Id(static_cast<std::uint32_t>(table.size()));
 }
 
-/// Groups (owner, item) pairs into one list per owner, keeping their order.
+/// Groups (key, item) pairs into one list per key, keeping their order.
 template <class T>
-JaggedArray<T> group_by_owner(std::size_t owner_count,
-                              const std::vector<std::pair<std::size_t, T>>& pairs) {
+JaggedArray<T> group_by_key(std::size_t key_count,
+                            const std::vector<std::pair<std::size_t, T>>& pairs) {
   JaggedArray<T> result;
-  result.offsets.assign(owner_count + 1, 0);
+  result.offsets.assign(key_count + 1, 0);
   for (const auto& pair : pairs) ++result.offsets[pair.first + 1];
-  for (std::size_t i = 0; i < owner_count; ++i) result.offsets[i + 1] += result.offsets[i];
+  for (std::size_t i = 0; i < key_count; ++i) result.offsets[i + 1] += result.offsets[i];
   result.items.resize(pairs.size());
   std::vector<std::uint32_t> cursor(result.offsets.begin(), result.offsets.end() - 1);
-  for (const auto& [owner, item] : pairs) result.items[cursor[owner]++] = item;
+  for (const auto& [key, item] : pairs) result.items[cursor[key]++] = item;
   return result;
 }
 
@@ -38,14 +38,14 @@ JaggedArray<T> group_by_owner(std::size_t owner_count,
 DistributionId ModelBuilder::add_distribution(DistributionPtr distribution) {
   CHECK(distribution != nullptr, "a null law");
   const auto id = next_id<DistributionId>(model_.distributions);
-  if (distribution_filter_) distribution = distribution_filter_(std::move(distribution));
+  if (distribution_transform_) distribution = distribution_transform_(std::move(distribution));
   model_.distributions.push_back(std::move(distribution));
   return id;
 }
 
-void ModelBuilder::set_dispatcher(DistributionId distribution, ReactionId dispatcher) {
-  model_.dispatchers.resize(model_.distributions.size(), kNone<ReactionId>);
-  model_.dispatchers[index(distribution)] = dispatcher;
+void ModelBuilder::set_timer_dispatcher(DistributionId distribution, ReactionId dispatcher) {
+  model_.dispatcher_by_distribution.resize(model_.distributions.size(), kNone<ReactionId>);
+  model_.dispatcher_by_distribution[index(distribution)] = dispatcher;
 }
 
 SignalId ModelBuilder::add_signal(Signal::Kind kind, std::size_t source_index, std::string name,
@@ -56,15 +56,15 @@ SignalId ModelBuilder::add_signal(Signal::Kind kind, std::size_t source_index, s
   return id;
 }
 
-ComponentId ModelBuilder::add_component(std::string name, std::vector<ModeSpec> modes,
+ComponentId ModelBuilder::add_component(std::string name, std::vector<FailureModeSpec> modes,
                                         DistributionPtr restart_time) {
   const auto id = next_id<ComponentId>(model_.components);
   Component component;
-  component.first_mode = static_cast<std::uint32_t>(model_.modes.size());
+  component.first_mode = static_cast<std::uint32_t>(model_.failure_modes.size());
   component.mode_count = static_cast<std::uint32_t>(modes.size());
-  component.signal = add_signal(Signal::Kind::component, model_.components.size(), name);
-  for (ModeSpec& spec : modes) {
-    Mode mode;
+  component.up_signal = add_signal(Signal::Kind::component, model_.components.size(), name);
+  for (FailureModeSpec& spec : modes) {
+    FailureMode mode;
     mode.name = name + "/" + spec.name;
     mode.cause_category =
         add_cause_category(spec.cause_category.empty() ? spec.name : spec.cause_category);
@@ -76,8 +76,8 @@ ComponentId ModelBuilder::add_component(std::string name, std::vector<ModeSpec> 
     mode.repair_start = spec.repair_start;
     mode.initial_age_s = spec.initial_age_s;
     mode.is_root_cause = spec.is_root_cause;
-    mode.keeps_age = spec.keeps_age;
-    model_.modes.push_back(std::move(mode));
+    mode.keeps_age_after_repair = spec.keeps_age_after_repair;
+    model_.failure_modes.push_back(std::move(mode));
   }
   if (restart_time) {
     component.restart_time = add_distribution(std::move(restart_time));
@@ -89,22 +89,22 @@ ComponentId ModelBuilder::add_component(std::string name, std::vector<ModeSpec> 
 }
 
 SignalId ModelBuilder::up_signal(ComponentId id) const {
-  return model_.components[index(id)].signal;
+  return model_.components[index(id)].up_signal;
 }
 
-ModeId ModelBuilder::mode(ComponentId id, std::size_t i) const {
+FailureModeId ModelBuilder::failure_mode(ComponentId id, std::size_t i) const {
   const Component& component = model_.components[index(id)];
   CHECK(i < component.mode_count, "{} has {} modes, asked for number {}", component.name,
         component.mode_count, i);
-  return ModeId(component.first_mode + static_cast<std::uint32_t>(i));
+  return FailureModeId(component.first_mode + static_cast<std::uint32_t>(i));
 }
 
-SignalId ModelBuilder::working_signal(ModeId id) {
-  Mode& mode = model_.modes[index(id)];
-  if (mode.signal == kNone<SignalId>) {
-    mode.signal = add_signal(Signal::Kind::mode, index(id), mode.name);
+SignalId ModelBuilder::not_failed_signal(FailureModeId id) {
+  FailureMode& mode = model_.failure_modes[index(id)];
+  if (mode.not_failed_signal == kNone<SignalId>) {
+    mode.not_failed_signal = add_signal(Signal::Kind::mode, index(id), mode.name);
   }
-  return mode.signal;
+  return mode.not_failed_signal;
 }
 
 SignalId ModelBuilder::add_gate(std::string name, std::int32_t threshold,
@@ -112,9 +112,9 @@ SignalId ModelBuilder::add_gate(std::string name, std::int32_t threshold,
   Gate gate;
   gate.threshold = threshold;
   gate.inputs = std::move(inputs);
-  gate.signal = add_signal(Signal::Kind::gate, model_.gates.size(), std::move(name));
+  gate.output_signal = add_signal(Signal::Kind::gate, model_.gates.size(), std::move(name));
   model_.gates.push_back(std::move(gate));
-  return model_.gates.back().signal;
+  return model_.gates.back().output_signal;
 }
 
 SignalId ModelBuilder::add_gate(std::string name, std::int32_t threshold,
@@ -133,72 +133,74 @@ SignalId ModelBuilder::any_of(std::string name, const std::vector<SignalId>& inp
   return inputs.size() == 1 ? inputs.front() : add_gate(std::move(name), 1, inputs);
 }
 
-CellId ModelBuilder::add_cell(CellSpec spec) {
+VariableId ModelBuilder::add_variable(VariableSpec spec) {
   CHECK(spec.min <= spec.initial_value && spec.initial_value <= spec.max,
         "cell {}: {} outside {}..{}", spec.name, spec.initial_value, spec.min, spec.max);
-  model_.cells.push_back({std::move(spec.name),
-                          spec.min,
-                          spec.max,
-                          spec.initial_value,
-                          {},
-                          std::move(spec.mode_by_value)});
-  return CellId(static_cast<std::uint32_t>(model_.cells.size() - 1));
+  model_.variables.push_back({std::move(spec.name),
+                              spec.min,
+                              spec.max,
+                              spec.initial_value,
+                              {},
+                              std::move(spec.failure_mode_by_value)});
+  return VariableId(static_cast<std::uint32_t>(model_.variables.size() - 1));
 }
 
-SignalId ModelBuilder::find_or_add_flag(CellId id, std::optional<int> required_value,
-                                        std::string name) {
-  Cell& cell = model_.cells[index(id)];
-  for (const Cell::Flag& existing : cell.flags) {
+SignalId ModelBuilder::find_or_add_flag_signal(VariableId id, std::optional<int> required_value,
+                                               std::string name) {
+  StateVariable& variable = model_.variables[index(id)];
+  for (const StateVariable::FlagSignal& existing : variable.flag_signals) {
     if (existing.required_value == required_value) return existing.signal;
   }
-  cell.flags.push_back(
-      {add_signal(Signal::Kind::flag, index(id), std::move(name), cell.flags.size()),
+  variable.flag_signals.push_back(
+      {add_signal(Signal::Kind::flag, index(id), std::move(name), variable.flag_signals.size()),
        required_value});
-  return cell.flags.back().signal;
+  return variable.flag_signals.back().signal;
 }
 
-SignalId ModelBuilder::nonzero_signal(CellId id) {
-  return find_or_add_flag(id, std::nullopt, model_.cells[index(id)].name);
+SignalId ModelBuilder::nonzero_signal(VariableId id) {
+  return find_or_add_flag_signal(id, std::nullopt, model_.variables[index(id)].name);
 }
 
-SignalId ModelBuilder::equals_signal(CellId id, int value) {
-  return find_or_add_flag(id, value, fmt::format("{}={}", model_.cells[index(id)].name, value));
+SignalId ModelBuilder::equals_signal(VariableId id, int value) {
+  return find_or_add_flag_signal(id, value,
+                                 fmt::format("{}={}", model_.variables[index(id)].name, value));
 }
 
-CellId ModelBuilder::cell_of_flag(SignalId flag) const {
+VariableId ModelBuilder::variable_tested_by(SignalId flag) const {
   const Signal& signal = model_.signals[index(flag)];
   CHECK(signal.kind == Signal::Kind::flag, "{} is no flag", signal.name);
-  return CellId(signal.source_index);
+  return VariableId(signal.producer_index);
 }
 
-std::vector<SignalId> ModelBuilder::add_evaluation(EvaluationSpec spec) {
-  const std::size_t source_index = model_.evaluations.size();
+std::vector<SignalId> ModelBuilder::add_signal_function(SignalFunctionSpec spec) {
+  const std::size_t source_index = model_.signal_functions.size();
   for (const SignalId input : spec.inputs) {
     CHECK(index(input) < model_.signals.size(), "evaluation {} reads a dangling signal", spec.name);
   }
-  Evaluation evaluation{std::move(spec.name),
-                        std::move(spec.inputs),
-                        {},
-                        spec.number_count,
-                        std::move(spec.function)};
+  SignalFunction function{std::move(spec.name),
+                          std::move(spec.inputs),
+                          {},
+                          spec.numeric_output_count,
+                          std::move(spec.compute)};
   for (std::string& output : spec.output_names) {
-    evaluation.outputs.push_back(add_signal(Signal::Kind::evaluation, source_index,
-                                            std::move(output), evaluation.outputs.size()));
+    function.outputs.push_back(add_signal(Signal::Kind::signal_function, source_index,
+                                          std::move(output), function.outputs.size()));
   }
-  model_.evaluations.push_back(std::move(evaluation));
-  return model_.evaluations.back().outputs;
+  model_.signal_functions.push_back(std::move(function));
+  return model_.signal_functions.back().outputs;
 }
 
-EvaluationId ModelBuilder::last_evaluation() const {
-  return EvaluationId(static_cast<std::uint32_t>(model_.evaluations.size() - 1));
+SignalFunctionId ModelBuilder::last_added_signal_function() const {
+  return SignalFunctionId(static_cast<std::uint32_t>(model_.signal_functions.size() - 1));
 }
 
 FluidId ModelBuilder::add_fluid(FluidSpec spec) {
   CHECK(spec.min_level <= spec.initial_level && spec.initial_level <= spec.max_level,
         "fluid {}: {} outside {}..{}", spec.name, spec.initial_level, spec.min_level,
         spec.max_level);
-  model_.fluids.push_back({std::move(spec.name), spec.min_level, spec.max_level, spec.window});
-  initial_levels_.push_back(spec.initial_level);
+  model_.fluids.push_back(
+      {std::move(spec.name), spec.min_level, spec.max_level, spec.inflow_window});
+  initial_fluid_levels_.push_back(spec.initial_level);
   return FluidId(static_cast<std::uint32_t>(model_.fluids.size() - 1));
 }
 
@@ -212,7 +214,7 @@ MeasureId ModelBuilder::add_measure(std::string name) {
   return MeasureId(static_cast<std::uint32_t>(model_.measure_names.size() - 1));
 }
 
-void ModelBuilder::observe(SignalId id) { model_.signals[index(id)].is_observed = true; }
+void ModelBuilder::mark_observed(SignalId id) { model_.signals[index(id)].is_observed = true; }
 
 TimerId ModelBuilder::add_timer(std::string name, std::string description) {
   const auto id = next_id<TimerId>(model_.timers);
@@ -222,8 +224,8 @@ TimerId ModelBuilder::add_timer(std::string name, std::string description) {
   return id;
 }
 
-void ModelBuilder::mark_spontaneous(TimerId timer, const std::string& category) {
-  model_.timers[index(timer)].is_spontaneous = true;
+void ModelBuilder::mark_as_root_cause(TimerId timer, const std::string& category) {
+  model_.timers[index(timer)].is_root_cause = true;
   set_cause_category(timer, this->add_cause_category(category));
 }
 
@@ -250,8 +252,8 @@ ReactionId ModelBuilder::add_reaction(std::string name, std::unique_ptr<const Re
   return id;
 }
 
-void ModelBuilder::mark_controlled(ComponentId id) {
-  model_.components[index(id)].is_controlled = true;
+void ModelBuilder::allow_reaction_control(ComponentId id) {
+  model_.components[index(id)].allows_reaction_control = true;
 }
 
 std::shared_ptr<const Model> ModelBuilder::build() {
@@ -273,82 +275,84 @@ std::shared_ptr<const Model> ModelBuilder::build() {
                                            it->second, name));
     }
   };
-  for (const Mode& mode : m.modes) claim_stream(mode.random_stream, mode.name);
+  for (const FailureMode& mode : m.failure_modes) claim_stream(mode.random_stream, mode.name);
   for (const ComponentId id : m.restartable_components) {
     const std::string name = m.components[index(id)].name + "#restart";
-    m.restart_streams.push_back(stable_hash(name));
-    claim_stream(m.restart_streams.back(), name);
+    m.restart_random_streams.push_back(stable_hash(name));
+    claim_stream(m.restart_random_streams.back(), name);
   }
   for (const Timer& timer : m.timers) claim_stream(timer.random_stream, timer.name);
   for (const auto& reaction : m.reactions) claim_stream(reaction.random_stream, reaction.name);
 
   for (std::size_t i = 0; i < m.restartable_components.size(); ++i) {
-    m.components[index(m.restartable_components[i])].restart_slot =
-        SlotId(static_cast<std::uint32_t>(m.modes.size() + i));
+    m.components[index(m.restartable_components[i])].restart_source =
+        EventSourceId(static_cast<std::uint32_t>(m.failure_modes.size() + i));
   }
 
   // Link signals to their readers. A gate may read only earlier signals, which rules out cycles.
   std::vector<std::pair<std::size_t, Signal::GateLink>> links;
   for (std::size_t g = 0; g < m.gates.size(); ++g) {
     for (const Gate::Input& input : m.gates[g].inputs) {
-      CHECK(input.weight > 0, "gate {}: weight {}", m.signals[index(m.gates[g].signal)].name,
+      CHECK(input.weight > 0, "gate {}: weight {}", m.signals[index(m.gates[g].output_signal)].name,
             input.weight);
-      if (index(input.signal) >= index(m.gates[g].signal)) {
+      if (index(input.signal) >= index(m.gates[g].output_signal)) {
         throw std::invalid_argument(
             fmt::format("gate '{}' reads a signal that is not made before it",
-                        m.signals[index(m.gates[g].signal)].name));
+                        m.signals[index(m.gates[g].output_signal)].name));
       }
       links.push_back({index(input.signal), {static_cast<std::uint32_t>(g), input.weight}});
     }
   }
-  m.gate_links = group_by_owner(m.signals.size(), links);
+  m.reader_gates_by_signal = group_by_key(m.signals.size(), links);
 
   std::vector<std::pair<std::size_t, ReactionId>> by_signal;
   std::vector<std::pair<std::size_t, ReactionId>> by_mode;
-  std::vector<std::pair<std::size_t, ReactionId>> by_cell;
-  std::vector<std::pair<std::size_t, ReactionId>> by_evaluation;
+  std::vector<std::pair<std::size_t, ReactionId>> by_variable;
+  std::vector<std::pair<std::size_t, ReactionId>> by_function;
   for (std::size_t r = 0; r < m.reactions.size(); ++r) {
     const auto id = ReactionId(static_cast<std::uint32_t>(r));
     for (const SignalId signal : reaction_watches_[r].signals) {
       CHECK(index(signal) < m.signals.size(), "{} watches a dangling signal", m.reactions[r].name);
       by_signal.push_back({index(signal), id});
     }
-    for (const ModeId mode : reaction_watches_[r].modes) {
-      CHECK(index(mode) < m.modes.size(), "{} watches a dangling mode", m.reactions[r].name);
+    for (const FailureModeId mode : reaction_watches_[r].failure_modes) {
+      CHECK(index(mode) < m.failure_modes.size(), "{} watches a dangling mode",
+            m.reactions[r].name);
       by_mode.push_back({index(mode), id});
     }
-    for (const CellId cell : reaction_watches_[r].cells) by_cell.push_back({index(cell), id});
-    for (const EvaluationId e : reaction_watches_[r].evaluations)
-      by_evaluation.push_back({index(e), id});
+    for (const VariableId variable : reaction_watches_[r].variables)
+      by_variable.push_back({index(variable), id});
+    for (const SignalFunctionId e : reaction_watches_[r].signal_functions)
+      by_function.push_back({index(e), id});
   }
-  m.signal_watchers = group_by_owner(m.signals.size(), by_signal);
-  m.mode_watchers = group_by_owner(m.modes.size(), by_mode);
-  m.cell_watchers = group_by_owner(m.cells.size(), by_cell);
-  m.number_watchers = group_by_owner(m.evaluations.size(), by_evaluation);
+  m.signal_watchers = group_by_key(m.signals.size(), by_signal);
+  m.mode_watchers = group_by_key(m.failure_modes.size(), by_mode);
+  m.variable_watchers = group_by_key(m.variables.size(), by_variable);
+  m.numeric_output_watchers = group_by_key(m.signal_functions.size(), by_function);
 
-  std::vector<std::pair<std::size_t, Signal::PatternBit>> bits;
-  for (std::size_t e = 0; e < m.evaluations.size(); ++e) {
-    const std::vector<SignalId>& inputs = m.evaluations[e].inputs;
+  std::vector<std::pair<std::size_t, Signal::FunctionLink>> function_links;
+  for (std::size_t e = 0; e < m.signal_functions.size(); ++e) {
+    const std::vector<SignalId>& inputs = m.signal_functions[e].inputs;
     for (std::size_t i = 0; i < inputs.size(); ++i) {
-      bits.push_back(
+      function_links.push_back(
           {index(inputs[i]), {static_cast<std::uint32_t>(e), static_cast<std::uint32_t>(i)}});
     }
   }
-  m.pattern_bits = group_by_owner(m.signals.size(), bits);
+  m.reader_functions_by_signal = group_by_key(m.signals.size(), function_links);
 
   // Initial state: all components up and new.
   State& s = m.initial_state;
-  s.mode_failed.assign(m.modes.size(), 0);
-  s.down_counts.assign(m.components.size(), 0);
+  s.mode_failed.assign(m.failure_modes.size(), 0);
+  s.down_reason_counts.assign(m.components.size(), 0);
   s.is_restarting.assign(m.components.size(), 0);
-  s.operating_speeds.assign(m.components.size(), 1.0);
-  for (const Cell& cell : m.cells) s.cells.push_back(cell.initial_value);
-  s.slots.assign(m.slot_count(), Slot{});
-  s.slot_speeds.assign(m.slot_count(), 1.0);
-  s.timers.assign(m.slot_count() - m.modes.size(), TimerState{});
+  s.aging_speeds.assign(m.components.size(), 1.0);
+  for (const StateVariable& variable : m.variables) s.variables.push_back(variable.initial_value);
+  s.scheduled_events.assign(m.event_source_count(), ScheduledEvent{});
+  s.clock_speeds.assign(m.event_source_count(), 1.0);
+  s.timers.assign(m.event_source_count() - m.failure_modes.size(), TimerProvenance{});
   for (std::size_t f = 0; f < m.fluids.size(); ++f) {
     FluidState fluid;
-    fluid.level = initial_levels_[f];
+    fluid.level = initial_fluid_levels_[f];
     s.fluids.push_back(fluid);
     s.inflow_histories.emplace_back();
   }
@@ -361,28 +365,29 @@ std::shared_ptr<const Model> ModelBuilder::build() {
         s.signal_values[i] = 1;
         break;
       case Signal::Kind::flag:
-        s.signal_values[i] = m.cells[signal.source_index].flags[signal.sub_index].is_true_for(
-            s.cells[signal.source_index]);
+        s.signal_values[i] =
+            m.variables[signal.producer_index].flag_signals[signal.output_index].is_true_for(
+                s.variables[signal.producer_index]);
         break;
       case Signal::Kind::gate: {
         std::int32_t sum = 0;
-        for (const Gate::Input& input : m.gates[signal.source_index].inputs) {
+        for (const Gate::Input& input : m.gates[signal.producer_index].inputs) {
           if (s.signal_values[index(input.signal)] != 0) sum += input.weight;
         }
-        s.gate_sums.push_back(sum);
-        s.signal_values[i] = sum >= m.gates[signal.source_index].threshold;
+        s.gate_input_sums.push_back(sum);
+        s.signal_values[i] = sum >= m.gates[signal.producer_index].threshold;
         break;
       }
-      case Signal::Kind::evaluation: {
-        const Evaluation& evaluation = m.evaluations[signal.source_index];
-        if (signal.sub_index > 0) break;  // the first output computes all of them
-        std::vector<std::uint8_t> outputs(evaluation.outputs.size());
-        std::vector<double> numbers(evaluation.number_count);
-        const auto pattern =
-            input_pattern(evaluation, [&](SignalId id) { return s.signal_values[index(id)] != 0; });
-        evaluation.function(pattern.data(), outputs.data(), numbers.data());
+      case Signal::Kind::signal_function: {
+        const SignalFunction& function = m.signal_functions[signal.producer_index];
+        if (signal.output_index > 0) break;  // the function was evaluated at its first output
+        std::vector<std::uint8_t> outputs(function.outputs.size());
+        std::vector<double> numbers(function.numeric_output_count);
+        const auto input_bits =
+            pack_input_bits(function, [&](SignalId id) { return s.signal_values[index(id)] != 0; });
+        function.compute(input_bits.data(), outputs.data(), numbers.data());
         for (std::size_t k = 0; k < outputs.size(); ++k) {
-          s.signal_values[index(evaluation.outputs[k])] = outputs[k];
+          s.signal_values[index(function.outputs[k])] = outputs[k];
         }
         break;
       }
@@ -391,25 +396,25 @@ std::shared_ptr<const Model> ModelBuilder::build() {
   return std::make_shared<const Model>(std::move(model_));
 }
 
-std::string Model::slot_name(SlotId slot) const {
-  const std::size_t i = index(slot);
-  if (i < modes.size()) return modes[i].name;
-  if (i < modes.size() + restartable_components.size()) {
-    return components[index(restartable_components[i - modes.size()])].name + "#restart";
+std::string Model::event_source_name(EventSourceId source) const {
+  const std::size_t i = index(source);
+  if (i < failure_modes.size()) return failure_modes[i].name;
+  if (i < failure_modes.size() + restartable_components.size()) {
+    return components[index(restartable_components[i - failure_modes.size()])].name + "#restart";
   }
-  return timers[i - modes.size() - restartable_components.size()].name;
+  return timers[i - failure_modes.size() - restartable_components.size()].name;
 }
 
-std::uint32_t Model::cause_category_of(SlotId slot) const {
-  const std::size_t i = index(slot);
-  if (i < modes.size()) return modes[i].cause_category;
-  const std::size_t first = modes.size() + restartable_components.size();
+std::uint32_t Model::cause_category_of(EventSourceId source) const {
+  const std::size_t i = index(source);
+  if (i < failure_modes.size()) return failure_modes[i].cause_category;
+  const std::size_t first = failure_modes.size() + restartable_components.size();
   return i < first || i >= first + timers.size() ? 0 : timers[i - first].cause_category;
 }
 
-double Model::events_per_s() const {
+double Model::expected_events_per_s() const {
   double rate = 0.0;
-  for (const Mode& mode : modes) {
+  for (const FailureMode& mode : failure_modes) {
     const double cycle_s =
         distribution(mode.lifetime).mean() + distribution(mode.repair_time).mean();
     if (std::isfinite(cycle_s) && cycle_s > 0) rate += 2.0 / cycle_s;
@@ -418,11 +423,11 @@ double Model::events_per_s() const {
 }
 
 bool Model::is_independent_renewal(const Component& component) const {
-  return !component.is_controlled && component.mode_count == 1 &&
+  return !component.allows_reaction_control && component.mode_count == 1 &&
          component.restart_time == kNone<DistributionId> &&
-         modes[component.first_mode].repair_start == RepairStart::immediate &&
-         !modes[component.first_mode].keeps_age &&
-         !distribution(modes[component.first_mode].repair_time).follows_calendar();
+         failure_modes[component.first_mode].repair_start == RepairStart::immediate &&
+         !failure_modes[component.first_mode].keeps_age_after_repair &&
+         !distribution(failure_modes[component.first_mode].repair_time).depends_on_start_time();
 }
 
 }  // namespace nines

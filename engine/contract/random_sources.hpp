@@ -1,5 +1,6 @@
-// Random sources: the random times and choices of a reaction. Rare-event sampling forces each one,
-// or adds its possible harm to the confidence interval. Failure modes need no declaration.
+// Declares a reaction's random times and choices. Rare-event sampling either forces their rare
+// outcomes or widens the confidence interval by their possible impact, such as downtime. Failure
+// modes need no declaration.
 #pragma once
 
 #include <string>
@@ -9,48 +10,48 @@
 
 namespace nines {
 
-/// Filled in by `Reaction::declare_randomness`. Warnings print each name after that of the group or
-/// component: "manual failover". A reaction that draws nothing sets `is_deterministic`.
-struct RandomSources {
-  /// A random time whose long tail may prolong an outage or other harm.
-  struct Duration {
+/// Filled in by `Reaction::declare_randomness`. Each `name`, such as "manual failover", appears in
+/// warnings after its group or component. A reaction that draws nothing sets `is_deterministic`.
+struct DeclaredRandomness {
+  /// A random time whose long tail may prolong an outage, failed requests or data loss.
+  struct RandomDuration {
     std::string name;
     DistributionId distribution{};
   };
-  /// The harmful outcome of a two-way random choice.
+  /// The bad outcome of a two-way random choice, such as a failover that fails.
   struct AdverseOutcome {
     std::string name;
     double probability = 0.0;
-    /// The harm lasts about as long as these delays together.
-    std::vector<DistributionId> delays = {};
-    /// The harm may last until one of these modes is repaired.
-    std::vector<ModeId> failed_modes = {};
+    /// The resulting outage or degradation lasts about as long as these times together.
+    std::vector<DistributionId> impact_durations = {};
+    /// The resulting outage or degradation may last until one of these modes is repaired.
+    std::vector<FailureModeId> failed_modes = {};
     /// The failure that leads to the choice; kNone if there are several.
-    ModeId preceding_failure = kNone<ModeId>;
+    FailureModeId preceding_failure = kNone<FailureModeId>;
   };
-  /// A timer that causes harm without any failure, at random or on a schedule.
-  struct Trigger {
+  /// A timer that disrupts a service without any failure, at random or on a schedule.
+  struct DisruptionTimer {
     TimerId timer{};
     DistributionId interval = kNone<DistributionId>;  ///< kNone: fires only once
-    /// The harm lasts about as long as these delays together.
-    std::vector<DistributionId> delays = {};
-    std::vector<ModeId> failed_modes = {};
-    /// For a load surge only: a cell that is 1 until all `surge_end_timers` have fired.
-    CellId surge_cell = kNone<CellId>;
+    /// The resulting outage or degradation lasts about as long as these times together.
+    std::vector<DistributionId> impact_durations = {};
+    std::vector<FailureModeId> failed_modes = {};
+    /// For a load surge only: a state variable that is 1 until all `surge_end_timers` have fired.
+    VariableId surge_variable = kNone<VariableId>;
     std::vector<TimerId> surge_end_timers = {};
   };
-  /// Spare parts. Each failure places an order, and waits while more than `spares` orders are open.
+  /// Each failure orders a spare part; its repair waits while more than `spares` orders are open.
   struct SpareStock {
     std::string name;
     int spares = 0;
     std::vector<TimerId> order_timers;
     DistributionId resupply_time{};
-    std::vector<ModeId> used_by;
+    std::vector<FailureModeId> consuming_modes;
   };
 
   /// Adds a duration. Ignores kNone, so callers need not check optional times.
   void add_duration(const std::string& name, DistributionId distribution) {
-    if (distribution != kNone<DistributionId>) durations.push_back({name, distribution});
+    if (distribution != kNone<DistributionId>) random_durations.push_back({name, distribution});
   }
   template <class Distributions>
   void add_durations(const std::string& name, const Distributions& distributions) {
@@ -62,12 +63,12 @@ struct RandomSources {
       adverse_outcomes.push_back(std::move(outcome));
   }
 
-  std::vector<Duration> durations;
+  std::vector<RandomDuration> random_durations;
   std::vector<AdverseOutcome> adverse_outcomes;
-  std::vector<Trigger> triggers;
-  std::vector<SpareStock> stocks;
-  bool picks_at_random = false;   ///< picks hosts, leaders or victims; no pick is rare
-  bool is_deterministic = false;  ///< draws nothing in this topology's configuration
+  std::vector<DisruptionTimer> disruption_timers;
+  std::vector<SpareStock> spare_stocks;
+  bool picks_random_targets = false;  ///< picks a host or leader, say; no pick is a rare event
+  bool is_deterministic = false;      ///< uses no random numbers in this configuration
 };
 
 }  // namespace nines

@@ -9,7 +9,7 @@
 
 namespace nines {
 
-/// Starts with all components up and new. Reactions do not run, so cells keep their initial values.
+/// Starts with all components up and new. Reactions do not run, so variables keep initial values.
 class WhatIfState final : public StateView {
  public:
   explicit WhatIfState(const Model& model)
@@ -17,28 +17,30 @@ class WhatIfState final : public StateView {
 
   void set_down(ComponentId component, bool down);
   /// Marks the mode as failed, and its component as down if the mode's effect is `down`.
-  void fail(ModeId mode);
-  /// Sets the cell that `flag` tests to 0.
+  void fail(FailureModeId mode);
+  /// Sets the state variable that the signal `flag` tests to 0.
   void clear_flag(SignalId flag);
 
-  double number(EvaluationId id, std::size_t i) const override { return numbers(id)[i]; }
-  const std::vector<double>& numbers(EvaluationId id) const;
+  double numeric_output(SignalFunctionId id, std::size_t i) const override {
+    return numeric_outputs(id)[i];
+  }
+  const std::vector<double>& numeric_outputs(SignalFunctionId id) const;
 
  protected:
   const State& state() const override { return state_; }
   bool read_signal(SignalId id) const override;
 
  private:
-  struct EvaluationResult {
+  struct FunctionOutputs {
     std::vector<std::uint8_t> outputs;
-    std::vector<double> numbers;
+    std::vector<double> numeric_outputs;
   };
-  const EvaluationResult& evaluate(std::uint32_t evaluation) const;
+  const FunctionOutputs& evaluate_function(std::uint32_t function) const;
 
   const Model& model_;
   State state_;
-  /// By evaluation; cleared on any change.
-  mutable std::map<std::uint32_t, EvaluationResult> cache_;
+  /// A cache, cleared on any change of state.
+  mutable std::map<std::uint32_t, FunctionOutputs> outputs_by_function_;
 };
 
 }  // namespace nines

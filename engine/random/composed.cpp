@@ -13,7 +13,7 @@ namespace nines {
 namespace {
 
 /// Forwards the queries that take no start time to a time-independent stand-in distribution.
-class DelegatingDistribution : public Distribution {
+class ApproximatedDistribution : public Distribution {
  public:
   double cdf(double t_s) const override { return delegate_->cdf(t_s); }
   double survival(double t_s) const override { return delegate_->survival(t_s); }
@@ -26,29 +26,30 @@ class DelegatingDistribution : public Distribution {
   bool has_density() const override { return false; }
 
  protected:
-  explicit DelegatingDistribution(DistributionPtr delegate) : delegate_(std::move(delegate)) {}
+  explicit ApproximatedDistribution(DistributionPtr delegate) : delegate_(std::move(delegate)) {}
   const Distribution& delegate() const { return *delegate_; }
 
  private:
   DistributionPtr delegate_;
 };
 
-class ByTimeOfWeek final : public DelegatingDistribution {
+class ByTimeOfWeek final : public ApproximatedDistribution {
  public:
   ByTimeOfWeek(std::vector<WeeklyPeriod> periods, std::vector<std::uint8_t> period_by_minute)
-      : DelegatingDistribution(weekly_mixture(periods, period_by_minute)),
+      : ApproximatedDistribution(weekly_mixture(periods, period_by_minute)),
         periods_(std::move(periods)),
         period_by_minute_(std::move(period_by_minute)) {}
 
   double mean() const override { return delegate().mean(); }
   double cv() const override { return delegate().cv(); }
   double draw(double u) const override { return delegate().draw(u); }
-  bool follows_calendar() const override { return true; }
+  bool depends_on_start_time() const override { return true; }
   double draw_at(double now_s, double u) const override {
     return distribution_at(now_s).draw_at(now_s, u);
   }
-  TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawSource source) const override {
-    return distribution_at(now_s).draw_for_tail(now_s, key, source);
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
+                                          SamplingDensity source) const override {
+    return distribution_at(now_s).draw_importance_sample(now_s, key, source);
   }
   std::string to_string() const override {
     std::string text = "hours(";
@@ -81,29 +82,30 @@ class ByTimeOfWeek final : public DelegatingDistribution {
   std::vector<std::uint8_t> period_by_minute_;
 };
 
-/// From a random start, the wait is 0 if a window is open and otherwise uniform.
-class UntilNextWindow final : public DelegatingDistribution {
+/// The wait for a periodic window. From a random start it is 0 if one is open, otherwise uniform.
+class UntilNextWindow final : public ApproximatedDistribution {
  public:
   UntilNextWindow(double interval_s, double first_s, double window_s)
-      : DelegatingDistribution(wait_from_random_start(interval_s, window_s)),
+      : ApproximatedDistribution(wait_from_random_start(interval_s, window_s)),
         interval_s_(interval_s),
-        first_s_(first_s),
-        window_s_(window_s) {}
+        first_window_start_s_(first_s),
+        window_length_s_(window_s) {}
   double mean() const override { return delegate().mean(); }
   double cv() const override { return delegate().cv(); }
   double draw(double u) const override { return delegate().draw(u); }
   double draw_at(double now_s, double /*u*/) const override {
-    const double since_s = std::fmod(now_s - first_s_ + interval_s_, interval_s_);
-    return since_s < window_s_ ? 0.0 : interval_s_ - since_s;
+    const double since_s = std::fmod(now_s - first_window_start_s_ + interval_s_, interval_s_);
+    return since_s < window_length_s_ ? 0.0 : interval_s_ - since_s;
   }
-  TailDraw draw_for_tail(double now_s, std::uint64_t, DrawSource) const override {
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t,
+                                          SamplingDensity) const override {
     return {draw_at(now_s, 0.5), 1.0};
   }
-  bool follows_calendar() const override { return true; }
+  bool depends_on_start_time() const override { return true; }
   std::string to_string() const override {
     std::string text = fmt::format("inspection(every={}s", interval_s_);
-    if (first_s_ > 0) text += fmt::format(" first={}s", first_s_);
-    if (window_s_ > 0) text += fmt::format(" lasts={}s", window_s_);
+    if (first_window_start_s_ > 0) text += fmt::format(" first={}s", first_window_start_s_);
+    if (window_length_s_ > 0) text += fmt::format(" lasts={}s", window_length_s_);
     return text + ")";
   }
 
@@ -116,16 +118,16 @@ class UntilNextWindow final : public DelegatingDistribution {
   }
 
   double interval_s_;
-  double first_s_;
-  double window_s_;
+  double first_window_start_s_;
+  double window_length_s_;
 };
 
-/// Each term derives its own uniform number by hashing the given one. The CDF and quantiles are
-/// approximated from 20,000 samples.
-class SumOfTimes final : public DelegatingDistribution {
+/// A sum of independent times. Each term derives its own uniform number by hashing the given one.
+/// The CDF and quantiles are approximated from 20,000 samples.
+class SumOfTimes final : public ApproximatedDistribution {
  public:
   explicit SumOfTimes(std::vector<DistributionPtr> terms)
-      : DelegatingDistribution(sample_empirical(terms)), terms_(std::move(terms)) {}
+      : ApproximatedDistribution(empirical_distribution_of_sum(terms)), terms_(std::move(terms)) {}
 
   double mean() const override {
     double mean_s = 0.0;
@@ -139,19 +141,22 @@ class SumOfTimes final : public DelegatingDistribution {
   }
   double draw(double u) const override { return draw_sum(terms_, 0.0, u, false); }
   double draw_at(double now_s, double u) const override { return draw_sum(terms_, now_s, u, true); }
-  bool follows_calendar() const override {
+  bool depends_on_start_time() const override {
     return std::any_of(terms_.begin(), terms_.end(),
-                       [](const DistributionPtr& term) { return term->follows_calendar(); });
+                       [](const DistributionPtr& term) { return term->depends_on_start_time(); });
   }
-  /// The proposal picks one term uniformly, and draws it from that term's own tail proposal.
-  TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawSource source) const override {
+  /// Draws one randomly picked term of the sum from `source`, and the others without bias.
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
+                                          SamplingDensity source) const override {
     const std::size_t chosen = hash_mix(key, terms_.size() + 1) % terms_.size();
-    TailDraw sum{0.0, 0.0};
+    ImportanceSample sum{0.0, 0.0};
     for (std::size_t i = 0; i < terms_.size(); ++i) {
-      const TailDraw term = terms_[i]->draw_for_tail(now_s + sum.value_s, hash_mix(key, i + 1),
-                                                     i == chosen ? source : DrawSource::original);
+      const ImportanceSample term =
+          terms_[i]->draw_importance_sample(now_s + sum.value_s, hash_mix(key, i + 1),
+                                            i == chosen ? source : SamplingDensity::original);
       sum.value_s += term.value_s;
-      sum.proposal_ratio += term.proposal_ratio / static_cast<double>(terms_.size());
+      sum.proposal_density_ratio +=
+          term.proposal_density_ratio / static_cast<double>(terms_.size());
     }
     return sum;
   }
@@ -179,7 +184,7 @@ class SumOfTimes final : public DelegatingDistribution {
     }
     return sum_s;
   }
-  static DistributionPtr sample_empirical(const std::vector<DistributionPtr>& terms) {
+  static DistributionPtr empirical_distribution_of_sum(const std::vector<DistributionPtr>& terms) {
     constexpr int kSamples = 20'000;
     std::vector<double> samples_s;
     for (int i = 0; i < kSamples; ++i) {

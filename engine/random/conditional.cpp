@@ -6,16 +6,17 @@
 namespace nines {
 namespace {
 
-/// A difference of two probabilities below this share of the larger has lost half of its digits.
+/// If a - b is below this fraction of a, the subtraction has lost half of its significant digits.
 constexpr double kMinRelativeDifference = 1e-8;
 
 /// P(age < X <= age + window), and the larger of the two probabilities subtracted to get it.
-struct WindowMass {
+struct WindowProbability {
   double value;
-  double minuend;
+  double larger_subtraction_operand;
 };
 
-WindowMass window_mass(const Distribution& distribution, double age_s, double window_s) {
+WindowProbability window_probability(const Distribution& distribution, double age_s,
+                                     double window_s) {
   const double cdf_at_age = distribution.cdf(age_s);
   if (cdf_at_age < 0.5) {
     const double cdf_at_end = distribution.cdf(age_s + window_s);
@@ -25,32 +26,35 @@ WindowMass window_mass(const Distribution& distribution, double age_s, double wi
   return {survival_at_age - distribution.survival(age_s + window_s), survival_at_age};
 }
 
-bool is_accurate(const WindowMass& d) {
-  return d.value > kMinRelativeDifference * d.minuend || d.value <= 0;
+bool is_numerically_accurate(const WindowProbability& d) {
+  return d.value > kMinRelativeDifference * d.larger_subtraction_operand || d.value <= 0;
 }
 
 }  // namespace
 
-double probability_within(const Distribution& distribution, double age_s, double window_s) {
+double probability_of_ending_within(const Distribution& distribution, double age_s,
+                                    double window_s) {
   if (const auto rate = distribution.memoryless_rate()) return -std::expm1(-*rate * window_s);
   const double survival_at_age = distribution.survival(age_s);
   if (!(survival_at_age > 0)) return 1.0;
-  // If the difference cancels, the density is nearly constant: use a wider window and scale down.
+  // If P(end in window) is lost to rounding when its two bounding probabilities are subtracted, the
+  // density is nearly constant there. Compute it for a wider window, and scale the result down.
   double widening = 1.0;
-  WindowMass d = window_mass(distribution, age_s, window_s);
-  while (!is_accurate(d)) {
+  WindowProbability d = window_probability(distribution, age_s, window_s);
+  while (!is_numerically_accurate(d)) {
     widening *= 16.0;
-    d = window_mass(distribution, age_s, widening * window_s);
+    d = window_probability(distribution, age_s, widening * window_s);
   }
   return std::clamp(d.value / widening / survival_at_age, 0.0, 1.0);
 }
 
-double draw_within(const Distribution& distribution, double age_s, double window_s, double u) {
+double draw_residual_within(const Distribution& distribution, double age_s, double window_s,
+                            double u) {
   if (const auto rate = distribution.memoryless_rate()) {
     return -std::log1p(std::expm1(-*rate * window_s) * u) / *rate;
   }
-  const WindowMass d = window_mass(distribution, age_s, window_s);
-  if (!is_accurate(d)) return window_s * u;
+  const WindowProbability d = window_probability(distribution, age_s, window_s);
+  if (!is_numerically_accurate(d)) return window_s * u;
   const double cdf_at_age = distribution.cdf(age_s);
   const double end_s =
       cdf_at_age < 0.5 ? distribution.quantile(cdf_at_age + d.value * u)

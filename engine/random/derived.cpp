@@ -35,10 +35,11 @@ class Shifted final : public Distribution {
   double draw_at(double now, double u) const override {
     return offset_s_ + base_->draw_at(now + offset_s_, u);
   }
-  bool follows_calendar() const override { return base_->follows_calendar(); }
-  TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawSource source) const override {
-    const TailDraw inner = base_->draw_for_tail(now_s + offset_s_, key, source);
-    return {offset_s_ + inner.value_s, inner.proposal_ratio};
+  bool depends_on_start_time() const override { return base_->depends_on_start_time(); }
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
+                                          SamplingDensity source) const override {
+    const ImportanceSample inner = base_->draw_importance_sample(now_s + offset_s_, key, source);
+    return {offset_s_ + inner.value_s, inner.proposal_density_ratio};
   }
   double practical_max_s() const override { return offset_s_ + base_->practical_max_s(); }
   bool has_density() const override { return base_->has_density(); }
@@ -100,25 +101,30 @@ class Truncated final : public Distribution {
   Truncated(DistributionPtr distribution, double max_s)
       : base_(std::move(distribution)),
         max_s_(max_s),
-        mass_above_(base_->survival(max_s)),
-        mass_below_(base_->cdf(max_s)) {}
+        probability_above_max_(base_->survival(max_s)),
+        probability_below_max_(base_->cdf(max_s)) {}
   double mean() const override { return tail_integral(0.0); }
   double cv() const override {
     const double second_moment =
         integrate_piecewise([&](double t) { return 2.0 * t * survival(t); }, max_s_);
     return std::sqrt(std::max(0.0, second_moment - mean() * mean())) / mean();
   }
-  double cdf(double t) const override { return t >= max_s_ ? 1.0 : base_->cdf(t) / mass_below_; }
+  double cdf(double t) const override {
+    return t >= max_s_ ? 1.0 : base_->cdf(t) / probability_below_max_;
+  }
   double survival(double t) const override {
-    return t >= max_s_ ? 0.0 : (base_->survival(t) - mass_above_) / mass_below_;
+    return t >= max_s_ ? 0.0
+                       : (base_->survival(t) - probability_above_max_) / probability_below_max_;
   }
   double inverse_survival(double q) const override {
-    return std::min(max_s_, base_->inverse_survival(q * mass_below_ + mass_above_));
+    return std::min(max_s_,
+                    base_->inverse_survival(q * probability_below_max_ + probability_above_max_));
   }
   double tail_integral(double t) const override {
     if (t >= max_s_) return 0.0;
     const double integral_to_max = base_->tail_integral(t) - base_->tail_integral(max_s_);
-    return std::max(0.0, integral_to_max - (max_s_ - t) * mass_above_) / mass_below_;
+    return std::max(0.0, integral_to_max - (max_s_ - t) * probability_above_max_) /
+           probability_below_max_;
   }
   std::string to_string() const override {
     return fmt::format("at_most({} {}s)", base_->to_string(), max_s_);
@@ -127,21 +133,21 @@ class Truncated final : public Distribution {
  private:
   DistributionPtr base_;
   double max_s_;
-  double mass_above_;
-  double mass_below_;
+  double probability_above_max_;
+  double probability_below_max_;
 };
 
 class Mixture final : public Distribution {
  public:
   explicit Mixture(std::vector<MixtureTerm> terms) : terms_(std::move(terms)) {
-    // Proposal weights: half uniform, half proportional to each term's contribution to the mean.
+    // The tail proposal picks a term half uniformly, half in proportion to its share of the mean.
     const auto finite_mean = [](const Distribution& distribution) {
       return std::clamp(distribution.mean(), 1e-9, 1e9);
     };
     const double total = weighted_sum(finite_mean);
     for (const MixtureTerm& term : terms_) {
-      proposal_weights_.push_back(0.5 / static_cast<double>(terms_.size()) +
-                                  0.5 * term.weight * finite_mean(*term.distribution) / total);
+      tail_proposal_weights_.push_back(0.5 / static_cast<double>(terms_.size()) +
+                                       0.5 * term.weight * finite_mean(*term.distribution) / total);
     }
   }
   std::optional<std::vector<ErlangTerm>> as_erlang_mixture() const override {
@@ -204,20 +210,24 @@ class Mixture final : public Distribution {
       return distribution.draw_at(now, rescaled_u);
     });
   }
-  bool follows_calendar() const override {
+  bool depends_on_start_time() const override {
     return std::any_of(terms_.begin(), terms_.end(), [](const MixtureTerm& term) {
-      return term.distribution->follows_calendar();
+      return term.distribution->depends_on_start_time();
     });
   }
-  TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawSource source) const override {
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
+                                          SamplingDensity source) const override {
     double remaining = to_uniform(hash_mix(key, 1));
     std::size_t i = 0;
     for (; i + 1 < terms_.size(); ++i) {
-      remaining -= source == DrawSource::original ? terms_[i].weight : proposal_weights_[i];
+      remaining -=
+          source == SamplingDensity::original ? terms_[i].weight : tail_proposal_weights_[i];
       if (remaining < 0) break;
     }
-    const TailDraw inner = terms_[i].distribution->draw_for_tail(now_s, hash_mix(key, 2), source);
-    return {inner.value_s, inner.proposal_ratio * proposal_weights_[i] / terms_[i].weight};
+    const ImportanceSample inner =
+        terms_[i].distribution->draw_importance_sample(now_s, hash_mix(key, 2), source);
+    return {inner.value_s,
+            inner.proposal_density_ratio * tail_proposal_weights_[i] / terms_[i].weight};
   }
   double practical_max_s() const override {
     double longest_s = 0.0;
@@ -272,7 +282,7 @@ class Mixture final : public Distribution {
   }
   static double clamp_to_unit(double u) { return std::clamp(u, 0x1p-60, 1.0 - 0x1p-53); }
   std::vector<MixtureTerm> terms_;
-  std::vector<double> proposal_weights_;  ///< by term: probability in the tail proposal
+  std::vector<double> tail_proposal_weights_;  ///< by term: probability in the tail proposal
 };
 
 }  // namespace

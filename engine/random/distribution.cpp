@@ -37,7 +37,7 @@ class Exponential final : public Distribution {
     for (std::size_t i = 0; i < count; ++i) u[i] = -mean_s_ * u[i];
   }
   double draw_residual(double, double u) const override { return draw(u); }
-  double draw_equilibrium(double u) const override { return draw(u); }
+  double draw_stationary_residual(double u) const override { return draw(u); }
   std::optional<double> memoryless_rate() const override { return 1.0 / mean_s_; }
   std::optional<std::vector<ErlangTerm>> as_erlang_mixture() const override {
     return {{{1.0, 1, mean_s_}}};
@@ -185,8 +185,10 @@ class Deterministic final : public Distribution {
     std::fill(u, u + count, value_s_);
   }
   double draw_residual(double age, double) const override { return std::max(0.0, value_s_ - age); }
-  double draw_equilibrium(double u) const override { return u * value_s_; }
-  TailDraw draw_for_tail(double, std::uint64_t, DrawSource) const override { return {mean(), 1.0}; }
+  double draw_stationary_residual(double u) const override { return u * value_s_; }
+  ImportanceSample draw_importance_sample(double, std::uint64_t, SamplingDensity) const override {
+    return {mean(), 1.0};
+  }
   std::string to_string() const override { return fmt::format("deterministic({}s)", value_s_); }
 
  private:
@@ -230,30 +232,30 @@ class Uniform final : public Distribution {
 class MinOfUniforms final : public Distribution {
  public:
   MinOfUniforms(int count, double low_s, double high_s)
-      : count_(count), low_s_(low_s), high_s_(high_s) {}
-  double mean() const override { return low_s_ + width() / (count_ + 1.0); }
+      : uniform_count_(count), low_s_(low_s), high_s_(high_s) {}
+  double mean() const override { return low_s_ + width() / (uniform_count_ + 1.0); }
   double cv() const override {
-    const double n = count_;
+    const double n = uniform_count_;
     return width() * std::sqrt(n / (n + 2.0)) / (n + 1.0) / mean();
   }
   double cdf(double t) const override { return 1.0 - survival(t); }
   double survival(double t) const override {
-    return std::pow(std::clamp((high_s_ - t) / width(), 0.0, 1.0), count_);
+    return std::pow(std::clamp((high_s_ - t) / width(), 0.0, 1.0), uniform_count_);
   }
   double inverse_survival(double q) const override {
-    return high_s_ - std::pow(q, 1.0 / count_) * width();
+    return high_s_ - std::pow(q, 1.0 / uniform_count_) * width();
   }
   double tail_integral(double t) const override {
     if (t <= low_s_) return mean() - t;
-    return std::max(0.0, high_s_ - t) * survival(t) / (count_ + 1.0);
+    return std::max(0.0, high_s_ - t) * survival(t) / (uniform_count_ + 1.0);
   }
   std::string to_string() const override {
-    return fmt::format("least of {} uniform({}s {}s)", count_, low_s_, high_s_);
+    return fmt::format("least of {} uniform({}s {}s)", uniform_count_, low_s_, high_s_);
   }
 
  private:
   double width() const { return high_s_ - low_s_; }
-  int count_;
+  int uniform_count_;
   double low_s_;
   double high_s_;
 };
@@ -270,30 +272,31 @@ class Triangular final : public Distribution {
   double cdf(double t) const override {
     if (t <= low_s_) return 0.0;
     if (t >= high_s_) return 1.0;
-    if (t <= mode_s_) return square(t - low_s_) / left_denominator();
-    return 1.0 - square(high_s_ - t) / right_denominator();
+    if (t <= mode_s_) return square(t - low_s_) / left_cdf_denominator();
+    return 1.0 - square(high_s_ - t) / right_cdf_denominator();
   }
   double survival(double t) const override {
     if (t <= low_s_) return 1.0;
     if (t >= high_s_) return 0.0;
-    if (t <= mode_s_) return 1.0 - square(t - low_s_) / left_denominator();
-    return square(high_s_ - t) / right_denominator();
+    if (t <= mode_s_) return 1.0 - square(t - low_s_) / left_cdf_denominator();
+    return square(high_s_ - t) / right_cdf_denominator();
   }
   double inverse_survival(double q) const override {
     const double q_at_mode = (high_s_ - mode_s_) / (high_s_ - low_s_);
-    if (q <= q_at_mode) return high_s_ - std::sqrt(q * right_denominator());
-    return low_s_ + std::sqrt((1.0 - q) * left_denominator());
+    if (q <= q_at_mode) return high_s_ - std::sqrt(q * right_cdf_denominator());
+    return low_s_ + std::sqrt((1.0 - q) * left_cdf_denominator());
   }
   double tail_integral(double t) const override {
     if (t <= low_s_) return mean() - t;
     if (t >= high_s_) return 0.0;
-    if (t >= mode_s_) return cube(high_s_ - t) / (3.0 * right_denominator());
+    if (t >= mode_s_) return cube(high_s_ - t) / (3.0 * right_cdf_denominator());
     const double below_mode =
-        (mode_s_ - t) - (left_denominator() > 0 ? (cube(mode_s_ - low_s_) - cube(t - low_s_)) /
-                                                      (3.0 * left_denominator())
-                                                : 0.0);
-    return below_mode +
-           (right_denominator() > 0 ? cube(high_s_ - mode_s_) / (3.0 * right_denominator()) : 0.0);
+        (mode_s_ - t) - (left_cdf_denominator() > 0 ? (cube(mode_s_ - low_s_) - cube(t - low_s_)) /
+                                                          (3.0 * left_cdf_denominator())
+                                                    : 0.0);
+    return below_mode + (right_cdf_denominator() > 0
+                             ? cube(high_s_ - mode_s_) / (3.0 * right_cdf_denominator())
+                             : 0.0);
   }
   std::string to_string() const override {
     return fmt::format("triangular({}s {}s {}s)", low_s_, mode_s_, high_s_);
@@ -302,8 +305,8 @@ class Triangular final : public Distribution {
  private:
   static double square(double x) { return x * x; }
   static double cube(double x) { return x * x * x; }
-  double left_denominator() const { return (high_s_ - low_s_) * (mode_s_ - low_s_); }
-  double right_denominator() const { return (high_s_ - low_s_) * (high_s_ - mode_s_); }
+  double left_cdf_denominator() const { return (high_s_ - low_s_) * (mode_s_ - low_s_); }
+  double right_cdf_denominator() const { return (high_s_ - low_s_) * (high_s_ - mode_s_); }
   double low_s_;
   double mode_s_;
   double high_s_;
@@ -318,7 +321,7 @@ class Never final : public Distribution {
   double inverse_survival(double) const override { return kInfinity; }
   double tail_integral(double) const override { return kInfinity; }
   double draw_residual(double, double) const override { return kInfinity; }
-  double draw_equilibrium(double) const override { return kInfinity; }
+  double draw_stationary_residual(double) const override { return kInfinity; }
   std::optional<double> memoryless_rate() const override { return 0.0; }
   bool has_density() const override { return true; }
   std::string to_string() const override { return "never"; }
@@ -326,7 +329,7 @@ class Never final : public Distribution {
 
 bool is_positive_and_finite(double x) { return x > 0 && std::isfinite(x); }
 
-constexpr double kDeepTailShare = 0.3;  // weight of u = v^7 in the tail proposal
+constexpr double kDeepTailShare = 0.3;  // chance that `draw_tail_probability` returns v^7, not v^2
 
 }  // namespace
 
@@ -341,9 +344,10 @@ double draw_tail_probability(std::uint64_t key) {
   return to_uniform(hash_mix(key, 2)) < kDeepTailShare ? square * square * square * v : square;
 }
 
-TailDraw Distribution::draw_for_tail(double now_s, std::uint64_t key, DrawSource source) const {
-  const double u =
-      source == DrawSource::original ? to_uniform(hash_mix(key, 1)) : draw_tail_probability(key);
+ImportanceSample Distribution::draw_importance_sample(double now_s, std::uint64_t key,
+                                                      SamplingDensity source) const {
+  const double u = source == SamplingDensity::original ? to_uniform(hash_mix(key, 1))
+                                                       : draw_tail_probability(key);
   return {draw_at(now_s, u), tail_proposal_density(u)};
 }
 
@@ -364,7 +368,7 @@ double Distribution::draw_residual(double age_s, double u) const {
                                 : 0.0;
 }
 
-double Distribution::draw_equilibrium(double u) const {
+double Distribution::draw_stationary_residual(double u) const {
   const double mean_s = mean();
   return find_root_of_decreasing([&](double t) { return tail_integral(t) - u * mean_s; }, 0.0,
                                  mean_s);

@@ -15,18 +15,19 @@
 
 namespace nines {
 
-/// Selects whether `draw_for_tail` samples the distribution itself or its tail proposal.
-enum class DrawSource : std::uint8_t { original, tail_proposal };
+/// Whether `draw_importance_sample` uses the distribution itself or a heavier-tailed proposal.
+enum class SamplingDensity : std::uint8_t { original, tail_proposal };
 
-struct TailDraw {
+struct ImportanceSample {
   double value_s = 0.0;
-  double proposal_ratio = 1.0;  ///< proposal density divided by original density, at this draw
+  double proposal_density_ratio =
+      1.0;  ///< proposal density divided by original density, at this draw
 };
 
 /// Returns the density of the default tail proposal at the tail probability u = P(X > value). The
 /// proposal mixes u = v^2 and u = v^7 for uniform v, so one draw in 25 has u < 1e-6.
 double tail_proposal_density(double u);
-/// Draws a tail probability u from `tail_proposal_density`.
+/// Draws u = P(X > value) with density `tail_proposal_density`, which favours small u (long times).
 double draw_tail_probability(std::uint64_t key);
 
 /// The distribution of a non-negative time X. Immutable and shared by all threads.
@@ -64,7 +65,7 @@ class Distribution {
   /// Draws a duration that begins at `now_s`. Time 0 of a run is Monday, 00:00.
   virtual double draw_at(double /*now_s*/, double u) const { return draw(u); }
   /// True if the result of `draw_at` depends on `now_s`.
-  virtual bool follows_calendar() const { return false; }
+  virtual bool depends_on_start_time() const { return false; }
   /// Replaces each uniform number in `values` with its sample, bit-identical to `draw`.
   virtual void draw_many(double* values, std::size_t count, const SimdKernels& kernels) const;
   /// Draws the remaining lifetime at `age_s`: X - age, given X > age. If P(X > age) underflows,
@@ -72,11 +73,12 @@ class Distribution {
   virtual double draw_residual(double age_s, double u) const;
   /// Draws the remaining lifetime at a random instant of a stationary renewal process, whose
   /// density is P(X > t) / mean (Cox, "Renewal Theory", 1962, section 5.2).
-  virtual double draw_equilibrium(double u) const;
+  virtual double draw_stationary_residual(double u) const;
 
   /// Draws a time for importance sampling, with random numbers derived from `key`. The tail
   /// proposal favours long times and the rare terms of a mixture.
-  virtual TailDraw draw_for_tail(double now_s, std::uint64_t key, DrawSource source) const;
+  virtual ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
+                                                  SamplingDensity source) const;
   /// Returns a time that almost no draw exceeds, even from the rarest term of a mixture.
   virtual double practical_max_s() const { return inverse_survival(1e-9); }
   /// False if some single value has a positive probability, as in a constant or a table of samples.

@@ -14,37 +14,37 @@ namespace {
 
 class Empirical final : public Distribution {
  public:
-  explicit Empirical(std::vector<double> samples) : sorted_(std::move(samples)) {
-    std::sort(sorted_.begin(), sorted_.end());
+  explicit Empirical(std::vector<double> samples) : sorted_samples_(std::move(samples)) {
+    std::sort(sorted_samples_.begin(), sorted_samples_.end());
   }
   double mean() const override {
-    return std::accumulate(sorted_.begin(), sorted_.end(), 0.0) / count();
+    return std::accumulate(sorted_samples_.begin(), sorted_samples_.end(), 0.0) / sample_count();
   }
   double cv() const override {
     double sum_of_squares = 0.0;
-    for (const double x : sorted_) sum_of_squares += (x - mean()) * (x - mean());
-    return std::sqrt(sum_of_squares / count()) / mean();
+    for (const double x : sorted_samples_) sum_of_squares += (x - mean()) * (x - mean());
+    return std::sqrt(sum_of_squares / sample_count()) / mean();
   }
   double cdf(double t) const override { return 1.0 - survival(t); }
   double survival(double t) const override {
-    return static_cast<double>(sorted_.end() - first_above(t)) / count();
+    return static_cast<double>(sorted_samples_.end() - first_sample_above(t)) / sample_count();
   }
   double inverse_survival(double q) const override {
-    return quantile_from(sorted_.begin(), 1.0 - q);
+    return quantile_of_samples_from(sorted_samples_.begin(), 1.0 - q);
   }
   double tail_integral(double t) const override {
     double total = 0.0;
-    for (auto it = first_above(t); it != sorted_.end(); ++it) total += *it - t;
-    return total / count();
+    for (auto it = first_sample_above(t); it != sorted_samples_.end(); ++it) total += *it - t;
+    return total / sample_count();
   }
   double draw_residual(double age, double u) const override {
-    const auto first = first_above(age);
-    return first == sorted_.end() ? 0.0 : quantile_from(first, 1.0 - u) - age;
+    const auto first = first_sample_above(age);
+    return first == sorted_samples_.end() ? 0.0 : quantile_of_samples_from(first, 1.0 - u) - age;
   }
   bool has_density() const override { return false; }
   std::string to_string() const override {
     std::string values;
-    for (const double x : sorted_) {
+    for (const double x : sorted_samples_) {
       fmt::format_to(std::back_inserter(values), "{}{}s", values.empty() ? "" : " ", x);
     }
     return fmt::format("empirical({})", values);
@@ -52,17 +52,16 @@ class Empirical final : public Distribution {
 
  private:
   using Iterator = std::vector<double>::const_iterator;
-  double count() const { return static_cast<double>(sorted_.size()); }
-  Iterator first_above(double t) const {
-    return std::upper_bound(sorted_.begin(), sorted_.end(), t);
+  double sample_count() const { return static_cast<double>(sorted_samples_.size()); }
+  Iterator first_sample_above(double t) const {
+    return std::upper_bound(sorted_samples_.begin(), sorted_samples_.end(), t);
   }
-  /// Returns the p-quantile of the samples from `first` onwards.
-  double quantile_from(Iterator first, double p) const {
-    const auto n = sorted_.end() - first;
+  double quantile_of_samples_from(Iterator first, double p) const {
+    const auto n = sorted_samples_.end() - first;
     const auto rank = static_cast<std::ptrdiff_t>(std::ceil(p * static_cast<double>(n))) - 1;
     return *(first + std::clamp<std::ptrdiff_t>(rank, 0, n - 1));
   }
-  std::vector<double> sorted_;
+  std::vector<double> sorted_samples_;
 };
 
 }  // namespace

@@ -7,8 +7,8 @@
 
 namespace nines {
 
-UniformPair draw_uniforms(std::uint64_t seed, DrawAddress address) {
-  const r123::Philox4x32::ctr_type counter = {{address.index, address.run,
+UniformPair draw_uniforms(std::uint64_t seed, PhiloxDrawCounter address) {
+  const r123::Philox4x32::ctr_type counter = {{address.draw_index, address.run_index,
                                                static_cast<std::uint32_t>(address.stream),
                                                static_cast<std::uint32_t>(address.stream >> 32)}};
   const r123::Philox4x32::key_type key = {

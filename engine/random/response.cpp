@@ -36,18 +36,19 @@ std::complex<double> MmcQueue::laplace_transform(std::complex<double> s) const {
   return (1.0 - wait_probability + wait_probability * drain / (drain + s)) * (rate / (rate + s));
 }
 
-bool ResponseDistribution::is_saturated() const {
+bool ResponseTimeDistribution::is_saturated() const {
   return std::any_of(stages.begin(), stages.end(), [](const QueueStage& stage) {
-    return std::any_of(stage.members.begin(), stage.members.end(), [](const QueueStage::Member& m) {
-      return m.has_queue && m.weight > 0 && m.queue.is_saturated();
-    });
+    return std::any_of(stage.members.begin(), stage.members.end(),
+                       [](const QueueStage::WeightedQueue& m) {
+                         return m.has_queue && m.weight > 0 && m.queue.is_saturated();
+                       });
   });
 }
 
-double ResponseDistribution::mean_s() const {
-  double mean = latency_s;
+double ResponseTimeDistribution::mean_s() const {
+  double mean = network_latency_s;
   for (const QueueStage& stage : stages) {
-    for (const QueueStage::Member& member : stage.members) {
+    for (const QueueStage::WeightedQueue& member : stage.members) {
       if (member.has_queue && member.weight > 0) {
         mean += member.weight * member.queue.mean_response_s();
       }
@@ -56,12 +57,12 @@ double ResponseDistribution::mean_s() const {
   return mean;
 }
 
-double ResponseDistribution::survival(double t_s) const {
-  const double t = t_s - latency_s;
+double ResponseTimeDistribution::survival(double t_s) const {
+  const double t = t_s - network_latency_s;
   if (t < 0) return 1.0;
   const bool any_queue = std::any_of(stages.begin(), stages.end(), [](const QueueStage& stage) {
     return std::any_of(stage.members.begin(), stage.members.end(),
-                       [](const QueueStage::Member& m) { return m.has_queue; });
+                       [](const QueueStage::WeightedQueue& m) { return m.has_queue; });
   });
   if (!any_queue) return 0.0;
   // The inversion needs t > 0. No request has finished at t = 0, so a tiny t is equivalent.
@@ -70,7 +71,7 @@ double ResponseDistribution::survival(double t_s) const {
     std::complex<double> product = 1.0;
     for (const QueueStage& stage : stages) {
       std::complex<double> sum = 0.0;
-      for (const QueueStage::Member& m : stage.members) {
+      for (const QueueStage::WeightedQueue& m : stage.members) {
         sum += m.weight * (m.has_queue ? m.queue.laplace_transform(s) : 1.0);
       }
       product *= sum;
@@ -92,11 +93,11 @@ double ResponseDistribution::survival(double t_s) const {
   return std::clamp(euler, 0.0, 1.0);
 }
 
-std::vector<double> ResponseDistribution::to_vector() const {
-  std::vector<double> values{latency_s};
+std::vector<double> ResponseTimeDistribution::to_vector() const {
+  std::vector<double> values{network_latency_s};
   for (const QueueStage& stage : stages) {
     values.push_back(static_cast<double>(stage.members.size()));
-    for (const QueueStage::Member& m : stage.members) {
+    for (const QueueStage::WeightedQueue& m : stage.members) {
       values.insert(values.end(), {m.weight, m.has_queue ? 1.0 : 0.0, m.queue.arrivals_per_s,
                                    m.queue.capacity_per_s, static_cast<double>(m.queue.servers)});
     }
@@ -104,19 +105,19 @@ std::vector<double> ResponseDistribution::to_vector() const {
   return values;
 }
 
-ResponseDistribution ResponseDistribution::from_vector(const std::vector<double>& values) {
+ResponseTimeDistribution ResponseTimeDistribution::from_vector(const std::vector<double>& values) {
   std::size_t position = 0;
   const auto next = [&] {
     if (position == values.size())
       throw std::runtime_error("the bytes of a response law are damaged");
     return values[position++];
   };
-  ResponseDistribution distribution;
-  distribution.latency_s = next();
+  ResponseTimeDistribution distribution;
+  distribution.network_latency_s = next();
   while (position < values.size()) {
     QueueStage& stage = distribution.stages.emplace_back();
     for (double left = next(); left >= 1.0; left -= 1.0) {
-      QueueStage::Member& member = stage.members.emplace_back();
+      QueueStage::WeightedQueue& member = stage.members.emplace_back();
       member.weight = next();
       member.has_queue = next() != 0.0;
       const double arrivals_per_s = next();

@@ -31,18 +31,18 @@ struct MmcQueue {
 
 /// One stage of a request's path. The request goes to one of the members, chosen by weight.
 struct QueueStage {
-  struct Member {
+  struct WeightedQueue {
     double weight = 1.0;     ///< the weights of a stage sum to 1
     bool has_queue = false;  ///< false: serves instantly
     MmcQueue queue;
   };
-  std::vector<Member> members;
+  std::vector<WeightedQueue> members;
 };
 
 /// The response time of a request that passes all stages in turn, in one state of the system.
-struct ResponseDistribution {
+struct ResponseTimeDistribution {
   std::vector<QueueStage> stages;
-  double latency_s = 0.0;  ///< network round trip
+  double network_latency_s = 0.0;  ///< network round trip
 
   bool is_saturated() const;
   /// Returns infinity if any queue is saturated.
@@ -55,7 +55,7 @@ struct ResponseDistribution {
   /// Serialises the parameters. Two distributions are equal exactly if their vectors are.
   std::vector<double> to_vector() const;
   /// Inverts `to_vector`. Throws std::runtime_error if `values` is truncated.
-  static ResponseDistribution from_vector(const std::vector<double>& values);
+  static ResponseTimeDistribution from_vector(const std::vector<double>& values);
 };
 
 }  // namespace nines

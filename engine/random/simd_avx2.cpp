@@ -33,7 +33,7 @@ struct Vector256 {
   }
 };
 
-Vector256 join_halves(Vector256 low, Vector256 high) {
+Vector256 join_32bit_halves(Vector256 low, Vector256 high) {
   const __m256i mask = _mm256_set1_epi64x(0xFFFFFFFFLL);
   return {_mm256_or_si256(_mm256_and_si256(low.v, mask), _mm256_slli_epi64(high.v, 32))};
 }
@@ -62,7 +62,8 @@ void apply_in_place(double* x, std::size_t count) {
 
 }  // namespace
 
-const SimdKernels kAvx2Kernels{"avx2", philox_by_index<Vector256>, philox_by_stream<Vector256>,
-                               apply_in_place<VectorLog>, apply_in_place<VectorExp>};
+const SimdKernels kAvx2Kernels{"avx2", philox_over_indices<Vector256>,
+                               philox_over_streams<Vector256>, apply_in_place<VectorLog>,
+                               apply_in_place<VectorExp>};
 
 }  // namespace nines

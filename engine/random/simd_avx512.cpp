@@ -33,7 +33,7 @@ struct Vector512 {
   }
 };
 
-Vector512 join_halves(Vector512 low, Vector512 high) {
+Vector512 join_32bit_halves(Vector512 low, Vector512 high) {
   const __m512i mask = _mm512_set1_epi64(0xFFFFFFFFLL);
   return {_mm512_or_si512(_mm512_and_si512(low.v, mask), _mm512_slli_epi64(high.v, 32))};
 }
@@ -61,7 +61,8 @@ void apply_in_place(double* x, std::size_t count) {
 
 }  // namespace
 
-const SimdKernels kAvx512Kernels{"avx512", philox_by_index<Vector512>, philox_by_stream<Vector512>,
-                                 apply_in_place<VectorLog>, apply_in_place<VectorExp>};
+const SimdKernels kAvx512Kernels{"avx512", philox_over_indices<Vector512>,
+                                 philox_over_streams<Vector512>, apply_in_place<VectorLog>,
+                                 apply_in_place<VectorExp>};
 
 }  // namespace nines

@@ -42,14 +42,14 @@ inline PhiloxBlock<Vector> philox_rounds(PhiloxBlock<Vector> c, std::uint64_t se
 
 template <class Vector>
 inline void store_uniforms(const PhiloxBlock<Vector>& c, double* uniforms0, double* uniforms1) {
-  join_halves(c.word0, c.word1).store_uniform(uniforms0);
-  join_halves(c.word2, c.word3).store_uniform(uniforms1);
+  join_32bit_halves(c.word0, c.word1).store_uniform(uniforms0);
+  join_32bit_halves(c.word2, c.word3).store_uniform(uniforms1);
 }
 
 template <class Vector>
-void philox_by_index(std::uint64_t seed, std::uint64_t stream, std::uint32_t run,
-                     std::uint32_t first_index, std::size_t count, double* uniforms0,
-                     double* uniforms1) {
+void philox_over_indices(std::uint64_t seed, std::uint64_t stream, std::uint32_t run,
+                         std::uint32_t first_index, std::size_t count, double* uniforms0,
+                         double* uniforms1) {
   for (std::size_t i = 0; i < count; i += Vector::kWidth) {
     const auto index = static_cast<std::uint32_t>(first_index + i);
     store_uniforms(
@@ -62,9 +62,9 @@ void philox_by_index(std::uint64_t seed, std::uint64_t stream, std::uint32_t run
 }
 
 template <class Vector>
-void philox_by_stream(std::uint64_t seed, const std::uint64_t* streams, std::uint32_t run,
-                      std::uint32_t index, std::size_t count, double* uniforms0,
-                      double* uniforms1) {
+void philox_over_streams(std::uint64_t seed, const std::uint64_t* streams, std::uint32_t run,
+                         std::uint32_t index, std::size_t count, double* uniforms0,
+                         double* uniforms1) {
   for (std::size_t i = 0; i < count; i += Vector::kWidth) {
     const Vector stream = Vector::load(streams + i);
     store_uniforms(

@@ -46,29 +46,29 @@ class TsanSync {
 
 }  // namespace
 
-std::uint64_t next_precision_check(std::uint64_t blocks) {
+std::uint64_t next_precision_check_block(std::uint64_t blocks) {
   return std::max(blocks + 1, (blocks * 5 + 3) / 4);
 }
 
-BlocksOutcome run_blocks(const BlocksPlan& plan,
-                         const std::function<std::unique_ptr<BlockWorker>()>& make_worker,
-                         const std::function<void(const BlockSummary&, std::uint32_t)>& merge,
-                         const std::function<bool(std::uint64_t)>& is_precise_enough) {
-  const std::uint64_t blocks = (plan.max_runs + kRunsPerBlock - 1) / kRunsPerBlock;
-  const unsigned threads = plan.threads == 0 ? usable_cores() : plan.threads;
+RunBlocksResult run_blocks(const RunBlocksOptions& options,
+                           const std::function<std::unique_ptr<BlockWorker>()>& make_worker,
+                           const std::function<void(const BlockSummary&, std::uint32_t)>& merge,
+                           const std::function<bool(std::uint64_t)>& is_precise_enough) {
+  const std::uint64_t blocks = (options.max_runs + kRunsPerBlock - 1) / kRunsPerBlock;
+  const unsigned threads = options.threads == 0 ? usable_cores() : options.threads;
 
   // Cancellation also aborts the blocks that are in progress.
-  Deadline deadline(plan.interrupted, plan.time_limit_s);
+  CancellationWatchdog deadline(options.interrupted, options.time_limit_s);
   oneapi::tbb::enumerable_thread_specific<std::unique_ptr<BlockWorker>> workers;
   std::uint64_t next_block = 0;     // used only by the serial input stage
   std::uint64_t merged_blocks = 0;  // used only by the serial output stage
-  // When resuming, check precision at the same block counts as an uninterrupted plan would.
-  const std::uint64_t earlier_blocks = plan.first_run / kRunsPerBlock;
-  std::uint64_t next_check = next_precision_check(0);
-  while (next_check <= earlier_blocks) next_check = next_precision_check(next_check);
+  // When resuming, check precision at the same block counts as an uninterrupted simulation would.
+  const std::uint64_t earlier_blocks = options.first_run / kRunsPerBlock;
+  std::uint64_t next_check = next_precision_check_block(0);
+  while (next_check <= earlier_blocks) next_check = next_precision_check_block(next_check);
   bool prefix_ended = false;
   bool is_precise = false;
-  BlocksOutcome outcome;
+  RunBlocksResult outcome;
 
   namespace tbb = oneapi::tbb;
   // A ring buffer: the blocks in flight are consecutive, and never more than its size.
@@ -83,26 +83,26 @@ BlocksOutcome run_blocks(const BlocksPlan& plan,
     auto& worker = workers.local();
     if (!worker) worker = make_worker();
     const std::uint64_t first = block * kRunsPerBlock;
-    const auto count =
-        static_cast<std::uint32_t>(std::min<std::uint64_t>(kRunsPerBlock, plan.max_runs - first));
+    const auto count = static_cast<std::uint32_t>(
+        std::min<std::uint64_t>(kRunsPerBlock, options.max_runs - first));
     in_flight[block % in_flight.size()] = worker->simulate_block(
-        static_cast<std::uint32_t>(plan.first_run + first), count, deadline.cancelled());
+        static_cast<std::uint32_t>(options.first_run + first), count, deadline.cancelled());
     return block;
   };
   const auto collect = [&](std::uint64_t block) {
     const TsanSync tsan_sync;
     const SimulatedBlock finished = std::move(in_flight[block % in_flight.size()]);
     if (prefix_ended) return;
-    if (finished.summary) merge(*finished.summary, finished.runs);
-    outcome.runs += finished.runs;
-    if (outcome.runs < std::min((block + 1) * kRunsPerBlock, plan.max_runs)) {
+    if (finished.summary) merge(*finished.summary, finished.finished_run_count);
+    outcome.finished_run_count += finished.finished_run_count;
+    if (outcome.finished_run_count < std::min((block + 1) * kRunsPerBlock, options.max_runs)) {
       prefix_ended = true;
       return;
     }
     ++merged_blocks;
     if (earlier_blocks + merged_blocks == next_check) {
-      next_check = next_precision_check(next_check);
-      if (is_precise_enough(outcome.runs)) {
+      next_check = next_precision_check_block(next_check);
+      if (is_precise_enough(outcome.finished_run_count)) {
         prefix_ended = true;
         is_precise = true;
         deadline.cancel();
@@ -128,10 +128,11 @@ BlocksOutcome run_blocks(const BlocksPlan& plan,
   TsanSync::acquire();
   if (failure) std::rethrow_exception(failure);
   // A time limit or interrupt that came after the last block was merged does not count.
-  outcome.stop_reason = is_precise                                          ? StopReason::precision
-                        : merged_blocks == blocks                           ? StopReason::run_limit
-                        : deadline.reason() == Deadline::Reason::time_limit ? StopReason::time_limit
-                                                                            : StopReason::interrupt;
+  outcome.stop_reason = is_precise                ? StopReason::precision
+                        : merged_blocks == blocks ? StopReason::run_limit
+                        : deadline.reason() == CancellationWatchdog::Reason::time_limit
+                            ? StopReason::time_limit
+                            : StopReason::interrupt;
   return outcome;
 }
 

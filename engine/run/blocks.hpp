@@ -21,7 +21,7 @@ class BlockSummary {
 /// A simulated block. If it was cancelled, it covers only the runs that had finished.
 struct SimulatedBlock {
   std::unique_ptr<BlockSummary> summary;  ///< null if no run finished
-  std::uint32_t runs = 0;
+  std::uint32_t finished_run_count = 0;
 };
 
 /// Simulates blocks. Each thread has its own worker.
@@ -34,7 +34,7 @@ class BlockWorker {
                                         const std::atomic<bool>& cancelled) = 0;
 };
 
-struct BlocksPlan {
+struct RunBlocksOptions {
   std::uint64_t max_runs = 0;
   std::uint64_t first_run = 0;
   unsigned threads = 0;                            ///< 0: all usable cores
@@ -44,8 +44,8 @@ struct BlocksPlan {
 
 enum class StopReason : std::uint8_t { run_limit, precision, time_limit, interrupt };
 
-struct BlocksOutcome {
-  std::uint64_t runs = 0;
+struct RunBlocksResult {
+  std::uint64_t finished_run_count = 0;
   StopReason stop_reason = StopReason::run_limit;
 };
 
@@ -53,12 +53,13 @@ struct BlocksOutcome {
 /// `is_precise_enough` whenever the block count has grown by a quarter; if it returns true, later
 /// blocks are discarded, so the result does not depend on the number of threads. A time limit or
 /// interrupt keeps the longest unbroken sequence of finished runs.
-BlocksOutcome run_blocks(const BlocksPlan& plan,
-                         const std::function<std::unique_ptr<BlockWorker>()>& make_worker,
-                         const std::function<void(const BlockSummary&, std::uint32_t runs)>& merge,
-                         const std::function<bool(std::uint64_t runs)>& is_precise_enough);
+RunBlocksResult run_blocks(
+    const RunBlocksOptions& options,
+    const std::function<std::unique_ptr<BlockWorker>()>& make_worker,
+    const std::function<void(const BlockSummary&, std::uint32_t runs)>& merge,
+    const std::function<bool(std::uint64_t runs)>& is_precise_enough);
 
 /// Returns the block count of the next precision check after `blocks`: 1, 2, 3, 4, 5, 7, 9, 12, …
-std::uint64_t next_precision_check(std::uint64_t blocks);
+std::uint64_t next_precision_check_block(std::uint64_t blocks);
 
 }  // namespace nines

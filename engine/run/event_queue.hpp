@@ -17,7 +17,7 @@ namespace nines {
 /// The time of an event that never happens.
 inline constexpr double kNever = std::numeric_limits<double>::infinity();
 
-/// Holds at most one event per slot, and yields events in (time, slot) order.
+/// Holds at most one event per source, and yields events in (time, source) order.
 ///
 /// An epoch of simulated time is split into buckets (Brown, "Calendar queues", CACM 31, 1988) of
 /// about one event each: skipping an empty bucket tests one bit, whereas walking a list mispredicts
@@ -28,12 +28,12 @@ class EventQueue {
  public:
   /// `typical_gap_s` is the expected time between events, and `typical_horizon_s` the expected
   /// length of a run.
-  EventQueue(std::size_t slot_count, double typical_gap_s, double typical_horizon_s)
-      : records_(slot_count),
-        bucket_count_(slot_count <= kMaxHeapOnlySlots ? 0 : 2 * std::bit_ceil(slot_count)) {
-    heap_.resize(slot_count);
-    bucket_heads_.assign(bucket_count_, kNoSlot);
-    occupied_bits_.assign(bucket_count_ / 64 + 1, 0);
+  EventQueue(std::size_t source_count, double typical_gap_s, double typical_horizon_s)
+      : record_by_source_(source_count),
+        bucket_count_(source_count <= kMaxHeapOnlySources ? 0 : 2 * std::bit_ceil(source_count)) {
+    heap_.resize(source_count);
+    bucket_heads_.assign(bucket_count_, kNoSource);
+    nonempty_bucket_bits_.assign(bucket_count_ / 64 + 1, 0);
     bucket_width_s_ = typical_gap_s > 0 && std::isfinite(typical_gap_s) ? typical_gap_s : 1.0;
     // If a run lasts roughly one epoch, make the epoch exactly as long as the run.
     const double fitted_width_s =
@@ -44,82 +44,82 @@ class EventQueue {
   }
 
   void clear() {
-    for (SlotRecord& record : records_) record.location = kNotQueued;
+    for (EventRecord& record : record_by_source_) record.location = kLocationNotQueued;
     heap_size_ = 0;
-    std::fill(bucket_heads_.begin(), bucket_heads_.end(), kNoSlot);
-    std::fill(occupied_bits_.begin(), occupied_bits_.end(), 0);
-    prefetch_hint_ = kNoSlot;
+    std::fill(bucket_heads_.begin(), bucket_heads_.end(), kNoSource);
+    std::fill(nonempty_bucket_bits_.begin(), nonempty_bucket_bits_.end(), 0);
+    likely_upcoming_source_ = kNoSource;
     overflow_count_ = 0;
     current_bucket_ = -1;
     begin_epoch(0.0);
   }
 
-  /// Schedules or reschedules a slot. An infinite time removes it from the queue.
-  void schedule(SlotId id, double time_s) {
-    const auto slot = static_cast<std::uint32_t>(id);
-    SlotRecord& record = records_[slot];
+  /// Schedules or reschedules the event of a source. An infinite time removes it from the queue.
+  void schedule(EventSourceId id, double time_s) {
+    const auto source = static_cast<std::uint32_t>(id);
+    EventRecord& record = record_by_source_[source];
     record.time_s = time_s;
     const std::int32_t bucket = bucket_of(time_s);
     if (record.location >= 0 && bucket <= current_bucket_) {
-      restore_heap(static_cast<std::size_t>(record.location), make_entry(slot, time_s));
+      restore_heap(static_cast<std::size_t>(record.location), make_entry(source, time_s));
       return;
     }
-    remove(slot);
-    insert(slot, bucket);
+    remove(source);
+    insert(source, bucket);
   }
 
-  /// Schedules a slot that has not been scheduled since `clear`. Faster than `schedule`.
-  void schedule_new(SlotId id, double time_s) {
-    const auto slot = static_cast<std::uint32_t>(id);
-    records_[slot].time_s = time_s;
-    insert(slot, bucket_of(time_s));
+  /// Schedules a source that has not been scheduled since `clear`. Faster than `schedule`.
+  void schedule_first_event_of(EventSourceId id, double time_s) {
+    const auto source = static_cast<std::uint32_t>(id);
+    record_by_source_[source].time_s = time_s;
+    insert(source, bucket_of(time_s));
   }
 
   /// Moves the earliest event to `time_s`.
-  void reschedule_next(double time_s) {
-    const auto slot = static_cast<std::uint32_t>(heap_[0]);
-    records_[slot].time_s = time_s;
+  void reschedule_earliest(double time_s) {
+    const auto source = static_cast<std::uint32_t>(heap_[0]);
+    record_by_source_[source].time_s = time_s;
     const std::int32_t bucket = bucket_of(time_s);
     if (bucket <= current_bucket_) {
-      sift_down(0, make_entry(slot, time_s));
+      sift_down(0, make_entry(source, time_s));
       return;
     }
     if (--heap_size_ > 0) sift_down(0, heap_[heap_size_]);
-    insert(slot, bucket);
+    insert(source, bucket);
   }
 
-  /// Returns a slot that will probably fire soon, for prefetching; kNone if unknown.
-  SlotId prefetch_hint() const { return SlotId(prefetch_hint_); }
+  /// Returns a source that will probably fire soon, for prefetching; kNone if unknown.
+  EventSourceId likely_upcoming_source() const { return EventSourceId(likely_upcoming_source_); }
 
   /// Returns the time of the earliest event; infinity if the queue is empty.
   double next_time_s() {
     if (heap_size_ == 0 && !load_next_bucket()) return std::numeric_limits<double>::infinity();
     return std::bit_cast<double>(static_cast<std::uint64_t>(heap_[0] >> 64));
   }
-  /// Returns the slot of the earliest event. Call `next_time_s` first; it must be finite.
-  SlotId next_slot() const { return SlotId(static_cast<std::uint32_t>(heap_[0])); }
+  /// Returns the source of the earliest event. Call `next_time_s` first; it must be finite.
+  EventSourceId next_source() const { return EventSourceId(static_cast<std::uint32_t>(heap_[0])); }
 
  private:
-  static constexpr std::size_t kMaxHeapOnlySlots = 48;
-  static constexpr std::uint32_t kNoSlot = 0xFFFFFFFFU;
-  static constexpr std::int32_t kNotQueued = -1;
-  static constexpr std::int32_t kInOverflow = -2;
-  static constexpr std::int32_t kInFirstBucket = -3;  ///< bucket b is encoded as this value - b
+  static constexpr std::size_t kMaxHeapOnlySources = 48;
+  static constexpr std::uint32_t kNoSource = 0xFFFFFFFFU;
+  static constexpr std::int32_t kLocationNotQueued = -1;
+  static constexpr std::int32_t kLocationOverflow = -2;
+  static constexpr std::int32_t kLocationOfBucketZero = -3;  ///< bucket b's location is -3 - b
   static constexpr std::int32_t kNoBucket = std::numeric_limits<std::int32_t>::max();
 
-  struct SlotRecord {
+  struct EventRecord {
     double time_s = 0.0;
     std::uint32_t next_in_bucket = 0;
-    std::int32_t location = kNotQueued;  ///< heap index, or one of the negative codes above
+    std::int32_t location = kLocationNotQueued;  ///< heap index, or one of the negative codes above
   };
 
-  /// The time in the high 64 bits, the slot in the low. Non-negative doubles sort like their bits.
+  /// The time in the high 64 bits, the source in the low. Doubles >= 0 sort like their bits.
   __extension__ using HeapEntry = unsigned __int128;
-  static HeapEntry make_entry(std::uint32_t slot, double time_s) {
-    return static_cast<HeapEntry>(std::bit_cast<std::uint64_t>(time_s + 0.0)) << 64 | slot;
+  static HeapEntry make_entry(std::uint32_t source, double time_s) {
+    return static_cast<HeapEntry>(std::bit_cast<std::uint64_t>(time_s + 0.0)) << 64 | source;
   }
 
-  /// Returns the bucket for `time_s`, monotone in time. At most `current_bucket_` means the heap.
+  /// Returns the bucket index, monotone in `time_s`. Buckets up to `current_bucket_` use the heap.
   std::int32_t bucket_of(double time_s) const {
     if (bucket_count_ == 0) return time_s < kNever ? -1 : kNoBucket;
     const double bucket = (time_s - epoch_start_s_) * buckets_per_s_;
@@ -134,39 +134,40 @@ class EventQueue {
     events_in_epoch_ = 0;
   }
 
-  void insert(std::uint32_t slot, std::int32_t bucket) {
-    SlotRecord& record = records_[slot];
+  void insert(std::uint32_t source, std::int32_t bucket) {
+    EventRecord& record = record_by_source_[source];
     if (bucket <= current_bucket_) {
-      sift_up(heap_size_++, make_entry(slot, record.time_s));
+      sift_up(heap_size_++, make_entry(source, record.time_s));
     } else if (bucket < static_cast<std::int32_t>(bucket_count_)) {
       const auto b = static_cast<std::size_t>(bucket);
-      record.location = kInFirstBucket - bucket;
+      record.location = kLocationOfBucketZero - bucket;
       record.next_in_bucket = bucket_heads_[b];
-      bucket_heads_[b] = slot;
-      occupied_bits_[b / 64] |= std::uint64_t{1} << (b % 64);
+      bucket_heads_[b] = source;
+      nonempty_bucket_bits_[b / 64] |= std::uint64_t{1} << (b % 64);
     } else if (bucket == kNoBucket) {
-      record.location = kNotQueued;
+      record.location = kLocationNotQueued;
     } else {
-      record.location = kInOverflow;
+      record.location = kLocationOverflow;
       ++overflow_count_;
     }
   }
 
-  void remove(std::uint32_t slot) {
-    SlotRecord& record = records_[slot];
-    if (record.location == kNotQueued) return;
-    if (record.location == kInOverflow) {
+  void remove(std::uint32_t source) {
+    EventRecord& record = record_by_source_[source];
+    if (record.location == kLocationNotQueued) return;
+    if (record.location == kLocationOverflow) {
       --overflow_count_;
     } else if (record.location >= 0) {
       const auto position = static_cast<std::size_t>(record.location);
       if (position < --heap_size_) restore_heap(position, heap_[heap_size_]);
     } else {
       // Buckets are short, so a linear search is fast.
-      const auto b = static_cast<std::size_t>(kInFirstBucket - record.location);
+      const auto b = static_cast<std::size_t>(kLocationOfBucketZero - record.location);
       std::uint32_t* link = &bucket_heads_[b];
-      while (*link != slot) link = &records_[*link].next_in_bucket;
+      while (*link != source) link = &record_by_source_[*link].next_in_bucket;
       *link = record.next_in_bucket;
-      if (bucket_heads_[b] == kNoSlot) occupied_bits_[b / 64] &= ~(std::uint64_t{1} << (b % 64));
+      if (bucket_heads_[b] == kNoSource)
+        nonempty_bucket_bits_[b / 64] &= ~(std::uint64_t{1} << (b % 64));
     }
   }
 
@@ -174,7 +175,7 @@ class EventQueue {
 
   void store_entry(std::size_t position, HeapEntry e) {
     heap_[position] = e;
-    records_[static_cast<std::uint32_t>(e)].location = static_cast<std::int32_t>(position);
+    record_by_source_[static_cast<std::uint32_t>(e)].location = static_cast<std::int32_t>(position);
   }
 
   void sift_up(std::size_t position, HeapEntry e) {
@@ -218,26 +219,27 @@ class EventQueue {
   bool load_next_bucket() {
     while (bucket_count_ > 0) {
       auto word = static_cast<std::size_t>(current_bucket_ + 1) / 64;
-      std::uint64_t bits = word < occupied_bits_.size() ? occupied_bits_[word] : 0;
-      while (bits == 0 && ++word < occupied_bits_.size()) bits = occupied_bits_[word];
+      std::uint64_t bits = word < nonempty_bucket_bits_.size() ? nonempty_bucket_bits_[word] : 0;
+      while (bits == 0 && ++word < nonempty_bucket_bits_.size()) bits = nonempty_bucket_bits_[word];
       if (bits != 0) {
         const std::size_t bucket = word * 64 + static_cast<std::size_t>(std::countr_zero(bits));
-        occupied_bits_[word] &= bits - 1;
+        nonempty_bucket_bits_[word] &= bits - 1;
         const std::uint64_t rest = bits & (bits - 1);
-        prefetch_hint_ = kNoSlot;
+        likely_upcoming_source_ = kNoSource;
         if (rest != 0) {
-          prefetch_hint_ =
+          likely_upcoming_source_ =
               bucket_heads_[word * 64 + static_cast<std::size_t>(std::countr_zero(rest))];
           if (const std::uint64_t later = rest & (rest - 1); later != 0) {
             const auto after_next = static_cast<std::size_t>(std::countr_zero(later));
-            __builtin_prefetch(&records_[bucket_heads_[word * 64 + after_next]], 1);
+            __builtin_prefetch(&record_by_source_[bucket_heads_[word * 64 + after_next]], 1);
           }
         }
         current_bucket_ = static_cast<std::int32_t>(bucket);
-        for (std::uint32_t slot = std::exchange(bucket_heads_[bucket], kNoSlot); slot != kNoSlot;) {
-          const SlotRecord record = records_[slot];
-          sift_up(heap_size_++, make_entry(slot, record.time_s));
-          slot = record.next_in_bucket;
+        for (std::uint32_t source = std::exchange(bucket_heads_[bucket], kNoSource);
+             source != kNoSource;) {
+          const EventRecord record = record_by_source_[source];
+          sift_up(heap_size_++, make_entry(source, record.time_s));
+          source = record.next_in_bucket;
         }
         events_in_epoch_ += heap_size_;
         return true;
@@ -255,27 +257,28 @@ class EventQueue {
     if (static_cast<double>(events_in_epoch_) > 4.0 * buckets) bucket_width_s_ *= 0.25;
     if (static_cast<double>(events_in_epoch_) < buckets / 64.0) bucket_width_s_ *= 4.0;
     double earliest_s = std::numeric_limits<double>::infinity();
-    for (const SlotRecord& record : records_) {
-      if (record.location == kInOverflow) earliest_s = std::min(earliest_s, record.time_s);
+    for (const EventRecord& record : record_by_source_) {
+      if (record.location == kLocationOverflow) earliest_s = std::min(earliest_s, record.time_s);
     }
     // A bucket must be wider than the rounding error of a time, or the epoch would be empty.
     bucket_width_s_ = std::max(bucket_width_s_, earliest_s * 1e-15);
     begin_epoch(earliest_s);
     current_bucket_ = -1;
     overflow_count_ = 0;
-    for (std::uint32_t slot = 0; slot < records_.size(); ++slot) {
-      if (records_[slot].location == kInOverflow) insert(slot, bucket_of(records_[slot].time_s));
+    for (std::uint32_t source = 0; source < record_by_source_.size(); ++source) {
+      if (record_by_source_[source].location == kLocationOverflow)
+        insert(source, bucket_of(record_by_source_[source].time_s));
     }
   }
 
-  std::vector<SlotRecord> records_;
+  std::vector<EventRecord> record_by_source_;
   std::size_t bucket_count_;
   std::vector<HeapEntry> heap_;  ///< only the first heap_size_ entries are valid
   std::size_t heap_size_ = 0;
-  std::vector<std::uint32_t> bucket_heads_;   ///< first slot in each bucket
-  std::vector<std::uint64_t> occupied_bits_;  ///< one bit per non-empty bucket
+  std::vector<std::uint32_t> bucket_heads_;  ///< first event source in each bucket
+  std::vector<std::uint64_t> nonempty_bucket_bits_;
   std::size_t overflow_count_ = 0;
-  std::uint32_t prefetch_hint_ = kNoSlot;
+  std::uint32_t likely_upcoming_source_ = kNoSource;
   std::int32_t current_bucket_ = -1;
   double epoch_start_s_ = 0.0;
   double bucket_width_s_ = 1.0;

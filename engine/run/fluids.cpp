@@ -8,16 +8,17 @@
 namespace nines {
 
 double level_at(const FluidState& fluid, const FluidDefinition& definition, double time_s) {
-  const double elapsed_s = time_s - fluid.since_s;
-  const double unclamped = fluid.flow == FluidState::Flow::linear
-                               ? fluid.level + fluid.slope_per_s * elapsed_s
-                               : fluid.target + (fluid.level - fluid.target) *
-                                                    arithmetic::exp(-fluid.rate_per_s * elapsed_s);
+  const double elapsed_s = time_s - fluid.updated_at_s;
+  const double unclamped =
+      fluid.flow == FluidState::Flow::linear
+          ? fluid.level + fluid.slope_per_s * elapsed_s
+          : fluid.target_level + (fluid.level - fluid.target_level) *
+                                     arithmetic::exp(-fluid.relaxation_rate_per_s * elapsed_s);
   return std::clamp(unclamped, definition.min_level, definition.max_level);
 }
 
-double inflow_within(const State& state, FluidId id, const FluidDefinition& definition,
-                     double window_s) {
+double inflow_in_last_window(const State& state, FluidId id, const FluidDefinition& definition,
+                             double window_s) {
   const std::vector<InflowChange>& history = state.inflow_histories[index(id)];
   const double level = level_at(state.fluids[index(id)], definition, state.now_s);
   const double from_s = state.now_s - window_s;
@@ -33,8 +34,8 @@ double inflow_within(const State& state, FluidId id, const FluidDefinition& defi
 }
 
 void record_inflow(State& state, FluidId id, const FluidDefinition& definition) {
-  if (definition.window == kNone<DistributionId>) return;
-  // Enough for any window that is much shorter than the time between changes of flow.
+  if (definition.inflow_window == kNone<DistributionId>) return;
+  // History entries kept; enough if the inflow window is much shorter than the gaps between them.
   constexpr std::size_t kMaxHistory = 64;
   std::vector<InflowChange>& history = state.inflow_histories[index(id)];
   if (!history.empty() && history.back().since_s == state.now_s) history.pop_back();
@@ -43,7 +44,7 @@ void record_inflow(State& state, FluidId id, const FluidDefinition& definition) 
 }
 
 void reset_inflow_history(State& state, FluidId id, const FluidDefinition& definition) {
-  if (definition.window == kNone<DistributionId>) return;
+  if (definition.inflow_window == kNone<DistributionId>) return;
   state.inflow_histories[index(id)].clear();
   record_inflow(state, id, definition);
 }
@@ -58,10 +59,11 @@ double crossing_time_s(const FluidState& fluid, const FluidDefinition& definitio
     const double wait_s = (level - current) / fluid.slope_per_s;
     return fluid.slope_per_s != 0.0 && wait_s > 0 ? now_s + wait_s : kNever;
   }
-  const double gap_ratio = (level - fluid.target) / (current - fluid.target);
-  if (!(fluid.rate_per_s > 0) || current == fluid.target || !(gap_ratio > 0 && gap_ratio < 1))
+  const double gap_ratio = (level - fluid.target_level) / (current - fluid.target_level);
+  if (!(fluid.relaxation_rate_per_s > 0) || current == fluid.target_level ||
+      !(gap_ratio > 0 && gap_ratio < 1))
     return kNever;
-  return now_s - arithmetic::log(gap_ratio) / fluid.rate_per_s;
+  return now_s - arithmetic::log(gap_ratio) / fluid.relaxation_rate_per_s;
 }
 
 }  // namespace nines

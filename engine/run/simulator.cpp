@@ -9,7 +9,7 @@
 
 #include "engine/base/check.hpp"
 #include "engine/random/random.hpp"
-#include "engine/run/addresses.hpp"
+#include "engine/run/draw_addresses.hpp"
 #include "engine/run/fluids.hpp"
 
 namespace nines {
@@ -17,60 +17,60 @@ namespace nines {
 // ---- Random draws ----
 
 double Simulator::draw_repair_s(std::uint32_t mode) {
-  const DistributionId id = modes_[mode].distributions[1];
+  const DistributionId id = failure_modes_[mode].distributions[1];
   const Distribution& distribution = *distributions_[index(id)];
   const double drawn_s =
-      distribution.follows_calendar()
-          ? distribution.draw_at(state_.now_s,
-                                 slot_uniform(model_, options_.seed, state_, SlotId(mode)))
-          : phase_duration_s(mode, 2 * state_.slots[mode].draw_index + 1);
-  return apply_hook(SlotId(mode), id, drawn_s);
+      distribution.depends_on_start_time()
+          ? distribution.draw_at(
+                state_.now_s, uniform_for_event(model_, options_.seed, state_, EventSourceId(mode)))
+          : lifetime_or_repair_s(mode, 2 * state_.scheduled_events[mode].draw_index + 1);
+  return apply_draw_hook(EventSourceId(mode), id, drawn_s);
 }
 
 double Simulator::draw_lifetime_s(std::uint32_t mode) {
-  if (!model_.modes[mode].keeps_age)
-    return phase_duration_s(mode, 2 * state_.slots[mode].draw_index);
-  return distributions_[index(modes_[mode].distributions[0])]->draw_residual(
+  if (!model_.failure_modes[mode].keeps_age_after_repair)
+    return lifetime_or_repair_s(mode, 2 * state_.scheduled_events[mode].draw_index);
+  return distributions_[index(failure_modes_[mode].distributions[0])]->draw_residual(
              state_.retained_ages_s[mode],
-             slot_uniform(model_, options_.seed, state_, SlotId(mode))) /
+             uniform_for_event(model_, options_.seed, state_, EventSourceId(mode))) /
          options_.failure_acceleration;
 }
 
-double Simulator::draw_timer_s(SlotId slot) {
-  const DistributionId distribution = state_.slots[index(slot)].distribution;
-  const double uniform = slot_uniform(model_, options_.seed, state_, slot);
-  return apply_hook(slot, distribution,
-                    distributions_[index(distribution)]->draw_at(state_.now_s, uniform));
+double Simulator::draw_timer_s(EventSourceId source) {
+  const DistributionId distribution = state_.scheduled_events[index(source)].distribution;
+  const double uniform = uniform_for_event(model_, options_.seed, state_, source);
+  return apply_draw_hook(source, distribution,
+                         distributions_[index(distribution)]->draw_at(state_.now_s, uniform));
 }
 
-// ---- Slots ----
+// ---- Scheduled events ----
 
-void Simulator::start_slot(SlotId slot, DistributionId distribution, double duration_s,
-                           double speed) {
-  Slot& s = state_.slots[index(slot)];
-  s.since_s = state_.now_s;
+void Simulator::schedule_event(EventSourceId source, DistributionId distribution, double duration_s,
+                               double speed) {
+  ScheduledEvent& s = state_.scheduled_events[index(source)];
+  s.updated_at_s = state_.now_s;
   s.age_s = 0.0;
   s.remaining_s = duration_s;
   s.distribution = distribution;
-  state_.slot_speeds[index(slot)] = speed;
-  event_queue_.schedule(slot, fire_time_s(s, speed));
+  state_.clock_speeds[index(source)] = speed;
+  event_queue_.schedule(source, fire_time_s(s, speed));
 }
 
-void Simulator::change_speed(SlotId slot, double speed) {
-  Slot& s = state_.slots[index(slot)];
-  double& current_speed = state_.slot_speeds[index(slot)];
+void Simulator::set_clock_speed(EventSourceId source, double speed) {
+  ScheduledEvent& s = state_.scheduled_events[index(source)];
+  double& current_speed = state_.clock_speeds[index(source)];
   if (!s.is_pending() || current_speed == speed) return;
-  advance_slot(s, current_speed, state_.now_s);
+  advance_event_clock(s, current_speed, state_.now_s);
   current_speed = speed;
-  event_queue_.schedule(slot, fire_time_s(s, speed));
+  event_queue_.schedule(source, fire_time_s(s, speed));
 }
 
-void Simulator::update_aging_speeds(std::uint32_t component) {
-  const Component& row = model_.components[component];
+void Simulator::apply_aging_speed(std::uint32_t component) {
+  const Component& info = model_.components[component];
   const double speed =
-      state_.down_counts[component] == 0 ? state_.operating_speeds[component] : 0.0;
-  for (std::uint32_t m = row.first_mode; m < row.first_mode + row.mode_count; ++m) {
-    if (state_.mode_failed[m] == 0) change_speed(SlotId(m), speed);
+      state_.down_reason_counts[component] == 0 ? state_.aging_speeds[component] : 0.0;
+  for (std::uint32_t m = info.first_mode; m < info.first_mode + info.mode_count; ++m) {
+    if (state_.mode_failed[m] == 0) set_clock_speed(EventSourceId(m), speed);
   }
 }
 
@@ -78,272 +78,284 @@ void Simulator::update_aging_speeds(std::uint32_t component) {
 
 inline void Simulator::flip_signal(std::uint32_t signal, bool value) {
   state_.signal_values[signal] = value ? 1 : 0;
-  const SignalInfo& row = signals_[signal];
-  for (std::uint32_t p = row.links_begin; p < row.links_end; ++p) {
+  const SignalInfo& info = signals_[signal];
+  for (std::uint32_t p = info.gate_links_begin; p < info.gate_links_end; ++p) {
     const Signal::GateLink link = gate_links_[p];
     const GateInfo gate = gates_[link.gate];
-    const std::int32_t before = state_.gate_sums[link.gate];
+    const std::int32_t before = state_.gate_input_sums[link.gate];
     const std::int32_t after = value ? before + link.weight : before - link.weight;
-    state_.gate_sums[link.gate] = after;
+    state_.gate_input_sums[link.gate] = after;
     if ((before >= gate.threshold) != (after >= gate.threshold))
       flip_signal(gate.signal, after >= gate.threshold);
   }
-  for (std::uint32_t b = row.bits_begin; b < row.bits_end; ++b) {
-    const Signal::PatternBit bit = pattern_bits_[b];
-    caches_[bit.evaluation].pattern()[bit.bit / 64] ^= std::uint64_t{1} << (bit.bit % 64);
-    if (is_stale_[bit.evaluation] != 0) continue;
-    is_stale_[bit.evaluation] = 1;
-    stale_evaluations_.push_back(bit.evaluation);
+  for (std::uint32_t b = info.function_links_begin; b < info.function_links_end; ++b) {
+    const Signal::FunctionLink bit = function_links_[b];
+    function_caches_[bit.function].input_bits()[bit.bit / 64] ^= std::uint64_t{1} << (bit.bit % 64);
+    if (is_function_stale_[bit.function] != 0) continue;
+    is_function_stale_[bit.function] = 1;
+    stale_functions_.push_back(bit.function);
   }
-  if (row.has_listeners) flipped_signals_.push_back(signal);
+  if (info.has_listeners) flipped_signals_with_listeners_.push_back(signal);
 }
 
-/// Looks up evaluation `e` for its current pattern, and flips the outputs that changed.
-void Simulator::evaluate(std::uint32_t e) {
-  const Evaluation& evaluation = model_.evaluations[e];
-  const EvaluationCache::Result result = caches_[e].look_up();
-  first_output_words_[e] = result.output_bits[0];
-  for (std::size_t i = 0; i < evaluation.outputs.size(); ++i) {
-    const auto signal = static_cast<std::uint32_t>(evaluation.outputs[i]);
+/// Evaluates signal function `e` through its cache, and flips the output signals that changed.
+void Simulator::evaluate_function(std::uint32_t e) {
+  const SignalFunction& function = model_.signal_functions[e];
+  const SignalFunctionCache::Result result = function_caches_[e].look_up();
+  first_64_outputs_by_function_[e] = result.output_bits[0];
+  for (std::size_t i = 0; i < function.outputs.size(); ++i) {
+    const auto signal = static_cast<std::uint32_t>(function.outputs[i]);
     const auto value = static_cast<std::uint8_t>((result.output_bits[i / 64] >> (i % 64)) & 1U);
     if (state_.signal_values[signal] != value) flip_signal(signal, value != 0);
   }
-  if (evaluation.number_count > 0) {
-    must_notify_ = true;
-    dirty_evaluations_.push_back(e);
-    if (!watched_numbers_[e].empty()) recomputed_watched_.push_back(e);
+  if (function.numeric_output_count > 0) {
+    must_notify_observers_ = true;
+    unreported_functions_.push_back(e);
+    if (!numeric_outputs_seen_by_watchers_[e].empty()) recomputed_watched_functions_.push_back(e);
   }
 }
 
-/// Saves the numbers of evaluation `e`. Its watchers wake when the numbers next differ from these.
-void Simulator::save_watched_numbers(std::uint32_t e) {
-  const double* const numbers = caches_[e].look_up().numbers;
-  watched_numbers_[e].assign(numbers, numbers + watched_numbers_[e].size());
+/// Saves the numeric outputs of function `e`. Watching reactions wake when these next change.
+void Simulator::save_outputs_seen_by_watchers(std::uint32_t e) {
+  const double* const numbers = function_caches_[e].look_up().numeric_outputs;
+  numeric_outputs_seen_by_watchers_[e].assign(
+      numbers, numbers + numeric_outputs_seen_by_watchers_[e].size());
 }
 
-/// Propagates flipped signals: updates stale evaluations in dependency order, then queues wakes in
-/// signal order. A signal that flipped twice counts as unchanged.
-void Simulator::settle_signals() {
-  while (!stale_evaluations_.empty()) {
-    const auto first = std::min_element(stale_evaluations_.begin(), stale_evaluations_.end());
+/// Re-evaluates signal functions whose inputs flipped, in dependency order, then queues the
+/// watching reactions in signal order. A signal that flipped twice counts as unchanged.
+void Simulator::finish_signal_propagation() {
+  while (!stale_functions_.empty()) {
+    const auto first = std::min_element(stale_functions_.begin(), stale_functions_.end());
     const std::uint32_t e = *first;
-    *first = stale_evaluations_.back();
-    stale_evaluations_.pop_back();
-    is_stale_[e] = 0;
-    evaluate(e);
+    *first = stale_functions_.back();
+    stale_functions_.pop_back();
+    is_function_stale_[e] = 0;
+    evaluate_function(e);
   }
-  if (flipped_signals_.size() > 1) std::sort(flipped_signals_.begin(), flipped_signals_.end());
-  for (std::size_t i = 0; i < flipped_signals_.size(); ++i) {
-    const std::uint32_t signal = flipped_signals_[i];
-    if (i + 1 < flipped_signals_.size() && flipped_signals_[i + 1] == signal) {
+  if (flipped_signals_with_listeners_.size() > 1)
+    std::sort(flipped_signals_with_listeners_.begin(), flipped_signals_with_listeners_.end());
+  for (std::size_t i = 0; i < flipped_signals_with_listeners_.size(); ++i) {
+    const std::uint32_t signal = flipped_signals_with_listeners_[i];
+    if (i + 1 < flipped_signals_with_listeners_.size() &&
+        flipped_signals_with_listeners_[i + 1] == signal) {
       ++i;  // two flips cancel out
       continue;
     }
     for (const ReactionId reaction : model_.signal_watchers[signal]) {
-      queue_wake(reaction, {Wake::By::signal, signal});
+      queue_wake(reaction, {WakeReason::Kind::signal, signal});
     }
-    flip_causes_[signal] = chain_.root_cause;
+    last_flip_cause_by_signal_[signal] = causal_chain_.root_cause;
     if (model_.signals[signal].is_observed) {
-      must_notify_ = true;
-      dirty_signals_.push_back(signal);
+      must_notify_observers_ = true;
+      unreported_signals_.push_back(signal);
     }
   }
-  flipped_signals_.clear();
-  if (recomputed_watched_.empty()) return;
-  std::sort(recomputed_watched_.begin(), recomputed_watched_.end());
-  for (const std::uint32_t e : recomputed_watched_) {
-    if (std::equal(watched_numbers_[e].begin(), watched_numbers_[e].end(),
-                   caches_[e].look_up().numbers))
+  flipped_signals_with_listeners_.clear();
+  if (recomputed_watched_functions_.empty()) return;
+  std::sort(recomputed_watched_functions_.begin(), recomputed_watched_functions_.end());
+  for (const std::uint32_t e : recomputed_watched_functions_) {
+    if (std::equal(numeric_outputs_seen_by_watchers_[e].begin(),
+                   numeric_outputs_seen_by_watchers_[e].end(),
+                   function_caches_[e].look_up().numeric_outputs))
       continue;
-    save_watched_numbers(e);
-    for (const ReactionId reaction : model_.number_watchers[e]) {
-      queue_wake(reaction, {Wake::By::evaluation, e});
+    save_outputs_seen_by_watchers(e);
+    for (const ReactionId reaction : model_.numeric_output_watchers[e]) {
+      queue_wake(reaction, {WakeReason::Kind::signal_function, e});
     }
   }
-  recomputed_watched_.clear();
+  recomputed_watched_functions_.clear();
 }
 
-void Simulator::flip_and_settle(std::uint32_t signal, bool value) {
+void Simulator::flip_and_propagate(std::uint32_t signal, bool value) {
   flip_signal(signal, value);
-  settle_signals();
+  finish_signal_propagation();
 }
 
 void Simulator::wake_mode_watchers(std::uint32_t mode) {
   for (const ReactionId reaction : model_.mode_watchers[mode]) {
-    queue_wake(reaction, {Wake::By::mode, mode});
+    queue_wake(reaction, {WakeReason::Kind::mode, mode});
   }
 }
 
 void Simulator::on_mode_failure(std::uint32_t mode) {
-  const ModeInfo& row = modes_[mode];
-  Slot& slot = state_.slots[mode];
-  if (model_.modes[mode].keeps_age) retain_age(model_, state_, mode);
+  const ModeInfo& info = failure_modes_[mode];
+  ScheduledEvent& event = state_.scheduled_events[mode];
+  if (model_.failure_modes[mode].keeps_age_after_repair)
+    accumulate_retained_age(model_, state_, mode);
   state_.mode_failed[mode] = 1;
-  failures_.add(state_.now_s, {ModeId(mode), chain_.root_cause});
-  if (model_.modes[mode].repair_start == RepairStart::immediate) {
-    start_slot(SlotId(mode), row.distributions[1], draw_repair_s(mode), 1.0);
+  failures_this_instant_.add(state_.now_s, {FailureModeId(mode), causal_chain_.root_cause});
+  if (model_.failure_modes[mode].repair_start == RepairStart::immediate) {
+    schedule_event(EventSourceId(mode), info.distributions[1], draw_repair_s(mode), 1.0);
   } else {
-    slot.distribution = kNone<DistributionId>;
-    event_queue_.schedule(SlotId(mode), kNever);
+    event.distribution = kNone<DistributionId>;
+    event_queue_.schedule(EventSourceId(mode), kNever);
   }
-  const SignalId mode_signal = model_.modes[mode].signal;
+  const SignalId mode_signal = model_.failure_modes[mode].not_failed_signal;
   if (mode_signal != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(mode_signal), false);
-  if (model_.modes[mode].effect == FailureEffect::down) {
-    const std::uint32_t c = row.component;
+  if (model_.failure_modes[mode].effect == FailureEffect::down) {
+    const std::uint32_t c = info.component;
     if (state_.is_restarting[c] != 0) {
       // The failure aborts the restart, which begins again after the repair.
       state_.is_restarting[c] = 0;
-      const SlotId restart = model_.components[c].restart_slot;
-      state_.slots[index(restart)].distribution = kNone<DistributionId>;
+      const EventSourceId restart = model_.components[c].restart_source;
+      state_.scheduled_events[index(restart)].distribution = kNone<DistributionId>;
       event_queue_.schedule(restart, kNever);
-    } else if (state_.down_counts[c]++ == 0) {
-      update_aging_speeds(c);
-      flip_signal(row.signal, false);
+    } else if (state_.down_reason_counts[c]++ == 0) {
+      apply_aging_speed(c);
+      flip_signal(info.signal, false);
     }
   }
-  settle_signals();
-  if (row.has_listeners) wake_mode_watchers(mode);
+  finish_signal_propagation();
+  if (info.has_listeners) wake_mode_watchers(mode);
 }
 
 void Simulator::on_mode_repair(std::uint32_t mode) {
-  const ModeInfo& row = modes_[mode];
-  const std::uint32_t c = row.component;
-  Slot& slot = state_.slots[mode];
+  const ModeInfo& info = failure_modes_[mode];
+  const std::uint32_t c = info.component;
+  ScheduledEvent& event = state_.scheduled_events[mode];
   state_.mode_failed[mode] = 0;
-  ++slot.draw_index;
-  const SignalId mode_signal = model_.modes[mode].signal;
+  ++event.draw_index;
+  const SignalId mode_signal = model_.failure_modes[mode].not_failed_signal;
   if (mode_signal != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(mode_signal), true);
-  if (model_.modes[mode].effect == FailureEffect::down) {
-    start_slot(SlotId(mode), row.distributions[0], draw_lifetime_s(mode), 0.0);
+  if (model_.failure_modes[mode].effect == FailureEffect::down) {
+    schedule_event(EventSourceId(mode), info.distributions[0], draw_lifetime_s(mode), 0.0);
     const Component& component = model_.components[c];
-    if (state_.down_counts[c] == 1 && component.restart_time != kNone<DistributionId>) {
-      state_.is_restarting[c] = 1;  // the restart takes over the repair's down count
-      assign_draw_address(model_, state_, component.restart_slot, chain_);
-      state_.slots[index(component.restart_slot)].distribution = component.restart_time;
-      start_slot(component.restart_slot, component.restart_time,
-                 draw_timer_s(component.restart_slot), 1.0);
-    } else if (--state_.down_counts[c] == 0) {
-      update_aging_speeds(c);
-      flip_signal(row.signal, true);
+    if (state_.down_reason_counts[c] == 1 && component.restart_time != kNone<DistributionId>) {
+      state_.is_restarting[c] = 1;  // the component stays down until the restart ends
+      assign_timer_random_key(model_, state_, component.restart_source, causal_chain_);
+      state_.scheduled_events[index(component.restart_source)].distribution =
+          component.restart_time;
+      schedule_event(component.restart_source, component.restart_time,
+                     draw_timer_s(component.restart_source), 1.0);
+    } else if (--state_.down_reason_counts[c] == 0) {
+      apply_aging_speed(c);
+      flip_signal(info.signal, true);
     }
   } else {
-    start_slot(SlotId(mode), row.distributions[0], draw_lifetime_s(mode),
-               state_.down_counts[c] == 0 ? state_.operating_speeds[c] : 0.0);
+    schedule_event(EventSourceId(mode), info.distributions[0], draw_lifetime_s(mode),
+                   state_.down_reason_counts[c] == 0 ? state_.aging_speeds[c] : 0.0);
   }
-  settle_signals();
-  if (row.has_listeners) wake_mode_watchers(mode);
+  finish_signal_propagation();
+  if (info.has_listeners) wake_mode_watchers(mode);
 }
 
 void Simulator::on_component_up(std::uint32_t component) {
-  update_aging_speeds(component);
-  flip_and_settle(static_cast<std::uint32_t>(model_.components[component].signal), true);
+  apply_aging_speed(component);
+  flip_and_propagate(static_cast<std::uint32_t>(model_.components[component].up_signal), true);
 }
 
-void Simulator::fire_mode(std::uint32_t mode) {
+void Simulator::fail_or_repair(std::uint32_t mode) {
   state_.mode_failed[mode] == 0 ? on_mode_failure(mode) : on_mode_repair(mode);
 }
 
-void Simulator::fire(SlotId slot) {
+void Simulator::fire_event(EventSourceId source) {
   ++event_count_;
-  ++event_number_;
-  const std::size_t i = index(slot);
-  if (i < modes_.size()) {
-    const auto mode = ModeId(static_cast<std::uint32_t>(i));
-    chain_ = chain_of_mode(model_, mode, state_.slots[i].draw_index, state_.mode_failed[i] != 0);
-    fire_mode(static_cast<std::uint32_t>(i));
+  ++current_event_serial_;
+  const std::size_t i = index(source);
+  if (i < failure_modes_.size()) {
+    const auto mode = FailureModeId(static_cast<std::uint32_t>(i));
+    causal_chain_ = causal_chain_of_mode(model_, mode, state_.scheduled_events[i].draw_index,
+                                         state_.mode_failed[i] != 0);
+    fail_or_repair(static_cast<std::uint32_t>(i));
   } else {
-    Slot& s = state_.slots[i];
-    const TimerState& timer = timer_state(slot);
-    chain_ = chain_of_timer(model_, state_, slot);
+    ScheduledEvent& s = state_.scheduled_events[i];
+    const TimerProvenance& timer = timer_state(source);
+    causal_chain_ = causal_chain_of_timer(model_, state_, source);
     if (s.distribution == kLevelCrossing) {
       // Set the level exactly to the target, to avoid rounding errors.
-      FluidState& fluid = state_.fluids[index(timer.fluid)];
+      FluidState& fluid = state_.fluids[index(timer.watched_fluid)];
       fluid.level = s.remaining_s;
-      fluid.since_s = state_.now_s;
-      std::erase(crossing_timers_[index(timer.fluid)],
-                 TimerId(static_cast<std::uint32_t>(i - modes_.size() -
+      fluid.updated_at_s = state_.now_s;
+      std::erase(level_timers_by_fluid_[index(timer.watched_fluid)],
+                 TimerId(static_cast<std::uint32_t>(i - failure_modes_.size() -
                                                     model_.restartable_components.size())));
     }
     const DistributionId distribution = s.distribution;
     s.distribution = kNone<DistributionId>;
-    event_queue_.schedule(slot, kNever);
-    if (i < modes_.size() + model_.restartable_components.size()) {
-      const auto c = static_cast<std::uint32_t>(model_.restartable_components[i - modes_.size()]);
+    event_queue_.schedule(source, kNever);
+    if (i < failure_modes_.size() + model_.restartable_components.size()) {
+      const auto c =
+          static_cast<std::uint32_t>(model_.restartable_components[i - failure_modes_.size()]);
       state_.is_restarting[c] = 0;
-      state_.down_counts[c] = 0;
+      state_.down_reason_counts[c] = 0;
       on_component_up(c);
     } else {
-      const auto timer_index =
-          static_cast<std::uint32_t>(i - modes_.size() - model_.restartable_components.size());
-      wake_dispatcher(distribution, Wake::By::timer_ended, TimerId(timer_index));
-      wakes_.push_back({model_.timers[timer_index].owner, {Wake::By::timer, timer_index}});
+      const auto timer_index = static_cast<std::uint32_t>(i - failure_modes_.size() -
+                                                          model_.restartable_components.size());
+      wake_timer_dispatcher(distribution, WakeReason::Kind::timer_ended, TimerId(timer_index));
+      wake_queue_.push_back(
+          {model_.timers[timer_index].owner, {WakeReason::Kind::timer, timer_index}});
     }
   }
-  if (!wakes_.empty()) run_reactions();
+  if (!wake_queue_.empty()) run_reactions();
   if (event_observer_ != nullptr) [[unlikely]] {
-    event_observer_->on_event(state_.now_s, slot, *this);
+    event_observer_->on_event(state_.now_s, source, *this);
   }
 }
 
-void Simulator::queue_wake(ReactionId reaction, Wake why) {
-  Coalescing& coalescing = coalescing_[index(reaction)];
-  if (coalescing == Coalescing::queued) return;
-  if (coalescing == Coalescing::idle) coalescing = Coalescing::queued;
-  wakes_.push_back({reaction, why});
+void Simulator::queue_wake(ReactionId reaction, WakeReason why) {
+  WakeCoalescing& coalescing = wake_coalescing_by_reaction_[index(reaction)];
+  if (coalescing == WakeCoalescing::queued) return;
+  if (coalescing == WakeCoalescing::idle) coalescing = WakeCoalescing::queued;
+  wake_queue_.push_back({reaction, why});
 }
 
 void Simulator::clear_wakes() {
-  wakes_.clear();
-  next_wake_ = 0;
-  for (Coalescing& coalescing : coalescing_)
-    coalescing = coalescing == Coalescing::off ? Coalescing::off : Coalescing::idle;
+  wake_queue_.clear();
+  next_wake_index_ = 0;
+  for (WakeCoalescing& coalescing : wake_coalescing_by_reaction_)
+    coalescing = coalescing == WakeCoalescing::off ? WakeCoalescing::off : WakeCoalescing::idle;
 }
 
 void Simulator::run_reactions() {
-  while (next_wake_ < wakes_.size()) {
-    const QueuedWake queued = wakes_[next_wake_++];
+  while (next_wake_index_ < wake_queue_.size()) {
+    const QueuedWake queued = wake_queue_[next_wake_index_++];
     current_reaction_ = queued.reaction;
-    Coalescing& coalescing = coalescing_[index(current_reaction_)];
-    if (coalescing == Coalescing::queued && queued.wake.by != Wake::By::timer)
-      coalescing = Coalescing::idle;
-    const auto& row = model_.reactions[index(queued.reaction)];
-    if (++steps_this_instant_ > kMaxEventsPerInstant) [[unlikely]]
-      throw_endless_loop(row.name);
-    row.reaction->wake(*this, queued.wake);
+    WakeCoalescing& coalescing = wake_coalescing_by_reaction_[index(current_reaction_)];
+    if (coalescing == WakeCoalescing::queued && queued.wake.kind != WakeReason::Kind::timer)
+      coalescing = WakeCoalescing::idle;
+    const auto& info = model_.reactions[index(queued.reaction)];
+    if (++events_and_wakes_this_instant_ > kMaxEventsPerInstant) [[unlikely]]
+      throw_endless_loop(info.name);
+    info.reaction->wake(*this, queued.wake);
   }
-  wake_count_ += next_wake_;
+  wake_count_ += next_wake_index_;
   current_reaction_ = kNone<ReactionId>;
-  wakes_.clear();
-  next_wake_ = 0;
+  wake_queue_.clear();
+  next_wake_index_ = 0;
 }
 
 void Simulator::notify_observers() {
-  must_notify_ = control_.instant_subscribers > 0;
-  std::sort(dirty_signals_.begin(), dirty_signals_.end());
-  for (const std::uint32_t signal : dirty_signals_) {
-    if (reported_signals_[signal] == state_.signal_values[signal]) continue;
-    reported_signals_[signal] = state_.signal_values[signal];
+  must_notify_observers_ = run_control_.instant_end_subscriber_count > 0;
+  std::sort(unreported_signals_.begin(), unreported_signals_.end());
+  for (const std::uint32_t signal : unreported_signals_) {
+    if (reported_signal_values_[signal] == state_.signal_values[signal]) continue;
+    reported_signal_values_[signal] = state_.signal_values[signal];
     for (Observer* observer : observers_) {
-      observer->on_signal_change(snapshot(), SignalId(signal), reported_signals_[signal] != 0,
-                                 flip_causes_[signal]);
+      observer->on_signal_change(snapshot(), SignalId(signal), reported_signal_values_[signal] != 0,
+                                 last_flip_cause_by_signal_[signal]);
     }
   }
-  dirty_signals_.clear();
-  std::sort(dirty_evaluations_.begin(), dirty_evaluations_.end());
-  for (std::size_t i = 0; i < dirty_evaluations_.size(); ++i) {
-    const std::uint32_t e = dirty_evaluations_[i];
-    if (i > 0 && dirty_evaluations_[i - 1] == e) continue;
-    const double* const numbers = caches_[e].look_up().numbers;
-    if (std::equal(reported_numbers_[e].begin(), reported_numbers_[e].end(), numbers)) continue;
-    reported_numbers_[e].assign(numbers, numbers + reported_numbers_[e].size());
+  unreported_signals_.clear();
+  std::sort(unreported_functions_.begin(), unreported_functions_.end());
+  for (std::size_t i = 0; i < unreported_functions_.size(); ++i) {
+    const std::uint32_t e = unreported_functions_[i];
+    if (i > 0 && unreported_functions_[i - 1] == e) continue;
+    const double* const numbers = function_caches_[e].look_up().numeric_outputs;
+    if (std::equal(reported_numeric_outputs_[e].begin(), reported_numeric_outputs_[e].end(),
+                   numbers))
+      continue;
+    reported_numeric_outputs_[e].assign(numbers, numbers + reported_numeric_outputs_[e].size());
     for (Observer* observer : observers_) {
-      observer->on_numbers_change(snapshot(), EvaluationId(e), reported_numbers_[e]);
+      observer->on_numeric_outputs_change(snapshot(), SignalFunctionId(e),
+                                          reported_numeric_outputs_[e]);
     }
   }
-  dirty_evaluations_.clear();
-  if (control_.instant_subscribers > 0) {
-    for (Observer* observer : observers_) observer->on_instant(snapshot());
-    must_notify_ = true;
+  unreported_functions_.clear();
+  if (run_control_.instant_end_subscriber_count > 0) {
+    for (Observer* observer : observers_) observer->on_instant_end(snapshot());
+    must_notify_observers_ = true;
   }
 }
 
@@ -352,253 +364,261 @@ void Simulator::notify_observers() {
 void Simulator::begin_run(std::uint32_t run) {
   reset(run);
   initialize_run();
-  reset_observer_baseline();
+  resync_observers_with_state();
 }
 
-/// Restores the initial state, except for the modes' slots, which `initialize_run` overwrites.
+/// Restores the initial state, except the failure modes' events, which `initialize_run` overwrites.
 void Simulator::reset(std::uint32_t run) {
   const State& initial = model_.initial_state;
-  state_.run = run;
-  state_.branch = initial.branch;
+  state_.run_index = run;
+  state_.branch_id = initial.branch_id;
   state_.now_s = initial.now_s;
   std::fill(state_.mode_failed.begin(), state_.mode_failed.end(), std::uint8_t{0});
-  std::fill(state_.down_counts.begin(), state_.down_counts.end(), std::uint16_t{0});
+  std::fill(state_.down_reason_counts.begin(), state_.down_reason_counts.end(), std::uint16_t{0});
   std::fill(state_.is_restarting.begin(), state_.is_restarting.end(), std::uint8_t{0});
-  std::fill(state_.operating_speeds.begin(), state_.operating_speeds.end(), 1.0);
-  state_.renewal_counts.clear();
+  std::fill(state_.aging_speeds.begin(), state_.aging_speeds.end(), 1.0);
+  state_.age_reset_counts.clear();
   state_.retained_ages_s.clear();
-  std::fill(state_.slot_speeds.begin(), state_.slot_speeds.end(), 1.0);
-  std::fill(state_.slots.begin() + static_cast<std::ptrdiff_t>(modes_.size()), state_.slots.end(),
-            Slot{});
-  state_.cells = initial.cells;
+  std::fill(state_.clock_speeds.begin(), state_.clock_speeds.end(), 1.0);
+  std::fill(state_.scheduled_events.begin() + static_cast<std::ptrdiff_t>(failure_modes_.size()),
+            state_.scheduled_events.end(), ScheduledEvent{});
+  state_.variables = initial.variables;
   state_.fluids = initial.fluids;
   for (auto& history : state_.inflow_histories) history.clear();
   state_.timers = initial.timers;
   state_.signal_values = initial.signal_values;
-  state_.gate_sums = initial.gate_sums;
+  state_.gate_input_sums = initial.gate_input_sums;
 }
 
 void Simulator::initialize_run() {
-  for (auto& timers : crossing_timers_) timers.clear();
+  for (auto& timers : level_timers_by_fluid_) timers.clear();
   clear_wakes();
-  steps_this_instant_ = 0;
-  dirty_signals_.clear();
-  dirty_evaluations_.clear();
-  failures_.clear();
-  must_notify_ = false;
-  chain_ = {};
-  ++event_number_;
-  fill_initial_draws();
+  events_and_wakes_this_instant_ = 0;
+  unreported_signals_.clear();
+  unreported_functions_.clear();
+  failures_this_instant_.clear();
+  must_notify_observers_ = false;
+  causal_chain_ = {};
+  ++current_event_serial_;
+  predraw_durations();
   event_queue_.clear();
-  for (std::size_t e = 0; e < caches_.size(); ++e) {
-    caches_[e].set_pattern(initial_patterns_[e]);
-    first_output_words_[e] = caches_[e].look_up().output_bits[0];
-    save_watched_numbers(static_cast<std::uint32_t>(e));
+  for (std::size_t e = 0; e < function_caches_.size(); ++e) {
+    function_caches_[e].set_input_bits(initial_function_inputs_[e]);
+    first_64_outputs_by_function_[e] = function_caches_[e].look_up().output_bits[0];
+    save_outputs_seen_by_watchers(static_cast<std::uint32_t>(e));
   }
 
-  const bool equilibrium = options_.start == StartCondition::equilibrium;
-  for (std::uint32_t m = 0; m < modes_.size(); ++m) {
-    Slot& slot = state_.slots[m];
-    slot = {0.0, 0.0, *initial_draws(m), modes_[m].distributions[0], 0};
-    if (equilibrium || modes_[m].has_initial_age) {
-      const InitialPhase initial =
-          draw_initial_phase(model_, options_.seed, state_, ModeId(m), equilibrium);
-      slot.remaining_s = initial.remaining_s;
-      slot.age_s = initial.age_s;
+  const bool equilibrium = options_.start_condition == StartCondition::equilibrium;
+  for (std::uint32_t m = 0; m < failure_modes_.size(); ++m) {
+    ScheduledEvent& event = state_.scheduled_events[m];
+    event = {0.0, 0.0, *predrawn_durations(m), failure_modes_[m].distributions[0], 0};
+    if (equilibrium || failure_modes_[m].has_initial_age) {
+      const InitialModeState initial =
+          draw_initial_mode_state(model_, options_.seed, state_, FailureModeId(m), equilibrium);
+      event.remaining_s = initial.remaining_s;
+      event.age_s = initial.age_s;
       if (initial.has_failed) {
-        slot.distribution = modes_[m].distributions[1];
+        event.distribution = failure_modes_[m].distributions[1];
         state_.mode_failed[m] = 1;
-        if (model_.modes[m].effect == FailureEffect::down) {
-          state_.down_counts[modes_[m].component] = 1;
-          flip_signal(modes_[m].signal, false);
+        if (model_.failure_modes[m].effect == FailureEffect::down) {
+          state_.down_reason_counts[failure_modes_[m].component] = 1;
+          flip_signal(failure_modes_[m].signal, false);
         }
-        const SignalId mode_signal = model_.modes[m].signal;
+        const SignalId mode_signal = model_.failure_modes[m].not_failed_signal;
         if (mode_signal != kNone<SignalId>)
           flip_signal(static_cast<std::uint32_t>(mode_signal), false);
       }
     }
-    event_queue_.schedule_new(SlotId(m), slot.remaining_s);
+    event_queue_.schedule_first_event_of(EventSourceId(m), event.remaining_s);
   }
-  settle_signals();
+  finish_signal_propagation();
   clear_wakes();
-  dirty_signals_.clear();
+  unreported_signals_.clear();
   notify_run_begin();
   for (std::size_t r = 0; r < model_.reactions.size(); ++r) {
-    wakes_.push_back({ReactionId(static_cast<std::uint32_t>(r)), {Wake::By::begin, 0}});
+    wake_queue_.push_back(
+        {ReactionId(static_cast<std::uint32_t>(r)), {WakeReason::Kind::run_start, 0}});
   }
-  if (!wakes_.empty()) run_reactions();
+  if (!wake_queue_.empty()) run_reactions();
 }
 
 void Simulator::load(State state) {
   state_ = std::move(state);
-  for (auto& timers : crossing_timers_) timers.clear();
+  for (auto& timers : level_timers_by_fluid_) timers.clear();
   clear_wakes();
-  fill_initial_draws();
-  failures_.clear();
-  chain_ = {};
+  predraw_durations();
+  failures_this_instant_.clear();
+  causal_chain_ = {};
   event_queue_.clear();
-  reload_patterns();
-  for (std::size_t i = 0; i < model_.slot_count(); ++i) {
-    const auto slot = SlotId(static_cast<std::uint32_t>(i));
-    const Slot& s = state_.slots[i];
-    event_queue_.schedule(slot, fire_time_s(s, state_.slot_speeds[i]));
+  rebuild_function_inputs();
+  for (std::size_t i = 0; i < model_.event_source_count(); ++i) {
+    const auto source = EventSourceId(static_cast<std::uint32_t>(i));
+    const ScheduledEvent& s = state_.scheduled_events[i];
+    event_queue_.schedule(source, fire_time_s(s, state_.clock_speeds[i]));
     if (s.distribution == kLevelCrossing) {
-      crossing_timers_[index(timer_state(slot).fluid)].push_back(TimerId(
-          static_cast<std::uint32_t>(i - modes_.size() - model_.restartable_components.size())));
+      level_timers_by_fluid_[index(timer_state(source).watched_fluid)].push_back(
+          TimerId(static_cast<std::uint32_t>(i - failure_modes_.size() -
+                                             model_.restartable_components.size())));
     }
   }
   notify_run_begin();
-  reset_observer_baseline();
+  resync_observers_with_state();
 }
 
 void Simulator::notify_run_begin() {
-  control_ = {};
+  run_control_ = {};
   for (Observer* observer : observers_) observer->on_run_begin(snapshot());
 }
 
-/// Rebuilds the input pattern of every evaluation from the current signals.
-void Simulator::reload_patterns() {
-  for (std::size_t e = 0; e < caches_.size(); ++e) {
-    const auto pattern =
-        input_pattern(model_.evaluations[e], [this](SignalId id) { return value(id); });
-    caches_[e].set_pattern(pattern);
-    first_output_words_[e] = caches_[e].look_up().output_bits[0];
-    save_watched_numbers(static_cast<std::uint32_t>(e));
+/// Rebuilds the input bits of every signal function from the current signals.
+void Simulator::rebuild_function_inputs() {
+  for (std::size_t e = 0; e < function_caches_.size(); ++e) {
+    const auto input_bits =
+        pack_input_bits(model_.signal_functions[e], [this](SignalId id) { return value(id); });
+    function_caches_[e].set_input_bits(input_bits);
+    first_64_outputs_by_function_[e] = function_caches_[e].look_up().output_bits[0];
+    save_outputs_seen_by_watchers(static_cast<std::uint32_t>(e));
   }
 }
 
-/// Makes the current state the baseline for later notifications, and reports all numeric outputs.
-void Simulator::reset_observer_baseline() {
-  reported_signals_ = state_.signal_values;
-  dirty_signals_.clear();
-  dirty_evaluations_.clear();
-  for (std::size_t e = 0; e < caches_.size(); ++e) {
-    if (reported_numbers_[e].empty()) continue;
-    const double* const numbers = caches_[e].look_up().numbers;
-    reported_numbers_[e].assign(numbers, numbers + reported_numbers_[e].size());
+/// Reports all numeric outputs to observers, and treats the current signal values as reported.
+void Simulator::resync_observers_with_state() {
+  reported_signal_values_ = state_.signal_values;
+  unreported_signals_.clear();
+  unreported_functions_.clear();
+  for (std::size_t e = 0; e < function_caches_.size(); ++e) {
+    if (reported_numeric_outputs_[e].empty()) continue;
+    const double* const numbers = function_caches_[e].look_up().numeric_outputs;
+    reported_numeric_outputs_[e].assign(numbers, numbers + reported_numeric_outputs_[e].size());
     for (Observer* observer : observers_) {
-      observer->on_numbers_change(snapshot(), EvaluationId(static_cast<std::uint32_t>(e)),
-                                  reported_numbers_[e]);
+      observer->on_numeric_outputs_change(snapshot(),
+                                          SignalFunctionId(static_cast<std::uint32_t>(e)),
+                                          reported_numeric_outputs_[e]);
     }
   }
-  must_notify_ = control_.instant_subscribers > 0;
+  must_notify_observers_ = run_control_.instant_end_subscriber_count > 0;
 }
 
-bool Simulator::step(double until_s) {
-  must_notify_ = must_notify_ || control_.instant_subscribers > 0;
+bool Simulator::process_next_instant(double until_s) {
+  must_notify_observers_ = must_notify_observers_ || run_control_.instant_end_subscriber_count > 0;
   const double t = event_queue_.next_time_s();
   if (!(t < until_s)) return false;
-  if (t > state_.now_s) steps_this_instant_ = 0;
+  if (t > state_.now_s) events_and_wakes_this_instant_ = 0;
   state_.now_s = t;
   do {
-    const SlotId slot = event_queue_.next_slot();
-    if (hook_ != nullptr) [[unlikely]]
-      hook_->on_event_begin(t, slot);
-    fire(slot);
-    if (++steps_this_instant_ > kMaxEventsPerInstant) throw_endless_loop(model_.slot_name(slot));
+    const EventSourceId source = event_queue_.next_source();
+    if (draw_hook_ != nullptr) [[unlikely]]
+      draw_hook_->on_event_begin(t, source);
+    fire_event(source);
+    if (++events_and_wakes_this_instant_ > kMaxEventsPerInstant)
+      throw_endless_loop(model_.event_source_name(source));
   } while (event_queue_.next_time_s() == t);
-  if (must_notify_) notify_observers();
+  if (must_notify_observers_) notify_observers();
   return true;
 }
 
 void Simulator::throw_endless_loop(const std::string& culprit) const {
-  throw EndlessLoop(fmt::format("an endless loop at one instant ({} s): '{}' comes again and again",
-                                state_.now_s, culprit));
+  throw EndlessEventLoop(fmt::format(
+      "an endless loop at one instant ({} s): '{}' comes again and again", state_.now_s, culprit));
 }
 
-inline void Simulator::begin_chain(std::uint32_t mode, std::uint32_t draw_index, bool is_repair) {
-  ++event_number_;
-  chain_ = chain_of_mode(model_, ModeId(mode), draw_index, is_repair);
+inline void Simulator::begin_causal_chain(std::uint32_t mode, std::uint32_t draw_index,
+                                          bool is_repair) {
+  ++current_event_serial_;
+  causal_chain_ = causal_chain_of_mode(model_, FailureModeId(mode), draw_index, is_repair);
 }
 
 /// Sets a signal whose sole reader is not a gate. Returns true if the change certainly has no
-/// further effect; otherwise the caller must run `settle_signals`.
-[[gnu::always_inline]] inline bool Simulator::try_flip_quietly(std::uint32_t signal, bool value) {
-  const SoleReader reader = sole_readers_[signal];
-  if (reader.kind == SoleReader::Kind::other) {
+/// further effect; otherwise the caller must run `finish_signal_propagation`.
+[[gnu::always_inline]] inline bool Simulator::try_flip_without_propagation(std::uint32_t signal,
+                                                                           bool value) {
+  const SoleSignalReader reader = sole_reader_by_signal_[signal];
+  if (reader.kind == SoleSignalReader::Kind::other) {
     flip_signal(signal, value);
     return false;
   }
   state_.signal_values[signal] = value ? 1 : 0;
-  if (reader.kind == SoleReader::Kind::none) return true;
-  EvaluationCache& cache = caches_[reader.target];
-  cache.pattern()[reader.bit / 64] ^= std::uint64_t{1} << (reader.bit % 64);
-  if (cache.look_up().output_bits[0] == first_output_words_[reader.target]) return true;
-  is_stale_[reader.target] = 1;
-  stale_evaluations_.push_back(reader.target);
+  if (reader.kind == SoleSignalReader::Kind::none) return true;
+  SignalFunctionCache& cache = function_caches_[reader.reader_index];
+  cache.input_bits()[reader.bit / 64] ^= std::uint64_t{1} << (reader.bit % 64);
+  if (cache.look_up().output_bits[0] == first_64_outputs_by_function_[reader.reader_index])
+    return true;
+  is_function_stale_[reader.reader_index] = 1;
+  stale_functions_.push_back(reader.reader_index);
   return false;
 }
 
-/// The hot loop: equivalent to repeated `step` calls while the next event belongs to a fast mode.
+/// The hot loop: equivalent to repeated `step` calls while the next event is of a `FastPathMode`.
 /// Returns false once `until_s` is reached or an observer requests a stop, and true if the caller
 /// must continue. Members are cached in locals, because stores through byte pointers may alias them
 /// and would force reloads.
 bool Simulator::run_fast_path(double until_s) {
-  const std::byte* const hot_base = reinterpret_cast<const std::byte*>(hot_data_.data());
-  const std::size_t stride = hot_stride_;
+  const std::byte* const hot_base = reinterpret_cast<const std::byte*>(fast_path_data_.data());
+  const std::size_t stride = fast_path_bytes_per_mode_;
   const auto fast_mode_of = [=](std::size_t mode) {
-    return reinterpret_cast<const FastMode*>(hot_base + stride * mode);
+    return reinterpret_cast<const FastPathMode*>(hot_base + stride * mode);
   };
-  const std::uint32_t initial_draws = initial_draw_count_;
-  Slot* const slots = state_.slots.data();
+  const std::uint32_t initial_draws = predrawn_durations_per_mode_;
+  ScheduledEvent* const scheduled_events = state_.scheduled_events.data();
   std::uint8_t* const failed = state_.mode_failed.data();
-  std::uint16_t* const down = state_.down_counts.data();
+  std::uint16_t* const down = state_.down_reason_counts.data();
   std::uint8_t* const signal = state_.signal_values.data();
-  std::int32_t* const gate_sums = state_.gate_sums.data();
-  const SoleReader* const sole_readers = sole_readers_.data();
+  std::int32_t* const gate_sums = state_.gate_input_sums.data();
+  const SoleSignalReader* const sole_readers = sole_reader_by_signal_.data();
   const GateInfo* const gates = gates_.data();
-  BufferedDraws* const buffered = buffered_draws_.data();
-  const std::size_t mode_count = modes_.size();
+  BufferedDurations* const buffered = buffered_durations_.data();
+  const std::size_t mode_count = failure_modes_.size();
   double now_s = state_.now_s;
-  std::uint64_t events = 0;
+  std::uint64_t fired_count = 0;
   double t = event_queue_.next_time_s();
 
   while (t < until_s) {
-    const SlotId slot_id = event_queue_.next_slot();
-    const std::size_t m = index(slot_id);
-    if (m >= mode_count || fast_mode_of(m)->component == FastMode::kNotFast) break;
-    if (const std::size_t prefetch_slot = index(event_queue_.prefetch_hint());
-        prefetch_slot < mode_count) {
-      __builtin_prefetch(&slots[prefetch_slot], 1);
-      __builtin_prefetch(hot_base + stride * prefetch_slot);
-      if (stride > 64) __builtin_prefetch(hot_base + stride * prefetch_slot + 64);
+    const EventSourceId source = event_queue_.next_source();
+    const std::size_t m = index(source);
+    if (m >= mode_count || fast_mode_of(m)->component == FastPathMode::kNotOnFastPath) break;
+    if (const std::size_t prefetch_source = index(event_queue_.likely_upcoming_source());
+        prefetch_source < mode_count) {
+      __builtin_prefetch(&scheduled_events[prefetch_source], 1);
+      __builtin_prefetch(hot_base + stride * prefetch_source);
+      if (stride > 64) __builtin_prefetch(hot_base + stride * prefetch_source + 64);
     }
-    steps_this_instant_ = t > now_s ? 0 : steps_this_instant_ + 1;
-    if (steps_this_instant_ > kMaxEventsPerInstant) [[unlikely]]
-      throw_endless_loop(model_.slot_name(slot_id));
+    events_and_wakes_this_instant_ = t > now_s ? 0 : events_and_wakes_this_instant_ + 1;
+    if (events_and_wakes_this_instant_ > kMaxEventsPerInstant) [[unlikely]]
+      throw_endless_loop(model_.event_source_name(source));
     now_s = t;
-    ++events;
+    ++fired_count;
 
-    const FastMode& row = *fast_mode_of(m);
-    Slot& slot = slots[m];
+    const FastPathMode& info = *fast_mode_of(m);
+    ScheduledEvent& event = scheduled_events[m];
     const std::uint32_t is_failure = failed[m] ^ 1U;
     failed[m] = static_cast<std::uint8_t>(is_failure);
-    down[row.component] = static_cast<std::uint16_t>(is_failure);
-    const std::uint32_t draw_index = slot.draw_index;
-    slot.draw_index = draw_index + 1U - is_failure;
-    const std::uint32_t phase = 2 * slot.draw_index + is_failure;
+    down[info.component] = static_cast<std::uint16_t>(is_failure);
+    const std::uint32_t draw_index = event.draw_index;
+    event.draw_index = draw_index + 1U - is_failure;
+    const std::uint32_t phase = 2 * event.draw_index + is_failure;
     double duration_s = 0.0;
     if (phase < initial_draws) {
-      duration_s = reinterpret_cast<const double*>(hot_base + stride * m + sizeof(FastMode))[phase];
+      duration_s =
+          reinterpret_cast<const double*>(hot_base + stride * m + sizeof(FastPathMode))[phase];
     } else {
-      if (phase - buffered[m].first_phase >= buffered[m].count) [[unlikely]] {
-        refill_draws(static_cast<std::uint32_t>(m), phase);
+      if (phase - buffered[m].first_period >= buffered[m].count) [[unlikely]] {
+        refill_duration_buffer(static_cast<std::uint32_t>(m), phase);
       }
-      duration_s = buffered[m].durations_s[phase - buffered[m].first_phase];
+      duration_s = buffered[m].durations_s[phase - buffered[m].first_period];
     }
-    slot.distribution =
-        DistributionId(static_cast<std::uint32_t>(slot.distribution) ^ row.distribution_xor);
-    slot.since_s = t;
-    slot.age_s = 0.0;
-    slot.remaining_s = duration_s;
-    event_queue_.reschedule_next(t + duration_s);
+    event.distribution =
+        DistributionId(static_cast<std::uint32_t>(event.distribution) ^ info.distribution_xor);
+    event.updated_at_s = t;
+    event.age_s = 0.0;
+    event.remaining_s = duration_s;
+    event_queue_.reschedule_earliest(t + duration_s);
 
     // Follow the chain of gates for as long as each is the sole reader of the previous signal.
-    std::uint32_t changed = row.signal;
+    std::uint32_t changed = info.signal;
     bool value = is_failure == 0;
     bool is_absorbed = false;
-    std::uint32_t gate_index = row.sole_gate;
-    while (gate_index != FastMode::kNoGate) {
+    std::uint32_t gate_index = info.sole_gate;
+    while (gate_index != FastPathMode::kNoGate) {
       signal[changed] = value ? 1 : 0;
       const GateInfo& gate = gates[gate_index];
       const std::int32_t before = gate_sums[gate_index];
@@ -610,46 +630,46 @@ bool Simulator::run_fast_path(double until_s) {
       }
       changed = gate.signal;
       value = after >= gate.threshold;
-      const SoleReader& next = sole_readers[changed];
-      if (next.kind != SoleReader::Kind::gate) break;
-      gate_index = next.target;
+      const SoleSignalReader& next = sole_readers[changed];
+      if (next.kind != SoleSignalReader::Kind::gate) break;
+      gate_index = next.reader_index;
     }
-    if (is_absorbed || try_flip_quietly(changed, value)) {
+    if (is_absorbed || try_flip_without_propagation(changed, value)) {
       t = event_queue_.next_time_s();
-      if (must_notify_ && t != now_s) [[unlikely]] {
+      if (must_notify_observers_ && t != now_s) [[unlikely]] {
         state_.now_s = now_s;
         notify_observers();
-        if (control_.stop_requested) break;
+        if (run_control_.stop_requested) break;
       }
       continue;
     }
-    begin_chain(static_cast<std::uint32_t>(m), draw_index, is_failure == 0);
+    begin_causal_chain(static_cast<std::uint32_t>(m), draw_index, is_failure == 0);
     state_.now_s = now_s;
-    settle_signals();
-    if (!wakes_.empty()) run_reactions();
+    finish_signal_propagation();
+    if (!wake_queue_.empty()) run_reactions();
     t = event_queue_.next_time_s();
-    if (must_notify_ && t != now_s) {
+    if (must_notify_observers_ && t != now_s) {
       notify_observers();
-      if (control_.stop_requested) break;
+      if (run_control_.stop_requested) break;
     }
     if (is_cancelled()) break;
   }
   state_.now_s = now_s;
-  event_count_ += events;
-  return t < until_s && !control_.stop_requested;
+  event_count_ += fired_count;
+  return t < until_s && !run_control_.stop_requested;
 }
 
 bool Simulator::advance(double until_s, const std::atomic<bool>* cancelled) {
-  const bool needs_slow_path = event_observer_ != nullptr || draws_singly_;
-  must_notify_ = must_notify_ || control_.instant_subscribers > 0;
+  const bool needs_slow_path = event_observer_ != nullptr || is_draw_batching_off_;
+  must_notify_observers_ = must_notify_observers_ || run_control_.instant_end_subscriber_count > 0;
   cancelled_ = cancelled;
-  while (!control_.stop_requested && !is_cancelled()) {
+  while (!run_control_.stop_requested && !is_cancelled()) {
     if (!needs_slow_path && !run_fast_path(until_s)) {
-      if (control_.stop_requested) break;
+      if (run_control_.stop_requested) break;
       state_.now_s = until_s;
       return true;
     }
-    if (!step(until_s)) {
+    if (!process_next_instant(until_s)) {
       state_.now_s = until_s;
       return true;
     }

@@ -15,22 +15,22 @@
 
 #include "engine/contract/model.hpp"
 #include "engine/random/simd_kernels.hpp"
-#include "engine/run/addresses.hpp"
+#include "engine/run/draw_addresses.hpp"
 #include "engine/run/draw_hook.hpp"
-#include "engine/run/evaluation_cache.hpp"
 #include "engine/run/event_queue.hpp"
+#include "engine/run/signal_function_cache.hpp"
 #include "engine/statistics/observer.hpp"
 
 namespace nines {
 
 enum class StartCondition : std::uint8_t {
-  all_new,      ///< all components up, each mode at its `initial_age_s`
-  equilibrium,  ///< independent renewals start in their steady state
+  all_components_new,  ///< all components up, each mode at its `initial_age_s`
+  equilibrium,         ///< independently failing components start in their steady state
 };
 
 struct SimulatorOptions {
   std::uint64_t seed = 1;
-  StartCondition start = StartCondition::all_new;
+  StartCondition start_condition = StartCondition::all_components_new;
   SimdWidth simd_width = SimdWidth::automatic;
   /// The expected length of a run. It sizes the batches of draws, and never affects results.
   double typical_horizon_s = 3.15e7;
@@ -38,20 +38,20 @@ struct SimulatorOptions {
 };
 
 /// Thrown when events keep triggering each other without time advancing. Names one participant.
-class EndlessLoop : public std::runtime_error {
+class EndlessEventLoop : public std::runtime_error {
  public:
   using std::runtime_error::runtime_error;
 };
 
-/// More events and wakes than this at one instant throw `EndlessLoop`.
+/// More events and reaction calls than this at one instant throw `EndlessEventLoop`.
 inline constexpr int kMaxEventsPerInstant = 1'000'000;
 
 /// Returns a copy of `state` with an independent future: later draws use other random streams, and
-/// every pending slot redraws its remaining time, given its age.
+/// every pending event redraws its remaining time, given its age.
 State make_branch(const Model& model, const State& state, std::uint64_t seed,
                   std::uint64_t branch_number);
 
-class Simulator final : public Context {
+class Simulator final : public ReactionContext {
  public:
   Simulator(const Model& model, SimulatorOptions options, std::vector<Observer*> observers = {},
             EventObserver* event_observer = nullptr);
@@ -62,59 +62,61 @@ class Simulator final : public Context {
   /// Continues from the current state of `other`, which must run the same model. Pending events
   /// keep their times, and later draws use the random streams of `branch`. Cheap enough for many
   /// short branches.
-  void copy_from(const Simulator& other, std::uint64_t branch);
+  void fork_from(const Simulator& other, std::uint64_t branch);
   /// Switches later draws to the random streams of `branch`. Valid only after `copy_from`.
-  void set_branch(std::uint64_t branch) { state_.branch = branch; }
+  void set_branch(std::uint64_t branch) { state_.branch_id = branch; }
   /// Makes a pending lifetime, repair or timer end after `remaining_s`, measured at speed 1.
-  void set_remaining(SlotId slot, double remaining_s);
+  void set_remaining_time(EventSourceId source, double remaining_s);
   /// Installs a hook for random draws; null removes it.
-  void set_hook(DrawHook* hook) { hook_ = hook; }
+  void set_draw_hook(DrawHook* hook) { draw_hook_ = hook; }
   /// Processes all events before `until_s` and moves the clock there. Returns false, with the clock
   /// at the last event, if an observer requested a stop or `cancelled` became true.
   bool advance(double until_s, const std::atomic<bool>* cancelled = nullptr);
   /// Processes all events of the next instant. Returns false if none comes before `until_s`.
-  bool step(double until_s);
+  bool process_next_instant(double until_s);
   /// Ends the run at the current time. Observers receive `on_run_end`.
   void end_run();
   /// Makes a mode fail now, from outside the model. Does nothing if it has already failed.
-  void inject_failure(ModeId mode);
+  void inject_failure(FailureModeId mode);
   /// Completes a mode's repair now. Does nothing unless a repair is in progress.
-  void finish_repair(ModeId mode);
+  void finish_repair(FailureModeId mode);
   /// Returns the time of the next scheduled event; infinity if there is none.
-  double next_event_s() { return event_queue_.next_time_s(); }
+  double next_event_time_s() { return event_queue_.next_time_s(); }
 
   const State& current_state() const { return state_; }
-  Snapshot snapshot() {
-    return {state_.now_s, *this, control_, chain_.root_cause, failures_.at(state_.now_s)};
+  ObserverRunView snapshot() {
+    return {state_.now_s, *this, run_control_, causal_chain_.root_cause,
+            failures_this_instant_.at(state_.now_s)};
   }
   std::uint64_t event_count() const { return event_count_; }
-  /// Returns the number of events plus wakes, as a rough measure of CPU work.
-  std::uint64_t work_count() const { return event_count_ + wake_count_; }
+  /// Returns the number of events plus reaction calls, as a rough measure of CPU work.
+  std::uint64_t event_and_wake_count() const { return event_count_ + wake_count_; }
 
   // Overrides of StateView and Context.
-  double number(EvaluationId id, std::size_t i) const override {
-    return caches_[index(id)].look_up().numbers[i];
+  double numeric_output(SignalFunctionId id, std::size_t i) const override {
+    return function_caches_[index(id)].look_up().numeric_outputs[i];
   }
   void start(TimerId, DistributionId) override;
-  void start_in_phase(TimerId, DistributionId, TimerId since, double cycle_s) override;
+  void start_aligned_to_cycle(TimerId, DistributionId, TimerId cycle_timer,
+                              double cycle_s) override;
   void cancel(TimerId) override;
   void set_speed(TimerId, double speed) override;
-  void start_repair(ModeId) override;
-  void set_repair_speed(ModeId, double speed) override;
-  void fail(ModeId) override;
-  void renew(ModeId) override;
-  void set_operating_speed(ComponentId, double speed) override;
+  void start_repair(FailureModeId) override;
+  void set_repair_speed(FailureModeId, double speed) override;
+  void fail(FailureModeId) override;
+  void reset_age(FailureModeId) override;
+  void set_aging_speed(ComponentId, double speed) override;
   void restart(ComponentId) override;
-  void set(CellId, int value) override;
+  void set(VariableId, int value) override;
   std::size_t choose(std::span<const double> weights) override;
   void add_reward(MeasureId, RewardAmount) override;
-  void set_flow(FluidId, double slope_per_s) override;
+  void set_flow_rate(FluidId, double slope_per_s) override;
   void relax_towards(FluidId, double target, double rate_per_s) override;
   void set_level(FluidId, double value) override;
   void scale_level(FluidId, double factor) override;
   void raise_level(FluidId, FluidId amount_source, FluidId cap) override;
-  void lower_level(FluidId, FluidId amount_source, bool is_always_enough) override;
-  void start_at_level(FluidId, double level, TimerId) override;
+  void lower_level(FluidId, FluidId amount_source, bool never_goes_negative) override;
+  void fire_timer_at_level(FluidId, double level, TimerId) override;
 
  private:
   struct ModeInfo {
@@ -126,19 +128,19 @@ class Simulator final : public Context {
     bool has_initial_age = false;
   };
   /// A shortcut for the common case of a signal with at most one reader: a gate (with weight 1) or
-  /// an evaluation. `other` means that the general path is needed.
-  struct SoleReader {
-    enum class Kind : std::uint8_t { none, gate, pattern_bit, other };
+  /// a signal function. `other` means that the general path is needed.
+  struct SoleSignalReader {
+    enum class Kind : std::uint8_t { none, gate, signal_function, other };
     Kind kind = Kind::other;
-    std::uint32_t target = 0;  ///< index of the gate or evaluation
-    std::uint32_t bit = 0;     ///< position in the evaluation's pattern
+    std::uint32_t reader_index = 0;  ///< index of the gate or signal function
+    std::uint32_t bit = 0;           ///< position among the function's inputs
   };
-  /// The data that `run_fast_path` reads at every event of a mode. Fast modes are independent
-  /// renewals without listeners. Kept small, and stored next to the mode's initial draws.
-  struct alignas(8) FastMode {
-    static constexpr std::uint32_t kNotFast = 0xFFFFFFFFU;
+  /// What `run_fast_path` reads at every event of a failure mode that is independent of the rest of
+  /// the model and has no listeners. Kept small, and stored next to its predrawn durations.
+  struct alignas(8) FastPathMode {
+    static constexpr std::uint32_t kNotOnFastPath = 0xFFFFFFFFU;
     static constexpr std::uint32_t kNoGate = 0xFFFFFFFFU;
-    std::uint32_t component = kNotFast;
+    std::uint32_t component = kNotOnFastPath;
     std::uint32_t signal = 0;
     std::uint32_t sole_gate = kNoGate;   ///< the gate that is the only reader of `signal`
     std::uint32_t distribution_xor = 0;  ///< lifetime id XOR repair id, to toggle between them
@@ -147,59 +149,61 @@ class Simulator final : public Context {
     std::byte bytes[64];
   };
   struct SignalInfo {
-    std::uint32_t links_begin = 0;
-    std::uint32_t links_end = 0;
-    std::uint32_t bits_begin = 0;
-    std::uint32_t bits_end = 0;
+    std::uint32_t gate_links_begin = 0;
+    std::uint32_t gate_links_end = 0;
+    std::uint32_t function_links_begin = 0;
+    std::uint32_t function_links_end = 0;
     bool has_listeners = false;  ///< watched by a reaction, or observed
   };
   struct GateInfo {
     std::int32_t threshold = 0;
     std::uint32_t signal = 0;
   };
-  /// A mode's precomputed durations for `count` phases from `first_phase`. Phase 2i is lifetime i,
-  /// and phase 2i + 1 is the repair that follows it.
-  struct BufferedDraws {
+  /// A failure mode's random durations for `count` periods from `first_period`. Period 2i is
+  /// lifetime i, and period 2i + 1 is the repair that follows it.
+  struct BufferedDurations {
     const double* durations_s = nullptr;
-    std::uint32_t first_phase = 0;
+    std::uint32_t first_period = 0;
     std::uint32_t count = 0;
   };
-  static constexpr std::uint32_t kMinInitialDraws = 4;
-  static constexpr std::uint32_t kMaxInitialDraws = 32;
-  static constexpr std::uint32_t kBatchSize = 8;  ///< lifetimes per batch, and as many repairs
+  static constexpr std::uint32_t kMinPredrawnDurations = 4;
+  static constexpr std::uint32_t kMaxPredrawnDurations = 32;
+  static constexpr std::uint32_t kLifetimesPerDrawBatch = 8;  ///< a batch has as many repairs
   struct DrawBatch {
-    double durations_s[2 * kBatchSize];
+    double durations_s[2 * kLifetimesPerDrawBatch];
   };
 
   const State& state() const override { return state_; }
-  void collect_down(const std::vector<ComponentId>& candidates,
-                    std::vector<std::uint32_t>& down) const override {
+  void append_indices_of_down(const std::vector<ComponentId>& candidates,
+                              std::vector<std::uint32_t>& down) const override {
     for (const ComponentId id : candidates) {
-      if (state_.down_counts[index(id)] != 0) down.push_back(static_cast<std::uint32_t>(id));
+      if (state_.down_reason_counts[index(id)] != 0) down.push_back(static_cast<std::uint32_t>(id));
     }
   }
 
-  TimerState& timer_state(SlotId slot) { return state_.timers[index(slot) - modes_.size()]; }
+  TimerProvenance& timer_state(EventSourceId source) {
+    return state_.timers[index(source) - failure_modes_.size()];
+  }
 
-  void build_mode_table();
+  void build_failure_mode_table();
   void allocate_draw_buffers();
   void build_signal_tables();
-  void select_fast_modes();
+  void select_fast_path_modes();
 
   // Random draws.
-  double phase_duration_s(std::uint32_t mode, std::uint32_t phase);
-  void refill_draws(std::uint32_t mode, std::uint32_t phase);
-  void fill_initial_draws();
+  double lifetime_or_repair_s(std::uint32_t mode, std::uint32_t period);
+  void refill_duration_buffer(std::uint32_t mode, std::uint32_t period);
+  void predraw_durations();
   double next_reaction_uniform();
-  double draw_timer_s(SlotId slot);
-  double draw_amount(DistributionId distribution);
-  double apply_hook(SlotId slot, DistributionId distribution, double drawn_s) {
-    if (hook_ == nullptr) [[likely]]
+  double draw_timer_s(EventSourceId source);
+  double draw_reward_or_window_value(DistributionId distribution);
+  double apply_draw_hook(EventSourceId source, DistributionId distribution, double drawn_s) {
+    if (draw_hook_ == nullptr) [[likely]]
       return drawn_s;
-    return hook_->override_duration_s({state_.now_s, chain_.root_cause, slot}, distribution,
-                                      drawn_s);
+    return draw_hook_->override_duration_s({state_.now_s, causal_chain_.root_cause, source},
+                                           distribution, drawn_s);
   }
-  void refill_single_draw(std::uint32_t mode, std::uint32_t phase);
+  void draw_period_duration_unbatched(std::uint32_t mode, std::uint32_t period);
   void start_timer(TimerId timer, DistributionId distribution, std::optional<double> uniform);
   double draw_repair_s(std::uint32_t mode);    ///< for a repair that begins now
   double draw_lifetime_s(std::uint32_t mode);  ///< for the lifetime that follows a repair
@@ -209,80 +213,81 @@ class Simulator final : public Context {
   void reset(std::uint32_t run);
   void initialize_run();
   void notify_run_begin();
-  void reset_observer_baseline();
-  void reload_patterns();
-  void begin_chain(std::uint32_t mode, std::uint32_t draw_index, bool is_repair);
-  void fire(SlotId slot);
+  void resync_observers_with_state();
+  void rebuild_function_inputs();
+  void begin_causal_chain(std::uint32_t mode, std::uint32_t draw_index, bool is_repair);
+  void fire_event(EventSourceId source);
   [[noreturn]] void throw_endless_loop(const std::string& culprit) const;
-  void fire_mode(std::uint32_t mode);
+  void fail_or_repair(std::uint32_t mode);
   void on_mode_failure(std::uint32_t mode);
   void on_mode_repair(std::uint32_t mode);
   void on_component_up(std::uint32_t component);
-  void update_aging_speeds(std::uint32_t component);
-  void start_slot(SlotId slot, DistributionId distribution, double duration_s, double speed);
-  /// Returns false if the distribution has no dispatcher.
-  bool wake_dispatcher(DistributionId distribution, Wake::By why, TimerId timer);
-  void change_speed(SlotId slot, double speed);
-  bool try_flip_quietly(std::uint32_t signal, bool value);
+  void apply_aging_speed(std::uint32_t component);
+  void schedule_event(EventSourceId source, DistributionId distribution, double duration_s,
+                      double speed);
+  /// Wakes the reaction that paces timers of this distribution. Returns false if there is none.
+  bool wake_timer_dispatcher(DistributionId distribution, WakeReason::Kind why, TimerId timer);
+  void set_clock_speed(EventSourceId source, double speed);
+  bool try_flip_without_propagation(std::uint32_t signal, bool value);
   void flip_signal(std::uint32_t signal, bool value);
-  void flip_and_settle(std::uint32_t signal, bool value);
-  void settle_signals();
-  void evaluate(std::uint32_t evaluation);
+  void flip_and_propagate(std::uint32_t signal, bool value);
+  void finish_signal_propagation();
+  void evaluate_function(std::uint32_t function);
   void wake_mode_watchers(std::uint32_t mode);
   void run_reactions();
-  void queue_wake(ReactionId reaction, Wake why);
+  void queue_wake(ReactionId reaction, WakeReason why);
   void clear_wakes();
   void notify_observers();
-  void refresh_crossings(FluidId fluid);
-  void update_level(FluidId fluid);
-  double draw_fluid_content(FluidId fluid);
+  void reschedule_level_crossings(FluidId fluid);
+  void advance_fluid_to_now(FluidId fluid);
+  double read_level_or_windowed_inflow(FluidId fluid);
 
   const Model& model_;
   SimulatorOptions options_;
-  const SimdKernels& kernels_;
+  const SimdKernels& simd_kernels_;
   std::vector<Observer*> observers_;
   EventObserver* event_observer_;
 
   State state_;
   EventQueue event_queue_;
-  RunControl control_;
+  ObserverRequests run_control_;
   const std::atomic<bool>* cancelled_ = nullptr;  ///< null: cannot be cancelled
   bool is_cancelled() const {
     return cancelled_ != nullptr && cancelled_->load(std::memory_order_relaxed);
   }
   std::uint64_t event_count_ = 0;
   std::uint64_t wake_count_ = 0;
-  int steps_this_instant_ = 0;
-  DrawHook* hook_ = nullptr;
+  int events_and_wakes_this_instant_ = 0;
+  DrawHook* draw_hook_ = nullptr;
 
   // Lookup tables for the event loop, derived from the model.
-  std::vector<ModeInfo> modes_;
-  /// For each mode, its `FastMode` followed by its initial draws. An event then reads one place,
-  /// which with six draws fits in a cache line.
-  std::vector<CacheLine> hot_data_;
-  std::size_t hot_stride_ = 0;  ///< bytes per mode in hot_data_
-  std::byte* hot_data(std::size_t mode) {
-    return reinterpret_cast<std::byte*>(hot_data_.data()) + hot_stride_ * mode;
+  std::vector<ModeInfo> failure_modes_;
+  /// For each failure mode, its `FastPathMode` followed by its predrawn durations. Stored together
+  /// so that an event reads only one cache line, if the mode has at most six durations.
+  std::vector<CacheLine> fast_path_data_;
+  std::size_t fast_path_bytes_per_mode_ = 0;
+  std::byte* fast_path_data(std::size_t mode) {
+    return reinterpret_cast<std::byte*>(fast_path_data_.data()) + fast_path_bytes_per_mode_ * mode;
   }
-  double* initial_draws(std::size_t mode) {
-    return reinterpret_cast<double*>(hot_data(mode) + sizeof(FastMode));
+  double* predrawn_durations(std::size_t mode) {
+    return reinterpret_cast<double*>(fast_path_data(mode) + sizeof(FastPathMode));
   }
   std::vector<SignalInfo> signals_;
   std::vector<Signal::GateLink> gate_links_;
-  std::vector<Signal::PatternBit> pattern_bits_;
+  std::vector<Signal::FunctionLink> function_links_;
   std::vector<GateInfo> gates_;
-  std::vector<SoleReader> sole_readers_;  ///< by signal
+  std::vector<SoleSignalReader> sole_reader_by_signal_;
   std::vector<const Distribution*> distributions_;
-  std::vector<std::uint64_t> streams_;  ///< by mode; padded to a multiple of 8
-  std::uint64_t streams_branch_ = 0;    ///< the branch that streams_ was computed for
+  std::vector<std::uint64_t> random_stream_by_mode_;  ///< padded to a multiple of 8
+  std::uint64_t branch_id_of_cached_streams_ = 0;
 
   // Buffers of random draws.
-  bool draws_singly_ = false;                  ///< no batches: a branch lasts only a few events
-  std::vector<BufferedDraws> buffered_draws_;  ///< by mode
-  /// Number of phases drawn for every mode at the start of a run, about what a typical run needs. A
-  /// vector of draws across modes costs little more than one draw, and most modes of a large model
-  /// need only a lifetime, a repair and another lifetime.
-  std::uint32_t initial_draw_count_ = 0;
+  bool is_draw_batching_off_ = false;                  ///< set for forked runs, which are short
+  std::vector<BufferedDurations> buffered_durations_;  ///< by mode
+  /// Number of lifetimes and repair times drawn per failure mode at the start of a run, about what
+  /// a typical run needs. A SIMD draw across modes costs little more than one draw, and most modes
+  /// of a large model need only a lifetime, a repair and another lifetime.
+  std::uint32_t predrawn_durations_per_mode_ = 0;
   struct ModeRange {
     std::size_t begin;
     std::size_t end;
@@ -290,60 +295,61 @@ class Simulator final : public Context {
   };
   /// Ranges of adjacent modes that share a distribution: [0] of lifetimes, [1] of repair times.
   std::vector<ModeRange> same_distribution_ranges_[2];
-  std::vector<DrawBatch> batches_;       ///< by mode
+  std::vector<DrawBatch> draw_batch_by_mode_;
   std::vector<double> uniform_scratch_;  ///< two uniform numbers per mode
 
   // State of the current event.
-  CausalChain chain_;
-  std::uint64_t event_number_ = 0;
+  CausalChain causal_chain_;
+  std::uint64_t current_event_serial_ = 0;
   ReactionId current_reaction_ = kNone<ReactionId>;
-  struct DrawCount {
+  struct EventDrawCounter {
     std::uint64_t event = 0;
     std::uint32_t draws = 0;
   };
-  std::vector<DrawCount> draw_counts_;  ///< by reaction
+  std::vector<EventDrawCounter> draws_in_event_by_reaction_;
 
   struct QueuedWake {
     ReactionId reaction;
-    Wake wake;
+    WakeReason wake;
   };
-  std::vector<QueuedWake> wakes_;
-  std::size_t next_wake_ = 0;
+  std::vector<QueuedWake> wake_queue_;
+  std::size_t next_wake_index_ = 0;
   /// Whether a reaction has `coalesce_wakes` and, if so, whether a wake is already queued.
-  enum class Coalescing : std::uint8_t { off, idle, queued };
-  std::vector<Coalescing> coalescing_;
+  enum class WakeCoalescing : std::uint8_t { off, idle, queued };
+  std::vector<WakeCoalescing> wake_coalescing_by_reaction_;
 
   // State for propagating signal changes.
-  mutable std::vector<EvaluationCache> caches_;               ///< by evaluation
-  std::vector<std::vector<std::uint64_t>> initial_patterns_;  ///< by evaluation
-  std::vector<std::uint64_t> first_output_words_;  ///< by evaluation: its first 64 output bits
-  std::vector<std::uint32_t> stale_evaluations_;   ///< Evaluations whose input pattern has changed.
-  std::vector<std::uint8_t> is_stale_;
-  std::vector<std::uint32_t> flipped_signals_;  ///< signals with listeners, once per flip
-  /// By evaluation: its numeric outputs as last reported to observers.
-  std::vector<std::vector<double>> reported_numbers_;
-  /// By evaluation: its numbers as watching reactions last saw them; empty if it has no watchers.
-  std::vector<std::vector<double>> watched_numbers_;
-  /// Evaluations with watchers that were recomputed during the current change.
-  std::vector<std::uint32_t> recomputed_watched_;
-  void save_watched_numbers(std::uint32_t evaluation);
+  mutable std::vector<SignalFunctionCache> function_caches_;         ///< by signal function
+  std::vector<std::vector<std::uint64_t>> initial_function_inputs_;  ///< by signal function
+  std::vector<std::uint64_t> first_64_outputs_by_function_;
+  std::vector<std::uint32_t> stale_functions_;  ///< signal functions whose inputs have changed
+  std::vector<std::uint8_t> is_function_stale_;
+  std::vector<std::uint32_t>
+      flipped_signals_with_listeners_;  ///< signals with listeners, once per flip
+  /// By signal function: its numeric outputs as last reported to observers.
+  std::vector<std::vector<double>> reported_numeric_outputs_;
+  /// By signal function: the numeric outputs that watching reactions last saw; empty if unwatched.
+  std::vector<std::vector<double>> numeric_outputs_seen_by_watchers_;
+  /// Signal functions, watched by a reaction, that were re-evaluated during the current change.
+  std::vector<std::uint32_t> recomputed_watched_functions_;
+  void save_outputs_seen_by_watchers(std::uint32_t function);
 
   // State of the current instant, for observers.
-  SimultaneousFailures failures_;
-  bool must_notify_ = false;
-  std::vector<std::uint32_t> dirty_signals_;
-  std::vector<std::uint8_t> reported_signals_;
-  std::vector<SlotId> flip_causes_;
-  std::vector<std::uint32_t> dirty_evaluations_;
+  SimultaneousFailures failures_this_instant_;
+  bool must_notify_observers_ = false;
+  std::vector<std::uint32_t> unreported_signals_;
+  std::vector<std::uint8_t> reported_signal_values_;
+  std::vector<EventSourceId> last_flip_cause_by_signal_;
+  std::vector<std::uint32_t> unreported_functions_;
 
-  std::vector<std::vector<TimerId>> crossing_timers_;  ///< by fluid: timers waiting for a level
+  std::vector<std::vector<TimerId>> level_timers_by_fluid_;  ///< timers waiting for a level
 };
 
-inline double Simulator::phase_duration_s(std::uint32_t mode, std::uint32_t phase) {
-  const BufferedDraws& buffered = buffered_draws_[mode];
-  if (phase - buffered.first_phase >= buffered.count) [[unlikely]]
-    refill_draws(mode, phase);
-  return buffered.durations_s[phase - buffered.first_phase];
+inline double Simulator::lifetime_or_repair_s(std::uint32_t mode, std::uint32_t period) {
+  const BufferedDurations& buffered = buffered_durations_[mode];
+  if (period - buffered.first_period >= buffered.count) [[unlikely]]
+    refill_duration_buffer(mode, period);
+  return buffered.durations_s[period - buffered.first_period];
 }
 
 }  // namespace nines

@@ -27,25 +27,26 @@ RateMatrix RateMatrix::transposed() const {
 Vector MarkovChain::exit_rates() const {
   Vector rates(size(), 0.0);
   for (std::size_t i = 0; i < size(); ++i) {
-    for (const double rate : outgoing[i].rate) rates[i] += rate;
+    for (const double rate : outgoing_rates[i].rate) rates[i] += rate;
   }
   return rates;
 }
 
-MarkovChain with_restarts(const MarkovChain& chain,
-                          const std::vector<std::uint8_t>& restart_states) {
+MarkovChain with_jumps_to_initial(const MarkovChain& chain,
+                                  const std::vector<std::uint8_t>& restart_states) {
   MarkovChain result;
-  result.initial = chain.initial;
+  result.initial_probabilities = chain.initial_probabilities;
   for (std::size_t i = 0; i < chain.size(); ++i) {
     if (restart_states[i] == 0) {
-      const RateMatrix::Row row = chain.outgoing[i];
-      for (std::size_t e = 0; e < row.size(); ++e) result.outgoing.add(row.column[e], row.rate[e]);
+      const RateMatrix::Row row = chain.outgoing_rates[i];
+      for (std::size_t e = 0; e < row.size(); ++e)
+        result.outgoing_rates.append_to_current_row(row.column[e], row.rate[e]);
     } else {
-      for (const auto& [state, probability] : chain.initial) {
-        if (state != i) result.outgoing.add(state, probability);
+      for (const auto& [state, probability] : chain.initial_probabilities) {
+        if (state != i) result.outgoing_rates.append_to_current_row(state, probability);
       }
     }
-    result.outgoing.end_row();
+    result.outgoing_rates.end_row();
   }
   return result;
 }
@@ -53,13 +54,13 @@ MarkovChain with_restarts(const MarkovChain& chain,
 MarkovChain with_absorbing_states(const MarkovChain& chain,
                                   const std::vector<std::uint8_t>& absorbing) {
   MarkovChain result;
-  result.initial = chain.initial;
+  result.initial_probabilities = chain.initial_probabilities;
   for (std::size_t i = 0; i < chain.size(); ++i) {
-    const RateMatrix::Row row = chain.outgoing[i];
+    const RateMatrix::Row row = chain.outgoing_rates[i];
     for (std::size_t e = 0; absorbing[i] == 0 && e < row.size(); ++e) {
-      result.outgoing.add(row.column[e], row.rate[e]);
+      result.outgoing_rates.append_to_current_row(row.column[e], row.rate[e]);
     }
-    result.outgoing.end_row();
+    result.outgoing_rates.end_row();
   }
   return result;
 }
@@ -73,26 +74,26 @@ ClosedClasses find_closed_classes(const MarkovChain& chain) {
   std::vector<std::uint32_t> low_link(n, 0);
   std::vector<std::uint8_t> on_stack(n, 0);
   std::vector<StateId> stack;
-  struct Frame {
+  struct DfsFrame {
     StateId state;
     std::uint64_t edge;
   };
-  std::vector<Frame> dfs_stack;
+  std::vector<DfsFrame> dfs_stack;
   std::uint32_t next_index = 0;
   const auto enter = [&](StateId state) {
     discovery_index[state] = low_link[state] = next_index++;
     stack.push_back(state);
     on_stack[state] = 1;
-    dfs_stack.push_back({state, chain.outgoing.row_start[state]});
+    dfs_stack.push_back({state, chain.outgoing_rates.row_start[state]});
   };
   for (StateId root = 0; root < n; ++root) {
     if (discovery_index[root] != kUnvisited) continue;
     enter(root);
     while (!dfs_stack.empty()) {
-      Frame& frame = dfs_stack.back();
+      DfsFrame& frame = dfs_stack.back();
       const StateId state = frame.state;
-      if (frame.edge < chain.outgoing.row_start[state + 1]) {
-        const StateId to = chain.outgoing.column[frame.edge++];
+      if (frame.edge < chain.outgoing_rates.row_start[state + 1]) {
+        const StateId to = chain.outgoing_rates.column[frame.edge++];
         if (discovery_index[to] == kUnvisited) {
           enter(to);
         } else if (on_stack[to] != 0) {
@@ -114,10 +115,10 @@ ClosedClasses find_closed_classes(const MarkovChain& chain) {
       } while (stack[first] != state);
       bool is_closed = true;
       // Assign the class id provisionally, so that testing membership is one comparison.
-      const auto class_id = static_cast<std::int32_t>(result.count);
+      const auto class_id = static_cast<std::int32_t>(result.class_count);
       for (std::size_t k = first; k < stack.size(); ++k) result.class_of_state[stack[k]] = class_id;
       for (std::size_t k = first; is_closed && k < stack.size(); ++k) {
-        for (const StateId to : chain.outgoing[stack[k]].column) {
+        for (const StateId to : chain.outgoing_rates[stack[k]].column) {
           if (result.class_of_state[to] != class_id) {
             is_closed = false;
             break;
@@ -125,7 +126,7 @@ ClosedClasses find_closed_classes(const MarkovChain& chain) {
         }
       }
       if (is_closed) {
-        ++result.count;
+        ++result.class_count;
       } else {
         for (std::size_t k = first; k < stack.size(); ++k) result.class_of_state[stack[k]] = -1;
       }

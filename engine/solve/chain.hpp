@@ -28,7 +28,7 @@ struct RateMatrix {
     const auto count = static_cast<std::size_t>(row_start[row + 1] - row_start[row]);
     return {{column.data() + offset, count}, {rate.data() + offset, count}};
   }
-  void add(StateId to, double rate_per_s) {
+  void append_to_current_row(StateId to, double rate_per_s) {
     column.push_back(to);
     rate.push_back(rate_per_s);
   }
@@ -37,9 +37,10 @@ struct RateMatrix {
 };
 
 struct MarkovChain {
-  RateMatrix outgoing;                              ///< the generator without its diagonal, in 1/s
-  std::vector<std::pair<StateId, double>> initial;  ///< initial distribution: (state, probability)
-  std::size_t size() const { return outgoing.row_count(); }
+  RateMatrix outgoing_rates;  ///< the generator without its diagonal, in 1/s
+  std::vector<std::pair<StateId, double>>
+      initial_probabilities;  ///< initial distribution: (state, probability)
+  std::size_t size() const { return outgoing_rates.row_count(); }
   std::vector<double> exit_rates() const;
 };
 
@@ -49,8 +50,8 @@ using Vector = std::vector<double>;
 /// Returns a copy of `chain` in which each state flagged in `restart_states` jumps to the initial
 /// distribution at rate 1/s. By renewal theory, its steady state gives the mean first-passage time
 /// to the flagged states and the probability of reaching each of them first.
-MarkovChain with_restarts(const MarkovChain& chain,
-                          const std::vector<std::uint8_t>& restart_states);
+MarkovChain with_jumps_to_initial(const MarkovChain& chain,
+                                  const std::vector<std::uint8_t>& restart_states);
 
 /// Returns a copy of `chain` in which the states flagged in `absorbing` have no outgoing rates.
 MarkovChain with_absorbing_states(const MarkovChain& chain,
@@ -60,7 +61,7 @@ MarkovChain with_absorbing_states(const MarkovChain& chain,
 /// 1972). `class_of_state` is -1 for a transient state.
 struct ClosedClasses {
   std::vector<std::int32_t> class_of_state;
-  std::size_t count = 0;
+  std::size_t class_count = 0;
 };
 ClosedClasses find_closed_classes(const MarkovChain& chain);
 

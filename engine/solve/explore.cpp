@@ -12,28 +12,29 @@
 namespace nines {
 
 /// Fails the components one after another, and returns 1 for each that could still fail. Any subset
-/// of these can be down together, assuming that no failure restarts a clock that another stopped.
-std::vector<std::uint8_t> Explorer::find_concurrent_failures() {
+/// of these can be down together, assuming that no failure resumes aging that another one paused.
+std::vector<std::uint8_t> StateSpaceExplorer::components_that_can_fail_together() {
   std::vector<std::uint8_t> failed(model_.components.size(), 0);
   const std::vector<std::uint8_t> key(state_table_->key(0),
                                       state_table_->key(0) + state_key_.size());
   decode_state(key.data());
   for (std::size_t i = modes_.size(); i-- > 0;) {
     const std::uint32_t m = modes_[i];
-    const std::size_t c = index(model_.modes[m].component);
-    const DistributionId distribution = state_.slots[m].distribution;
-    if (failed[c] != 0 || model_.modes[m].effect != FailureEffect::down ||
-        distribution == kNone<DistributionId> || state_.slot_speeds[m] == 0.0 ||
-        phase_model(distribution, m).kind != PhaseModel::Kind::phase_type) {
+    const std::size_t c = index(model_.failure_modes[m].component);
+    const DistributionId distribution = state_.scheduled_events[m].distribution;
+    if (failed[c] != 0 || model_.failure_modes[m].effect != FailureEffect::down ||
+        distribution == kNone<DistributionId> || state_.clock_speeds[m] == 0.0 ||
+        ctmc_delay(distribution, m).kind != CtmcDelay::Kind::phase_type) {
       continue;
     }
     std::vector<std::uint8_t> key_after;
-    for_each_branch([&] { key_after.empty() ? fire_slot(m) : decode_state(key_after.data()); },
-                    [&](double probability) {
-                      if (!key_after.empty() || probability == 0) return;
-                      encode_state();
-                      key_after = state_key_;
-                    });
+    for_each_random_outcome(
+        [&] { key_after.empty() ? fire_event(m) : decode_state(key_after.data()); },
+        [&](double probability) {
+          if (!key_after.empty() || probability == 0) return;
+          encode_state();
+          key_after = state_key_;
+        });
     decode_state(key_after.data());
     failed[c] = 1;
   }
@@ -42,15 +43,15 @@ std::vector<std::uint8_t> Explorer::find_concurrent_failures() {
 
 /// Returns a lower bound on the number of states, from the components that can be down together.
 /// For interchangeable units, only the number of units in each state counts.
-double Explorer::state_count_lower_bound() {
-  const std::vector<std::uint8_t> can_fail = find_concurrent_failures();
+double StateSpaceExplorer::state_count_lower_bound() {
+  const std::vector<std::uint8_t> can_fail = components_that_can_fail_together();
   const auto count_states = [&](std::size_t c) {
     if (can_fail[c] == 0) return 1.0;
     const Component& component = model_.components[c];
     double states = component.restart_time == kNone<DistributionId> ? 1.0 : 2.0;
     for (std::uint32_t m = component.first_mode; m < component.first_mode + component.mode_count;
          ++m) {
-      const Mode& mode = model_.modes[m];
+      const FailureMode& mode = model_.failure_modes[m];
       const bool has_downtime = std::isfinite(model_.distribution(mode.lifetime).mean()) &&
                                 model_.distribution(mode.repair_time).mean() > 0;
       if (has_downtime && mode.effect == FailureEffect::down) states += 1.0;
@@ -59,13 +60,13 @@ double Explorer::state_count_lower_bound() {
   };
   double states = 1.0;
   std::vector<std::uint8_t> counted(model_.components.size(), 0);
-  for (const InterchangeableSet& set : options_.interchangeable_sets) {
+  for (const InterchangeableUnitSet& set : options_.interchangeable_sets) {
     const ComponentId first = set.units.front().components.front();
-    if (modules_.module_of(modules_.atom_of(first)) != module_id_) continue;
+    if (modules_.module_of(modules_.element_of(first)) != module_id_) continue;
     double states_per_unit = 1.0;
     for (const ComponentId c : set.units.front().components)
       states_per_unit *= count_states(index(c));
-    for (const InterchangeableSet::SymmetricUnit& unit : set.units) {
+    for (const InterchangeableUnitSet::SymmetricUnit& unit : set.units) {
       for (const ComponentId c : unit.components) counted[index(c)] = 1;
     }
     // Count multisets: C(unit_count + states_per_unit - 1, unit_count).
@@ -86,181 +87,187 @@ ExplorerWorkspace::ExplorerWorkspace(const Model& m, ModulePartition& partition,
       modules(partition),
       options(o),
       state(m.initial_state),
-      phase(m.slot_count(), 0),
-      phase_models(m.distributions.size()),
-      atom_in_module(partition.atom_count(), 0),
-      signal_in_module(m.signals.size(), 0),
-      slot_codebooks(m.slot_count()),
-      speed_codebooks(m.components.size()),
-      flow_codebooks(m.fluids.size()),
-      is_evaluation_dirty(m.evaluations.size(), 0),
-      level_factor(m.fluids.size(), 1.0),
-      level_offset(m.fluids.size(), 0.0),
-      level_transfers(m.fluids.size()) {
-  share_codebooks();
-  for (std::uint32_t e = 0; e < m.evaluations.size(); ++e) {
-    memos.emplace_back(m.evaluations[e]);
-    memos.back().set_pattern(input_pattern(
-        m.evaluations[e], [this](SignalId id) { return state.signal_values[index(id)] != 0; }));
-    if (m.number_watchers[e].empty()) continue;
-    watched_numbers.emplace_back(e, std::vector<double>(m.evaluations[e].number_count));
+      phase_by_event_source(m.event_source_count(), 0),
+      delay_by_distribution(m.distributions.size()),
+      is_element_in_module(partition.element_count(), 0),
+      is_signal_in_module(m.signals.size(), 0),
+      event_key_interners(m.event_source_count()),
+      aging_speed_interners(m.components.size()),
+      flow_interners(m.fluids.size()),
+      is_function_stale(m.signal_functions.size(), 0),
+      event_level_factor_by_fluid(m.fluids.size(), 1.0),
+      amount_added_by_event_to_fluid(m.fluids.size(), 0.0),
+      fluid_transfers(m.fluids.size()) {
+  share_interners_among_symmetric_units();
+  for (std::uint32_t e = 0; e < m.signal_functions.size(); ++e) {
+    function_caches.emplace_back(m.signal_functions[e]);
+    function_caches.back().set_input_bits(
+        pack_input_bits(m.signal_functions[e],
+                        [this](SignalId id) { return state.signal_values[index(id)] != 0; }));
+    if (m.numeric_output_watchers[e].empty()) continue;
+    watched_numeric_outputs.emplace_back(
+        e, std::vector<double>(m.signal_functions[e].numeric_output_count));
   }
 }
 
-Explorer::Explorer(ExplorerWorkspace& workspace, const std::vector<std::size_t>& atoms,
-                   StateVisitor& visitor)
-    : Context(workspace.model),
+StateSpaceExplorer::StateSpaceExplorer(ExplorerWorkspace& workspace,
+                                       const std::vector<std::size_t>& elements,
+                                       StateVisitor& visitor)
+    : ReactionContext(workspace.model),
       model_(workspace.model),
       modules_(workspace.modules),
       options_(workspace.options),
       visitor_(visitor),
       workspace_(workspace),
       state_(workspace.state),
-      phase_(workspace.phase),
-      atom_in_module_(workspace.atom_in_module),
-      signal_in_module_(workspace.signal_in_module),
-      slot_codebook_index_(workspace.slot_codebook_index),
-      component_codebook_index_(workspace.component_codebook_index),
-      fluid_codebook_index_(workspace.fluid_codebook_index),
-      slot_codebooks_(workspace.slot_codebooks),
-      speed_codebooks_(workspace.speed_codebooks),
-      flow_codebooks_(workspace.flow_codebooks),
-      memos_(workspace.memos),
-      is_evaluation_dirty_(workspace.is_evaluation_dirty),
-      module_id_(modules_.module_of(atoms.front())),
-      atoms_(atoms),
-      level_factor_(workspace.level_factor),
-      level_offset_(workspace.level_offset),
-      level_transfers_(workspace.level_transfers) {
-  for (const std::size_t atom : atoms) atom_in_module_[atom] = 1;
-  const auto select_atoms = [&](std::size_t first, std::size_t count,
-                                std::vector<std::uint32_t>& indices) {
-    for (const std::size_t atom : atoms) {
-      if (atom >= first && atom - first < count) {
-        indices.push_back(static_cast<std::uint32_t>(atom - first));
+      phase_by_event_source_(workspace.phase_by_event_source),
+      is_element_in_module_(workspace.is_element_in_module),
+      is_signal_in_module_(workspace.is_signal_in_module),
+      interner_by_event_source_(workspace.interner_by_event_source),
+      interner_by_component_(workspace.interner_by_component),
+      interner_by_fluid_(workspace.interner_by_fluid),
+      event_key_interners_(workspace.event_key_interners),
+      aging_speed_interners_(workspace.aging_speed_interners),
+      flow_interners_(workspace.flow_interners),
+      function_caches_(workspace.function_caches),
+      is_function_stale_(workspace.is_function_stale),
+      module_id_(modules_.module_of(elements.front())),
+      module_elements_(elements),
+      event_level_factor_by_fluid_(workspace.event_level_factor_by_fluid),
+      amount_added_by_event_to_fluid_(workspace.amount_added_by_event_to_fluid),
+      fluid_transfers_(workspace.fluid_transfers) {
+  for (const std::size_t element : elements) is_element_in_module_[element] = 1;
+  const auto select_elements = [&](std::size_t first, std::size_t count,
+                                   std::vector<std::uint32_t>& indices) {
+    for (const std::size_t element : elements) {
+      if (element >= first && element - first < count) {
+        indices.push_back(static_cast<std::uint32_t>(element - first));
       }
     }
   };
-  select_atoms(modules_.atom_of(ComponentId(0)), model_.components.size(), components_);
-  select_atoms(modules_.atom_of(CellId(0)), model_.cells.size(), cells_);
-  select_atoms(modules_.atom_of(TimerId(0)), model_.timers.size(), timers_);
-  select_atoms(modules_.atom_of(FluidId(0)), model_.fluids.size(), fluids_);
-  select_atoms(modules_.atom_of(ReactionId(0)), model_.reactions.size(), reactions_);
+  select_elements(modules_.element_of(ComponentId(0)), model_.components.size(), components_);
+  select_elements(modules_.element_of(VariableId(0)), model_.variables.size(), variables_);
+  select_elements(modules_.element_of(TimerId(0)), model_.timers.size(), timers_);
+  select_elements(modules_.element_of(FluidId(0)), model_.fluids.size(), fluids_);
+  select_elements(modules_.element_of(ReactionId(0)), model_.reactions.size(), reactions_);
   for (const std::uint32_t c : components_) {
     const Component& component = model_.components[c];
     for (std::uint32_t m = 0; m < component.mode_count; ++m) {
       modes_.push_back(component.first_mode + m);
-      slots_.push_back(component.first_mode + m);
+      event_sources_.push_back(component.first_mode + m);
     }
   }
   for (const std::uint32_t c : components_) {
     if (model_.components[c].restart_time == kNone<DistributionId>) continue;
-    restarts_.push_back(c);
-    slots_.push_back(static_cast<std::uint32_t>(model_.components[c].restart_slot));
+    restartable_components_.push_back(c);
+    event_sources_.push_back(static_cast<std::uint32_t>(model_.components[c].restart_source));
   }
   for (const std::uint32_t t : timers_) {
-    slots_.push_back(static_cast<std::uint32_t>(model_.slot(TimerId(t))));
+    event_sources_.push_back(static_cast<std::uint32_t>(model_.event_source(TimerId(t))));
   }
-  std::sort(slots_.begin(), slots_.end());  // simultaneous events fire in slot order
-  for (const std::uint32_t slot : slots_)
-    slot_codebooks_[slot_codebook_index_[slot]].find_or_add({}, 0);
-  state_key_.resize(2 * modes_.size() + 2 * restarts_.size() + 2 * timers_.size() +
-                    components_.size() + 2 * cells_.size() + fluids_.size());
+  std::sort(event_sources_.begin(),
+            event_sources_.end());  // simultaneous events fire in this order
+  for (const std::uint32_t source : event_sources_)
+    event_key_interners_[interner_by_event_source_[source]].find_or_add({}, 0);
+  state_key_.resize(2 * modes_.size() + 2 * restartable_components_.size() + 2 * timers_.size() +
+                    components_.size() + 2 * variables_.size() + fluids_.size());
   state_table_.emplace(state_key_.size());
-  locate_units();
+  locate_units_in_state_key();
 }
 
-/// Resets the module's atoms, and the signals that depend on them, to the initial state.
-void Explorer::reset_module() {
+/// Resets the module's elements, and the signals that depend on them, to the initial state.
+void StateSpaceExplorer::reset_module() {
   const State& start = model_.initial_state;
-  for (const std::uint32_t slot : slots_) {
-    state_.slots[slot] = start.slots[slot];
-    state_.slot_speeds[slot] = start.slot_speeds[slot];
-    phase_[slot] = 0;
+  for (const std::uint32_t source : event_sources_) {
+    state_.scheduled_events[source] = start.scheduled_events[source];
+    state_.clock_speeds[source] = start.clock_speeds[source];
+    phase_by_event_source_[source] = 0;
   }
   for (const std::uint32_t m : modes_) {
     if (state_.mode_failed[m] == start.mode_failed[m]) continue;
     state_.mode_failed[m] = start.mode_failed[m];
-    if (model_.modes[m].signal != kNone<SignalId>) {
-      propagate_signal(index(model_.modes[m].signal), start.mode_failed[m] == 0);
+    if (model_.failure_modes[m].not_failed_signal != kNone<SignalId>) {
+      propagate_signal(index(model_.failure_modes[m].not_failed_signal), start.mode_failed[m] == 0);
     }
   }
   for (const std::uint32_t c : components_) {
     state_.is_restarting[c] = start.is_restarting[c];
-    state_.operating_speeds[c] = start.operating_speeds[c];
-    set_down_count(c, start.down_counts[c]);
+    state_.aging_speeds[c] = start.aging_speeds[c];
+    set_down_reason_count(c, start.down_reason_counts[c]);
   }
-  for (const std::uint32_t k : cells_) set_cell(k, start.cells[k]);
+  for (const std::uint32_t k : variables_) set_variable(k, start.variables[k]);
   for (const std::uint32_t f : fluids_) state_.fluids[f] = start.fluids[f];
-  settle_signals(false);
+  finish_signal_propagation(false);
 }
 
 /// Restores the workspace for the next explorer.
-void Explorer::release_workspace() {
+void StateSpaceExplorer::restore_workspace() {
   reset_module();
-  for (const std::uint32_t slot : slots_) slot_codebooks_[slot_codebook_index_[slot]] = {};
-  for (const std::uint32_t c : components_) speed_codebooks_[component_codebook_index_[c]] = {};
-  for (const std::uint32_t f : fluids_) flow_codebooks_[fluid_codebook_index_[f]] = {};
-  for (const std::size_t atom : atoms_) atom_in_module_[atom] = 0;
-  for (const SignalId id : checked_signals_) signal_in_module_[index(id)] = 0;
+  for (const std::uint32_t source : event_sources_)
+    event_key_interners_[interner_by_event_source_[source]] = {};
+  for (const std::uint32_t c : components_) aging_speed_interners_[interner_by_component_[c]] = {};
+  for (const std::uint32_t f : fluids_) flow_interners_[interner_by_fluid_[f]] = {};
+  for (const std::size_t element : module_elements_) is_element_in_module_[element] = 0;
+  for (const SignalId id : signals_known_in_module_) is_signal_in_module_[index(id)] = 0;
 }
 
-/// If the running reaction accesses an `atom` of another module, merges the modules and throws.
-void Explorer::check_access(std::size_t atom) const {
-  if (!in_reaction_ || atom_in_module_[atom] != 0) return;
+/// If the running reaction accesses an `element` of another module, merges the modules and throws.
+void StateSpaceExplorer::require_in_module(std::size_t element) const {
+  if (!in_reaction_ || is_element_in_module_[element] != 0) return;
   // Merge the running reaction too, so that every retry has fewer modules.
-  modules_.merge(module_id_, running_reaction_atom_);
-  modules_.merge(module_id_, atom);
-  throw ModulesMerged{};
+  modules_.merge(module_id_, running_reaction_element_);
+  modules_.merge(module_id_, element);
+  throw ModulesMergedException{};
 }
 
-bool Explorer::read_signal(SignalId id) const {
-  if (in_reaction_ && signal_in_module_[index(id)] == 0) {
-    if (modules_.depends_on_other_module(running_reaction_atom_, id)) {
-      modules_.merge(running_reaction_atom_, id);
-      throw ModulesMerged{};
+bool StateSpaceExplorer::read_signal(SignalId id) const {
+  if (in_reaction_ && is_signal_in_module_[index(id)] == 0) {
+    if (modules_.depends_on_other_module(running_reaction_element_, id)) {
+      modules_.merge(running_reaction_element_, id);
+      throw ModulesMergedException{};
     }
-    signal_in_module_[index(id)] = 1;
-    checked_signals_.push_back(id);
+    is_signal_in_module_[index(id)] = 1;
+    signals_known_in_module_.push_back(id);
   }
   return state_.signal_values[index(id)] != 0;
 }
 
-double Explorer::number(EvaluationId id, std::size_t i) const {
-  // Read an output, to check that the evaluation's inputs are all in this module.
-  value(model_.evaluations[index(id)].outputs.front());
-  return memos_[index(id)].look_up().numbers[i];
+double StateSpaceExplorer::numeric_output(SignalFunctionId id, std::size_t i) const {
+  // Read an output signal, to check that the function's inputs are all in this module.
+  value(model_.signal_functions[index(id)].outputs.front());
+  return function_caches_[index(id)].look_up().numeric_outputs[i];
 }
 
-void Explorer::reset_level_changes() {
+void StateSpaceExplorer::reset_fluid_level_changes() {
   for (const std::uint32_t f : fluids_) {
-    level_factor_[f] = 1.0;
-    level_offset_[f] = 0.0;
-    level_transfers_[f].clear();
+    event_level_factor_by_fluid_[f] = 1.0;
+    amount_added_by_event_to_fluid_[f] = 0.0;
+    fluid_transfers_[f].clear();
   }
 }
 
-const PhaseModel& Explorer::phase_model(DistributionId id, std::size_t slot) {
-  PhaseModel& result = workspace_.phase_models[index(id)];
-  if (result.kind != PhaseModel::Kind::not_computed) return result;
+const CtmcDelay& StateSpaceExplorer::ctmc_delay(DistributionId id, std::size_t source) {
+  CtmcDelay& result = workspace_.delay_by_distribution[index(id)];
+  if (result.kind != CtmcDelay::Kind::not_computed) return result;
   const Distribution& distribution = model_.distribution(id);
   const double mean_s = distribution.mean();
   if (mean_s == 0.0) {
-    result.kind = PhaseModel::Kind::immediate;
+    result.kind = CtmcDelay::Kind::immediate;
   } else if (const std::optional<double> rate = distribution.memoryless_rate()) {
-    result.kind = *rate > 0 ? PhaseModel::Kind::phase_type : PhaseModel::Kind::never;
+    result.kind = *rate > 0 ? CtmcDelay::Kind::phase_type : CtmcDelay::Kind::never;
     if (*rate > 0) result.phase_type.phases.push_back({1.0, *rate, 0.0});
   } else if (const std::optional<PhaseType> exact_phases = exact_phase_type(distribution)) {
-    result.kind = PhaseModel::Kind::phase_type;
+    result.kind = CtmcDelay::Kind::phase_type;
     result.phase_type = *exact_phases;
-  } else if (options_.max_phases > 0 && std::isfinite(mean_s)) {
-    result.kind = PhaseModel::Kind::phase_type;
-    result.phase_type = fit_phase_type(distribution, options_.max_phases);
+  } else if (options_.max_fitted_phases > 0 && std::isfinite(mean_s)) {
+    result.kind = CtmcDelay::Kind::phase_type;
+    result.phase_type = fit_phase_type(distribution, options_.max_fitted_phases);
   } else {
     // Record the rejection, then continue with an exponential to find any further ones.
     rejection_reasons_.push_back(
-        {model_.slot_name(SlotId(static_cast<std::uint32_t>(slot))), distribution.to_string()});
-    result.kind = PhaseModel::Kind::phase_type;
+        {model_.event_source_name(EventSourceId(static_cast<std::uint32_t>(source))),
+         distribution.to_string()});
+    result.kind = CtmcDelay::Kind::phase_type;
     result.phase_type.phases.push_back({1.0, std::isfinite(mean_s) ? 1.0 / mean_s : 1.0, 0.0});
   }
   return result;
@@ -268,36 +275,36 @@ const PhaseModel& Explorer::phase_model(DistributionId id, std::size_t slot) {
 
 // ---- Building the CTMC ----
 
-bool Explorer::is_running(std::size_t slot) const {
-  return state_.slots[slot].is_pending() && state_.slot_speeds[slot] > 0;
+bool StateSpaceExplorer::is_clock_running(std::size_t source) const {
+  return state_.scheduled_events[source].is_pending() && state_.clock_speeds[source] > 0;
 }
 
 template <class Event, class OnOutcome>
-void Explorer::for_each_branch(const Event& event, const OnOutcome& on_outcome) {
+void StateSpaceExplorer::for_each_random_outcome(const Event& event, const OnOutcome& on_outcome) {
   choice_stack_.clear();
   for (;;) {
-    next_choice_ = 0;
-    branch_probability_ = 1.0;
-    steps_this_instant_ = 0;
-    immediate_slots_.clear();
+    next_choice_index_ = 0;
+    outcome_probability_ = 1.0;
+    events_and_wakes_this_instant_ = 0;
+    zero_delay_events_.clear();
     event_rewards_.clear();
-    reset_level_changes();
+    reset_fluid_level_changes();
     event();
-    // Fire the zero-delay slots that the event started, in slot order.
+    // Fire the zero-delay events that this event scheduled, in order of their sources.
     for (;;) {
-      std::size_t first_slot = model_.slot_count();
-      for (const std::size_t slot : immediate_slots_) {
-        if (is_running(slot)) first_slot = std::min(first_slot, slot);
+      std::size_t first_source = model_.event_source_count();
+      for (const std::size_t source : zero_delay_events_) {
+        if (is_clock_running(source)) first_source = std::min(first_source, source);
       }
-      if (first_slot == model_.slot_count()) break;
-      if (++steps_this_instant_ > kMaxEventsPerInstant) {
-        throw EndlessLoop(
-            fmt::format("an endless loop at one instant: '{}' comes again and again",
-                        model_.slot_name(SlotId(static_cast<std::uint32_t>(first_slot)))));
+      if (first_source == model_.event_source_count()) break;
+      if (++events_and_wakes_this_instant_ > kMaxEventsPerInstant) {
+        throw EndlessEventLoop(fmt::format(
+            "an endless loop at one instant: '{}' comes again and again",
+            model_.event_source_name(EventSourceId(static_cast<std::uint32_t>(first_source)))));
       }
-      fire_slot(first_slot);
+      fire_event(first_source);
     }
-    on_outcome(branch_probability_);
+    on_outcome(outcome_probability_);
     while (!choice_stack_.empty() && choice_stack_.back().current_alternative + 1 ==
                                          choice_stack_.back().alternatives.size()) {
       choice_stack_.pop_back();
@@ -307,36 +314,37 @@ void Explorer::for_each_branch(const Event& event, const OnOutcome& on_outcome) 
   }
 }
 
-void Explorer::record_transition(double rate) {
+void StateSpaceExplorer::record_transition(double rate) {
   for (const EventReward& reward : event_rewards_) {
-    state_reward_rates_[{reward.measure, reward.fluid}] += rate * reward.amount;
+    reward_rates_of_current_state_[{reward.measure, reward.fluid}] += rate * reward.amount;
   }
   encode_state();
-  canonicalise_key();
+  canonicalise_state_key();
   const StateId to = state_table_->find_or_add(state_key_.data());
   if (state_table_->size() > options_.max_states) throw TooManyStates(options_.max_states);
-  if (successor_index_.size() <= to)
-    successor_index_.resize(std::max<std::size_t>(2 * to, 1024), -1);
-  if (successor_index_[to] < 0) {
-    successor_index_[to] = static_cast<std::int32_t>(successors_.size());
+  if (successor_index_by_state_.size() <= to)
+    successor_index_by_state_.resize(std::max<std::size_t>(2 * to, 1024), -1);
+  if (successor_index_by_state_[to] < 0) {
+    successor_index_by_state_[to] = static_cast<std::int32_t>(successors_.size());
     successors_.push_back({to, 0.0, {}, {}});
     successors_.back().level_changes.resize(fluids_.size());
   }
-  Successor& successor = successors_[static_cast<std::size_t>(successor_index_[to])];
+  Successor& successor = successors_[static_cast<std::size_t>(successor_index_by_state_[to])];
   successor.rate += rate;
   for (std::size_t f = 0; f < fluids_.size(); ++f) {
-    successor.level_changes[f].first += rate * level_factor_[fluids_[f]];
-    successor.level_changes[f].second += rate * level_offset_[fluids_[f]];
-    for (const auto& [source, fraction] : level_transfers_[fluids_[f]]) {
+    successor.level_changes[f].first += rate * event_level_factor_by_fluid_[fluids_[f]];
+    successor.level_changes[f].second += rate * amount_added_by_event_to_fluid_[fluids_[f]];
+    for (const auto& [source, fraction] : fluid_transfers_[fluids_[f]]) {
       successor.transfers[{f, source}] += rate * fraction;
     }
   }
 }
 
-void Explorer::emit_row(StateId from) {
+void StateSpaceExplorer::emit_rate_matrix_row(StateId from) {
   for (const Successor& successor : successors_) {
-    successor_index_[successor.to] = -1;
-    if (successor.to != from) result_.chain.outgoing.add(successor.to, successor.rate);
+    successor_index_by_state_[successor.to] = -1;
+    if (successor.to != from)
+      result_.chain.outgoing_rates.append_to_current_row(successor.to, successor.rate);
     for (std::size_t f = 0; f < fluids_.size(); ++f) {
       const auto [retained, added] = successor.level_changes[f];
       if (retained != successor.rate || added != 0) {
@@ -347,16 +355,16 @@ void Explorer::emit_row(StateId from) {
       result_.fluids[ids.first].transfers.push_back({from, successor.to, ids.second, per_s});
     }
   }
-  result_.chain.outgoing.end_row();
+  result_.chain.outgoing_rates.end_row();
   successors_.clear();
-  for (const auto& [ids, per_s] : state_reward_rates_) {
+  for (const auto& [ids, per_s] : reward_rates_of_current_state_) {
     if (per_s != 0) result_.reward_rates.push_back({from, ids.first, ids.second, per_s});
   }
-  state_reward_rates_.clear();
+  reward_rates_of_current_state_.clear();
 }
 
-void Explorer::explore_state(StateId from) {
-  // Delay the size check: `NotMarkovian` shows up in the first states and is more informative.
+void StateSpaceExplorer::explore_state(StateId from) {
+  // Check the size bound late, so that the more informative `NotMarkovian` can be thrown first.
   constexpr StateId kBoundCheckState = 512;
   if (from == kBoundCheckState &&
       state_count_lower_bound() > static_cast<double>(options_.max_states)) {
@@ -365,54 +373,59 @@ void Explorer::explore_state(StateId from) {
   const std::vector<std::uint8_t> key(state_table_->key(from),
                                       state_table_->key(from) + state_key_.size());
   decode_state(key.data());
-  visitor_.visit(from, *this, [this](EvaluationId id) -> std::span<const double> {
-    return {memos_[index(id)].look_up().numbers, model_.evaluations[index(id)].number_count};
+  visitor_.visit(from, *this, [this](SignalFunctionId id) -> std::span<const double> {
+    return {function_caches_[index(id)].look_up().numeric_outputs,
+            model_.signal_functions[index(id)].numeric_output_count};
   });
   for (std::size_t f = 0; f < fluids_.size(); ++f) {
     result_.fluids[f].flow_of_state.push_back(key[key.size() - fluids_.size() + f]);
   }
-  follow_events(key, UnitHandling::lumped);
-  for (std::size_t set_index = 0; set_index < set_layouts_.size(); ++set_index) {
+  record_outgoing_transitions(key, SymmetricUnitHandling::lumped);
+  for (std::size_t set_index = 0; set_index < symmetric_set_layouts_.size(); ++set_index) {
     // Verifying n units costs O(n^2), so large sets are verified in fewer states.
     constexpr std::size_t kVerifiedStates = 4096;
-    const std::size_t n = set_layouts_[set_index].key_offsets.size();
+    const std::size_t n = symmetric_set_layouts_[set_index].key_offsets.size();
     const std::size_t cost = 1 + n * n / kVerifiedStates;
     if (from < kVerifiedStates / cost || from % (64 * cost) == set_index % 64)
       verify_symmetry(from, set_index);
   }
-  emit_row(from);
+  emit_rate_matrix_row(from);
 }
 
 /// Records the transitions of every event and phase change that is enabled in the state `key`.
-void Explorer::follow_events(const std::vector<std::uint8_t>& key, UnitHandling handling) {
-  const bool lumps_units = handling == UnitHandling::lumped && !set_layouts_.empty();
+void StateSpaceExplorer::record_outgoing_transitions(const std::vector<std::uint8_t>& key,
+                                                     SymmetricUnitHandling handling) {
+  const bool lumps_units =
+      handling == SymmetricUnitHandling::lumped && !symmetric_set_layouts_.empty();
   if (lumps_units) count_equivalent_units(key);
   decode_state(key.data());
-  for (const std::uint32_t slot : slots_) {
-    const bool in_unit = lumps_units && unit_of_slot_[slot] != kNoUnit;
-    const std::uint32_t multiplicity = in_unit ? unit_multiplicity_[unit_of_slot_[slot]] : 1;
+  for (const std::uint32_t source : event_sources_) {
+    const bool in_unit = lumps_units && unit_by_event_source_[source] != kNoUnit;
+    const std::uint32_t multiplicity =
+        in_unit ? equivalent_unit_counts_[unit_by_event_source_[source]] : 1;
     if (multiplicity == 0) continue;
-    const DistributionId distribution = state_.slots[slot].distribution;
-    const double speed = state_.slot_speeds[slot];
+    const DistributionId distribution = state_.scheduled_events[source].distribution;
+    const double speed = state_.clock_speeds[source];
     if (distribution == kNone<DistributionId> || speed == 0.0) continue;
-    const PhaseModel& representation = phase_model(distribution, slot);
-    if (representation.kind != PhaseModel::Kind::phase_type) continue;
-    const PhaseType::Phase& phase = representation.phase_type.phases[phase_[slot]];
+    const CtmcDelay& representation = ctmc_delay(distribution, source);
+    if (representation.kind != CtmcDelay::Kind::phase_type) continue;
+    const PhaseType::Phase& phase =
+        representation.phase_type.phases[phase_by_event_source_[source]];
     const double rate = multiplicity * phase.rate_per_s * speed;
     if (phase.continue_probability > 0) {
       event_rewards_.clear();
-      reset_level_changes();
-      ++phase_[slot];
+      reset_fluid_level_changes();
+      ++phase_by_event_source_[source];
       record_transition(rate * phase.continue_probability);
-      --phase_[slot];
+      --phase_by_event_source_[source];
     }
     if (phase.continue_probability >= 1.0) continue;
     bool is_decoded = true;
-    for_each_branch(
+    for_each_random_outcome(
         [&] {
           if (!is_decoded) decode_state(key.data());
           is_decoded = false;
-          fire_slot(slot);
+          fire_event(source);
         },
         [&](double probability) {
           if (probability > 0) {
@@ -423,7 +436,7 @@ void Explorer::follow_events(const std::vector<std::uint8_t>& key, UnitHandling 
   }
 }
 
-StateSpace Explorer::run() {
+StateSpace StateSpaceExplorer::run() {
   for (const std::uint32_t f : fluids_) {
     StateSpace::FluidDynamics dynamics;
     dynamics.fluid = FluidId(f);
@@ -432,29 +445,29 @@ StateSpace Explorer::run() {
   }
   // Find the initial distribution: start every time to failure, then wake every reaction.
   bool has_initial_levels = false;
-  for_each_branch(
+  for_each_random_outcome(
       [&] {
         reset_module();
         for (const std::uint32_t m : modes_) {
-          start_slot(m, model_.modes[m].lifetime);
+          schedule_event(m, model_.failure_modes[m].lifetime);
           const bool has_phases =
-              phase_model(model_.modes[m].lifetime, m).phase_type.phases.size() > 1;
-          if (has_phases && model_.modes[m].initial_age_s > 0) {
+              ctmc_delay(model_.failure_modes[m].lifetime, m).phase_type.phases.size() > 1;
+          if (has_phases && model_.failure_modes[m].initial_age_s > 0) {
             throw NotMarkovian(
-                {{model_.modes[m].name, "", "phases do not know an age at the start"}});
+                {{model_.failure_modes[m].name, "", "phases do not know an age at the start"}});
           }
         }
         for (const std::uint32_t r : reactions_) {
-          wakes_.push_back({ReactionId(r), {Wake::By::begin, 0}});
+          wake_queue_.push_back({ReactionId(r), {WakeReason::Kind::run_start, 0}});
         }
         run_reactions();
       },
       [&](double probability) {
         if (probability == 0) return;
         encode_state();
-        canonicalise_key();
+        canonicalise_state_key();
         const StateId state = state_table_->find_or_add(state_key_.data());
-        auto& starts = result_.chain.initial;
+        auto& starts = result_.chain.initial_probabilities;
         const auto existing = std::find_if(starts.begin(), starts.end(),
                                            [&](const auto& start) { return start.first == state; });
         existing == starts.end() ? starts.emplace_back(state, probability)
@@ -462,8 +475,8 @@ StateSpace Explorer::run() {
         for (std::size_t f = 0; !has_initial_levels && f < fluids_.size(); ++f) {
           const std::size_t fluid_index = fluids_[f];
           result_.fluids[f].initial_level =
-              level_factor_[fluid_index] * result_.fluids[f].initial_level +
-              level_offset_[fluid_index];
+              event_level_factor_by_fluid_[fluid_index] * result_.fluids[f].initial_level +
+              amount_added_by_event_to_fluid_[fluid_index];
         }
         has_initial_levels = true;
       });
@@ -477,10 +490,10 @@ StateSpace Explorer::run() {
   }
   if (!rejection_reasons_.empty()) throw NotMarkovian(std::move(rejection_reasons_));
   for (std::size_t f = 0; f < fluids_.size(); ++f) {
-    result_.fluids[f].distinct_flows = flow_codebooks_[fluid_codebook_index_[fluids_[f]]].values();
+    result_.fluids[f].distinct_flows = flow_interners_[interner_by_fluid_[fluids_[f]]].values();
   }
   if (!has_fluid_rewards_) result_.fluids.clear();
-  release_workspace();
+  restore_workspace();
   return std::move(result_);
 }
 
@@ -490,8 +503,8 @@ std::string format_reasons(const std::vector<NotMarkovian::Reason>& reasons) {
   std::string text;
   for (const NotMarkovian::Reason& reason : reasons) {
     text +=
-        fmt::format("{}{}: {}{}{}", text.empty() ? "" : "; ", reason.slot_name, reason.distribution,
-                    reason.distribution.empty() ? "" : " ", reason.problem);
+        fmt::format("{}{}: {}{}{}", text.empty() ? "" : "; ", reason.source_name,
+                    reason.distribution, reason.distribution.empty() ? "" : " ", reason.problem);
   }
   return text;
 }
@@ -519,38 +532,38 @@ ModuleExplorer::ModuleExplorer(const Model& model, ModulePartition& modules,
 
 ModuleExplorer::~ModuleExplorer() = default;
 
-std::optional<StateSpace> ModuleExplorer::explore(const std::vector<std::size_t>& atoms,
+std::optional<StateSpace> ModuleExplorer::explore(const std::vector<std::size_t>& elements,
                                                   StateVisitor& visitor) {
   // An explorer that throws leaves the workspace dirty, so keep it only after a success.
   auto workspace = workspace_ ? std::move(workspace_)
                               : std::make_unique<ExplorerWorkspace>(model_, modules_, options_);
   try {
-    StateSpace space = Explorer(*workspace, atoms, visitor).run();
+    StateSpace space = StateSpaceExplorer(*workspace, elements, visitor).run();
     workspace_ = std::move(workspace);
     return space;
-  } catch (const ModulesMerged&) {
+  } catch (const ModulesMergedException&) {
     return std::nullopt;
   }
 }
 
 std::optional<StateSpace> explore_module(const Model& model, ModulePartition& modules,
-                                         const std::vector<std::size_t>& atoms,
+                                         const std::vector<std::size_t>& elements,
                                          const ExploreOptions& options, StateVisitor& visitor) {
-  return ModuleExplorer(model, modules, options).explore(atoms, visitor);
+  return ModuleExplorer(model, modules, options).explore(elements, visitor);
 }
 
 std::vector<NotMarkovian::Reason> find_non_markovian(const Model& model) {
   std::vector<NotMarkovian::Reason> reasons;
-  const auto check_distribution = [&](DistributionId id, const std::string& slot_name) {
+  const auto check_distribution = [&](DistributionId id, const std::string& source_name) {
     const Distribution& distribution = model.distribution(id);
     if (distribution.mean() > 0 && !distribution.memoryless_rate() &&
         !exact_phase_type(distribution))
-      reasons.push_back({slot_name, distribution.to_string()});
+      reasons.push_back({source_name, distribution.to_string()});
   };
-  for (const Mode& mode : model.modes) {
+  for (const FailureMode& mode : model.failure_modes) {
     check_distribution(mode.lifetime, mode.name);
     check_distribution(mode.repair_time, mode.name);
-    if (mode.keeps_age && !model.distribution(mode.lifetime).memoryless_rate()) {
+    if (mode.keeps_age_after_repair && !model.distribution(mode.lifetime).memoryless_rate()) {
       reasons.push_back({mode.name, "", "a repair leaves the part as old as it was"});
     }
   }

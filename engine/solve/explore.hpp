@@ -16,7 +16,7 @@
 
 #include "engine/base/interrupted.hpp"
 #include "engine/contract/model.hpp"
-#include "engine/run/evaluation_cache.hpp"
+#include "engine/run/signal_function_cache.hpp"
 #include "engine/solve/chain.hpp"
 #include "engine/solve/phase_type.hpp"
 
@@ -26,7 +26,7 @@ namespace nines {
 class NotMarkovian : public std::runtime_error {
  public:
   struct Reason {
-    std::string slot_name;     ///< a failure mode such as "db-1/disk", a timer or a fluid
+    std::string source_name;   ///< a failure mode such as "db-1/disk", a timer or a fluid
     std::string distribution;  ///< the unsupported distribution; empty for other problems
     std::string problem = "has a memory";
     bool operator==(const Reason&) const = default;
@@ -46,75 +46,78 @@ class TooManyStates : public std::runtime_error {
 };
 
 /// A union-find partition of a model into modules. No reaction of one module reads or changes
-/// another, so each is an independent CTMC. Modules may still feed the same gate or evaluation.
+/// another, so each is an independent CTMC. Modules may still feed one gate or signal function.
 ///
-/// The partition starts from the watches that reactions declare. The explorer merges modules
-/// further when a reaction accesses an atom outside its own module.
+/// The partition starts from the inputs that reactions declare they watch. The explorer merges
+/// modules further when a reaction accesses an element outside its own module.
 class ModulePartition {
  public:
   explicit ModulePartition(const Model& model);
 
-  /// Returns the index of an atom, the smallest element of the partition: a component with its
-  /// modes, a cell, a timer, a fluid or a reaction.
-  std::size_t atom_of(ComponentId id) const { return index(id); }
-  std::size_t atom_of(CellId id) const { return component_count_ + index(id); }
-  std::size_t atom_of(TimerId id) const { return component_count_ + cell_count_ + index(id); }
-  std::size_t atom_of(FluidId id) const {
-    return component_count_ + cell_count_ + timer_count_ + index(id);
+  /// Returns the union-find index of an element: a component with its failure modes, a state
+  /// variable, a timer, a fluid or a reaction.
+  std::size_t element_of(ComponentId id) const { return index(id); }
+  std::size_t element_of(VariableId id) const { return component_count_ + index(id); }
+  std::size_t element_of(TimerId id) const {
+    return component_count_ + variable_count_ + index(id);
   }
-  std::size_t atom_of(ReactionId id) const {
-    return component_count_ + cell_count_ + timer_count_ + fluid_count_ + index(id);
+  std::size_t element_of(FluidId id) const {
+    return component_count_ + variable_count_ + timer_count_ + index(id);
   }
-  std::size_t atom_count() const { return parent_.size(); }
+  std::size_t element_of(ReactionId id) const {
+    return component_count_ + variable_count_ + timer_count_ + fluid_count_ + index(id);
+  }
+  std::size_t element_count() const { return union_find_parent_.size(); }
 
-  std::size_t module_of(std::size_t atom) const;  ///< returns the module's lowest atom as its id
+  std::size_t module_of(std::size_t element) const;  ///< a module's id is its lowest element
   void merge(std::size_t a, std::size_t b);
-  /// Merges the module of `atom` with the modules of all leaves on which `signal` depends.
-  void merge(std::size_t atom, SignalId signal);
+  /// Merges the module of `element` with the modules of everything on which `signal` depends.
+  void merge(std::size_t element, SignalId signal);
   bool are_separate(std::size_t a, std::size_t b) const { return module_of(a) != module_of(b); }
-  bool depends_on_other_module(std::size_t atom, SignalId signal) const;
+  bool depends_on_other_module(std::size_t element, SignalId signal) const;
 
-  /// Returns the atoms of each module that has a failure mode or a reaction, ordered by first atom.
-  std::vector<std::vector<std::size_t>> active_modules() const;
+  /// Returns the elements of each module that has a failure mode or a reaction, by first element.
+  std::vector<std::vector<std::size_t>> modules_with_events() const;
   void merge_all();
 
  private:
-  void for_each_leaf_atom(SignalId signal, const std::function<void(std::size_t)>& callback) const;
+  void for_each_leaf_element(SignalId signal,
+                             const std::function<void(std::size_t)>& callback) const;
 
   const Model& model_;
-  std::size_t component_count_, cell_count_, timer_count_, fluid_count_;
-  mutable std::vector<std::size_t> parent_;
-  mutable std::vector<std::uint32_t> last_walk_;  ///< by signal: the last walk that visited it
-  mutable std::uint32_t current_walk_ = 0;
+  std::size_t component_count_, variable_count_, timer_count_, fluid_count_;
+  mutable std::vector<std::size_t> union_find_parent_;
+  mutable std::vector<std::uint32_t> last_traversal_by_signal_;
+  mutable std::uint32_t current_traversal_ = 0;
 };
 
 /// Symmetric units, such as identical servers: swapping any two changes only names. States that
 /// differ only by such swaps are lumped. All units list their contents in corresponding order.
-struct InterchangeableSet {
+struct InterchangeableUnitSet {
   struct SymmetricUnit {
     std::vector<ComponentId> components;  ///< including their failure modes and restarts
-    std::vector<CellId> cells;
+    std::vector<VariableId> variables;
     std::vector<TimerId> timers;
     std::vector<FluidId> fluids;
   };
   std::vector<SymmetricUnit> units;
 };
 
-/// Thrown when the units of an `InterchangeableSet` turn out to behave differently.
+/// Thrown when the units of an `InterchangeableUnitSet` turn out to behave differently.
 class NotInterchangeable : public std::runtime_error {
  public:
   explicit NotInterchangeable(std::size_t index_in_options)
       : std::runtime_error("parts that look alike behave differently"),
-        set_index(index_in_options) {}
-  std::size_t set_index;  ///< index into `ExploreOptions::interchangeable_sets`
+        interchangeable_set_index(index_in_options) {}
+  std::size_t interchangeable_set_index;
 };
 
 struct ExploreOptions {
   std::size_t max_states = 5'000'000;
-  int max_phases = 0;  ///< phases for fitting non-exponential times; 0: no fitting
+  int max_fitted_phases = 0;  ///< per non-exponential time (phase-type fit); 0: no fitting
   /// Disjoint sets of units to lump. The symmetry is verified: the first few thousand states, and a
   /// sample of the rest, are explored a second time with the units permuted.
-  std::vector<InterchangeableSet> interchangeable_sets = {};
+  std::vector<InterchangeableUnitSet> interchangeable_sets = {};
   /// Called every 4,096 states with the numbers of states found and explored so far.
   std::function<void(std::size_t found, std::size_t explored)> on_progress = {};
   const std::atomic<bool>* interrupted = nullptr;
@@ -145,8 +148,8 @@ struct StateSpace {
     double initial_level = 0.0;
     std::vector<FlowParameters> distinct_flows;
     std::vector<std::uint8_t> flow_of_state;  ///< by state: index into `distinct_flows`
-    /// The events from one state to another, if any of them sets level = factor * level + amount.
-    /// Holds their sums of rate, rate * factor and rate * amount. Other transitions keep the level.
+    /// A transition in which some event sets level = factor * level + amount. The three rates are
+    /// sums over its events of rate, rate * factor and rate * amount.
     struct LevelJump {
       StateId from;
       StateId to;
@@ -154,8 +157,8 @@ struct StateSpace {
       double retained_per_s;
       double added_per_s;
     };
-    std::vector<LevelJump> jumps;
-    /// The events that add a fraction of `source` to this fluid, as the sum of rate * fraction.
+    std::vector<LevelJump> jumps;  ///< transitions that are not listed keep the level
+    /// A transition that adds part of fluid `source` to this one; sums its events' rate * fraction.
     struct LevelTransfer {
       StateId from;
       StateId to;
@@ -171,10 +174,10 @@ struct StateSpace {
 class StateVisitor {
  public:
   virtual ~StateVisitor() = default;
-  /// `numeric_outputs` returns the numbers that an evaluation computes in this state.
+  /// `numeric_outputs` returns the numbers that a signal function computes in this state.
   virtual void visit(
       StateId state, const StateView& view,
-      const std::function<std::span<const double>(EvaluationId)>& numeric_outputs) = 0;
+      const std::function<std::span<const double>(SignalFunctionId)>& numeric_outputs) = 0;
 };
 
 struct ExplorerWorkspace;
@@ -185,10 +188,11 @@ class ModuleExplorer {
   ModuleExplorer(const Model& model, ModulePartition& modules, const ExploreOptions& options);
   ~ModuleExplorer();
 
-  /// Explores the module made of `atoms`, with the rest of the model in its initial state. If a
+  /// Explores the module made of `elements`, with the rest of the model in its initial state. If a
   /// reaction accesses another module, merges the two and returns nullopt; the caller must retry.
   /// Throws `NotMarkovian`, `TooManyStates`, `NotInterchangeable` or `Interrupted`.
-  std::optional<StateSpace> explore(const std::vector<std::size_t>& atoms, StateVisitor& visitor);
+  std::optional<StateSpace> explore(const std::vector<std::size_t>& elements,
+                                    StateVisitor& visitor);
 
  private:
   const Model& model_;
@@ -199,7 +203,7 @@ class ModuleExplorer {
 
 /// Explores a single module with a temporary `ModuleExplorer`.
 std::optional<StateSpace> explore_module(const Model& model, ModulePartition& modules,
-                                         const std::vector<std::size_t>& atoms,
+                                         const std::vector<std::size_t>& elements,
                                          const ExploreOptions& options, StateVisitor& visitor);
 
 /// Returns the failure, repair and restart times that are not phase-type, and the ageing modes that

@@ -16,8 +16,8 @@ Vector solve_mean_level(const MarkovChain& chain, const Vector& probability,
                         const StateSpace::FluidDynamics& fluid, Vector rhs,
                         std::size_t max_direct_states) {
   const std::size_t n = chain.size();
-  // Start from the CTMC's rates; a transition that changes the level uses its retained rate.
-  RateMatrix retained = chain.outgoing;
+  // Each transition's rate times the fraction of the level that it keeps (1 unless it is a jump).
+  RateMatrix retained = chain.outgoing_rates;
   Vector diagonal = chain.exit_rates();
   for (const StateSpace::FluidDynamics::LevelJump& jump : fluid.jumps) {
     rhs[jump.to] += probability[jump.from] * jump.added_per_s;

@@ -21,23 +21,24 @@ double max_exit_rate(const MarkovChain& chain) {
 
 /// A uniformised chain with a counter. P(state i, count c) is stored at i * counter_size + c, so
 /// that a transition reads and writes contiguous memory.
-class CountingChain {
+class UniformisedCountingChain {
  public:
-  CountingChain(const MarkovChain& chain, std::size_t counter_size, double rate)
-      : incoming_(chain.outgoing.transposed()),
+  UniformisedCountingChain(const MarkovChain& chain, std::size_t counter_size, double rate)
+      : incoming_rates_(chain.outgoing_rates.transposed()),
         exit_rates_(chain.exit_rates()),
         state_count_(chain.size()),
-        counter_size_(counter_size),
+        counter_value_count_(counter_size),
         uniformisation_rate_(rate),
         probability_(counter_size * state_count_, 0.0),
         next_probability_(probability_.size()) {}
 
   double& probability_at(std::size_t count, StateId state) {
-    return probability_[state * counter_size_ + count];
+    return probability_[state * counter_value_count_ + count];
   }
   double probability_of_count(std::size_t count) const {
     double sum = 0.0;
-    for (std::size_t i = 0; i < state_count_; ++i) sum += probability_[i * counter_size_ + count];
+    for (std::size_t i = 0; i < state_count_; ++i)
+      sum += probability_[i * counter_value_count_ + count];
     return sum;
   }
 
@@ -46,14 +47,14 @@ class CountingChain {
   template <class Increment>
   void advance(std::size_t active_counts, const Increment& increment) {
     for (StateId j = 0; j < state_count_; ++j) {
-      std::fill_n(&next_probability_[j * counter_size_], active_counts, 0.0);
-      const RateMatrix::Row row = incoming_[j];
+      std::fill_n(&next_probability_[j * counter_value_count_], active_counts, 0.0);
+      const RateMatrix::Row row = incoming_rates_[j];
       const auto add_inflow = [&](StateId i, double jump_probability) {
         if (jump_probability == 0) return;
         const std::size_t delta = increment(i, j);
         for (std::size_t c = delta; c < active_counts; ++c) {
-          next_probability_[j * counter_size_ + c] +=
-              probability_[i * counter_size_ + c - delta] * jump_probability;
+          next_probability_[j * counter_value_count_ + c] +=
+              probability_[i * counter_value_count_ + c - delta] * jump_probability;
         }
       };
       add_inflow(j, 1.0 - exit_rates_[j] / uniformisation_rate_);
@@ -64,16 +65,16 @@ class CountingChain {
   }
 
  private:
-  RateMatrix incoming_;
+  RateMatrix incoming_rates_;
   Vector exit_rates_;
   std::size_t state_count_;
-  std::size_t counter_size_;
+  std::size_t counter_value_count_;
   double uniformisation_rate_;
   Vector probability_;
   Vector next_probability_;
 };
 
-void check_work(double work) {
+void check_work_limit(double work) {
   if (work > kMaxWork) throw TransientTooExpensive(fmt::format("a law over {:.1g} steps", work));
 }
 
@@ -88,25 +89,25 @@ Vector entry_count_distribution(const MarkovChain& chain, const std::vector<std:
     return marked[state] != 0 ? 1 : 0;
   };
   if (rate == 0.0) {
-    for (const auto& [state, probability] : chain.initial)
+    for (const auto& [state, probability] : chain.initial_probabilities)
       distribution[initial_count(state)] += probability;
     return distribution;
   }
-  check_work(rate * t_s);  // check first: the Poisson weights alone could exhaust memory
+  check_work_limit(rate * t_s);  // check first: the Poisson weights alone could exhaust memory
   const PoissonWeights poisson(rate * t_s);
-  const auto edges = static_cast<double>(chain.outgoing.column.size() + chain.size());
-  check_work(static_cast<double>(poisson.end_count()) * static_cast<double>(max_entries + 1) *
-             edges);
-  CountingChain counting(chain, max_entries + 1, rate);
-  for (const auto& [state, probability] : chain.initial) {
+  const auto edges = static_cast<double>(chain.outgoing_rates.column.size() + chain.size());
+  check_work_limit(static_cast<double>(poisson.right_truncation_end()) *
+                   static_cast<double>(max_entries + 1) * edges);
+  UniformisedCountingChain counting(chain, max_entries + 1, rate);
+  for (const auto& [state, probability] : chain.initial_probabilities) {
     counting.probability_at(initial_count(state), state) += probability;
   }
-  for (std::size_t n = 0; n < poisson.end_count(); ++n) {
+  for (std::size_t n = 0; n < poisson.right_truncation_end(); ++n) {
     throw_if_interrupted(interrupted);
-    if (n >= poisson.first_count) {
+    if (n >= poisson.left_truncation_point) {
       for (std::size_t c = 0; c <= max_entries; ++c) {
-        distribution[c] +=
-            poisson.weight[n - poisson.first_count] * counting.probability_of_count(c);
+        distribution[c] += poisson.probability[n - poisson.left_truncation_point] *
+                           counting.probability_of_count(c);
       }
     }
     counting.advance(max_entries + 1, [&](StateId i, StateId j) -> std::size_t {
@@ -135,27 +136,27 @@ Vector occupation_time_cdf(const MarkovChain& chain, const std::vector<std::uint
     }
   };
   if (rate == 0.0) {
-    for (const auto& [state, probability] : chain.initial) {
+    for (const auto& [state, probability] : chain.initial_probabilities) {
       add_term(1.0, marked[state] != 0 ? 1 : 0, 0, probability);
     }
     return distribution;
   }
-  check_work(rate * t_s);  // check first: the Poisson weights alone could exhaust memory
+  check_work_limit(rate * t_s);  // check first: the Poisson weights alone could exhaust memory
   const PoissonWeights poisson(rate * t_s);
-  const std::size_t jumps = poisson.end_count();
-  const auto edges = static_cast<double>(chain.outgoing.column.size() + chain.size());
-  check_work(0.5 * static_cast<double>(jumps) * static_cast<double>(jumps) * edges);
-  CountingChain counting(chain, jumps + 1, rate);
-  for (const auto& [state, probability] : chain.initial) {
+  const std::size_t jumps = poisson.right_truncation_end();
+  const auto edges = static_cast<double>(chain.outgoing_rates.column.size() + chain.size());
+  check_work_limit(0.5 * static_cast<double>(jumps) * static_cast<double>(jumps) * edges);
+  UniformisedCountingChain counting(chain, jumps + 1, rate);
+  for (const auto& [state, probability] : chain.initial_probabilities) {
     counting.probability_at(marked[state] != 0 ? 1 : 0, state) += probability;
   }
   for (std::size_t n = 0; n < jumps; ++n) {
     throw_if_interrupted(interrupted);
-    if (n >= poisson.first_count) {
+    if (n >= poisson.left_truncation_point) {
       for (std::size_t k = 0; k <= n + 1; ++k) {
         const double probability = k < jumps + 1 ? counting.probability_of_count(k) : 0.0;
         if (probability > 1e-18)
-          add_term(poisson.weight[n - poisson.first_count], k, n, probability);
+          add_term(poisson.probability[n - poisson.left_truncation_point], k, n, probability);
       }
     }
     counting.advance(std::min(n + 3, jumps + 1),

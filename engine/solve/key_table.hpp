@@ -10,28 +10,29 @@
 namespace nines {
 
 /// Stores keys in blocks that never move, and indexes them by open addressing with linear probing.
-class KeyTable {
+class StateKeyInterner {
  public:
-  explicit KeyTable(std::size_t key_bytes) : key_bytes_(key_bytes), buckets_(1024, 0) {}
+  explicit StateKeyInterner(std::size_t key_bytes) : bytes_per_key_(key_bytes), buckets_(1024, 0) {}
 
-  std::size_t size() const { return count_; }
+  std::size_t size() const { return key_count_; }
   const std::uint8_t* key(std::uint32_t id) const {
-    return blocks_[id / kKeysPerBlock].get() + key_bytes_ * (id % kKeysPerBlock);
+    return blocks_[id / kKeysPerBlock].get() + bytes_per_key_ * (id % kKeysPerBlock);
   }
 
   std::uint32_t find_or_add(const std::uint8_t* key) {
-    if (2 * count_ >= buckets_.size()) grow();
+    if (2 * key_count_ >= buckets_.size()) grow();
     std::size_t bucket = hash(key) & (buckets_.size() - 1);
     while (buckets_[bucket] != 0) {
       const std::uint32_t id = buckets_[bucket] - 1;
-      if (std::memcmp(this->key(id), key, key_bytes_) == 0) return id;
+      if (std::memcmp(this->key(id), key, bytes_per_key_) == 0) return id;
       bucket = (bucket + 1) & (buckets_.size() - 1);
     }
-    if (count_ % kKeysPerBlock == 0)
-      blocks_.emplace_back(new std::uint8_t[key_bytes_ * kKeysPerBlock]);
-    std::memcpy(blocks_.back().get() + key_bytes_ * (count_ % kKeysPerBlock), key, key_bytes_);
-    buckets_[bucket] = static_cast<std::uint32_t>(++count_);
-    return static_cast<std::uint32_t>(count_ - 1);
+    if (key_count_ % kKeysPerBlock == 0)
+      blocks_.emplace_back(new std::uint8_t[bytes_per_key_ * kKeysPerBlock]);
+    std::memcpy(blocks_.back().get() + bytes_per_key_ * (key_count_ % kKeysPerBlock), key,
+                bytes_per_key_);
+    buckets_[bucket] = static_cast<std::uint32_t>(++key_count_);
+    return static_cast<std::uint32_t>(key_count_ - 1);
   }
 
  private:
@@ -40,14 +41,14 @@ class KeyTable {
   std::uint64_t hash(const std::uint8_t* key) const {
     std::uint64_t h = 0x9E3779B97F4A7C15U;
     std::size_t i = 0;
-    for (; i + 8 <= key_bytes_; i += 8) {
+    for (; i + 8 <= bytes_per_key_; i += 8) {
       std::uint64_t word = 0;
       std::memcpy(&word, key + i, 8);
       h = (h ^ word) * 0xBF58476D1CE4E5B9U;
       h ^= h >> 32;
     }
     std::uint64_t word = 0;
-    std::memcpy(&word, key + i, key_bytes_ - i);
+    std::memcpy(&word, key + i, bytes_per_key_ - i);
     h = (h ^ word) * 0x94D049BB133111EBU;
     return h ^ (h >> 29);
   }
@@ -63,8 +64,8 @@ class KeyTable {
     }
   }
 
-  std::size_t key_bytes_;
-  std::size_t count_ = 0;
+  std::size_t bytes_per_key_;
+  std::size_t key_count_ = 0;
   std::vector<std::unique_ptr<std::uint8_t[]>> blocks_;
   std::vector<std::uint32_t> buckets_;  ///< id + 1, or 0 for an empty bucket
 };

@@ -35,11 +35,12 @@ std::vector<ElementSet> remove_supersets(std::vector<ElementSet> sets) {
 class BlockSymmetry {
  public:
   BlockSymmetry(std::size_t element_count, const std::vector<SymmetricBlocks>& symmetries)
-      : symmetries_(symmetries), positions_(element_count) {
+      : symmetries_(symmetries), block_positions_by_element_(element_count) {
     for (std::uint32_t symmetry = 0; symmetry < symmetries.size(); ++symmetry) {
       for (std::uint32_t block = 0; block < symmetries[symmetry].size(); ++block) {
         for (std::uint32_t i = 0; i < symmetries[symmetry][block].size(); ++i) {
-          positions_[symmetries[symmetry][block][i]].push_back({symmetry, block, i});
+          block_positions_by_element_[symmetries[symmetry][block][i]].push_back(
+              {symmetry, block, i});
         }
       }
     }
@@ -52,7 +53,7 @@ class BlockSymmetry {
     bool changed = true;
     for (int step = 0; changed && step < kMaxSteps; ++step) {
       changed = false;
-      for (const BlockPosition& position : positions_[element]) {
+      for (const BlockPosition& position : block_positions_by_element_[element]) {
         const SymmetricBlocks& blocks = symmetries_[position.symmetry];
         if (has_down_element(blocks[position.block], down)) continue;
         std::uint32_t first = 0;
@@ -67,8 +68,8 @@ class BlockSymmetry {
   }
 
   /// Marks `element` and its equivalents under swaps of blocks that are entirely `up`.
-  void mark_symmetric(std::uint32_t element, const std::vector<std::uint8_t>& up,
-                      std::vector<std::uint8_t>& marked) const {
+  void mark_equivalent_elements(std::uint32_t element, const std::vector<std::uint8_t>& up,
+                                std::vector<std::uint8_t>& marked) const {
     const auto is_all_up = [&](const ElementSet& block) {
       return std::all_of(block.begin(), block.end(), [&](std::uint32_t e) { return up[e] != 0; });
     };
@@ -78,7 +79,7 @@ class BlockSymmetry {
     while (!stack.empty()) {
       const std::uint32_t current = stack.back();
       stack.pop_back();
-      for (const BlockPosition& position : positions_[current]) {
+      for (const BlockPosition& position : block_positions_by_element_[current]) {
         const SymmetricBlocks& blocks = symmetries_[position.symmetry];
         if (!is_all_up(blocks[position.block]) ||
             !visited.insert({position.symmetry, position.offset}).second)
@@ -100,9 +101,9 @@ class BlockSymmetry {
       const ElementSet set = std::move(stack.back());
       stack.pop_back();
       for (const std::uint32_t element : set) {
-        for (const BlockPosition& position : positions_[element]) {
+        for (const BlockPosition& position : block_positions_by_element_[element]) {
           for (const std::uint32_t neighbour : {position.block - 1, position.block + 1}) {
-            // also catches block 0 - 1, which wraps
+            // Also skips the neighbour before block 0, whose unsigned index wraps around.
             if (neighbour >= symmetries_[position.symmetry].size()) continue;
             ElementSet swapped = swap_blocks(set, symmetries_[position.symmetry][position.block],
                                              symmetries_[position.symmetry][neighbour]);
@@ -141,7 +142,7 @@ class BlockSymmetry {
   }
 
   const std::vector<SymmetricBlocks>& symmetries_;
-  std::vector<std::vector<BlockPosition>> positions_;  ///< by element: the blocks that contain it
+  std::vector<std::vector<BlockPosition>> block_positions_by_element_;
 };
 
 class CutSetSearch {
@@ -154,12 +155,12 @@ class CutSetSearch {
         max_sets_(max_sets),
         element_up_(element_count, 1) {}
 
-  MinimalSets run() {
-    MinimalSets result;
+  MinimalCutOrPathSets run() {
+    MinimalCutOrPathSets result;
     try {
-      search(result.searched_order);
+      search(result.max_size_fully_searched);
       if (!symmetry_.add_symmetric_sets(cut_sets_, max_sets_)) is_complete_ = false;
-      result.is_complete = is_complete_ || verify_complete();
+      result.is_complete = is_complete_ || verify_no_cut_set_missing();
     } catch (const Interrupted&) {
       symmetry_.add_symmetric_sets(cut_sets_, max_sets_);
       result.is_complete = false;
@@ -199,13 +200,13 @@ class CutSetSearch {
   }
 
   void extend_candidate(const ElementSet& down, std::vector<ElementSet>& next_candidates) {
-    // empty if the system is available with everything down
-    const ElementSet path = find_surviving_path();
+    // The path set is empty if the system is available with everything down.
+    const ElementSet path = find_surviving_path_set();
     for (const std::uint32_t path_element : path) {
       const std::uint32_t element = symmetry_.canonical_element(path_element, down);
       ElementSet next = down;
       next.insert(std::lower_bound(next.begin(), next.end(), element), element);
-      if (!visited_.insert(next).second) continue;
+      if (!visited_candidates_.insert(next).second) continue;
       element_up_[element] = 0;
       if (is_available_(element_up_)) {
         next_candidates.push_back(next);
@@ -227,7 +228,7 @@ class CutSetSearch {
 
   /// Returns true if no cut set is missing: the system is available whenever a minimal hitting set
   /// of the found cut sets is up. Returns false if there are too many hitting sets to check.
-  bool verify_complete() const {
+  bool verify_no_cut_set_missing() const {
     constexpr std::size_t kMaxHittingSets = 2'000;
     if (cut_sets_.size() >= max_sets_ || cut_sets_.empty()) return false;
     std::vector<ElementSet> hitting_sets{{}};
@@ -259,8 +260,8 @@ class CutSetSearch {
 
   /// Returns a minimal path set among the elements that are up: a known one if possible, otherwise
   /// one found by removing unneeded elements.
-  ElementSet find_surviving_path() {
-    for (const ElementSet& path : known_paths_) {
+  ElementSet find_surviving_path_set() {
+    for (const ElementSet& path : known_path_sets_) {
       if (std::all_of(path.begin(), path.end(),
                       [&](std::uint32_t e) { return element_up_[e] != 0; })) {
         return path;
@@ -268,7 +269,7 @@ class CutSetSearch {
     }
     std::vector<std::uint8_t> kept = element_up_;
     std::vector<std::uint8_t> needed(kept.size(), 0);
-    // adaptive: in a large pool, most elements are unneeded or all are needed
+    // Remove elements in adaptive batches: in a large pool, most are unneeded or all are needed.
     std::size_t batch_size = 1;
     for (std::size_t i = 0; i < kept.size();) {
       if (kept[i] == 0 || needed[i] != 0) {
@@ -287,7 +288,8 @@ class CutSetSearch {
         batch_size *= 2;
       } else {
         kept = before;
-        if (batch_size == 1) symmetry_.mark_symmetric(static_cast<std::uint32_t>(i), kept, needed);
+        if (batch_size == 1)
+          symmetry_.mark_equivalent_elements(static_cast<std::uint32_t>(i), kept, needed);
         batch_size = std::max<std::size_t>(1, batch_size / 2);
       }
     }
@@ -295,7 +297,7 @@ class CutSetSearch {
     for (std::uint32_t i = 0; i < kept.size(); ++i) {
       if (kept[i] != 0) path.push_back(i);
     }
-    known_paths_.push_back(path);
+    known_path_sets_.push_back(path);
     return path;
   }
 
@@ -304,15 +306,15 @@ class CutSetSearch {
   std::size_t max_order_;
   std::size_t max_sets_;
   std::vector<std::uint8_t> element_up_;
-  std::set<ElementSet> visited_;
+  std::set<ElementSet> visited_candidates_;
   std::set<ElementSet> cut_sets_;
-  std::vector<ElementSet> known_paths_;
+  std::vector<ElementSet> known_path_sets_;
   bool is_complete_ = true;
 };
 
-class CutSetProbability {
+class CutSetUnionProbability {
  public:
-  explicit CutSetProbability(const std::vector<double>& down_probability)
+  explicit CutSetUnionProbability(const std::vector<double>& down_probability)
       : down_probability_(down_probability) {}
 
   double probability(const std::vector<ElementSet>& sets) {
@@ -360,15 +362,16 @@ class CutSetProbability {
 
 }  // namespace
 
-MinimalSets find_minimal_cuts(std::size_t element_count, const IsAvailableFn& is_available,
-                              std::size_t max_order, std::size_t max_sets,
-                              const std::vector<SymmetricBlocks>& symmetries) {
+MinimalCutOrPathSets find_minimal_cuts(std::size_t element_count, const IsAvailableFn& is_available,
+                                       std::size_t max_order, std::size_t max_sets,
+                                       const std::vector<SymmetricBlocks>& symmetries) {
   return CutSetSearch(element_count, is_available, max_order, max_sets, symmetries).run();
 }
 
-MinimalSets find_minimal_paths(std::size_t element_count, const IsAvailableFn& is_available,
-                               std::size_t max_order, std::size_t max_sets,
-                               const std::vector<SymmetricBlocks>& symmetries) {
+MinimalCutOrPathSets find_minimal_paths(std::size_t element_count,
+                                        const IsAvailableFn& is_available, std::size_t max_order,
+                                        std::size_t max_sets,
+                                        const std::vector<SymmetricBlocks>& symmetries) {
   // The dual function is dual(x) = !is_available(!x).
   const IsAvailableFn dual = [&](const std::vector<std::uint8_t>& up) {
     std::vector<std::uint8_t> inverted(up.size());
@@ -380,7 +383,7 @@ MinimalSets find_minimal_paths(std::size_t element_count, const IsAvailableFn& i
 
 double probability_of_any_cut(const std::vector<ElementSet>& sets,
                               const std::vector<double>& down_probability) {
-  return CutSetProbability(down_probability).probability(remove_supersets(sets));
+  return CutSetUnionProbability(down_probability).probability(remove_supersets(sets));
 }
 
 }  // namespace nines

@@ -17,11 +17,11 @@ using IsAvailableFn = std::function<bool(const std::vector<std::uint8_t>& up)>;
 /// changing the structure function. The i-th elements of all blocks correspond.
 using SymmetricBlocks = std::vector<ElementSet>;
 
-struct MinimalSets {
-  std::vector<ElementSet> sets;    ///< sorted by size, then lexicographically
-  bool is_complete = true;         ///< false if sets beyond `max_order` or `max_sets` may exist
-  std::size_t searched_order = 0;  ///< all sets of up to this size were found
-  bool was_interrupted = false;    ///< the structure function threw `Interrupted`
+struct MinimalCutOrPathSets {
+  std::vector<ElementSet> sets;  ///< sorted by size, then lexicographically
+  bool is_complete = true;       ///< false if sets beyond `max_order` or `max_sets` may exist
+  std::size_t max_size_fully_searched = 0;
+  bool was_interrupted = false;  ///< the structure function threw `Interrupted`
 };
 
 /// Returns the minimal cut sets of at most `max_order` elements, stopping at `max_sets`. A cut set
@@ -29,14 +29,15 @@ struct MinimalSets {
 /// (Reiter, "A theory of diagnosis from first principles", Artificial Intelligence 32, 1987). Small
 /// sets come first, so if `is_available` throws `Interrupted`, the finished orders are complete.
 /// Only one of several symmetric candidates is searched, so 95-out-of-100 is as fast as 2-out-of-3.
-MinimalSets find_minimal_cuts(std::size_t element_count, const IsAvailableFn& is_available,
-                              std::size_t max_order, std::size_t max_sets = 100'000,
-                              const std::vector<SymmetricBlocks>& symmetries = {});
+MinimalCutOrPathSets find_minimal_cuts(std::size_t element_count, const IsAvailableFn& is_available,
+                                       std::size_t max_order, std::size_t max_sets = 100'000,
+                                       const std::vector<SymmetricBlocks>& symmetries = {});
 
 /// Returns the minimal path sets, which are the minimal cut sets of the dual structure function.
-MinimalSets find_minimal_paths(std::size_t element_count, const IsAvailableFn& is_available,
-                               std::size_t max_order, std::size_t max_sets = 100'000,
-                               const std::vector<SymmetricBlocks>& symmetries = {});
+MinimalCutOrPathSets find_minimal_paths(std::size_t element_count,
+                                        const IsAvailableFn& is_available, std::size_t max_order,
+                                        std::size_t max_sets = 100'000,
+                                        const std::vector<SymmetricBlocks>& symmetries = {});
 
 /// Returns the probability that all elements of at least one set are down, assuming independence.
 /// Uses Shannon decomposition on the most frequent element, with memoisation.

@@ -35,17 +35,17 @@ PhaseType to_phase_type(const ErlangMixture& mixture) {
 
 /// A distribution discretised at the quantiles of evenly spaced normal scores, which resolves the
 /// tails as well as the centre. The values are scaled to the distribution's mean.
-struct WeightedSample {
+struct DiscretisedDistribution {
   std::vector<double> x;
   std::vector<double> log_x;
   std::vector<double> weight;
 };
 
-WeightedSample discretise(const Distribution& distribution) {
+DiscretisedDistribution discretise(const Distribution& distribution) {
   constexpr double kMinScore = -7.0;
   constexpr double kMaxScore = 8.0;
   constexpr double kScoreStep = 0.05;
-  WeightedSample sample;
+  DiscretisedDistribution sample;
   double sum = 0.0;
   double mean = 0.0;
   for (double z = kMinScore; z <= kMaxScore; z += kScoreStep) {
@@ -69,7 +69,8 @@ WeightedSample discretise(const Distribution& distribution) {
 /// Fits a mixture of Erlang branches with given orders by expectation-maximisation (EM).
 class HyperErlangFit {
  public:
-  HyperErlangFit(const WeightedSample& sample, const std::vector<int>& orders) : sample_(&sample) {
+  HyperErlangFit(const DiscretisedDistribution& sample, const std::vector<int>& orders)
+      : sample_(&sample) {
     const std::size_t n = orders.size();
     // Space the initial means logarithmically over the range that dominates the first two moments.
     double second_moment = 0.0;
@@ -91,7 +92,7 @@ class HyperErlangFit {
                  : low + (high - low) * static_cast<double>(m) / static_cast<double>(n - 1);
       mixture_.push_back({1.0 / static_cast<double>(n), orders[m], std::exp(log_mean) / orders[m]});
     }
-    responsibility_.resize(n);
+    em_responsibilities_.resize(n);
   }
 
   void iterate(int max_iterations) {
@@ -104,7 +105,7 @@ class HyperErlangFit {
 
   double log_likelihood() const { return log_likelihood_; }
   /// Returns E[X^2] / E[X]^2 of the current fit.
-  double moment_ratio() const {
+  double normalised_second_moment() const {
     double first_moment = 0.0;
     double second_moment = 0.0;
     for (const Distribution::ErlangTerm& branch : mixture_) {
@@ -175,16 +176,17 @@ class HyperErlangFit {
     for (std::size_t i = 0; i < sample_size(); ++i) {
       double max_log_density = -std::numeric_limits<double>::infinity();
       for (std::size_t m = 0; m < n; ++m) {
-        responsibility_[m] = log_coefficient[m] + (mixture_[m].phases - 1) * sample_->log_x[i] -
-                             rate[m] * sample_->x[i];
-        max_log_density = std::max(max_log_density, responsibility_[m]);
+        em_responsibilities_[m] = log_coefficient[m] +
+                                  (mixture_[m].phases - 1) * sample_->log_x[i] -
+                                  rate[m] * sample_->x[i];
+        max_log_density = std::max(max_log_density, em_responsibilities_[m]);
       }
       double sum = 0.0;
       for (std::size_t m = 0; m < n; ++m)
-        sum += responsibility_[m] = std::exp(responsibility_[m] - max_log_density);
+        sum += em_responsibilities_[m] = std::exp(em_responsibilities_[m] - max_log_density);
       log_likelihood_ += sample_->weight[i] * (max_log_density + std::log(sum));
       for (std::size_t m = 0; m < n; ++m) {
-        const double w = sample_->weight[i] * responsibility_[m] / sum;
+        const double w = sample_->weight[i] * em_responsibilities_[m] / sum;
         branch_weight[m] += w;
         weighted_time[m] += w * sample_->x[i];
       }
@@ -196,14 +198,14 @@ class HyperErlangFit {
     }
   }
 
-  const WeightedSample* sample_;
+  const DiscretisedDistribution* sample_;
   ErlangMixture mixture_;
-  std::vector<double> responsibility_;
+  std::vector<double> em_responsibilities_;
   double log_likelihood_ = -std::numeric_limits<double>::infinity();
 };
 
 ErlangMixture fit_hyper_erlang(const Distribution& distribution, int max_phases) {
-  const WeightedSample sample = discretise(distribution);
+  const DiscretisedDistribution sample = discretise(distribution);
   std::vector<std::vector<int>> candidates;
   constexpr int kMaxBranches = 16;
   for (int order = 1; order <= max_phases; order += 1 + order / 5) {
@@ -224,7 +226,7 @@ ErlangMixture fit_hyper_erlang(const Distribution& distribution, int max_phases)
   const double target_ratio = 1.0 + distribution.cv() * distribution.cv();
   const auto loss = [&](const HyperErlangFit& fit) {
     const double moment_error =
-        std::isfinite(target_ratio) ? std::log(fit.moment_ratio() / target_ratio) : 0.0;
+        std::isfinite(target_ratio) ? std::log(fit.normalised_second_moment() / target_ratio) : 0.0;
     return moment_error * moment_error - fit.log_likelihood();
   };
   const auto sort_by_loss = [&] {

@@ -18,18 +18,19 @@ PoissonWeights::PoissonWeights(double mean) {
     below_mode.push_back(w);
     --k;
   }
-  first_count = k;
-  weight.assign(below_mode.rbegin(), below_mode.rend());
+  left_truncation_point = k;
+  probability.assign(below_mode.rbegin(), below_mode.rend());
   w = peak;
   for (std::size_t n = mode; w > peak * kTruncationError * 1e-3; ++n) {
-    weight.push_back(w);
+    probability.push_back(w);
     w *= mean / static_cast<double>(n + 1);
   }
   double sum = 0.0;
-  for (const double x : weight) sum += x;
-  for (double& x : weight) x /= sum;
-  tail.assign(weight.size(), 0.0);
-  for (std::size_t i = weight.size(); i-- > 1;) tail[i - 1] = tail[i] + weight[i];
+  for (const double x : probability) sum += x;
+  for (double& x : probability) x /= sum;
+  tail_probability.assign(probability.size(), 0.0);
+  for (std::size_t i = probability.size(); i-- > 1;)
+    tail_probability[i - 1] = tail_probability[i] + probability[i];
 }
 
 }  // namespace nines

@@ -13,12 +13,12 @@ inline constexpr double kTruncationError = 1e-17;
 /// Truncated Poisson probabilities, computed outwards from the mode so that no significant term
 /// underflows (Fox and Glynn, "Computing Poisson probabilities", CACM 31, 1988).
 struct PoissonWeights {
-  std::size_t first_count = 0;
-  Vector weight;  ///< P(N = first_count + i)
-  Vector tail;    ///< P(N > first_count + i)
+  std::size_t left_truncation_point = 0;
+  Vector probability;       ///< P(N = left_truncation_point + i)
+  Vector tail_probability;  ///< P(N > left_truncation_point + i)
 
   explicit PoissonWeights(double mean);
-  std::size_t end_count() const { return first_count + weight.size(); }
+  std::size_t right_truncation_end() const { return left_truncation_point + probability.size(); }
 };
 
 }  // namespace nines

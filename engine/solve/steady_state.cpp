@@ -57,12 +57,12 @@ Vector solve_gth(const RateMatrix& outgoing) {
 
 /// One level of the multilevel method: a chain, and its mapping to the next coarser level.
 struct AggregationLevel {
-  RateMatrix incoming;
+  RateMatrix incoming_rates;
   Vector exit_rates;
   Vector probability;
   std::vector<StateId> coarse_state;       ///< by state: its aggregate in the coarser level
-  std::vector<std::uint32_t> coarse_edge;  ///< by edge of `incoming`: the coarser level's edge
-  static constexpr std::uint32_t kInternalEdge = 0xFFFFFFFFU;
+  std::vector<std::uint32_t> coarse_edge;  ///< by incoming edge: the coarser level's edge
+  static constexpr std::uint32_t kEdgeWithinAggregate = 0xFFFFFFFFU;
 };
 
 class MultilevelSolver {
@@ -74,21 +74,21 @@ class MultilevelSolver {
   static constexpr double kNegligibleProbability = 1e-270;
 
   MultilevelSolver(const RateMatrix& outgoing, std::size_t max_direct_states)
-      : max_direct_states_(max_direct_states) {
+      : max_direct_solve_states_(max_direct_states) {
     levels_.emplace_back();
-    levels_[0].incoming = outgoing.transposed();
+    levels_[0].incoming_rates = outgoing.transposed();
     levels_[0].exit_rates.assign(outgoing.row_count(), 0.0);
     for (std::size_t i = 0; i < outgoing.row_count(); ++i) {
       for (const double rate : outgoing[i].rate) levels_[0].exit_rates[i] += rate;
     }
     levels_[0].probability.assign(outgoing.row_count(),
                                   1.0 / static_cast<double>(outgoing.row_count()));
-    while (levels_.back().incoming.row_count() > max_direct_states_) {
+    while (levels_.back().incoming_rates.row_count() > max_direct_solve_states_) {
       if (!coarsen()) break;
     }
   }
 
-  void run_cycle() { run_cycle(0); }
+  void run_v_cycle() { run_v_cycle(0); }
   Vector& probability() { return levels_[0].probability; }
 
   double residual(const std::vector<std::uint8_t>& monitored) const {
@@ -105,7 +105,7 @@ class MultilevelSolver {
 
  private:
   static double inflow(const AggregationLevel& level, std::size_t j) {
-    const RateMatrix::Row row = level.incoming[j];
+    const RateMatrix::Row row = level.incoming_rates[j];
     double sum = 0.0;
     for (std::size_t e = 0; e < row.size(); ++e)
       sum += level.probability[row.column[e]] * row.rate[e];
@@ -119,15 +119,15 @@ class MultilevelSolver {
     for (double& x : level.probability) x = std::max(x / sum, kMinProbability);
   }
 
-  void run_cycle(std::size_t l) {
+  void run_v_cycle(std::size_t l) {
     AggregationLevel& fine = levels_[l];
     if (l + 1 == levels_.size()) {
-      if (fine.incoming.row_count() <= 2 * max_direct_states_) {
+      if (fine.incoming_rates.row_count() <= 2 * max_direct_solve_states_) {
         Eigen::MatrixXd q =
             Eigen::MatrixXd::Zero(static_cast<Eigen::Index>(fine.probability.size()),
                                   static_cast<Eigen::Index>(fine.probability.size()));
         for (std::size_t j = 0; j < fine.probability.size(); ++j) {
-          const RateMatrix::Row row = fine.incoming[j];
+          const RateMatrix::Row row = fine.incoming_rates[j];
           for (std::size_t e = 0; e < row.size(); ++e) {
             q(static_cast<Eigen::Index>(row.column[e]), static_cast<Eigen::Index>(j)) +=
                 row.rate[e];
@@ -144,22 +144,23 @@ class MultilevelSolver {
     std::fill(coarse.probability.begin(), coarse.probability.end(), 0.0);
     for (std::size_t i = 0; i < fine.probability.size(); ++i)
       coarse.probability[fine.coarse_state[i]] += fine.probability[i];
-    std::fill(coarse.incoming.rate.begin(), coarse.incoming.rate.end(), 0.0);
+    std::fill(coarse.incoming_rates.rate.begin(), coarse.incoming_rates.rate.end(), 0.0);
     std::fill(coarse.exit_rates.begin(), coarse.exit_rates.end(), 0.0);
     for (std::size_t j = 0; j < fine.probability.size(); ++j) {
-      for (std::uint64_t e = fine.incoming.row_start[j]; e < fine.incoming.row_start[j + 1]; ++e) {
+      for (std::uint64_t e = fine.incoming_rates.row_start[j];
+           e < fine.incoming_rates.row_start[j + 1]; ++e) {
         const std::uint32_t edge = fine.coarse_edge[e];
-        if (edge == AggregationLevel::kInternalEdge) continue;
-        const StateId from = fine.incoming.column[e];
+        if (edge == AggregationLevel::kEdgeWithinAggregate) continue;
+        const StateId from = fine.incoming_rates.column[e];
         const StateId coarse_from = fine.coarse_state[from];
         const double rate =
-            fine.probability[from] / coarse.probability[coarse_from] * fine.incoming.rate[e];
-        coarse.incoming.rate[edge] += rate;
+            fine.probability[from] / coarse.probability[coarse_from] * fine.incoming_rates.rate[e];
+        coarse.incoming_rates.rate[edge] += rate;
         coarse.exit_rates[coarse_from] += rate;
       }
     }
     const Vector previous = coarse.probability;
-    run_cycle(l + 1);
+    run_v_cycle(l + 1);
     for (std::size_t i = 0; i < fine.probability.size(); ++i) {
       const StateId c = fine.coarse_state[i];
       fine.probability[i] *= coarse.probability[c] / previous[c];
@@ -171,13 +172,13 @@ class MultilevelSolver {
   /// states per aggregate. Returns false if that would remove fewer than 5 % of the states.
   bool coarsen() {
     AggregationLevel& fine = levels_.back();
-    const std::size_t n = fine.incoming.row_count();
+    const std::size_t n = fine.incoming_rates.row_count();
     constexpr StateId kUnassigned = 0xFFFFFFFFU;
     // Find the highest outgoing rate of each state.
     std::vector<StateId> strongest(n, kUnassigned);
     Vector strength(n, 0.0);
     for (std::size_t j = 0; j < n; ++j) {
-      const RateMatrix::Row row = fine.incoming[j];
+      const RateMatrix::Row row = fine.incoming_rates[j];
       for (std::size_t e = 0; e < row.size(); ++e) {
         if (row.rate[e] > strength[row.column[e]]) {
           strength[row.column[e]] = row.rate[e];
@@ -207,7 +208,7 @@ class MultilevelSolver {
       }
     }
     if (aggregate_count > n - n / 20) return false;
-    // Build the edges of the coarser level; `run_cycle` fills in their rates.
+    // Build the edges of the coarser level; `run_v_cycle` fills in their rates.
     AggregationLevel coarse;
     std::vector<std::uint64_t> aggregate_start(aggregate_count + 1, 0);
     for (std::size_t j = 0; j < n; ++j) ++aggregate_start[fine.coarse_state[j] + 1];
@@ -219,24 +220,26 @@ class MultilevelSolver {
         grouped[cursor[fine.coarse_state[j]]++] = static_cast<StateId>(j);
       }
     }
-    fine.coarse_edge.assign(fine.incoming.column.size(), AggregationLevel::kInternalEdge);
-    std::vector<std::uint32_t> edge_from(aggregate_count, AggregationLevel::kInternalEdge);
+    fine.coarse_edge.assign(fine.incoming_rates.column.size(),
+                            AggregationLevel::kEdgeWithinAggregate);
+    std::vector<std::uint32_t> edge_from(aggregate_count, AggregationLevel::kEdgeWithinAggregate);
     for (StateId c = 0; c < aggregate_count; ++c) {
-      const std::size_t begin = coarse.incoming.column.size();
+      const std::size_t begin = coarse.incoming_rates.column.size();
       for (std::uint64_t k = aggregate_start[c]; k < aggregate_start[c + 1]; ++k) {
         const StateId j = grouped[k];
-        for (std::uint64_t e = fine.incoming.row_start[j]; e < fine.incoming.row_start[j + 1];
-             ++e) {
-          const StateId from = fine.coarse_state[fine.incoming.column[e]];
+        for (std::uint64_t e = fine.incoming_rates.row_start[j];
+             e < fine.incoming_rates.row_start[j + 1]; ++e) {
+          const StateId from = fine.coarse_state[fine.incoming_rates.column[e]];
           if (from == c) continue;
-          if (edge_from[from] == AggregationLevel::kInternalEdge || edge_from[from] < begin) {
-            edge_from[from] = static_cast<std::uint32_t>(coarse.incoming.column.size());
-            coarse.incoming.add(from, 0.0);
+          if (edge_from[from] == AggregationLevel::kEdgeWithinAggregate ||
+              edge_from[from] < begin) {
+            edge_from[from] = static_cast<std::uint32_t>(coarse.incoming_rates.column.size());
+            coarse.incoming_rates.append_to_current_row(from, 0.0);
           }
           fine.coarse_edge[e] = edge_from[from];
         }
       }
-      coarse.incoming.end_row();
+      coarse.incoming_rates.end_row();
     }
     coarse.exit_rates.assign(aggregate_count, 0.0);
     coarse.probability.assign(aggregate_count, 0.0);
@@ -244,7 +247,7 @@ class MultilevelSolver {
     return true;
   }
 
-  std::size_t max_direct_states_;
+  std::size_t max_direct_solve_states_;
   std::vector<AggregationLevel> levels_;
 };
 
@@ -253,19 +256,19 @@ RateMatrix rates_within_class(const MarkovChain& chain, const std::vector<StateI
                               const std::vector<StateId>& local_index) {
   RateMatrix outgoing;
   for (const StateId state : states) {
-    const RateMatrix::Row row = chain.outgoing[state];
+    const RateMatrix::Row row = chain.outgoing_rates[state];
     for (std::size_t e = 0; e < row.size(); ++e)
-      outgoing.add(local_index[row.column[e]], row.rate[e]);
+      outgoing.append_to_current_row(local_index[row.column[e]], row.rate[e]);
     outgoing.end_row();
   }
   return outgoing;
 }
 
-Vector solve_class(const RateMatrix& outgoing, const std::vector<std::uint8_t>& monitored,
-                   const SteadyStateOptions& options, SteadyState& result) {
-  if (outgoing.row_count() <= options.max_direct_states) return solve_gth(outgoing);
+Vector solve_closed_class(const RateMatrix& outgoing, const std::vector<std::uint8_t>& monitored,
+                          const SteadyStateOptions& options, SteadyState& result) {
+  if (outgoing.row_count() <= options.max_direct_solve_states) return solve_gth(outgoing);
   result.method = "multilevel";
-  MultilevelSolver solver(outgoing, std::min<std::size_t>(options.max_direct_states, 400));
+  MultilevelSolver solver(outgoing, std::min<std::size_t>(options.max_direct_solve_states, 400));
   const auto monitored_probability = [&] {
     double sum = 0.0;
     for (std::size_t i = 0; i < monitored.size(); ++i)
@@ -275,16 +278,16 @@ Vector solve_class(const RateMatrix& outgoing, const std::vector<std::uint8_t>& 
   double previous = 0.0;
   for (int cycle = 1;; ++cycle) {
     throw_if_interrupted(options.interrupted);
-    solver.run_cycle();
+    solver.run_v_cycle();
     const double residual = solver.residual(monitored);
-    // Each state can be balanced while the total still drifts, so the total must converge too.
+    // A small residual is not enough: the monitored states' total probability may still drift.
     const double current = monitored_probability();
     const double relative_change = current > 0 ? std::abs(current - previous) / current : 0.0;
     previous = current;
     result.residual = std::max(residual, relative_change);
-    result.cycles = cycle;
+    result.iteration_count = cycle;
     if (options.on_progress) options.on_progress(cycle, result.residual);
-    if (result.residual <= options.tolerance || cycle >= options.max_cycles) break;
+    if (result.residual <= options.tolerance || cycle >= options.max_iterations) break;
   }
   return solver.probability();
 }
@@ -297,7 +300,7 @@ SteadyState solve_steady_state(const MarkovChain& chain, const std::vector<std::
   result.method = "elimination";
   result.probability.assign(chain.size(), 0.0);
   const ClosedClasses classes = find_closed_classes(chain);
-  std::vector<std::vector<StateId>> states(classes.count);
+  std::vector<std::vector<StateId>> states(classes.class_count);
   std::vector<StateId> local_index(chain.size(), 0);
   for (StateId i = 0; i < chain.size(); ++i) {
     if (classes.class_of_state[i] < 0) continue;
@@ -305,8 +308,8 @@ SteadyState solve_steady_state(const MarkovChain& chain, const std::vector<std::
     local_index[i] = static_cast<StateId>(class_states.size());
     class_states.push_back(i);
   }
-  Vector weights(classes.count, 1.0);
-  if (classes.count > 1) {
+  Vector weights(classes.class_count, 1.0);
+  if (classes.class_count > 1) {
     // Restart the chain whenever it enters a closed class. Each class is then visited in proportion
     // to its absorption probability.
     std::vector<std::uint8_t> is_recurrent(chain.size(), 0);
@@ -314,7 +317,7 @@ SteadyState solve_steady_state(const MarkovChain& chain, const std::vector<std::
       is_recurrent[i] = classes.class_of_state[i] >= 0 ? 1 : 0;
     std::vector<std::uint8_t> all_states(chain.size(), 1);
     const SteadyState restarted_solution =
-        solve_steady_state(with_restarts(chain, is_recurrent), all_states, options);
+        solve_steady_state(with_jumps_to_initial(chain, is_recurrent), all_states, options);
     std::fill(weights.begin(), weights.end(), 0.0);
     double sum = 0.0;
     for (StateId i = 0; i < chain.size(); ++i) {
@@ -325,13 +328,13 @@ SteadyState solve_steady_state(const MarkovChain& chain, const std::vector<std::
     }
     for (double& weight : weights) weight /= sum;
   }
-  for (std::size_t k = 0; k < classes.count; ++k) {
+  for (std::size_t k = 0; k < classes.class_count; ++k) {
     if (weights[k] == 0) continue;
     std::vector<std::uint8_t> monitored_in_class(states[k].size(), 0);
     for (std::size_t i = 0; i < states[k].size(); ++i)
       monitored_in_class[i] = monitored[states[k][i]];
-    const Vector p = solve_class(rates_within_class(chain, states[k], local_index),
-                                 monitored_in_class, options, result);
+    const Vector p = solve_closed_class(rates_within_class(chain, states[k], local_index),
+                                        monitored_in_class, options, result);
     for (std::size_t i = 0; i < states[k].size(); ++i) {
       result.probability[states[k][i]] = weights[k] * p[i];
     }
@@ -345,7 +348,7 @@ double probability_flux(const MarkovChain& chain, const Vector& probability,
   double flow = 0.0;
   for (std::size_t i = 0; i < chain.size(); ++i) {
     if (from[i] == 0 || probability[i] == 0) continue;
-    const RateMatrix::Row row = chain.outgoing[i];
+    const RateMatrix::Row row = chain.outgoing_rates[i];
     for (std::size_t e = 0; e < row.size(); ++e) {
       if (to[row.column[e]] != 0) flow += probability[i] * row.rate[e];
     }
@@ -355,14 +358,14 @@ double probability_flux(const MarkovChain& chain, const Vector& probability,
 
 double mean_first_passage_s(const MarkovChain& chain, const std::vector<std::uint8_t>& targets,
                             const SteadyStateOptions& options) {
-  for (const auto& [state, probability] : chain.initial) {
+  for (const auto& [state, probability] : chain.initial_probabilities) {
     if (targets[state] != 0) return 0.0;
   }
   // A cycle of the restarted chain is one first passage plus a mean stay of 1 s in a target, so
   // P(outside) / P(in targets) is the mean first-passage time in seconds.
-  const MarkovChain restarted = with_restarts(chain, targets);
+  const MarkovChain restarted = with_jumps_to_initial(chain, targets);
   const ClosedClasses classes = find_closed_classes(restarted);
-  if (classes.count != 1) return std::numeric_limits<double>::infinity();
+  if (classes.class_count != 1) return std::numeric_limits<double>::infinity();
   const SteadyState steady = solve_steady_state(restarted, targets, options);
   double in_targets = 0.0;
   double outside = 0.0;

@@ -25,14 +25,14 @@ double largest_rate(const Vector& exit_rates) {
 
 Vector initial_distribution(const MarkovChain& chain) {
   Vector p(chain.size(), 0.0);
-  for (const auto& [state, probability] : chain.initial) p[state] += probability;
+  for (const auto& [state, probability] : chain.initial_probabilities) p[state] += probability;
   return p;
 }
 
-/// Bounds on the factor by which the probability of each non-absorbing state changes per jump. All
-/// terms are positive, so later jumps stay within them (Collatz; Seneta, "Non-negative Matrices and
-/// Markov Chains", 1981, section 1.4).
-struct GrowthBounds {
+/// Bounds on the factor by which the probability of each non-absorbing state changes per jump. The
+/// jump matrix is non-negative, so the bounds also hold for all later jumps (Collatz; Seneta,
+/// "Non-negative Matrices and Markov Chains", 1981, section 1.4).
+struct GrowthFactorBounds {
   double min = std::numeric_limits<double>::infinity();
   double max = 0.0;
 };
@@ -45,7 +45,8 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
   constexpr std::size_t kCheckInterval = 32;     // jumps between convergence checks
   constexpr double kMaxMeanJumps = 1e11;  // Poisson weights for a larger mean take over 100 MB
   if (rate * t_s > std::max(kMaxMeanJumps, max_jumps)) return std::nullopt;
-  RateMatrix incoming = chain.outgoing.transposed();  // scaled below to probabilities per jump
+  RateMatrix incoming =
+      chain.outgoing_rates.transposed();  // scaled below to probabilities per jump
   for (double& entry : incoming.rate) entry /= rate;
   const Vector exit_rates = chain.exit_rates();
   Vector stay_probability = exit_rates;
@@ -56,18 +57,23 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
                                          [](double exit_rate) { return exit_rate == 0; });
   TransientSolution result;
   result.method = "uniformisation";
-  result.error = kTruncationError;
+  result.error_bound = kTruncationError;
   result.probability.assign(n, 0.0);
   result.occupation_time_s.assign(n, 0.0);
   Vector p = initial_distribution(chain);
   Vector next(n);
-  const std::size_t last = poisson.first_count + poisson.weight.size();
+  const std::size_t last = poisson.left_truncation_point + poisson.probability.size();
   const auto weight = [&](std::size_t k) {
-    return k >= poisson.first_count ? poisson.weight[k - poisson.first_count] : 0.0;
+    return k >= poisson.left_truncation_point
+               ? poisson.probability[k - poisson.left_truncation_point]
+               : 0.0;
   };
   // Expected time between jumps k and k + 1 that falls before `t_s`: P(N > k) / rate.
   const auto time_weight_s = [&](std::size_t k) {
-    return (k >= poisson.first_count ? poisson.tail[k - poisson.first_count] : 1.0) / rate;
+    return (k >= poisson.left_truncation_point
+                ? poisson.tail_probability[k - poisson.left_truncation_point]
+                : 1.0) /
+           rate;
   };
   for (std::size_t k = 0; k < last; ++k) {
     const double w = weight(k);
@@ -76,7 +82,7 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
       result.probability[i] += w * p[i];
       result.occupation_time_s[i] += s * p[i];
     }
-    GrowthBounds growth;
+    GrowthFactorBounds growth;
     for (std::size_t j = 0; j < n; ++j) {
       const RateMatrix::Row row = incoming[j];
       double sum = p[j] * stay_probability[j];
@@ -124,7 +130,7 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
         result.probability[j] += total_weight * p[j] + inflow_weight * inflow;
         result.occupation_time_s[j] += total_weight_s * p[j] + inflow_weight_s * inflow;
       }
-      result.error = kExtrapolationError;
+      result.error_bound = kExtrapolationError;
       return result;
     }
     if (static_cast<double>(k) > max_jumps) return std::nullopt;
@@ -139,8 +145,8 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
   return result;
 }
 
-TransientSolution solve_by_doubling(const MarkovChain& chain, double t_s, double rate,
-                                    const TransientOptions& options) {
+TransientSolution solve_by_matrix_squaring(const MarkovChain& chain, double t_s, double rate,
+                                           const TransientOptions& options) {
   const auto n = static_cast<Eigen::Index>(chain.size());
   const Vector exit_rates = chain.exit_rates();
   int k = 0;
@@ -154,7 +160,7 @@ TransientSolution solve_by_doubling(const MarkovChain& chain, double t_s, double
   for (Eigen::Index i = 0; i < n; ++i) {
     const auto state = static_cast<std::size_t>(i);
     jump_matrix(i, i) = 1.0 - exit_rates[state] / rate;
-    const RateMatrix::Row row = chain.outgoing[state];
+    const RateMatrix::Row row = chain.outgoing_rates[state];
     for (std::size_t e = 0; e < row.size(); ++e) {
       jump_matrix(i, static_cast<Eigen::Index>(row.column[e])) += row.rate[e] / rate;
     }
@@ -163,10 +169,11 @@ TransientSolution solve_by_doubling(const MarkovChain& chain, double t_s, double
   Matrix power = Matrix::Identity(n, n);
   Matrix p = Matrix::Zero(n, n);
   Matrix s = Matrix::Zero(n, n);
-  for (std::size_t m = 0; m < poisson.first_count + poisson.weight.size(); ++m) {
-    const bool has_weight = m >= poisson.first_count;
-    p += (has_weight ? poisson.weight[m - poisson.first_count] : 0.0) * power;
-    s += (has_weight ? poisson.tail[m - poisson.first_count] : 1.0) / rate * power;
+  for (std::size_t m = 0; m < poisson.left_truncation_point + poisson.probability.size(); ++m) {
+    const bool has_weight = m >= poisson.left_truncation_point;
+    p += (has_weight ? poisson.probability[m - poisson.left_truncation_point] : 0.0) * power;
+    s += (has_weight ? poisson.tail_probability[m - poisson.left_truncation_point] : 1.0) / rate *
+         power;
     power *= jump_matrix;
   }
   const auto normalise_rows = [](Matrix& m, double sum) {
@@ -185,10 +192,10 @@ TransientSolution solve_by_doubling(const MarkovChain& chain, double t_s, double
   }
   TransientSolution result;
   result.method = "doubling";
-  result.error = kTruncationError;
+  result.error_bound = kTruncationError;
   result.probability.assign(chain.size(), 0.0);
   result.occupation_time_s.assign(chain.size(), 0.0);
-  for (const auto& [state, probability] : chain.initial) {
+  for (const auto& [state, probability] : chain.initial_probabilities) {
     for (Eigen::Index j = 0; j < n; ++j) {
       const auto to = static_cast<std::size_t>(j);
       result.probability[to] += probability * p(static_cast<Eigen::Index>(state), j);
@@ -198,8 +205,8 @@ TransientSolution solve_by_doubling(const MarkovChain& chain, double t_s, double
   return result;
 }
 
-TransientSolution solve_by_contour(const MarkovChain& chain, double t_s,
-                                   const TransientOptions& options) {
+TransientSolution solve_by_laplace_inversion(const MarkovChain& chain, double t_s,
+                                             const TransientOptions& options) {
   using Complex = std::complex<double>;
   using Matrix = Eigen::SparseMatrix<Complex>;
   const auto n = static_cast<Eigen::Index>(chain.size());
@@ -208,7 +215,7 @@ TransientSolution solve_by_contour(const MarkovChain& chain, double t_s,
   for (Eigen::Index i = 0; i < n; ++i) {
     const auto state = static_cast<std::size_t>(i);
     entries.emplace_back(i, i, Complex(exit_rates[state], 0.0));
-    const RateMatrix::Row row = chain.outgoing[state];
+    const RateMatrix::Row row = chain.outgoing_rates[state];
     for (std::size_t e = 0; e < row.size(); ++e) {
       entries.emplace_back(static_cast<Eigen::Index>(row.column[e]), i, Complex(-row.rate[e], 0.0));
     }
@@ -216,7 +223,7 @@ TransientSolution solve_by_contour(const MarkovChain& chain, double t_s,
   Matrix minus_q(n, n);  // the negated generator, transposed
   minus_q.setFromTriplets(entries.begin(), entries.end());
   Eigen::VectorXcd start = Eigen::VectorXcd::Zero(n);
-  for (const auto& [state, probability] : chain.initial) {
+  for (const auto& [state, probability] : chain.initial_probabilities) {
     start(static_cast<Eigen::Index>(state)) += probability;
   }
   // Weideman and Trefethen 2007, eq. (3.3), with the optimal parameters of section 3 for a spectrum
@@ -255,7 +262,7 @@ TransientSolution solve_by_contour(const MarkovChain& chain, double t_s,
   }
   double sum = 0.0;
   for (const double p : result.probability) sum += p;
-  result.error = std::max(1e-13, std::abs(1.0 - sum));
+  result.error_bound = std::max(1e-13, std::abs(1.0 - sum));
   for (double& p : result.probability) p = std::max(p, 0.0);
   return result;
 }
@@ -274,14 +281,15 @@ TransientSolution solve_transient(const MarkovChain& chain, double t_s,
     return result;
   }
   const double jumps = rate * t_s;
-  const auto entries = static_cast<double>(chain.outgoing.column.size() + chain.size());
-  const bool is_small = chain.size() <= options.max_doubling_states;
-  if (is_small && jumps * entries > 1e7) return solve_by_doubling(chain, t_s, rate, options);
+  const auto entries = static_cast<double>(chain.outgoing_rates.column.size() + chain.size());
+  const bool is_small = chain.size() <= options.max_states_for_matrix_squaring;
+  if (is_small && jumps * entries > 1e7) return solve_by_matrix_squaring(chain, t_s, rate, options);
   if (const auto result = solve_by_uniformisation(
           chain, t_s, rate, options.max_uniformisation_work / entries, options)) {
     return *result;
   }
-  if (chain.size() <= options.max_contour_states) return solve_by_contour(chain, t_s, options);
+  if (chain.size() <= options.max_states_for_laplace_inversion)
+    return solve_by_laplace_inversion(chain, t_s, options);
   throw TransientTooExpensive(fmt::format(
       "{} states that change up to {:.2g} times within that time", chain.size(), jumps));
 }

@@ -14,13 +14,13 @@ struct TransientSolution {
   Vector probability;        ///< by state, at time `t_s`
   Vector occupation_time_s;  ///< by state: expected time spent there up to `t_s`
   std::string method;        ///< "uniformisation", "doubling" or "contour"
-  double error = 0.0;        ///< error bound of `probability`; only an estimate for "contour"
+  double error_bound = 0.0;  ///< error of `probability`; only an estimate for "contour"
 };
 
 struct TransientOptions {
-  std::size_t max_doubling_states = 400;   ///< size limit for dense matrix squaring
-  std::size_t max_contour_states = 3'000;  ///< size limit for Laplace inversion
-  double max_uniformisation_work = 4e9;    ///< limit on jumps * matrix entries
+  std::size_t max_states_for_matrix_squaring = 400;
+  std::size_t max_states_for_laplace_inversion = 3'000;
+  double max_uniformisation_work = 4e9;  ///< limit on jumps * matrix entries
   std::function<void(double fraction_done)> on_progress = {};
   const std::atomic<bool>* interrupted = nullptr;
 };

@@ -64,29 +64,29 @@ double survival_at(const SurvivalCurve& curve, double t_s) {
 }
 
 /// The survival curve and sample size of one group of runs.
-struct GroupCurve {
-  double size;
+struct RunGroupCurve {
+  double sample_count;
   SurvivalCurve curve;
 };
 
-Estimate estimate_quantile(const SurvivalCurve& curve, const std::vector<GroupCurve>& by_group,
+Estimate estimate_quantile(const SurvivalCurve& curve, const std::vector<RunGroupCurve>& by_group,
                            double p, double confidence) {
   const double value = quantile_of(curve, p);
   // Estimate the effective number of independent durations at this quantile.
   double n = 0.0;
   double squares = 0.0;
   int groups = 0;
-  for (const GroupCurve& group : by_group) {
-    n += group.size;
+  for (const RunGroupCurve& group : by_group) {
+    n += group.sample_count;
     if (!std::isfinite(value)) continue;
     const double survival = survival_at(group.curve, value);
-    const double excess = group.size * ((1.0 - survival) - p);
+    const double excess = group.sample_count * ((1.0 - survival) - p);
     squares += excess * excess;
     ++groups;
   }
   double effective_size = n;
   if (groups < 8) {
-    // too few groups: count one sample for each
+    // Too few run groups to estimate a variance: count one independent sample for each.
     effective_size = std::min(n, std::max(1.0, static_cast<double>(groups)));
   } else if (n >= 4.0 * static_cast<double>(groups)) {
     const double design_effect = squares * groups / (groups - 1.0) / (n * p * (1.0 - p));
@@ -98,39 +98,39 @@ Estimate estimate_quantile(const SurvivalCurve& curve, const std::vector<GroupCu
 
 }  // namespace
 
-void CensoredTimes::add(std::uint32_t run, double duration_s, bool is_censored) {
-  run_groups_.resize(kRunGroups);
-  RunGroup& group = run_groups_[run % kRunGroups];
+void DurationsWithCensoring::add(std::uint32_t run, double duration_s, bool is_censored) {
+  run_groups_.resize(kRunGroupCount);
+  RunGroup& group = run_groups_[run % kRunGroupCount];
   (is_censored ? group.censored : group.complete).add(duration_s);
 }
 
-void CensoredTimes::merge(const CensoredTimes& other) {
+void DurationsWithCensoring::merge(const DurationsWithCensoring& other) {
   if (other.run_groups_.empty()) return;
-  run_groups_.resize(kRunGroups);
-  for (std::size_t g = 0; g < kRunGroups; ++g) {
+  run_groups_.resize(kRunGroupCount);
+  for (std::size_t g = 0; g < kRunGroupCount; ++g) {
     run_groups_[g].complete.merge(other.run_groups_[g].complete);
     run_groups_[g].censored.merge(other.run_groups_[g].censored);
   }
 }
 
-void CensoredTimes::pad_with_censored(const std::array<std::uint64_t, kRunGroups>& counts,
-                                      double duration_s) {
-  run_groups_.resize(kRunGroups);
-  for (std::size_t g = 0; g < kRunGroups; ++g) {
+void DurationsWithCensoring::pad_with_censored(
+    const std::array<std::uint64_t, kRunGroupCount>& counts, double duration_s) {
+  run_groups_.resize(kRunGroupCount);
+  for (std::size_t g = 0; g < kRunGroupCount; ++g) {
     const std::uint64_t count_so_far =
         run_groups_[g].complete.count() + run_groups_[g].censored.count();
     if (count_so_far < counts[g]) run_groups_[g].censored.add(duration_s, counts[g] - count_so_far);
   }
 }
 
-std::uint64_t CensoredTimes::count() const {
+std::uint64_t DurationsWithCensoring::count() const {
   std::uint64_t total = 0;
   for (const RunGroup& group : run_groups_)
     total += group.complete.count() + group.censored.count();
   return total;
 }
 
-double CensoredTimes::max_value() const {
+double DurationsWithCensoring::max_value() const {
   double max_s = 0.0;
   for (const RunGroup& group : run_groups_) {
     max_s = std::max({max_s, group.complete.max_value(), group.censored.max_value()});
@@ -138,7 +138,7 @@ double CensoredTimes::max_value() const {
   return max_s;
 }
 
-double CensoredTimes::survival(double t_s) const {
+double DurationsWithCensoring::survival(double t_s) const {
   RunGroup pooled;
   for (const RunGroup& group : run_groups_) {
     pooled.complete.merge(group.complete);
@@ -147,14 +147,14 @@ double CensoredTimes::survival(double t_s) const {
   return survival_at(kaplan_meier(pooled.complete, pooled.censored), t_s);
 }
 
-Estimate CensoredTimes::quantile(double p, double confidence) const {
+Estimate DurationsWithCensoring::quantile(double p, double confidence) const {
   return quantiles({p}, confidence).front();
 }
 
-std::vector<Estimate> CensoredTimes::quantiles(const std::vector<double>& probabilities,
-                                               double confidence) const {
+std::vector<Estimate> DurationsWithCensoring::quantiles(const std::vector<double>& probabilities,
+                                                        double confidence) const {
   RunGroup pooled;
-  std::vector<GroupCurve> by_group;
+  std::vector<RunGroupCurve> by_group;
   for (const RunGroup& group : run_groups_) {
     const std::uint64_t size = group.complete.count() + group.censored.count();
     if (size == 0) continue;

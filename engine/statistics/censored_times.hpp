@@ -12,14 +12,15 @@ namespace nines {
 
 /// Stores complete and censored durations by group of runs, so that confidence intervals account
 /// for the dependence between durations of one run. The order of merging is irrelevant.
-class CensoredTimes {
+class DurationsWithCensoring {
  public:
-  static constexpr std::size_t kRunGroups = 16;
+  static constexpr std::size_t kRunGroupCount = 16;
 
   void add(std::uint32_t run, double duration_s, bool is_censored);
-  void merge(const CensoredTimes& other);
+  void merge(const DurationsWithCensoring& other);
   /// Adds censored durations of `duration_s` until each run group g holds `counts[g]` durations.
-  void pad_with_censored(const std::array<std::uint64_t, kRunGroups>& counts, double duration_s);
+  void pad_with_censored(const std::array<std::uint64_t, kRunGroupCount>& counts,
+                         double duration_s);
 
   std::uint64_t count() const;
   double max_value() const;
@@ -37,10 +38,11 @@ class CensoredTimes {
     QuantileSketch complete;
     QuantileSketch censored;
   };
-  /// Returns kRunGroups groups, or none if nothing has been added.
+  /// Returns kRunGroupCount groups, or none if nothing has been added.
   const std::vector<RunGroup>& run_groups() const { return run_groups_; }
-  CensoredTimes() = default;
-  explicit CensoredTimes(std::vector<RunGroup> run_groups) : run_groups_(std::move(run_groups)) {}
+  DurationsWithCensoring() = default;
+  explicit DurationsWithCensoring(std::vector<RunGroup> run_groups)
+      : run_groups_(std::move(run_groups)) {}
 
  private:
   std::vector<RunGroup> run_groups_;

@@ -29,8 +29,7 @@ double normal_critical_value(double confidence) {
 double gamma_quantile(double mean, double variance, double p) {
   if (!(variance > 0)) return mean;
   const double shape = mean * mean / variance;
-  // For a huge shape the normal approximation is accurate, and the inverse incomplete gamma is
-  // slow.
+  // For a huge shape, inverting the gamma CDF is slow and the normal approximation is accurate.
   if (shape > 1e10) {
     return mean + std::sqrt(variance) * boost::math::quantile(Normal(), p);
   }
@@ -50,7 +49,7 @@ double t_critical_value(double confidence, double degrees_of_freedom) {
   return boost::math::quantile(StudentsT(degrees_of_freedom), 0.5 + 0.5 * confidence);
 }
 
-void PairSums::add(double run_x, double run_y) {
+void BivariateRunSums::add(double run_x, double run_y) {
   x += run_x;
   y += run_y;
   xx += run_x * run_x;
@@ -60,7 +59,7 @@ void PairSums::add(double run_x, double run_y) {
   ++runs_added;
 }
 
-void PairSums::merge(const PairSums& other) {
+void BivariateRunSums::merge(const BivariateRunSums& other) {
   x += other.x;
   y += other.y;
   xx += other.xx;
@@ -109,7 +108,7 @@ double zero_event_upper_bound(std::uint64_t runs, double confidence) {
   return -std::log(0.5 * (1.0 - confidence)) / static_cast<double>(runs);
 }
 
-Estimate estimate_ratio(const PairSums& sums, double confidence) {
+Estimate estimate_ratio(const BivariateRunSums& sums, double confidence) {
   if (!(sums.y > 0)) return {};
   const double value = sums.x / sums.y;
   if (!(value > 0)) return {0.0, 0.0, kUnbounded};
@@ -133,7 +132,7 @@ Estimate estimate_ratio(const PairSums& sums, double confidence) {
           lower_quantile > 0 ? value / std::pow(lower_quantile, t_correction) : kUnbounded};
 }
 
-Estimate estimate_share_of_total(const PairSums& part, double total_y, double total_yy,
+Estimate estimate_share_of_total(const BivariateRunSums& part, double total_y, double total_yy,
                                  std::uint64_t clusters, double confidence) {
   if (!(total_y > 0) || clusters == 0) return {};
   const double p = std::clamp(part.x / total_y, 0.0, 1.0);
@@ -143,7 +142,7 @@ Estimate estimate_share_of_total(const PairSums& part, double total_y, double to
     const double squares = part.xx - 2.0 * p * part.xy + p * p * total_yy;
     const double variance =
         zero_if_rounding_error(squares, part.xx) * m / (m - 1.0) / (total_y * total_y);
-    // With few clusters the variance is itself uncertain, so count at most one trial per cluster.
+    // With few runs (clusters) the variance is uncertain, so cap the sample size at their number.
     constexpr std::uint64_t kFewClusters = 30;
     if (variance == 0 && clusters >= kFewClusters) return {p, p, p};
     if (variance > 0) {
@@ -159,7 +158,7 @@ Estimate estimate_share_of_total(const PairSums& part, double total_y, double to
   return e;
 }
 
-RankInterval quantile_ranks(std::uint64_t n, double p, double confidence) {
+RankInterval quantile_interval_ranks(std::uint64_t n, double p, double confidence) {
   RankInterval ranks;
   if (n == 0) return ranks;
   using RoundOutwards = boost::math::policies::policy<

@@ -33,13 +33,13 @@ inline Estimate scaled(const Estimate& e, double factor) {
 
 /// Sums, sums of squares and the cross product of a pair (x, y) over runs. Runs in which both are 0
 /// may be skipped: functions that need the total number of runs take it as an argument.
-struct PairSums {
+struct BivariateRunSums {
   double x = 0.0, y = 0.0, xx = 0.0, yy = 0.0, xy = 0.0;
   double max_x = 0.0;
   std::uint64_t runs_added = 0;
 
   void add(double run_x, double run_y);
-  void merge(const PairSums& other);
+  void merge(const BivariateRunSums& other);
 };
 
 /// Returns the half-width, in standard errors, of a two-sided Student's t interval.
@@ -67,12 +67,12 @@ double zero_event_upper_bound(std::uint64_t runs, double confidence);
 /// gamma distribution with that variance, exact for exponential times (Epstein and Sobel, JASA 48,
 /// 1953), widened as for Student's t. With only one run, x is taken as a sum of y exponential
 /// times.
-Estimate estimate_ratio(const PairSums& sums, double confidence);
+Estimate estimate_ratio(const BivariateRunSums& sums, double confidence);
 
 /// Returns the share sum(x) / sum(y), where x <= y in every run, as a proportion whose effective
 /// sample size comes from the delta method. `total_y` and `total_yy` are sums over all runs,
 /// including those with x = 0. `clusters` is the number of runs with y > 0.
-Estimate estimate_share_of_total(const PairSums& part, double total_y, double total_yy,
+Estimate estimate_share_of_total(const BivariateRunSums& part, double total_y, double total_yy,
                                  std::uint64_t clusters, double confidence);
 
 /// The 1-based ranks of the order statistics that enclose a quantile of n independent values;
@@ -81,6 +81,6 @@ struct RankInterval {
   std::optional<std::uint64_t> low;
   std::optional<std::uint64_t> high;
 };
-RankInterval quantile_ranks(std::uint64_t n, double p, double confidence);
+RankInterval quantile_interval_ranks(std::uint64_t n, double p, double confidence);
 
 }  // namespace nines

@@ -9,18 +9,18 @@
 namespace nines {
 
 /// Requests from observers to the simulator. They do not affect which events happen.
-struct RunControl {
-  /// While this is positive, `Observer::on_instant` is called after every instant that had an
+struct ObserverRequests {
+  /// While this is positive, `Observer::on_instant_end` is called after every instant that had an
   /// event. An observer increments it to subscribe, and decrements it to unsubscribe.
-  int instant_subscribers = 0;
+  int instant_end_subscriber_count = 0;
   /// Set to end the run after the current instant.
   bool stop_requested = false;
 };
 
-/// A mode that failed. `root_cause` is the mode's own slot unless another event made it fail.
+/// A failure mode that failed. `root_cause` is the mode itself unless another event made it fail.
 struct ModeFailure {
-  ModeId mode{};
-  SlotId root_cause{};
+  FailureModeId mode{};
+  EventSourceId root_cause{};
 };
 
 /// Collects the failures of the latest instant.
@@ -43,14 +43,15 @@ class SimultaneousFailures {
 };
 
 /// The view of the run that observers get, normally after all events of the current instant.
-struct Snapshot {
+struct ObserverRunView {
   double time_s = 0.0;
   const StateView& state;
-  RunControl& control;
-  SlotId root_cause = kNone<SlotId>;  ///< the slot behind the latest event
-  /// All modes that failed at this instant. May be empty if only one can have failed: a mode with a
-  /// continuous lifetime distribution that no reaction watches.
-  std::span<const ModeFailure> failures = {};
+  ObserverRequests& control;
+  EventSourceId root_cause =
+      kNone<EventSourceId>;  ///< the event source that led to the latest event
+  /// All modes that failed at this instant. May be empty after the failure of an unwatched mode
+  /// with a continuous lifetime distribution, since no other failure can coincide with that one.
+  std::span<const ModeFailure> simultaneous_failures = {};
 };
 
 /// Receives the net changes of each instant: a signal that falls and rises again is not reported.
@@ -58,23 +59,25 @@ class Observer {
  public:
   virtual ~Observer() = default;
   /// Called when a run begins or a state is loaded, before any reaction wakes.
-  virtual void on_run_begin(const Snapshot&) {}
-  /// Called when an observed signal has changed, with its new value and the slot of the failure or
-  /// repair that caused its last flip.
-  virtual void on_signal_change(const Snapshot&, SignalId, bool, SlotId) {}
-  /// Called when the numeric outputs of an evaluation have changed.
-  virtual void on_numbers_change(const Snapshot&, EvaluationId, std::span<const double>) {}
-  /// Called from `Context::add_reward` immediately, so more reactions may follow in this instant.
-  virtual void on_reward(const Snapshot&, MeasureId, double) {}
-  virtual void on_instant(const Snapshot&) {}
-  virtual void on_run_end(const Snapshot&) {}
+  virtual void on_run_begin(const ObserverRunView&) {}
+  /// Called when an observed signal has changed, with its new value and the source of the failure
+  /// or repair that caused its last flip.
+  virtual void on_signal_change(const ObserverRunView&, SignalId, bool, EventSourceId) {}
+  /// Called when the numeric outputs of a signal function have changed.
+  virtual void on_numeric_outputs_change(const ObserverRunView&, SignalFunctionId,
+                                         std::span<const double>) {}
+  /// Called from `ReactionContext::add_reward` immediately, so more reactions may follow in this
+  /// instant.
+  virtual void on_reward(const ObserverRunView&, MeasureId, double) {}
+  virtual void on_instant_end(const ObserverRunView&) {}
+  virtual void on_run_end(const ObserverRunView&) {}
 };
 
 /// Receives every event after its reactions have run. Used for traces and to compare simulators.
 class EventObserver {
  public:
   virtual ~EventObserver() = default;
-  virtual void on_event(double time_s, SlotId slot, const StateView& state) = 0;
+  virtual void on_event(double time_s, EventSourceId source, const StateView& state) = 0;
 };
 
 }  // namespace nines

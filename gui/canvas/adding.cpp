@@ -1,4 +1,4 @@
-// Adds components, templates and racks to the canvas, and moves components between areas.
+// Adds components, ready-made groups and racks to the canvas; moves components between them.
 #include <algorithm>
 #include <cmath>
 
@@ -18,7 +18,7 @@ Position snap_to_grid(QPointF scene_pos) {
 }
 
 /// Returns a group's order on the request path: 0 for load balancers, 2 for data stores, else 1.
-int request_tier(const Topology& topology, const TopologyGroup& group) {
+int tier_on_request_path(const Topology& topology, const TopologyGroup& group) {
   if (group.policy != nullptr && group.policy->stores_data) return 2;
   const std::vector<std::size_t> members = group.component_members();
   const ComponentKind* const kind =
@@ -26,15 +26,16 @@ int request_tier(const Topology& topology, const TopologyGroup& group) {
   return kind != nullptr && kind->schema.name == "load_balancer" ? 0 : 1;
 }
 
-std::string bare_area_name(const AreaItem* area) {
+std::string area_name_without_prefix(const GroupOrDomainItem* area) {
   return area == nullptr ? "" : to_utf8(display_name(to_utf8(area->name())));
 }
 
 }  // namespace
 
-const AreaItem* CanvasView::area_at(QPointF scene_pos, AreaItem::Kind kind) const {
-  const AreaItem* innermost = nullptr;
-  for (const auto& [name, area] : scene_.areas()) {
+const GroupOrDomainItem* CanvasView::area_at(QPointF scene_pos,
+                                             GroupOrDomainItem::Kind kind) const {
+  const GroupOrDomainItem* innermost = nullptr;
+  for (const auto& [name, area] : scene_.area_items()) {
     if (area->kind() == kind && area->box().contains(scene_pos) &&
         (innermost == nullptr || innermost->box().contains(area->box())))
       innermost = area;
@@ -42,16 +43,17 @@ const AreaItem* CanvasView::area_at(QPointF scene_pos, AreaItem::Kind kind) cons
   return innermost;
 }
 
-QString CanvasView::add_from_palette(const QString& kind, std::optional<QPointF> scene_pos) {
+QString CanvasView::add_palette_entry_to_design(const QString& kind,
+                                                std::optional<QPointF> scene_pos) {
   if (read_only_) return {};
   if (!document_.is_valid_yaml()) {
     Q_EMIT status_message(tr("The text is no YAML: mend it first."));
     return {};
   }
-  if (kind == kRackKind) return add_rack(scene_pos);
+  if (kind == kPaletteRackEntry) return add_rack(scene_pos);
   if (!scene_pos && !scene_.is_table_layout()) scene_pos = find_free_position();
-  return kind.startsWith(kTemplatePrefix) ? add_template(kind.mid(5), scene_pos)
-                                          : add_single_component(kind, scene_pos);
+  return kind.startsWith(kPaletteTemplatePrefix) ? add_group_template(kind.mid(5), scene_pos)
+                                                 : add_single_component(kind, scene_pos);
 }
 
 QPointF CanvasView::find_free_position() {
@@ -59,18 +61,21 @@ QPointF CanvasView::find_free_position() {
   const auto overlaps = [&](const auto& entry) {
     return QLineF(entry.second->pos(), scene_pos).length() < kMinCardWidth;
   };
-  while (std::ranges::any_of(scene_.components(), overlaps)) scene_pos.rx() += kMinCardWidth + 20;
+  while (std::ranges::any_of(scene_.component_items(), overlaps))
+    scene_pos.rx() += kMinCardWidth + 20;
   return scene_pos;
 }
 
-/// Adds one component. Dropping it on a group of its kind clones a member; on a rack, joins it.
+/// Adds a component. A drop on a group of its kind clones a member; a drop on a rack puts it there.
 QString CanvasView::add_single_component(const QString& kind, std::optional<QPointF> scene_pos) {
-  const AreaItem* const group = scene_pos ? area_at(*scene_pos, AreaItem::Kind::group) : nullptr;
+  const GroupOrDomainItem* const group =
+      scene_pos ? area_at(*scene_pos, GroupOrDomainItem::Kind::group) : nullptr;
   const ComponentItem* const last_member =
       group == nullptr || group->members.empty() ? nullptr : group->members.back();
   const std::string rack =
-      scene_pos ? bare_area_name(area_at(*scene_pos, AreaItem::Kind::domain)) : "";
-  const YamlValue& root = document_.loaded().root;
+      scene_pos ? area_name_without_prefix(area_at(*scene_pos, GroupOrDomainItem::Kind::domain))
+                : "";
+  const YamlValue& root = document_.load_result().root;
   const std::string stem = kind == "load_balancer" ? "lb"
                            : kind == "client"      ? "users"
                                                    : to_utf8(kind);
@@ -79,7 +84,7 @@ QString CanvasView::add_single_component(const QString& kind, std::optional<QPoi
       last_member != nullptr && last_member->kind() == kind ? to_utf8(last_member->name()) : "";
   const QString description = original.empty() ? tr("Add %1").arg(to_qstring(name))
                                                : tr("One more like %1").arg(to_qstring(original));
-  const bool succeeded = add_components(description, [&](DocumentEdit& edit) {
+  const bool succeeded = pin_positions_and_apply_edit(description, [&](EditableYamlText& edit) {
     if (!original.empty()) name = clone_element(edit, original);
     const bool added = original.empty() ? add_component(edit, name, "{kind: " + to_utf8(kind) + "}",
                                                         snap_to_grid(scene_pos.value_or(QPointF())))
@@ -91,9 +96,10 @@ QString CanvasView::add_single_component(const QString& kind, std::optional<QPoi
   return to_qstring(name);
 }
 
-/// Pastes a ready-made group and inserts it into the request path, before the first group of a
-/// later tier. Within a tier, the drop position decides the order.
-QString CanvasView::add_template(const QString& template_name, std::optional<QPointF> scene_pos) {
+/// Pastes a ready-made group and inserts it into the request path, in the order load balancers,
+/// servers, data stores. Among groups of the same tier, the drop position decides the order.
+QString CanvasView::add_group_template(const QString& template_name,
+                                       std::optional<QPointF> scene_pos) {
   QFile file(":/canvas/parts/" + template_name + ".yaml");
   if (!file.open(QIODevice::ReadOnly)) return {};
   const std::string template_yaml = file.readAll().toStdString();
@@ -102,31 +108,31 @@ QString CanvasView::add_template(const QString& template_name, std::optional<QPo
       scene_pos && scene_.is_table_layout() && scene_.content_rect().contains(*scene_pos);
   std::vector<std::string> names;
   QString error;
-  const auto paste_and_route = [&](DocumentEdit& edit) {
+  const auto paste_and_route = [&](EditableYamlText& edit) {
     names = nines::paste_yaml(edit, template_yaml, snap_to_grid(scene_pos.value_or(QPointF())));
     const Topology new_topology = parse_topology(edit);
     if (names.empty() || new_topology.groups.empty()) return false;
     std::string next_group;
     for (const RequestHop& hop : list_request_hops(old_topology)) {
       const TopologyGroup& other = old_topology.groups[hop.to_group];
-      const auto area = scene_.areas().find(to_qstring(other.declared_name()));
-      const int new_tier = request_tier(new_topology, new_topology.groups.back());
+      const auto area = scene_.area_items().find(to_qstring(other.declared_name()));
+      const int new_tier = tier_on_request_path(new_topology, new_topology.groups.back());
       const bool comes_later = uses_drop_position &&
-                                       request_tier(old_topology, other) == new_tier &&
-                                       area != scene_.areas().end()
+                                       tier_on_request_path(old_topology, other) == new_tier &&
+                                       area != scene_.area_items().end()
                                    ? area->second->box().center().y() > scene_pos->y()
-                                   : request_tier(old_topology, other) > new_tier;
+                                   : tier_on_request_path(old_topology, other) > new_tier;
       if (comes_later && next_group.empty()) next_group = other.declared_name();
     }
     if (!add_to_request_path(edit, new_topology.groups.back().declared_name(), next_group))
       return false;
     const LoadResult loaded =
-        load_topology({}, edit.text(), document_.loaded().files, ComputeHash::no);
-    if (document_.topology() && !loaded.topology)
+        load_topology({}, edit.text(), document_.load_result().data_files, ComputeHash::no);
+    if (document_.validated_topology() && !loaded.topology)
       error = translate_message(loaded.errors.front().message);
     return error.isEmpty();
   };
-  if (!add_components(tr("Add %1").arg(template_name), paste_and_route)) {
+  if (!pin_positions_and_apply_edit(tr("Add %1").arg(template_name), paste_and_route)) {
     if (!error.isEmpty())
       Q_EMIT status_message(tr("That does not fit this design: %1.").arg(error));
     return {};
@@ -137,16 +143,16 @@ QString CanvasView::add_template(const QString& template_name, std::optional<QPo
   return selected.front();
 }
 
-/// Adds a rack that holds the component it was dropped on, or else `choose_rack_members`.
+/// Adds a rack holding the component at `scene_pos`, or else `choose_components_for_new_rack`.
 QString CanvasView::add_rack(std::optional<QPointF> scene_pos) {
   const ComponentItem* const drop_target =
       scene_pos ? component_at(mapFromScene(*scene_pos)) : nullptr;
   const std::vector<std::string> members =
       drop_target != nullptr && drop_target->kind() != "client"
           ? std::vector{to_utf8(drop_target->name())}
-          : choose_rack_members(document_.displayed_topology());
-  const std::string name = unused_name(document_.loaded().root, "rack");
-  if (!document_.apply_edit(tr("Add %1").arg(to_qstring(name)), [&](DocumentEdit& edit) {
+          : choose_components_for_new_rack(document_.displayed_topology());
+  const std::string name = unused_name(document_.load_result().root, "rack");
+  if (!document_.apply_edit(tr("Add %1").arg(to_qstring(name)), [&](EditableYamlText& edit) {
         return nines::add_rack(edit, name, members);
       }))
     return {};
@@ -164,49 +170,52 @@ void CanvasView::put_selection_in_rack() {
     Q_EMIT status_message(tr("Select what is to be in the domain first."));
     return;
   }
-  const std::string name = unused_name(document_.loaded().root, "rack");
-  document_.apply_edit(tr("Put into domain %1").arg(to_qstring(name)),
-                       [&](DocumentEdit& edit) { return nines::add_rack(edit, name, members); });
+  const std::string name = unused_name(document_.load_result().root, "rack");
+  document_.apply_edit(tr("Put into domain %1").arg(to_qstring(name)), [&](EditableYamlText& edit) {
+    return nines::add_rack(edit, name, members);
+  });
   scene_.select({"domain:" + to_qstring(name)});
 }
 
-void CanvasView::clone_selected() {
+void CanvasView::clone_selected_for_redundancy() {
   const std::vector<ComponentItem*> items = scene_.selected_components();
   const QString original =
       items.empty() ? scene_.selected_names().filter("domain:").value(0) : items.back()->name();
   if (read_only_ || original.isEmpty() || (!items.empty() && items.back()->kind() == "client"))
     return;
   std::string clone_name;
-  const auto add_to_document = [&](DocumentEdit& edit) {
+  const auto add_to_document = [&](EditableYamlText& edit) {
     return !(clone_name = clone_element(edit, to_utf8(original))).empty();
   };
-  if (add_components(tr("One more like %1").arg(display_name(to_utf8(original))), add_to_document))
+  if (pin_positions_and_apply_edit(tr("One more like %1").arg(display_name(to_utf8(original))),
+                                   add_to_document))
     scene_.select({to_qstring(clone_name)});
 }
 
-void CanvasView::drop_in_table(const ComponentItem& dragged, QPointF from) {
+void CanvasView::move_selection_to_dropped_domain_and_group(const ComponentItem& dragged,
+                                                            QPointF from) {
   const QPointF to = dragged.pos();
   if (to == from) return;
-  const auto area_changes = [&](AreaItem::Kind kind) {
+  const auto area_changes = [&](GroupOrDomainItem::Kind kind) {
     return area_at(to, kind) != area_at(from, kind);
   };
-  const std::string rack = bare_area_name(area_at(to, AreaItem::Kind::domain));
-  const std::string group = bare_area_name(area_at(to, AreaItem::Kind::group));
-  const bool changes_group = area_changes(AreaItem::Kind::group) && !group.empty();
+  const std::string rack = area_name_without_prefix(area_at(to, GroupOrDomainItem::Kind::domain));
+  const std::string group = area_name_without_prefix(area_at(to, GroupOrDomainItem::Kind::group));
+  const bool changes_group = area_changes(GroupOrDomainItem::Kind::group) && !group.empty();
   // A component dropped outside every domain and group keeps its domain.
   const bool changes_domain =
-      area_changes(AreaItem::Kind::domain) && (!rack.empty() || !group.empty());
+      area_changes(GroupOrDomainItem::Kind::domain) && (!rack.empty() || !group.empty());
   std::vector<std::string> moved_names;
   for (ComponentItem* const item : scene_.selected_components()) {
     if (item->kind() != "client") moved_names.push_back(to_utf8(item->name()));
     item->setPos(positions_before_drag_[item->name()]);
   }
-  const AreaItem* const source_group = area_at(from, AreaItem::Kind::group);
+  const GroupOrDomainItem* const source_group = area_at(from, GroupOrDomainItem::Kind::group);
   if (changes_group && source_group != nullptr &&
       std::ranges::all_of(source_group->members,
-                          [](const auto* m) { return m->stack_top()->isSelected(); }))
+                          [](const auto* m) { return m->visible_item_of_stack()->isSelected(); }))
     return Q_EMIT status_message(tr("%1 would have no member left.").arg(source_group->name()));
-  document_.apply_edit(tr("Move"), [&](DocumentEdit& edit) {
+  document_.apply_edit(tr("Move"), [&](EditableYamlText& edit) {
     return std::ranges::all_of(moved_names, [&](const std::string& name) {
       return (!changes_domain || move_to_domain(edit, name, rack)) &&
              (!changes_group || move_to_group(edit, name, group));

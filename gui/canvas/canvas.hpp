@@ -24,7 +24,7 @@ class CanvasScene final : public Diagram {
   void mark_problems();
 
   Document& document_;
-  std::string signature_;  ///< text of everything the diagram shows, to skip needless redraws
+  std::string drawn_content_signature_;  ///< the diagram is redrawn only when this changes
 };
 
 /// The view that edits a `CanvasScene`: drag and drop, keyboard commands and link tools.
@@ -43,7 +43,7 @@ class CanvasView final : public DiagramView {
 
   /// Adds a component, template or rack as one undo command, and returns its name ("" on failure).
   /// Without `scene_pos`, a free layout puts it near the centre of the view.
-  QString add_from_palette(const QString& kind, std::optional<QPointF> scene_pos = {});
+  QString add_palette_entry_to_design(const QString& kind, std::optional<QPointF> scene_pos = {});
   void edit_name_inline(const QString& name);
   void remove_selected();
   void copy_selected();
@@ -52,21 +52,21 @@ class CanvasView final : public DiagramView {
   void duplicate_selected();
   void select_all();
   enum class Alignment : unsigned char { left, right, top, bottom, row, column };
-  void align(Alignment alignment);
+  void align_selected(Alignment alignment);
   void switch_to_table_layout();
   /// Gives each component an explicit position, so that it can be dragged anywhere.
   void switch_to_free_layout();
-  void clone_selected();
+  void clone_selected_for_redundancy();
   void group_selected(const QString& policy);
   void put_selection_in_rack();
-  void link_selected();
+  void link_selected_to_hub();
   void add_service_from_selection();
 
   static constexpr double kGridStep = 10.0;
-  static constexpr const char* kMimeType = "application/x-nines-kind";
+  static constexpr const char* kPaletteDragMimeType = "application/x-nines-kind";
   /// Marks a palette entry as a template (a ready-made group) rather than a component kind.
-  static constexpr const char* kTemplatePrefix = "part:";
-  static constexpr const char* kRackKind = "rack";
+  static constexpr const char* kPaletteTemplatePrefix = "part:";
+  static constexpr const char* kPaletteRackEntry = "rack";
 
  Q_SIGNALS:
   void tool_changed();
@@ -87,38 +87,38 @@ class CanvasView final : public DiagramView {
 
  private:
   ComponentItem* component_at(QPoint position) const;
-  /// Returns the components that a link at `position` would attach to: one, a stack or a group.
-  QStringList link_ends_at(QPoint position) const;
+  /// Returns the components that a link dragged to `position` connects: one, or all in a group.
+  QStringList link_endpoint_names_at(QPoint position) const;
   /// Returns true on the border of a component or group, where a drag starts a link.
   bool is_link_handle_at(QPoint position) const;
-  QString add_template(const QString& template_name, std::optional<QPointF> scene_pos);
+  QString add_group_template(const QString& template_name, std::optional<QPointF> scene_pos);
   QString add_rack(std::optional<QPointF> scene_pos);
   QString add_single_component(const QString& kind, std::optional<QPointF> scene_pos);
   QPointF find_free_position();
-  /// Returns the innermost area of that kind at `scene_pos`, or null.
-  const AreaItem* area_at(QPointF scene_pos, AreaItem::Kind kind) const;
+  /// Returns the innermost group or failure domain (by `kind`) at `scene_pos`, or null.
+  const GroupOrDomainItem* area_at(QPointF scene_pos, GroupOrDomainItem::Kind kind) const;
   /// Moves the selected components into the domain and group where they were dropped.
-  void drop_in_table(const ComponentItem& dragged, QPointF from);
-  void begin_link(QPoint position);
-  void end_link(QPoint position);
+  void move_selection_to_dropped_domain_and_group(const ComponentItem& dragged, QPointF from);
+  void begin_link_drag(QPoint position);
+  void end_link_drag(QPoint position);
   std::map<std::string, Position> positions_of_selected() const;
   std::map<std::string, Position> auto_placed_positions() const;
-  /// Runs `add_to_document` as one undo command, after pinning the auto-placed components.
-  bool add_components(const QString& description,
-                      const std::function<bool(DocumentEdit&)>& add_to_document);
+  /// Saves the positions of auto-placed components and runs `add_to_document`, as one undo step.
+  bool pin_positions_and_apply_edit(const QString& description,
+                                    const std::function<bool(EditableYamlText&)>& add_to_document);
   void save_moved_positions(const QString& description, const QString& merge_key = {});
-  void connect_components(const QStringList& from, const QStringList& to);
-  void link_replicas(const QStringList& linked_names);
+  void add_links_or_replication_stream(const QStringList& from, const QStringList& to);
+  void link_failover_group_members(const QStringList& linked_names);
   std::vector<std::string> selected_names() const;
 
   Document& document_;
   CanvasScene& scene_;
   Tool tool_ = Tool::select;
   bool read_only_ = false;
-  QStringList link_sources_;
+  QStringList link_drag_source_names_;
   QLineEdit* name_editor_ = nullptr;
   QGraphicsLineItem* link_preview_ = nullptr;
-  QPoint press_pos_;
+  QPoint mouse_press_pos_;
   std::map<QString, QPointF> positions_before_drag_;
 
  Q_SIGNALS:

@@ -9,30 +9,29 @@
 namespace nines::gui {
 namespace {
 
-/// Returns the message and the button label for `step`.
-std::pair<QString, QString> step_texts(NextStep step) {
+std::pair<QString, QString> message_and_button_text(SuggestedDesignStep step) {
   switch (step) {
-    case NextStep::none:
+    case SuggestedDesignStep::none:
       break;
-    case NextStep::add_client_and_server:
+    case SuggestedDesignStep::add_client_and_server:
       return {NextStepBar::tr("Next: who asks, and who answers?"), NextStepBar::tr("Add both")};
-    case NextStep::add_client:
+    case SuggestedDesignStep::add_client:
       return {NextStepBar::tr("Next: who asks?"), NextStepBar::tr("Add users")};
-    case NextStep::add_server:
+    case SuggestedDesignStep::add_server:
       return {NextStepBar::tr("Next: who serves them?"), NextStepBar::tr("Add a server")};
-    case NextStep::add_group:
+    case SuggestedDesignStep::add_group:
       return {NextStepBar::tr("Next: which servers stand in for each other?"),
               NextStepBar::tr("Group the servers")};
-    case NextStep::add_service:
+    case SuggestedDesignStep::add_service:
       return {NextStepBar::tr("Next: which way do the requests take?"),
               NextStepBar::tr("Add a service")};
-    case NextStep::add_failures:
+    case SuggestedDesignStep::add_failures:
       return {NextStepBar::tr("Next: nothing here can fail. Real servers do."),
               NextStepBar::tr("Add the usual failures")};
-    case NextStep::add_power_failures:
+    case SuggestedDesignStep::add_power_failures:
       return {NextStepBar::tr("Next: your racks never fail. Real ones lose power."),
               NextStepBar::tr("Let the power fail")};
-    case NextStep::add_objective:
+    case SuggestedDesignStep::add_objective:
       return {NextStepBar::tr("Next: how good is good enough?"), NextStepBar::tr("Ask for 99.9 %")};
   }
   return {};
@@ -54,19 +53,19 @@ NextStepBar::NextStepBar(Document& document, Problems& problems)
   layout->addWidget(close_button_);
   connect(action_button_, &QPushButton::clicked, this, &NextStepBar::on_button_clicked);
   connect(close_button_, &QPushButton::clicked, this, [this] {
-    topic_ == Topic::import_notice ? void(is_imported_ = false)
-                                   : void(dismissed_steps_.insert(step_));
+    message_kind_ == MessageKind::import_notice ? void(has_default_failure_rates_notice_ = false)
+                                                : void(dismissed_steps_.insert(suggested_step_));
     refresh();
   });
   connect(&problems_, &Problems::changed, this, &NextStepBar::refresh);
   connect(&document_, &Document::about_to_open, this, [this] {
     dismissed_steps_.clear();
-    is_imported_ = false;
+    has_default_failure_rates_notice_ = false;
   });
 }
 
-void NextStepBar::show_import_notice() {
-  is_imported_ = true;
+void NextStepBar::show_default_failure_rates_notice() {
+  has_default_failure_rates_notice_ = true;
   refresh();
 }
 
@@ -76,19 +75,22 @@ void NextStepBar::set_suppressed(bool suppressed) {
 }
 
 void NextStepBar::refresh() {
-  step_ = suggest_next_step(document_.displayed_topology());
+  suggested_step_ = suggest_next_step(document_.displayed_topology());
   const std::vector<Diagnostic>& problems = problems_.diagnostics();
-  topic_ = !problems.empty()                                              ? Topic::problem
-           : is_imported_ && !is_unfinished(step_)                        ? Topic::import_notice
-           : step_ != NextStep::none && !dismissed_steps_.contains(step_) ? Topic::suggestion
-                                                                          : Topic::none;
-  auto [message_text, button_text] = step_texts(step_);
-  if (topic_ == Topic::problem) {
+  message_kind_ =
+      !problems.empty() ? MessageKind::problem
+      : has_default_failure_rates_notice_ && !is_required_before_simulating(suggested_step_)
+          ? MessageKind::import_notice
+      : suggested_step_ != SuggestedDesignStep::none && !dismissed_steps_.contains(suggested_step_)
+          ? MessageKind::suggestion
+          : MessageKind::none;
+  auto [message_text, button_text] = message_and_button_text(suggested_step_);
+  if (message_kind_ == MessageKind::problem) {
     message_text = translate_message(problems.front().message);
     message_text = message_text.left(1).toUpper() + message_text.mid(1);
     if (problems.size() > 1) message_text += " " + tr("(%1 more)").arg(problems.size() - 1);
-    button_text = problems_.fix_label(0);
-  } else if (topic_ == Topic::import_notice) {
+    button_text = problems_.fix_button_label(0);
+  } else if (message_kind_ == MessageKind::import_notice) {
     message_text = tr("The failure rates are ours: a configuration does not tell them.");
     button_text = tr("Look at them");
   }
@@ -97,24 +99,24 @@ void NextStepBar::refresh() {
   action_button_->setAccessibleName(button_text.isEmpty() ? tr("Next step") : QString());
   action_button_->setVisible(!button_text.isEmpty());
   set_button_role(*action_button_,
-                  topic_ == Topic::problem ? ButtonRole::normal : ButtonRole::outline);
+                  message_kind_ == MessageKind::problem ? ButtonRole::normal : ButtonRole::outline);
   close_button_->setAccessibleName(tr("Not now"));
-  close_button_->setVisible(topic_ != Topic::problem);
-  setVisible(topic_ != Topic::none && !is_suppressed_);
+  close_button_->setVisible(message_kind_ != MessageKind::problem);
+  setVisible(message_kind_ != MessageKind::none && !is_suppressed_);
   update();
 }
 
 void NextStepBar::on_button_clicked() {
-  if (topic_ == Topic::problem) return problems_.apply_fix(0);
-  if (topic_ == Topic::suggestion) {
-    document_.apply_edit(step_texts(step_).second, [step = step_](DocumentEdit& edit) {
-      return apply_next_step(edit, step);
-    });
+  if (message_kind_ == MessageKind::problem) return problems_.apply_fix(0);
+  if (message_kind_ == MessageKind::suggestion) {
+    document_.apply_edit(
+        message_and_button_text(suggested_step_).second,
+        [step = suggested_step_](EditableYamlText& edit) { return apply_next_step(edit, step); });
     return;
   }
-  is_imported_ = false;
+  has_default_failure_rates_notice_ = false;
   refresh();
-  Q_EMIT failure_rates_requested();
+  Q_EMIT review_failure_rates_requested();
 }
 
 void NextStepBar::paintEvent(QPaintEvent*) {
@@ -122,7 +124,7 @@ void NextStepBar::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(Qt::NoPen);
-  painter.setBrush(topic_ == Topic::problem ? theme.warning_fill : theme.accent_fill);
+  painter.setBrush(message_kind_ == MessageKind::problem ? theme.warning_fill : theme.accent_fill);
   painter.drawRoundedRect(rect().adjusted(2 * kSpacing, 2 * kSpacing, -2 * kSpacing, 0),
                           kCornerRadius, kCornerRadius);
 }

@@ -16,30 +16,30 @@ class NextStepBar final : public QWidget {
   NextStepBar(Document& document, Problems& problems);
 
   /// Warns that an imported configuration has no failure rates, so that defaults were used.
-  void show_import_notice();
+  void show_default_failure_rates_notice();
   /// Hides the bar, as playback and presentation mode require.
   void set_suppressed(bool suppressed);
   QString message() const { return message_label_->text(); }
   QPushButton* button() const { return action_button_; }
 
  Q_SIGNALS:
-  void failure_rates_requested();
+  void review_failure_rates_requested();
 
  protected:
   void paintEvent(QPaintEvent* event) override;
   void changeEvent(QEvent* event) override;
 
  private:
-  enum class Topic : unsigned char { none, problem, suggestion, import_notice };
+  enum class MessageKind : unsigned char { none, problem, suggestion, import_notice };
   void refresh();
   void on_button_clicked();
 
   Document& document_;
   Problems& problems_;
-  Topic topic_ = Topic::none;
-  NextStep step_ = NextStep::none;
-  std::set<NextStep> dismissed_steps_;
-  bool is_imported_ = false;
+  MessageKind message_kind_ = MessageKind::none;
+  SuggestedDesignStep suggested_step_ = SuggestedDesignStep::none;
+  std::set<SuggestedDesignStep> dismissed_steps_;
+  bool has_default_failure_rates_notice_ = false;
   bool is_suppressed_ = false;
   ThemedLabel* message_label_;
   QPushButton* action_button_;

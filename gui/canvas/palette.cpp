@@ -20,7 +20,7 @@ void paint_palette_entry(PaintedPage& page, const QModelIndex& entry) {
   const QString label = entry.data().toString();
   const bool has_label = page.width() > Palette::kIconOnlyWidth;
   if (!entry.flags().testFlag(Qt::ItemIsEnabled)) {
-    if (!has_label) return page.add_rule({}, page.width());
+    if (!has_label) return page.add_horizontal_rule({}, page.width());
     page.add_text(label, {FontSize::caption, &Theme::muted_text, FontWeight::bold}, {kSpacing, 10},
                   page.width());
     return;
@@ -41,7 +41,8 @@ Palette::Palette() {
   setResizeMode(QListView::Adjust);
   new PaintedRowDelegate(paint_palette_entry, *this);
   const auto expand_if_more_item = [this](const QListWidgetItem* item) {
-    if (item->data(kKindRole).toString().isEmpty() && !std::exchange(shows_all_kinds_, true))
+    if (item->data(kKindRole).toString().isEmpty() &&
+        !std::exchange(shows_all_component_kinds_, true))
       QMetaObject::invokeMethod(this, &Palette::populate, Qt::QueuedConnection);
   };
   connect(this, &QListWidget::itemClicked, this,
@@ -58,8 +59,10 @@ Palette::Palette() {
 
 QMimeData* Palette::mimeData(const QList<QListWidgetItem*>& items) const {
   auto* mime = new QMimeData;
-  if (!items.isEmpty())
-    mime->setData(CanvasView::kMimeType, items.front()->data(kKindRole).toString().toUtf8());
+  if (!items.isEmpty()) {
+    mime->setData(CanvasView::kPaletteDragMimeType,
+                  items.front()->data(kKindRole).toString().toUtf8());
+  }
   return mime;
 }
 
@@ -86,14 +89,15 @@ void Palette::populate() {
     (new QListWidgetItem(label, this))->setFlags({});
   };
   const auto add_template = [&](const QString& label, const char* name, const char* icon_name) {
-    add_item(label, CanvasView::kTemplatePrefix + QString(name), icon_name,
+    add_item(label, CanvasView::kPaletteTemplatePrefix + QString(name), icon_name,
              tr("Ready-made, with the usual failures"));
   };
   const auto add_kind = [&](const QString& label, const std::string& name) {
     add_item(label, to_qstring(name), to_qstring(name),
-             translate_message(std::ranges::find(all_kinds(), name, [](const ComponentKind& k) {
-                                 return k.schema.name;
-                               })->schema.help));
+             translate_message(
+                 std::ranges::find(all_component_kinds(), name, [](const ComponentKind& k) {
+                   return k.schema.name;
+                 })->schema.help));
   };
   add_heading(tr("Ready-made"));
   add_template(tr("Balancer pair"), "load-balancer-pair", "load_balancer");
@@ -105,15 +109,15 @@ void Palette::populate() {
   add_kind(tr("Server"), "node");
   add_kind(tr("Switch"), "switch");
   add_kind(tr("Storage"), "storage");
-  for (const ComponentKind& kind : all_kinds()) {
+  for (const ComponentKind& kind : all_component_kinds()) {
     const QString label = translate_message(kind.schema.name).replace('_', ' ');
-    if (shows_all_kinds_ && section_for_kind(kind) == "components" &&
+    if (shows_all_component_kinds_ && section_for_kind(kind) == "components" &&
         !listed_kinds.contains(to_qstring(kind.schema.name)))
       add_kind(label.left(1).toUpper() + label.mid(1), kind.schema.name);
   }
-  if (!shows_all_kinds_) add_item(tr("More…"), {}, {}, {});
+  if (!shows_all_component_kinds_) add_item(tr("More…"), {}, {}, {});
   add_heading(tr("Places"));
-  add_item(tr("Rack"), CanvasView::kRackKind, "domain",
+  add_item(tr("Rack"), CanvasView::kPaletteRackEntry, "domain",
            tr("Its power fails once in 3 years. It takes its share of each group."));
   setCurrentRow(row);
 }

@@ -12,7 +12,8 @@ class Palette final : public QListWidget {
   Palette();
 
  Q_SIGNALS:
-  /// Emitted on Enter or a double click. `kind` is an argument for `CanvasView::add_from_palette`.
+  /// Emitted on Enter or a double click. `kind` is an argument for
+  /// `CanvasView::add_palette_entry_to_design`.
   void add_requested(const QString& kind);
 
  protected:
@@ -21,7 +22,7 @@ class Palette final : public QListWidget {
 
  private:
   void populate();
-  bool shows_all_kinds_ = false;
+  bool shows_all_component_kinds_ = false;
 };
 
 }  // namespace nines::gui

@@ -8,7 +8,7 @@
 namespace nines::gui {
 
 CanvasScene::CanvasScene(Document& document, QObject* parent)
-    : Diagram(GroupColors::distinct, parent), document_(document) {
+    : Diagram(GroupColorMode::distinct, parent), document_(document) {
   connect(&document_, &Document::changed, this, &CanvasScene::on_document_changed);
   connect(&document_, &Document::about_to_open, this, &Diagram::collapse_all);
   connect(this, &Diagram::rebuilt, this, &CanvasScene::mark_problems);
@@ -24,52 +24,55 @@ void CanvasScene::on_document_changed() {
   for (const TopologyComponent& c : topology.components) {
     add_token(c.name);
     add_token(c.kind == nullptr ? "" : c.kind->schema.name);
-    for (const std::size_t d : c.domains) add_number(d);
-    for (const std::size_t end : c.link_ends) add_number(end);
+    for (const std::size_t d : c.failure_domains) add_number(d);
+    for (const std::size_t end : c.link_end_components) add_number(end);
     for (const AnyOfDependency& clause : c.dependencies) {
-      for (const EntityRef ref : clause) add_number(2 * ref.index + (ref.is_group ? 1 : 0));
+      for (const ComponentOrGroupRef ref : clause)
+        add_number(2 * ref.index + (ref.is_group ? 1 : 0));
     }
-    for (const std::size_t host : c.hosts) add_number(host);
+    for (const std::size_t host : c.candidate_hosts) add_number(host);
     if (c.has_network_role(NetworkRole::domain) && c.settings)
-      add_number(c.failure_modes().size() + topology.faults.size());
-    if (c.stream_target) add_number(*c.stream_target);
-    if (c.stream_source) add_number(*c.stream_source);
+      add_number(c.failure_modes().size() + topology.scripted_faults.size());
+    if (c.replication_target) add_number(*c.replication_target);
+    if (c.replication_source) add_number(*c.replication_source);
   }
   for (const TopologyGroup& g : topology.groups) {
     add_token(g.name + "/" + to_utf8(describe_redundancy(g)));
-    for (const EntityRef ref : g.members) add_number(2 * ref.index + (ref.is_group ? 1 : 0));
+    for (const ComponentOrGroupRef ref : g.members)
+      add_number(2 * ref.index + (ref.is_group ? 1 : 0));
   }
   for (const TopologyService& s : topology.services) {
     add_token(s.name);
-    add_number(s.client);
+    add_number(s.client_component);
     for (const RequestPath& path : s.paths) {
       add_token("path");
       for (const std::size_t g : path.groups()) add_number(g);
     }
   }
-  for (const auto& [name, position] : document_.positions()) {
-    const ComponentItem* item = component(to_qstring(name));
+  for (const auto& [name, position] : document_.component_positions()) {
+    const ComponentItem* item = find_component_item(to_qstring(name));
     const bool is_in_place = item != nullptr && item->pos() == QPointF(position.x, position.y);
     add_token(name + format_position(position) + (is_in_place ? "" : "moved"));
   }
-  for (const Diagnostic& d : document_.loaded().errors_or_warnings()) {
+  for (const Diagnostic& d : document_.load_result().errors_or_warnings()) {
     add_number(d.span.begin);
     add_token(d.message);
   }
-  for (const std::size_t c : document_.loaded().unreachable_replicas) add_number(c);
-  if (signature == signature_) return;
-  signature_ = std::move(signature);
+  for (const std::size_t c : document_.load_result().unreachable_replicas) add_number(c);
+  if (signature == drawn_content_signature_) return;
+  drawn_content_signature_ = std::move(signature);
   set_content(document_.diagram_content());
 }
 
 /// Attaches each diagnostic to the group or components whose YAML entry contains it.
 void CanvasScene::mark_problems() {
   std::map<QString, QStringList> problems;
-  for (const Diagnostic& diagnostic : document_.loaded().errors_or_warnings()) {
-    const KeyPath path = key_path_at(document_.loaded().root, diagnostic.span.begin);
-    if (path.size() > 1 && path[0] == "groups")
-      set_mark(to_qstring(path[1]),
-               {Mark::Style::warning, {}, translate_message(diagnostic.message)});
+  for (const Diagnostic& diagnostic : document_.load_result().errors_or_warnings()) {
+    const KeyPath path = key_path_at(document_.load_result().root, diagnostic.span.begin);
+    if (path.size() > 1 && path[0] == "groups") {
+      set_status_mark(to_qstring(path[1]),
+                      {StatusMark::Style::warning, {}, translate_message(diagnostic.message)});
+    }
     if (path.size() < 2 || path[0] != "components" || diagnostic.is_warning) continue;
     std::string range_error;
     const std::vector<std::string> names = expand_name_range(path[1], range_error);
@@ -82,7 +85,8 @@ void CanvasScene::mark_problems() {
     }
   }
   for (const auto& [name, messages] : problems) {
-    if (ComponentItem* const item = component(name)) item->set_problem(messages.join('\n'));
+    if (ComponentItem* const item = find_component_item(name))
+      item->set_diagnostic_text(messages.join('\n'));
   }
 }
 

@@ -15,10 +15,10 @@
 namespace nines::gui {
 namespace {
 
-QString item_name(const QGraphicsItem* item) {
+QString element_name_of_item(const QGraphicsItem* item) {
   if (const auto* c = qgraphicsitem_cast<const ComponentItem*>(item)) return c->name();
   if (const auto* e = qgraphicsitem_cast<const EdgeItem*>(item)) return e->name();
-  if (const auto* a = qgraphicsitem_cast<const AreaItem*>(item)) return a->name();
+  if (const auto* a = qgraphicsitem_cast<const GroupOrDomainItem*>(item)) return a->name();
   return {};
 }
 
@@ -30,10 +30,10 @@ CanvasView::CanvasView(Document& document, CanvasScene& scene, QWidget* parent)
   setAcceptDrops(true);
   setFocusPolicy(Qt::StrongFocus);
   setObjectName("canvas");
-  connect(&document_, &Document::opened, this, &CanvasView::fit);
+  connect(&document_, &Document::opened, this, &CanvasView::zoom_to_fit_legibly);
   connect(&scene_, &CanvasScene::rebuilt, this, [this] {
     link_preview_ = nullptr;  // the scene deleted it when it was rebuilt
-    link_sources_.clear();
+    link_drag_source_names_.clear();
     set_read_only(read_only_);
   });
 }
@@ -48,7 +48,7 @@ void CanvasView::set_tool(Tool tool) {
   // Cancel a link that is being dragged.
   delete link_preview_;
   link_preview_ = nullptr;
-  link_sources_.clear();
+  link_drag_source_names_.clear();
   if (tool == tool_) return;
   tool_ = tool;
   setDragMode(tool == Tool::select ? QGraphicsView::RubberBandDrag : QGraphicsView::NoDrag);
@@ -59,14 +59,14 @@ void CanvasView::set_tool(Tool tool) {
 void CanvasView::set_read_only(bool read_only) {
   read_only_ = read_only;
   if (read_only) set_tool(Tool::select);
-  for (const auto& [name, item] : scene_.components()) {
+  for (const auto& [name, item] : scene_.component_items()) {
     item->setFlag(QGraphicsItem::ItemIsMovable, !read_only);
   }
 }
 
 /// On an empty canvas, paints dashed placeholders for a client and a server.
 void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
-  if (!scene_.components().empty() || !scene_.areas().empty()) return;
+  if (!scene_.component_items().empty() || !scene_.area_items().empty()) return;
   const Theme& theme = scene_.theme();
   painter->save();
   painter->translate(mapToScene(viewport()->rect().center()));
@@ -78,7 +78,7 @@ void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
   for (const bool is_server : {false, true}) {
     ComponentItem placeholder(is_server ? tr("server") : tr("users"), {},
                               is_server ? "node" : "client", kMinCardWidth, &theme);
-    placeholder.set_mark({Mark::Style::absent});
+    placeholder.set_mark({StatusMark::Style::absent});
     painter->translate(0, is_server ? 96 : -48);
     placeholder.paint(painter, &default_option, nullptr);
   }
@@ -94,7 +94,7 @@ void CanvasView::remove_selected() {
   const QString description = names.size() == 1 ? tr("Delete %1").arg(display_name(names[0]))
                                                 : tr("Delete %1 things").arg(names.size());
   document_.apply_edit(description,
-                       [&](DocumentEdit& edit) { return remove_elements(edit, names); });
+                       [&](EditableYamlText& edit) { return remove_elements(edit, names); });
 }
 
 std::map<std::string, Position> CanvasView::positions_of_selected() const {
@@ -106,8 +106,9 @@ std::map<std::string, Position> CanvasView::positions_of_selected() const {
 }
 
 void CanvasView::copy_selected() {
-  const DocumentEdit edit(document_.text());
-  const std::string yaml = copy_to_yaml(edit, selected_names(), positions_of_selected());
+  const EditableYamlText edit(document_.text());
+  const std::string yaml =
+      components_to_clipboard_yaml(edit, selected_names(), positions_of_selected());
   if (!yaml.empty()) QGuiApplication::clipboard()->setText(QString::fromStdString(yaml));
 }
 
@@ -119,15 +120,17 @@ void CanvasView::cut_selected() {
   for (const ComponentItem* item : scene_.selected_components())
     names.push_back(to_utf8(item->name()));
   if (names.empty()) return;
-  document_.apply_edit(tr("Cut"), [&](DocumentEdit& edit) { return remove_elements(edit, names); });
+  document_.apply_edit(tr("Cut"),
+                       [&](EditableYamlText& edit) { return remove_elements(edit, names); });
 }
 
 void CanvasView::paste() {
   if (read_only_) return;
   const std::string yaml = to_utf8(QGuiApplication::clipboard()->text());
-  if (DocumentEdit(yaml).find({"components"}) == nullptr) return;  // no components on the clipboard
+  if (EditableYamlText(yaml).find({"components"}) == nullptr)
+    return;  // no components on the clipboard
   std::vector<std::string> names;
-  add_components(tr("Paste"), [&](DocumentEdit& edit) {
+  pin_positions_and_apply_edit(tr("Paste"), [&](EditableYamlText& edit) {
     names = nines::paste_yaml(edit, yaml);
     return !names.empty();
   });
@@ -138,11 +141,12 @@ void CanvasView::paste() {
 
 void CanvasView::duplicate_selected() {
   if (read_only_) return;
-  const DocumentEdit source(document_.text());
-  const std::string yaml = copy_to_yaml(source, selected_names(), positions_of_selected());
+  const EditableYamlText source(document_.text());
+  const std::string yaml =
+      components_to_clipboard_yaml(source, selected_names(), positions_of_selected());
   if (yaml.empty()) return;  // no component is selected
   std::vector<std::string> names;
-  add_components(tr("Duplicate"), [&](DocumentEdit& edit) {
+  pin_positions_and_apply_edit(tr("Duplicate"), [&](EditableYamlText& edit) {
     names = nines::paste_yaml(edit, yaml);
     return !names.empty();
   });
@@ -153,7 +157,7 @@ void CanvasView::duplicate_selected() {
 
 void CanvasView::select_all() {
   QStringList names;
-  for (const auto& [name, item] : scene_.components()) names << name;
+  for (const auto& [name, item] : scene_.component_items()) names << name;
   scene_.select(names);
 }
 
@@ -163,17 +167,17 @@ std::map<std::string, Position> CanvasView::auto_placed_positions() const {
   std::map<std::string, Position> positions;
   if (scene_.is_table_layout()) return positions;
   const std::map<std::string, Position> explicit_positions =
-      read_layout_positions(document_.loaded().root);
-  for (const auto& [name, item] : scene_.components()) {
+      read_layout_positions(document_.load_result().root);
+  for (const auto& [name, item] : scene_.component_items()) {
     if (explicit_positions.count(to_utf8(name)) == 0)
       positions[to_utf8(name)] = {item->pos().x(), item->pos().y()};
   }
   return positions;
 }
 
-bool CanvasView::add_components(const QString& description,
-                                const std::function<bool(DocumentEdit&)>& add_to_document) {
-  return document_.apply_edit(description, [&](DocumentEdit& edit) {
+bool CanvasView::pin_positions_and_apply_edit(
+    const QString& description, const std::function<bool(EditableYamlText&)>& add_to_document) {
+  return document_.apply_edit(description, [&](EditableYamlText& edit) {
     return set_positions(edit, auto_placed_positions()) && add_to_document(edit);
   });
 }
@@ -181,19 +185,20 @@ bool CanvasView::add_components(const QString& description,
 /// Writes the positions of all moved items to `layout`, as one undo command.
 void CanvasView::save_moved_positions(const QString& description, const QString& merge_key) {
   std::map<std::string, Position> positions;
-  for (const auto& [name, item] : scene_.components()) {
-    const auto stored = document_.positions().find(to_utf8(name));
+  for (const auto& [name, item] : scene_.component_items()) {
+    const auto stored = document_.component_positions().find(to_utf8(name));
     const Position current{std::round(item->pos().x()), std::round(item->pos().y())};
-    if (stored == document_.positions().end() || stored->second == current) continue;
+    if (stored == document_.component_positions().end() || stored->second == current) continue;
     positions[to_utf8(name)] = current;
   }
   if (positions.empty()) return;
   positions.merge(auto_placed_positions());
   document_.apply_edit(
-      description, [&](DocumentEdit& edit) { return set_positions(edit, positions); }, merge_key);
+      description, [&](EditableYamlText& edit) { return set_positions(edit, positions); },
+      merge_key);
 }
 
-void CanvasView::align(Alignment alignment) {
+void CanvasView::align_selected(Alignment alignment) {
   if (read_only_) return;
   if (scene_.is_table_layout()) {
     Q_EMIT status_message(
@@ -217,7 +222,7 @@ void CanvasView::align(Alignment alignment) {
       target = std::max(target, aligned_coordinate(item));
   }
   if (alignment == Alignment::row || alignment == Alignment::column) {
-    // Put the items on their mean line, evenly spaced.
+    // Line the items up at their mean y (row) or mean x (column), and space them evenly.
     target = std::round(sum / static_cast<double>(items.size()) / kGridStep) * kGridStep;
     std::vector<ComponentItem*> sorted = items;
     const auto spread_coordinate = [&](const ComponentItem* i) {
@@ -244,18 +249,18 @@ void CanvasView::align(Alignment alignment) {
 
 void CanvasView::switch_to_table_layout() {
   if (read_only_) return;
-  document_.apply_edit(tr("Lay out"), [](DocumentEdit& edit) {
+  document_.apply_edit(tr("Lay out"), [](EditableYamlText& edit) {
     return edit.find({"layout"}) == nullptr || edit.erase({"layout"});
   });
-  fit();
+  zoom_to_fit_legibly();
 }
 
 void CanvasView::switch_to_free_layout() {
   if (read_only_ || !scene_.is_table_layout()) return;
-  document_.apply_edit(tr("Place parts freely"), [&](DocumentEdit& edit) {
-    return set_positions(edit, positions_from_table(document_.displayed_topology()));
+  document_.apply_edit(tr("Place parts freely"), [&](EditableYamlText& edit) {
+    return set_positions(edit, positions_from_table_layout(document_.displayed_topology()));
   });
-  fit();
+  zoom_to_fit_legibly();
 }
 
 void CanvasView::group_selected(const QString& policy) {
@@ -270,19 +275,19 @@ void CanvasView::group_selected(const QString& policy) {
   }
   std::string stem = members[0].substr(0, members[0].find_last_not_of("-0123456789") + 1);
   std::string name = stem;
-  if (name.empty() || locate_entry(document_.loaded().root, name)) {
-    name = unused_name(document_.loaded().root, stem.empty() ? "group" : stem + "-group");
+  if (name.empty() || locate_entry(document_.load_result().root, name)) {
+    name = unused_name(document_.load_result().root, stem.empty() ? "group" : stem + "-group");
   }
-  document_.apply_edit(tr("Group %1").arg(QString::fromStdString(name)), [&](DocumentEdit& edit) {
-    return add_group(edit, name, to_utf8(policy), members);
-  });
+  document_.apply_edit(
+      tr("Group %1").arg(QString::fromStdString(name)),
+      [&](EditableYamlText& edit) { return add_group(edit, name, to_utf8(policy), members); });
   scene_.select({QString::fromStdString(name)});
 }
 
 void CanvasView::edit_name_inline(const QString& name) {
-  const ComponentItem* const item = scene_.component(name);
-  const auto area = scene_.areas().find(name);
-  if (read_only_ || (item == nullptr && area == scene_.areas().end())) {
+  const ComponentItem* const item = scene_.find_component_item(name);
+  const auto area = scene_.area_items().find(name);
+  if (read_only_ || (item == nullptr && area == scene_.area_items().end())) {
     Q_EMIT rename_requested(name);
     return;
   }
@@ -301,7 +306,7 @@ void CanvasView::edit_name_inline(const QString& name) {
   name_editor_->selectAll();
   name_editor_->show();
   name_editor_->setFocus();
-  // Destroy the editor later and signal last, because renaming rebuilds the diagram.
+  // Use `deleteLater` and emit `name_edited` last, because renaming rebuilds the diagram.
   connect(name_editor_, &QLineEdit::editingFinished, this, [this, name, field = name_editor_] {
     if (field != name_editor_) return;
     name_editor_ = nullptr;
@@ -363,9 +368,9 @@ void CanvasView::keyPressEvent(QKeyEvent* event) {
 
 void CanvasView::mousePressEvent(QMouseEvent* event) {
   if (starts_pan(*event)) return DiagramView::mousePressEvent(event);
-  press_pos_ = event->pos();
+  mouse_press_pos_ = event->pos();
   if (tool_ != Tool::select && event->button() == Qt::LeftButton && !read_only_) {
-    begin_link(event->pos());
+    begin_link_drag(event->pos());
     return;
   }
   const bool is_plain_click =
@@ -374,11 +379,12 @@ void CanvasView::mousePressEvent(QMouseEvent* event) {
     // On a border, a click selects the item and a drag starts a link.
     scene_.clearSelection();
     if (QGraphicsItem* item = itemAt(event->pos())) item->setSelected(true);
-    begin_link(event->pos());
+    begin_link_drag(event->pos());
     return;
   }
   positions_before_drag_.clear();
-  for (const auto& [name, item] : scene_.components()) positions_before_drag_[name] = item->pos();
+  for (const auto& [name, item] : scene_.component_items())
+    positions_before_drag_[name] = item->pos();
   DiagramView::mousePressEvent(event);
 }
 
@@ -392,9 +398,9 @@ void CanvasView::mouseMoveEvent(QMouseEvent* event) {
 
 void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
   if (is_panning()) return DiagramView::mouseReleaseEvent(event);
-  const bool is_click = (event->pos() - press_pos_).manhattanLength() < 4;
+  const bool is_click = (event->pos() - mouse_press_pos_).manhattanLength() < 4;
   if (link_preview_ != nullptr) {
-    end_link(event->pos());
+    end_link_drag(event->pos());
     if (is_click) toggle_expanded_at(event->pos());
     return;
   }
@@ -404,13 +410,14 @@ void CanvasView::mouseReleaseEvent(QMouseEvent* event) {
   if (is_click && event->modifiers() == Qt::NoModifier && toggle_expanded_at(event->pos())) return;
   if (read_only_) {
     // In playback a left click opens the context menu.
-    const QString name = item_name(itemAt(event->pos()));
+    const QString name = element_name_of_item(itemAt(event->pos()));
     if (is_click && !name.isEmpty())
       Q_EMIT context_menu_requested(name, event->globalPosition().toPoint());
     return;
   }
   if (scene_.is_table_layout()) {
-    if (dragged != nullptr) drop_in_table(*dragged, positions_before_drag_[dragged->name()]);
+    if (dragged != nullptr)
+      move_selection_to_dropped_domain_and_group(*dragged, positions_before_drag_[dragged->name()]);
     return;
   }
   bool moved = false;
@@ -438,11 +445,11 @@ void CanvasView::contextMenuEvent(QContextMenuEvent* event) {
     scene_.clearSelection();
     item->setSelected(true);
   }
-  Q_EMIT context_menu_requested(item_name(item), event->globalPos());
+  Q_EMIT context_menu_requested(element_name_of_item(item), event->globalPos());
 }
 
 void CanvasView::dragEnterEvent(QDragEnterEvent* event) {
-  if (event->mimeData()->hasFormat(kMimeType) && !read_only_) {
+  if (event->mimeData()->hasFormat(kPaletteDragMimeType) && !read_only_) {
     event->acceptProposedAction();
   } else {
     event->ignore();
@@ -450,15 +457,15 @@ void CanvasView::dragEnterEvent(QDragEnterEvent* event) {
 }
 
 void CanvasView::dragMoveEvent(QDragMoveEvent* event) {
-  if (event->mimeData()->hasFormat(kMimeType)) event->acceptProposedAction();
+  if (event->mimeData()->hasFormat(kPaletteDragMimeType)) event->acceptProposedAction();
 }
 
 void CanvasView::dropEvent(QDropEvent* event) {
-  if (!event->mimeData()->hasFormat(kMimeType) || read_only_) return;
-  const QString kind = QString::fromUtf8(event->mimeData()->data(kMimeType));
+  if (!event->mimeData()->hasFormat(kPaletteDragMimeType) || read_only_) return;
+  const QString kind = QString::fromUtf8(event->mimeData()->data(kPaletteDragMimeType));
   event->acceptProposedAction();
   if (!scene_.is_table_layout()) stop_auto_fit();
-  add_from_palette(kind, mapToScene(event->position().toPoint()));
+  add_palette_entry_to_design(kind, mapToScene(event->position().toPoint()));
   setFocus();
 }
 

@@ -30,18 +30,18 @@ struct LineSeries {
   };
   std::vector<Point> points;
   bool is_dashed = false;
-  bool is_stepped = false;  ///< holds each value until the next point
+  bool is_stepped = false;  ///< draw as a step function: flat until the next point
 };
 
 /// A shaded area between a lower and an upper curve, such as a confidence interval.
 struct BandSeries {
   SeriesColor color = SeriesColor::first;
-  struct Slice {
+  struct RangeAtX {
     double x = 0.0;
     double low = 0.0;
     double high = 0.0;
   };
-  std::vector<Slice> slices;
+  std::vector<RangeAtX> ranges;
 };
 
 /// Bars that extend from 0 to `value` and span [`from`, `to`] on the x axis (y if horizontal).
@@ -60,7 +60,7 @@ struct BarSeries {
 };
 
 /// Dots at (`value`, `y`) with horizontal error bars. `y` is a category index or a plain value.
-struct DotSeries {
+struct DotAndWhiskerSeries {
   std::string name;
   SeriesColor color = SeriesColor::first;
   struct Dot {
@@ -75,7 +75,7 @@ struct DotSeries {
 /// A dashed line across the plot that marks a value, such as an objective or zero.
 struct ReferenceLine {
   std::string name;
-  double position = 0.0;
+  double axis_value = 0.0;
   bool is_vertical = false;
   SeriesColor color = SeriesColor::muted;
 };
@@ -83,13 +83,13 @@ struct ReferenceLine {
 struct Chart {
   std::string file_stem;  ///< default file name without extension: "downtime"
   std::string title;
-  std::string subtitle;  ///< a summary, or the reason why the chart is empty
+  std::string subtitle;  ///< a summary of the data, or the reason why the chart is empty
   ChartAxis x;
   ChartAxis y;
   std::vector<BandSeries> bands;
   std::vector<BarSeries> bar_series;
   std::vector<LineSeries> lines;
-  std::vector<DotSeries> dot_series;
+  std::vector<DotAndWhiskerSeries> dot_series;
   std::vector<ReferenceLine> reference_lines;
   bool show_legend = true;  ///< applies only if more than one series has a name
   bool empty() const;

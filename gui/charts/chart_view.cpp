@@ -33,10 +33,10 @@ namespace nines::gui {
 namespace {
 
 constexpr int kMaxTicks = 7;
-constexpr std::size_t kMaxPoints = 2000;
+constexpr std::size_t kMaxPointsPerSeries = 2000;
 
 /// Returns the plot coordinate of `value`: its log10 on a logarithmic axis, else the value itself.
-double axis_coordinate(const ChartAxis& axis, double value) {
+double to_linear_or_log_coordinate(const ChartAxis& axis, double value) {
   return axis.is_logarithmic ? std::log10(std::max(value, 1e-300)) : value;
 }
 
@@ -50,15 +50,15 @@ AxisRange compute_axis_range(const ChartAxis& axis, const std::vector<double>& v
   AxisRange range{1e300, -1e300};
   for (const double v : values) {
     if (!std::isfinite(v) || (axis.is_logarithmic && v <= 0)) continue;
-    range.low = std::min(range.low, axis_coordinate(axis, v));
-    range.high = std::max(range.high, axis_coordinate(axis, v));
+    range.low = std::min(range.low, to_linear_or_log_coordinate(axis, v));
+    range.high = std::max(range.high, to_linear_or_log_coordinate(axis, v));
   }
   if (range.low > range.high) range = {0.0, 1.0};
   const double padding = 0.04 * (range.high - range.low);
   if (axis.is_logarithmic || range.low < 0) range.low -= padding;
   range.high += padding;
-  if (axis.min) range.low = axis_coordinate(axis, *axis.min);
-  if (axis.max) range.high = axis_coordinate(axis, *axis.max);
+  if (axis.min) range.low = to_linear_or_log_coordinate(axis, *axis.min);
+  if (axis.max) range.high = to_linear_or_log_coordinate(axis, *axis.max);
   if (!(range.high > range.low)) {
     const double half_span = range.low == 0 ? 0.5 : 0.1 * std::abs(range.low);
     range.low -= axis.min ? 0.0 : half_span;
@@ -113,16 +113,20 @@ std::vector<double> compute_ticks(const ChartAxis& axis, AxisRange range) {
 }
 
 /// Paints the bars, error bars, dots and reference lines that Qt Charts cannot draw.
-class ChartOverlay final : public QGraphicsObject {
+class BarsAndMarkersItem final : public QGraphicsObject {
  public:
-  ChartOverlay(QChart& chart, const Chart& data, const Theme& theme, QAbstractSeries* series)
-      : QGraphicsObject(&chart), chart_(chart), data_(data), theme_(theme), anchor_series_(series) {
+  BarsAndMarkersItem(QChart& chart, const Chart& data, const Theme& theme, QAbstractSeries* series)
+      : QGraphicsObject(&chart),
+        chart_(chart),
+        data_(data),
+        theme_(theme),
+        coordinate_mapping_series_(series) {
     setZValue(20);
     update_bounds();
     QObject::connect(&chart, &QChart::plotAreaChanged, this, [this] { update_bounds(); });
   }
 
-  /// Returns cached bounds, because the scene must be notified before they change.
+  /// Returns cached bounds, as Qt requires `prepareGeometryChange` before the bounds change.
   QRectF boundingRect() const override { return bounds_; }
 
   void paint(QPainter* painter, const QStyleOptionGraphicsItem*, QWidget*) override {
@@ -130,14 +134,15 @@ class ChartOverlay final : public QGraphicsObject {
     painter->setClipRect(chart_.plotArea().adjusted(-1, -1, 1, 1));
     for (const BarSeries& bars : data_.bar_series) paint_bars(*painter, bars);
     for (const ReferenceLine& line : data_.reference_lines) paint_reference_line(*painter, line);
-    for (const DotSeries& dots : data_.dot_series) paint_dots(*painter, dots);
+    for (const DotAndWhiskerSeries& dots : data_.dot_series) paint_dots(*painter, dots);
     painter->restore();
   }
 
  private:
   QPointF to_pixel(double x, double y) const {
-    return chart_.mapToPosition({axis_coordinate(data_.x, x), axis_coordinate(data_.y, y)},
-                                anchor_series_);
+    return chart_.mapToPosition(
+        {to_linear_or_log_coordinate(data_.x, x), to_linear_or_log_coordinate(data_.y, y)},
+        coordinate_mapping_series_);
   }
 
   void paint_bars(QPainter& painter, const BarSeries& bars) const {
@@ -177,22 +182,22 @@ class ChartOverlay final : public QGraphicsObject {
     const QString name = to_qstring(line.name);
     const int width = painter.fontMetrics().horizontalAdvance(name) + 6;
     if (line.is_vertical) {
-      const double x = to_pixel(line.position, 0.0).x();
+      const double x = to_pixel(line.axis_value, 0.0).x();
       painter.drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
       const bool fits_on_right = x + width < plot.right();
       painter.drawText(QPointF(fits_on_right ? x + 4 : x - width, plot.top() + 12), name);
     } else {
-      const double y = to_pixel(0.0, line.position).y();
+      const double y = to_pixel(0.0, line.axis_value).y();
       painter.drawLine(QPointF(plot.left(), y), QPointF(plot.right(), y));
       painter.drawText(QPointF(plot.right() - width, y - 4 < plot.top() + 10 ? y + 13 : y - 4),
                        name);
     }
   }
 
-  void paint_dots(QPainter& painter, const DotSeries& dots) const {
+  void paint_dots(QPainter& painter, const DotAndWhiskerSeries& dots) const {
     const QColor color = theme_.color_of(dots.color);
     const QRectF plot = chart_.plotArea();
-    for (const DotSeries::Dot& dot : dots.dots) {
+    for (const DotAndWhiskerSeries::Dot& dot : dots.dots) {
       const auto pixel_x = [&](double v) {
         if (!std::isfinite(v)) return v > 0 ? plot.right() : plot.left();
         return std::clamp(to_pixel(v, dot.y).x(), plot.left() - 4, plot.right() + 4);
@@ -217,16 +222,16 @@ class ChartOverlay final : public QGraphicsObject {
   QChart& chart_;
   const Chart& data_;
   Theme theme_;
-  QAbstractSeries* anchor_series_;
+  QAbstractSeries* coordinate_mapping_series_;
   QRectF bounds_;
 };
 
-/// Returns at most `kMaxPoints` evenly spaced points, including the first and the last.
+/// Returns at most `kMaxPointsPerSeries` evenly spaced points, including the first and the last.
 std::vector<LineSeries::Point> downsample(const std::vector<LineSeries::Point>& points) {
-  if (points.size() <= kMaxPoints) return points;
+  if (points.size() <= kMaxPointsPerSeries) return points;
   std::vector<LineSeries::Point> out;
-  for (std::size_t i = 0; i < kMaxPoints; ++i) {
-    out.push_back(points[i * (points.size() - 1) / (kMaxPoints - 1)]);
+  for (std::size_t i = 0; i < kMaxPointsPerSeries; ++i) {
+    out.push_back(points[i * (points.size() - 1) / (kMaxPointsPerSeries - 1)]);
   }
   return out;
 }
@@ -248,7 +253,7 @@ QCategoryAxis* make_axis(const ChartAxis& axis, AxisRange range, const Theme& th
   out->setStartValue(range.low);
   if (axis.categories.empty()) {
     for (const double tick : compute_ticks(axis, range)) {
-      out->append(format_value(tick, axis.unit), axis_coordinate(axis, tick));
+      out->append(format_value(tick, axis.unit), to_linear_or_log_coordinate(axis, tick));
     }
   } else {
     for (std::size_t i = 0; i < axis.categories.size(); ++i) {
@@ -270,7 +275,7 @@ QCategoryAxis* make_axis(const ChartAxis& axis, AxisRange range, const Theme& th
   font.setBold(false);
   out->setTitleFont(font);
   out->setLinePen(QPen(theme.divider));
-  out->setGridLinePen(QPen(theme.domain_fill));
+  out->setGridLinePen(QPen(theme.failure_domain_fill));
   out->setGridLineVisible(axis.categories.empty());
   out->setTruncateLabels(false);
   return out;
@@ -283,11 +288,11 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
     delete axis;
   }
   for (QGraphicsItem* child : chart.childItems()) {
-    if (dynamic_cast<ChartOverlay*>(child) != nullptr) delete child;
+    if (dynamic_cast<BarsAndMarkersItem*>(child) != nullptr) delete child;
   }
   chart.setAnimationOptions(QChart::NoAnimation);
   chart.setBackgroundRoundness(0);
-  chart.setBackgroundBrush(theme.surface);
+  chart.setBackgroundBrush(theme.panel_background);
   chart.setBackgroundPen(Qt::NoPen);
   chart.layout()->setContentsMargins(2, 2, 2, 2);
   chart.setMargins(QMargins(8, 4, 14, 4));
@@ -315,7 +320,7 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
     }
   }
   for (const BandSeries& band : data.bands) {
-    for (const BandSeries::Slice& s : band.slices) {
+    for (const BandSeries::RangeAtX& s : band.ranges) {
       xs.push_back(s.x);
       ys.insert(ys.end(), {s.low, s.high});
     }
@@ -329,14 +334,14 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
                                            bar.high.value_or(bar.value)});
     }
   }
-  for (const DotSeries& dots : data.dot_series) {
-    for (const DotSeries::Dot& dot : dots.dots) {
+  for (const DotAndWhiskerSeries& dots : data.dot_series) {
+    for (const DotAndWhiskerSeries::Dot& dot : dots.dots) {
       xs.insert(xs.end(), {dot.value, dot.low, dot.high});
       if (data.y.categories.empty()) ys.push_back(dot.y);
     }
   }
   for (const ReferenceLine& line : data.reference_lines)
-    (line.is_vertical ? xs : ys).push_back(line.position);
+    (line.is_vertical ? xs : ys).push_back(line.axis_value);
   const AxisRange x_range = widen_to_two_ticks(data.x, compute_axis_range(data.x, xs));
   const AxisRange y_range = widen_to_two_ticks(data.y, compute_axis_range(data.y, ys));
   QCategoryAxis* x_axis = make_axis(data.x, x_range, theme);
@@ -353,16 +358,16 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
   for (const BandSeries& band : data.bands) {
     auto* low = new QLineSeries;
     auto* high = new QLineSeries;
-    const std::size_t stride = std::max<std::size_t>(1, band.slices.size() / kMaxPoints);
-    for (std::size_t i = 0; i < band.slices.size(); ++i) {
-      if (i % stride != 0 && i + 1 != band.slices.size()) continue;
-      const BandSeries::Slice& s = band.slices[i];
+    const std::size_t stride = std::max<std::size_t>(1, band.ranges.size() / kMaxPointsPerSeries);
+    for (std::size_t i = 0; i < band.ranges.size(); ++i) {
+      if (i % stride != 0 && i + 1 != band.ranges.size()) continue;
+      const BandSeries::RangeAtX& s = band.ranges[i];
       // Clamp the band to the visible range of the y axis.
       const auto clip = [&](double v) {
-        return std::clamp(axis_coordinate(data.y, v), y_range.low, y_range.high);
+        return std::clamp(to_linear_or_log_coordinate(data.y, v), y_range.low, y_range.high);
       };
-      low->append(axis_coordinate(data.x, s.x), clip(s.low));
-      high->append(axis_coordinate(data.x, s.x), clip(s.high));
+      low->append(to_linear_or_log_coordinate(data.x, s.x), clip(s.low));
+      high->append(to_linear_or_log_coordinate(data.x, s.x), clip(s.high));
     }
     auto* area = new QAreaSeries(high, low);
     low->setParent(area);
@@ -374,7 +379,7 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
     attach(area);
     for (QLegendMarker* marker : chart.legend()->markers(area)) marker->setVisible(false);
   }
-  // An invisible series that the overlay uses to map values to pixels.
+  // An invisible series that `BarsAndMarkersItem` needs to map data values to pixels.
   auto* anchor_series = new QLineSeries;
   anchor_series->append(x_range.low, y_range.low);
   anchor_series->setPen(Qt::NoPen);
@@ -386,8 +391,8 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
     double last_y = 0.0;
     bool is_first = true;
     for (const LineSeries::Point& p : downsample(line.points)) {
-      const double x = axis_coordinate(data.x, p.x);
-      const double y = axis_coordinate(data.y, p.y);
+      const double x = to_linear_or_log_coordinate(data.x, p.x);
+      const double y = to_linear_or_log_coordinate(data.y, p.y);
       if (!std::isfinite(x) || !std::isfinite(y)) continue;
       if (line.is_stepped && !is_first) series->append(x, last_y);
       series->append(x, y);
@@ -407,7 +412,8 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
   }
   for (const BarSeries& bars : data.bar_series) named_count += bars.name.empty() ? 0 : 1;
   if (data.bar_series.size() > 1 || (named_count > 1 && !data.bar_series.empty())) {
-    // The overlay draws the bars, so add an empty series for each to get a legend entry.
+    // `BarsAndMarkersItem` draws the bars, so add an empty Qt series for each to get a legend
+    // entry.
     for (const BarSeries& bars : data.bar_series) {
       if (bars.name.empty()) continue;
       auto* series = new QLineSeries;
@@ -419,7 +425,7 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
   chart.legend()->setVisible(named_count > 1 && data.show_legend);
   chart.legend()->setLabelColor(theme.text);
   chart.legend()->setAlignment(Qt::AlignBottom);
-  new ChartOverlay(chart, data, theme, anchor_series);
+  new BarsAndMarkersItem(chart, data, theme, anchor_series);
 }
 
 }  // namespace
@@ -439,7 +445,7 @@ void ChartView::show_chart(const Chart& chart) {
 
 void ChartView::rebuild() {
   const Theme theme = theme_of(palette());
-  setBackgroundBrush(theme.surface);
+  setBackgroundBrush(theme.panel_background);
   populate_chart(*chart(), data_, theme);
   setAccessibleName(QString::fromStdString(data_.title));
   setAccessibleDescription(QString::fromStdString(data_.subtitle));

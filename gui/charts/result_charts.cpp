@@ -19,10 +19,10 @@ ChartAxis titled_axis(const QString& title, DisplayUnit unit) {
   return a;
 }
 
-ServiceObjectives service_objectives(const RunResult& result, std::size_t service) {
+ServiceObjectives service_objectives(const CampaignResult& result, std::size_t service) {
   const ServiceEstimates& s = result.estimates.services[service];
   return result.campaign.measure_options.objectives_for(
-      result.estimates.services[s.parent.value_or(service)].name);
+      result.estimates.services[s.parent_service_index.value_or(service)].name);
 }
 
 double finite_or(double value, double fallback) { return std::isfinite(value) ? value : fallback; }
@@ -51,12 +51,13 @@ BarSeries make_histogram(const QuantileSketch& values, std::uint64_t runs, doubl
 }
 
 /// Converts a measure to its amount per year or per run; unavailability becomes downtime (s).
-double to_display_value(ComparedMeasure measure, const RateBasis& basis, double value) {
+double to_amount_per_period(ComparedMeasure measure, const RateReportingPeriod& basis,
+                            double value) {
   return value * basis.period_years() *
          (measure == ComparedMeasure::unavailability ? kYear_s : 1.0);
 }
 
-ChartAxis downtime_axis(const RateBasis& basis) {
+ChartAxis downtime_axis(const RateReportingPeriod& basis) {
   return titled_axis(
       basis.is_per_run ? Charts::tr("downtime a run") : Charts::tr("downtime a year"),
       DisplayUnit::duration);
@@ -68,7 +69,7 @@ DisplayUnit display_unit(ComparedMeasure measure) {
 
 }  // namespace
 
-QString measure_title(ComparedMeasure measure, const RateBasis& basis) {
+QString measure_title(ComparedMeasure measure, const RateReportingPeriod& basis) {
   switch (measure) {
     case ComparedMeasure::unavailability:
       return basis.is_per_run ? Charts::tr("Downtime a run") : Charts::tr("Downtime a year");
@@ -85,7 +86,7 @@ QString measure_title(ComparedMeasure measure, const RateBasis& basis) {
   return {};
 }
 
-Chart make_convergence_chart(const RunResult& result, std::size_t service) {
+Chart make_convergence_chart(const CampaignResult& result, std::size_t service) {
   Chart chart;
   chart.file_stem = "convergence";
   chart.title = to_utf8(Charts::tr("Availability, as the runs come in"));
@@ -116,7 +117,7 @@ Chart make_convergence_chart(const RunResult& result, std::size_t service) {
   BandSeries band;
   for (const ConvergencePoint& p : points) {
     line.points.push_back({p.runs, std::min((1.0 - p.availability.value) * period_s, y_max_s)});
-    band.slices.push_back({p.runs, (1.0 - p.availability.high) * period_s,
+    band.ranges.push_back({p.runs, (1.0 - p.availability.high) * period_s,
                            std::min(y_max_s, (1.0 - p.availability.low) * period_s)});
   }
   chart.y.min = 0.0;
@@ -127,18 +128,18 @@ Chart make_convergence_chart(const RunResult& result, std::size_t service) {
   const Estimate& last = points.back().availability;
   chart.subtitle =
       to_utf8(Charts::tr("%1 after %2 runs; the band is the %3 interval")
-                  .arg(format_percent(last), format_count(points.back().runs),
+                  .arg(format_percent(last), format_rounded_integer(points.back().runs),
                        format_value(result.campaign.confidence, DisplayUnit::percent)));
   return chart;
 }
 
-Chart make_downtime_chart(const RunResult& result, std::size_t service) {
+Chart make_downtime_histogram_chart(const CampaignResult& result, std::size_t service) {
   const ServiceEstimates& s = result.estimates.services[service];
   const ServiceSummary& summary = result.outcome.summary.services[service];
   const std::uint64_t runs = result.outcome.summary.runs;
   Chart chart;
   chart.file_stem = "downtime";
-  const RateBasis& basis = result.estimates.rate_basis;
+  const RateReportingPeriod& basis = result.estimates.rate_basis;
   chart.title = to_utf8(basis.is_per_run ? Charts::tr("Downtime of a run")
                                          : Charts::tr("Downtime of a year"));
   const double scale = basis.period_years() * kYear_s / result.campaign.horizon_s;
@@ -171,7 +172,7 @@ Chart make_downtime_chart(const RunResult& result, std::size_t service) {
   return chart;
 }
 
-Chart make_outage_duration_chart(const RunResult& result, std::size_t service) {
+Chart make_outage_duration_chart(const CampaignResult& result, std::size_t service) {
   const ServiceEstimates& s = result.estimates.services[service];
   const ServiceSummary& summary = result.outcome.summary.services[service];
   Chart chart;
@@ -196,7 +197,7 @@ Chart make_outage_duration_chart(const RunResult& result, std::size_t service) {
     line.points.push_back({t, summary.outage_durations_s.survival(t)});
   }
   chart.lines.push_back(std::move(line));
-  const RateBasis& basis = result.estimates.rate_basis;
+  const RateReportingPeriod& basis = result.estimates.rate_basis;
   chart.subtitle = to_utf8(
       (basis.is_per_run ? Charts::tr("%1 outages a run; half longer than %2, one in 20 than %3")
                         : Charts::tr("%1 outages a year; half longer than %2, one in 20 than %3"))
@@ -210,8 +211,8 @@ Chart make_outage_duration_chart(const RunResult& result, std::size_t service) {
   return chart;
 }
 
-Chart make_shares_chart(const char* file_stem, const QString& title, const QString& subtitle,
-                        const std::vector<CauseShare>& shares) {
+Chart make_downtime_shares_chart(const char* file_stem, const QString& title,
+                                 const QString& subtitle, const std::vector<CauseShare>& shares) {
   Chart chart;
   chart.file_stem = file_stem;
   chart.title = to_utf8(title);
@@ -223,7 +224,7 @@ Chart make_shares_chart(const char* file_stem, const QString& title, const QStri
     return chart;
   }
   chart.subtitle = to_utf8(subtitle);
-  chart.show_legend = false;  // the subtitle explains the line
+  chart.show_legend = false;  // the subtitle explains the cumulative line
   BarSeries bars;
   bars.is_horizontal = true;
   LineSeries cumulative;
@@ -245,15 +246,16 @@ Chart make_shares_chart(const char* file_stem, const QString& title, const QStri
   return chart;
 }
 
-Chart make_causes_chart(const RunResult& result, std::size_t service) {
-  return make_shares_chart("blame", Charts::tr("What took it down"),
-                           Charts::tr("by the fault that began each outage; the line adds them up"),
-                           result.estimates.services[service].downtime_by_cause);
+Chart make_downtime_by_cause_chart(const CampaignResult& result, std::size_t service) {
+  return make_downtime_shares_chart(
+      "blame", Charts::tr("What took it down"),
+      Charts::tr("by the fault that began each outage; the line adds them up"),
+      result.estimates.services[service].downtime_by_cause);
 }
 
 namespace {
 
-std::vector<CauseShare> translate_names(std::vector<CauseShare> shares) {
+std::vector<CauseShare> translate_cause_names(std::vector<CauseShare> shares) {
   for (CauseShare& share : shares) {
     std::string& name = share.names.front();
     name = QCoreApplication::translate("Declarations", name.c_str()).toStdString();
@@ -263,21 +265,21 @@ std::vector<CauseShare> translate_names(std::vector<CauseShare> shares) {
 
 }  // namespace
 
-Chart make_cause_categories_chart(const RunResult& result, std::size_t service) {
-  return make_shares_chart(
+Chart make_downtime_by_cause_category_chart(const CampaignResult& result, std::size_t service) {
+  return make_downtime_shares_chart(
       "origins", Charts::tr("Where the downtime comes from"),
       Charts::tr("by what began each outage; the line adds them up"),
-      translate_names(result.estimates.services[service].downtime_by_category));
+      translate_cause_names(result.estimates.services[service].downtime_by_category));
 }
 
-Chart make_incident_phases_chart(const RunResult& result, std::size_t service) {
-  return make_shares_chart(
+Chart make_downtime_by_incident_phase_chart(const CampaignResult& result, std::size_t service) {
+  return make_downtime_shares_chart(
       "work", Charts::tr("How far people are while it is down"),
       Charts::tr("from the failure to the end of the repair; the line adds them up"),
-      translate_names(result.estimates.services[service].downtime_by_crew_phase));
+      translate_cause_names(result.estimates.services[service].downtime_by_crew_phase));
 }
 
-Chart make_lost_writes_chart(const RunResult& result) {
+Chart make_lost_writes_chart(const CampaignResult& result) {
   Chart chart;
   chart.file_stem = "lost-writes";
   chart.title = to_utf8(Charts::tr("Acknowledged writes that were lost"));
@@ -289,7 +291,7 @@ Chart make_lost_writes_chart(const RunResult& result) {
   const SeriesColor colors[] = {SeriesColor::first, SeriesColor::second, SeriesColor::third,
                                 SeriesColor::fourth};
   std::size_t next_color = 0;
-  const RateBasis& basis = result.estimates.rate_basis;
+  const RateReportingPeriod& basis = result.estimates.rate_basis;
   QStringList group_notes;
   bool counts_writes = false;
   for (const GroupEstimates& group : result.estimates.groups) {
@@ -300,7 +302,7 @@ Chart make_lost_writes_chart(const RunResult& result) {
         (basis.is_per_run ? Charts::tr("%1 writes a run") : Charts::tr("%1 writes a year"))
             .arg(format_number(basis.period_years() * group.losses->lost_writes_per_year.value)));
     for (std::size_t g = 0; g < result.group_names.size(); ++g) {
-      const CensoredTimes& losses = result.outcome.summary.groups[g].loss_sizes;
+      const DurationsWithCensoring& losses = result.outcome.summary.groups[g].writes_per_loss;
       if (result.group_names[g] != group.name || losses.count() == 0) continue;
       const double high = losses.max_value();
       const double low = std::max(0.5, losses.quantile(0.001, 0.95).value * 0.5);
@@ -323,15 +325,15 @@ Chart make_lost_writes_chart(const RunResult& result) {
   return chart;
 }
 
-std::vector<Chart> make_result_charts(const RunResult& result, std::size_t service) {
+std::vector<Chart> make_result_charts(const CampaignResult& result, std::size_t service) {
   std::vector<Chart> charts{
-      make_convergence_chart(result, service), make_downtime_chart(result, service),
-      make_outage_duration_chart(result, service), make_causes_chart(result, service)};
+      make_convergence_chart(result, service), make_downtime_histogram_chart(result, service),
+      make_outage_duration_chart(result, service), make_downtime_by_cause_chart(result, service)};
   if (result.estimates.services[service].downtime_by_category.size() > 1) {
-    charts.insert(charts.begin(), make_cause_categories_chart(result, service));
+    charts.insert(charts.begin(), make_downtime_by_cause_category_chart(result, service));
   }
   if (!result.estimates.services[service].downtime_by_crew_phase.empty()) {
-    charts.push_back(make_incident_phases_chart(result, service));
+    charts.push_back(make_downtime_by_incident_phase_chart(result, service));
   }
   for (const GroupEstimates& group : result.estimates.groups) {
     if (!group.losses || !group.losses->has_write_rate) continue;
@@ -341,7 +343,7 @@ std::vector<Chart> make_result_charts(const RunResult& result, std::size_t servi
   return charts;
 }
 
-Chart make_distribution_chart(const Distribution& distribution) {
+Chart make_density_and_hazard_chart(const Distribution& distribution) {
   Chart chart;
   chart.file_stem = "law";
   chart.title = distribution.to_string();
@@ -389,10 +391,10 @@ Chart make_distribution_chart(const Distribution& distribution) {
   return chart;
 }
 
-Chart make_differences_chart(const Comparison& comparison, ComparedMeasure measure) {
+Chart make_baseline_differences_chart(const Comparison& comparison, ComparedMeasure measure) {
   Chart chart;
   chart.file_stem = "differences";
-  const RateBasis& basis = comparison.designs.front().estimates.rate_basis;
+  const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
   chart.title = to_utf8(measure_title(measure, basis));
   const std::string& baseline_name = comparison.designs.front().name;
   chart.x = titled_axis(Charts::tr("difference from %1").arg(QString::fromStdString(baseline_name)),
@@ -401,17 +403,17 @@ Chart make_differences_chart(const Comparison& comparison, ComparedMeasure measu
   const bool has_several_services =
       measure != ComparedMeasure::lost_writes_per_year &&
       std::count_if(services.begin(), services.end(),
-                    [](const auto& s) { return !s.parent.has_value(); }) > 1;
-  DotSeries dots;
+                    [](const auto& s) { return !s.parent_service_index.has_value(); }) > 1;
+  DotAndWhiskerSeries dots;
   for (std::size_t i = 1; i < comparison.designs.size(); ++i) {
     for (const DesignDifference& d : comparison.designs[i].differences) {
       if (d.measure != measure || d.service.find('/') != std::string::npos) continue;
       const std::string service_suffix = has_several_services ? " · " + d.service : "";
       chart.y.categories.push_back(comparison.designs[i].name + service_suffix);
       dots.dots.push_back({static_cast<double>(dots.dots.size()),
-                           to_display_value(measure, basis, d.difference.value),
-                           to_display_value(measure, basis, d.difference.low),
-                           to_display_value(measure, basis, d.difference.high)});
+                           to_amount_per_period(measure, basis, d.difference.value),
+                           to_amount_per_period(measure, basis, d.difference.low),
+                           to_amount_per_period(measure, basis, d.difference.high)});
     }
   }
   chart.subtitle = to_utf8(
@@ -427,13 +429,13 @@ Chart make_downtime_by_design_chart(const Comparison& comparison, std::size_t se
   Chart chart;
   chart.file_stem = "designs";
   const std::string name = comparison.designs.front().estimates.services[service].name;
-  const RateBasis& basis = comparison.designs.front().estimates.rate_basis;
+  const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
   chart.title = to_utf8(
       (basis.is_per_run ? Charts::tr("Downtime a run of %1") : Charts::tr("Downtime a year of %1"))
           .arg(QString::fromStdString(name)));
   chart.x = downtime_axis(basis);
   chart.x.min = 0.0;
-  DotSeries dots;
+  DotAndWhiskerSeries dots;
   for (const ComparedDesign& design : comparison.designs) {
     const auto& services = design.estimates.services;
     const auto s = std::find_if(services.begin(), services.end(),

@@ -8,7 +8,7 @@
 
 namespace nines::gui {
 Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::string& currency,
-                        const RateBasis& basis) {
+                        const RateReportingPeriod& basis) {
   Chart chart;
   chart.file_stem = "pareto";
   chart.title = to_utf8(Charts::tr("Cost against downtime"));
@@ -30,16 +30,16 @@ Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::strin
   const double floor_s = min_positive_s / 3.0;
   const double years = basis.period_years();
   const auto to_x = [&](double value) { return years * std::max(floor_s, value); };
-  DotSeries others{"", SeriesColor::muted, {}};
-  DotSeries front{"", SeriesColor::first, {}};
-  DotSeries chosen{"", SeriesColor::good, {}};
+  DotAndWhiskerSeries others{"", SeriesColor::muted, {}};
+  DotAndWhiskerSeries front{"", SeriesColor::first, {}};
+  DotAndWhiskerSeries chosen{"", SeriesColor::good, {}};
   std::vector<LineSeries::Point> front_points;
   for (const ParetoPoint& p : points) {
     const Estimate& e = p.downtime_per_year_s;
-    DotSeries& dots = p.is_chosen ? chosen : p.is_on_front ? front : others;
+    DotAndWhiskerSeries& dots = p.is_chosen ? chosen : p.is_on_pareto_front ? front : others;
     const double cost = years * p.cost_per_year;
     dots.dots.push_back({cost, to_x(e.value), to_x(e.low), to_x(std::min(e.high, kYear_s))});
-    if (p.is_on_front) front_points.push_back({to_x(e.value), cost});
+    if (p.is_on_pareto_front) front_points.push_back({to_x(e.value), cost});
   }
   std::sort(front_points.begin(), front_points.end(),
             [](const LineSeries::Point& a, const LineSeries::Point& b) { return a.x < b.x; });
@@ -48,7 +48,7 @@ Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::strin
   return chart;
 }
 
-Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateBasis& basis) {
+Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportingPeriod& basis) {
   Chart chart;
   chart.file_stem = "tornado";
   chart.title = to_utf8(Charts::tr("What each factor does to the downtime"));
@@ -61,7 +61,7 @@ Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateBasis& b
   BarSeries increases{"", SeriesColor::bad, true, {}};
   for (const TornadoBar& bar : bars) {
     const auto y = static_cast<double>(chart.y.categories.size());
-    chart.y.categories.push_back(bar.factor);
+    chart.y.categories.push_back(bar.factor_name);
     const auto add_bar = [&](BarSeries& series, const TornadoBar::BarEnd& end) {
       const Estimate& d = end.difference;
       if (d.value == 0.0) return;
@@ -82,9 +82,9 @@ Comparison to_comparison(const Study& study, const StudyEstimates& estimates,
   for (const EstimatedDesign& design : estimates.designs) {
     if (design.runs == 0 || comparison.designs.size() == max_designs) continue;
     ComparedDesign& compared = comparison.designs.emplace_back();
-    compared.name = study.label(design.index);
+    compared.name = study.design_label(design.index);
     compared.estimates = design.estimates;
-    compared.differences = design.differences;
+    compared.differences = design.differences_from_reference;
   }
   return comparison;
 }

@@ -1,4 +1,4 @@
-// Builds the charts for a study: cost against downtime, and the effect of each factor.
+// Builds the charts for a parameter study: cost against downtime, and sensitivity (tornado).
 #pragma once
 
 #include <vector>
@@ -12,15 +12,15 @@ namespace nines::gui {
 struct ParetoPoint {
   double cost_per_year = 0.0;
   Estimate downtime_per_year_s;
-  bool is_on_front = false;
+  bool is_on_pareto_front = false;
   bool is_chosen = false;
 };
 /// Charts cost (y) against downtime (x), with the Pareto front as a stepped line.
 Chart make_pareto_chart(const std::vector<ParetoPoint>& points, const std::string& currency,
-                        const RateBasis& basis);
+                        const RateReportingPeriod& basis);
 
-/// Charts how far each factor moves the downtime from the base design, one row per entry of `bars`.
-Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateBasis& basis);
+/// Charts how far each varied parameter changes the base design's downtime, one row per parameter.
+Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportingPeriod& basis);
 
 /// Converts the first `max_designs` simulated designs of a study into a `Comparison`.
 Comparison to_comparison(const Study& study, const StudyEstimates& estimates,

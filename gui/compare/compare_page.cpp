@@ -49,7 +49,7 @@ ComparePage::ComparePage(Document& document, QWidget* parent)
   layout->setContentsMargins(0, 0, 0, 0);
   layout->addLayout(header);
   layout->addWidget(view_stack_, 1);
-  retranslator_.add([this] {
+  retranslator_.add_text_setter([this] {
     summary_view_->setAccessibleName(tr("Comparison"));
     designs_table_->setAccessibleName(tr("Designs; the first is compared with the others"));
     designs_table_->setHorizontalHeaderLabels({tr("design"), tr("nines"), tr("cost a year")});
@@ -58,16 +58,16 @@ ComparePage::ComparePage(Document& document, QWidget* parent)
                                                    tr("first"), tr("this"), tr("difference"),
                                                    tr("what that means")});
     update_design_list();
-    update_details();
+    update_charts_and_differences_table();
   });
   connect(designs_table_, &QTableWidget::cellChanged, this, [this](int row, int column) {
     if (column == 0) rename_design(row, designs_table_->item(row, column)->text().trimmed());
   });
-  connect(&task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
+  connect(&comparison_task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
     progress_text_ = is_running ? tr("running…") : QString();
     update_design_list();
   });
-  connect(&task_, &BackgroundTask::failed, this, &ComparePage::status_message);
+  connect(&comparison_task_, &BackgroundTask::failed, this, &ComparePage::status_message);
 }
 
 QWidget* ComparePage::make_toolbar() {
@@ -81,26 +81,26 @@ QWidget* ComparePage::make_toolbar() {
   view_buttons_.button(0)->setChecked(true);
   row->add_stretch();
   constexpr int kMinRuns = 640;
-  runs_box_ = new QSpinBox;
-  runs_box_->setRange(kMinRuns - 1, 100'000'000);  // minimum: as needed
-  runs_box_->setGroupSeparatorShown(true);
+  run_count_box_ = new QSpinBox;
+  run_count_box_->setRange(kMinRuns - 1, 100'000'000);  // minimum: automatic run count
+  run_count_box_->setGroupSeparatorShown(true);
   auto* runs_label = new QLabel;
-  runs_label->setBuddy(runs_box_);
+  runs_label->setBuddy(run_count_box_);
   QPushButton* const add_button = make_button(ButtonRole::normal, "add-design");
   QPushButton* const remove_button = make_button(ButtonRole::normal, "remove-design");
   start_button_ = make_button(ButtonRole::outline, "compare");
-  for (QWidget* widget : std::initializer_list<QWidget*>{runs_label, runs_box_, add_button,
+  for (QWidget* widget : std::initializer_list<QWidget*>{runs_label, run_count_box_, add_button,
                                                          remove_button, start_button_})
     row->addWidget(widget);
-  retranslator_.add([=, this] {
+  retranslator_.add_text_setter([=, this] {
     view_buttons_.button(0)->setText(tr("Summary"));
     view_buttons_.button(1)->setText(tr("Charts"));
     view_buttons_.button(2)->setText(tr("All figures"));
     add_button->setText(tr("Add a design"));
     remove_button->setText(tr("Remove"));
     runs_label->setText(tr("Years") + " ");
-    runs_box_->setSpecialValueText(tr("as needed"));
-    runs_box_->setAccessibleName(tr("Number of runs"));
+    run_count_box_->setSpecialValueText(tr("as needed"));
+    run_count_box_->setAccessibleName(tr("Number of runs"));
   });
   const auto attach_menu = [this](const QPushButton* button,
                                   const std::function<void(QMenu&)>& populate) {
@@ -112,32 +112,33 @@ QWidget* ComparePage::make_toolbar() {
     });
   };
   attach_menu(add_button, [this](QMenu& menu) {
-    menu.addAction(tr("Add the open one"), this, &ComparePage::add_open_design);
+    menu.addAction(tr("Add the open one"), this, &ComparePage::add_current_design);
     menu.addAction(tr("Add a file…"), this, [this] {
-      add_and_start(QFileDialog::getOpenFileNames(this, tr("Add files"), {},
-                                                  tr("Topologies (*.yaml *.yml *.json)")));
+      add_files_and_compare(QFileDialog::getOpenFileNames(this, tr("Add files"), {},
+                                                          tr("Topologies (*.yaml *.yml *.json)")));
     });
     menu.addAction(tr("Add from the library…"), this, [this] {
       QStringList names;
-      for (const std::string& name : library_names()) names << to_qstring(name);
+      for (const std::string& name : library_topology_names()) names << to_qstring(name);
       bool accepted = false;
       const QString name = QInputDialog::getItem(this, tr("Add from the library"), tr("Topology:"),
                                                  names, 0, false, &accepted);
-      if (accepted) add_and_start({to_qstring(library_path(name.toStdString()))});
+      if (accepted) add_files_and_compare({to_qstring(library_topology_path(name.toStdString()))});
     });
   });
   attach_menu(remove_button, [this](QMenu& menu) {
-    for (std::size_t i = 0; i < designs_.size(); ++i)
+    for (std::size_t i = 0; i < designs_.size(); ++i) {
       menu.addAction(QString(designs_[i].name).replace("&", "&&"), this,
                      [this, i] { remove_design(i); });
+    }
     menu.addAction(tr("All designs"), this, &ComparePage::clear);
   });
   connect(&view_buttons_, &QButtonGroup::idClicked, this, [this](int view) {
     view_stack_->setCurrentIndex(view);
-    update_details();
+    update_charts_and_differences_table();
   });
   connect(start_button_, &QPushButton::clicked, this,
-          [this] { is_running() ? task_.cancel() : start(); });
+          [this] { is_running() ? comparison_task_.cancel() : start_comparison(); });
   return toolbar;
 }
 
@@ -149,7 +150,7 @@ void ComparePage::changeEvent(QEvent* event) {
     }
     retranslator_.retranslate();
   }
-  if (event->type() == QEvent::PaletteChange) update_details();
+  if (event->type() == QEvent::PaletteChange) update_charts_and_differences_table();
   QWidget::changeEvent(event);
 }
 
@@ -158,36 +159,37 @@ void ComparePage::showEvent(QShowEvent* event) {
   update_summary();
 }
 
-void ComparePage::add_and_start(const QStringList& paths) {
-  if (paths.size() == 1 && designs_.empty() && document_.topology()) add_open_design();
-  for (const QString& path : paths) add_file(path);
-  if (!paths.isEmpty() && designs_.size() > 1) start();
+void ComparePage::add_files_and_compare(const QStringList& paths) {
+  if (paths.size() == 1 && designs_.empty() && document_.validated_topology()) add_current_design();
+  for (const QString& path : paths) add_design_from_file(path);
+  if (!paths.isEmpty() && designs_.size() > 1) start_comparison();
 }
 
-void ComparePage::add_what_if(const TranslatableText& name, PreparedTopologyPtr alternative) {
+void ComparePage::compare_with_what_if_design(const TranslatableText& name,
+                                              PreparedTopologyPtr alternative) {
   if (designs_.empty() ||
-      designs_.front().topology->input_hash != document_.topology()->input_hash) {
+      designs_.front().topology->input_hash != document_.validated_topology()->input_hash) {
     // The open design has changed: drop the old what-if entries, but keep those the user added.
     std::erase_if(designs_, [](const DesignEntry& design) { return design.is_what_if; });
     comparison_.reset();
-    add_open_design();
+    add_current_design();
     std::rotate(designs_.begin(), designs_.end() - 1, designs_.end());
     designs_.front().is_what_if = true;
   }
   add_design(name(), std::move(alternative));
   designs_.back().is_what_if = true;
   if (designs_.back().name == name()) designs_.back().translatable_name = name;
-  start();
+  start_comparison();
 }
 
 void ComparePage::remove_design(std::size_t index) {
   designs_.erase(designs_.begin() + static_cast<std::ptrdiff_t>(index));
-  if (index == 0) {  // the baseline is gone, so all differences are invalid
+  if (index == 0) {  // results are relative to the baseline design, which was just removed
     comparison_.reset();
-    task_.cancel();
+    comparison_task_.cancel();
   }
   update_design_list();
-  update_details();
+  update_charts_and_differences_table();
 }
 
 void ComparePage::stash_designs() {
@@ -202,20 +204,20 @@ void ComparePage::restore_designs() {
 }
 
 void ComparePage::update_summary() {
-  std::vector<DisplayedDesign> designs;
+  std::vector<DesignInComparison> designs;
   for (const DesignEntry& design : designs_)
     designs.push_back({design.name, {design.topology}, find_result(design)});
-  if (designs.empty() && document_.topology())
-    designs.push_back({document_.name(), {document_.topology()}});
+  if (designs.empty() && document_.validated_topology())
+    designs.push_back({document_.name(), {document_.validated_topology()}});
   const bool has_all_results =
-      !designs.empty() && std::ranges::all_of(designs, &DisplayedDesign::result);
+      !designs.empty() && std::ranges::all_of(designs, &DesignInComparison::result);
   const QString note = is_running()         ? progress_text_
-                       : has_all_results    ? comparison_note()
+                       : has_all_results    ? comparability_note()
                        : designs.size() > 1 ? tr("Press Compare.")
                                             : QString();
-  // `designs` points into the comparison, so the lambda keeps it alive.
-  summary_view_->set_composer([designs, note, keep_alive = comparison_](PaintedPage& page) {
-    compose_comparison(page, designs, note);
+  // `designs` points into `comparison_`, so the lambda captures that pointer to keep it alive.
+  summary_view_->set_layout_callback([designs, note, keep_alive = comparison_](PaintedPage& page) {
+    lay_out_comparison(page, designs, note);
   });
 }
 
@@ -226,21 +228,21 @@ void ComparePage::add_design(const QString& name, PreparedTopologyPtr topology) 
        ++n) {
     unique_name = QStringLiteral("%1 (%2)").arg(name).arg(n);
   }
-  designs_.push_back({unique_name, std::move(topology), next_id_++});
+  designs_.push_back({unique_name, std::move(topology), next_design_id_++});
   update_design_list();
 }
 
-void ComparePage::add_open_design() {
-  if (!document_.topology()) {
+void ComparePage::add_current_design() {
+  if (!document_.validated_topology()) {
     Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
   QString name = document_.name();
   if (name.endsWith(".yaml")) name.chop(5);
-  add_design(name, document_.topology());
+  add_design(name, document_.validated_topology());
 }
 
-void ComparePage::add_file(const QString& path) {
+void ComparePage::add_design_from_file(const QString& path) {
   try {
     LoadResult loaded = load_topology_file(path.toStdString());
     if (!loaded.topology) {
@@ -255,12 +257,12 @@ void ComparePage::add_file(const QString& path) {
 }
 
 void ComparePage::clear() {
-  task_.cancel();
+  comparison_task_.cancel();
   designs_.clear();
-  compared_designs_.clear();
+  last_compared_designs_.clear();
   comparison_.reset();
   update_design_list();
-  update_details();
+  update_charts_and_differences_table();
 }
 
 void ComparePage::rename_design(int row, const QString& name) {
@@ -271,16 +273,16 @@ void ComparePage::rename_design(int row, const QString& name) {
     if (ComparedDesign* const result = find_result(design)) result->name = name.toStdString();
     design.name = name;
     design.translatable_name = {};
-    update_details();
+    update_charts_and_differences_table();
   }
   update_design_list();
 }
 
 ComparedDesign* ComparePage::find_result(const DesignEntry& design) const {
-  const auto it = std::find_if(compared_designs_.begin(), compared_designs_.end(),
+  const auto it = std::find_if(last_compared_designs_.begin(), last_compared_designs_.end(),
                                [&](const DesignEntry& d) { return d.id == design.id; });
-  if (!comparison_ || it == compared_designs_.end()) return nullptr;
-  return &comparison_->designs[static_cast<std::size_t>(it - compared_designs_.begin())];
+  if (!comparison_ || it == last_compared_designs_.end()) return nullptr;
+  return &comparison_->designs[static_cast<std::size_t>(it - last_compared_designs_.begin())];
 }
 
 void ComparePage::update_design_list() {
@@ -294,7 +296,7 @@ void ComparePage::update_design_list() {
     if (result != nullptr) {
       const bool has_several_services = design.topology->services.size() > 1;
       for (const ServiceEstimates& s : result->estimates.services) {
-        if (s.parent) continue;
+        if (s.parent_service_index) continue;
         nines << (has_several_services ? to_qstring(s.name) + " " : QString()) +
                      format_nines(s.nines);
       }
@@ -318,11 +320,11 @@ void ComparePage::update_design_list() {
   update_summary();
 }
 
-QString ComparePage::comparison_note() const {
+QString ComparePage::comparability_note() const {
   QStringList notes;
-  const DesignEntry& baseline = compared_designs_.front();
-  for (const DesignEntry& other : compared_designs_) {
-    const auto missing = missing_services(*baseline.topology, *other.topology);
+  const DesignEntry& baseline = last_compared_designs_.front();
+  for (const DesignEntry& other : last_compared_designs_) {
+    const auto missing = services_missing_from_alternative(*baseline.topology, *other.topology);
     QStringList names;
     for (const std::string& name : missing) names << to_qstring(name);
     if (missing.size() == baseline.topology->services.size()) {
@@ -340,7 +342,7 @@ QString ComparePage::comparison_note() const {
   return notes.join(" ");
 }
 
-void ComparePage::start() {
+void ComparePage::start_comparison() {
   if (designs_.size() < 2) {
     Q_EMIT status_message(tr("Two designs or more are compared."));
     return;
@@ -357,11 +359,12 @@ void ComparePage::start() {
   comparison_.reset();
   update_design_list();
   Campaign campaign = default_campaign(*designs_.front().topology);
-  if (runs_box_->value() == runs_box_->minimum()) campaign.sampling = Sampling::with_rare_events;
-  if (campaign.sampling == Sampling::fixed)
-    campaign.runs = static_cast<std::uint64_t>(runs_box_->value());
+  if (run_count_box_->value() == run_count_box_->minimum())
+    campaign.sampling = Sampling::with_rare_events;
+  if (campaign.sampling == Sampling::fixed_run_count)
+    campaign.runs = static_cast<std::uint64_t>(run_count_box_->value());
   campaign.threads = std::max(1U, usable_cores() - 1);
-  task_.start([this, designs = designs_, campaign](const std::atomic<bool>& cancelled) {
+  comparison_task_.start([this, designs = designs_, campaign](const std::atomic<bool>& cancelled) {
     std::vector<DesignToCompare> to_compare;
     for (const DesignEntry& design : designs) {
       to_compare.push_back(
@@ -384,16 +387,18 @@ void ComparePage::start() {
               },
               Qt::QueuedConnection);
         }));
-    for (std::size_t d = 0; d < comparison->designs.size(); ++d)
-      add_single_failures(*designs[d].topology, comparison->designs[d].estimates, &cancelled);
+    for (std::size_t d = 0; d < comparison->designs.size(); ++d) {
+      add_single_failure_analysis(*designs[d].topology, comparison->designs[d].estimates,
+                                  &cancelled);
+    }
     return BackgroundTask::Completion([this, comparison, designs] {
       comparison_ = comparison;
-      compared_designs_ = designs;
-      for (const DesignEntry& design : designs_) {  // the user may have renamed some meanwhile
+      last_compared_designs_ = designs;
+      for (const DesignEntry& design : designs_) {  // the user may have renamed it meanwhile
         if (ComparedDesign* const result = find_result(design)) result->name = to_utf8(design.name);
       }
       update_design_list();
-      update_details();
+      update_charts_and_differences_table();
       Q_EMIT finished();
     });
   });
@@ -406,19 +411,20 @@ std::vector<Chart> ComparePage::charts() const {
   for (const ComparedMeasure measure :
        {ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
         ComparedMeasure::lost_writes_per_year}) {
-    Chart chart = make_differences_chart(*comparison_, measure);
+    Chart chart = make_baseline_differences_chart(*comparison_, measure);
     chart.file_stem += std::to_string(charts.size());
     const bool has_data = !chart.dot_series.front().dots.empty();
     if (has_data) charts.push_back(std::move(chart));
   }
   if (charts.size() < 4) {
-    Chart chart = make_differences_chart(*comparison_, ComparedMeasure::failed_requests_per_year);
+    Chart chart =
+        make_baseline_differences_chart(*comparison_, ComparedMeasure::failed_requests_per_year);
     if (!chart.dot_series.front().dots.empty()) charts.push_back(std::move(chart));
   }
   return charts;
 }
 
-void ComparePage::update_details() {
+void ComparePage::update_charts_and_differences_table() {
   if (view_stack_->currentWidget() == chart_grid_) chart_grid_->show_charts(charts());
   differences_table_->setRowCount(0);
   if (!comparison_) return;

@@ -24,19 +24,19 @@ class ComparePage final : public QWidget {
 
   /// Adds a design. The first design is the baseline of the comparison.
   void add_design(const QString& name, PreparedTopologyPtr topology);
-  void add_file(const QString& path);
-  void add_open_design();
+  void add_design_from_file(const QString& path);
+  void add_current_design();
   /// Adds `alternative`, with the open design as the baseline, and starts the comparison.
-  void add_what_if(const TranslatableText& name, PreparedTopologyPtr alternative);
+  void compare_with_what_if_design(const TranslatableText& name, PreparedTopologyPtr alternative);
   void clear();
-  /// Saves and clears the list for the duration of a lesson; `restore_designs` brings it back.
+  /// Saves and clears the list of designs during a lesson; `restore_designs` brings it back.
   void stash_designs();
   void restore_designs();
   void set_controls_visible(bool visible) { toolbar_->setVisible(visible); }
-  const PaintedPage& summary_page() const { return summary_view_->page(); }
-  void set_runs(int runs) { runs_box_->setValue(runs); }
-  void start();
-  bool is_running() const { return task_.is_running(); }
+  const PaintedPage& painted_summary() const { return summary_view_->page(); }
+  void set_run_count(int runs) { run_count_box_->setValue(runs); }
+  void start_comparison();
+  bool is_running() const { return comparison_task_.is_running(); }
   const Comparison* comparison() const { return comparison_.get(); }
   std::vector<Chart> charts() const;
 
@@ -58,29 +58,29 @@ class ComparePage final : public QWidget {
   };
   QWidget* make_toolbar();
   /// Adds the files and starts comparing. A lone file is compared with the open design.
-  void add_and_start(const QStringList& paths);
+  void add_files_and_compare(const QStringList& paths);
   void remove_design(std::size_t index);
   void update_summary();
-  void update_details();
+  void update_charts_and_differences_table();
   void update_design_list();
   void rename_design(int row, const QString& name);
   ComparedDesign* find_result(const DesignEntry& design) const;
-  /// Returns the note above the results: which services are missing, or that the runs were paired.
-  QString comparison_note() const;
+  /// Returns a note on the services that a design lacks, or else that all saw the same failures.
+  QString comparability_note() const;
 
   Document& document_;
-  BackgroundTask task_;
+  BackgroundTask comparison_task_;
   Retranslator retranslator_;
   std::vector<DesignEntry> designs_;
-  std::vector<DesignEntry> compared_designs_;  ///< in the order of `comparison_->designs`
+  std::vector<DesignEntry> last_compared_designs_;  ///< in the order of `comparison_->designs`
   std::shared_ptr<Comparison> comparison_;
   std::vector<DesignEntry> stashed_designs_;
-  int next_id_ = 0;
+  int next_design_id_ = 0;
   QString progress_text_;
 
   QButtonGroup view_buttons_;
   QWidget* toolbar_;
-  QSpinBox* runs_box_ = nullptr;
+  QSpinBox* run_count_box_ = nullptr;
   QPushButton* start_button_ = nullptr;
   QStackedWidget* view_stack_;
   PaintedPageView* summary_view_;

@@ -20,15 +20,16 @@ constexpr double kColumnGap = 32.0;
 constexpr double kDiagramHeight = 216.0;
 constexpr PaintedPage::TextStyle kRowTitleStyle{FontSize::caption, &Theme::muted_text};
 
-const ServiceEstimates* find_service(const DisplayedDesign& design, const std::string& name) {
+const ServiceEstimates* find_service(const DesignInComparison& design, const std::string& name) {
   if (design.result == nullptr) return nullptr;
   const std::vector<ServiceEstimates>& services = design.result->estimates.services;
   const auto it = std::ranges::find(services, name, &ServiceEstimates::name);
   return it == services.end() ? nullptr : &*it;
 }
 
-const DesignDifference* find_difference(const DisplayedDesign& design, ComparedMeasure measure,
-                                        const std::string& service) {
+const DesignDifference* find_difference_from_baseline(const DesignInComparison& design,
+                                                      ComparedMeasure measure,
+                                                      const std::string& service) {
   if (design.result == nullptr) return nullptr;
   const std::vector<DesignDifference>& differences = design.result->differences;
   const auto it = std::ranges::find_if(differences, [&](const DesignDifference& d) {
@@ -38,15 +39,15 @@ const DesignDifference* find_difference(const DisplayedDesign& design, ComparedM
 }
 
 /// Returns the service with the largest significant change in downtime, or else the first service.
-std::string most_affected_service(const std::vector<DisplayedDesign>& designs) {
+std::string most_affected_service(const std::vector<DesignInComparison>& designs) {
   std::string name = designs[0].diagram_content.topology->services.empty()
                          ? ""
                          : designs[0].diagram_content.topology->services[0].name;
   double max_difference = 0.0;
-  for (const DisplayedDesign& design : designs) {
+  for (const DesignInComparison& design : designs) {
     for (const TopologyService& service : design.diagram_content.topology->services) {
       const DesignDifference* const d =
-          find_difference(design, ComparedMeasure::unavailability, service.name);
+          find_difference_from_baseline(design, ComparedMeasure::unavailability, service.name);
       if (d == nullptr || !d->is_significant() || std::abs(d->difference.value) <= max_difference)
         continue;
       max_difference = std::abs(d->difference.value);
@@ -56,66 +57,73 @@ std::string most_affected_service(const std::vector<DisplayedDesign>& designs) {
   return name;
 }
 
-QString format_amount(const DisplayedDesign& design, ComparedMeasure measure, double value) {
+QString format_measure_per_period(const DesignInComparison& design, ComparedMeasure measure,
+                                  double value) {
   const Estimates& estimates = design.result->estimates;
   value *= estimates.rate_basis.period_years();
   if (measure == ComparedMeasure::unavailability) return format_duration(value * kYear_s);
   return measure == ComparedMeasure::cost_per_year && estimates.costs
-             ? format_count(value) + " " + to_qstring(estimates.costs->currency)
-             : to_qstring(report::format_rough(value));
+             ? format_rounded_integer(value) + " " + to_qstring(estimates.costs->currency)
+             : to_qstring(report::format_two_significant_digits(value));
 }
 
-QString format_change(const DisplayedDesign& design, const DesignDifference& d) {
+QString format_difference_from_baseline(const DesignInComparison& design,
+                                        const DesignDifference& d) {
   if (is_zero_difference(d)) return Comparing::tr("no difference");
   if (!d.is_significant()) return Comparing::tr("may be chance");
   return (d.difference.value > 0 ? Comparing::tr("%1 more", "than in the first design")
                                  : Comparing::tr("%1 less", "than in the first design"))
-      .arg(format_amount(design, d.measure, std::abs(d.difference.value)));
+      .arg(format_measure_per_period(design, d.measure, std::abs(d.difference.value)));
 }
 
-QString format_headline(const std::vector<DisplayedDesign>& designs, const std::string& service) {
+QString format_headline(const std::vector<DesignInComparison>& designs,
+                        const std::string& service) {
   if (designs.size() < 2) return Comparing::tr("Compare two designs under the same luck.");
-  const auto unavailability_of = [&](const DisplayedDesign& design) {
+  const auto unavailability_of = [&](const DesignInComparison& design) {
     const ServiceEstimates* const s = find_service(design, service);
     return s == nullptr ? 2.0 : s->unavailability.value;
   };
-  if (std::ranges::any_of(
-          designs, [&](const DisplayedDesign& design) { return unavailability_of(design) > 1.0; }))
+  if (std::ranges::any_of(designs, [&](const DesignInComparison& design) {
+        return unavailability_of(design) > 1.0;
+      }))
     return Comparing::tr("Which design is down less?");
   const bool is_per_run = designs[0].result->estimates.rate_basis.is_per_run;
-  const auto differs = [&](const DisplayedDesign& design) {
+  const auto differs = [&](const DesignInComparison& design) {
     const DesignDifference* const d =
-        find_difference(design, ComparedMeasure::unavailability, service);
+        find_difference_from_baseline(design, ComparedMeasure::unavailability, service);
     return d != nullptr && d->is_significant() && !is_zero_difference(*d);
   };
   if (std::ranges::none_of(designs, differs)) {
     return Comparing::tr("No difference in downtime that %1 simulated years could show.")
-        .arg(format_count(static_cast<double>(designs[0].result->outcome.summary.runs)));
+        .arg(format_rounded_integer(static_cast<double>(designs[0].result->outcome.summary.runs)));
   }
   if (designs.size() > 2) {
-    const DisplayedDesign& best = *std::ranges::min_element(designs, {}, unavailability_of);
-    // Paired differences exist only against the baseline; for other pairs, compare the confidence
-    // intervals.
-    const auto is_worse_than_best = [&](const DisplayedDesign& other) {
+    const DesignInComparison& best = *std::ranges::min_element(designs, {}, unavailability_of);
+    // Run-by-run (paired) differences in downtime exist only between a design and the baseline.
+    // For any other two designs, compare the confidence intervals of their unavailability.
+    const auto is_worse_than_best = [&](const DesignInComparison& other) {
       if (&best == designs.data() || &other == designs.data())
         return differs(&best == designs.data() ? other : best);
       return find_service(other, service)->unavailability.low >
              find_service(best, service)->unavailability.high;
     };
     QStringList tied_for_best;
-    for (const DisplayedDesign& design : designs) {
+    for (const DesignInComparison& design : designs) {
       if (&design == &best || !is_worse_than_best(design)) tied_for_best << design.name;
     }
-    if (tied_for_best.size() > 1)
+    if (tied_for_best.size() > 1) {
       return Comparing::tr("Down least, and too close to tell apart: %1.")
           .arg(tied_for_best.join(", "));
+    }
     return (is_per_run ? Comparing::tr("%1: %2 is down least, %3 a run.")
                        : Comparing::tr("%1: %2 is down least, %3 a year."))
         .arg(best.name, to_qstring(service),
-             format_amount(best, ComparedMeasure::unavailability, unavailability_of(best)));
+             format_measure_per_period(best, ComparedMeasure::unavailability,
+                                       unavailability_of(best)));
   }
   const double difference =
-      find_difference(designs[1], ComparedMeasure::unavailability, service)->difference.value;
+      find_difference_from_baseline(designs[1], ComparedMeasure::unavailability, service)
+          ->difference.value;
   const QString pattern = is_per_run       ? difference > 0
                                                  ? Comparing::tr("%1: %2 is down %3 longer a run.")
                                                  : Comparing::tr("%1: %2 is down %3 less a run.")
@@ -123,7 +131,7 @@ QString format_headline(const std::vector<DisplayedDesign>& designs, const std::
                                            : Comparing::tr("%1: %2 is down %3 less a year.");
   return pattern.arg(
       designs[1].name, to_qstring(service),
-      format_amount(designs[1], ComparedMeasure::unavailability, std::abs(difference)));
+      format_measure_per_period(designs[1], ComparedMeasure::unavailability, std::abs(difference)));
 }
 
 QString format_names(std::vector<std::string> names) {
@@ -131,21 +139,24 @@ QString format_names(std::vector<std::string> names) {
   return to_qstring(report::Localiser(ui_language()).join_names(names));
 }
 
-QStringList describe_differences(const DisplayedDesign& baseline, const DisplayedDesign& other,
-                                 const std::string& service, std::size_t max_changes) {
+QStringList describe_design_changes(const DesignInComparison& baseline,
+                                    const DesignInComparison& other, const std::string& service,
+                                    std::size_t max_changes) {
   QStringList lines;
   const std::vector<DesignChange> changes =
       diff_designs(*baseline.diagram_content.topology, *other.diagram_content.topology);
   for (const DesignChange& a : first_n(changes, max_changes)) {
-    const QString names = format_names(a.names);
+    const QString names = format_names(a.element_names);
     lines << (a.kind == DesignChange::Kind::removed ? Comparing::tr("Gone: %1.").arg(names)
               : a.kind == DesignChange::Kind::added ? Comparing::tr("New: %1.").arg(names)
-              : a.new_value.empty() ? Comparing::tr("%1: no %2.").arg(names, to_qstring(a.key))
-              : a.old_value.empty() ? QStringLiteral("%1: %2 %3.")
-                                          .arg(names, to_qstring(a.key), to_qstring(a.new_value))
-                                    : Comparing::tr("%1: %2 %3 instead of %4.")
-                                          .arg(names, to_qstring(a.key), to_qstring(a.new_value),
-                                               to_qstring(a.old_value)));
+              : a.new_value.empty()
+                  ? Comparing::tr("%1: no %2.").arg(names, to_qstring(a.setting_key))
+              : a.old_value.empty()
+                  ? QStringLiteral("%1: %2 %3.")
+                        .arg(names, to_qstring(a.setting_key), to_qstring(a.new_value))
+                  : Comparing::tr("%1: %2 %3 instead of %4.")
+                        .arg(names, to_qstring(a.setting_key), to_qstring(a.new_value),
+                             to_qstring(a.old_value)));
   }
   if (changes.size() > max_changes) {
     lines << Comparing::tr("Other values that differ: %1.").arg(changes.size() - max_changes);
@@ -178,13 +189,13 @@ QStringList describe_differences(const DisplayedDesign& baseline, const Displaye
 
 /// Adds the diagram of `design`, with added components highlighted. If components were only
 /// removed, shows the baseline instead, with those components dashed.
-void add_diagram(PaintedPage& page, const QRectF& box, const DisplayedDesign& baseline,
-                 const DisplayedDesign& design) {
+void add_design_diagram(PaintedPage& page, const QRectF& box, const DesignInComparison& baseline,
+                        const DesignInComparison& design) {
   QStringList removed;
   QStringList added;
   for (const DesignChange& a :
        diff_designs(*baseline.diagram_content.topology, *design.diagram_content.topology)) {
-    for (const std::string& name : a.names) {
+    for (const std::string& name : a.element_names) {
       if (a.kind != DesignChange::Kind::changed)
         (a.kind == DesignChange::Kind::removed ? removed : added) << to_qstring(name);
     }
@@ -195,16 +206,18 @@ void add_diagram(PaintedPage& page, const QRectF& box, const DisplayedDesign& ba
   diagram->set_content(
       {(can_show_removed && !removed.isEmpty() ? baseline : design).diagram_content.topology});
   for (const QString& name : removed) {
-    if (diagram->component(name) != nullptr) diagram->set_mark(name, {Mark::Style::absent});
+    if (diagram->find_component_item(name) != nullptr)
+      diagram->set_status_mark(name, {StatusMark::Style::absent});
   }
-  added.removeIf([&](const QString& name) { return diagram->component(name) == nullptr; });
-  if (2 * added.size() < std::ssize(diagram->components())) diagram->select(added);
-  page.add_picture(box,
-                   [diagram, box](QPainter& painter) { diagram->paint_into(painter, box, 0.8); });
+  added.removeIf(
+      [&](const QString& name) { return diagram->find_component_item(name) == nullptr; });
+  if (2 * added.size() < std::ssize(diagram->component_items())) diagram->select(added);
+  page.add_custom_drawing(
+      box, [diagram, box](QPainter& painter) { diagram->paint_into(painter, box, 0.8); });
 }
 
 double add_measure_row(PaintedPage& page, double y, double width,
-                       const std::vector<DisplayedDesign>& designs, const DesignDifference& d) {
+                       const std::vector<DesignInComparison>& designs, const DesignDifference& d) {
   const double max_value = std::max(d.baseline.value, d.alternative.value);
   const bool is_significant = d.is_significant() && !is_zero_difference(d);
   for (std::size_t i = 0; i < 2; ++i) {
@@ -212,12 +225,12 @@ double add_measure_row(PaintedPage& page, double y, double width,
     const double value = (i == 0 ? d.baseline : d.alternative).value;
     page.add_text(measure_title(d.measure, designs[0].result->estimates.rate_basis), kRowTitleStyle,
                   {x, y + 6}, width);
-    const double text_width = page.add_text(format_amount(designs[i], d.measure, value),
+    const double text_width = page.add_text(format_measure_per_period(designs[i], d.measure, value),
                                             {FontSize::heading}, {x, y + 22}, width)
                                   .width();
     const double bar_offset = std::max(152.0, text_width + kSpacing);
     if (value > 0 && width > bar_offset + 40) {
-      page.add_bar(
+      page.add_filled_rect(
           {x + bar_offset, y + 30, std::max(1.0, (width - bar_offset) * value / max_value), 12},
           is_significant && value == max_value ? page.theme().heat_scale[3] : page.theme().border);
     }
@@ -226,19 +239,19 @@ double add_measure_row(PaintedPage& page, double y, double width,
   if (is_significant && std::isfinite(d.difference.high - d.difference.low)) {
     const auto [low, high] = std::minmax({std::abs(d.difference.low), std::abs(d.difference.high)});
     if (low < high) {
-      page.add_text(format_range(format_amount(designs[1], d.measure, low),
-                                 format_amount(designs[1], d.measure, high)),
+      page.add_text(format_range(format_measure_per_period(designs[1], d.measure, low),
+                                 format_measure_per_period(designs[1], d.measure, high)),
                     kRowTitleStyle, {x, y + 6}, width);
     }
   }
-  return page.add_text(format_change(designs[1], d),
+  return page.add_text(format_difference_from_baseline(designs[1], d),
                        {FontSize::heading, is_significant ? &Theme::text : &Theme::muted_text},
                        {x, y + 22}, width)
              .bottom() +
          4;
 }
 
-QString format_main_cause(const DisplayedDesign& design, const ServiceEstimates& s) {
+QString format_largest_downtime_cause(const DesignInComparison& design, const ServiceEstimates& s) {
   const ComparedDesign& result = *design.result;
   const Campaign campaign = default_campaign(*design.diagram_content.topology);
   const auto service = static_cast<std::size_t>(&s - result.estimates.services.data());
@@ -247,17 +260,18 @@ QString format_main_cause(const DisplayedDesign& design, const ServiceEstimates&
       service);
   return headline.causes.empty() ? QString()
                                  : to_qstring(headline.causes[0].label) + ", " +
-                                       format_share(headline.causes[0].share.value);
+                                       format_whole_percent(headline.causes[0].share.value);
 }
 
-void add_side_by_side(PaintedPage& page, double y, const std::vector<DisplayedDesign>& designs,
-                      const std::string& service) {
+void add_designs_side_by_side(PaintedPage& page, double y,
+                              const std::vector<DesignInComparison>& designs,
+                              const std::string& service) {
   const double width = (page.width() - 2 * kColumnGap) / 3;
   const auto column_x = [&](std::size_t i) {
     return static_cast<double>(i) * (width + kColumnGap);
   };
   const auto add_rules = [&] {
-    for (std::size_t i = 0; i < 3; ++i) page.add_rule({column_x(i), y}, width);
+    for (std::size_t i = 0; i < 3; ++i) page.add_horizontal_rule({column_x(i), y}, width);
   };
   const QStringList headings{designs[0].name,
                              designs.size() > 1 ? designs[1].name : Comparing::tr("Add a design"),
@@ -273,11 +287,11 @@ void add_side_by_side(PaintedPage& page, double y, const std::vector<DisplayedDe
   y += 12;
   const double height = std::min(kDiagramHeight, 0.6 * width);
   for (std::size_t i = 0; i < designs.size(); ++i)
-    add_diagram(page, {column_x(i), y, width, height}, designs[0], designs[i]);
+    add_design_diagram(page, {column_x(i), y, width, height}, designs[0], designs[i]);
   bottom = y;
   const QStringList lines =
       designs.size() > 1
-          ? describe_differences(designs[0], designs[1], service, 4)
+          ? describe_design_changes(designs[0], designs[1], service, 4)
           : QStringList{Comparing::tr("Right-click a part of the drawing and ask What if, or add a "
                                       "file or a topology of the library.")};
   for (const QString& line : lines) {
@@ -301,7 +315,7 @@ void add_side_by_side(PaintedPage& page, double y, const std::vector<DisplayedDe
     y = bottom + 4;
   };
   const DesignDifference* const downtime_difference =
-      find_difference(designs[1], ComparedMeasure::unavailability, service);
+      find_difference_from_baseline(designs[1], ComparedMeasure::unavailability, service);
   const double nines_gained = services[1]->nines.value - services[0]->nines.value;
   if (downtime_difference != nullptr && downtime_difference->is_significant() &&
       std::isfinite(nines_gained) && std::abs(nines_gained) >= 0.005 &&
@@ -318,7 +332,7 @@ void add_side_by_side(PaintedPage& page, double y, const std::vector<DisplayedDe
        {ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
         ComparedMeasure::failed_requests_per_year, ComparedMeasure::lost_writes_per_year,
         ComparedMeasure::cost_per_year}) {
-    const DesignDifference* const d = find_difference(designs[1], measure, service);
+    const DesignDifference* const d = find_difference_from_baseline(designs[1], measure, service);
     const bool show_failed_requests =
         failed_requests_dominate(*services[0]) || failed_requests_dominate(*services[1]);
     if (d == nullptr || d->baseline.value + d->alternative.value <= 0 ||
@@ -329,14 +343,16 @@ void add_side_by_side(PaintedPage& page, double y, const std::vector<DisplayedDe
   }
   add_text_row(
       Comparing::tr("Largest cause"),
-      [&](std::size_t i) { return format_main_cause(designs[i], *services[i]); }, FontSize::large);
+      [&](std::size_t i) { return format_largest_downtime_cause(designs[i], *services[i]); },
+      FontSize::large);
 }
 
-void add_design_rows(PaintedPage& page, double y, const std::vector<DisplayedDesign>& designs,
-                     const std::string& service) {
+void add_one_row_per_design(PaintedPage& page, double y,
+                            const std::vector<DesignInComparison>& designs,
+                            const std::string& service) {
   const double width = (page.width() - 2 * kColumnGap) / 3;
   double max_unavailability = 0.0;
-  for (const DisplayedDesign& design : designs) {
+  for (const DesignInComparison& design : designs) {
     if (const ServiceEstimates* const s = find_service(design, service))
       max_unavailability = std::max(max_unavailability, s->unavailability.value);
   }
@@ -350,15 +366,16 @@ void add_design_rows(PaintedPage& page, double y, const std::vector<DisplayedDes
                      .bottom()) +
         4;
   }
-  for (const DisplayedDesign& design : designs) {
-    page.add_rule({0, y}, page.width());
+  for (const DesignInComparison& design : designs) {
+    page.add_horizontal_rule({0, y}, page.width());
     y += kSpacing;
     double bottom = page.add_text(design.name, {FontSize::heading}, {0, y}, width).bottom();
     double differences_bottom = y;
     if (&design != designs.data()) {
-      for (const QString& line : describe_differences(designs[0], design, service, 2))
+      for (const QString& line : describe_design_changes(designs[0], design, service, 2)) {
         differences_bottom =
             page.add_text(line, {}, {2 * (width + kColumnGap), differences_bottom}, width).bottom();
+      }
     }
     if (const ServiceEstimates* const s = find_service(design, service)) {
       QString details = Comparing::tr("%1 nines").arg(format_nines(s->nines));
@@ -367,25 +384,28 @@ void add_design_rows(PaintedPage& page, double y, const std::vector<DisplayedDes
             ", " +
             measure_title(ComparedMeasure::cost_per_year, design.result->estimates.rate_basis)
                 .toLower() +
-            " " + format_amount(design, ComparedMeasure::cost_per_year, costs->total.value);
+            " " +
+            format_measure_per_period(design, ComparedMeasure::cost_per_year, costs->total.value);
       }
       bottom =
           page.add_text(details, {FontSize::body, &Theme::muted_text}, {0, bottom}, width).bottom();
       const DesignDifference* const d =
-          find_difference(design, ComparedMeasure::unavailability, service);
-      const QString downtime =
-          format_amount(design, ComparedMeasure::unavailability, s->unavailability.value);
+          find_difference_from_baseline(design, ComparedMeasure::unavailability, service);
+      const QString downtime = format_measure_per_period(design, ComparedMeasure::unavailability,
+                                                         s->unavailability.value);
       const double text_bottom =
-          page.add_text(d == nullptr ? downtime : downtime + ": " + format_change(design, *d),
+          page.add_text(d == nullptr
+                            ? downtime
+                            : downtime + ": " + format_difference_from_baseline(design, *d),
                         {FontSize::large, &Theme::text, FontWeight::bold},
                         {width + kColumnGap, y + 2}, width)
               .bottom();
-      page.add_bar({width + kColumnGap, text_bottom + 6,
-                    max_unavailability > 0
-                        ? std::max(1.0, width * s->unavailability.value / max_unavailability)
-                        : 1.0,
-                    12},
-                   page.theme().border);
+      page.add_filled_rect({width + kColumnGap, text_bottom + 6,
+                            max_unavailability > 0 ? std::max(1.0, width * s->unavailability.value /
+                                                                       max_unavailability)
+                                                   : 1.0,
+                            12},
+                           page.theme().border);
       bottom = std::max(bottom, text_bottom + 18);
     }
     y = std::max(bottom, differences_bottom) + kSpacing;
@@ -399,7 +419,7 @@ bool is_zero_difference(const DesignDifference& d) {
   return max_magnitude <= 1e-12 * std::abs(d.baseline.value);
 }
 
-void compose_comparison(PaintedPage& page, const std::vector<DisplayedDesign>& designs,
+void lay_out_comparison(PaintedPage& page, const std::vector<DesignInComparison>& designs,
                         const QString& note) {
   const std::string service = designs.empty() ? "" : most_affected_service(designs);
   double y =
@@ -411,8 +431,8 @@ void compose_comparison(PaintedPage& page, const std::vector<DisplayedDesign>& d
                   {FontSize::large, &Theme::muted_text}, {0, y}, page.width());
     return;
   }
-  designs.size() > 2 ? add_design_rows(page, y, designs, service)
-                     : add_side_by_side(page, y, designs, service);
+  designs.size() > 2 ? add_one_row_per_design(page, y, designs, service)
+                     : add_designs_side_by_side(page, y, designs, service);
 }
 
 }  // namespace nines::gui

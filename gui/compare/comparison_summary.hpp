@@ -9,14 +9,14 @@
 
 namespace nines::gui {
 
-struct DisplayedDesign {
+struct DesignInComparison {
   QString name;
   DiagramContent diagram_content;
   const ComparedDesign* result = nullptr;  ///< null until the design has been simulated
 };
 
 /// Lays out the comparison on `page`, with `note` below the headline. `designs[0]` is the baseline.
-void compose_comparison(PaintedPage& page, const std::vector<DisplayedDesign>& designs,
+void lay_out_comparison(PaintedPage& page, const std::vector<DesignInComparison>& designs,
                         const QString& note);
 
 /// Returns true if the whole confidence interval of `difference` is zero, up to rounding error.

@@ -17,7 +17,8 @@ struct WhatIfs {
 };
 
 /// Returns the components that `name` refers to: the component itself, or the members of a group.
-std::vector<std::string> resolve_components(const Topology& topology, const std::string& name) {
+std::vector<std::string> component_or_member_names(const Topology& topology,
+                                                   const std::string& name) {
   std::vector<std::string> names;
   for (const TopologyComponent& c : topology.components) {
     if (c.name == name && !c.has_network_role(NetworkRole::client) &&
@@ -36,13 +37,13 @@ std::vector<std::string> resolve_components(const Topology& topology, const std:
 
 void add_what_if_actions(QMenu& menu, const Document& document, const QString& element,
                          const WhatIfCallback& on_chosen) {
-  if (!document.topology()) return;
-  const Topology& topology = *document.topology();
+  if (!document.validated_topology()) return;
+  const Topology& topology = *document.validated_topology();
   const auto add_action = [&](QMenu& target_menu, const QString& label,
                               const TranslatableText& name,
                               const std::function<LoadResult(const LoadResult&)>& change) {
     return target_menu.addAction(label, &menu, [&document, name, change, on_chosen] {
-      on_chosen(name, change(document.loaded()));
+      on_chosen(name, change(document.load_result()));
     });
   };
   const auto add_what_if = [&](const TranslatableText& name,
@@ -50,18 +51,18 @@ void add_what_if_actions(QMenu& menu, const Document& document, const QString& e
     add_action(menu, WhatIfs::tr("What if: %1").arg(name().left(1).toLower() + name().mid(1)), name,
                change);
   };
-  const std::vector<std::string> components = resolve_components(topology, to_utf8(element));
+  const std::vector<std::string> components = component_or_member_names(topology, to_utf8(element));
   if (!components.empty()) {
     const std::string& last = components.back();
     add_what_if([last] { return WhatIfs::tr("Without %1").arg(display_name(last)); },
-                [last](const LoadResult& design) { return without_element(design, last); });
+                [last](const LoadResult& design) { return design_without_element(design, last); });
     if (std::ranges::find(topology.components, last, &TopologyComponent::name)->is_network_node()) {
       add_what_if([last] { return WhatIfs::tr("One more like %1").arg(to_qstring(last)); },
-                  [last](const LoadResult& design) { return with_clone(design, last); });
+                  [last](const LoadResult& design) { return with_cloned_component(design, last); });
     }
     QMenu* const catalogue = menu.addMenu(WhatIfs::tr("What if: a part of the catalogue"));
     catalogue->setToolTipsVisible(true);
-    for (const CatalogueEntry& entry : catalogue_entries()) {
+    for (const PartsCatalogueEntry& entry : catalogue_entries()) {
       if (entry.definition.find("failures") == nullptr) continue;
       add_action(
           *catalogue, to_qstring(entry.name),
@@ -70,13 +71,13 @@ void add_what_if_actions(QMenu& menu, const Document& document, const QString& e
                 .arg(display_name(to_utf8(element)), to_qstring(entry.name));
           },
           [components, name = entry.name](const LoadResult& design) {
-            return with_catalogue_entry(design, components, name);
+            return with_failure_modes_from_catalogue(design, components, name);
           })
           ->setToolTip(translate_message(entry.description));
     }
   }
   if (std::ranges::any_of(topology.services, &TopologyService::has_workload))
-    add_what_if([] { return WhatIfs::tr("Double load"); }, with_double_load);
+    add_what_if([] { return WhatIfs::tr("Double load"); }, with_doubled_workload);
 }
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// `AreaItem`: the frame and title of a domain or group.
+// `GroupOrDomainItem`: the frame and title of a domain or group.
 #include <algorithm>
 
 #include <QStyleOptionGraphicsItem>
@@ -8,12 +8,13 @@
 namespace nines::gui {
 namespace {
 
-constexpr double kTitleHeight = 20.0;  // in a free layout
-constexpr std::size_t kMaxBubbleMembers = 40;
+constexpr double kTitleHeight = 20.0;  // pixels; applies to the free (hand-placed) layout
+constexpr std::size_t kMaxContourMembers = 40;
 
 }  // namespace
 
-AreaItem::AreaItem(QString name, Labels labels, Kind kind, QColor color, const Theme* theme)
+GroupOrDomainItem::GroupOrDomainItem(QString name, Labels labels, Kind kind, QColor color,
+                                     const Theme* theme)
     : name_(std::move(name)),
       labels_(std::move(labels)),
       kind_(kind),
@@ -23,7 +24,7 @@ AreaItem::AreaItem(QString name, Labels labels, Kind kind, QColor color, const T
   set_mark({});
 }
 
-void AreaItem::set_mark(const Mark& mark) {
+void GroupOrDomainItem::set_mark(const StatusMark& mark) {
   if (mark == mark_ && !toolTip().isEmpty()) return;
   mark_ = mark;
   const QString& detail = mark.tooltip.isEmpty() ? labels_.note : mark.tooltip;
@@ -33,26 +34,27 @@ void AreaItem::set_mark(const Mark& mark) {
   update();
 }
 
-void AreaItem::set_table_box(const QRectF& box, double title_width, std::size_t depth) {
+void GroupOrDomainItem::set_table_layout_geometry(const QRectF& box, double title_width,
+                                                  std::size_t depth) {
   box_ = box;
   title_width_ = title_width;
-  depth_ = depth;
+  nesting_depth_ = depth;
   setZValue((kind_ == Kind::domain ? -100.0 : 1.0) + static_cast<double>(depth));
 }
 
-void AreaItem::surround_members(int margin) {
+void GroupOrDomainItem::use_frame_around_members(int margin) {
   margin_ = margin;
   setZValue(kind_ == Kind::domain ? -margin : 1);
-  for (ComponentItem* const member : members) member->areas.push_back(this);
+  for (ComponentItem* const member : members) member->enclosing_areas.push_back(this);
   update_geometry();
 }
 
-void AreaItem::set_collapse_key(const QString& key, Glyph sign) {
+void GroupOrDomainItem::set_collapse_key(const QString& key, Glyph sign) {
   collapse_key_ = key;
-  collapse_sign_ = sign;
+  collapse_glyph_ = sign;
 }
 
-void AreaItem::update_geometry() {
+void GroupOrDomainItem::update_geometry() {
   prepareGeometryChange();
   box_ = {};
   for (const ComponentItem* member : members) box_ |= member->box().translated(member->pos());
@@ -61,18 +63,19 @@ void AreaItem::update_geometry() {
 }
 
 /// Returns the outline, which is computed on first use and cached.
-const QPainterPath& AreaItem::outline() const {
+const QPainterPath& GroupOrDomainItem::outline() const {
   if (!outline_.isEmpty()) return outline_;
   const double corner_radius = kind_ == Kind::domain ? kCornerRadius : kGroupCornerRadius;
-  const bool is_bubble = kind_ == Kind::group && margin_ > 0 && members.size() <= kMaxBubbleMembers;
-  is_bubble ? void(outline_ = bubble_outline())
-            : outline_.addRoundedRect(box_, corner_radius, corner_radius);
+  const bool uses_contour =
+      kind_ == Kind::group && margin_ > 0 && members.size() <= kMaxContourMembers;
+  uses_contour ? void(outline_ = contour_around_members())
+               : outline_.addRoundedRect(box_, corner_radius, corner_radius);
   return outline_;
 }
 
 /// Returns a frame around each member, joined by bands along a minimum spanning tree (Prim). Unlike
 /// a rectangle, this shape does not enclose other components that lie between the members.
-QPainterPath AreaItem::bubble_outline() const {
+QPainterPath GroupOrDomainItem::contour_around_members() const {
   QPainterPath path;
   path.setFillRule(Qt::WindingFill);  // so that `simplified()` merges the overlapping shapes
   std::vector<const ComponentItem*> connected;
@@ -118,13 +121,13 @@ QPainterPath AreaItem::bubble_outline() const {
   return path.simplified();
 }
 
-QRectF AreaItem::title_box() const {
+QRectF GroupOrDomainItem::title_box() const {
   if (title_width_ > 0) return {box_.topLeft(), QSizeF(title_width_, box_.height())};
   if (margin_ == 0) {
     return {box_.topLeft(), QSizeF(box_.width(), kind_ == Kind::domain ? kColumnHeaderHeight - 4
-                                                                       : kNestedTitleHeight)};
+                                                                       : kNestedGroupTitleHeight)};
   }
-  if (kind_ == Kind::domain || members.size() > kMaxBubbleMembers)
+  if (kind_ == Kind::domain || members.size() > kMaxContourMembers)
     return {box_.topLeft(), QSizeF(box_.width(), kTitleHeight + 4)};
   const ComponentItem* const top_member =
       std::ranges::min(members, {}, [](const auto* m) { return std::pair(m->y(), m->x()); });
@@ -134,7 +137,7 @@ QRectF AreaItem::title_box() const {
 }
 
 /// Returns only the title and border as clickable, so that clicks inside reach the members.
-QPainterPath AreaItem::shape() const {
+QPainterPath GroupOrDomainItem::shape() const {
   QPainterPathStroker stroker;
   stroker.setWidth(8);
   QPainterPath path = stroker.createStroke(outline());
@@ -144,26 +147,26 @@ QPainterPath AreaItem::shape() const {
   return path.united(title_height);
 }
 
-void AreaItem::paint_title(QPainter& painter, const QColor& color) const {
+void GroupOrDomainItem::paint_title(QPainter& painter, const QColor& color) const {
   const double zoom = painter_zoom(painter);
   const bool title_on_left = title_width_ > 0;
   const double indent = kind_ == Kind::group && !title_on_left ? 8.0 : 16.0;
   QRectF box = title_box().adjusted(indent, 0, -8, 0);
-  if (collapse_sign_ != Glyph::none) {
-    paint_glyph(painter, collapse_sign_,
+  if (collapse_glyph_ != Glyph::none) {
+    paint_glyph(painter, collapse_glyph_,
                 {box.left() - 8, box.center().y() - (title_on_left ? 15 : 6), 12, 12}, color);
     box.setLeft(box.left() + 8);
   }
   const int max_pixels = title_on_left ? 26 : kind_ == Kind::domain ? 24 : 16;
-  QFont font = readable_font(title_on_left ? FontSize::large : FontSize::body, FontWeight::bold,
-                             zoom, max_pixels);
+  QFont font = font_readable_at_zoom(title_on_left ? FontSize::large : FontSize::body,
+                                     FontWeight::bold, zoom, max_pixels);
   const auto text_width = [](const QFont& text_font, const QString& label) {
     return QFontMetricsF(text_font).horizontalAdvance(label);
   };
   while (font.pixelSize() > 14 && text_width(font, labels_.title) > box.width())
     font.setPixelSize(font.pixelSize() - 1);
   QFont note_font =
-      readable_font(FontSize::caption, FontWeight::normal, zoom, title_on_left ? 17 : 14);
+      font_readable_at_zoom(FontSize::caption, FontWeight::normal, zoom, title_on_left ? 17 : 14);
   const QString& note =
       kind_ == Kind::domain && !mark_.caption.isEmpty() ? mark_.caption : labels_.note;
   const double note_width =
@@ -171,7 +174,7 @@ void AreaItem::paint_title(QPainter& painter, const QColor& color) const {
   while (note_font.pixelSize() > 12 && text_width(note_font, note) > note_width)
     note_font.setPixelSize(note_font.pixelSize() - 1);
   const bool has_note =
-      zoom >= kMinDetailZoom && !note.isEmpty() && text_width(note_font, note) <= note_width;
+      zoom >= kMinZoomForDetails && !note.isEmpty() && text_width(note_font, note) <= note_width;
   painter.setPen(color);
   painter.setFont(font);
   paint_elided_text(painter,
@@ -184,28 +187,30 @@ void AreaItem::paint_title(QPainter& painter, const QColor& color) const {
                 : paint_elided_text(painter, box.adjusted(0, 0, -8, 0), note, Qt::AlignRight);
 }
 
-void AreaItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
-  const bool is_marked = mark_.style != Mark::Style::normal;
+void GroupOrDomainItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
+  const bool is_marked = mark_.style != StatusMark::Style::normal;
   const bool is_group = kind_ == Kind::group;
-  const MarkColors colors = mark_colors(mark_.style, *theme_);
+  const StatusMarkColors colors = mark_colors(mark_.style, *theme_);
   const QColor color = is_marked ? colors.frame : color_.isValid() ? color_ : theme_->border;
-  QColor fill = is_group ? color : depth_ % 2 == 0 ? theme_->domain_fill : theme_->surface;
+  QColor fill = is_group                  ? color
+                : nesting_depth_ % 2 == 0 ? theme_->failure_domain_fill
+                                          : theme_->panel_background;
   if (is_group) fill.setAlpha(is_marked || color_.isValid() ? 26 : 0);
-  if (!is_group && margin_ > 0) fill.setAlpha(170);  // domains can overlap in a free layout
+  if (!is_group && margin_ > 0) fill.setAlpha(170);  // hand-placed domains may overlap
   const bool has_frame = is_group || is_marked;
   painter->setPen(has_frame ? QPen(color, is_marked ? 2.5 : 1.0) : QPen(Qt::NoPen));
   painter->setBrush(fill);
   painter->drawPath(outline());
   if ((option->state & QStyle::State_Selected) != 0) paint_selection_ring(*painter, box_, *theme_);
-  if (painter_zoom(*painter) < kMinTextZoom) return;
+  if (painter_zoom(*painter) < kMinZoomForText) return;
   const bool uses_accent_color =
-      mark_.style != Mark::Style::low_share && (is_marked || color_.isValid());
+      mark_.style != StatusMark::Style::low_share && (is_marked || color_.isValid());
   paint_title(*painter, uses_accent_color ? color : is_group ? theme_->text : theme_->muted_text);
   if (!is_group || mark_.caption.isEmpty()) return;
   // Show the group's status on its bottom border, clear of the outgoing arrow.
-  const double half_width = pill_size(mark_.caption, painter_zoom(*painter)).width() / 2;
+  const double half_width = badge_size(mark_.caption, painter_zoom(*painter)).width() / 2;
   const double x = title_width_ > 0 ? box_.left() + 12 + half_width : box_.center().x();
-  paint_pill(*painter, {x, box_.bottom() + 2}, mark_.caption, color, theme_->surface);
+  paint_badge(*painter, {x, box_.bottom() + 2}, mark_.caption, color, theme_->panel_background);
 }
 
 }  // namespace nines::gui

@@ -1,4 +1,4 @@
-// `ComponentItem`: the card of one component, or of a stack of similar components.
+// `ComponentItem`: draws one component as a box, or several similar ones collapsed into a stack.
 #include <algorithm>
 #include <cmath>
 
@@ -27,27 +27,27 @@ ComponentItem::ComponentItem(QString name, QString kind, QString icon_name, doub
 }
 
 void ComponentItem::update_tooltip() {
-  const QString& detail = !problem_.isEmpty() ? problem_ : mark_.tooltip;
+  const QString& detail = !diagnostic_text_.isEmpty() ? diagnostic_text_ : mark_.tooltip;
   setToolTip((detail.isEmpty() ? name_ : name_ + ": " + detail).toHtmlEscaped().prepend("<p>"));
-  stack_top_->update();
+  visible_item_of_stack_->update();
 }
 
-void ComponentItem::set_mark(const Mark& mark) {
+void ComponentItem::set_mark(const StatusMark& mark) {
   if (mark == mark_) return;
   mark_ = mark;
   update_tooltip();
 }
 
-void ComponentItem::set_problem(const QString& text) {
-  problem_ = text;
+void ComponentItem::set_diagnostic_text(const QString& text) {
+  diagnostic_text_ = text;
   update_tooltip();
 }
 
-void ComponentItem::set_stack(const QString& name, std::vector<ComponentItem*> items) {
+void ComponentItem::collapse_into_stack(const QString& name, std::vector<ComponentItem*> items) {
   label_ = name;
   stacked_items_ = std::move(items);
   for (ComponentItem* const item : stacked_items_) {
-    item->stack_top_ = this;
+    item->visible_item_of_stack_ = this;
     item->setVisible(item == this);
   }
 }
@@ -58,12 +58,12 @@ QPainterPath ComponentItem::shape() const {
   return path;
 }
 
-/// Returns the mark to paint. A stack shows its worst mark and how many components have it.
-Mark ComponentItem::effective_mark() const {
+/// Returns the status to paint. Collapsed components show their worst status and how many have it.
+StatusMark ComponentItem::worst_mark_in_stack() const {
   const auto item_mark = [](const ComponentItem* item) {
-    return item->problem_.isEmpty() ? item->mark_ : Mark{Mark::Style::warning};
+    return item->diagnostic_text_.isEmpty() ? item->mark_ : StatusMark{StatusMark::Style::warning};
   };
-  Mark worst = item_mark(this);
+  StatusMark worst = item_mark(this);
   if (stacked_items_.size() == 1) return worst;
   for (const ComponentItem* const item : stacked_items_) {
     if (item_mark(item).style > worst.style) worst = item_mark(item);
@@ -71,33 +71,35 @@ Mark ComponentItem::effective_mark() const {
   const auto count = std::ranges::count_if(
       stacked_items_, [&](const auto* item) { return item_mark(item).style == worst.style; });
   const bool is_share =
-      worst.style >= Mark::Style::low_share && worst.style <= Mark::Style::high_share;
+      worst.style >= StatusMark::Style::low_share && worst.style <= StatusMark::Style::high_share;
   if (is_share) return worst;
-  if (worst.style == Mark::Style::normal) return {};
+  if (worst.style == StatusMark::Style::normal) return {};
   if (!worst.caption.isEmpty()) {
     worst.caption = QCoreApplication::translate("Diagram", "%1 of %2 %3")
                         .arg(count)
                         .arg(stacked_items_.size())
                         .arg(worst.caption);
   }
-  if (worst.style == Mark::Style::absent && count < std::ssize(stacked_items_))
-    worst.style = Mark::Style::normal;
+  if (worst.style == StatusMark::Style::absent && count < std::ssize(stacked_items_))
+    worst.style = StatusMark::Style::normal;
   return worst;
 }
 
-void ComponentItem::paint_label(QPainter& painter, const Mark& mark, const QColor& color) const {
+void ComponentItem::paint_label(QPainter& painter, const StatusMark& mark,
+                                const QColor& color) const {
   const double zoom = painter_zoom(painter);
   const QString count_suffix =
       stacked_items_.size() > 1 ? QStringLiteral(" × %1").arg(stacked_items_.size()) : QString();
   const QString name = label_ + count_suffix;
-  QFont font =
-      readable_font(FontSize::body, FontWeight::normal, zoom, mark.caption.isEmpty() ? 32 : 22);
-  QFont caption_font = readable_font(FontSize::caption, FontWeight::normal, zoom, 18);
+  QFont font = font_readable_at_zoom(FontSize::body, FontWeight::normal, zoom,
+                                     mark.caption.isEmpty() ? 32 : 22);
+  QFont caption_font = font_readable_at_zoom(FontSize::caption, FontWeight::normal, zoom, 18);
   const auto text_width = [](const QFont& text_font, const QString& label) {
     return QFontMetricsF(text_font).horizontalAdvance(label);
   };
   const QRectF beside_icon = box().adjusted(44, 0, -4, 0);
-  const bool has_icon = zoom >= kMinDetailZoom && text_width(font, name) <= beside_icon.width() &&
+  const bool has_icon = zoom >= kMinZoomForDetails &&
+                        text_width(font, name) <= beside_icon.width() &&
                         text_width(caption_font, mark.caption) <= beside_icon.width();
   const QRectF text_box = has_icon ? beside_icon : box().adjusted(4, 0, -4, 0);
   const auto shrink_to_fit = [&](QFont& text_font, const QString& label, int min_pixels) {
@@ -106,8 +108,8 @@ void ComponentItem::paint_label(QPainter& painter, const Mark& mark, const QColo
     text_font.setPixelSize(
         std::clamp(static_cast<int>(fitting_pixels), min_pixels, text_font.pixelSize()));
   };
-  shrink_to_fit(font, name, base_font(FontSize::caption).pixelSize());
-  shrink_to_fit(caption_font, mark.caption, base_font(FontSize::caption).pixelSize());
+  shrink_to_fit(font, name, unscaled_font(FontSize::caption).pixelSize());
+  shrink_to_fit(caption_font, mark.caption, unscaled_font(FontSize::caption).pixelSize());
   const Qt::Alignment align = has_icon ? Qt::AlignLeft : Qt::AlignHCenter;
   if (has_icon) {
     const QPixmap icon = icon_pixmap(icon_name_, color, 32);
@@ -125,22 +127,23 @@ void ComponentItem::paint_label(QPainter& painter, const Mark& mark, const QColo
 }
 
 void ComponentItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
-  const Mark mark = effective_mark();
-  const MarkColors colors = mark_colors(mark.style, *theme_);
+  const StatusMark mark = worst_mark_in_stack();
+  const StatusMarkColors colors = mark_colors(mark.style, *theme_);
   const bool is_dashed =
-      mark.style == Mark::Style::absent || mark.style == Mark::Style::out_of_service;
-  QPen frame(mark.style == Mark::Style::down ? colors.frame : theme_->border, 1);
+      mark.style == StatusMark::Style::absent || mark.style == StatusMark::Style::out_of_service;
+  QPen frame(mark.style == StatusMark::Style::down ? colors.frame : theme_->border, 1);
   if (is_dashed) frame.setDashPattern({4, 4});
   painter->setPen(frame);
   painter->setBrush(colors.background);
-  const bool is_zoomed_out = painter_zoom(*painter) < kMinTextZoom;
+  const bool is_zoomed_out = painter_zoom(*painter) < kMinZoomForText;
   for (int layer = stacked_items_.size() > 1 ? 2 : 0; layer >= 0; --layer) {
     const QRectF card = box().translated(4.0 * layer, -4.0 * layer);
     is_zoomed_out ? painter->drawRect(card)
                   : painter->drawRoundedRect(card, kCornerRadius, kCornerRadius);
   }
   if (!is_zoomed_out) paint_label(*painter, mark, colors.text);
-  paint_glyph(*painter, colors.sign, {box().right() - 15, box().top() + 3, 12, 12}, colors.text);
+  paint_glyph(*painter, colors.status_glyph, {box().right() - 15, box().top() + 3, 12, 12},
+              colors.text);
   if ((option->state & QStyle::State_Selected) != 0) paint_selection_ring(*painter, box(), *theme_);
 }
 
@@ -160,8 +163,8 @@ void ComponentItem::hoverMoveEvent(QGraphicsSceneHoverEvent* event) {
 
 QVariant ComponentItem::itemChange(GraphicsItemChange change, const QVariant& value) {
   if (change == ItemPositionHasChanged) {
-    for (EdgeItem* edge : edges) edge->update_geometry();
-    for (AreaItem* area : areas) area->update_geometry();
+    for (EdgeItem* edge : attached_edges) edge->update_geometry();
+    for (GroupOrDomainItem* area : enclosing_areas) area->update_geometry();
   }
   return QGraphicsItem::itemChange(change, value);
 }

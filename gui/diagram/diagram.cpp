@@ -1,4 +1,4 @@
-// `Diagram`: creates the items for a table layout or a free layout.
+// `Diagram`: creates the graphics items, laid out as a table or at the positions in the file.
 #include "gui/diagram/diagram.hpp"
 
 #include <algorithm>
@@ -17,14 +17,15 @@ constexpr int kDomainNestingMargin = 14;
 bool domain_can_fail(const Topology& topology, std::size_t domain) {
   const TopologyComponent& component = topology.components[domain];
   return !component.settings || !component.failure_modes().empty() ||
-         !component.dependencies.empty() || !component.domains.empty() ||
-         std::ranges::any_of(topology.faults, [&](const auto& f) { return f.component == domain; });
+         !component.dependencies.empty() || !component.failure_domains.empty() ||
+         std::ranges::any_of(topology.scripted_faults,
+                             [&](const auto& f) { return f.component == domain; });
 }
 
 }  // namespace
 
 QString describe_redundancy(const TopologyGroup& group) {
-  const auto members = static_cast<int>(group.all_members().size());
+  const auto members = static_cast<int>(group.members_across_shards().size());
   const Policy* const policy = group.policy;
   if (policy == nullptr) return {};
   const std::string& name = policy->schema.name;
@@ -38,12 +39,12 @@ QString describe_redundancy(const TopologyGroup& group) {
     const int active = std::min(members, static_cast<int>(group.settings.number_or("active", 1.0)));
     return Diagram::tr("%1 active, %2 standby").arg(active).arg(members - active);
   }
-  if (policy->is_look_aside || policy->buffers_writes || group.settings.has("votes"))
+  if (policy->is_look_aside_cache || policy->buffers_writes || group.settings.has("votes"))
     return translate_message(name).replace('_', ' ');
-  // A draft topology has no computed `structure`, so prefer the `need` written in the file.
+  // A topology with errors has no computed `structure`, so prefer the `need` written in the file.
   const bool has_explicit_need = name == "active_active" && group.settings.has("need");
-  const QString need = has_explicit_need ? to_qstring(group.settings.at("need").text)
-                                         : QString::number(group.structure.min_healthy);
+  const QString need = has_explicit_need ? to_qstring(group.settings.at("need").source_text)
+                                         : QString::number(group.cut_set_model.min_healthy);
   if (need == "all") return Diagram::tr("all %1 needed").arg(members);
   return Diagram::tr("%1 of %2 needed")
       .arg(need.isEmpty() ? QStringLiteral("1") : need)
@@ -56,16 +57,16 @@ QString component_icon_name(const Topology& topology, std::size_t component) {
   const bool stores_data =
       c.name.starts_with("db") || std::ranges::any_of(topology.groups, [&](const auto& group) {
         return group.policy != nullptr && group.policy->uses_replication_streams &&
-               contains(group.members, EntityRef{false, component});
+               contains(group.members, ComponentOrGroupRef{false, component});
       });
   return stores_data && c.kind->schema.name == "node" ? QStringLiteral("storage")
                                                       : to_qstring(c.kind->schema.name);
 }
 
-Diagram::Diagram(GroupColors group_colors, QObject* parent)
-    : QGraphicsScene(parent), group_colors_(group_colors) {
+Diagram::Diagram(GroupColorMode group_colors, QObject* parent)
+    : QGraphicsScene(parent), group_color_mode_(group_colors) {
   connect(this, &QGraphicsScene::selectionChanged, this, [this] {
-    if (!is_updating_) Q_EMIT selection_changed(selected_names());
+    if (!suppresses_selection_signal_) Q_EMIT selection_changed(selected_names());
   });
 }
 
@@ -97,132 +98,136 @@ void Diagram::set_theme(const Theme& theme) {
 }
 
 void Diagram::rebuild() {
-  is_updating_ = true;
+  suppresses_selection_signal_ = true;
   const QStringList selected = selected_names();
-  components_.clear();
+  component_items_by_name_.clear();
   edges_.clear();
-  areas_.clear();
-  shared_area_by_name_.clear();
-  shared_area_marks_.clear();
+  area_items_.clear();
+  area_name_by_shard_or_domain_.clear();
+  shard_and_domain_marks_by_area_.clear();
   overlays_.clear();
   clear();
   items_by_component_.assign(topology().components.size(), nullptr);
-  table_layout_ =
-      is_table_layout() ? compute_table_layout(topology(), expanded_keys_) : TableLayout{};
+  table_layout_ = is_table_layout()
+                      ? compute_table_layout(topology(), expanded_row_and_column_keys_)
+                      : TableLayout{};
   is_table_layout() ? build_table_layout() : build_free_layout();
   const double margin = is_table_layout() ? 16.0 : 1500.0;
   setSceneRect(content_rect().adjusted(-margin, -margin, margin, margin));
-  set_selected(selected);
-  is_updating_ = false;
+  select_items_by_name(selected);
+  suppresses_selection_signal_ = false;
   if (selected_names() != selected) Q_EMIT selection_changed(selected_names());
   Q_EMIT rebuilt();
 }
 
-ComponentItem* Diagram::add_component(std::size_t component, double width, QPointF position) {
+ComponentItem* Diagram::add_component_item(std::size_t component, double width, QPointF position) {
   const TopologyComponent& c = topology().components[component];
   auto* item = new ComponentItem(to_qstring(c.name),
                                  c.kind == nullptr ? QString() : to_qstring(c.kind->schema.name),
                                  component_icon_name(topology(), component), width, theme_);
   item->setPos(position);
   addItem(item);
-  return items_by_component_[component] = components_[item->name()] = item;
+  return items_by_component_[component] = component_items_by_name_[item->name()] = item;
 }
 
-void Diagram::add_edge(EdgeItem* edge, const Connection& connection) {
-  if (connection.kind == Connection::Kind::replication &&
-      contains(content_.unreachable_replicas, connection.to))
-    edge->set_broken(tr("no write gets through: nothing joins the two"));
+void Diagram::add_edge(EdgeItem* edge, const DiagramConnection& connection) {
+  if (connection.kind == DiagramConnection::Kind::replication &&
+      contains(content_.unreachable_replicas, connection.to_component))
+    edge->set_unreachable(tr("no write gets through: nothing joins the two"));
   addItem(edge);
   edges_.emplace(edge->name(), edge);
 }
 
-AreaItem* Diagram::add_group(std::size_t g) {
+GroupOrDomainItem* Diagram::add_group_area(std::size_t g) {
   const TopologyGroup& group = topology().groups[g];
   const QString name = to_qstring(group.declared_name());
-  const QColor color = group_colors_ == GroupColors::distinct
+  const QColor color = group_color_mode_ == GroupColorMode::distinct
                            ? theme_->group_color(color_index_by_group_[name])
                            : QColor();
-  auto* area =
-      new AreaItem(name, {name, describe_redundancy(group)}, AreaItem::Kind::group, color, theme_);
+  auto* area = new GroupOrDomainItem(name, {name, describe_redundancy(group)},
+                                     GroupOrDomainItem::Kind::group, color, theme_);
   std::set<std::size_t> visited;
-  for (const EntityRef member : group.all_members()) {
+  for (const ComponentOrGroupRef member : group.members_across_shards()) {
     for (const std::size_t c : topology().leaf_components(member)) {
       if (items_by_component_[c] != nullptr && visited.insert(c).second)
         area->members.push_back(items_by_component_[c]);
     }
   }
   for (std::size_t shard = 0; group.shard && shard < group.shard->shard_count; ++shard)
-    shared_area_by_name_[to_qstring(topology().groups[g + shard].name)] = name;
-  return areas_[name] = area;
+    area_name_by_shard_or_domain_[to_qstring(topology().groups[g + shard].name)] = name;
+  return area_items_[name] = area;
 }
 
-AreaItem* Diagram::add_domain(std::size_t domain, const QString& title,
-                              const std::vector<std::size_t>& members) {
+GroupOrDomainItem* Diagram::add_domain_area(std::size_t domain, const QString& title,
+                                            const std::vector<std::size_t>& members) {
   const QString note = domain_can_fail(topology(), domain) ? QString() : tr("never fails");
-  auto* area = new AreaItem(to_qstring(topology().components[domain].name), {title, note},
-                            AreaItem::Kind::domain, {}, theme_);
+  auto* area = new GroupOrDomainItem(to_qstring(topology().components[domain].name), {title, note},
+                                     GroupOrDomainItem::Kind::domain, {}, theme_);
   for (const std::size_t c : members) {
     if (items_by_component_[c] != nullptr) area->members.push_back(items_by_component_[c]);
   }
-  return areas_[area->name()] = area;
+  return area_items_[area->name()] = area;
 }
 
 void Diagram::build_table_layout() {
-  for (const TableLayout::Card& card : table_layout_.cards) {
+  for (const TableLayout::ComponentCard& card : table_layout_.cards) {
     std::vector<ComponentItem*> items;
     for (const std::size_t c : card.components)
-      items.push_back(add_component(c, card.box.width, to_qrect(card.box).center()));
-    if (items.size() > 1) items.front()->set_stack(to_qstring(card.name), items);
+      items.push_back(add_component_item(c, card.box.width, to_qrect(card.box).center()));
+    if (items.size() > 1) items.front()->collapse_into_stack(to_qstring(card.name), items);
   }
   auto members = topology().members_by_domain();
   for (const TableLayout::Column& column : table_layout_.columns) {
     const bool is_collapsed = column.domains.size() > 1;
     const QString count_suffix =
         is_collapsed ? QStringLiteral(" × %1").arg(column.domains.size()) : QString();
-    AreaItem* const area =
-        add_domain(column.domains.front(), to_qstring(column.name) + count_suffix,
-                   members[column.domains.front()]);
-    area->set_table_box(to_qrect(column.box), 0.0, column.depth);
-    if (!column.collapse_key.empty())
+    GroupOrDomainItem* const area =
+        add_domain_area(column.domains.front(), to_qstring(column.name) + count_suffix,
+                        members[column.domains.front()]);
+    area->set_table_layout_geometry(to_qrect(column.box), 0.0, column.nesting_depth);
+    if (!column.collapse_key.empty()) {
       area->set_collapse_key(to_qstring(column.collapse_key),
                              is_collapsed ? Glyph::chevron_right : Glyph::chevron_down);
+    }
     for (const std::size_t d : column.domains)
-      shared_area_by_name_[to_qstring(topology().components[d].name)] = area->name();
+      area_name_by_shard_or_domain_[to_qstring(topology().components[d].name)] = area->name();
     addItem(area);
   }
   for (const TableLayout::Row& row : table_layout_.rows) {
     if (!row.group) continue;
-    AreaItem* const area = add_group(*row.group);
-    area->set_table_box(to_qrect(row.box), table_layout_.title_width, 0);
-    if (row.is_collapsible)
-      area->set_collapse_key(to_qstring(row.key), expanded_keys_.contains(row.key)
-                                                      ? Glyph::chevron_down
-                                                      : Glyph::chevron_right);
+    GroupOrDomainItem* const area = add_group_area(*row.group);
+    area->set_table_layout_geometry(to_qrect(row.box), table_layout_.row_title_width, 0);
+    if (row.is_collapsible) {
+      area->set_collapse_key(to_qstring(row.collapse_key),
+                             expanded_row_and_column_keys_.contains(row.collapse_key)
+                                 ? Glyph::chevron_down
+                                 : Glyph::chevron_right);
+    }
     addItem(area);
     if (!row.components.empty()) continue;
     QStringList names;
     for (const ComponentItem* const member : first_n(area->members, 6)) names << member->name();
     const QString label =
         tr("on %1").arg(names.join(", ") + (area->members.size() > 6 ? ", …" : ""));
-    const QRectF box = area->box().adjusted(table_layout_.title_width, 0, -kSpacing, 0);
-    addItem(new OverlayItem(box, [this, box, label](QPainter& painter) {
-      painter.setFont(base_font(FontSize::body));
+    const QRectF box = area->box().adjusted(table_layout_.row_title_width, 0, -kSpacing, 0);
+    addItem(new CallbackPaintedItem(box, [this, box, label](QPainter& painter) {
+      painter.setFont(unscaled_font(FontSize::body));
       painter.setPen(theme_->muted_text);
-      if (painter_zoom(painter) >= kMinDetailZoom) paint_elided_text(painter, box, label);
+      if (painter_zoom(painter) >= kMinZoomForDetails) paint_elided_text(painter, box, label);
     }));
   }
-  for (const TableLayout::NestedGroup& nested : table_layout_.nested_groups) {
-    AreaItem* const area = add_group(nested.group);
-    area->set_table_box(to_qrect(nested.box), 0.0, 1);
+  for (const TableLayout::NestedGroupFrame& nested : table_layout_.nested_groups) {
+    GroupOrDomainItem* const area = add_group_area(nested.group);
+    area->set_table_layout_geometry(to_qrect(nested.box), 0.0, 1);
     addItem(area);
   }
   for (const TableLayout::Edge& table_edge : table_layout_.edges) {
     auto* edge = new EdgeItem(to_qstring(table_edge.connection.name), table_edge.connection.kind,
                               table_edge.route, theme_);
-    if (table_edge.is_implied) edge->set_implied();
+    if (table_edge.is_hidden) edge->hide_as_duplicate();
     add_edge(edge, table_edge.connection);
   }
-  for (const Polyline& route : table_layout_.flow_arrows)
+  for (const Polyline& route : table_layout_.request_arrows)
     addItem(new EdgeItem({}, EdgeItem::Kind::request, route, theme_));
 }
 
@@ -230,25 +235,27 @@ void Diagram::build_free_layout() {
   for (std::size_t c = 0; c < topology().components.size(); ++c) {
     const auto at = content_.positions.find(topology().components[c].name);
     if (at != content_.positions.end())
-      add_component(c, kMinCardWidth, {at->second.x, at->second.y});
+      add_component_item(c, kMinCardWidth, {at->second.x, at->second.y});
   }
-  std::vector<Connection> connections = list_connections(topology());
+  std::vector<DiagramConnection> connections = list_connections(topology());
   // A topology without links shows the request paths of its services instead.
   if (!topology().has_links()) append(connections, list_request_connections(topology()));
-  for (const Connection& c : connections) {
-    if (items_by_component_[c.from] == nullptr || items_by_component_[c.to] == nullptr) continue;
-    add_edge(new EdgeItem(to_qstring(c.name), c.kind, items_by_component_[c.from],
-                          items_by_component_[c.to], theme_),
+  for (const DiagramConnection& c : connections) {
+    if (items_by_component_[c.from_component] == nullptr ||
+        items_by_component_[c.to_component] == nullptr)
+      continue;
+    add_edge(new EdgeItem(to_qstring(c.name), c.kind, items_by_component_[c.from_component],
+                          items_by_component_[c.to_component], theme_),
              c);
   }
-  const auto add_around_members = [&](AreaItem* area, int margin) {
+  const auto add_around_members = [&](GroupOrDomainItem* area, int margin) {
     if (area->members.empty()) {
-      areas_.erase(area->name());
+      area_items_.erase(area->name());
       delete area;
       return;
     }
     addItem(area);
-    area->surround_members(margin);
+    area->use_frame_around_members(margin);
   };
   // A domain that contains other domains gets a wider margin, so that the frames nest.
   for (const auto& [domain, members] : topology().members_by_domain()) {
@@ -256,40 +263,41 @@ void Diagram::build_free_layout() {
       return topology().components[c].has_network_role(NetworkRole::domain);
     });
     add_around_members(
-        add_domain(domain, to_qstring(topology().components[domain].short_name()), members),
+        add_domain_area(domain, to_qstring(topology().components[domain].declared_name()), members),
         kDomainMargin + kDomainNestingMargin * std::min(static_cast<int>(depth), 3));
   }
   for (std::size_t g = 0; g < topology().groups.size(); ++g) {
     const TopologyGroup& group = topology().groups[g];
     if (group.shard && group.shard->index > 0) continue;
-    const bool has_nested_groups = std::ranges::any_of(group.members, &EntityRef::is_group);
-    add_around_members(add_group(g), kGroupMargin + (has_nested_groups ? 8 : 0));
+    const bool has_nested_groups =
+        std::ranges::any_of(group.members, &ComponentOrGroupRef::is_group);
+    add_around_members(add_group_area(g), kGroupMargin + (has_nested_groups ? 8 : 0));
   }
 }
 
 void Diagram::toggle_expanded(const QString& key) {
   const std::string utf8_key = to_utf8(key);
-  if (expanded_keys_.erase(utf8_key) == 0) {
+  if (expanded_row_and_column_keys_.erase(utf8_key) == 0) {
     const bool is_row_key = !utf8_key.ends_with('*');
-    std::erase_if(expanded_keys_,
+    std::erase_if(expanded_row_and_column_keys_,
                   [&](const std::string& other) { return is_row_key && !other.ends_with('*'); });
-    expanded_keys_.insert(utf8_key);
+    expanded_row_and_column_keys_.insert(utf8_key);
   }
   rebuild();
 }
 
-void Diagram::reveal(const QString& name) {
-  const ComponentItem* const item = component(name);
-  if (item == nullptr || item->stack_top()->stacked_items().size() == 1) return;
+void Diagram::expand_stack_containing(const QString& name) {
+  const ComponentItem* const item = find_component_item(name);
+  if (item == nullptr || item->visible_item_of_stack()->stacked_items().size() == 1) return;
   const auto at = std::ranges::find(items_by_component_, item);
   const std::size_t card =
       table_layout_.card_by_component[static_cast<std::size_t>(at - items_by_component_.begin())]
           .value_or(0);
-  toggle_expanded(to_qstring(table_layout_.rows[table_layout_.cards[card].row].key));
+  toggle_expanded(to_qstring(table_layout_.rows[table_layout_.cards[card].row].collapse_key));
 }
 
 void Diagram::drawBackground(QPainter* painter, const QRectF& rect) {
-  painter->fillRect(rect, theme_->surface);
+  painter->fillRect(rect, theme_->panel_background);
 }
 
 }  // namespace nines::gui

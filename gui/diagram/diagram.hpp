@@ -17,8 +17,9 @@ namespace nines::gui {
 class Diagram : public QGraphicsScene {
   Q_OBJECT
  public:
-  enum class GroupColors : unsigned char { distinct, neutral };
-  explicit Diagram(GroupColors group_colors = GroupColors::distinct, QObject* parent = nullptr);
+  enum class GroupColorMode : unsigned char { distinct, neutral };
+  explicit Diagram(GroupColorMode group_colors = GroupColorMode::distinct,
+                   QObject* parent = nullptr);
   ~Diagram() override;
 
   void set_content(DiagramContent content);
@@ -26,19 +27,21 @@ class Diagram : public QGraphicsScene {
   const Theme& theme() const { return *theme_; }
   const Topology& topology() const { return *content_.topology; }
   bool is_table_layout() const { return content_.positions.empty(); }
-  /// Returns the table layout, which is empty in a free layout.
+  /// Returns the automatic layout in rows and columns; empty if the file gives positions.
   const TableLayout& table_layout() const { return table_layout_; }
 
-  ComponentItem* component(const QString& name) const;
-  const std::map<QString, ComponentItem*>& components() const { return components_; }
+  ComponentItem* find_component_item(const QString& name) const;
+  const std::map<QString, ComponentItem*>& component_items() const {
+    return component_items_by_name_;
+  }
   const std::multimap<QString, EdgeItem*>& edges() const { return edges_; }
-  const std::map<QString, AreaItem*>& areas() const { return areas_; }
+  const std::map<QString, GroupOrDomainItem*>& area_items() const { return area_items_; }
 
   /// Expands or collapses a row or column. Expanding a row collapses the other rows.
   void toggle_expanded(const QString& key);
-  /// Expands the stack that hides the component `name`, if any.
-  void reveal(const QString& name);
-  void collapse_all() { expanded_keys_.clear(); }
+  /// If the component `name` is drawn collapsed with similar ones, expands them.
+  void expand_stack_containing(const QString& name);
+  void collapse_all() { expanded_row_and_column_keys_.clear(); }
 
   /// Returns the names of the selected components, edges, groups and domains ("domain:rack-a").
   QStringList selected_names() const;
@@ -46,14 +49,14 @@ class Diagram : public QGraphicsScene {
   std::vector<ComponentItem*> selected_components() const;
 
   /// Shows a state or downtime share on the element `name`, until the next rebuild.
-  void set_mark(const QString& name, const Mark& mark);
-  void set_traffic(const QString& link, double share, const QString& text);
+  void set_status_mark(const QString& name, const StatusMark& mark);
+  void set_link_traffic(const QString& link, double share, const QString& text);
   /// Labels each link that can fail with its name and its first domain.
   void label_links();
   /// Shows a large `value` and its `label` to the right of a table row.
-  void add_row_note(std::size_t row, const QString& value, const QString& label);
-  /// Draws a thick labelled line between two components.
-  void add_connector(const QString& from, const QString& to, const QString& label);
+  void add_table_row_annotation(std::size_t row, const QString& value, const QString& label);
+  /// Draws a thick labelled line between two components, until `clear_marks`.
+  void add_labelled_line(const QString& from, const QString& to, const QString& label);
   void clear_marks();
   QRectF content_rect() const;
   /// Paints the diagram centred in `box`, scaled to fit but by no more than `max_scale`.
@@ -61,7 +64,7 @@ class Diagram : public QGraphicsScene {
 
  Q_SIGNALS:
   void selection_changed(const QStringList& names);
-  /// Emitted after all items were recreated. Marks are lost and must be set again.
+  /// Emitted after all items were recreated. Status marks are lost and must be set again.
   void rebuilt();
 
  protected:
@@ -69,30 +72,30 @@ class Diagram : public QGraphicsScene {
   void rebuild();
 
  private:
-  ComponentItem* add_component(std::size_t component, double width, QPointF position);
-  void add_edge(EdgeItem* edge, const Connection& connection);
-  AreaItem* add_group(std::size_t group);
-  AreaItem* add_domain(std::size_t domain, const QString& title,
-                       const std::vector<std::size_t>& members);
+  ComponentItem* add_component_item(std::size_t component, double width, QPointF position);
+  void add_edge(EdgeItem* edge, const DiagramConnection& connection);
+  GroupOrDomainItem* add_group_area(std::size_t group);
+  GroupOrDomainItem* add_domain_area(std::size_t domain, const QString& title,
+                                     const std::vector<std::size_t>& members);
   void build_table_layout();
   void build_free_layout();
-  void set_selected(const QStringList& names);
-  void add_overlay(OverlayItem* item, double z);
+  void select_items_by_name(const QStringList& names);
+  void add_overlay(CallbackPaintedItem* item, double z);
 
-  GroupColors group_colors_;
+  GroupColorMode group_color_mode_;
   const Theme* theme_ = &light_theme();
   DiagramContent content_;
   TableLayout table_layout_;
-  std::set<std::string> expanded_keys_;
+  std::set<std::string> expanded_row_and_column_keys_;
   std::map<QString, std::size_t> color_index_by_group_;  ///< stable while the group exists
   std::vector<ComponentItem*> items_by_component_;
-  std::map<QString, ComponentItem*> components_;
+  std::map<QString, ComponentItem*> component_items_by_name_;
   std::multimap<QString, EdgeItem*> edges_;
-  std::map<QString, AreaItem*> areas_;
-  std::map<QString, QString> shared_area_by_name_;  ///< shard or collapsed domain -> its area
-  std::map<QString, std::map<QString, Mark>> shared_area_marks_;  ///< marks by area, then by name
-  std::vector<OverlayItem*> overlays_;
-  bool is_updating_ = false;
+  std::map<QString, GroupOrDomainItem*> area_items_;
+  std::map<QString, QString> area_name_by_shard_or_domain_;  ///< many-to-one
+  std::map<QString, std::map<QString, StatusMark>> shard_and_domain_marks_by_area_;
+  std::vector<CallbackPaintedItem*> overlays_;
+  bool suppresses_selection_signal_ = false;
 };
 
 /// Returns a short text such as "2 of 4 needed" or "1 active, 1 standby".

@@ -30,7 +30,7 @@ DiagramView::DiagramView(Diagram& diagram, QWidget* parent)
         diagram_.is_table_layout() ? Qt::ScrollBarAsNeeded : Qt::ScrollBarAlwaysOff;
     setHorizontalScrollBarPolicy(scroll_bar_policy);
     setVerticalScrollBarPolicy(scroll_bar_policy);
-    if (auto_fit_ && diagram_.is_table_layout()) fit();
+    if (auto_fit_ && diagram_.is_table_layout()) zoom_to_fit_legibly();
   });
 }
 
@@ -49,19 +49,19 @@ void DiagramView::fit_with_min_zoom(double min_zoom) {
   Q_EMIT zoom_changed();
 }
 
-void DiagramView::fit() {
+void DiagramView::zoom_to_fit_legibly() {
   auto_fit_ = true;
   fit_with_min_zoom(diagram_.is_table_layout() ? kMinTableFitZoom : kMinZoom);
 }
 
-void DiagramView::fit_all() {
+void DiagramView::zoom_to_whole_diagram() {
   fit_with_min_zoom(kMinZoom);
   auto_fit_ = !diagram_.is_table_layout() || zoom() >= kMinTableFitZoom;
 }
 
 void DiagramView::resizeEvent(QResizeEvent* event) {
   QGraphicsView::resizeEvent(event);
-  refit();
+  refit_if_auto_fit();
 }
 
 void DiagramView::zoom_by(double factor) {
@@ -71,7 +71,7 @@ void DiagramView::zoom_by(double factor) {
   Q_EMIT zoom_changed();
 }
 
-/// The wheel zooms, but scrolls a fitted table that is taller than the view unless Ctrl is held.
+/// The wheel zooms. Without Ctrl, it scrolls an auto-fitted table layout taller than the view.
 void DiagramView::wheelEvent(QWheelEvent* event) {
   const bool should_scroll = auto_fit_ && diagram_.is_table_layout() &&
                              verticalScrollBar()->maximum() > verticalScrollBar()->minimum() &&
@@ -94,7 +94,7 @@ bool DiagramView::starts_pan(const QMouseEvent& event) {
 }
 
 bool DiagramView::toggle_expanded_at(QPoint position) {
-  const auto* const area = qgraphicsitem_cast<AreaItem*>(itemAt(position));
+  const auto* const area = qgraphicsitem_cast<GroupOrDomainItem*>(itemAt(position));
   if (area == nullptr || area->collapse_key().isEmpty() ||
       !area->title_box().contains(mapToScene(position)))
     return false;
@@ -124,10 +124,10 @@ void DiagramView::mouseReleaseEvent(QMouseEvent* event) {
     toggle_expanded_at(event->pos());
 }
 
-/// A double click expands a stack. This is the only way to do so in a row without a title.
+/// A double click expands collapsed components; a row without a title cannot be expanded otherwise.
 void DiagramView::mouseDoubleClickEvent(QMouseEvent* event) {
   const auto* const item = qgraphicsitem_cast<ComponentItem*>(itemAt(event->pos()));
-  if (item != nullptr) diagram_.reveal(QString(item->name()));
+  if (item != nullptr) diagram_.expand_stack_containing(QString(item->name()));
 }
 
 }  // namespace nines::gui

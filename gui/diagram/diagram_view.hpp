@@ -1,4 +1,4 @@
-// A view of a `Diagram` that can fit, zoom and pan, and expand stacks on a click.
+// A view of a `Diagram` that can fit, zoom and pan, and expand collapsed rows on a click.
 #pragma once
 
 #include <QGraphicsView>
@@ -12,15 +12,15 @@ class DiagramView : public QGraphicsView {
  public:
   explicit DiagramView(Diagram& diagram, QWidget* parent = nullptr);
 
-  /// Zooms to fit, but keeps a table readable and scrolls it instead. The view then keeps fitting
-  /// automatically until the user zooms or pans.
-  void fit();
-  /// Calls `fit()` unless the user has zoomed or panned.
-  void refit() {
-    if (auto_fit_) fit();
+  /// Zooms to fit the diagram, but scrolls a table layout rather than make it unreadable. The view
+  /// then refits automatically until the user zooms or pans.
+  void zoom_to_fit_legibly();
+  /// Calls `zoom_to_fit_legibly()` unless the user has zoomed or panned.
+  void refit_if_auto_fit() {
+    if (auto_fit_) zoom_to_fit_legibly();
   }
   /// Zooms to show the whole diagram, even if its text becomes unreadable.
-  void fit_all();
+  void zoom_to_whole_diagram();
   void zoom_by(double factor);
   double zoom() const { return transform().m11(); }
   void select_and_show(const QString& name);

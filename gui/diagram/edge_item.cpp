@@ -68,8 +68,8 @@ EdgeItem::EdgeItem(QString name, Kind kind, ComponentItem* from, ComponentItem* 
     : EdgeItem(std::move(name), kind, {}, theme) {
   from_ = from;
   to_ = to;
-  from_->edges.push_back(this);
-  to_->edges.push_back(this);
+  from_->attached_edges.push_back(this);
+  to_->attached_edges.push_back(this);
   update_geometry();
 }
 
@@ -79,14 +79,14 @@ void EdgeItem::set_route(QPolygonF route) {
   bounds_ = route_.isEmpty() ? QRectF() : route_.boundingRect().adjusted(-56, -24, 56, 24);
 }
 
-void EdgeItem::set_implied() { is_implied_ = true; }
+void EdgeItem::hide_as_duplicate() { is_hidden_as_duplicate_ = true; }
 
 bool EdgeItem::is_drawn() const {
-  return route_.size() > 1 &&
-         (!is_implied_ || is_broken_ || isSelected() || mark_.style != Mark::Style::normal);
+  return route_.size() > 1 && (!is_hidden_as_duplicate_ || is_unreachable_ || isSelected() ||
+                               mark_.style != StatusMark::Style::normal);
 }
 
-void EdgeItem::set_mark(const Mark& mark) {
+void EdgeItem::set_mark(const StatusMark& mark) {
   if (mark == mark_) return;
   const bool was_drawn = is_drawn();
   mark_ = mark;
@@ -94,20 +94,20 @@ void EdgeItem::set_mark(const Mark& mark) {
   if (was_drawn || is_drawn()) update();
 }
 
-void EdgeItem::set_traffic(double share, const QString& text) {
-  if (share == traffic_share_ && text == traffic_text_) return;
-  traffic_share_ = share;
+void EdgeItem::set_relative_traffic(double share, const QString& text) {
+  if (share == relative_traffic_ && text == traffic_text_) return;
+  relative_traffic_ = share;
   traffic_text_ = text;
   setToolTip(text.isEmpty() ? name_ : name_ + "\n" + text);
   if (is_drawn()) update();
 }
 
-void EdgeItem::set_broken(const QString& reason) {
-  is_broken_ = true;
+void EdgeItem::set_unreachable(const QString& reason) {
+  is_unreachable_ = true;
   setToolTip(name_ + "\n" + reason);
 }
 
-/// Routes the edge straight from the border of one card to the border of the other.
+/// Routes the edge straight from the border of one component's box to the border of the other.
 void EdgeItem::update_geometry() {
   const auto border_point = [](QPointF from, QPointF to) {
     const QPointF direction = to - from;
@@ -120,7 +120,7 @@ void EdgeItem::update_geometry() {
   QPointF a = border_point(from_->pos(), to_->pos());
   QPointF b = border_point(to_->pos(), from_->pos());
   if (kind_ == Kind::replication && a != b) {
-    // Offset a stream so that it does not cover a link. Overlapping cards give a == b: no normal.
+    // Shift the arrow sideways, off the network link. Overlapping boxes (a == b) give no direction.
     const QLineF line(a, b);
     const QLineF normal = line.normalVector().unitVector();
     const QPointF offset(normal.dx() * 10, normal.dy() * 10);
@@ -148,47 +148,50 @@ QLineF EdgeItem::longest_segment() const {
   return longest;
 }
 
-/// Paints a sign on an impaired edge, and the caption if the longest segment has space for it.
+/// Paints a status glyph on an impaired edge, and the caption if it fits on the longest segment.
 void EdgeItem::paint_caption(QPainter& painter, const QColor& color) const {
   const QLineF segment = longest_segment();
-  const Glyph sign = is_broken_ ? Glyph::cross : mark_colors(mark_.style, *theme_).sign;
+  const Glyph sign =
+      is_unreachable_ ? Glyph::cross : mark_colors(mark_.style, *theme_).status_glyph;
   const QString& label = !mark_.caption.isEmpty() ? mark_.caption : traffic_text_;
   if (sign != Glyph::none) {
     painter.setPen(Qt::NoPen);
     painter.setBrush(color);
     painter.drawEllipse(segment.center(), 9, 9);
-    paint_glyph(painter, sign, {segment.center() - QPointF(6, 6), QSizeF(12, 12)}, theme_->surface);
+    paint_glyph(painter, sign, {segment.center() - QPointF(6, 6), QSizeF(12, 12)},
+                theme_->panel_background);
   }
-  painter.setFont(base_font(FontSize::caption));
+  painter.setFont(unscaled_font(FontSize::caption));
   QRectF box(0, 0, QFontMetricsF(painter.font()).horizontalAdvance(label) + 4, 16);
   const bool is_horizontal = std::abs(segment.dy()) < 8;
-  const bool is_link_name = traffic_share_ == 0 && mark_.caption.isEmpty();
+  const bool is_link_name = relative_traffic_ == 0 && mark_.caption.isEmpty();
   const bool fits = is_horizontal ? segment.length() >= box.width()
                                   : std::abs(segment.dy()) > (is_link_name ? 24 : 60);
-  if (label.isEmpty() || !fits || painter_zoom(painter) < kMinDetailZoom ||
+  if (label.isEmpty() || !fits || painter_zoom(painter) < kMinZoomForDetails ||
       (sign != Glyph::none && !is_horizontal))
     return;
   const double offset = !is_horizontal ? 0.0 : sign == Glyph::none ? 11.0 : 17.0;
-  // Put a stream's caption above the line and a link's below, as the two may run side by side.
+  // Caption a replication stream above the line and a link below, as they may run side by side.
   box.moveCenter(segment.center() + QPointF(0, kind_ == Kind::replication ? -offset : offset));
-  if (!is_horizontal) painter.fillRect(box, theme_->surface);
-  painter.setPen(mark_.style == Mark::Style::normal ? theme_->text : color);
+  if (!is_horizontal) painter.fillRect(box, theme_->panel_background);
+  painter.setPen(mark_.style == StatusMark::Style::normal ? theme_->text : color);
   paint_elided_text(painter, box, label, Qt::AlignHCenter);
 }
 
 void EdgeItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
   if (!is_drawn()) return;
   const bool is_flow_arrow = kind_ == Kind::request && from_ == nullptr;
-  const bool is_marked = mark_.style != Mark::Style::normal;
-  const QColor color = isSelected() ? theme_->accent
-                       : is_broken_ ? theme_->bad
-                                    : mark_colors(mark_.style, *theme_).frame;
+  const bool is_marked = mark_.style != StatusMark::Style::normal;
+  const QColor color = isSelected()      ? theme_->accent
+                       : is_unreachable_ ? theme_->bad
+                                         : mark_colors(mark_.style, *theme_).frame;
   const double width = isSelected()    ? 4.0
                        : is_marked     ? 3.0
                        : is_flow_arrow ? 2.0
-                                       : 1.25 + 3.0 * traffic_share_;
+                                       : 1.25 + 3.0 * relative_traffic_;
   QPen pen(color, width, Qt::SolidLine, Qt::FlatCap);
-  if (kind_ == Kind::replication || mark_.style == Mark::Style::down) pen.setDashPattern({4, 3});
+  if (kind_ == Kind::replication || mark_.style == StatusMark::Style::down)
+    pen.setDashPattern({4, 3});
   if (kind_ == Kind::dependency) pen.setStyle(Qt::DotLine);
   painter->setPen(pen);
   QLineF last_segment(route_[route_.size() - 2], route_.back());
@@ -199,7 +202,7 @@ void EdgeItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, 
     if (has_arrowhead && i + 1 == route_.size()) segment.setLength(segment.length() - 6);
     draw_clipped_line(painter, segment, option->exposedRect);
   }
-  if (painter_zoom(*painter) < kMinTextZoom) return;
+  if (painter_zoom(*painter) < kMinZoomForText) return;
   if (has_arrowhead) paint_arrowhead(*painter, last_segment, color);
   paint_caption(*painter, color);
 }

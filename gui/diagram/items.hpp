@@ -12,9 +12,9 @@
 
 namespace nines::gui {
 
-/// A state or downtime share shown on an item. A sign or caption backs up its colour.
-struct Mark {
-  /// In ascending order of severity: a stack shows the highest style among its components.
+/// A status or share of downtime shown on a diagram item: a colour, plus a glyph or caption.
+struct StatusMark {
+  /// In ascending order of severity: components collapsed into one box show their highest style.
   enum class Style : unsigned char {
     normal,
     absent,     ///< the component does not currently exist, e.g. it is scaled in
@@ -29,36 +29,36 @@ struct Mark {
   Style style = Style::normal;
   QString caption = {};
   QString tooltip = {};
-  bool operator==(const Mark&) const = default;
+  bool operator==(const StatusMark&) const = default;
 };
-/// Returns the style for a level of downtime share, an index (0 to 3) into `Theme::shares`.
-Mark::Style style_for_share_level(std::size_t level);
+/// Returns the heat-map style for `level`, an index (0 to 3) into `Theme::heat_scale`.
+StatusMark::Style style_for_heat_level(std::size_t level);
 
-struct MarkColors {
+struct StatusMarkColors {
   QColor background;
   QColor text;
   QColor frame;
-  Glyph sign = Glyph::none;
+  Glyph status_glyph = Glyph::none;
 };
-MarkColors mark_colors(Mark::Style style, const Theme& theme);
+StatusMarkColors mark_colors(StatusMark::Style style, const Theme& theme);
 
 /// Below this zoom, icons, notes and edge captions are hidden, and only names remain.
-inline constexpr double kMinDetailZoom = 0.7;
-inline constexpr double kMinTextZoom = 0.3;
+inline constexpr double kMinZoomForDetails = 0.7;
+inline constexpr double kMinZoomForText = 0.3;
 double painter_zoom(const QPainter& painter);
-/// Returns a font enlarged to stay as legible as a note at `zoom`, up to `max_pixels` scene pixels.
-QFont readable_font(FontSize size, FontWeight weight, double zoom, int max_pixels);
+/// Returns a font enlarged so that at `zoom` it is at least caption size, up to `max_pixels`.
+QFont font_readable_at_zoom(FontSize size, FontWeight weight, double zoom, int max_pixels);
 /// Paints `label` on a filled shape with round ends.
-void paint_pill(QPainter& painter, QPointF centre, const QString& label, const QColor& background,
-                const QColor& text_color);
-QSizeF pill_size(const QString& label, double zoom);
+void paint_badge(QPainter& painter, QPointF centre, const QString& label, const QColor& background,
+                 const QColor& text_color);
+QSizeF badge_size(const QString& label, double zoom);
 void paint_selection_ring(QPainter& painter, const QRectF& box, const Theme& theme);
 void paint_elided_text(QPainter& painter, const QRectF& box, const QString& label,
                        Qt::Alignment align = Qt::AlignLeft);
 inline QRectF to_qrect(const Box& box) { return {box.x, box.y, box.width, box.height}; }
 
 class EdgeItem;
-class AreaItem;
+class GroupOrDomainItem;
 
 class ComponentItem final : public QGraphicsItem {
  public:
@@ -68,22 +68,22 @@ class ComponentItem final : public QGraphicsItem {
   int type() const override { return Type; }
   const QString& name() const { return name_; }
   const QString& kind() const { return kind_; }
-  void set_mark(const Mark& mark);
-  const Mark& mark() const { return mark_; }
-  void set_problem(const QString& text);
-  /// Draws this item as a stack of `items`, which include it, and hides the others.
-  void set_stack(const QString& name, std::vector<ComponentItem*> items);
-  /// Returns the items of the stack that this item tops, or only this item.
+  void set_mark(const StatusMark& mark);
+  const StatusMark& mark() const { return mark_; }
+  void set_diagnostic_text(const QString& text);
+  /// Draws this item as a pile of boxes that stands for `items` (itself included); hides the rest.
+  void collapse_into_stack(const QString& name, std::vector<ComponentItem*> items);
+  /// Returns the items collapsed into this one, itself included.
   const std::vector<ComponentItem*>& stacked_items() const { return stacked_items_; }
-  /// Returns the visible item of this item's stack, or this item if it is not stacked.
-  ComponentItem* stack_top() const { return stack_top_; }
+  /// Returns the visible item into which this one is collapsed, or this item if it is not.
+  ComponentItem* visible_item_of_stack() const { return visible_item_of_stack_; }
   QRectF box() const { return {-width_ / 2, -kCardHeight / 2, width_, kCardHeight}; }
-  /// Returns true near the edge of the card, where a drag starts a link.
+  /// Returns true near the edge of the component's box, where a drag starts a link.
   bool is_on_border(QPointF local_pos) const;
 
-  /// Attached edges and surrounding areas, which are updated when this item moves.
-  std::vector<EdgeItem*> edges;
-  std::vector<AreaItem*> areas;
+  /// The geometry of these edges and areas is updated when this item moves.
+  std::vector<EdgeItem*> attached_edges;
+  std::vector<GroupOrDomainItem*> enclosing_areas;
 
   QRectF boundingRect() const override { return box().adjusted(-6, -10, 10, 6); }
   QPainterPath shape() const override;
@@ -94,8 +94,8 @@ class ComponentItem final : public QGraphicsItem {
   void hoverMoveEvent(QGraphicsSceneHoverEvent* event) override;
 
  private:
-  Mark effective_mark() const;
-  void paint_label(QPainter& painter, const Mark& mark, const QColor& color) const;
+  StatusMark worst_mark_in_stack() const;
+  void paint_label(QPainter& painter, const StatusMark& mark, const QColor& color) const;
   void update_tooltip();
 
   QString name_;
@@ -104,17 +104,17 @@ class ComponentItem final : public QGraphicsItem {
   QString label_;
   double width_;
   const Theme* theme_;
-  Mark mark_;
-  QString problem_;
+  StatusMark mark_;
+  QString diagnostic_text_;
   std::vector<ComponentItem*> stacked_items_{this};
-  ComponentItem* stack_top_ = this;
+  ComponentItem* visible_item_of_stack_ = this;
 };
 
 class EdgeItem final : public QGraphicsItem {
  public:
   enum { Type = UserType + 2 };
-  using Kind = Connection::Kind;
-  /// Creates a straight edge that follows its two components, for a free layout.
+  using Kind = DiagramConnection::Kind;
+  /// Creates a straight edge that follows its two components when the user moves them.
   EdgeItem(QString name, Kind kind, ComponentItem* from, ComponentItem* to, const Theme* theme);
   /// Creates an edge with a fixed route, for a table layout.
   EdgeItem(QString name, Kind kind, const Polyline& route, const Theme* theme);
@@ -123,14 +123,14 @@ class EdgeItem final : public QGraphicsItem {
   const QString& name() const { return name_; }
   Kind kind() const { return kind_; }
   /// Hides the edge unless it is selected, marked or broken, because another edge represents it.
-  void set_implied();
-  void set_mark(const Mark& mark);
-  const Mark& mark() const { return mark_; }
+  void hide_as_duplicate();
+  void set_mark(const StatusMark& mark);
+  const StatusMark& mark() const { return mark_; }
   /// Sets the traffic as a share (0 to 1) of the busiest edge, and its label.
-  void set_traffic(double share, const QString& text);
-  /// Flags an edge that carries nothing even when all components are up.
-  void set_broken(const QString& reason);
-  bool is_broken() const { return is_broken_; }
+  void set_relative_traffic(double share, const QString& text);
+  /// Flags a replication edge that has no network path even when all components are up.
+  void set_unreachable(const QString& reason);
+  bool is_unreachable() const { return is_unreachable_; }
   void update_geometry();
 
   QRectF boundingRect() const override { return bounds_; }
@@ -148,17 +148,17 @@ class EdgeItem final : public QGraphicsItem {
   ComponentItem* from_ = nullptr;
   ComponentItem* to_ = nullptr;
   const Theme* theme_;
-  Mark mark_;
-  bool is_implied_ = false;
-  bool is_broken_ = false;
-  double traffic_share_ = 0.0;
+  StatusMark mark_;
+  bool is_hidden_as_duplicate_ = false;
+  bool is_unreachable_ = false;
+  double relative_traffic_ = 0.0;
   QString traffic_text_;
   QPolygonF route_;
   QRectF bounds_;
 };
 
 /// A domain or group: a column or row in a table layout, or a frame around its members.
-class AreaItem final : public QGraphicsItem {
+class GroupOrDomainItem final : public QGraphicsItem {
  public:
   enum { Type = UserType + 3 };
   enum class Kind : unsigned char { domain, group };
@@ -166,17 +166,17 @@ class AreaItem final : public QGraphicsItem {
     QString title;
     QString note = {};  ///< e.g. "2 of 4 needed" or "never fails"
   };
-  AreaItem(QString name, Labels labels, Kind kind, QColor color, const Theme* theme);
+  GroupOrDomainItem(QString name, Labels labels, Kind kind, QColor color, const Theme* theme);
 
   int type() const override { return Type; }
   const QString& name() const { return name_; }
   Kind kind() const { return kind_; }
-  void set_mark(const Mark& mark);
-  const Mark& mark() const { return mark_; }
+  void set_mark(const StatusMark& mark);
+  const StatusMark& mark() const { return mark_; }
   /// `title_width` is the width of a title on the left; 0 puts the title at the top.
-  void set_table_box(const QRectF& box, double title_width, std::size_t depth);
-  /// Makes the area follow its members at a distance of `margin`, for a free layout.
-  void surround_members(int margin);
+  void set_table_layout_geometry(const QRectF& box, double title_width, std::size_t depth);
+  /// Makes the area a frame, `margin` pixels around its members, that follows them as they move.
+  void use_frame_around_members(int margin);
   /// Sets the key that a click on the title passes to `Diagram::toggle_expanded`.
   void set_collapse_key(const QString& key, Glyph sign);
   const QString& collapse_key() const { return collapse_key_; }
@@ -194,7 +194,7 @@ class AreaItem final : public QGraphicsItem {
   void paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) override;
 
  private:
-  QPainterPath bubble_outline() const;
+  QPainterPath contour_around_members() const;
   const QPainterPath& outline() const;
   void paint_title(QPainter& painter, const QColor& color) const;
 
@@ -205,18 +205,18 @@ class AreaItem final : public QGraphicsItem {
   const Theme* theme_;
   int margin_ = 0;
   double title_width_ = 0.0;
-  std::size_t depth_ = 0;
+  std::size_t nesting_depth_ = 0;
   QString collapse_key_;
-  Glyph collapse_sign_ = Glyph::none;
-  Mark mark_;
+  Glyph collapse_glyph_ = Glyph::none;
+  StatusMark mark_;
   QRectF box_;
   mutable QPainterPath outline_;  ///< cache; empty until `outline()` computes it
 };
 
-/// A non-interactive item painted by a callback, such as a row's note or a connector.
-class OverlayItem final : public QGraphicsItem {
+/// A non-interactive item painted by a callback, such as an annotation or a labelled line.
+class CallbackPaintedItem final : public QGraphicsItem {
  public:
-  OverlayItem(const QRectF& box, std::function<void(QPainter&)> paint)
+  CallbackPaintedItem(const QRectF& box, std::function<void(QPainter&)> paint)
       : box_(box), paint_(std::move(paint)) {
     setAcceptedMouseButtons(Qt::NoButton);
   }

@@ -13,16 +13,16 @@ constexpr double kNoteLabelWidth = 208.0;
 
 }  // namespace
 
-ComponentItem* Diagram::component(const QString& name) const {
-  const auto it = components_.find(name);
-  return it == components_.end() ? nullptr : it->second;
+ComponentItem* Diagram::find_component_item(const QString& name) const {
+  const auto it = component_items_by_name_.find(name);
+  return it == component_items_by_name_.end() ? nullptr : it->second;
 }
 
 QStringList Diagram::selected_names() const {
   QStringList names;
   for (const QGraphicsItem* item : selectedItems()) {
     if (const auto* e = qgraphicsitem_cast<const EdgeItem*>(item)) names << e->name();
-    if (const auto* a = qgraphicsitem_cast<const AreaItem*>(item)) names << a->name();
+    if (const auto* a = qgraphicsitem_cast<const GroupOrDomainItem*>(item)) names << a->name();
   }
   for (const ComponentItem* const item : selected_components()) names << item->name();
   names.sort();
@@ -31,19 +31,20 @@ QStringList Diagram::selected_names() const {
 
 std::vector<ComponentItem*> Diagram::selected_components() const {
   std::vector<ComponentItem*> out;
-  for (const auto& [name, item] : components_) {
-    if (item->stack_top()->isSelected()) out.push_back(item);
+  for (const auto& [name, item] : component_items_by_name_) {
+    if (item->visible_item_of_stack()->isSelected()) out.push_back(item);
   }
   return out;
 }
 
-void Diagram::set_selected(const QStringList& names) {
+void Diagram::select_items_by_name(const QStringList& names) {
   const std::set<QString> name_set(names.begin(), names.end());
   for (const QString& name : names) {
-    if (const auto it = areas_.find(name); it != areas_.end()) it->second->setSelected(true);
+    if (const auto it = area_items_.find(name); it != area_items_.end())
+      it->second->setSelected(true);
     if (const auto it = edges_.find(name); it != edges_.end()) it->second->setSelected(true);
-    ComponentItem* const item = component(name);
-    // A stack is selected only if all of its components are in `names`.
+    ComponentItem* const item = find_component_item(name);
+    // A box of several collapsed components is selected only if all of them are in `names`.
     if (item != nullptr && item->isVisible()) {
       item->setSelected(std::ranges::all_of(item->stacked_items(), [&](const auto* stacked) {
         return name_set.contains(stacked->name());
@@ -53,61 +54,62 @@ void Diagram::set_selected(const QStringList& names) {
 }
 
 void Diagram::select(const QStringList& names) {
-  if (names.size() == 1) reveal(names.front());
-  is_updating_ = true;
+  if (names.size() == 1) expand_stack_containing(names.front());
+  suppresses_selection_signal_ = true;
   clearSelection();
-  set_selected(names);
-  is_updating_ = false;
+  select_items_by_name(names);
+  suppresses_selection_signal_ = false;
   Q_EMIT selection_changed(selected_names());
 }
 
-void Diagram::set_mark(const QString& name, const Mark& mark) {
-  if (auto* item = component(name)) item->set_mark(mark);
+void Diagram::set_status_mark(const QString& name, const StatusMark& mark) {
+  if (auto* item = find_component_item(name)) item->set_mark(mark);
   const auto [begin, end] = edges_.equal_range(name);
   for (auto it = begin; it != end; ++it) it->second->set_mark(mark);
-  const auto shared_area = shared_area_by_name_.find(name);
-  const auto area =
-      areas_.find(shared_area == shared_area_by_name_.end() ? name : shared_area->second);
-  if (area == areas_.end()) return;
-  if (shared_area == shared_area_by_name_.end()) return area->second->set_mark(mark);
+  const auto shared_area = area_name_by_shard_or_domain_.find(name);
+  const auto area = area_items_.find(
+      shared_area == area_name_by_shard_or_domain_.end() ? name : shared_area->second);
+  if (area == area_items_.end()) return;
+  if (shared_area == area_name_by_shard_or_domain_.end()) return area->second->set_mark(mark);
   // An area that represents several shards or domains shows the worst of their marks.
-  shared_area_marks_[area->first][name] = mark;
-  const auto& area_marks = shared_area_marks_[area->first];
+  shard_and_domain_marks_by_area_[area->first][name] = mark;
+  const auto& area_marks = shard_and_domain_marks_by_area_[area->first];
   area->second->set_mark(std::ranges::max_element(area_marks, {}, [](const auto& entry) {
                            return entry.second.style;
                          })->second);
 }
 
-void Diagram::set_traffic(const QString& link, double share, const QString& traffic_text) {
+void Diagram::set_link_traffic(const QString& link, double share, const QString& traffic_text) {
   const auto [begin, end] = edges_.equal_range(link);
-  for (auto it = begin; it != end; ++it) it->second->set_traffic(share, traffic_text);
+  for (auto it = begin; it != end; ++it) it->second->set_relative_traffic(share, traffic_text);
 }
 
 void Diagram::label_links() {
   const std::vector<TopologyComponent>& all_components = topology().components;
   for (const TopologyComponent& link : all_components) {
     if (!link.has_network_role(NetworkRole::link) || !link.settings ||
-        (link.failure_modes().empty() && link.domains.empty()))
+        (link.failure_modes().empty() && link.failure_domains.empty()))
       continue;
     const QString domain =
-        link.domains.empty()
+        link.failure_domains.empty()
             ? ""
-            : " (" + to_qstring(all_components[link.domains.front()].short_name()) + ")";
-    set_traffic(to_qstring(link.name), 0.0,
-                to_qstring(link.name.substr(0, link.name.find('.'))) + domain);
+            : " (" + to_qstring(all_components[link.failure_domains.front()].declared_name()) + ")";
+    set_link_traffic(to_qstring(link.name), 0.0,
+                     to_qstring(link.name.substr(0, link.name.find('.'))) + domain);
   }
 }
 
-void Diagram::add_overlay(OverlayItem* item, double z) {
+void Diagram::add_overlay(CallbackPaintedItem* item, double z) {
   item->setZValue(z);
   addItem(item);
   overlays_.push_back(item);
   setSceneRect(sceneRect() | item->boundingRect().adjusted(-16, -16, 16, 16));
 }
 
-void Diagram::add_row_note(std::size_t row, const QString& value, const QString& label) {
+void Diagram::add_table_row_annotation(std::size_t row, const QString& value,
+                                       const QString& label) {
   const QRectF row_box = to_qrect(table_layout_.rows.at(row).box);
-  // Enlarge notes with the text size: large text shrinks the view, and the notes with it.
+  // With a large text size the diagram is zoomed out further, so enlarge the annotation to match.
   const double note_scale = std::min(text_scale(), 1.75);
   const QRectF box(row_box.right(), row_box.center().y() - 56,
                    note_scale * (kNoteValueWidth + 16 + kNoteLabelWidth), 112);
@@ -124,26 +126,28 @@ void Diagram::add_row_note(std::size_t row, const QString& value, const QString&
     note.paint(painter);
     painter.restore();
   };
-  add_overlay(new OverlayItem(box, paint), 0);
+  add_overlay(new CallbackPaintedItem(box, paint), 0);
 }
 
-void Diagram::add_connector(const QString& from, const QString& to, const QString& label) {
-  const ComponentItem* const a = component(from);
-  const ComponentItem* const b = component(to);
-  if (a == nullptr || b == nullptr || a->stack_top() == b->stack_top()) return;
+void Diagram::add_labelled_line(const QString& from, const QString& to, const QString& label) {
+  const ComponentItem* const a = find_component_item(from);
+  const ComponentItem* const b = find_component_item(to);
+  if (a == nullptr || b == nullptr || a->visible_item_of_stack() == b->visible_item_of_stack())
+    return;
   const QRectF first = a->box().translated(a->pos());
   const QRectF second = b->box().translated(b->pos());
   const QRectF bounds = first | second;
   const double gap = bounds.width() - first.width() - second.width();
   const bool is_same_row = first.top() == second.top();
-  const bool label_fits_between = gap >= pill_size(label, 1.0).width() + 16 &&
-                                  std::ranges::none_of(components_, [&](const auto& c) {
-                                    const ComponentItem* const item = c.second;
-                                    return item->stack_top() != a->stack_top() &&
-                                           item->stack_top() != b->stack_top() &&
-                                           bounds.contains(item->pos());
-                                  });
-  // Draw the line straight if the label fits between the cards; otherwise route it below them.
+  const bool label_fits_between =
+      gap >= badge_size(label, 1.0).width() + 16 &&
+      std::ranges::none_of(component_items_by_name_, [&](const auto& c) {
+        const ComponentItem* const item = c.second;
+        return item->visible_item_of_stack() != a->visible_item_of_stack() &&
+               item->visible_item_of_stack() != b->visible_item_of_stack() &&
+               bounds.contains(item->pos());
+      });
+  // Draw the line straight if the label fits between the components; otherwise route it below.
   const double below_y =
       (is_same_row ? bounds.bottom() : std::min(first.bottom(), second.bottom())) + 18;
   const QPolygonF route = is_same_row && label_fits_between
@@ -154,33 +158,37 @@ void Diagram::add_connector(const QString& from, const QString& to, const QStrin
   const auto paint = [this, route, label_centre, label](QPainter& painter) {
     painter.setPen(QPen(theme_->heat_scale[3], 4, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin));
     painter.drawPolyline(route);
-    if (!label.isEmpty())
-      paint_pill(painter, label_centre, label, theme_->heat_scale[3], theme_->on_heat_scale[3]);
+    if (!label.isEmpty()) {
+      paint_badge(painter, label_centre, label, theme_->heat_scale[3],
+                  theme_->text_on_heat_scale[3]);
+    }
   };
   const QRectF pill(label_centre - QPointF(100, 16), QSizeF(200, 32));
-  add_overlay(new OverlayItem(route.boundingRect().adjusted(-4, -4, 4, 4) | pill, paint), 8);
+  add_overlay(new CallbackPaintedItem(route.boundingRect().adjusted(-4, -4, 4, 4) | pill, paint),
+              8);
 }
 
 void Diagram::clear_marks() {
-  for (const auto& [name, item] : components_) item->set_mark({});
+  for (const auto& [name, item] : component_items_by_name_) item->set_mark({});
   for (const auto& [name, edge] : edges_) {
     edge->set_mark({});
-    edge->set_traffic(0.0, {});
+    edge->set_relative_traffic(0.0, {});
   }
-  for (const auto& [name, area] : areas_) area->set_mark({});
-  shared_area_marks_.clear();
+  for (const auto& [name, area] : area_items_) area->set_mark({});
+  shard_and_domain_marks_by_area_.clear();
   if (overlays_.empty()) return;
-  for (const OverlayItem* const item : std::exchange(overlays_, {})) delete item;
+  for (const CallbackPaintedItem* const item : std::exchange(overlays_, {})) delete item;
   if (is_table_layout()) setSceneRect(content_rect().adjusted(-16, -16, 16, 16));
 }
 
 QRectF Diagram::content_rect() const {
   QRectF box = to_qrect(table_layout_.bounds);
   if (!is_table_layout()) {
-    for (const auto& [name, item] : components_) box |= item->box().translated(item->pos());
-    for (const auto& [name, area] : areas_) box |= area->box();
+    for (const auto& [name, item] : component_items_by_name_)
+      box |= item->box().translated(item->pos());
+    for (const auto& [name, area] : area_items_) box |= area->box();
   }
-  for (const OverlayItem* const item : overlays_) box |= item->boundingRect();
+  for (const CallbackPaintedItem* const item : overlays_) box |= item->boundingRect();
   return box;
 }
 

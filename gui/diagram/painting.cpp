@@ -6,40 +6,40 @@
 
 namespace nines::gui {
 
-Mark::Style style_for_share_level(std::size_t level) {
-  constexpr std::array kStyles{Mark::Style::normal, Mark::Style::low_share,
-                               Mark::Style::medium_share, Mark::Style::high_share};
+StatusMark::Style style_for_heat_level(std::size_t level) {
+  constexpr std::array kStyles{StatusMark::Style::normal, StatusMark::Style::low_share,
+                               StatusMark::Style::medium_share, StatusMark::Style::high_share};
   return kStyles.at(level);
 }
 
-MarkColors mark_colors(Mark::Style style, const Theme& theme) {
+StatusMarkColors mark_colors(StatusMark::Style style, const Theme& theme) {
   switch (style) {
-    case Mark::Style::normal:
+    case StatusMark::Style::normal:
       break;
-    case Mark::Style::absent:
-      return {theme.surface, theme.muted_text, theme.border};
-    case Mark::Style::low_share:
-      return {theme.heat_scale[1], theme.on_heat_scale[1], theme.heat_scale[2]};
-    case Mark::Style::medium_share:
-      return {theme.heat_scale[2], theme.on_heat_scale[2], theme.heat_scale[3]};
-    case Mark::Style::high_share:
-      return {theme.heat_scale[3], theme.on_heat_scale[3], theme.heat_scale[3]};
-    case Mark::Style::out_of_service:
+    case StatusMark::Style::absent:
+      return {theme.panel_background, theme.muted_text, theme.border};
+    case StatusMark::Style::low_share:
+      return {theme.heat_scale[1], theme.text_on_heat_scale[1], theme.heat_scale[2]};
+    case StatusMark::Style::medium_share:
+      return {theme.heat_scale[2], theme.text_on_heat_scale[2], theme.heat_scale[3]};
+    case StatusMark::Style::high_share:
+      return {theme.heat_scale[3], theme.text_on_heat_scale[3], theme.heat_scale[3]};
+    case StatusMark::Style::out_of_service:
       return {theme.maintenance_fill, theme.text, theme.border, Glyph::pause};
-    case Mark::Style::failing_over:
+    case StatusMark::Style::failing_over:
       return {theme.failover_fill, theme.text, theme.failover_border, Glyph::bent_arrow};
-    case Mark::Style::warning:
+    case StatusMark::Style::warning:
       return {theme.warning_fill, theme.text, theme.warning, Glyph::warning};
-    case Mark::Style::down:
-      return {theme.bad, theme.on_bad, theme.bad, Glyph::cross};
+    case StatusMark::Style::down:
+      return {theme.bad, theme.text_on_bad, theme.bad, Glyph::cross};
   }
-  return {theme.surface, theme.text, theme.border};
+  return {theme.panel_background, theme.text, theme.border};
 }
 
 double painter_zoom(const QPainter& painter) { return painter.worldTransform().m11(); }
 
-QFont readable_font(FontSize size, FontWeight weight, double zoom, int max_pixels) {
-  QFont font = base_font(size, weight);
+QFont font_readable_at_zoom(FontSize size, FontWeight weight, double zoom, int max_pixels) {
+  QFont font = unscaled_font(size, weight);
   const int legible_pixels =
       static_cast<int>(std::lround(scaled_font(FontSize::caption).pixelSize() / zoom));
   font.setPixelSize(std::max(font.pixelSize(), std::min(legible_pixels, max_pixels)));
@@ -48,22 +48,24 @@ QFont readable_font(FontSize size, FontWeight weight, double zoom, int max_pixel
 
 namespace {
 
-QFont pill_font(double zoom) { return readable_font(FontSize::body, FontWeight::bold, zoom, 20); }
+QFont badge_font(double zoom) {
+  return font_readable_at_zoom(FontSize::body, FontWeight::bold, zoom, 20);
+}
 
 }  // namespace
 
-QSizeF pill_size(const QString& label, double zoom) {
-  return {QFontMetricsF(pill_font(zoom)).horizontalAdvance(label) + 24, 28};
+QSizeF badge_size(const QString& label, double zoom) {
+  return {QFontMetricsF(badge_font(zoom)).horizontalAdvance(label) + 24, 28};
 }
 
-void paint_pill(QPainter& painter, QPointF centre, const QString& label, const QColor& background,
-                const QColor& text_color) {
-  QRectF box({}, pill_size(label, painter_zoom(painter)));
+void paint_badge(QPainter& painter, QPointF centre, const QString& label, const QColor& background,
+                 const QColor& text_color) {
+  QRectF box({}, badge_size(label, painter_zoom(painter)));
   box.moveCenter(centre);
   painter.setPen(Qt::NoPen);
   painter.setBrush(background);
   painter.drawRoundedRect(box, box.height() / 2, box.height() / 2);
-  painter.setFont(pill_font(painter_zoom(painter)));
+  painter.setFont(badge_font(painter_zoom(painter)));
   painter.setPen(text_color);
   paint_elided_text(painter, box, label, Qt::AlignHCenter);
 }

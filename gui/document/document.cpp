@@ -39,8 +39,8 @@ class TextEditCommand final : public QUndoCommand {
       ++suffix_length;
     }
     offset_ = prefix_length;
-    removed_ = before.substr(prefix_length, before.size() - prefix_length - suffix_length);
-    added_ = after.substr(prefix_length, after.size() - prefix_length - suffix_length);
+    removed_text_ = before.substr(prefix_length, before.size() - prefix_length - suffix_length);
+    added_text_ = after.substr(prefix_length, after.size() - prefix_length - suffix_length);
     timestamp_ms_ = document.now_ms();
   }
 
@@ -54,35 +54,35 @@ class TextEditCommand final : public QUndoCommand {
     if (merge_key_ == kTypingMergeKey) {
       // Typing merges word by word: a space or newline starts a new command. Consecutive deletions
       // merge too.
-      const bool continues_word = next.removed_.empty() &&
-                                  next.offset_ == offset_ + added_.size() && !added_.empty() &&
-                                  next.added_.find_first_of(" \n") == std::string::npos;
-      const bool continues_deletion = added_.empty() && next.added_.empty() &&
+      const bool continues_word =
+          next.removed_text_.empty() && next.offset_ == offset_ + added_text_.size() &&
+          !added_text_.empty() && next.added_text_.find_first_of(" \n") == std::string::npos;
+      const bool continues_deletion = added_text_.empty() && next.added_text_.empty() &&
                                       next.offset_ <= offset_ + 1 &&
-                                      next.offset_ + next.removed_.size() + 1 >= offset_;
+                                      next.offset_ + next.removed_text_.size() + 1 >= offset_;
       if (!continues_word && !continues_deletion) return false;
     }
-    // `next` is already applied, so undo both commands on a copy and diff it against the text.
+    // To merge, undo `next` (already applied) and this command on a copy, and diff the two texts.
     const std::string after = document_.text();
     std::string original = after;
-    original.replace(next.offset_, next.added_.size(), next.removed_);
-    original.replace(offset_, added_.size(), removed_);
+    original.replace(next.offset_, next.added_text_.size(), next.removed_text_);
+    original.replace(offset_, added_text_.size(), removed_text_);
     const TextEditCommand merged(document_, text(), original, after, merge_key_);
     offset_ = merged.offset_;
-    removed_ = merged.removed_;
-    added_ = merged.added_;
-    setObsolete(removed_ == added_);
+    removed_text_ = merged.removed_text_;
+    added_text_ = merged.added_text_;
+    setObsolete(removed_text_ == added_text_);
     timestamp_ms_ = next.timestamp_ms_;
     return true;
   }
 
-  void undo() override { splice(added_.size(), removed_); }
-  void redo() override { splice(removed_.size(), added_); }
+  void undo() override { replace_text_at_offset(added_text_.size(), removed_text_); }
+  void redo() override { replace_text_at_offset(removed_text_.size(), added_text_); }
 
   static constexpr const char* kTypingMergeKey = "typing";
 
  private:
-  void splice(std::size_t length, const std::string& replacement) {
+  void replace_text_at_offset(std::size_t length, const std::string& replacement) {
     std::string text = document_.text();
     text.replace(offset_, length, replacement);
     document_.set_text(std::move(text));
@@ -91,12 +91,12 @@ class TextEditCommand final : public QUndoCommand {
   Document& document_;
   QString merge_key_;
   std::size_t offset_ = 0;
-  std::string removed_;
-  std::string added_;
+  std::string removed_text_;
+  std::string added_text_;
   qint64 timestamp_ms_ = 0;
 };
 
-Document::Document(QObject* parent) : QObject(parent), loaded_{SourceText("", "")} {
+Document::Document(QObject* parent) : QObject(parent), load_result_{SourceText("", "")} {
   displayed_topology_ = std::make_shared<Topology>();
   new_document();
 }
@@ -114,9 +114,9 @@ void Document::reset(std::string text, const QString& path, const QString& name,
                      bool starts_modified, LoadResult* preloaded) {
   Q_EMIT about_to_open();
   path_ = path;
-  saved_fingerprint_ = disk_fingerprint();
+  file_hash_at_last_load_or_save_ = current_file_hash();
   name_ = name;
-  starts_modified_ = starts_modified;
+  opened_as_modified_ = starts_modified;
   displayed_topology_ = std::make_shared<Topology>();
   undo_stack_.clear();
   undo_stack_.setClean();
@@ -135,26 +135,26 @@ void Document::open(const QString& path) {
   reset(loaded.source.text(), absolute_path, {}, false, &loaded);
 }
 
-void Document::open_unsaved(const QString& text, const QString& path, const QString& name,
-                            const QByteArray& base_fingerprint) {
+void Document::open_text_as_modified(const QString& text, const QString& path, const QString& name,
+                                     const QByteArray& base_file_hash) {
   reset(text.toStdString(), path, name, true);
-  saved_fingerprint_ = base_fingerprint;
+  file_hash_at_last_load_or_save_ = base_file_hash;
 }
 
 void Document::reload() {
-  // Hash the file before reading it, so that a write in between is detected later.
-  const QByteArray current_fingerprint = disk_fingerprint();
+  // Hash the file before reading it, so that a write between the two shows as an external change.
+  const QByteArray current_hash = current_file_hash();
   std::string file_text = load_topology_file(path_.toStdString()).source.text();
   uses_crlf_ = remove_carriage_returns(file_text);
   if (file_text != text())
     undo_stack_.push(new TextEditCommand(*this, tr("Reload"), text(), file_text, {}));
-  saved_fingerprint_ = current_fingerprint;
-  starts_modified_ = false;
+  file_hash_at_last_load_or_save_ = current_hash;
+  opened_as_modified_ = false;
   undo_stack_.setClean();
   Q_EMIT path_changed();
 }
 
-void Document::open_copy(const QString& text, const QString& name) {
+void Document::open_text_as_unmodified(const QString& text, const QString& name) {
   reset(text.toStdString(), {}, name, false);
 }
 
@@ -172,14 +172,14 @@ void Document::save(const QString& path) {
   }
   const std::string old_directory = directory();
   path_ = QFileInfo(path).absoluteFilePath();
-  saved_fingerprint_ = disk_fingerprint();
-  starts_modified_ = false;
+  file_hash_at_last_load_or_save_ = current_file_hash();
+  opened_as_modified_ = false;
   undo_stack_.setClean();
-  if (directory() != old_directory) set_text(text());  // relative paths resolve differently now
+  if (directory() != old_directory) set_text(text());  // reparse to resolve relative paths
   Q_EMIT path_changed();
 }
 
-QByteArray Document::disk_fingerprint() const {
+QByteArray Document::current_file_hash() const {
   QFile file(path_);
   if (path_.isEmpty() || !file.open(QIODevice::ReadOnly)) return {};
   QCryptographicHash hash(QCryptographicHash::Sha256);
@@ -188,14 +188,14 @@ QByteArray Document::disk_fingerprint() const {
 }
 
 bool Document::is_modified_on_disk() const {
-  const QByteArray current_fingerprint = disk_fingerprint();
-  return !current_fingerprint.isEmpty() && current_fingerprint != saved_fingerprint_;
+  const QByteArray current_hash = current_file_hash();
+  return !current_hash.isEmpty() && current_hash != file_hash_at_last_load_or_save_;
 }
 
 bool Document::apply_edit(const QString& description,
-                          const std::function<bool(DocumentEdit&)>& edit,
+                          const std::function<bool(EditableYamlText&)>& edit,
                           const QString& merge_key) {
-  DocumentEdit edited(text());
+  EditableYamlText edited(text());
   if (!edited.is_valid_yaml() || !edit(edited) || !edited.is_valid_yaml()) {
     Q_EMIT edit_rejected(description);
     return false;
@@ -205,7 +205,7 @@ bool Document::apply_edit(const QString& description,
   return true;
 }
 
-void Document::set_typed_text(const std::string& typed_text) {
+void Document::set_text_from_editor(const std::string& typed_text) {
   if (typed_text == text()) return;
   undo_stack_.push(new TextEditCommand(*this, tr("Typing"), text(), typed_text,
                                        TextEditCommand::kTypingMergeKey));
@@ -217,18 +217,19 @@ void Document::set_text(std::string text) {
 }
 
 void Document::set_load_result(LoadResult loaded) {
-  loaded_ = std::move(loaded);
-  const bool is_blank = loaded_.root.kind == YamlValue::Kind::null &&
-                        loaded_.source.text().find_first_not_of(" \n") == std::string::npos;
-  is_valid_yaml_ = loaded_.root.kind == YamlValue::Kind::map || is_blank;
-  if (loaded_.topology) {
-    displayed_topology_ = loaded_.topology;
-  } else if (loaded_.draft) {
-    displayed_topology_ = std::make_shared<const Topology>(*loaded_.draft);
+  load_result_ = std::move(loaded);
+  const bool is_blank = load_result_.root.kind == YamlValue::Kind::null &&
+                        load_result_.source.text().find_first_not_of(" \n") == std::string::npos;
+  is_valid_yaml_ = load_result_.root.kind == YamlValue::Kind::map || is_blank;
+  if (load_result_.topology) {
+    displayed_topology_ = load_result_.topology;
+  } else if (load_result_.partial_topology) {
+    displayed_topology_ = std::make_shared<const Topology>(*load_result_.partial_topology);
   } else if (is_blank) {
     displayed_topology_ = std::make_shared<const Topology>();
   }
-  if (is_valid_yaml_) positions_ = compute_positions(*displayed_topology_, loaded_.root);
+  if (is_valid_yaml_)
+    component_positions_ = compute_free_layout_positions(*displayed_topology_, load_result_.root);
   Q_EMIT changed();
 }
 

@@ -26,44 +26,48 @@ class Document final : public QObject {
   /// Opens a file. On failure, throws std::runtime_error (path and system error); nothing changes.
   void open(const QString& path);
   /// Opens recovered or imported text, which counts as modified. `path` may be empty.
-  /// `base_fingerprint` is the `saved_fingerprint` of the file that the text was edited from.
-  void open_unsaved(const QString& text, const QString& path, const QString& name,
-                    const QByteArray& base_fingerprint = {});
+  /// `base_file_hash` is the hash of the file version that the text was edited from.
+  void open_text_as_modified(const QString& text, const QString& path, const QString& name,
+                             const QByteArray& base_file_hash = {});
   /// Opens `text`, such as a library topology, with no file. It counts as unmodified until edited.
-  void open_copy(const QString& text, const QString& name);
+  void open_text_as_unmodified(const QString& text, const QString& name);
   void save(const QString& path);
   bool is_modified_on_disk() const;
   /// Replaces the text with the file's contents, as an undo command. Throws like `open`.
   void reload();
   /// Returns a hash of the file as it is now; empty if there is no file.
-  QByteArray disk_fingerprint() const;
+  QByteArray current_file_hash() const;
   /// Returns the hash that the file had when this document last read or saved it.
-  const QByteArray& saved_fingerprint() const { return saved_fingerprint_; }
+  const QByteArray& file_hash_at_last_load_or_save() const {
+    return file_hash_at_last_load_or_save_;
+  }
 
-  const std::string& text() const { return loaded_.source.text(); }
-  const LoadResult& loaded() const { return loaded_; }
-  /// Returns the topology to draw: the current one or its draft, else the last that could be read.
+  const std::string& text() const { return load_result_.source.text(); }
+  const LoadResult& load_result() const { return load_result_; }
+  /// Returns the topology to draw: the current one, even with errors, or else the last readable.
   const Topology& displayed_topology() const { return *displayed_topology_; }
-  const std::map<std::string, Position>& positions() const { return positions_; }
+  const std::map<std::string, Position>& component_positions() const {
+    return component_positions_;
+  }
   DiagramContent diagram_content() const {
-    return {displayed_topology_, positions_, loaded_.unreachable_replicas};
+    return {displayed_topology_, component_positions_, load_result_.unreachable_replicas};
   }
   /// Returns false while the text does not parse. Only the text editor can change it then.
   bool is_valid_yaml() const { return is_valid_yaml_; }
   /// Returns the validated topology, or null if the text has errors.
-  const PreparedTopologyPtr& topology() const { return loaded_.topology; }
+  const PreparedTopologyPtr& validated_topology() const { return load_result_.topology; }
 
   const QString& path() const { return path_; }
   QString name() const;
-  bool is_modified() const { return !undo_stack_.isClean() || starts_modified_; }
+  bool is_modified() const { return !undo_stack_.isClean() || opened_as_modified_; }
   QUndoStack& undo_stack() { return undo_stack_; }
 
   /// Runs `edit` as one undo command. Returns false, with no change, if `edit` fails or leaves the
   /// text the same. Edits in quick succession with the same non-empty `merge_key` are merged.
-  bool apply_edit(const QString& description, const std::function<bool(DocumentEdit&)>& edit,
+  bool apply_edit(const QString& description, const std::function<bool(EditableYamlText&)>& edit,
                   const QString& merge_key = {});
   /// Replaces the text with the text editor's contents, as an undo command.
-  void set_typed_text(const std::string& text);
+  void set_text_from_editor(const std::string& text);
   /// The clock that decides whether two edits are close enough in time to merge. Tests replace it.
   std::function<qint64()> now_ms = [] { return QDeadlineTimer::current().deadline(); };
 
@@ -80,20 +84,20 @@ class Document final : public QObject {
  private:
   friend class TextEditCommand;
   void set_text(std::string text);
-  /// Replaces the document and clears the undo stack. `preloaded`, if not null, saves a parse.
+  /// Replaces the document and clears the undo stack. `preloaded` avoids parsing `text` again.
   void reset(std::string text, const QString& path, const QString& name, bool starts_modified,
              LoadResult* preloaded = nullptr);
   void set_load_result(LoadResult loaded);
   std::string directory() const;
 
-  LoadResult loaded_;
+  LoadResult load_result_;
   std::shared_ptr<const Topology> displayed_topology_;
-  std::map<std::string, Position> positions_;
+  std::map<std::string, Position> component_positions_;
   bool is_valid_yaml_ = true;
-  bool starts_modified_ = false;
+  bool opened_as_modified_ = false;
   bool uses_crlf_ = false;
   QString path_;
-  QByteArray saved_fingerprint_;
+  QByteArray file_hash_at_last_load_or_save_;
   QString name_;
   QUndoStack undo_stack_;
 };

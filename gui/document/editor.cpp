@@ -75,7 +75,7 @@ class YamlHighlighter final : public QSyntaxHighlighter {
 };
 
 YamlEditor::YamlEditor(Document& document, QWidget* parent)
-    : QPlainTextEdit(parent), document_(document), margin_(new LineNumberMargin(this)) {
+    : QPlainTextEdit(parent), document_(document), line_number_margin_(new LineNumberMargin(this)) {
   setObjectName("yaml");
   QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
   font.setPixelSize(scaled_px(12));
@@ -89,18 +89,18 @@ YamlEditor::YamlEditor(Document& document, QWidget* parent)
   connect(this, &QPlainTextEdit::blockCountChanged, this,
           [this] { setViewportMargins(margin_width(), 0, 0, 0); });
   connect(this, &QPlainTextEdit::updateRequest, this, [this](const QRect& rect, int dy) {
-    dy != 0 ? margin_->scroll(0, dy)
-            : margin_->update(0, rect.y(), margin_->width(), rect.height());
+    dy != 0 ? line_number_margin_->scroll(0, dy)
+            : line_number_margin_->update(0, rect.y(), line_number_margin_->width(), rect.height());
   });
   connect(this, &QPlainTextEdit::textChanged, this, [this] {
-    if (is_syncing_) return;
-    is_syncing_ = true;
-    document_.set_typed_text(raw_text().toStdString());
-    is_syncing_ = false;
+    if (is_syncing_with_document_) return;
+    is_syncing_with_document_ = true;
+    document_.set_text_from_editor(raw_text().toStdString());
+    is_syncing_with_document_ = false;
     underline_problems();
   });
   connect(&document_, &Document::changed, this, [this] {
-    if (!is_syncing_) sync_from_document();
+    if (!is_syncing_with_document_) sync_from_document();
   });
   setViewportMargins(margin_width(), 0, 0, 0);
   retranslate();
@@ -133,7 +133,7 @@ bool YamlEditor::event(QEvent* event) {
     const auto* help_event = static_cast<QHelpEvent*>(event);
     const QPoint text_pos = help_event->pos() - QPoint(margin_width(), 0);
     const int position = cursorForPosition(text_pos).position();
-    for (const ErrorMarker& marker : markers_) {
+    for (const ErrorMarker& marker : error_markers_) {
       if (position < marker.begin || position > marker.end) continue;
       QToolTip::showText(help_event->globalPos(), marker.message, this);
       return true;
@@ -170,7 +170,7 @@ QString YamlEditor::raw_text() const {
 /// Copies the document's text into the editor. Replaces only the range that differs, so that the
 /// cursor and the scroll position are kept.
 void YamlEditor::sync_from_document() {
-  is_syncing_ = true;
+  is_syncing_with_document_ = true;
   const QString before = raw_text();
   const QString after = QString::fromStdString(document_.text());
   if (before != after) {
@@ -188,7 +188,7 @@ void YamlEditor::sync_from_document() {
     cursor.setPosition(static_cast<int>(before.size() - suffix_length), QTextCursor::KeepAnchor);
     cursor.insertText(after.mid(prefix_length, after.size() - prefix_length - suffix_length));
   }
-  is_syncing_ = false;
+  is_syncing_with_document_ = false;
   underline_problems();
 }
 
@@ -200,10 +200,10 @@ int YamlEditor::to_char_index(std::uint32_t byte_offset) const {
 }
 
 void YamlEditor::underline_problems() {
-  markers_.clear();
+  error_markers_.clear();
   QList<QTextEdit::ExtraSelection> selections;
   const Theme theme = theme_of(palette());
-  for (const Diagnostic& d : document_.loaded().errors) {
+  for (const Diagnostic& d : document_.load_result().errors) {
     ErrorMarker marker;
     marker.begin = to_char_index(d.span.begin);
     marker.end = std::max(marker.begin + 1, to_char_index(d.span.end));
@@ -224,15 +224,15 @@ void YamlEditor::underline_problems() {
     background.setAlpha(36);
     selection.format.setBackground(background);
     selections << selection;
-    markers_.push_back(std::move(marker));
+    error_markers_.push_back(std::move(marker));
   }
   setExtraSelections(selections);
-  margin_->update();
+  line_number_margin_->update();
 }
 
 std::vector<int> YamlEditor::error_lines() const {
   std::vector<int> lines;
-  for (const ErrorMarker& marker : markers_) lines.push_back(marker.line + 1);
+  for (const ErrorMarker& marker : error_markers_) lines.push_back(marker.line + 1);
   return lines;
 }
 
@@ -253,12 +253,12 @@ int YamlEditor::margin_width() const {
 void YamlEditor::resizeEvent(QResizeEvent* event) {
   QPlainTextEdit::resizeEvent(event);
   const QRect box = contentsRect();
-  margin_->setGeometry(box.left(), box.top(), margin_width(), box.height());
+  line_number_margin_->setGeometry(box.left(), box.top(), margin_width(), box.height());
 }
 
 void YamlEditor::paint_margin(QPaintEvent* event) {
   const Theme theme = theme_of(palette());
-  QPainter painter(margin_);
+  QPainter painter(line_number_margin_);
   painter.fillRect(event->rect(), theme.background);
   painter.setFont(font());
   QTextBlock block = firstVisibleBlock();
@@ -266,10 +266,10 @@ void YamlEditor::paint_margin(QPaintEvent* event) {
   for (; block.isValid() && top <= event->rect().bottom(); block = block.next()) {
     const double height = blockBoundingRect(block).height();
     painter.setPen(theme.muted_text);
-    painter.drawText(QRectF(0, top, margin_->width() - 6, height),
+    painter.drawText(QRectF(0, top, line_number_margin_->width() - 6, height),
                      Qt::AlignRight | Qt::AlignVCenter, QString::number(block.blockNumber() + 1));
     const bool has_error =
-        std::any_of(markers_.begin(), markers_.end(),
+        std::any_of(error_markers_.begin(), error_markers_.end(),
                     [&](const ErrorMarker& marker) { return marker.line == block.blockNumber(); });
     if (has_error) {
       painter.setRenderHint(QPainter::Antialiasing);
@@ -284,7 +284,7 @@ void YamlEditor::paint_margin(QPaintEvent* event) {
 void YamlEditor::show_margin_tooltip(QPoint position, QPoint global_pos) {
   const int line = cursorForPosition({0, position.y()}).blockNumber();
   QStringList messages;
-  for (const ErrorMarker& marker : markers_) {
+  for (const ErrorMarker& marker : error_markers_) {
     if (marker.line == line) messages << marker.message;
   }
   messages.isEmpty() ? QToolTip::hideText()

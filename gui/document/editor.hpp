@@ -40,7 +40,7 @@ class YamlEditor final : public QPlainTextEdit {
   void retranslate();
 
   Document& document_;
-  QWidget* margin_;
+  QWidget* line_number_margin_;
   YamlHighlighter* highlighter_;
   struct ErrorMarker {
     int line = 0;  ///< 0-based
@@ -48,8 +48,8 @@ class YamlEditor final : public QPlainTextEdit {
     int end = 0;
     QString message;
   };
-  std::vector<ErrorMarker> markers_;
-  bool is_syncing_ = false;
+  std::vector<ErrorMarker> error_markers_;
+  bool is_syncing_with_document_ = false;
 };
 
 }  // namespace nines::gui

@@ -10,7 +10,7 @@ FileWatcher::FileWatcher(const Document& document) : document_(document) {
   debounce_timer_.setInterval(kDebounce_ms);
   connect(&document_, &Document::path_changed, this, &FileWatcher::watch_current_path);
   connect(&watcher_, &QFileSystemWatcher::fileChanged, this, [this] { debounce_timer_.start(); });
-  // Do not restart the timer here: a busy folder must not postpone the signal indefinitely.
+  // Do not restart a running timer: a busy folder must not postpone `file_touched` indefinitely.
   connect(&watcher_, &QFileSystemWatcher::directoryChanged, this, [this] {
     if (!debounce_timer_.isActive()) debounce_timer_.start();
   });

@@ -14,12 +14,12 @@ void Problems::refresh() {
   constexpr std::size_t kMaxFixSearches = 12;  // each search parses the document several times
   fix_search_task_.cancel();
   fixes_.clear();
-  diagnostics_ = document_.loaded().errors_or_warnings();
+  diagnostics_ = document_.load_result().errors_or_warnings();
   if (document_.text().find_first_not_of(" \n") == std::string::npos) diagnostics_.clear();
-  if (is_unfinished(suggest_next_step(document_.displayed_topology())))
+  if (is_required_before_simulating(suggest_next_step(document_.displayed_topology())))
     std::erase_if(diagnostics_, [](const Diagnostic& d) { return d.is_missing_section; });
   if (!diagnostics_.empty()) {
-    fix_search_task_.start([this, loaded = document_.loaded(),
+    fix_search_task_.start([this, loaded = document_.load_result(),
                             problems = diagnostics_](const std::atomic<bool>& cancelled) {
       std::vector<std::optional<QuickFix>> fixes;
       for (const Diagnostic& problem : first_n(problems, kMaxFixSearches)) {
@@ -34,15 +34,15 @@ void Problems::refresh() {
   Q_EMIT changed();
 }
 
-QString Problems::fix_label(std::size_t problem_index) const {
-  if (is_busy()) return {};
+QString Problems::fix_button_label(std::size_t problem_index) const {
+  if (is_searching_for_fixes()) return {};
   const std::optional<QuickFix> fix =
       problem_index < fixes_.size() ? fixes_[problem_index] : std::nullopt;
   if (!fix) return tr("Show it in the text");
   constexpr qsizetype kMaxLabelLength = 32;
-  const QString subject = to_qstring(fix->subject).size() > kMaxLabelLength
-                              ? to_qstring(fix->subject).left(kMaxLabelLength) + "…"
-                              : to_qstring(fix->subject);
+  const QString subject = to_qstring(fix->written_or_removed_text).size() > kMaxLabelLength
+                              ? to_qstring(fix->written_or_removed_text).left(kMaxLabelLength) + "…"
+                              : to_qstring(fix->written_or_removed_text);
   switch (fix->kind) {
     case QuickFix::Kind::set_value:
       return tr("Write %1").arg(subject);
@@ -61,8 +61,8 @@ void Problems::apply_fix(std::size_t problem_index) {
   const std::optional<QuickFix> fix =
       problem_index < fixes_.size() ? fixes_[problem_index] : std::nullopt;
   if (!fix) return Q_EMIT show_in_text_requested(problem_index);
-  document_.apply_edit(fix_label(problem_index), [&](DocumentEdit& edit) {
-    return edit.replace(0, edit.text().size(), fix->fixed_text);
+  document_.apply_edit(fix_button_label(problem_index), [&](EditableYamlText& edit) {
+    return edit.replace_text_range(0, edit.text().size(), fix->fixed_document_text);
   });
 }
 

@@ -12,11 +12,11 @@ class Problems final : public QObject {
  public:
   explicit Problems(Document& document);
 
-  /// Returns the problems, without "missing section" errors while the design is still unfinished.
+  /// Returns the errors or warnings, omitting "missing section" while the design is still partial.
   const std::vector<Diagnostic>& diagnostics() const { return diagnostics_; }
-  bool is_busy() const { return fix_search_task_.is_running(); }
+  bool is_searching_for_fixes() const { return fix_search_task_.is_running(); }
   /// Returns the label of a problem's fix button; empty while the search for fixes is running.
-  QString fix_label(std::size_t problem_index) const;
+  QString fix_button_label(std::size_t problem_index) const;
   /// Applies the quick fix as one undo command. Without a fix, emits `show_in_text_requested`.
   void apply_fix(std::size_t problem_index);
 

@@ -42,9 +42,10 @@ void Recovery::save_snapshot() {
   }
   QSaveFile file(snapshot_path_);
   if (!file.open(QIODevice::WriteOnly)) return;
-  const QJsonObject json{{"path", document_.path()},
-                         {"based_on", QString::fromLatin1(document_.saved_fingerprint().toHex())},
-                         {"text", QString::fromStdString(document_.text())}};
+  const QJsonObject json{
+      {"path", document_.path()},
+      {"based_on", QString::fromLatin1(document_.file_hash_at_last_load_or_save().toHex())},
+      {"text", QString::fromStdString(document_.text())}};
   file.write(QJsonDocument(json).toJson());
   file.commit();
 }

@@ -20,7 +20,7 @@ class Recovery final : public QObject {
     QString document_path;  ///< empty if the document was never saved
     QString text;
     QDateTime saved_at;
-    QByteArray base_fingerprint;  ///< hash of the file that was being edited; empty if unknown
+    QByteArray base_file_hash;  ///< hash of the file that was being edited; empty if unknown
   };
 
   /// Saves a snapshot of the modified document in `folder` shortly after each change.

@@ -24,8 +24,8 @@ void flatten_settings(FlatSettings& values, const std::string& prefix, const Set
     } else if (const auto* const entries = std::get_if<std::vector<TableEntry>>(&setting.value)) {
       for (const TableEntry& entry : *entries)
         flatten_settings(values, entry.name.name + " ", entry.settings);
-    } else if (!setting.text.empty() && key != "domain") {
-      values[name] = setting.text;
+    } else if (!setting.source_text.empty() && key != "domain") {
+      values[name] = setting.source_text;
     }
   }
 }
@@ -34,8 +34,8 @@ std::map<std::string, FlatSettings> settings_by_element(const Topology& topology
   std::map<std::string, FlatSettings> by_element;
   for (const TopologyComponent& c : topology.components) {
     flatten_settings(by_element[c.name], "", *c.settings);
-    if (!c.domains.empty())
-      by_element[c.name]["domain"] = topology.components[c.domains.front()].short_name();
+    if (!c.failure_domains.empty())
+      by_element[c.name]["domain"] = topology.components[c.failure_domains.front()].declared_name();
   }
   for (const TopologyGroup& group : topology.groups)
     flatten_settings(by_element[group.declared_name()], "", group.settings);
@@ -48,33 +48,35 @@ std::map<std::string, FlatSettings> settings_by_element(const Topology& topology
   return by_element;
 }
 
-LoadResult load_variant(const LoadResult& design, const DocumentEdit& edit) {
-  return load_topology(design.source.path(), edit.text(), design.files);
+LoadResult load_edited_design(const LoadResult& design, const EditableYamlText& edit) {
+  return load_topology(design.source.path(), edit.text(), design.data_files);
 }
 
 }  // namespace
 
-LoadResult without_element(const LoadResult& design, const std::string& name) {
+LoadResult design_without_element(const LoadResult& design, const std::string& name) {
   LoadResult reduced = apply_what_if(design, {.assignments = {}, .removals = {name}}).loaded;
-  if (reduced.topology || !reduced.draft) return reduced;
+  if (reduced.topology || !reduced.partial_topology) return reduced;
   WhatIf lowered{.assignments = {}, .removals = {name}};
-  for (const TopologyGroup& group : reduced.draft->groups) {
-    if (!group.settings.is_explicit("need") || group.settings.at("need").text == "all") continue;
-    const auto remaining = static_cast<double>(group.all_members().size());
-    if (std::strtod(group.settings.at("need").text.c_str(), nullptr) > remaining)
+  for (const TopologyGroup& group : reduced.partial_topology->groups) {
+    if (!group.settings.is_explicit("need") || group.settings.at("need").source_text == "all")
+      continue;
+    const auto remaining = static_cast<double>(group.members_across_shards().size());
+    if (std::strtod(group.settings.at("need").source_text.c_str(), nullptr) > remaining) {
       lowered.assignments.push_back(
           fmt::format("groups.{}.need={}", group.declared_name(), remaining));
+    }
   }
   return lowered.assignments.empty() ? reduced : apply_what_if(design, lowered).loaded;
 }
 
-LoadResult with_clone(const LoadResult& design, const std::string& component) {
-  DocumentEdit edit(design.source.text());
+LoadResult with_cloned_component(const LoadResult& design, const std::string& component) {
+  EditableYamlText edit(design.source.text());
   return clone_element(edit, component).empty() ? LoadResult{design.source}
-                                                : load_variant(design, edit);
+                                                : load_edited_design(design, edit);
 }
 
-LoadResult with_double_load(const LoadResult& design) {
+LoadResult with_doubled_workload(const LoadResult& design) {
   WhatIf doubled;
   for (const TopologyService& service : design.topology->services) {
     for (const char* const key : {"reads", "writes"}) {
@@ -87,18 +89,18 @@ LoadResult with_double_load(const LoadResult& design) {
   return apply_what_if(design, doubled).loaded;
 }
 
-LoadResult with_catalogue_entry(const LoadResult& design,
-                                const std::vector<std::string>& components,
-                                const std::string& entry_name) {
-  DocumentEdit edit(write_yaml(*design.topology, design.files));
+LoadResult with_failure_modes_from_catalogue(const LoadResult& design,
+                                             const std::vector<std::string>& components,
+                                             const std::string& entry_name) {
+  EditableYamlText edit(to_expanded_yaml_text(*design.topology, design.data_files));
   for (const std::string& name : components) {
     const auto location =
-        split_from_range(edit, name) ? locate_entry(edit.root(), name) : std::nullopt;
+        split_from_name_range(edit, name) ? locate_entry(edit.root(), name) : std::nullopt;
     if (!location) return {design.source};
     edit.erase({location->section, location->key, "failures"});
     edit.set({location->section, location->key, "part"}, entry_name);
   }
-  return load_variant(design, edit);
+  return load_edited_design(design, edit);
 }
 
 std::vector<DesignChange> diff_designs(const Topology& from, const Topology& to) {
@@ -110,24 +112,24 @@ std::vector<DesignChange> diff_designs(const Topology& from, const Topology& to)
                                   const std::string& old_value, const std::string& new_value) {
     if (old_value == new_value) return;
     const auto same_change = std::ranges::find_if(differences, [&](const DesignChange& a) {
-      return a.key == key && a.old_value == old_value && a.new_value == new_value;
+      return a.setting_key == key && a.old_value == old_value && a.new_value == new_value;
     });
     same_change == differences.end()
         ? differences.push_back({DesignChange::Kind::changed, {name}, key, old_value, new_value})
-        : same_change->names.push_back(name);
+        : same_change->element_names.push_back(name);
   };
   for (auto& [name, values] : before) {
     if (!after.contains(name)) {
-      differences[0].names.push_back(name);
+      differences[0].element_names.push_back(name);
       continue;
     }
     for (const auto& [key, value] : after[name]) values.try_emplace(key);
     for (const auto& [key, value] : values) add_difference(name, key, value, after[name][key]);
   }
   for (const auto& [name, values] : after) {
-    if (!before.contains(name)) differences[1].names.push_back(name);
+    if (!before.contains(name)) differences[1].element_names.push_back(name);
   }
-  std::erase_if(differences, [](const DesignChange& a) { return a.names.empty(); });
+  std::erase_if(differences, [](const DesignChange& a) { return a.element_names.empty(); });
   return differences;
 }
 

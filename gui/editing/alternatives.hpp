@@ -7,21 +7,22 @@ namespace nines {
 
 // The `with…` functions return a result with no topology if the variant is not valid.
 
-/// Removes `name`. If a group's `need` then exceeds its size, lowers `need` to that size.
-LoadResult without_element(const LoadResult& design, const std::string& name);
-LoadResult with_clone(const LoadResult& design, const std::string& component);
-LoadResult with_double_load(const LoadResult& design);
+/// Removes `name`. If a group then needs more healthy members than it has, lowers its `need`.
+LoadResult design_without_element(const LoadResult& design, const std::string& name);
+LoadResult with_cloned_component(const LoadResult& design, const std::string& component);
+LoadResult with_doubled_workload(const LoadResult& design);
 /// Replaces the failure modes of `components` with those of a catalogue entry.
-LoadResult with_catalogue_entry(const LoadResult& design,
-                                const std::vector<std::string>& components,
-                                const std::string& entry_name);
+LoadResult with_failure_modes_from_catalogue(const LoadResult& design,
+                                             const std::vector<std::string>& components,
+                                             const std::string& entry_name);
 
 struct DesignChange {
   enum class Kind : unsigned char { removed, added, changed };
   Kind kind = Kind::changed;
-  std::vector<std::string> names;  ///< the components, groups or services with this difference
-  std::string key = {};            ///< space-separated path, e.g. "failures disk mttf"
-  std::string old_value = {};      ///< empty if the key was not set
+  std::vector<std::string>
+      element_names;             ///< the components, groups or services with this difference
+  std::string setting_key = {};  ///< space-separated path, e.g. "failures disk mttf"
+  std::string old_value = {};    ///< empty if the key was not set
   std::string new_value = {};
 };
 std::vector<DesignChange> diff_designs(const Topology& from, const Topology& to);

@@ -26,7 +26,7 @@ std::map<std::string, Names> members_by_group(const Topology& topology) {
   for (const TopologyGroup& group : topology.groups) {
     if (group.shard && group.shard->index > 0) continue;
     Names& members = by_group[group.declared_name()];
-    for (const EntityRef member : group.all_members()) {
+    for (const ComponentOrGroupRef member : group.members_across_shards()) {
       members.push_back(member.is_group ? topology.groups[member.index].declared_name()
                                         : topology.name_of(member));
     }
@@ -34,19 +34,19 @@ std::map<std::string, Names> members_by_group(const Topology& topology) {
   return by_group;
 }
 
-/// Writes a group's `members`, unless its patterns already match `new_members`. Also updates
-/// per-member lists such as `weights`, where a new member gets the last member's number.
-bool set_members(DocumentEdit& edit, const std::string& group, const Names& old_members,
-                 const Names& new_members) {
+/// Writes a group's `members`, unless its wildcards already match `new_members`. Also updates
+/// per-member lists such as `weights`, where a new member copies the last member's value.
+bool set_group_members(EditableYamlText& edit, const std::string& group, const Names& old_members,
+                       const Names& new_members) {
   if (new_members.empty()) return false;
   Names written_members = members_by_group(parse_topology(edit))[group];
   if (!std::ranges::is_permutation(written_members, new_members)) {
     written_members = new_members;
-    if (!split_from_range(edit, group) ||
+    if (!split_from_name_range(edit, group) ||
         !edit.set({"groups", group, "members"}, yaml_list(written_members)))
       return false;
   }
-  for (const KeyPath& list_path : find_member_number_lists(edit)) {
+  for (const KeyPath& list_path : find_per_member_number_lists(edit)) {
     const std::vector<YamlValue> old_numbers = edit.find(list_path)->items;
     if (list_path[1] != group || old_numbers.size() != old_members.size()) continue;
     Names numbers;
@@ -60,49 +60,49 @@ bool set_members(DocumentEdit& edit, const std::string& group, const Names& old_
   return true;
 }
 
-/// Returns true if the first domain is named "rack…". Only the name tells a rack from a zone.
+/// Returns true if the component's first domain is named "rack…". Racks have no type of their own.
 bool is_in_rack(const Topology& topology, const TopologyComponent& component) {
-  return !component.domains.empty() &&
-         topology.components[component.domains[0]].short_name().starts_with("rack");
+  return !component.failure_domains.empty() &&
+         topology.components[component.failure_domains[0]].declared_name().starts_with("rack");
 }
 
 /// Returns the domains that `component` still belongs to after it leaves its rack.
-Names domains_outside_rack(const Topology& topology, const TopologyComponent& component) {
-  std::vector<std::size_t> domains = component.domains;
+Names domains_other_than_rack(const Topology& topology, const TopologyComponent& component) {
+  std::vector<std::size_t> domains = component.failure_domains;
   if (is_in_rack(topology, component)) {
     domains.erase(domains.begin());
-    append(domains, topology.components[component.domains[0]].domains);
+    append(domains, topology.components[component.failure_domains[0]].failure_domains);
   }
   Names names;
-  for (const std::size_t d : domains) add_unique(names, topology.components[d].short_name());
+  for (const std::size_t d : domains) add_unique(names, topology.components[d].declared_name());
   return names;
 }
 
-bool set_domains(DocumentEdit& edit, const std::string& component, const Names& domains) {
+bool set_domains(EditableYamlText& edit, const std::string& component, const Names& domains) {
   const KeyPath path{"components", component, "domain"};
-  if (!split_from_range(edit, component)) return false;
+  if (!split_from_name_range(edit, component)) return false;
   if (domains.empty())
     return edit.find(path) != nullptr ? edit.erase(path) : edit.set(path, "none");
   return edit.set(path, domains.size() == 1 ? yaml_scalar(domains[0], true) : yaml_list(domains));
 }
 
-/// Copies each link and incoming stream of `original` to `clone`, unless a pattern already does.
-bool copy_connections(DocumentEdit& edit, const Topology& old_topology, const std::string& original,
-                      const std::string& clone) {
+/// Gives `clone` the links and incoming replication streams of `original` that it does not have.
+bool copy_connections(EditableYamlText& edit, const Topology& old_topology,
+                      const std::string& original, const std::string& clone) {
   const Topology new_topology = parse_topology(edit);
   std::set<Names> existing_links;
   for (const TopologyComponent& c : new_topology.components)
-    existing_links.insert(component_names(new_topology, c.link_ends));
+    existing_links.insert(component_names(new_topology, c.link_end_components));
   for (const TopologyComponent& c : old_topology.components) {
     const bool is_incoming_stream =
-        c.stream_target && old_topology.components[*c.stream_target].name == original;
-    Names ends = component_names(old_topology, c.link_ends);
+        c.replication_target && old_topology.components[*c.replication_target].name == original;
+    Names ends = component_names(old_topology, c.link_end_components);
     if (!is_incoming_stream && !contains(ends, original)) continue;
     std::ranges::replace(ends, original, clone);
     if (!is_incoming_stream &&
         (existing_links.contains(ends) || existing_links.contains({ends[1], ends[0]})))
       continue;
-    const std::optional<EntryLocation> location = locate_entry(edit.root(), c.name);
+    const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), c.name);
     if (!location) return false;
     const std::string name =
         unused_name(edit.root(), is_incoming_stream ? "stream-" + clone : join(ends, "--"));
@@ -116,27 +116,27 @@ bool copy_connections(DocumentEdit& edit, const Topology& old_topology, const st
 }
 
 /// Links the members of each group that has failover or peer traffic, so that they can communicate.
-bool link_cluster_members(DocumentEdit& edit, const Topology& topology) {
+bool link_cluster_members(EditableYamlText& edit, const Topology& topology) {
   return std::ranges::all_of(topology.groups, [&](const TopologyGroup& group) {
     const Names members = component_names(topology, group.component_members());
     return group.policy == nullptr ||
-           !(group.policy->has_roles || group.policy->has_peer_traffic) ||
+           !(group.policy->has_active_standby_roles || group.policy->has_peer_traffic) ||
            add_links(edit, members, members);
   });
 }
 
 /// Returns the first unused name with the stem of `original` and a number from 2, e.g. "web-3".
-std::string next_clone_name(const DocumentEdit& edit, const std::string& original) {
+std::string next_clone_name(const EditableYamlText& edit, const std::string& original) {
   std::string clone;
   for (int number = 2; clone.empty() || locate_entry(edit.root(), clone); ++number)
-    clone = name_stem(original) + "-" + std::to_string(number);
+    clone = name_without_numbering(original) + "-" + std::to_string(number);
   return clone;
 }
 
 /// Lets each entry that depends on `original` depend on either it or `clone`, through `needs_any`.
-/// An entry has only one `needs_any`, so a `needs` entry that already has one is left unchanged.
-bool add_clone_as_alternative(DocumentEdit& edit, const std::string& original,
-                              const std::string& clone) {
+/// Skips an entry that has `original` in `needs` and already uses its single `needs_any` key.
+bool add_clone_as_alternative_dependency(EditableYamlText& edit, const std::string& original,
+                                         const std::string& clone) {
   const auto find_reference = [&](const YamlValue* list_path) {
     const auto is_original = [&](const YamlValue& name) {
       return name.text == original || "domain:" + name.text == original;
@@ -163,31 +163,31 @@ bool add_clone_as_alternative(DocumentEdit& edit, const std::string& original,
       if (needs_reference.empty()
               ? !edit.append(needs_any_path, yaml_scalar(clone_reference, true))
               : !edit.set(needs_any_path, yaml_list({reference, clone_reference})) ||
-                    !edit.remove_item({section.text, key.text, "needs"}, reference))
+                    !edit.remove_list_item({section.text, key.text, "needs"}, reference))
         return false;
     }
   }
   return true;
 }
 
-std::string clone_domain(DocumentEdit& edit, const Topology& topology, std::size_t domain) {
+std::string clone_domain(EditableYamlText& edit, const Topology& topology, std::size_t domain) {
   const std::vector<TopologyComponent>& components = topology.components;
   std::vector<std::size_t> contents{domain};
   for (std::size_t next = 0; next < contents.size(); ++next) {
     for (std::size_t c = 0; c < components.size(); ++c) {
-      if (contains(components[c].domains, contents[next]) && can_be_cloned(components[c]))
+      if (contains(components[c].failure_domains, contents[next]) && can_be_cloned(components[c]))
         add_unique(contents, c);
     }
   }
-  DocumentEdit trial = edit;
+  EditableYamlText trial = edit;
   std::map<std::size_t, std::string> clone_names;
   for (const std::size_t c : contents) {
-    DocumentEdit split_edit = trial;
+    EditableYamlText split_edit = trial;
     if (!components[c].has_network_role(NetworkRole::domain)) {
       clone_names[c] = clone_element(trial, components[c].name);
-    } else if (split_from_range(split_edit, components[c].name)) {
-      const std::string name = next_clone_name(trial, components[c].short_name());
-      const YamlValue& value = *split_edit.find({"domains", components[c].short_name()});
+    } else if (split_from_name_range(split_edit, components[c].name)) {
+      const std::string name = next_clone_name(trial, components[c].declared_name());
+      const YamlValue& value = *split_edit.find({"domains", components[c].declared_name()});
       if (trial.set({"domains", name}, value.entries.empty() ? "{}" : to_flow_yaml(value)))
         clone_names[c] = name;
     }
@@ -195,15 +195,17 @@ std::string clone_domain(DocumentEdit& edit, const Topology& topology, std::size
   }
   for (const std::size_t c : std::span(contents).subspan(1)) {
     Names clone_domains;
-    for (const std::size_t d : components[c].domains)
+    for (const std::size_t d : components[c].failure_domains) {
       clone_domains.push_back(clone_names.contains(d) ? clone_names[d]
-                                                      : components[d].short_name());
+                                                      : components[d].declared_name());
+    }
     if (components[c].has_network_role(NetworkRole::domain)
             ? !trial.set({"domains", clone_names[c], "in"}, yaml_list(clone_domains))
             : !set_domains(trial, clone_names[c], clone_domains))
       return {};
   }
-  if (!add_clone_as_alternative(trial, components[domain].name, "domain:" + clone_names[domain]))
+  if (!add_clone_as_alternative_dependency(trial, components[domain].name,
+                                           "domain:" + clone_names[domain]))
     return {};
   edit = trial;
   return "domain:" + clone_names[domain];
@@ -211,11 +213,11 @@ std::string clone_domain(DocumentEdit& edit, const Topology& topology, std::size
 
 }  // namespace
 
-bool add_missing_links(DocumentEdit& edit) {
+bool add_missing_links(EditableYamlText& edit) {
   const Topology topology = parse_topology(edit);
   std::map<std::size_t, int> link_counts;
   for (const TopologyComponent& c : topology.components) {
-    for (const std::size_t end : c.link_ends) ++link_counts[end];
+    for (const std::size_t end : c.link_end_components) ++link_counts[end];
   }
   std::optional<std::size_t> hub;
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
@@ -236,7 +238,7 @@ bool add_missing_links(DocumentEdit& edit) {
   return hub || link_cluster_members(edit, topology);
 }
 
-bool add_to_request_path(DocumentEdit& edit, const std::string& group,
+bool add_to_request_path(EditableYamlText& edit, const std::string& group,
                          const std::string& next_group) {
   const Topology topology = parse_topology(edit);
   if (topology.services.empty()) {
@@ -256,7 +258,7 @@ bool add_to_request_path(DocumentEdit& edit, const std::string& group,
     const KeyPath path{"services", topology.services.front().name, "through"};
     const YamlValue* const through = edit.find(path);
     if (through == nullptr || through->kind == YamlValue::Kind::map)
-      return true;  // no simple path to extend: leave it to the user
+      return true;  // `through` is missing or a map, so the user must add the group by hand
     const std::vector<YamlValue> steps =
         through->kind == YamlValue::Kind::sequence ? through->items : std::vector{*through};
     Names step_texts;
@@ -272,13 +274,13 @@ bool add_to_request_path(DocumentEdit& edit, const std::string& group,
   return !topology.has_links() || add_missing_links(edit);
 }
 
-bool add_rack(DocumentEdit& edit, const std::string& name,
+bool add_rack(EditableYamlText& edit, const std::string& name,
               const std::vector<std::string>& members) {
   if (edit.find({"nines"}) == nullptr && !edit.set({"nines"}, "1")) return false;
   const Topology topology = parse_topology(edit);
   std::vector<Names> outer_domains;
   for (const TopologyComponent& c : topology.components) {
-    if (contains(members, c.name)) outer_domains.push_back(domains_outside_rack(topology, c));
+    if (contains(members, c.name)) outer_domains.push_back(domains_other_than_rack(topology, c));
   }
   // If all members share one zone, nest the rack in it. Otherwise each member lists its own zones.
   const bool shares_one_zone =
@@ -290,17 +292,18 @@ bool add_rack(DocumentEdit& edit, const std::string& name,
     return false;
   return std::ranges::all_of(topology.components, [&](const TopologyComponent& c) {
     Names domains{name};
-    if (!shares_one_zone) append(domains, domains_outside_rack(topology, c));
+    if (!shares_one_zone) append(domains, domains_other_than_rack(topology, c));
     return !contains(members, c.name) || set_domains(edit, c.name, domains);
   });
 }
 
-std::vector<std::string> choose_rack_members(const Topology& topology) {
+std::vector<std::string> choose_components_for_new_rack(const Topology& topology) {
   const std::vector<TopologyComponent>& components = topology.components;
   const auto is_rackable = [&](std::size_t c) {
     return components[c].is_network_node() &&
-           !components[c].has_network_role(NetworkRole::client) && components[c].hosts.empty() &&
-           components[c].kind != nullptr && components[c].kind->schema.name != "internet" &&
+           !components[c].has_network_role(NetworkRole::client) &&
+           components[c].candidate_hosts.empty() && components[c].kind != nullptr &&
+           components[c].kind->schema.name != "internet" &&
            components[c].kind->schema.name != "wan";
   };
   std::vector<std::size_t> unracked;
@@ -308,19 +311,20 @@ std::vector<std::string> choose_rack_members(const Topology& topology) {
   for (std::size_t c = 0; c < components.size(); ++c) {
     if (!is_rackable(c)) continue;
     if (is_in_rack(topology, components[c])) {
-      racks.insert(components[c].domains.front());
-    } else if (unracked.empty() || components[unracked[0]].domains == components[c].domains) {
+      racks.insert(components[c].failure_domains.front());
+    } else if (unracked.empty() ||
+               components[unracked[0]].failure_domains == components[c].failure_domains) {
       unracked.push_back(c);
     }
   }
   if (!unracked.empty()) return component_names(topology, unracked);
   std::vector<std::size_t> chosen;
-  for (const RowPlan& row : plan_rows(topology)) {
+  for (const DiagramRowContents& row : assign_rows(topology)) {
     std::map<std::size_t, std::vector<std::size_t>> by_rack;
     std::size_t count = 0;
     for (const std::size_t c : row.components()) {
       if (!is_rackable(c)) continue;
-      by_rack[components[c].domains.front()].push_back(c);
+      by_rack[components[c].failure_domains.front()].push_back(c);
       ++count;
     }
     for (std::size_t moved = 0; moved < count / (racks.size() + 1); ++moved) {
@@ -334,23 +338,24 @@ std::vector<std::string> choose_rack_members(const Topology& topology) {
   return component_names(topology, chosen);
 }
 
-bool move_to_domain(DocumentEdit& edit, const std::string& component, const std::string& domain) {
+bool move_to_domain(EditableYamlText& edit, const std::string& component,
+                    const std::string& domain) {
   const Topology topology = parse_topology(edit);
   const auto it = std::ranges::find(topology.components, component, &TopologyComponent::name);
   if (it == topology.components.end()) return false;
   Names domains;
   if (!domain.empty()) domains.push_back(domain);
-  for (std::size_t i = 1; i < it->domains.size(); ++i)
-    add_unique(domains, topology.components[it->domains[i]].short_name());
-  return (domains.empty() && it->domains.empty()) || set_domains(edit, component, domains);
+  for (std::size_t i = 1; i < it->failure_domains.size(); ++i)
+    add_unique(domains, topology.components[it->failure_domains[i]].declared_name());
+  return (domains.empty() && it->failure_domains.empty()) || set_domains(edit, component, domains);
 }
 
-bool move_to_group(DocumentEdit& edit, const std::string& component, const std::string& group) {
+bool move_to_group(EditableYamlText& edit, const std::string& component, const std::string& group) {
   const Topology topology = parse_topology(edit);
-  const std::vector<RowPlan> rows = plan_rows(topology);
+  const std::vector<DiagramRowContents> rows = assign_rows(topology);
   std::string old_group;
-  for (const RowPlan& row : rows) {
-    for (const RowPlan::Section& section : row.sections) {
+  for (const DiagramRowContents& row : rows) {
+    for (const DiagramRowContents::MemberSection& section : row.member_sections) {
       if (row.group && contains(component_names(topology, section.components), component))
         old_group = topology.groups[section.nested_group.value_or(*row.group)].declared_name();
     }
@@ -359,13 +364,13 @@ bool move_to_group(DocumentEdit& edit, const std::string& component, const std::
     Names new_members = old_members;
     if (name == old_group && name != group) std::erase(new_members, component);
     if (name == group) add_unique(new_members, component);
-    if (new_members != old_members && !set_members(edit, name, old_members, new_members))
+    if (new_members != old_members && !set_group_members(edit, name, old_members, new_members))
       return false;
   }
   return true;
 }
 
-std::string clone_element(DocumentEdit& edit, const std::string& original) {
+std::string clone_element(EditableYamlText& edit, const std::string& original) {
   const Topology topology = parse_topology(edit);
   const auto original_it =
       std::ranges::find(topology.components, original, &TopologyComponent::name);
@@ -374,27 +379,29 @@ std::string clone_element(DocumentEdit& edit, const std::string& original) {
     return clone_domain(edit, topology,
                         static_cast<std::size_t>(original_it - topology.components.begin()));
   }
-  DocumentEdit split_edit = edit;
-  if (!split_from_range(split_edit, original)) return {};
+  EditableYamlText split_edit = edit;
+  if (!split_from_name_range(split_edit, original)) return {};
   const YamlValue* const value = split_edit.find({"components", original});
   if (value == nullptr) return {};
   std::string clone = next_clone_name(edit, original);
-  const std::map<std::string, Position> positions = compute_positions(topology, edit.root());
+  const std::map<std::string, Position> positions =
+      compute_free_layout_positions(topology, edit.root());
   const Position position = positions.contains(original) ? positions.at(original) : Position{};
-  DocumentEdit clipboard(copy_to_yaml(split_edit, {original}, {{original, position}}));
-  if (!clipboard.rename({"components", original}, clone) ||
-      !clipboard.rename({"layout", original}, clone))
+  EditableYamlText clipboard(
+      components_to_clipboard_yaml(split_edit, {original}, {{original, position}}));
+  if (!clipboard.rename_key({"components", original}, clone) ||
+      !clipboard.rename_key({"layout", original}, clone))
     return {};
-  DocumentEdit trial = edit;
+  EditableYamlText trial = edit;
   if (paste_yaml(trial, clipboard.text(), {0.0, 80.0}).empty()) return {};
   for (const auto& [group, old_members] : members_by_group(topology)) {
     Names new_members = old_members;
     if (contains(old_members, original)) new_members.push_back(clone);
-    if (new_members != old_members && !set_members(trial, group, old_members, new_members))
+    if (new_members != old_members && !set_group_members(trial, group, old_members, new_members))
       return {};
   }
   if (!copy_connections(trial, topology, original, clone) ||
-      !add_clone_as_alternative(trial, original, clone))
+      !add_clone_as_alternative_dependency(trial, original, clone))
     return {};
   edit = trial;
   return clone;

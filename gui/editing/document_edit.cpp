@@ -30,7 +30,7 @@ const YamlValue* find_child(const YamlValue& node, const std::string& key) {
 
 KeyPath parent_path(const KeyPath& path) { return {path.begin(), path.end() - 1}; }
 
-/// Compares two trees, skipping the value of `a` at `ignored_span` and all aliases of it.
+/// Compares two YAML trees, ignoring the node of `a` at `ignored_span` and that node's aliases.
 bool yaml_equal(const YamlValue& a, const YamlValue& b, const SourceSpan* ignored_span = nullptr) {
   if (ignored_span != nullptr && a.span.begin == ignored_span->begin &&
       a.span.end == ignored_span->end)
@@ -100,13 +100,13 @@ bool is_empty(const YamlValue& node) {
 }
 
 /// Returns ": value", or ":" and the value if it is a block that starts with a newline.
-std::string colon_and_value(const std::string& value) {
+std::string prefix_value_with_colon(const std::string& value) {
   return (value.starts_with('\n') ? ":" : ": ") + value;
 }
 
 }  // namespace
 
-DocumentEdit::DocumentEdit(std::string text) : source_("", std::move(text)) {
+EditableYamlText::EditableYamlText(std::string text) : source_("", std::move(text)) {
   Diagnostics diagnostics;
   root_ = parse_yaml(source_, diagnostics);
   // A syntax error leaves no tree; lesser errors, such as a duplicate key, leave a usable one.
@@ -123,10 +123,12 @@ const YamlValue* find_node(const YamlValue& root, const KeyPath& path) {
   return node;
 }
 
-const YamlValue* DocumentEdit::find(const KeyPath& path) const { return find_node(root_, path); }
+const YamlValue* EditableYamlText::find(const KeyPath& path) const {
+  return find_node(root_, path);
+}
 
-/// Returns true if no value along `path` is an alias, whose text would be at its anchor.
-bool DocumentEdit::is_alias_free(const KeyPath& path) const {
+/// Returns true if no value along `path` is a YAML alias (`*name`), which has no text to edit.
+bool EditableYamlText::path_has_no_alias(const KeyPath& path) const {
   const YamlValue* node = &root_;
   for (const std::string& key : path) {
     if (node->kind == YamlValue::Kind::map) {
@@ -143,11 +145,12 @@ bool DocumentEdit::is_alias_free(const KeyPath& path) const {
   return true;
 }
 
-bool DocumentEdit::replace(std::size_t begin, std::size_t end, const std::string& replacement) {
+bool EditableYamlText::replace_text_range(std::size_t begin, std::size_t end,
+                                          const std::string& replacement) {
   if (begin > end || end > text().size()) return false;
   std::string changed = text();
   changed.replace(begin, end - begin, replacement);
-  DocumentEdit next(std::move(changed));
+  EditableYamlText next(std::move(changed));
   if (!next.is_valid_yaml_) return false;
   *this = std::move(next);
   return true;
@@ -155,15 +158,16 @@ bool DocumentEdit::replace(std::size_t begin, std::size_t end, const std::string
 
 /// Runs `edit`, and rolls it back if it fails or changes any value outside `path`, as can happen
 /// with anchors or an unsupported YAML style.
-bool DocumentEdit::edit_confined_to(const KeyPath& path, const std::function<bool()>& edit) {
+bool EditableYamlText::apply_if_confined_to_path(const KeyPath& path,
+                                                 const std::function<bool()>& edit) {
   if (!is_valid_yaml_) return false;
-  const DocumentEdit before = *this;
+  const EditableYamlText before = *this;
   if (edit() && yaml_equal_except_at(before.root_, root_, path, 0)) return true;
   *this = before;
   return false;
 }
 
-std::size_t DocumentEdit::colon_after(const MapEntry& entry) const {
+std::size_t EditableYamlText::colon_offset_after_key(const MapEntry& entry) const {
   std::size_t i = entry.key.span.end;
   while (i < text().size() &&
          std::string_view(" \t\r\n").find(text()[i]) != std::string_view::npos) {
@@ -172,17 +176,17 @@ std::size_t DocumentEdit::colon_after(const MapEntry& entry) const {
   return i < text().size() && text()[i] == ':' ? i : std::string::npos;
 }
 
-std::size_t DocumentEdit::line_end(std::size_t offset) const {
+std::size_t EditableYamlText::line_end(std::size_t offset) const {
   return std::min(text().find('\n', offset), text().size());
 }
 
-std::size_t DocumentEdit::line_begin(std::size_t offset) const {
+std::size_t EditableYamlText::line_begin(std::size_t offset) const {
   if (offset == 0) return 0;
   const std::size_t newline = text().rfind('\n', offset - 1);
   return newline == std::string::npos ? 0 : newline + 1;
 }
 
-SourceSpan DocumentEdit::value_span(const YamlValue& value) const {
+SourceSpan EditableYamlText::value_span(const YamlValue& value) const {
   SourceSpan span = value.span;
   if (span.begin >= text().size() || text()[span.begin] != '&') return span;
   const std::size_t begin =
@@ -192,27 +196,28 @@ SourceSpan DocumentEdit::value_span(const YamlValue& value) const {
   return span;
 }
 
-bool DocumentEdit::is_flow(const YamlValue& node) const {
+bool EditableYamlText::is_flow_style(const YamlValue& node) const {
   const std::size_t begin = value_span(node).begin;
   return begin < text().size() && (text()[begin] == '{' || text()[begin] == '[');
 }
 
-bool DocumentEdit::set(const KeyPath& path, const std::string& value) {
-  return set_all(parent_path(path), {{path.back(), value}});
+bool EditableYamlText::set(const KeyPath& path, const std::string& value) {
+  return set_map_entries(parent_path(path), {{path.back(), value}});
 }
 
-bool DocumentEdit::set_all(const KeyPath& map_path,
-                           const std::vector<std::pair<std::string, std::string>>& values) {
+bool EditableYamlText::set_map_entries(
+    const KeyPath& map_path, const std::vector<std::pair<std::string, std::string>>& values) {
   KeyPath changed_path = map_path;
   if (values.size() == 1) changed_path.push_back(values.front().first);
   const bool is_blank = text().find_first_not_of(" \r\n") == std::string::npos;
-  return is_blank ? write_entries(map_path, values)
-                  : edit_confined_to(changed_path, [&] { return write_entries(map_path, values); });
+  return is_blank ? set_map_entries_unchecked(map_path, values)
+                  : apply_if_confined_to_path(
+                        changed_path, [&] { return set_map_entries_unchecked(map_path, values); });
 }
 
-bool DocumentEdit::write_entries(const KeyPath& map_path,
-                                 const std::vector<std::pair<std::string, std::string>>& values) {
-  if (!is_valid_yaml_ || !is_alias_free(map_path)) return false;
+bool EditableYamlText::set_map_entries_unchecked(
+    const KeyPath& map_path, const std::vector<std::pair<std::string, std::string>>& values) {
+  if (!is_valid_yaml_ || !path_has_no_alias(map_path)) return false;
   // Replace existing values first, from last to first, so that earlier offsets stay valid.
   const YamlValue* node = find(map_path);
   std::vector<std::pair<std::string, std::string>> new_entries;
@@ -229,18 +234,19 @@ bool DocumentEdit::write_entries(const KeyPath& map_path,
         new_entries.emplace_back(key, value);
         continue;
       }
-      // The value is an alias: its text belongs to another key.
+      // A value located before its key is a YAML alias: its text belongs to the anchor.
       if (entry->value.span.begin < entry->key.span.end) return false;
       const bool has_no_value = entry->value.span.begin == entry->value.span.end;
       const std::size_t begin = entry->value.span.begin;
-      const std::size_t colon = colon_after(*entry);
+      const std::size_t colon = colon_offset_after_key(*entry);
       if (colon == std::string::npos) {
-        splices.push_back({entry->key.span.end, entry->key.span.end, colon_and_value(value)});
+        splices.push_back(
+            {entry->key.span.end, entry->key.span.end, prefix_value_with_colon(value)});
       } else if (has_no_value) {
-        splices.push_back({colon, colon + 1, colon_and_value(value)});
-      } else if (!is_flow(entry->value) && (entry->value.kind == YamlValue::Kind::map ||
-                                            entry->value.kind == YamlValue::Kind::sequence)) {
-        splices.push_back({colon, entry->value.span.end, colon_and_value(value)});
+        splices.push_back({colon, colon + 1, prefix_value_with_colon(value)});
+      } else if (!is_flow_style(entry->value) && (entry->value.kind == YamlValue::Kind::map ||
+                                                  entry->value.kind == YamlValue::Kind::sequence)) {
+        splices.push_back({colon, entry->value.span.end, prefix_value_with_colon(value)});
       } else {
         splices.push_back({begin, entry->value.span.end, value});
       }
@@ -250,7 +256,7 @@ bool DocumentEdit::write_entries(const KeyPath& map_path,
     if (!splices.empty()) {
       std::string changed = text();
       for (const Splice& c : splices) changed.replace(c.begin, c.end - c.begin, c.replacement);
-      *this = DocumentEdit(std::move(changed));
+      *this = EditableYamlText(std::move(changed));
       if (!is_valid_yaml_) return false;
       node = find(map_path);
     }
@@ -266,15 +272,15 @@ bool DocumentEdit::write_entries(const KeyPath& map_path,
     }
     std::size_t end = std::max(last.key.span.end, last.value.span.end);
     if (last.value.kind == YamlValue::Kind::null && last.value.span.end <= last.key.span.end) {
-      const std::size_t colon = colon_after(last);
+      const std::size_t colon = colon_offset_after_key(last);
       if (colon != std::string::npos) end = colon + 1;
     }
     std::string added;
-    if (is_flow(*node)) {
+    if (is_flow_style(*node)) {
       for (const auto& [key, value] : new_entries) {
         added += ", " + yaml_scalar(key, true) + ": " + value;
       }
-      return replace(end, end, added);
+      return replace_text_range(end, end, added);
     }
     const std::string indent(source_.position(node->entries.front().key.span.begin).column - 1,
                              ' ');
@@ -282,38 +288,38 @@ bool DocumentEdit::write_entries(const KeyPath& map_path,
     if (map_path.empty()) {
       // Add a new section after a blank line, but before `layout`, which stays last.
       for (const auto& [key, value] : new_entries) {
-        added +=
-            (added.empty() ? "" : "\n") + yaml_scalar(key, false) + colon_and_value(value) + "\n";
+        added += (added.empty() ? "" : "\n") + yaml_scalar(key, false) +
+                 prefix_value_with_colon(value) + "\n";
       }
       if (const MapEntry* layout = find_map_entry(*node, "layout")) {
         std::size_t layout_begin = line_begin(layout->key.span.begin);
         // Keep the comments above `layout` attached to it.
         while (layout_begin > 0 && text()[line_begin(layout_begin - 1)] == '#')
           layout_begin = line_begin(layout_begin - 1);
-        return replace(layout_begin, layout_begin, added + "\n");
+        return replace_text_range(layout_begin, layout_begin, added + "\n");
       }
-      return replace(insert_at, std::min(insert_at + 1, text().size()), "\n\n" + added);
+      return replace_text_range(insert_at, std::min(insert_at + 1, text().size()), "\n\n" + added);
     }
     for (const auto& [key, value] : new_entries) {
       added.append("\n")
           .append(indent)
           .append(yaml_scalar(key, false))
-          .append(colon_and_value(value));
+          .append(prefix_value_with_colon(value));
     }
-    return replace(insert_at, insert_at, added);
+    return replace_text_range(insert_at, insert_at, added);
   }
 
   // From here on, the map is missing or empty.
   std::string entries_text;
   if (map_path.empty()) {
     for (const auto& [key, value] : new_entries) {
-      entries_text += yaml_scalar(key, false) + colon_and_value(value) + "\n";
+      entries_text += yaml_scalar(key, false) + prefix_value_with_colon(value) + "\n";
     }
     const bool has_empty_root = root_.span.end > root_.span.begin;  // written as {} or ~
-    if (has_empty_root) return replace(root_.span.begin, root_.span.end, entries_text);
+    if (has_empty_root) return replace_text_range(root_.span.begin, root_.span.end, entries_text);
     std::string old_text = text();
     if (!old_text.empty() && old_text.back() != '\n') old_text += '\n';
-    return replace(0, text().size(), old_text + entries_text);
+    return replace_text_range(0, text().size(), old_text + entries_text);
   }
   const YamlValue* parent = find(parent_path(map_path));
   const MapEntry* own_entry = parent == nullptr || parent->kind != YamlValue::Kind::map
@@ -322,21 +328,23 @@ bool DocumentEdit::write_entries(const KeyPath& map_path,
   if (own_entry != nullptr && own_entry->value.kind != YamlValue::Kind::null &&
       !is_empty(own_entry->value))
     return false;
-  const bool is_section = map_path.size() == 1 && !is_flow(root_);
+  const bool is_section = map_path.size() == 1 && !is_flow_style(root_);
   const bool has_written_value = own_entry != nullptr &&
                                  own_entry->value.span.begin >= own_entry->key.span.end &&
                                  own_entry->value.span.end > own_entry->value.span.begin;
   if (is_section) {
     for (const auto& [key, value] : new_entries) {
-      entries_text +=
-          "\n" + std::string(kIndent, ' ') + yaml_scalar(key, false) + colon_and_value(value);
+      entries_text += "\n" + std::string(kIndent, ' ') + yaml_scalar(key, false) +
+                      prefix_value_with_colon(value);
     }
-    if (own_entry == nullptr) return write_entries({}, {{map_path.back(), entries_text}});
-    const std::size_t colon = colon_after(*own_entry);
+    if (own_entry == nullptr)
+      return set_map_entries_unchecked({}, {{map_path.back(), entries_text}});
+    const std::size_t colon = colon_offset_after_key(*own_entry);
     if (colon == std::string::npos) return false;
-    if (has_written_value) return replace(colon + 1, own_entry->value.span.end, entries_text);
+    if (has_written_value)
+      return replace_text_range(colon + 1, own_entry->value.span.end, entries_text);
     const std::size_t insert_at = line_end(colon);
-    return replace(insert_at, insert_at, entries_text);
+    return replace_text_range(insert_at, insert_at, entries_text);
   }
   for (const auto& [key, value] : new_entries) {
     entries_text += (entries_text.empty() ? "{" : ", ") + yaml_scalar(key, true) + ": " + value;
@@ -345,17 +353,18 @@ bool DocumentEdit::write_entries(const KeyPath& map_path,
   if (parent != nullptr && parent->kind == YamlValue::Kind::sequence) {
     // The map is an empty list item, `{}`: replace it.
     return node != nullptr && node->span.begin < node->span.end &&
-           replace(node->span.begin, node->span.end, entries_text);
+           replace_text_range(node->span.begin, node->span.end, entries_text);
   }
-  return write_entries(parent_path(map_path), {{map_path.back(), entries_text}});
+  return set_map_entries_unchecked(parent_path(map_path), {{map_path.back(), entries_text}});
 }
 
-bool DocumentEdit::erase(const KeyPath& path) {
-  return edit_confined_to(outermost_emptied_path(path), [&] { return erase_unchecked(path); });
+bool EditableYamlText::erase(const KeyPath& path) {
+  return apply_if_confined_to_path(outermost_path_emptied_by_erase(path),
+                                   [&] { return erase_unchecked(path); });
 }
 
 /// Returns `path`, or its outermost ancestor that erasing `path` would leave empty.
-KeyPath DocumentEdit::outermost_emptied_path(KeyPath path) const {
+KeyPath EditableYamlText::outermost_path_emptied_by_erase(KeyPath path) const {
   while (path.size() > 1) {
     const YamlValue* parent = find(parent_path(path));
     if (parent == nullptr || parent->entries.size() + parent->items.size() > 1) break;
@@ -365,20 +374,20 @@ KeyPath DocumentEdit::outermost_emptied_path(KeyPath path) const {
 }
 
 /// Erases `path` even inside an anchor, which also removes it from all aliases of that anchor.
-bool DocumentEdit::erase_in_anchor(const KeyPath& path) {
-  const KeyPath erased_path = outermost_emptied_path(path);
+bool EditableYamlText::erase_from_anchored_value(const KeyPath& path) {
+  const KeyPath erased_path = outermost_path_emptied_by_erase(path);
   constexpr std::size_t kMinDepthInEntry = 3;
   if (!is_valid_yaml_ || erased_path.size() < kMinDepthInEntry || find(erased_path) == nullptr)
     return false;
   const SourceSpan parent_span = find(parent_path(erased_path))->span;
-  const DocumentEdit before = *this;
+  const EditableYamlText before = *this;
   if (erase_unchecked(path) && yaml_equal(before.root_, root_, &parent_span)) return true;
   *this = before;
   return false;
 }
 
-bool DocumentEdit::erase_unchecked(const KeyPath& path) {
-  if (!is_valid_yaml_ || path.empty() || !is_alias_free(path)) return false;
+bool EditableYamlText::erase_unchecked(const KeyPath& path) {
+  if (!is_valid_yaml_ || path.empty() || !path_has_no_alias(path)) return false;
   const KeyPath owner_path = parent_path(path);
   const YamlValue* parent = find(owner_path);
   if (parent == nullptr) return false;
@@ -387,12 +396,12 @@ bool DocumentEdit::erase_unchecked(const KeyPath& path) {
     if (item == nullptr) return false;
     if (parent->items.size() == 1) return erase_unchecked(owner_path);
     const auto index = static_cast<std::size_t>(item - parent->items.data());
-    if (is_flow(*parent)) {
-      return index == 0 ? replace(item->span.begin, parent->items[1].span.begin, "")
-                        : replace(parent->items[index - 1].span.end, item->span.end, "");
+    if (is_flow_style(*parent)) {
+      return index == 0 ? replace_text_range(item->span.begin, parent->items[1].span.begin, "")
+                        : replace_text_range(parent->items[index - 1].span.end, item->span.end, "");
     }
     const std::size_t begin = line_begin(item->span.begin);
-    return replace(begin, std::min(line_end(item->span.end) + 1, text().size()), "");
+    return replace_text_range(begin, std::min(line_end(item->span.end) + 1, text().size()), "");
   }
   if (parent->kind != YamlValue::Kind::map) return false;
   const MapEntry* entry = find_map_entry(*parent, path.back());
@@ -401,54 +410,56 @@ bool DocumentEdit::erase_unchecked(const KeyPath& path) {
   const bool is_only_entry = parent->entries.size() == 1;
   if (is_only_entry && (path.size() == 2 || path.size() >= 4)) return erase_unchecked(owner_path);
   const std::size_t end = std::max(entry->key.span.end, entry->value.span.end);
-  if (is_flow(*parent)) {
+  if (is_flow_style(*parent)) {
     const SourceSpan map_span = value_span(*parent);
-    if (is_only_entry) return replace(map_span.begin, map_span.end, "{}");
-    if (index == 0) return replace(entry->key.span.begin, parent->entries[1].key.span.begin, "");
+    if (is_only_entry) return replace_text_range(map_span.begin, map_span.end, "{}");
+    if (index == 0)
+      return replace_text_range(entry->key.span.begin, parent->entries[1].key.span.begin, "");
     const MapEntry& previous = parent->entries[index - 1];
-    return replace(std::max(previous.key.span.end, previous.value.span.end), end, "");
+    return replace_text_range(std::max(previous.key.span.end, previous.value.span.end), end, "");
   }
   if (is_only_entry && !path.empty() && path.size() > 1) {
-    // Keep the element, with an empty map `{}` as its value.
+    // Erasing an element's only key must keep the element, with `{}` as its value.
     const YamlValue* grandparent = find(parent_path(owner_path));
     const MapEntry* own_entry =
         grandparent == nullptr ? nullptr : find_map_entry(*grandparent, owner_path.back());
     if (own_entry == nullptr) return false;
-    const std::size_t colon = colon_after(*own_entry);
-    return colon != std::string::npos && replace(colon + 1, end, " {}");
+    const std::size_t colon = colon_offset_after_key(*own_entry);
+    return colon != std::string::npos && replace_text_range(colon + 1, end, " {}");
   }
   const std::size_t begin = line_begin(entry->key.span.begin);
   const std::string_view line_prefix =
       std::string_view(text()).substr(begin, entry->key.span.begin - begin);
   if (line_prefix.find_first_not_of(' ') != std::string_view::npos) {
     // The first key of a list item shares its line with the dash, which must stay.
-    return replace(entry->key.span.begin, parent->entries[1].key.span.begin, "");
+    return replace_text_range(entry->key.span.begin, parent->entries[1].key.span.begin, "");
   }
   std::size_t erase_end = std::min(line_end(end) + 1, text().size());
   if (path.size() == 1) {
     // When removing a section, also remove one of the blank lines around it.
     if (begin >= 2 && text()[begin - 2] == '\n' && erase_end >= text().size()) {
-      return replace(begin - 1, erase_end, "");
+      return replace_text_range(begin - 1, erase_end, "");
     }
     if (begin >= 2 && text()[begin - 2] == '\n' && erase_end < text().size() &&
         text()[erase_end] == '\n') {
       ++erase_end;
     }
   }
-  return replace(begin, erase_end, "");
+  return replace_text_range(begin, erase_end, "");
 }
 
-bool DocumentEdit::rename(const KeyPath& path, const std::string& new_key) {
+bool EditableYamlText::rename_key(const KeyPath& path, const std::string& new_key) {
   const YamlValue* parent = find(parent_path(path));
   if (!is_valid_yaml_ || parent == nullptr || parent->kind != YamlValue::Kind::map) return false;
   const MapEntry* entry = find_map_entry(*parent, path.back());
-  if (entry == nullptr || !is_alias_free(path) || find(path) == nullptr) return false;
+  if (entry == nullptr || !path_has_no_alias(path) || find(path) == nullptr) return false;
   if (find_map_entry(*parent, new_key) != nullptr) return false;
   const YamlValue value = entry->value;
-  const DocumentEdit before = *this;
+  const EditableYamlText before = *this;
   KeyPath new_path = path;
   new_path.back() = new_key;
-  if (replace(entry->key.span.begin, entry->key.span.end, yaml_scalar(new_key, is_flow(*parent)))) {
+  if (replace_text_range(entry->key.span.begin, entry->key.span.end,
+                         yaml_scalar(new_key, is_flow_style(*parent)))) {
     const YamlValue* renamed_value = find(new_path);
     if (renamed_value != nullptr && yaml_equal(*renamed_value, value)) return true;
   }
@@ -456,34 +467,34 @@ bool DocumentEdit::rename(const KeyPath& path, const std::string& new_key) {
   return false;
 }
 
-bool DocumentEdit::append(const KeyPath& path, const std::string& value) {
-  return edit_confined_to(path, [&] { return append_unchecked(path, value); });
+bool EditableYamlText::append(const KeyPath& path, const std::string& value) {
+  return apply_if_confined_to_path(path, [&] { return append_unchecked(path, value); });
 }
 
-bool DocumentEdit::append_unchecked(const KeyPath& path, const std::string& value) {
+bool EditableYamlText::append_unchecked(const KeyPath& path, const std::string& value) {
   const YamlValue* node = find(path);
-  if (!is_valid_yaml_ || !is_alias_free(path)) return false;
+  if (!is_valid_yaml_ || !path_has_no_alias(path)) return false;
   if (node == nullptr || is_empty(*node)) return set(path, "[" + value + "]");
   if (node->kind == YamlValue::Kind::scalar) {
     const std::string scalar_text =
         text().substr(node->span.begin, node->span.end - node->span.begin);
     const std::string first = node->is_quoted ? scalar_text : yaml_scalar(node->text, true);
-    return replace(node->span.begin, node->span.end, "[" + first + ", " + value + "]");
+    return replace_text_range(node->span.begin, node->span.end, "[" + first + ", " + value + "]");
   }
   if (node->kind == YamlValue::Kind::map) return false;
   const YamlValue& last = node->items.back();
-  if (is_flow(*node)) return replace(last.span.end, last.span.end, ", " + value);
+  if (is_flow_style(*node)) return replace_text_range(last.span.end, last.span.end, ", " + value);
   const std::size_t insert_at = line_end(last.span.end);
   const std::size_t begin = line_begin(last.span.begin);
   const std::string item_prefix = text().substr(begin, last.span.begin - begin);
-  return replace(insert_at, insert_at, "\n" + item_prefix + value);
+  return replace_text_range(insert_at, insert_at, "\n" + item_prefix + value);
 }
 
-bool DocumentEdit::remove_item(const KeyPath& path, const std::string& item) {
+bool EditableYamlText::remove_list_item(const KeyPath& path, const std::string& item) {
   const YamlValue* node = find(path);
   if (!is_valid_yaml_ || node == nullptr) return false;
   const auto erase_item = [&](const KeyPath& target_path) {
-    return erase(target_path) || erase_in_anchor(target_path);
+    return erase(target_path) || erase_from_anchored_value(target_path);
   };
   if (node->kind == YamlValue::Kind::scalar) return node->text == item && erase_item(path);
   if (node->kind != YamlValue::Kind::sequence) return false;

@@ -17,9 +17,9 @@ const YamlValue* find_node(const YamlValue& root, const KeyPath& path);
 /// YAML text under a sequence of edits; it is parsed again after each. An edit returns false and
 /// changes nothing if it would affect other values (through an anchor with aliases), or if it does
 /// not support the YAML style at that place.
-class DocumentEdit {
+class EditableYamlText {
  public:
-  explicit DocumentEdit(std::string text);
+  explicit EditableYamlText(std::string text);
 
   const std::string& text() const { return source_.text(); }
   const SourceText& source() const { return source_; }
@@ -36,32 +36,32 @@ class DocumentEdit {
   /// Fails if a parent is not a map or is an alias.
   bool set(const KeyPath& path, const std::string& value);
   /// Sets several keys of the map at `map_path`, in order.
-  bool set_all(const KeyPath& map_path,
-               const std::vector<std::pair<std::string, std::string>>& values);
-  /// Removes a key and its value, and any section or inner map that becomes empty.
+  bool set_map_entries(const KeyPath& map_path,
+                       const std::vector<std::pair<std::string, std::string>>& values);
+  /// Removes a key and its value, and any top-level section or nested map that becomes empty.
   bool erase(const KeyPath& path);
-  bool rename(const KeyPath& path, const std::string& new_key);
+  bool rename_key(const KeyPath& path, const std::string& new_key);
   /// Appends an item to a list. A scalar becomes a list of two items.
   bool append(const KeyPath& path, const std::string& value);
   /// Removes the first list item equal to `item`, and the key if no item is left. An item inside an
   /// anchor also disappears from its aliases.
-  bool remove_item(const KeyPath& path, const std::string& item);
+  bool remove_list_item(const KeyPath& path, const std::string& item);
 
-  bool replace(std::size_t begin, std::size_t end, const std::string& replacement);
+  bool replace_text_range(std::size_t begin, std::size_t end, const std::string& replacement);
 
  private:
-  bool is_alias_free(const KeyPath& path) const;
-  bool edit_confined_to(const KeyPath& path, const std::function<bool()>& edit);
-  bool write_entries(const KeyPath& map_path,
-                     const std::vector<std::pair<std::string, std::string>>& values);
+  bool path_has_no_alias(const KeyPath& path) const;
+  bool apply_if_confined_to_path(const KeyPath& path, const std::function<bool()>& edit);
+  bool set_map_entries_unchecked(const KeyPath& map_path,
+                                 const std::vector<std::pair<std::string, std::string>>& values);
   bool erase_unchecked(const KeyPath& path);
-  bool erase_in_anchor(const KeyPath& path);
-  KeyPath outermost_emptied_path(KeyPath path) const;
+  bool erase_from_anchored_value(const KeyPath& path);
+  KeyPath outermost_path_emptied_by_erase(KeyPath path) const;
   bool append_unchecked(const KeyPath& path, const std::string& value);
-  std::size_t colon_after(const MapEntry& entry) const;
+  std::size_t colon_offset_after_key(const MapEntry& entry) const;
   std::size_t line_end(std::size_t offset) const;
   std::size_t line_begin(std::size_t offset) const;
-  bool is_flow(const YamlValue& node) const;
+  bool is_flow_style(const YamlValue& node) const;
 
   SourceText source_;
   YamlValue root_;

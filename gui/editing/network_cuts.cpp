@@ -15,7 +15,7 @@ using FlowGraph = boost::adjacency_list<
                         boost::property<boost::edge_reverse_t, FlowGraphTraits::edge_descriptor>>>>;
 
 /// Returns, for each component, whether it is a network node in `domain`.
-std::vector<bool> domain_membership(const Topology& topology, std::size_t domain) {
+std::vector<bool> is_in_domain_by_component(const Topology& topology, std::size_t domain) {
   std::vector<bool> is_member(topology.components.size(), false);
   const auto members = topology.members_by_domain();
   const auto it = members.find(domain);
@@ -28,8 +28,8 @@ std::vector<bool> domain_membership(const Topology& topology, std::size_t domain
 
 std::vector<std::size_t> min_cut_links(const Topology& topology, std::size_t domain,
                                        std::size_t other_domain) {
-  const std::vector<bool> in_domain = domain_membership(topology, domain);
-  const std::vector<bool> in_other_domain = domain_membership(topology, other_domain);
+  const std::vector<bool> in_domain = is_in_domain_by_component(topology, domain);
+  const std::vector<bool> in_other_domain = is_in_domain_by_component(topology, other_domain);
   const std::size_t count = topology.components.size();
   const std::size_t source = count;
   const std::size_t sink = count + 1;
@@ -53,7 +53,7 @@ std::vector<std::size_t> min_cut_links(const Topology& topology, std::size_t dom
     if (in_domain[c] && in_other_domain[c]) return {};  // in both domains, so no cut exists
     if (in_domain[c]) add_edge_pair(source, c, infinite_capacity, 0);
     if (in_other_domain[c]) add_edge_pair(c, sink, infinite_capacity, 0);
-    const std::vector<std::size_t>& ends = topology.components[c].link_ends;
+    const std::vector<std::size_t>& ends = topology.components[c].link_end_components;
     if (ends.size() == 2 && carries_traffic(ends[0]) && carries_traffic(ends[1]))
       add_edge_pair(ends[0], ends[1], 1, 1);
   }
@@ -75,18 +75,19 @@ std::vector<std::size_t> min_cut_links(const Topology& topology, std::size_t dom
   }
   std::vector<std::size_t> cut;
   for (std::size_t c = 0; c < count; ++c) {
-    const std::vector<std::size_t>& ends = topology.components[c].link_ends;
+    const std::vector<std::size_t>& ends = topology.components[c].link_end_components;
     if (ends.size() != 2 || !carries_traffic(ends[0]) || !carries_traffic(ends[1])) continue;
     if (reached[ends[0]] != reached[ends[1]]) cut.push_back(c);
   }
   return cut;
 }
 
-std::vector<std::size_t> boundary_links(const Topology& topology, std::size_t domain) {
-  const std::vector<bool> is_member = domain_membership(topology, domain);
+std::vector<std::size_t> links_crossing_domain_boundary(const Topology& topology,
+                                                        std::size_t domain) {
+  const std::vector<bool> is_member = is_in_domain_by_component(topology, domain);
   std::vector<std::size_t> links;
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    const std::vector<std::size_t>& ends = topology.components[c].link_ends;
+    const std::vector<std::size_t>& ends = topology.components[c].link_end_components;
     if (ends.size() == 2 && is_member[ends[0]] != is_member[ends[1]]) links.push_back(c);
   }
   return links;

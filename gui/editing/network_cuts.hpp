@@ -12,6 +12,7 @@ namespace nines {
 std::vector<std::size_t> min_cut_links(const Topology& topology, std::size_t domain,
                                        std::size_t other_domain);
 /// Returns all links that have exactly one end in `domain`.
-std::vector<std::size_t> boundary_links(const Topology& topology, std::size_t domain);
+std::vector<std::size_t> links_crossing_domain_boundary(const Topology& topology,
+                                                        std::size_t domain);
 
 }  // namespace nines

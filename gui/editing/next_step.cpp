@@ -11,18 +11,19 @@ namespace {
 
 bool never_fails(const TopologyComponent& c) { return c.settings && c.failure_modes().empty(); }
 
-/// Returns all domain names if no domain can fail and no fault is scripted; otherwise nothing.
-std::vector<std::string> infallible_domains(const Topology& topology) {
+/// Returns the names of all failure domains if none can fail and no fault is scripted; else empty.
+std::vector<std::string> domain_names_if_none_can_fail(const Topology& topology) {
   std::vector<std::string> names;
   for (const TopologyComponent& c : topology.components) {
     if (!c.has_network_role(NetworkRole::domain)) continue;
-    if (!never_fails(c) || !c.dependencies.empty() || !topology.faults.empty()) return {};
+    if (!never_fails(c) || !c.dependencies.empty() || !topology.scripted_faults.empty()) return {};
     names.push_back(c.name);
   }
   return names;
 }
 
-bool set_failures(DocumentEdit& edit, const std::vector<std::string>& names, const char* failures) {
+bool set_failure_modes(EditableYamlText& edit, const std::vector<std::string>& names,
+                       const char* failures) {
   std::set<KeyPath> paths;
   for (const std::string& name : names) {
     if (const auto location = locate_entry(edit.root(), name))
@@ -32,7 +33,7 @@ bool set_failures(DocumentEdit& edit, const std::vector<std::string>& names, con
 }
 
 /// Returns a position to the right (`direction` = 1) or left (-1) of all positioned components.
-Position position_beside_all(const DocumentEdit& edit, double direction) {
+Position position_left_or_right_of_diagram(const EditableYamlText& edit, double direction) {
   Position outermost;
   for (const auto& [name, position] : read_layout_positions(edit.root())) {
     if (direction * position.x >= direction * outermost.x) outermost = position;
@@ -40,14 +41,14 @@ Position position_beside_all(const DocumentEdit& edit, double direction) {
   return {outermost.x + direction * 180.0, outermost.y};
 }
 
-bool add_server(DocumentEdit& edit) {
+bool add_server(EditableYamlText& edit) {
   return add_component(edit, unused_name(edit.root(), "server"),
                        std::string("{kind: node, failures: ") + kDefaultServerFailures + "}",
-                       position_beside_all(edit, 1.0));
+                       position_left_or_right_of_diagram(edit, 1.0));
 }
 
 /// Puts the servers into one `active_active` group for each name stem, such as "web".
-bool group_servers(DocumentEdit& edit, const Topology& topology) {
+bool put_servers_into_groups(EditableYamlText& edit, const Topology& topology) {
   std::vector<std::pair<std::string, std::vector<std::string>>> groups;
   const bool has_servers = std::ranges::any_of(topology.components, [](const auto& c) {
     return c.has_network_role(NetworkRole::end_point);
@@ -56,7 +57,7 @@ bool group_servers(DocumentEdit& edit, const Topology& topology) {
     if (has_servers ? !c.has_network_role(NetworkRole::end_point)
                     : !c.is_network_node() || c.has_network_role(NetworkRole::client))
       continue;
-    const std::string stem = name_stem(c.name);
+    const std::string stem = name_without_numbering(c.name);
     const auto it = std::ranges::find_if(groups, [&](const auto& g) { return g.first == stem; });
     (it == groups.end() ? groups.emplace_back(stem, std::vector<std::string>{}) : *it)
         .second.push_back(c.name);
@@ -69,63 +70,64 @@ bool group_servers(DocumentEdit& edit, const Topology& topology) {
   });
 }
 
-bool route_through_all_groups(DocumentEdit& edit, const Topology& topology) {
-  return std::ranges::all_of(plan_rows(topology), [&](const RowPlan& row) {
-    return !row.group || add_to_request_path(edit, row.key, {});
+bool add_all_groups_to_request_path(EditableYamlText& edit, const Topology& topology) {
+  return std::ranges::all_of(assign_rows(topology), [&](const DiagramRowContents& row) {
+    return !row.group || add_to_request_path(edit, row.collapse_key, {});
   });
 }
 
 }  // namespace
 
-NextStep suggest_next_step(const Topology& topology) {
+SuggestedDesignStep suggest_next_step(const Topology& topology) {
   bool has_client = false;
   bool has_server = false;
-  bool can_fail = !topology.faults.empty();
+  bool can_fail = !topology.scripted_faults.empty();
   for (const TopologyComponent& c : topology.components) {
     has_client = has_client || c.has_network_role(NetworkRole::client);
     has_server = has_server || (c.is_network_node() && !c.has_network_role(NetworkRole::client));
     can_fail = can_fail || (c.settings && !c.failure_modes().empty());
   }
-  if (!has_client && !has_server) return NextStep::add_client_and_server;
-  if (!has_client) return NextStep::add_client;
-  if (!has_server) return NextStep::add_server;
-  if (topology.groups.empty()) return NextStep::add_group;
-  if (topology.services.empty()) return NextStep::add_service;
-  if (!can_fail) return NextStep::add_failures;
-  if (!infallible_domains(topology).empty()) return NextStep::add_power_failures;
-  return topology.has_objectives() ? NextStep::none : NextStep::add_objective;
+  if (!has_client && !has_server) return SuggestedDesignStep::add_client_and_server;
+  if (!has_client) return SuggestedDesignStep::add_client;
+  if (!has_server) return SuggestedDesignStep::add_server;
+  if (topology.groups.empty()) return SuggestedDesignStep::add_group;
+  if (topology.services.empty()) return SuggestedDesignStep::add_service;
+  if (!can_fail) return SuggestedDesignStep::add_failures;
+  if (!domain_names_if_none_can_fail(topology).empty())
+    return SuggestedDesignStep::add_power_failures;
+  return topology.has_objectives() ? SuggestedDesignStep::none : SuggestedDesignStep::add_objective;
 }
 
-bool apply_next_step(DocumentEdit& edit, NextStep step) {
+bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step) {
   const Topology topology = parse_topology(edit);
   switch (step) {
-    case NextStep::none:
+    case SuggestedDesignStep::none:
       break;
-    case NextStep::add_client_and_server:
-      return apply_next_step(edit, NextStep::add_client) &&
-             apply_next_step(edit, NextStep::add_server);
-    case NextStep::add_client:
+    case SuggestedDesignStep::add_client_and_server:
+      return apply_next_step(edit, SuggestedDesignStep::add_client) &&
+             apply_next_step(edit, SuggestedDesignStep::add_server);
+    case SuggestedDesignStep::add_client:
       return add_component(
           edit, locate_entry(edit.root(), "users") ? unused_name(edit.root(), "users") : "users",
-          "{kind: client}", position_beside_all(edit, -1.0));
-    case NextStep::add_server:
-      return add_server(edit) && apply_next_step(edit, NextStep::add_group) &&
-             apply_next_step(edit, NextStep::add_service);
-    case NextStep::add_group:
-      return group_servers(edit, topology);
-    case NextStep::add_service:
-      return route_through_all_groups(edit, topology);
-    case NextStep::add_failures: {
+          "{kind: client}", position_left_or_right_of_diagram(edit, -1.0));
+    case SuggestedDesignStep::add_server:
+      return add_server(edit) && apply_next_step(edit, SuggestedDesignStep::add_group) &&
+             apply_next_step(edit, SuggestedDesignStep::add_service);
+    case SuggestedDesignStep::add_group:
+      return put_servers_into_groups(edit, topology);
+    case SuggestedDesignStep::add_service:
+      return add_all_groups_to_request_path(edit, topology);
+    case SuggestedDesignStep::add_failures: {
       std::vector<std::string> names;
       for (const TopologyComponent& c : topology.components) {
         if (c.is_network_node() && !c.has_network_role(NetworkRole::client))
           names.push_back(c.name);
       }
-      return set_failures(edit, names, kDefaultServerFailures);
+      return set_failure_modes(edit, names, kDefaultServerFailures);
     }
-    case NextStep::add_power_failures:
-      return set_failures(edit, infallible_domains(topology), kDefaultRackFailures);
-    case NextStep::add_objective:
+    case SuggestedDesignStep::add_power_failures:
+      return set_failure_modes(edit, domain_names_if_none_can_fail(topology), kDefaultRackFailures);
+    case SuggestedDesignStep::add_objective:
       return edit.set({"objectives", "availability"}, "99.9 %");
   }
   return false;

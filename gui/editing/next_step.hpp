@@ -5,7 +5,7 @@
 
 namespace nines {
 
-enum class NextStep : unsigned char {
+enum class SuggestedDesignStep : unsigned char {
   none,
   add_client_and_server,  ///< the design is empty
   add_client,
@@ -18,12 +18,12 @@ enum class NextStep : unsigned char {
   add_objective,
 };
 
-NextStep suggest_next_step(const Topology& topology);
+SuggestedDesignStep suggest_next_step(const Topology& topology);
 /// Returns true if the design cannot be simulated until `step` is done.
-inline bool is_unfinished(NextStep step) {
-  return step != NextStep::none && step <= NextStep::add_failures;
+inline bool is_required_before_simulating(SuggestedDesignStep step) {
+  return step != SuggestedDesignStep::none && step <= SuggestedDesignStep::add_failures;
 }
 
-bool apply_next_step(DocumentEdit& edit, NextStep step);
+bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step);
 
 }  // namespace nines

@@ -30,15 +30,16 @@ std::map<std::string, Position> read_layout_positions(const YamlValue& root) {
   return positions;
 }
 
-std::map<std::string, Position> positions_from_table(const Topology& topology) {
+std::map<std::string, Position> positions_from_table_layout(const Topology& topology) {
   const TableLayout collapsed_layout = compute_table_layout(topology);
   std::set<std::string> expanded_keys;
-  for (const TableLayout::Row& row : collapsed_layout.rows) expanded_keys.insert(row.key);
+  for (const TableLayout::Row& row : collapsed_layout.rows) expanded_keys.insert(row.collapse_key);
   for (const TableLayout::Column& column : collapsed_layout.columns)
     expanded_keys.insert(column.collapse_key);
   std::map<std::string, Position> positions;
-  for (const TableLayout::Card& card : compute_table_layout(topology, expanded_keys).cards) {
-    // A free layout puts titles above the members, which needs more height than the table.
+  for (const TableLayout::ComponentCard& card :
+       compute_table_layout(topology, expanded_keys).cards) {
+    // With explicit positions, titles go above the members, which needs more height than a table.
     constexpr double kVerticalStretch = 1.25;
     positions[card.name] = {card.box.centre().x,
                             std::round(kVerticalStretch * card.box.centre().y)};
@@ -46,7 +47,8 @@ std::map<std::string, Position> positions_from_table(const Topology& topology) {
   return positions;
 }
 
-std::map<std::string, Position> compute_positions(const Topology& topology, const YamlValue& root) {
+std::map<std::string, Position> compute_free_layout_positions(const Topology& topology,
+                                                              const YamlValue& root) {
   const std::map<std::string, Position> explicit_positions = read_layout_positions(root);
   std::map<std::string, Position> positions;
   std::vector<std::string> unplaced;

@@ -1,4 +1,4 @@
-// Positions of components in a free layout, which the document stores under `layout`.
+// Positions of components that the user has placed by hand, stored under the YAML key `layout`.
 #pragma once
 
 #include <map>
@@ -9,7 +9,7 @@
 
 namespace nines {
 
-/// The centre of a component's card, in pixels at zoom 1. y grows downwards.
+/// The centre of a component's box in the diagram, in pixels at zoom 1. y grows downwards.
 struct Position {
   double x = 0.0;
   double y = 0.0;
@@ -21,10 +21,11 @@ std::map<std::string, Position> read_layout_positions(const YamlValue& root);
 
 /// Returns a position for each network node: the one in `layout`, or else one in rows below those.
 /// Returns an empty map if `layout` has none, which selects the table layout.
-std::map<std::string, Position> compute_positions(const Topology& topology, const YamlValue& root);
+std::map<std::string, Position> compute_free_layout_positions(const Topology& topology,
+                                                              const YamlValue& root);
 
-/// Returns positions that imitate the table layout, as the starting point of a free layout.
-std::map<std::string, Position> positions_from_table(const Topology& topology);
+/// Returns positions that imitate the table layout, as the starting point for placing by hand.
+std::map<std::string, Position> positions_from_table_layout(const Topology& topology);
 
 struct DiagramContent {
   std::shared_ptr<const Topology> topology = std::make_shared<const Topology>();

@@ -13,8 +13,8 @@ namespace {
 
 struct FixCandidate {
   QuickFix::Kind kind;
-  std::string subject;
-  std::function<bool(DocumentEdit&)> apply;
+  std::string written_or_removed_text;
+  std::function<bool(EditableYamlText&)> apply;
 };
 using FixCandidates = std::vector<FixCandidate>;
 
@@ -33,7 +33,7 @@ const TopologyGroup* group_at_path(const Topology& topology, const KeyPath& path
 }
 
 /// Changes a group's policy to `active_active`. Drops `detection` and keys that the policy lacks.
-bool convert_to_active_active(DocumentEdit& edit, const KeyPath& group) {
+bool convert_to_active_active(EditableYamlText& edit, const KeyPath& group) {
   const MapSchema& active_active_schema =
       std::ranges::find(all_policies(), "active_active", [](const Policy& p) {
         return p.schema.name;
@@ -52,22 +52,23 @@ void add_group_fixes(FixCandidates& candidates, const Topology& topology, const 
                      const Diagnostic& problem) {
   const TopologyGroup* const group = group_at_path(topology, path);
   if (group == nullptr) return;
-  const std::size_t member_count = group->all_members().size();
-  if (member_count == 1 && group->policy != nullptr && group->policy->has_roles &&
+  const std::size_t member_count = group->members_across_shards().size();
+  if (member_count == 1 && group->policy != nullptr && group->policy->has_active_standby_roles &&
       message_contains(problem, " member")) {
-    candidates.push_back({QuickFix::Kind::drop_failover, path[1], [=](DocumentEdit& edit) {
+    candidates.push_back({QuickFix::Kind::drop_failover, path[1], [=](EditableYamlText& edit) {
                             return convert_to_active_active(edit, path_prefix(path, 2));
                           }});
   }
   if (path.size() > 2 && member_count > 0 && message_contains(problem, " member")) {
     const std::string count = std::to_string(member_count);
     candidates.push_back({QuickFix::Kind::set_value, path.back() + ": " + count,
-                          [=](DocumentEdit& edit) { return edit.set(path, count); }});
+                          [=](EditableYamlText& edit) { return edit.set(path, count); }});
   }
 }
 
 /// Derives fixes from hints: "did you mean 'web'?", "write 4h or 90d", "write drains: 100/s".
-void add_hint_fixes(FixCandidates& candidates, const KeyPath& path, const Diagnostic& problem) {
+void add_fixes_from_diagnostic_hint(FixCandidates& candidates, const KeyPath& path,
+                                    const Diagnostic& problem) {
   static const std::regex kSuggestionPattern("^did you mean '([^']+)'");
   static const std::regex kKeyValuePattern(
       "^write ([\\w.-]+): (.+?)(?:, or .*| in (\\w+)(?: '(.+)')?| in .*)?$");
@@ -87,20 +88,20 @@ void add_hint_fixes(FixCandidates& candidates, const KeyPath& path, const Diagno
     for (KeyPath& key_path : map_paths) {
       key_path.push_back(key);
       candidates.push_back({QuickFix::Kind::set_value, subject,
-                            [=](DocumentEdit& edit) { return edit.set(key_path, value); }});
+                            [=](EditableYamlText& edit) { return edit.set(key_path, value); }});
     }
   } else if (std::regex_search(problem.hint, match, kSuggestionPattern) ||
              std::regex_search(problem.hint, match, kValuePattern)) {
     const std::string replacement = match[1];
     candidates.push_back(
-        {QuickFix::Kind::set_value, replacement, [=, span = problem.span](DocumentEdit& edit) {
-           return edit.replace(span.begin, span.end, replacement);
+        {QuickFix::Kind::set_value, replacement, [=, span = problem.span](EditableYamlText& edit) {
+           return edit.replace_text_range(span.begin, span.end, replacement);
          }});
   }
 }
 
-/// Proposes removing the faulty value, then its parent. A whole section is proposed only if it is
-/// unknown or unused.
+/// Adds fixes that remove the invalid YAML value, or its parent. Removing a whole top-level section
+/// is offered only if it is unknown or unused.
 void add_removal_fixes(FixCandidates& candidates, const KeyPath& path, const YamlValue& root,
                        const Diagnostic& problem) {
   const std::size_t min_length =
@@ -117,7 +118,7 @@ void add_removal_fixes(FixCandidates& candidates, const KeyPath& path, const Yam
         find_node(root, path_prefix(removed_path, length - 1))->kind == YamlValue::Kind::sequence;
     candidates.push_back(
         {QuickFix::Kind::remove_entry, is_list_item ? node->text : removed_path.back(),
-         [removed_path](DocumentEdit& edit) {
+         [removed_path](EditableYamlText& edit) {
            const auto location =
                removed_path.size() == 2 ? locate_entry(edit.root(), removed_path[1]) : std::nullopt;
            return location && location->section == removed_path[0]
@@ -131,13 +132,14 @@ bool has_message(const std::vector<Diagnostic>& problems, const std::string& mes
   return std::ranges::find(problems, message, &Diagnostic::message) != problems.end();
 }
 
-/// Returns true if `edit` removed `problem` and caused no new error. Also erases any keys that the
-/// edit left without effect.
-bool verify_fix(DocumentEdit& edit, const LoadResult& before, const Diagnostic& problem) {
+/// Returns true if `edit` removed `problem` and caused no new error. Also erases any YAML keys that
+/// the loader reports as having no effect after the edit.
+bool erase_ineffective_keys_and_verify_fix(EditableYamlText& edit, const LoadResult& before,
+                                           const Diagnostic& problem) {
   constexpr int kMaxIneffectiveKeys = 12;
   for (int round = 0; round < kMaxIneffectiveKeys; ++round) {
     const LoadResult after =
-        load_topology(before.source.path(), edit.text(), before.files, ComputeHash::no);
+        load_topology(before.source.path(), edit.text(), before.data_files, ComputeHash::no);
     if (has_message(after.errors, problem.message) || has_message(after.warnings, problem.message))
       return false;
     const auto new_error = std::ranges::find_if(
@@ -159,17 +161,17 @@ std::optional<QuickFix> find_quick_fix(const LoadResult& loaded, const Diagnosti
   if (message_contains(problem, "has no link") || message_contains(problem, "not reached"))
     candidates.push_back({QuickFix::Kind::add_links, {}, add_missing_links});
   if (loaded.topology) add_group_fixes(candidates, *loaded.topology, path, problem);
-  if (loaded.draft) add_group_fixes(candidates, *loaded.draft, path, problem);
-  add_hint_fixes(candidates, path, problem);
+  if (loaded.partial_topology) add_group_fixes(candidates, *loaded.partial_topology, path, problem);
+  add_fixes_from_diagnostic_hint(candidates, path, problem);
   // A warning may describe an intended design, so offer removal only if the entry is unused.
   if (!problem.is_warning || problem.is_unused_entry)
     add_removal_fixes(candidates, path, loaded.root, problem);
-  const DocumentEdit unchanged(loaded.source.text());
+  const EditableYamlText unchanged(loaded.source.text());
   for (const FixCandidate& candidate : candidates) {
-    DocumentEdit edit = unchanged;
+    EditableYamlText edit = unchanged;
     if (candidate.apply(edit) && edit.is_valid_yaml() && edit.text() != unchanged.text() &&
-        verify_fix(edit, loaded, problem))
-      return QuickFix{candidate.kind, candidate.subject, edit.text()};
+        erase_ineffective_keys_and_verify_fix(edit, loaded, problem))
+      return QuickFix{candidate.kind, candidate.written_or_removed_text, edit.text()};
   }
   return std::nullopt;
 }

@@ -9,14 +9,14 @@ namespace nines {
 
 struct QuickFix {
   enum class Kind : unsigned char {
-    set_value,      ///< writes `subject`, e.g. "need: 3"
+    set_value,      ///< writes a value, e.g. "need: 3"
     add_links,      ///< links the components that have no links
     drop_failover,  ///< turns a failover group with one member into `active_active`
-    remove_entry,   ///< removes the key or entry `subject`
+    remove_entry,   ///< removes a YAML key or list item
   };
   Kind kind = Kind::set_value;
-  std::string subject;
-  std::string fixed_text;  ///< the whole document after the fix
+  std::string written_or_removed_text;
+  std::string fixed_document_text;
 };
 
 /// Tries candidate edits in turn, reloading the document after each, and returns the first that

@@ -12,34 +12,38 @@ namespace nines {
 namespace {
 
 /// The YAML keys whose values refer to elements (`members`, `between`, `domain`), per the schemas.
-struct ReferenceKeys {
-  std::set<std::string> domain_keys;  ///< keys that can refer only to domains
-  std::set<std::string> non_domain_keys;
-  std::set<std::string> number_list_keys;  ///< keys with one number per member, e.g. `weights`
+struct ElementReferenceYamlKeys {
+  std::set<std::string> keys_referring_to_domains;  ///< keys that can refer only to domains
+  std::set<std::string> keys_referring_to_non_domains;
+  std::set<std::string>
+      per_member_number_list_keys;  ///< keys with one number per member, e.g. `weights`
 };
 
 void collect_reference_keys(const MapSchema& schema, std::set<const MapSchema*>& visited,
-                            ReferenceKeys& keys) {
+                            ElementReferenceYamlKeys& keys) {
   for (const Parameter& p : schema.parameters) {
     if ((p.type == ValueType::names || p.type == ValueType::tagged_names) &&
-        !is_inheritance_key(p.refers_to)) {
-      auto& key_set = p.refers_to == "domain" ? keys.domain_keys : keys.non_domain_keys;
+        !is_inheritance_key(p.referenced_kinds)) {
+      auto& key_set = p.referenced_kinds == "domain" ? keys.keys_referring_to_domains
+                                                     : keys.keys_referring_to_non_domains;
       key_set.insert(p.key);
-      key_set.insert(p.keywords.begin(), p.keywords.end());
+      key_set.insert(p.allowed_keywords.begin(), p.allowed_keywords.end());
     }
-    if (p.type == ValueType::numbers) keys.number_list_keys.insert(p.key);
-    if (p.schema && visited.insert(p.schema.get()).second)
-      collect_reference_keys(*p.schema, visited, keys);
+    if (p.type == ValueType::numbers) keys.per_member_number_list_keys.insert(p.key);
+    if (p.nested_schema && visited.insert(p.nested_schema.get()).second)
+      collect_reference_keys(*p.nested_schema, visited, keys);
   }
 }
 
-ReferenceKeys reference_keys() {
-  ReferenceKeys keys;
+ElementReferenceYamlKeys reference_keys() {
+  ElementReferenceYamlKeys keys;
   std::set<const MapSchema*> visited;
   collect_reference_keys(document_schema(), visited, keys);
-  for (const ComponentKind& kind : all_kinds()) collect_reference_keys(kind.schema, visited, keys);
+  for (const ComponentKind& kind : all_component_kinds())
+    collect_reference_keys(kind.schema, visited, keys);
   for (const Policy& policy : all_policies()) collect_reference_keys(policy.schema, visited, keys);
-  for (const std::string& key : keys.non_domain_keys) keys.domain_keys.erase(key);
+  for (const std::string& key : keys.keys_referring_to_non_domains)
+    keys.keys_referring_to_domains.erase(key);
   return keys;
 }
 
@@ -61,7 +65,7 @@ void collect_reference_paths(const YamlValue& node, const std::set<std::string>&
   }
 }
 
-std::vector<KeyPath> find_reference_paths(const DocumentEdit& edit,
+std::vector<KeyPath> find_reference_paths(const EditableYamlText& edit,
                                           const std::set<std::string>& keys) {
   std::vector<KeyPath> out;
   KeyPath path;
@@ -69,20 +73,21 @@ std::vector<KeyPath> find_reference_paths(const DocumentEdit& edit,
   return out;
 }
 
-/// Maps a begin offset to the end offset and new text. Aliases share one offset, and so one entry.
+/// Text replacements: begin offset -> (end offset, new text). An alias has its anchor's offset.
 using Replacements = std::map<std::size_t, std::pair<std::size_t, std::string>>;
 
-bool replace_all(DocumentEdit& edit, const Replacements& replacements) {
+bool apply_replacements(EditableYamlText& edit, const Replacements& replacements) {
   std::string text = edit.text();
   for (auto it = replacements.rbegin(); it != replacements.rend(); ++it) {
     text.replace(it->first, it->second.first - it->first, it->second.second);
   }
-  return replacements.empty() || edit.replace(0, edit.text().size(), text);
+  return replacements.empty() || edit.replace_text_range(0, edit.text().size(), text);
 }
 
 /// Returns the replacements that change `old_name` to `new_name` in the values of `keys`.
-Replacements plan_renames(const DocumentEdit& edit, const std::set<std::string>& keys,
-                          const std::string& old_name, const std::string& new_name) {
+Replacements replacements_for_rename(const EditableYamlText& edit,
+                                     const std::set<std::string>& keys, const std::string& old_name,
+                                     const std::string& new_name) {
   Replacements replacements;
   const auto visit = [&](const YamlValue& node) {
     if (node.kind != YamlValue::Kind::scalar || node.text != old_name) return;
@@ -98,49 +103,53 @@ Replacements plan_renames(const DocumentEdit& edit, const std::set<std::string>&
 }
 
 /// Adds replacements that rename `crew` in distributions such as `by(ops 20min)`.
-void plan_crew_renames(const YamlValue& node, const std::string& crew, const std::string& new_name,
-                       const std::string& text, Replacements& replacements) {
+void collect_crew_rename_replacements(const YamlValue& node, const std::string& crew,
+                                      const std::string& new_name, const std::string& text,
+                                      Replacements& replacements) {
   for (const YamlValue& item : node.items)
-    plan_crew_renames(item, crew, new_name, text, replacements);
+    collect_crew_rename_replacements(item, crew, new_name, text, replacements);
   for (const auto& [key, value] : node.entries)
-    plan_crew_renames(value, crew, new_name, text, replacements);
+    collect_crew_rename_replacements(value, crew, new_name, text, replacements);
   if (node.kind != YamlValue::Kind::scalar || !node.text.starts_with("by(" + crew + " ")) return;
   const std::size_t name_begin = text.find("by(", node.span.begin) + 3;
   replacements[name_begin] = {name_begin + crew.size(), new_name};
 }
 
-/// Returns the components that match `pattern` or are called `extra_name`, in document order.
-std::vector<std::string> match_components(const YamlValue& root, const std::string& pattern,
-                                          const std::string& extra_name) {
+/// Returns the components that match `wildcard` or are called `extra_name`, in document order.
+std::vector<std::string> components_matching_wildcard(const YamlValue& root,
+                                                      const std::string& wildcard,
+                                                      const std::string& extra_name) {
   std::vector<std::string> names;
   const YamlValue* const components = root.find("components");
   if (components == nullptr) return names;
   for (const auto& [key, value] : components->entries) {
     std::string range_error;
     for (const std::string& name : expand_name_range(key.text, range_error)) {
-      if (name == extra_name || matches_pattern(pattern, name)) names.push_back(name);
+      if (name == extra_name || matches_glob(wildcard, name)) names.push_back(name);
     }
   }
   return names;
 }
 
-/// Returns replacements for wildcard patterns that matched `old_name` but not `new_name`. The new
-/// name goes before or after the pattern; if it belongs in the middle, the pattern is expanded.
-Replacements plan_pattern_fixes(const DocumentEdit& edit, const std::set<std::string>& keys,
-                                const std::string& old_name, const std::string& new_name) {
+/// Returns replacements that add `new_name` beside each wildcard that matched only `old_name`. To
+/// keep the order, a wildcard is expanded if `new_name` is declared between its other matches.
+Replacements wildcard_replacements_for_rename(const EditableYamlText& edit,
+                                              const std::set<std::string>& keys,
+                                              const std::string& old_name,
+                                              const std::string& new_name) {
   Replacements replacements;
   const auto visit = [&](const YamlValue& node, bool in_list) {
     const bool no_longer_matches =
         node.kind == YamlValue::Kind::scalar && node.text.find('*') != std::string::npos &&
-        matches_pattern(node.text, old_name) && !matches_pattern(node.text, new_name);
+        matches_glob(node.text, old_name) && !matches_glob(node.text, new_name);
     if (!no_longer_matches) return;
-    std::vector<std::string> names = match_components(edit.root(), node.text, new_name);
+    std::vector<std::string> names = components_matching_wildcard(edit.root(), node.text, new_name);
     if (names.size() > 1 && names.front() == new_name) names = {new_name, node.text};
     if (names.size() > 1 && names.back() == new_name) names = {node.text, new_name};
     std::string separator = ", ";
     const std::size_t dash =
         in_list ? edit.text().find_last_not_of(' ', node.span.begin - 1) : std::string::npos;
-    if (dash != std::string::npos && edit.text()[dash] == '-') {  // a block list
+    if (dash != std::string::npos && edit.text()[dash] == '-') {  // a YAML block list ("- item")
       const auto column = edit.source().position(static_cast<std::uint32_t>(dash)).column;
       separator = "\n" + std::string(column - 1, ' ') + "- ";
     }
@@ -160,8 +169,9 @@ Replacements plan_pattern_fixes(const DocumentEdit& edit, const std::set<std::st
 }
 
 /// Returns true if a name, range or wildcard pattern matches any element of `root`.
-bool resolves_in(const YamlValue& root, const std::string& name) {
-  if (name.find('*') != std::string::npos) return !match_components(root, name, "").empty();
+bool name_matches_any_element(const YamlValue& root, const std::string& name) {
+  if (name.find('*') != std::string::npos)
+    return !components_matching_wildcard(root, name, "").empty();
   std::string range_error;
   const std::vector<std::string> names = expand_name_range(name, range_error);
   return std::any_of(names.begin(), names.end(), [&](const std::string& expanded) {
@@ -170,12 +180,12 @@ bool resolves_in(const YamlValue& root, const std::string& name) {
 }
 
 /// Adds replacements that turn `by(ops 2h)` into `2h` if `target_root` has no such crew.
-void plan_unknown_crew_removals(const YamlValue& node, const YamlValue& target_root,
-                                Replacements& replacements) {
+void collect_edits_removing_unknown_crews(const YamlValue& node, const YamlValue& target_root,
+                                          Replacements& replacements) {
   for (const YamlValue& item : node.items)
-    plan_unknown_crew_removals(item, target_root, replacements);
+    collect_edits_removing_unknown_crews(item, target_root, replacements);
   for (const auto& [key, value] : node.entries)
-    plan_unknown_crew_removals(value, target_root, replacements);
+    collect_edits_removing_unknown_crews(value, target_root, replacements);
   const std::size_t space = node.text.find(' ');
   if (!node.text.starts_with("by(") || !node.text.ends_with(')') || space == std::string::npos ||
       find_node(target_root, {"crews", node.text.substr(3, space - 3)}) != nullptr) {
@@ -187,21 +197,25 @@ void plan_unknown_crew_removals(const YamlValue& node, const YamlValue& target_r
 
 }  // namespace
 
-std::set<std::string> reference_keys_for(const YamlValue& root, bool is_domain,
-                                         const std::string& name) {
-  const ReferenceKeys keys = reference_keys();
-  const std::optional<EntryLocation> location = locate_entry(root, name);
+std::set<std::string> keys_that_may_refer_to(const YamlValue& root, bool is_domain,
+                                             const std::string& name) {
+  const ElementReferenceYamlKeys keys = reference_keys();
+  const std::optional<YamlEntryLocation> location = locate_entry(root, name);
   const YamlValue* domains = root.find("domains");
   const bool is_name_shared = (location && location->section != "domains") && domains != nullptr &&
                               domains->find(name) != nullptr;
   std::set<std::string> out =
-      is_domain || !is_name_shared ? keys.domain_keys : std::set<std::string>();
-  if (!is_domain || !is_name_shared)
-    out.insert(keys.non_domain_keys.begin(), keys.non_domain_keys.end());
+      is_domain || !is_name_shared ? keys.keys_referring_to_domains : std::set<std::string>();
+  if (!is_domain || !is_name_shared) {
+    out.insert(keys.keys_referring_to_non_domains.begin(),
+               keys.keys_referring_to_non_domains.end());
+  }
   return out;
 }
 
-std::set<std::string> non_domain_reference_keys() { return reference_keys().non_domain_keys; }
+std::set<std::string> non_domain_reference_keys() {
+  return reference_keys().keys_referring_to_non_domains;
+}
 
 bool contains_name(const YamlValue& node, const std::string& name) {
   if (node.kind == YamlValue::Kind::scalar) return node.text == name;
@@ -210,7 +224,7 @@ bool contains_name(const YamlValue& node, const std::string& name) {
   });
 }
 
-void remove_references(DocumentEdit& edit, const std::string& name,
+void remove_references(EditableYamlText& edit, const std::string& name,
                        const std::set<std::string>& keys) {
   for (bool changed = true; changed;) {
     changed = false;
@@ -231,30 +245,32 @@ void remove_references(DocumentEdit& edit, const std::string& name,
       const bool succeeded =
           is_connection_end || is_fault_target || is_maintenance_target || is_required_by_alert
               ? edit.erase({path[0], path[1]})
-              : edit.remove_item(path, name);
+              : edit.remove_list_item(path, name);
       changed = succeeded && edit.text() != before;
       if (changed) break;
     }
   }
 }
 
-void remove_dangling_references(DocumentEdit& edit, const YamlValue& target_root) {
-  const ReferenceKeys keys = reference_keys();
-  std::set<std::string> all_keys = keys.non_domain_keys;
-  all_keys.insert(keys.domain_keys.begin(), keys.domain_keys.end());
+void remove_dangling_references(EditableYamlText& edit, const YamlValue& target_root) {
+  const ElementReferenceYamlKeys keys = reference_keys();
+  std::set<std::string> all_keys = keys.keys_referring_to_non_domains;
+  all_keys.insert(keys.keys_referring_to_domains.begin(), keys.keys_referring_to_domains.end());
   std::vector<KeyPath> paths = find_reference_paths(edit, all_keys);
   std::reverse(paths.begin(), paths.end());  // backwards keeps list indices valid
   for (KeyPath& path : paths) {
-    if (path.front() == "groups") continue;  // groups are pasted with their members
-    const std::string prefix = keys.domain_keys.count(path.back()) > 0 ? "domain:" : "";
+    if (path.front() == "groups") continue;  // a pasted group always brings its members
+    const std::string prefix =
+        keys.keys_referring_to_domains.count(path.back()) > 0 ? "domain:" : "";
     const YamlValue* const node = edit.find(path);
     if (node == nullptr) continue;  // already erased with its parent
     std::vector<YamlValue> names = node->items;
     if (node->kind == YamlValue::Kind::scalar) names.push_back(*node);
     const auto name_count = names.size();
     std::erase_if(names, [&](const YamlValue& name) {
-      return name.kind != YamlValue::Kind::scalar || resolves_in(edit.root(), prefix + name.text) ||
-             resolves_in(target_root, prefix + name.text);
+      return name.kind != YamlValue::Kind::scalar ||
+             name_matches_any_element(edit.root(), prefix + name.text) ||
+             name_matches_any_element(target_root, prefix + name.text);
     });
     // If no name in `hosts` or `crew` resolves, the enclosing map is meaningless: erase it.
     if (names.size() == name_count && (path.back() == "hosts" || path.back() == "crew")) {
@@ -262,38 +278,42 @@ void remove_dangling_references(DocumentEdit& edit, const YamlValue& target_root
       edit.erase(path);
       continue;
     }
-    for (const YamlValue& name : names) edit.remove_item(path, name.text);
+    for (const YamlValue& name : names) edit.remove_list_item(path, name.text);
   }
   for (const KeyPath& path : find_reference_paths(edit, {"type"})) {
     if (find_node(target_root, {"types", edit.find(path)->text}) == nullptr) edit.erase(path);
   }
   Replacements replacements;
-  plan_unknown_crew_removals(edit.root(), target_root, replacements);
-  replace_all(edit, replacements);
+  collect_edits_removing_unknown_crews(edit.root(), target_root, replacements);
+  apply_replacements(edit, replacements);
 }
 
-std::vector<KeyPath> find_member_number_lists(const DocumentEdit& edit) {
-  std::vector<KeyPath> lists = find_reference_paths(edit, reference_keys().number_list_keys);
+std::vector<KeyPath> find_per_member_number_lists(const EditableYamlText& edit) {
+  std::vector<KeyPath> lists =
+      find_reference_paths(edit, reference_keys().per_member_number_list_keys);
   std::erase_if(lists, [](const KeyPath& path) { return path.front() != "groups"; });
   return lists;
 }
 
-bool rename_references(DocumentEdit& edit, const std::string& section, const std::string& old_name,
-                       const std::string& new_name, const std::set<std::string>& keys) {
-  if (!replace_all(edit, plan_renames(edit, keys, old_name, new_name))) return false;
+bool rename_references(EditableYamlText& edit, const std::string& section,
+                       const std::string& old_name, const std::string& new_name,
+                       const std::set<std::string>& keys) {
+  if (!apply_replacements(edit, replacements_for_rename(edit, keys, old_name, new_name)))
+    return false;
   if (section == "domains") {
-    const std::set<std::string> non_domain_keys = reference_keys().non_domain_keys;
-    return replace_all(
-        edit, plan_renames(edit, non_domain_keys, "domain:" + old_name, "domain:" + new_name));
+    const std::set<std::string> non_domain_keys = reference_keys().keys_referring_to_non_domains;
+    return apply_replacements(
+        edit,
+        replacements_for_rename(edit, non_domain_keys, "domain:" + old_name, "domain:" + new_name));
   }
   if (section == "crews") {
     Replacements replacements;
-    plan_crew_renames(edit.root(), old_name, new_name, edit.text(), replacements);
-    return replace_all(edit, replacements);
+    collect_crew_rename_replacements(edit.root(), old_name, new_name, edit.text(), replacements);
+    return apply_replacements(edit, replacements);
   }
-  if (edit.find({"layout", old_name}) != nullptr) edit.rename({"layout", old_name}, new_name);
+  if (edit.find({"layout", old_name}) != nullptr) edit.rename_key({"layout", old_name}, new_name);
   return section != "components" ||
-         replace_all(edit, plan_pattern_fixes(edit, keys, old_name, new_name));
+         apply_replacements(edit, wildcard_replacements_for_rename(edit, keys, old_name, new_name));
 }
 
 }  // namespace nines

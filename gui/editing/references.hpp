@@ -12,23 +12,24 @@ namespace nines {
 
 /// Returns the keys whose values may refer to `name`. If a domain and another element share that
 /// name, returns only the keys for the one that `is_domain` selects.
-std::set<std::string> reference_keys_for(const YamlValue& root, bool is_domain,
-                                         const std::string& name);
+std::set<std::string> keys_that_may_refer_to(const YamlValue& root, bool is_domain,
+                                             const std::string& name);
 /// Returns the keys whose values may refer to elements other than domains.
 std::set<std::string> non_domain_reference_keys();
 
 /// Returns true if `node` is the scalar `name`, or a list that contains it.
 bool contains_name(const YamlValue& node, const std::string& name);
-/// Removes `name` from the values of `keys`. An entry that needs it, such as a link, is removed
-/// too.
-void remove_references(DocumentEdit& edit, const std::string& name,
+/// Removes `name` from the values of `keys`. Also removes each entry that is invalid without that
+/// name, such as a link that ends at the named component.
+void remove_references(EditableYamlText& edit, const std::string& name,
                        const std::set<std::string>& keys);
 /// Removes from `edit`, which is about to be pasted, references that neither document can resolve.
-void remove_dangling_references(DocumentEdit& edit, const YamlValue& target_root);
+void remove_dangling_references(EditableYamlText& edit, const YamlValue& target_root);
 /// Returns the paths of the lists that hold one number per group member, such as `weights`.
-std::vector<KeyPath> find_member_number_lists(const DocumentEdit& edit);
+std::vector<KeyPath> find_per_member_number_lists(const EditableYamlText& edit);
 /// Updates all references after an element of `section` was renamed.
-bool rename_references(DocumentEdit& edit, const std::string& section, const std::string& old_name,
-                       const std::string& new_name, const std::set<std::string>& keys);
+bool rename_references(EditableYamlText& edit, const std::string& section,
+                       const std::string& old_name, const std::string& new_name,
+                       const std::set<std::string>& keys);
 
 }  // namespace nines

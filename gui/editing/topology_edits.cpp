@@ -23,16 +23,16 @@ std::string strip_domain_prefix(const std::string& name) {
   return name.starts_with("domain:") ? name.substr(7) : name;
 }
 
-std::string value_source_text(const DocumentEdit& edit, const YamlValue& node) {
+std::string value_source_text(const EditableYamlText& edit, const YamlValue& node) {
   const SourceSpan span = edit.value_span(node);
   return edit.text().substr(span.begin, span.end - span.begin);
 }
 
 /// Returns keys that declare only the names flagged in `keep`, joining neighbours into ranges:
 /// `web-[1..4]` without its second name gives `web-1` and `web-[3..4]`.
-std::vector<std::string> range_keys_for_subset(const std::string& key,
-                                               const std::vector<std::string>& names,
-                                               const std::vector<bool>& keep) {
+std::vector<std::string> name_ranges_for_subset(const std::string& key,
+                                                const std::vector<std::string>& names,
+                                                const std::vector<bool>& keep) {
   const std::size_t open_bracket = key.find('[');
   const std::size_t close_bracket = key.find(']');
   const std::size_t dots = key.find("..");
@@ -59,9 +59,9 @@ std::vector<std::string> range_keys_for_subset(const std::string& key,
   return keys;
 }
 
-/// Replaces an entry with one copy for each of `keys`, or erases it if `keys` is empty.
-bool replace_entry_key(DocumentEdit& edit, const std::string& section, const std::string& key,
-                       const std::vector<std::string>& keys) {
+/// Replaces a YAML map entry with one copy for each of `keys`, or erases it if `keys` is empty.
+bool replace_entry_with_copy_per_key(EditableYamlText& edit, const std::string& section,
+                                     const std::string& key, const std::vector<std::string>& keys) {
   if (keys.empty()) return edit.erase({section, key});
   const YamlValue* map = edit.find({section});
   if (map == nullptr) return false;
@@ -83,11 +83,11 @@ bool replace_entry_key(DocumentEdit& edit, const std::string& section, const std
     if (!replacement.empty()) replacement += separator;
     replacement.append(yaml_scalar(k, is_flow)).append(value_text);
   }
-  return edit.replace(begin, end, replacement);
+  return edit.replace_text_range(begin, end, replacement);
 }
 
-/// Returns the domains listed under `spread`, which a range uses round-robin; empty if none.
-std::vector<std::string> spread_domains(const YamlValue& domain) {
+/// Returns the domains under `spread`, over which `web-[1..4]` is distributed; empty if none.
+std::vector<std::string> round_robin_domain_names(const YamlValue& domain) {
   std::vector<std::string> names;
   if (const YamlValue* const spread = domain.find("spread")) {
     for (const YamlValue& item : spread->items) names.push_back(item.text);
@@ -95,26 +95,30 @@ std::vector<std::string> spread_domains(const YamlValue& domain) {
   return names;
 }
 
-/// Returns the `domain` value of an entry, or of its type, if it uses `spread`; otherwise null.
-const YamlValue* find_spread_domain(const YamlValue& root, const YamlValue& entry_value) {
+/// Returns a component's own or inherited `domain` value if it has a `spread` list; else null.
+const YamlValue* find_round_robin_domain_value(const YamlValue& root,
+                                               const YamlValue& entry_value) {
   const YamlValue* domain = entry_value.find("domain");
   const YamlValue* type = entry_value.find("type");
-  constexpr int kMaxTypeDepth = 100;  // `like` may form a cycle
+  constexpr int kMaxTypeDepth = 100;  // type inheritance (`like`) may form a cycle
   for (int i = 0; domain == nullptr && type != nullptr && i < kMaxTypeDepth; ++i) {
     const YamlValue* const type_entry = find_node(root, {"types", type->text});
     domain = type_entry == nullptr ? nullptr : type_entry->find("domain");
     type = type_entry == nullptr ? nullptr : type_entry->find("like");
   }
-  const auto is_spread = [](const YamlValue& node) { return !spread_domains(node).empty(); };
+  const auto is_spread = [](const YamlValue& node) {
+    return !round_robin_domain_names(node).empty();
+  };
   const bool has_spread =
       domain != nullptr &&
       (is_spread(*domain) || std::any_of(domain->items.begin(), domain->items.end(), is_spread));
   return has_spread ? domain : nullptr;
 }
 
-/// Returns the `domain` value that keeps a subrange starting at `first_index` in the same domains.
-std::string domain_for_subrange(const YamlValue& domain, std::size_t first_index, bool is_single) {
-  std::vector<std::string> names = spread_domains(domain);
+/// Returns `domain` YAML for a name range's part from `first_index`, keeping each one's domain.
+std::string domain_yaml_for_subrange(const YamlValue& domain, std::size_t first_index,
+                                     bool is_single) {
+  std::vector<std::string> names = round_robin_domain_names(domain);
   if (!names.empty()) {
     const auto first = static_cast<std::ptrdiff_t>(first_index % names.size());
     std::rotate(names.begin(), names.begin() + first, names.end());
@@ -123,21 +127,21 @@ std::string domain_for_subrange(const YamlValue& domain, std::size_t first_index
   if (domain.kind != YamlValue::Kind::sequence) return yaml_scalar(domain.text, true);
   std::string list;
   for (const YamlValue& item : domain.items) {
-    list += (list.empty() ? "" : ", ") + domain_for_subrange(item, first_index, is_single);
+    list += (list.empty() ? "" : ", ") + domain_yaml_for_subrange(item, first_index, is_single);
   }
   return "[" + list + "]";
 }
 
-/// Replaces a range entry with entries for `keys`. Each component keeps its domain.
-bool split_range(DocumentEdit& edit, const EntryLocation& location,
-                 const std::vector<std::string>& range_names,
-                 const std::vector<std::string>& keys) {
-  const DocumentEdit before = edit;
-  bool succeeded = replace_entry_key(edit, location.section, location.key, keys);
+/// Replaces an entry such as `web-[1..4]` with entries for `keys`. Components keep their domains.
+bool split_name_range_entry(EditableYamlText& edit, const YamlEntryLocation& location,
+                            const std::vector<std::string>& range_names,
+                            const std::vector<std::string>& keys) {
+  const EditableYamlText before = edit;
+  bool succeeded = replace_entry_with_copy_per_key(edit, location.section, location.key, keys);
   for (const std::string& key : keys) {
     const YamlValue* const entry_value = succeeded ? edit.find({location.section, key}) : nullptr;
     const YamlValue* const domain =
-        entry_value == nullptr ? nullptr : find_spread_domain(edit.root(), *entry_value);
+        entry_value == nullptr ? nullptr : find_round_robin_domain_value(edit.root(), *entry_value);
     if (domain == nullptr) continue;
     std::string range_error;
     const std::vector<std::string> names = expand_name_range(key, range_error);
@@ -146,58 +150,59 @@ bool split_range(DocumentEdit& edit, const EntryLocation& location,
         std::find(range_names.begin(), range_names.end(), names.front()) - range_names.begin());
     if (first_index == 0 && !is_single) continue;
     succeeded = edit.set({location.section, key, "domain"},
-                         domain_for_subrange(*domain, first_index, is_single));
+                         domain_yaml_for_subrange(*domain, first_index, is_single));
   }
   if (!succeeded) edit = before;
   return succeeded;
 }
 
-bool is_fan_out_link(const EntryLocation& location) {
-  return location.section == "links" && location.range_size > 1 &&
+bool is_one_to_many_link(const YamlEntryLocation& location) {
+  return location.section == "links" && location.name_range_size > 1 &&
          location.key.find('[') == std::string::npos;
 }
 
-/// Names ("uplink.web-1") and YAML ends of a fan-out: one `links` entry to a set of components.
-using FanOutLinks = std::vector<std::pair<std::string, std::string>>;
-FanOutLinks expand_fan_out_link(const DocumentEdit& edit, const std::string& key) {
+/// The name ("uplink.web-1") and YAML endpoints of each link that a one-to-many entry declares.
+using ExpandedLinks = std::vector<std::pair<std::string, std::string>>;
+ExpandedLinks expand_one_to_many_link(const EditableYamlText& edit, const std::string& key) {
   const Topology topology = parse_topology(edit);
-  FanOutLinks links;
+  ExpandedLinks links;
   for (const TopologyComponent& c : topology.components) {
-    if (c.link_ends.size() != 2 || !c.name.starts_with(key + ".")) continue;
+    if (c.link_end_components.size() != 2 || !c.name.starts_with(key + ".")) continue;
     if (edit.find({"links", c.name}) != nullptr) continue;  // this link has its own entry
-    links.emplace_back(c.name, yaml_list({topology.components[c.link_ends[0]].name,
-                                          topology.components[c.link_ends[1]].name}));
+    links.emplace_back(c.name, yaml_list({topology.components[c.link_end_components[0]].name,
+                                          topology.components[c.link_end_components[1]].name}));
   }
   return links;
 }
 
-/// Replaces the fan-out entry `key` with one entry for each of `links`.
-bool replace_fan_out_link(DocumentEdit& edit, const std::string& key, const FanOutLinks& links) {
+/// Replaces the one-to-many link entry `key` with one entry for each of `links`.
+bool split_one_to_many_link_entry(EditableYamlText& edit, const std::string& key,
+                                  const ExpandedLinks& links) {
   const YamlValue* const link = edit.find({"links", key});
   if (link->find("between")->span.begin < link->span.begin) return false;  // `between` is an alias
   std::vector<std::string> names;
   for (const auto& [name, ends] : links) names.push_back(name);
-  const DocumentEdit before = edit;
-  if (!replace_entry_key(edit, "links", key, names)) return false;
+  const EditableYamlText before = edit;
+  if (!replace_entry_with_copy_per_key(edit, "links", key, names)) return false;
   std::string text = edit.text();
-  for (auto it = links.rbegin(); it != links.rend(); ++it) {  // keeps spans valid
+  for (auto it = links.rbegin(); it != links.rend(); ++it) {  // backwards keeps offsets valid
     const SourceSpan span = edit.find({"links", it->first, "between"})->span;
     text.replace(span.begin, span.end - span.begin, it->second);
   }
-  if (edit.replace(0, edit.text().size(), text)) return true;
+  if (edit.replace_text_range(0, edit.text().size(), text)) return true;
   edit = before;
   return false;
 }
 
 }  // namespace
 
-Topology parse_topology(const DocumentEdit& edit) {
+Topology parse_topology(const EditableYamlText& edit) {
   LoadResult loaded = load_topology({}, edit.text(), {});
   if (loaded.topology) return *std::move(loaded.topology);
-  return loaded.draft ? *std::move(loaded.draft) : Topology{};
+  return loaded.partial_topology ? *std::move(loaded.partial_topology) : Topology{};
 }
 
-std::optional<EntryLocation> locate_entry(const YamlValue& root, const std::string& name) {
+std::optional<YamlEntryLocation> locate_entry(const YamlValue& root, const std::string& name) {
   const bool is_domain = name.starts_with("domain:");
   const std::string bare_name = strip_domain_prefix(name);
   for (const char* section : kSections) {
@@ -205,22 +210,22 @@ std::optional<EntryLocation> locate_entry(const YamlValue& root, const std::stri
     const YamlValue* map = root.find(section);
     if (map == nullptr) continue;
     for (const auto& [key, value] : map->entries) {
-      if (key.text == bare_name) return EntryLocation{section, key.text, 0, 1};
+      if (key.text == bare_name) return YamlEntryLocation{section, key.text, 0, 1};
       if (key.text.find('[') == std::string::npos) {
-        // Only a fan-out link is named "<key>.<component>", e.g. "uplink.web-1".
-        const bool is_fan_out =
+        // Only one-to-many links are named "<key>.<component>", e.g. "uplink.web-1".
+        const bool is_one_to_many =
             std::string_view(section) == "links" && bare_name.starts_with(key.text + ".") &&
             value.find("between") != nullptr && map->find(bare_name) == nullptr &&
             locate_entry(root, bare_name.substr(key.text.size() + 1));
-        if (is_fan_out) return EntryLocation{section, key.text, 0, 2};
+        if (is_one_to_many) return YamlEntryLocation{section, key.text, 0, 2};
         continue;
       }
       std::string range_error;
       const std::vector<std::string> names = expand_name_range(key.text, range_error);
       const auto it = std::find(names.begin(), names.end(), bare_name);
       if (it == names.end()) continue;
-      return EntryLocation{section, key.text, static_cast<std::size_t>(it - names.begin()),
-                           names.size()};
+      return YamlEntryLocation{section, key.text, static_cast<std::size_t>(it - names.begin()),
+                               names.size()};
     }
   }
   return std::nullopt;
@@ -233,7 +238,7 @@ std::string unused_name(const YamlValue& root, const std::string& stem) {
   }
 }
 
-std::string validate_new_name(const YamlValue& root, const std::string& name) {
+std::string validation_error_for_new_name(const YamlValue& root, const std::string& name) {
   if (name.empty()) return "a name has at least one character";
   if (name.find_first_of(" \t\n/\\:*?[]{},#'\"") != std::string::npos) {
     return "a name has no blanks and none of / \\ : * ? [ ] { } , # and quotes";
@@ -242,7 +247,7 @@ std::string validate_new_name(const YamlValue& root, const std::string& name) {
   return {};
 }
 
-bool add_component(DocumentEdit& edit, const std::string& name, const std::string& value,
+bool add_component(EditableYamlText& edit, const std::string& name, const std::string& value,
                    const Position& position) {
   if (edit.text().find_first_not_of(" \n") == std::string::npos && !edit.set({"nines"}, "1")) {
     return false;
@@ -251,20 +256,20 @@ bool add_component(DocumentEdit& edit, const std::string& name, const std::strin
          (read_layout_positions(edit.root()).empty() || set_positions(edit, {{name, position}}));
 }
 
-bool set_positions(DocumentEdit& edit, const std::map<std::string, Position>& positions) {
+bool set_positions(EditableYamlText& edit, const std::map<std::string, Position>& positions) {
   std::vector<std::pair<std::string, std::string>> values;
   for (const auto& [name, position] : positions)
     values.emplace_back(name, format_position(position));
-  return values.empty() || edit.set_all({"layout"}, values);
+  return values.empty() || edit.set_map_entries({"layout"}, values);
 }
 
-bool add_link(DocumentEdit& edit, const std::string& a, const std::string& b) {
+bool add_link(EditableYamlText& edit, const std::string& a, const std::string& b) {
   std::string name = a + "--" + b;
   if (locate_entry(edit.root(), name)) name = unused_name(edit.root(), name);
   return edit.set({"links", name}, "{between: " + yaml_list({a, b}) + "}");
 }
 
-bool add_links(DocumentEdit& edit, const std::vector<std::string>& from,
+bool add_links(EditableYamlText& edit, const std::vector<std::string>& from,
                const std::vector<std::string>& to) {
   std::set<std::pair<std::string, std::string>> linked;
   const auto insert_pair = [&](const std::string& a, const std::string& b) {
@@ -272,8 +277,9 @@ bool add_links(DocumentEdit& edit, const std::vector<std::string>& from,
   };
   const Topology topology = parse_topology(edit);
   for (const TopologyComponent& c : topology.components) {
-    if (c.link_ends.size() != 2) continue;
-    insert_pair(topology.components[c.link_ends[0]].name, topology.components[c.link_ends[1]].name);
+    if (c.link_end_components.size() != 2) continue;
+    insert_pair(topology.components[c.link_end_components[0]].name,
+                topology.components[c.link_end_components[1]].name);
   }
   for (const std::string& a : from) {
     for (const std::string& b : to) {
@@ -295,20 +301,21 @@ std::string required_keys_yaml(const MapSchema& schema) {
     const auto example = kExampleValues.find(p.key);
     if (example != kExampleValues.end()) text += ", " + p.key + ": " + example->second;
     if (p.type != ValueType::map) return;
-    const std::string nested = required_keys_yaml(*p.schema);
+    const std::string nested = required_keys_yaml(*p.nested_schema);
     text += ", " + p.key + ": {" + (nested.empty() ? "" : nested.substr(2)) + "}";
   };
   for (const Parameter& p : schema.parameters) {
     if (p.is_required) add_key(p);
   }
-  for (const auto& keys : schema.exactly_one_of) add_key(*find_parameter(schema, keys.front()));
+  for (const auto& keys : schema.exactly_one_of_keys)
+    add_key(*find_parameter(schema, keys.front()));
   return text;
 }
 
 }  // namespace
 
-/// Also writes example values for the keys that the policy requires.
-bool add_group(DocumentEdit& edit, const std::string& name, const std::string& policy,
+/// Adds a group, with example values for the keys that its policy requires.
+bool add_group(EditableYamlText& edit, const std::string& name, const std::string& policy,
                const std::vector<std::string>& members) {
   std::string extra_keys;
   for (const Policy& candidate : all_policies()) {
@@ -318,13 +325,13 @@ bool add_group(DocumentEdit& edit, const std::string& name, const std::string& p
                   "{policy: " + policy + ", members: " + yaml_list(members) + extra_keys + "}");
 }
 
-bool add_domain(DocumentEdit& edit, const std::string& name,
+bool add_domain(EditableYamlText& edit, const std::string& name,
                 const std::vector<std::string>& members) {
   if (!locate_entry(edit.root(), "domain:" + name) && !edit.set({"domains", name}, "{}"))
     return false;
   for (const std::string& member : members) {
-    if (!split_from_range(edit, member)) return false;
-    const std::optional<EntryLocation> location = locate_entry(edit.root(), member);
+    if (!split_from_name_range(edit, member)) return false;
+    const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), member);
     if (!location) return false;
     const YamlValue* current_domains = edit.find({location->section, location->key, "domain"});
     if (current_domains != nullptr && contains_name(*current_domains, name)) continue;
@@ -340,13 +347,14 @@ bool add_domain(DocumentEdit& edit, const std::string& name,
   return true;
 }
 
-bool add_service(DocumentEdit& edit, const std::string& name, const std::string& from,
+bool add_service(EditableYamlText& edit, const std::string& name, const std::string& from,
                  const std::vector<std::string>& through) {
   return edit.set({"services", name},
                   "{from: " + yaml_scalar(from, true) + ", through: " + yaml_list(through) + "}");
 }
 
-bool add_stream(DocumentEdit& edit, const std::string& from, const std::string& to) {
+bool add_replication_stream(EditableYamlText& edit, const std::string& from,
+                            const std::string& to) {
   const auto is_same_stream = [&](const MapEntry& stream) {
     const YamlValue* const stream_from = stream.value.find("from");
     const YamlValue* const stream_to = stream.value.find("to");
@@ -363,40 +371,42 @@ bool add_stream(DocumentEdit& edit, const std::string& from, const std::string& 
                                                  yaml_scalar(to, true)));
 }
 
-bool split_from_range(DocumentEdit& edit, const std::string& name) {
-  const std::optional<EntryLocation> location = locate_entry(edit.root(), name);
+bool split_from_name_range(EditableYamlText& edit, const std::string& name) {
+  const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), name);
   if (!location) return false;
-  if (location->range_size == 1) return true;
+  if (location->name_range_size == 1) return true;
   std::string range_error;
   const std::vector<std::string> range_names = expand_name_range(location->key, range_error);
-  if (is_fan_out_link(*location))
-    return replace_fan_out_link(edit, location->key, expand_fan_out_link(edit, location->key));
+  if (is_one_to_many_link(*location)) {
+    return split_one_to_many_link_entry(edit, location->key,
+                                        expand_one_to_many_link(edit, location->key));
+  }
   std::vector<bool> is_before(range_names.size(), false);
   std::vector<bool> is_after(range_names.size(), false);
   for (std::size_t i = 0; i < range_names.size(); ++i) {
-    is_before[i] = i < location->range_index;
-    is_after[i] = i > location->range_index;
+    is_before[i] = i < location->index_in_name_range;
+    is_after[i] = i > location->index_in_name_range;
   }
-  std::vector<std::string> keys = range_keys_for_subset(location->key, range_names, is_before);
-  keys.push_back(range_names[location->range_index]);
-  for (std::string& key : range_keys_for_subset(location->key, range_names, is_after))
+  std::vector<std::string> keys = name_ranges_for_subset(location->key, range_names, is_before);
+  keys.push_back(range_names[location->index_in_name_range]);
+  for (std::string& key : name_ranges_for_subset(location->key, range_names, is_after))
     keys.push_back(std::move(key));
-  return split_range(edit, *location, range_names, keys);
+  return split_name_range_entry(edit, *location, range_names, keys);
 }
 
 namespace {
 
-/// Removes `names` from a fan-out link, by giving each remaining link its own entry.
-bool remove_from_fan_out(DocumentEdit& edit, const std::string& key,
-                         const std::vector<std::string>& names) {
-  FanOutLinks links = expand_fan_out_link(edit, key);
+/// Removes `names` from a one-to-many link entry, by giving each remaining link its own entry.
+bool remove_from_one_to_many_link(EditableYamlText& edit, const std::string& key,
+                                  const std::vector<std::string>& names) {
+  ExpandedLinks links = expand_one_to_many_link(edit, key);
   const auto is_removed = [&](const auto& link) {
     return std::find(names.begin(), names.end(), link.first) != names.end();
   };
-  if (std::erase_if(links, is_removed) == 0 || !replace_fan_out_link(edit, key, links))
+  if (std::erase_if(links, is_removed) == 0 || !split_one_to_many_link_entry(edit, key, links))
     return false;
   for (const std::string& name : names) {
-    remove_references(edit, name, reference_keys_for(edit.root(), false, name));
+    remove_references(edit, name, keys_that_may_refer_to(edit.root(), false, name));
   }
   return true;
 }
@@ -404,11 +414,11 @@ bool remove_from_fan_out(DocumentEdit& edit, const std::string& key,
 std::vector<std::string> group_member_names(const Topology& topology, const std::string& key) {
   std::vector<std::string> names;
   std::string range_error;
-  // all have the same members
+  // `key` may declare a range of groups. They all have the same members, so use the first.
   const std::vector<std::string> groups = expand_name_range(key, range_error);
   for (const TopologyGroup& g : topology.groups) {
     if (groups.empty() || g.declared_name() != groups.front() || !names.empty()) continue;
-    for (const EntityRef member : g.all_members()) {
+    for (const ComponentOrGroupRef member : g.members_across_shards()) {
       names.push_back(member.is_group ? topology.groups[member.index].declared_name()
                                       : topology.components[member.index].name);
     }
@@ -416,9 +426,9 @@ std::vector<std::string> group_member_names(const Topology& topology, const std:
   return names;
 }
 
-/// Removes the numbers of deleted members from a per-member list, such as `weights`.
-void prune_member_numbers(DocumentEdit& edit, const KeyPath& list_path,
-                          const std::vector<std::string>& members) {
+/// Removes the values of deleted group members from a per-member list, such as `weights`.
+void erase_list_items_of_removed_members(EditableYamlText& edit, const KeyPath& list_path,
+                                         const std::vector<std::string>& members) {
   const YamlValue* const numbers = edit.find(list_path);
   if (numbers == nullptr || numbers->items.size() != members.size()) return;
   for (std::size_t i = members.size(); i-- > 0;) {
@@ -430,32 +440,32 @@ void prune_member_numbers(DocumentEdit& edit, const KeyPath& list_path,
 
 }  // namespace
 
-bool remove_elements(DocumentEdit& edit, const std::vector<std::string>& names) {
+bool remove_elements(EditableYamlText& edit, const std::vector<std::string>& names) {
   if (!edit.is_valid_yaml()) return false;
-  const std::vector<KeyPath> number_lists = find_member_number_lists(edit);
+  const std::vector<KeyPath> number_lists = find_per_member_number_lists(edit);
   const Topology before = number_lists.empty() ? Topology{} : parse_topology(edit);
   bool removed_any = false;
-  // fan-out links are removed last, because most disappear with their ends
-  std::map<std::string, std::vector<std::string>> fan_out_removals;
+  // One-to-many links are removed last, because most disappear along with their endpoints.
+  std::map<std::string, std::vector<std::string>> one_to_many_removals;
   for (const std::string& name : names) {
-    const std::optional<EntryLocation> location = locate_entry(edit.root(), name);
+    const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), name);
     if (!location) continue;
-    if (is_fan_out_link(*location)) {
-      fan_out_removals[location->key].push_back(name);
+    if (is_one_to_many_link(*location)) {
+      one_to_many_removals[location->key].push_back(name);
       continue;
     }
-    const std::set<std::string> keys =
-        reference_keys_for(edit.root(), location->section == "domains", strip_domain_prefix(name));
+    const std::set<std::string> keys = keys_that_may_refer_to(
+        edit.root(), location->section == "domains", strip_domain_prefix(name));
     std::string range_error;
     const std::vector<std::string> range_names = expand_name_range(location->key, range_error);
     bool removed = false;
-    if (location->range_size == 1) {
+    if (location->name_range_size == 1) {
       removed = edit.erase({location->section, location->key});
     } else {
       std::vector<bool> keep(range_names.size(), true);
-      keep[location->range_index] = false;
-      removed = split_range(edit, *location, range_names,
-                            range_keys_for_subset(location->key, range_names, keep));
+      keep[location->index_in_name_range] = false;
+      removed = split_name_range_entry(edit, *location, range_names,
+                                       name_ranges_for_subset(location->key, range_names, keep));
     }
     if (!removed) continue;
     removed_any = true;
@@ -467,30 +477,31 @@ bool remove_elements(DocumentEdit& edit, const std::vector<std::string>& names) 
       edit.erase({"layout", bare_name});
     }
   }
-  for (const auto& [key, link_names] : fan_out_removals)
-    removed_any = remove_from_fan_out(edit, key, link_names) || removed_any;
+  for (const auto& [key, link_names] : one_to_many_removals)
+    removed_any = remove_from_one_to_many_link(edit, key, link_names) || removed_any;
   for (const KeyPath& list_path : number_lists)
-    prune_member_numbers(edit, list_path, group_member_names(before, list_path[1]));
+    erase_list_items_of_removed_members(edit, list_path, group_member_names(before, list_path[1]));
   return removed_any;
 }
 
-bool rename_element(DocumentEdit& edit, const std::string& name, const std::string& new_name) {
+bool rename_element(EditableYamlText& edit, const std::string& name, const std::string& new_name) {
   const std::string bare_name = strip_domain_prefix(name);
   if (bare_name == new_name) return true;
-  if (!validate_new_name(edit.root(), new_name).empty() || !split_from_range(edit, name))
+  if (!validation_error_for_new_name(edit.root(), new_name).empty() ||
+      !split_from_name_range(edit, name))
     return false;
-  const std::optional<EntryLocation> location = locate_entry(edit.root(), name);
+  const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), name);
   if (!location) return false;
   const std::set<std::string> keys =
-      reference_keys_for(edit.root(), location->section == "domains", bare_name);
-  if (!edit.rename({location->section, location->key}, new_name)) return false;
+      keys_that_may_refer_to(edit.root(), location->section == "domains", bare_name);
+  if (!edit.rename_key({location->section, location->key}, new_name)) return false;
   return rename_references(edit, location->section, bare_name, new_name, keys);
 }
 
 namespace {
 
 /// Returns a value's text as it follows "key:". A block keeps its indentation.
-std::string format_value_after_key(const DocumentEdit& edit, const YamlValue& value) {
+std::string format_value_after_key(const EditableYamlText& edit, const YamlValue& value) {
   const std::string text = value_source_text(edit, value);
   if (text.starts_with('{')) return " " + text;
   const std::size_t column = edit.source().position(edit.value_span(value).begin).column - 1;
@@ -499,16 +510,18 @@ std::string format_value_after_key(const DocumentEdit& edit, const YamlValue& va
 
 }  // namespace
 
-std::string copy_to_yaml(DocumentEdit edit, const std::vector<std::string>& names,
-                         const std::map<std::string, Position>& positions) {
+std::string components_to_clipboard_yaml(EditableYamlText edit,
+                                         const std::vector<std::string>& names,
+                                         const std::map<std::string, Position>& positions) {
   std::string components;
   std::string layout;
   for (const std::string& name : names) {
-    std::optional<EntryLocation> location = locate_entry(edit.root(), name);
+    std::optional<YamlEntryLocation> location = locate_entry(edit.root(), name);
     if (!location || location->section != "components") continue;
     const YamlValue* value = edit.find({"components", location->key});
-    if (location->range_size > 1 && find_spread_domain(edit.root(), *value) != nullptr &&
-        split_from_range(edit, name)) {
+    if (location->name_range_size > 1 &&
+        find_round_robin_domain_value(edit.root(), *value) != nullptr &&
+        split_from_name_range(edit, name)) {
       location = locate_entry(edit.root(), name);
       value = edit.find({"components", location->key});
     }
@@ -516,9 +529,10 @@ std::string copy_to_yaml(DocumentEdit edit, const std::vector<std::string>& name
     components +=
         "  " + yaml_scalar(name, false) + ":" + format_value_after_key(edit, *value) + "\n";
     const auto position_it = positions.find(name);
-    if (position_it != positions.end())
+    if (position_it != positions.end()) {
       layout +=
           "  " + yaml_scalar(name, false) + ": " + format_position(position_it->second) + "\n";
+    }
   }
   if (components.empty()) return {};
   std::string links;
@@ -530,9 +544,10 @@ std::string copy_to_yaml(DocumentEdit edit, const std::vector<std::string>& name
           std::all_of(between->items.begin(), between->items.end(), [&](const YamlValue& end) {
             return std::find(names.begin(), names.end(), end.text) != names.end();
           });
-      if (both_ends_copied)
+      if (both_ends_copied) {
         links +=
             "  " + yaml_scalar(key.text, false) + ":" + format_value_after_key(edit, value) + "\n";
+      }
     }
   }
   return "components:\n" + components + (links.empty() ? "" : "links:\n" + links) +
@@ -557,8 +572,10 @@ std::string reindent_block(const std::string& block, std::size_t old_column, std
 }
 
 /// Returns the text of a value from `source`, indented to fit in `section` of `edit`.
-std::string value_text_for_section(const DocumentEdit& edit, const std::string& section,
-                                   const DocumentEdit& source, const YamlValue& value) {
+std::string value_text_indented_for_section(const EditableYamlText& edit,
+                                            const std::string& section,
+                                            const EditableYamlText& source,
+                                            const YamlValue& value) {
   std::string text = value_source_text(source, value);
   if (text.starts_with('{')) return text;
   const YamlValue* const section_map = edit.find({section});
@@ -571,7 +588,7 @@ std::string value_text_for_section(const DocumentEdit& edit, const std::string& 
 }
 
 /// Renames each element whose name is also used in `target_root`, and updates its references.
-void rename_clashes(DocumentEdit& edit, const YamlValue& target_root) {
+void rename_conflicting_elements(EditableYamlText& edit, const YamlValue& target_root) {
   for (const char* section : {"components", "groups", "links"}) {
     const YamlValue* map = edit.find({section});
     if (map == nullptr) continue;
@@ -579,7 +596,7 @@ void rename_clashes(DocumentEdit& edit, const YamlValue& target_root) {
     for (const auto& [key, value] : map->entries) names.push_back(key.text);
     for (const std::string& name : names) {
       if (!locate_entry(target_root, name)) continue;
-      // keep it a range
+      // Number a name range before its bracket, so that it stays a range: `web-1-[1..4]`.
       if (const std::size_t open_bracket = name.find('['); open_bracket != std::string::npos) {
         std::size_t number = 1;
         const auto candidate_name = [&] {
@@ -589,7 +606,7 @@ void rename_clashes(DocumentEdit& edit, const YamlValue& target_root) {
         while (locate_entry(target_root, candidate_name()) ||
                locate_entry(edit.root(), candidate_name()))
           ++number;
-        edit.rename({section, name}, candidate_name());
+        edit.rename_key({section, name}, candidate_name());
         continue;
       }
       const std::size_t digits_begin = name.find_last_not_of("0123456789") + 1;
@@ -601,9 +618,9 @@ void rename_clashes(DocumentEdit& edit, const YamlValue& target_root) {
       while (locate_entry(target_root, candidate_name()) ||
              locate_entry(edit.root(), candidate_name()))
         ++number;
-      // Leave domain references alone: a domain of this name belongs to the target document.
+      // Do not rename references to a domain called `name`: it belongs to the target document.
       const std::string new_name = candidate_name();
-      if (edit.rename({section, name}, new_name)) {
+      if (edit.rename_key({section, name}, new_name)) {
         rename_references(edit, section, name, new_name, non_domain_reference_keys());
       }
     }
@@ -636,15 +653,15 @@ std::map<std::string, Position> shift_to_free_space(const std::map<std::string, 
 
 }  // namespace
 
-std::vector<std::string> paste_yaml(DocumentEdit& edit, const std::string& yaml,
+std::vector<std::string> paste_yaml(EditableYamlText& edit, const std::string& yaml,
                                     const Position& offset) {
-  DocumentEdit source(yaml);
+  EditableYamlText source(yaml);
   std::vector<std::string> names;
   if (!source.is_valid_yaml() || !edit.is_valid_yaml() || source.find({"components"}) == nullptr)
     return names;
   for (const char* skipped_section : {"types", "domains", "crews", "services"})
     source.erase({skipped_section});
-  rename_clashes(source, edit.root());
+  rename_conflicting_elements(source, edit.root());
   remove_dangling_references(source, edit.root());
   std::map<std::string, Position> positions = read_layout_positions(source.root());
   constexpr double kDefaultSpacing = 130.0;  // for components without a position
@@ -655,7 +672,7 @@ std::vector<std::string> paste_yaml(DocumentEdit& edit, const std::string& yaml,
   positions = shift_to_free_space(read_layout_positions(edit.root()), std::move(positions), offset);
   for (const auto& [key, value] : source.find({"components"})->entries) {
     if (value.kind != YamlValue::Kind::map) continue;
-    const std::string text = value_text_for_section(edit, "components", source, value);
+    const std::string text = value_text_indented_for_section(edit, "components", source, value);
     if (add_component(edit, key.text, text, positions.at(key.text))) names.push_back(key.text);
   }
   for (const char* section : {"links", "groups"}) {
@@ -663,7 +680,7 @@ std::vector<std::string> paste_yaml(DocumentEdit& edit, const std::string& yaml,
     if (map == nullptr) continue;
     for (const auto& [key, value] : map->entries) {
       if (value.kind != YamlValue::Kind::map) continue;
-      edit.set({section, key.text}, value_text_for_section(edit, section, source, value));
+      edit.set({section, key.text}, value_text_indented_for_section(edit, section, source, value));
     }
   }
   return names;
@@ -678,7 +695,7 @@ KeyPath key_path_at(const YamlValue& root, std::uint32_t offset) {
       const MapEntry& entry = node->entries[i];
       const std::uint32_t end = std::max(entry.key.span.end, entry.value.span.end);
       if (offset < entry.key.span.begin || offset > end) continue;
-      // An offset on the boundary of two entries belongs to the second.
+      // An offset on the boundary of two map entries belongs to the later entry.
       if (i + 1 < node->entries.size() && offset >= node->entries[i + 1].key.span.begin) continue;
       path.push_back(entry.key.text);
       node = &entry.value;

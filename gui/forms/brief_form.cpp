@@ -19,15 +19,15 @@ namespace nines::gui {
 namespace {
 
 /// A field that shows a summary, such as a distribution's mean, and the YAML text while focused.
-class SummaryLineEdit final : public QLineEdit {
+class SourceOnFocusLineEdit final : public QLineEdit {
  public:
-  SummaryLineEdit(const QString& source_text, const QString& display_text) {
+  SourceOnFocusLineEdit(const QString& source_text, const QString& display_text) {
     set_value(source_text, display_text);
     setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
   }
 
   /// Copies the value of `other`, unless the user is typing in this field.
-  void update_from(const SummaryLineEdit& other) {
+  void update_from(const SourceOnFocusLineEdit& other) {
     setPlaceholderText(other.placeholderText());
     if (!isModified()) set_value(other.source_text_, other.display_text_);
   }
@@ -68,13 +68,13 @@ constexpr const char* kPathProperty = "path";
 /// Returns the widgets of a form, in the order in which they were added.
 QList<QWidget*> form_widgets(const QWidget& form) {
   QList<QWidget*> widgets = form.findChildren<QWidget*>();
-  // popups
+  // Skip popups, such as the list of a combo box.
   widgets.removeIf([&](const QWidget* widget) { return widget->window() != form.window(); });
   return widgets;
 }
 
 /// Returns everything that identifies a form's widgets, except the values in its text fields.
-QStringList form_signature(const QWidget& form) {
+QStringList form_structure_signature(const QWidget& form) {
   QStringList signature;
   for (const QWidget* widget : form_widgets(form)) {
     signature << widget->objectName() << widget->accessibleName()
@@ -91,7 +91,8 @@ QStringList form_signature(const QWidget& form) {
 }
 
 /// Returns the first of `keys` that the failure mode sets explicitly, or else the first key.
-std::string first_explicit_key(const Settings& mode, std::initializer_list<const char*> keys) {
+std::string first_explicitly_set_key(const Settings& mode,
+                                     std::initializer_list<const char*> keys) {
   const auto it =
       std::ranges::find_if(keys, [&](const char* key) { return mode.is_explicit(key); });
   return it == keys.end() ? *keys.begin() : *it;
@@ -101,8 +102,10 @@ QString format_mean(const Settings& mode, const std::string& key) {
   if (!mode.is_explicit(key)) return {};
   const Setting& setting = mode.at(key);
   const auto* const distribution = std::get_if<DistributionPtr>(&setting.value);
-  if (distribution == nullptr || !*distribution)
-    return key.starts_with("mtt") ? to_qstring(setting.text) : to_qstring(key + " " + setting.text);
+  if (distribution == nullptr || !*distribution) {
+    return key.starts_with("mtt") ? to_qstring(setting.source_text)
+                                  : to_qstring(key + " " + setting.source_text);
+  }
   return format_duration((*distribution)->mean()).section(QChar(0x00A0), 0, is_korean_ui() ? 0 : 1);
 }
 
@@ -117,14 +120,14 @@ BriefForm::BriefForm(Document& document) : document_(document) {
 }
 
 void BriefForm::set_selection(const QStringList& names) {
-  if (names == selection_) return;
-  commit();
-  selection_ = names;
-  edits_whole_range_ = true;
+  if (names == selected_names_) return;
+  commit_pending_edit();
+  selected_names_ = names;
+  edits_all_in_name_range_ = true;
   rebuild();
 }
 
-void BriefForm::commit() {
+void BriefForm::commit_pending_edit() {
   const QList<QLineEdit*> fields = findChildren<QLineEdit*>();
   const auto modified = std::ranges::find_if(fields, &QLineEdit::isModified);
   if (modified != fields.end()) Q_EMIT(*modified)->editingFinished();
@@ -136,14 +139,14 @@ void BriefForm::changeEvent(QEvent* event) {
 }
 
 void BriefForm::showEvent(QShowEvent* event) {
-  if (is_stale_) rebuild();
+  if (needs_rebuild_) rebuild();
   QScrollArea::showEvent(event);
 }
 
 void BriefForm::write_value(KeyPath path, const QString& value) {
-  const std::string element = to_utf8(selection_.value(0));
-  document_.apply_edit(tr("Set %1").arg(to_qstring(path.back())), [&](DocumentEdit& edit) {
-    if (!edits_whole_range_ && split_from_range(edit, element))
+  const std::string element = to_utf8(selected_names_.value(0));
+  document_.apply_edit(tr("Set %1").arg(to_qstring(path.back())), [&](EditableYamlText& edit) {
+    if (!edits_all_in_name_range_ && split_from_name_range(edit, element))
       path[1] = to_utf8(display_name(element));
     return value.isEmpty()
                ? edit.find(path) == nullptr || edit.erase(path)
@@ -152,7 +155,7 @@ void BriefForm::write_value(KeyPath path, const QString& value) {
   });
 }
 
-void BriefForm::add_full_width(QWidget* widget, int top_margin) {
+void BriefForm::add_full_width_widget(QWidget* widget, int top_margin) {
   widget->setContentsMargins(0, top_margin, 0, 0);
   grid_->addWidget(widget, grid_->rowCount(), 0, 1, 3);
 }
@@ -163,7 +166,7 @@ void BriefForm::add_title(const QString& title, const QString& note) {
         new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text)}) {
     caption->setText(grid_->count() == 0 ? title : note);
     caption->setWordWrap(true);
-    add_full_width(caption, 0);
+    add_full_width_widget(caption, 0);
   }
 }
 
@@ -175,10 +178,10 @@ void BriefForm::add_labelled_row(const QString& label, QWidget* field) {
   grid_->addWidget(field, row, 1, 1, 2);
 }
 
-QWidget* BriefForm::make_field(const KeyPath& path, const QString& name, const QString& source_text,
-                               const QString& display_text) {
+QWidget* BriefForm::make_value_line_edit(const KeyPath& path, const QString& name,
+                                         const QString& source_text, const QString& display_text) {
   auto* field =
-      new SummaryLineEdit(source_text, display_text.isEmpty() ? source_text : display_text);
+      new SourceOnFocusLineEdit(source_text, display_text.isEmpty() ? source_text : display_text);
   field->setAccessibleName(name);
   QStringList keys;
   for (const std::string& key : path) keys << to_qstring(key);
@@ -194,20 +197,20 @@ QWidget* BriefForm::make_field(const KeyPath& path, const QString& name, const Q
 void BriefForm::add_value_row(const QString& label, const KeyPath& path, const Settings* settings,
                               const QString& placeholder) {
   const bool is_explicit = settings != nullptr && settings->is_explicit(path.back());
-  const YamlValue* const value_node = find_node(document_.loaded().root, path);
-  auto* field =
-      static_cast<QLineEdit*>(make_field(path, label,
-                                         to_qstring(value_node != nullptr ? value_node->text
-                                                    : is_explicit ? settings->at(path.back()).text
-                                                                  : "")));
+  const YamlValue* const value_node = find_node(document_.load_result().root, path);
+  auto* field = static_cast<QLineEdit*>(
+      make_value_line_edit(path, label,
+                           to_qstring(value_node != nullptr ? value_node->text
+                                      : is_explicit         ? settings->at(path.back()).source_text
+                                                            : "")));
   field->setPlaceholderText(placeholder);
   add_labelled_row(label, field);
 }
 
-void BriefForm::add_choice_row(const QString& label, const QStringList& names,
-                               const QString& current,
-                               bool (*move_to)(DocumentEdit&, const std::string&,
-                                               const std::string&)) {
+void BriefForm::add_combo_box_row(const QString& label, const QStringList& names,
+                                  const QString& current,
+                                  bool (*move_to)(EditableYamlText&, const std::string&,
+                                                  const std::string&)) {
   if (names.isEmpty()) return;
   auto* box = new NoWheelComboBox;
   box->setAccessibleName(label);
@@ -216,8 +219,8 @@ void BriefForm::add_choice_row(const QString& label, const QStringList& names,
   box->addItems(names);
   box->setCurrentIndex(static_cast<int>(names.indexOf(current)) + 1);
   connect(box, &QComboBox::currentIndexChanged, this, [this, names, move_to](int row) {
-    const std::string element = to_utf8(selection_.front());
-    document_.apply_edit(tr("Move"), [&](DocumentEdit& edit) {
+    const std::string element = to_utf8(selected_names_.front());
+    document_.apply_edit(tr("Move"), [&](EditableYamlText& edit) {
       return move_to(edit, element, to_utf8(names.value(row - 1)));
     });
   });
@@ -251,14 +254,14 @@ void BriefForm::add_group_rows(const TopologyGroup& group, const KeyPath& path) 
   if (has_need) add_value_row(tr("Needed"), {path[0], path[1], "need"}, &group.settings, "1");
   if (group.settings.has("takeover")) {
     add_value_row(tr("Takeover"), {path[0], path[1], "takeover"}, &group.settings,
-                  to_qstring(group.settings.at("takeover").text));
+                  to_qstring(group.settings.at("takeover").source_text));
   }
 }
 
 void BriefForm::add_failure_rows(const TopologyComponent& component, const KeyPath& path) {
   auto* title = new ThemedLabel(FontSize::body, FontWeight::bold);
   title->setText(component.failure_modes().empty() ? tr("It never fails") : tr("What breaks"));
-  add_full_width(title, kSpacing);
+  add_full_width_widget(title, kSpacing);
   const int header_row = grid_->rowCount();
   for (int column = 1; column <= 2 && !component.failure_modes().empty(); ++column) {
     auto* caption = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
@@ -272,14 +275,15 @@ void BriefForm::add_failure_rows(const TopologyComponent& component, const KeyPa
     grid_->addWidget(name, row, 0);
     int column = 1;
     for (const std::string& key :
-         {first_explicit_key(mode.settings,
-                             {"mttf", "time_to_failure", "afr", "fit", "availability"}),
-          first_explicit_key(mode.settings, {"mttr", "time_to_repair"})}) {
-      const QString source_text =
-          mode.settings.is_explicit(key) ? to_qstring(mode.settings.at(key).text) : QString();
-      grid_->addWidget(make_field({path[0], path[1], "failures", mode.name.name, key},
-                                  to_qstring(mode.name.name + " " + key), source_text,
-                                  format_mean(mode.settings, key)),
+         {first_explicitly_set_key(mode.settings,
+                                   {"mttf", "time_to_failure", "afr", "fit", "availability"}),
+          first_explicitly_set_key(mode.settings, {"mttr", "time_to_repair"})}) {
+      const QString source_text = mode.settings.is_explicit(key)
+                                      ? to_qstring(mode.settings.at(key).source_text)
+                                      : QString();
+      grid_->addWidget(make_value_line_edit({path[0], path[1], "failures", mode.name.name, key},
+                                            to_qstring(mode.name.name + " " + key), source_text,
+                                            format_mean(mode.settings, key)),
                        row, column++);
     }
   }
@@ -296,65 +300,67 @@ void BriefForm::add_failure_rows(const TopologyComponent& component, const KeyPa
           });
 }
 
-void BriefForm::add_component_rows(std::size_t c, const EntryLocation& location) {
+void BriefForm::add_component_rows(std::size_t c, const YamlEntryLocation& location) {
   const Topology& topology = document_.displayed_topology();
   const TopologyComponent& component = topology.components[c];
-  add_title(selection_.size() > 1 ? to_qstring(location.key) : to_qstring(component.short_name()),
-            component.kind == nullptr
-                ? QString()
-                : translate_message(component.kind->schema.name).replace('_', ' '));
+  add_title(
+      selected_names_.size() > 1 ? to_qstring(location.key) : to_qstring(component.declared_name()),
+      component.kind == nullptr ? QString()
+                                : translate_message(component.kind->schema.name).replace('_', ' '));
   if (component.has_network_role(NetworkRole::client) || !component.settings) return;
-  if (component.is_network_node() && selection_.size() == 1) {
+  if (component.is_network_node() && selected_names_.size() == 1) {
     QStringList domains;
     for (const TopologyComponent& other : topology.components) {
-      if (other.has_network_role(NetworkRole::domain)) domains << to_qstring(other.short_name());
+      if (other.has_network_role(NetworkRole::domain)) domains << to_qstring(other.declared_name());
     }
-    add_choice_row(tr("Rack"), domains,
-                   component.domains.empty()
-                       ? QString()
-                       : to_qstring(topology.components[component.domains[0]].short_name()),
-                   move_to_domain);
+    add_combo_box_row(
+        tr("Rack"), domains,
+        component.failure_domains.empty()
+            ? QString()
+            : to_qstring(topology.components[component.failure_domains[0]].declared_name()),
+        move_to_domain);
     QStringList groups;
     QStringList current_groups;
     bool is_sole_member = false;
     for (const TopologyGroup& group : topology.groups) {
       groups << to_qstring(group.declared_name());
-      if (contains(group.members, EntityRef{false, c})) current_groups << groups.back();
-      is_sole_member = is_sole_member || group.all_members() == std::vector{EntityRef{false, c}};
+      if (contains(group.members, ComponentOrGroupRef{false, c})) current_groups << groups.back();
+      is_sole_member = is_sole_member ||
+                       group.members_across_shards() == std::vector{ComponentOrGroupRef{false, c}};
     }
     groups.removeDuplicates();
     current_groups.removeDuplicates();
     if (current_groups.size() < 2 && !is_sole_member &&
         !component.has_network_role(NetworkRole::forwarder))
-      add_choice_row(tr("Group"), groups, current_groups.value(0), move_to_group);
+      add_combo_box_row(tr("Group"), groups, current_groups.value(0), move_to_group);
   }
   if (component.has_network_role(NetworkRole::end_point)) {
     add_value_row(tr("Serves"), {location.section, location.key, "capacity"},
                   component.settings.get(), tr("such as 250/s"));
   }
   add_failure_rows(component, {location.section, location.key});
-  if (location.range_size == 1 || selection_.size() > 1) return;
+  if (location.name_range_size == 1 || selected_names_.size() > 1) return;
   auto* title = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   title->setText(tr("A change applies to"));
-  add_full_width(title, kSpacing);
+  add_full_width_widget(title, kSpacing);
   auto* scope_buttons = new QWidget;
   scope_buttons->setLayout(new FlowLayout(0));
   for (const bool whole_range : {true, false}) {
     QPushButton* const button = make_button(ButtonRole::toggle, whole_range ? "to-all" : "to-one");
-    button->setText(whole_range ? tr("all %1 alike").arg(location.range_size)
+    button->setText(whole_range ? tr("all %1 alike").arg(location.name_range_size)
                                 : tr("this one only"));
     button->setAutoExclusive(true);
-    button->setChecked(whole_range == edits_whole_range_);
+    button->setChecked(whole_range == edits_all_in_name_range_);
     scope_buttons->layout()->addWidget(button);
     connect(button, &QPushButton::clicked, this,
-            [this, whole_range] { edits_whole_range_ = whole_range; });
+            [this, whole_range] { edits_all_in_name_range_ = whole_range; });
   }
-  add_full_width(scope_buttons, 0);
+  add_full_width_widget(scope_buttons, 0);
 }
 
 void BriefForm::rebuild() {
-  is_stale_ = !isVisible();
-  if (is_stale_) return;
+  needs_rebuild_ = !isVisible();
+  if (needs_rebuild_) return;
   auto* form = new QWidget;
   grid_ = new QGridLayout(form);
   grid_->setContentsMargins(2 * kSpacing, 2 * kSpacing, 2 * kSpacing, kSpacing);
@@ -362,19 +368,20 @@ void BriefForm::rebuild() {
   grid_->setColumnStretch(1, 1);
   grid_->setColumnStretch(2, 1);
   const Topology& topology = document_.displayed_topology();
-  const std::string name = to_utf8(selection_.value(0));
+  const std::string name = to_utf8(selected_names_.value(0));
   const auto location =
-      selection_.isEmpty() ? std::nullopt : locate_entry(document_.loaded().root, name);
+      selected_names_.isEmpty() ? std::nullopt : locate_entry(document_.load_result().root, name);
   const auto component = std::ranges::find(topology.components, name, &TopologyComponent::name);
   const auto group = std::ranges::find(topology.groups, name, &TopologyGroup::declared_name);
   const auto is_in_same_entry = [&](const QString& other) {
-    return locate_entry(document_.loaded().root, to_utf8(other)).value_or(EntryLocation{}).key ==
-           location->key;
+    return locate_entry(document_.load_result().root, to_utf8(other))
+               .value_or(YamlEntryLocation{})
+               .key == location->key;
   };
-  if (location && selection_.size() > 1 &&
-      !(is_in_same_entry(selection_.back()) &&
-        std::cmp_equal(selection_.size(), location->range_size))) {
-    add_title(tr("%1 things").arg(selection_.size()),
+  if (location && selected_names_.size() > 1 &&
+      !(is_in_same_entry(selected_names_.back()) &&
+        std::cmp_equal(selected_names_.size(), location->name_range_size))) {
+    add_title(tr("%1 things").arg(selected_names_.size()),
               tr("Under All properties a value is written to all of them."));
   } else if (location && component != topology.components.end()) {
     add_component_rows(static_cast<std::size_t>(component - topology.components.begin()),
@@ -385,38 +392,39 @@ void BriefForm::rebuild() {
     add_service_rows();
   }
   grid_->setRowMinimumHeight(grid_->rowCount(), kSpacing);
-  if (location && selection_.size() == 1 && component != topology.components.end() &&
+  if (location && selected_names_.size() == 1 && component != topology.components.end() &&
       can_be_cloned(*component)) {
     QPushButton* const clone_button = make_button(ButtonRole::normal, "double");
     clone_button->setText(tr("Double this part"));
     grid_->addWidget(clone_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
     connect(clone_button, &QPushButton::clicked, this, &BriefForm::clone_requested);
   }
-  if (document_.topology() &&
+  if (document_.validated_topology() &&
       (location || std::ranges::any_of(topology.services, &TopologyService::has_workload))) {
     QPushButton* const what_if_button = make_button(ButtonRole::normal, "what-if");
     what_if_button->setText(tr("What if…"));
     grid_->addWidget(what_if_button, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
     connect(what_if_button, &QPushButton::clicked, this, [this, what_if_button] {
-      Q_EMIT what_if_requested(selection_.value(selection_.size() - 1),
+      Q_EMIT what_if_requested(selected_names_.value(selected_names_.size() - 1),
                                what_if_button->mapToGlobal(what_if_button->rect().bottomLeft()));
     });
   }
   grid_->setRowStretch(grid_->rowCount(), 1);
-  show_form(form);
+  update_or_replace_form(form);
 }
 
-/// Shows `form`, but keeps the existing widgets if only values differ. A field is written when it
-/// loses focus, so by now the user may be typing in the next field or pressing a button.
-void BriefForm::show_form(QWidget* form) {
-  if (widget() == nullptr || form_signature(*widget()) != form_signature(*form)) {
+/// Shows `form`, but keeps the existing widgets if only values differ: leaving a field rebuilds the
+/// form, and that must not destroy the next field or button that the user is already using.
+void BriefForm::update_or_replace_form(QWidget* form) {
+  if (widget() == nullptr ||
+      form_structure_signature(*widget()) != form_structure_signature(*form)) {
     return replace_form(form);
   }
   const QList<QLineEdit*> fields = widget()->findChildren<QLineEdit*>();
   const QList<QLineEdit*> new_fields = form->findChildren<QLineEdit*>();
   for (qsizetype i = 0; i < fields.size(); ++i) {
-    static_cast<SummaryLineEdit*>(fields[i])->update_from(
-        *static_cast<SummaryLineEdit*>(new_fields[i]));
+    static_cast<SourceOnFocusLineEdit*>(fields[i])->update_from(
+        *static_cast<SourceOnFocusLineEdit*>(new_fields[i]));
   }
   delete form;
 }

@@ -43,31 +43,31 @@ std::shared_ptr<const MapSchema> common_component_schema(const Topology& topolog
 
 }  // namespace
 
-FormSpec make_form_spec(const Topology& topology, const std::string& section,
-                        const QStringList& names) {
+ElementFormSpec make_form_spec(const Topology& topology, const std::string& section,
+                               const QStringList& names) {
   const std::string name = to_utf8(names.front());
-  FormSpec form;
+  ElementFormSpec form;
   if (section == "groups") {
     form.schema = non_owning_ptr(group_schema());
-    form.kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "group"));
+    form.element_kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "group"));
     for (const TopologyGroup& g : topology.groups) {
       if (g.name != name && !(g.shard && g.shard->group_name == name)) continue;
       form.settings = &g.settings;
       if (g.policy == nullptr) break;
       form.schema = non_owning_ptr(g.policy->schema);
-      form.kind_label = to_qstring(g.policy->schema.name);
+      form.element_kind_label = to_qstring(g.policy->schema.name);
       break;
     }
   } else if (section == "services") {
     form.schema = non_owning_ptr(service_schema());
-    form.kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "service"));
+    form.element_kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "service"));
     for (const TopologyService& s : topology.services) {
       if (s.name == name) form.settings = &s.settings;
     }
   } else {
-    form.schema = find_parameter(document_schema(), section)->schema;
+    form.schema = find_parameter(document_schema(), section)->nested_schema;
     if (section == "crews")
-      form.kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "crew"));
+      form.element_kind_label = translate_kind_label(QT_TRANSLATE_NOOP("Form", "crew"));
     for (const TopologyCrew& c : topology.crews) {
       if (section == "crews" && c.name == name) form.settings = &c.settings;
     }
@@ -79,7 +79,7 @@ FormSpec make_form_spec(const Topology& topology, const std::string& section,
       if (section == "crews" || !is_match) continue;
       form.settings = c.settings.get();
       if (section == "components") form.schema = common_component_schema(topology, c.kind, names);
-      form.kind_label = c.kind == nullptr ? QString() : to_qstring(c.kind->schema.name);
+      form.element_kind_label = c.kind == nullptr ? QString() : to_qstring(c.kind->schema.name);
       break;
     }
   }
@@ -91,11 +91,11 @@ bool has_children(const Parameter& parameter) {
          parameter.type == ValueType::choice || parameter.type == ValueType::list;
 }
 
-QStringList completion_names(const Parameter& parameter, const Document& document,
-                             const QStringList& selection) {
+QStringList autocomplete_names(const Parameter& parameter, const Document& document,
+                               const QStringList& selection) {
   const Topology& topology = document.displayed_topology();
   const auto accepts = [&](const char* kind) {
-    return parameter.refers_to.find(kind) != std::string::npos;
+    return parameter.referenced_kinds.find(kind) != std::string::npos;
   };
   const auto is_candidate = [&](const TopologyComponent& c) {
     if (c.has_network_role(NetworkRole::link)) return accepts("link");
@@ -104,20 +104,21 @@ QStringList completion_names(const Parameter& parameter, const Document& documen
       return accepts("client") || parameter.key == "between";
     // Where components are expected, "domain:rack-a" means all components in that domain.
     return accepts("component") ? !c.has_network_role(NetworkRole::domain) ||
-                                      !parameter.is_single || accepts("domain")
+                                      !parameter.takes_single_name || accepts("domain")
                                 : c.has_network_role(NetworkRole::domain) && accepts("domain");
   };
   QStringList names;
   for (const TopologyComponent& c : topology.components) {
-    const bool omits_prefix = parameter.refers_to == "domain" ||
+    const bool omits_prefix = parameter.referenced_kinds == "domain" ||
                               (parameter.key == "of" && c.has_network_role(NetworkRole::domain));
     if (is_candidate(c)) names << (omits_prefix ? display_name(c.name) : to_qstring(c.name));
   }
   for (const TopologyGroup& g : topology.groups) {
     if (accepts("group")) names << to_qstring(g.declared_name());
-    if (parameter.refers_to != "member" || !selection.contains(to_qstring(g.declared_name())))
+    if (parameter.referenced_kinds != "member" ||
+        !selection.contains(to_qstring(g.declared_name())))
       continue;
-    for (const EntityRef member : g.all_members()) {
+    for (const ComponentOrGroupRef member : g.members_across_shards()) {
       names << to_qstring(member.is_group ? topology.groups[member.index].name
                                           : topology.components[member.index].name);
     }
@@ -128,15 +129,15 @@ QStringList completion_names(const Parameter& parameter, const Document& documen
   for (const TopologyCrew& c : topology.crews) {
     if (accepts("crew")) names << to_qstring(c.name);
   }
-  if (const YamlValue* const types = document.loaded().root.find("types");
+  if (const YamlValue* const types = document.load_result().root.find("types");
       types && accepts("type")) {
     for (const MapEntry& type : types->entries) names << to_qstring(type.key.text);
   }
-  for (const CatalogueEntry& entry : catalogue_entries()) {
-    if (parameter.refers_to == "part") names << to_qstring(entry.name);
+  for (const PartsCatalogueEntry& entry : catalogue_entries()) {
+    if (parameter.referenced_kinds == "part") names << to_qstring(entry.name);
   }
   names.removeDuplicates();
-  const QString prefix = parameter.refers_to == "domain" ? "domain:" : "";
+  const QString prefix = parameter.referenced_kinds == "domain" ? "domain:" : "";
   names.removeIf([&](const QString& name) { return selection.contains(prefix + name); });
   return names;
 }

@@ -50,8 +50,8 @@ const Settings* nested_settings(const Settings* settings, const std::string& key
   return std::get_if<Settings>(&settings->at(key).value);
 }
 
-const Settings* entry_settings(const Settings* settings, const std::string& key,
-                               const std::string& name) {
+const Settings* table_entry_settings(const Settings* settings, const std::string& key,
+                                     const std::string& name) {
   if (settings == nullptr || !settings->has(key)) return nullptr;
   const auto* entries = std::get_if<std::vector<TableEntry>>(&settings->at(key).value);
   if (entries == nullptr) return nullptr;
@@ -81,7 +81,7 @@ QString format_allowed_range(const Parameter& p) {
 
 /// Returns whether to list an unset key. A legacy key is listed only if the element already uses a
 /// legacy form of the same setting; its replacement is listed only if the element does not.
-bool should_offer_key(const Parameter& p, const MapSchema& schema, const Settings* settings) {
+bool should_list_unset_key(const Parameter& p, const MapSchema& schema, const Settings* settings) {
   const std::string& current_key = p.replaced_by.empty() ? p.key : p.replaced_by;
   const bool uses_legacy_key = std::ranges::any_of(schema.parameters, [&](const Parameter& other) {
     return other.replaced_by == current_key && settings != nullptr &&
@@ -115,12 +115,12 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
   help_browser_ = new QTextBrowser;
   help_browser_->setFrameShape(QFrame::NoFrame);
   help_browser_->setObjectName("help");
-  distribution_view_ = new ChartView;
-  distribution_view_->setMinimumSize(180, 150);
-  distribution_view_->hide();
+  distribution_chart_view_ = new ChartView;
+  distribution_chart_view_->setMinimumSize(180, 150);
+  distribution_chart_view_->hide();
   auto* help_splitter = new QSplitter(Qt::Vertical);
   help_splitter->addWidget(help_browser_);
-  help_splitter->addWidget(distribution_view_);
+  help_splitter->addWidget(distribution_chart_view_);
   auto* main_splitter = new QSplitter(Qt::Vertical);
   main_splitter->addWidget(tree_);
   main_splitter->addWidget(help_splitter);
@@ -139,11 +139,11 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
   connect(tree_, &QTreeWidget::currentItemChanged, this,
           [this](QTreeWidgetItem* row, QTreeWidgetItem*) { show_help(row); });
   connect(tree_, &QTreeWidget::itemActivated, this, [this](QTreeWidgetItem* row, int) {
-    if (row_info(row).new_entry_schema != nullptr) add_entry(row);
+    if (row_info(row).new_entry_schema != nullptr) add_table_or_list_entry(row);
   });
   connect(tree_, &QTreeWidget::itemClicked, this, [this](QTreeWidgetItem* row, int column) {
     if (row_info(row).new_entry_schema != nullptr) {
-      add_entry(row);
+      add_table_or_list_entry(row);
     } else if (column == 1) {
       tree_->editItem(row, 1);
     }
@@ -160,7 +160,7 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
     menu.exec(tree_->viewport()->mapToGlobal(click_pos));
   });
   connect(title_label_, &QLabel::linkActivated, this,
-          [this] { Q_EMIT rename_requested(element_); });
+          [this] { Q_EMIT rename_requested(shown_element_name_); });
   retranslate();
 }
 
@@ -187,7 +187,7 @@ bool PropertySheet::eventFilter(QObject* watched, QEvent* event) {
   return is_edit_key;
 }
 
-void PropertySheet::edit_adjacent(Direction direction) {
+void PropertySheet::edit_adjacent_row(Direction direction) {
   if (tree_->currentItem() == nullptr) return;
   const bool forward = direction == Direction::next;
   QTreeWidgetItemIterator row(tree_->currentItem());
@@ -204,7 +204,7 @@ void PropertySheet::edit_adjacent(Direction direction) {
   tree_->editItem(*row, 1);
 }
 
-void PropertySheet::commit() {
+void PropertySheet::commit_pending_edit() {
   // Commit explicitly: in an inactive window, the editor has no focus to lose.
   if (QWidget* editor = tree_->indexWidget(tree_->currentIndex()); editor != nullptr) {
     Q_EMIT tree_->itemDelegate()->commitData(editor);
@@ -225,40 +225,42 @@ const PropertySheet::RowInfo& PropertySheet::row_info(const QTreeWidgetItem* row
 }
 
 void PropertySheet::set_selection(const QStringList& names) {
-  if (names == selection_) return;
-  selection_ = names;
-  element_ = names.value(0);
+  if (names == selected_names_) return;
+  selected_names_ = names;
+  shown_element_name_ = names.value(0);
   rebuild();
 }
 
-/// Narrows the selection to one section, preferring components, and fills `other_paths_`.
-void PropertySheet::resolve_selection() {
-  const YamlValue& root = document_.loaded().root;
+/// Keeps the selected elements of one YAML section (`components` if any) and stores their paths.
+void PropertySheet::narrow_selection_to_one_section() {
+  const YamlValue& root = document_.load_result().root;
   std::vector<KeyPath> paths;
-  for (const QString& name : selection_) {
+  for (const QString& name : selected_names_) {
     const auto location = locate_entry(root, name.toStdString());
     paths.push_back(location ? KeyPath{location->section, location->key} : KeyPath{"", ""});
   }
   const bool has_components = std::any_of(
       paths.begin(), paths.end(), [](const KeyPath& path) { return path[0] == "components"; });
   const std::string section = has_components ? "components" : paths.empty() ? "" : paths.front()[0];
-  other_paths_.clear();
+  other_selected_element_paths_.clear();
   QStringList kept_names;
   for (std::size_t i = 0; i < paths.size(); ++i) {
     if (paths[i][0] != section) continue;
-    kept_names << selection_[static_cast<qsizetype>(i)];
-    if (std::find(other_paths_.begin(), other_paths_.end(), paths[i]) == other_paths_.end()) {
-      other_paths_.push_back(paths[i]);
+    kept_names << selected_names_[static_cast<qsizetype>(i)];
+    if (std::find(other_selected_element_paths_.begin(), other_selected_element_paths_.end(),
+                  paths[i]) == other_selected_element_paths_.end()) {
+      other_selected_element_paths_.push_back(paths[i]);
     }
   }
-  if (!other_paths_.empty()) other_paths_.erase(other_paths_.begin());
-  selection_ = kept_names;
-  element_ = kept_names.value(0);
+  if (!other_selected_element_paths_.empty())
+    other_selected_element_paths_.erase(other_selected_element_paths_.begin());
+  selected_names_ = kept_names;
+  shown_element_name_ = kept_names.value(0);
 }
 
-std::vector<KeyPath> PropertySheet::paths_in_selection(const KeyPath& path) const {
+std::vector<KeyPath> PropertySheet::path_in_each_selected_element(const KeyPath& path) const {
   std::vector<KeyPath> all_paths{path};
-  for (const KeyPath& other : other_paths_) {
+  for (const KeyPath& other : other_selected_element_paths_) {
     all_paths.push_back(path);
     std::copy(other.begin(), other.end(), all_paths.back().begin());
   }
@@ -266,7 +268,7 @@ std::vector<KeyPath> PropertySheet::paths_in_selection(const KeyPath& path) cons
 }
 
 bool PropertySheet::has_mixed_values(const KeyPath& path) const {
-  const std::vector<KeyPath> all_paths = paths_in_selection(path);
+  const std::vector<KeyPath> all_paths = path_in_each_selected_element(path);
   return std::any_of(all_paths.begin(), all_paths.end(), [&](const KeyPath& key_path) {
     return source_text(key_path) != source_text(path);
   });
@@ -274,9 +276,9 @@ bool PropertySheet::has_mixed_values(const KeyPath& path) const {
 
 bool PropertySheet::apply_to_selection(
     const QString& description, const KeyPath& path,
-    const std::function<bool(DocumentEdit&, const KeyPath&)>& edit_path) {
-  const std::vector<KeyPath> all_paths = paths_in_selection(path);
-  return document_.apply_edit(description, [&](DocumentEdit& edit) {
+    const std::function<bool(EditableYamlText&, const KeyPath&)>& edit_path) {
+  const std::vector<KeyPath> all_paths = path_in_each_selected_element(path);
+  return document_.apply_edit(description, [&](EditableYamlText& edit) {
     return std::all_of(all_paths.begin(), all_paths.end(),
                        [&](const KeyPath& key_path) { return edit_path(edit, key_path); });
   });
@@ -284,7 +286,7 @@ bool PropertySheet::apply_to_selection(
 
 /// Returns the value at `path` as written in the file; a scalar is returned without its quotes.
 QString PropertySheet::source_text(const KeyPath& path) const {
-  const YamlValue* node = find_node(document_.loaded().root, path);
+  const YamlValue* node = find_node(document_.load_result().root, path);
   if (node == nullptr || node->kind == YamlValue::Kind::null) return {};
   if (node->kind == YamlValue::Kind::scalar) return to_qstring(node->text);
   const std::string_view yaml = document_.text();
@@ -292,10 +294,10 @@ QString PropertySheet::source_text(const KeyPath& path) const {
                            static_cast<int>(node->span.end - node->span.begin));
 }
 
-/// Returns the text to edit: a list of scalars is comma-separated, and mixed values give "".
+/// Returns the text to edit: lists are comma-separated; "" if the selected elements disagree.
 QString PropertySheet::editor_text(const KeyPath& path) const {
   if (has_mixed_values(path)) return {};
-  const YamlValue* node = find_node(document_.loaded().root, path);
+  const YamlValue* node = find_node(document_.load_result().root, path);
   if (node == nullptr || node->kind != YamlValue::Kind::sequence) return source_text(path);
   QStringList item_texts;
   for (const YamlValue& item : node->items) {
@@ -318,11 +320,11 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, c
                              const Settings* settings) {
   const Theme theme = theme_of(palette());
   for (const Parameter& p : schema.parameters) {
-    if (!p.missing_feature.empty() || p.type == ValueType::positions) continue;
+    if (!p.unimplemented_feature.empty() || p.type == ValueType::positions) continue;
     KeyPath key_path = path;
     key_path.push_back(p.key);
     const QString value = source_text(key_path);
-    if (value.isEmpty() && !should_offer_key(p, schema, settings)) continue;
+    if (value.isEmpty() && !should_list_unset_key(p, schema, settings)) continue;
     QTreeWidgetItem* row = add_row(parent, to_qstring(p.key), {key_path, &p, nullptr});
     const Setting* setting =
         settings != nullptr && settings->has(p.key) ? &settings->at(p.key) : nullptr;
@@ -337,8 +339,8 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, c
     } else if (!is_nested) {
       // The key is not set here, so show the value inherited from the type, or the default.
       const bool is_inherited =
-          setting != nullptr && !setting->is_default && !setting->text.empty();
-      row->setText(1, is_inherited ? to_qstring(setting->text) : to_qstring(p.default_text));
+          setting != nullptr && !setting->is_default && !setting->source_text.empty();
+      row->setText(1, is_inherited ? to_qstring(setting->source_text) : to_qstring(p.default_text));
       row->setForeground(1, is_inherited ? theme.accent : theme.muted_text);
       QFont font = row->font(1);
       font.setItalic(true);
@@ -355,18 +357,18 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, c
       row->setForeground(1, theme.bad);
     }
     if (p.type == ValueType::map) {
-      add_rows(row, *p.schema, key_path, nested_settings(settings, p.key));
+      add_rows(row, *p.nested_schema, key_path, nested_settings(settings, p.key));
     } else if (p.type == ValueType::choice) {
       row->setFlags(row->flags() | Qt::ItemIsEditable);
       const Settings* chosen = nested_settings(settings, p.key);
-      for (const Parameter& choice : p.schema->parameters) {
+      for (const Parameter& choice : p.nested_schema->parameters) {
         KeyPath child_path = key_path;
         child_path.push_back(choice.key);
         const bool is_chosen = chosen != nullptr && chosen->has(choice.key);
         if (!is_chosen && source_text(child_path).isEmpty()) continue;
         row->setText(1, to_qstring(choice.key));
-        if (choice.schema)
-          add_rows(row, *choice.schema, child_path, nested_settings(chosen, choice.key));
+        if (choice.nested_schema)
+          add_rows(row, *choice.nested_schema, child_path, nested_settings(chosen, choice.key));
       }
     } else if (p.type == ValueType::table || p.type == ValueType::list) {
       std::vector<std::string> names;
@@ -379,7 +381,7 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, c
           }
         }
       }
-      if (const YamlValue* node = find_node(document_.loaded().root, key_path)) {
+      if (const YamlValue* node = find_node(document_.load_result().root, key_path)) {
         for (const auto& [key, entry] : node->entries) {
           if (std::find(names.begin(), names.end(), key.text) == names.end()) {
             names.push_back(key.text);
@@ -396,12 +398,12 @@ void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, c
         bool is_number = false;
         const int number = to_qstring(name).toInt(&is_number);
         if (p.type == ValueType::list && is_number) entry->setText(0, QString::number(number + 1));
-        add_rows(entry, *p.schema, child_path, entry_settings(settings, p.key, name));
+        add_rows(entry, *p.nested_schema, child_path, table_entry_settings(settings, p.key, name));
         entry->setExpanded(true);
       }
       QTreeWidgetItem* add_button_row =
-          add_row(row, tr("+ add %1").arg(translate_message(p.schema->name)),
-                  {key_path, &p, p.schema.get()});
+          add_row(row, tr("+ add %1").arg(translate_message(p.nested_schema->name)),
+                  {key_path, &p, p.nested_schema.get()});
       add_button_row->setForeground(0, theme.accent);
       row->setText(1, names.empty() ? QString() : QString::number(names.size()));
       row->setExpanded(!names.empty());
@@ -420,14 +422,15 @@ void PropertySheet::rebuild() {
   tree_->clear();
   row_infos_.clear();
   schemas_.clear();
-  const YamlValue& root = document_.loaded().root;
+  const YamlValue& root = document_.load_result().root;
   const Topology& topology = document_.displayed_topology();
-  resolve_selection();
-  const auto location =
-      element_.isEmpty() ? std::nullopt : locate_entry(root, element_.toStdString());
+  narrow_selection_to_one_section();
+  const auto location = shown_element_name_.isEmpty()
+                            ? std::nullopt
+                            : locate_entry(root, shown_element_name_.toStdString());
   if (!location) {
-    element_.clear();
-    selection_.clear();
+    shown_element_name_.clear();
+    selected_names_.clear();
     MapSchema schema = document_schema();
     std::erase_if(schema.parameters, [](const Parameter& p) {
       return p.key != "title" && p.key != "objectives" && p.key != "crews" && p.key != "faults" &&
@@ -438,20 +441,21 @@ void PropertySheet::rebuild() {
     add_rows(nullptr, *schemas_.back(), {}, nullptr);
   } else {
     const KeyPath path{location->section, location->key};
-    const FormSpec form = make_form_spec(topology, location->section, selection_);
+    const ElementFormSpec form = make_form_spec(topology, location->section, selected_names_);
     schemas_.push_back(form.schema);
     QString title =
         QStringLiteral("<b>%1</b> &nbsp;%2 &nbsp;<a href=\"rename\" style=\"color:%4\">%3</a>")
-            .arg(element_.toHtmlEscaped().remove("domain:"), form.kind_label.toHtmlEscaped(),
-                 tr("rename"), theme_of(palette()).accent.name());
-    if (location->range_size > 1) {
+            .arg(shown_element_name_.toHtmlEscaped().remove("domain:"),
+                 form.element_kind_label.toHtmlEscaped(), tr("rename"),
+                 theme_of(palette()).accent.name());
+    if (location->name_range_size > 1) {
       title += QStringLiteral("<br/><small>%1</small>")
                    .arg(tr("written as %1, for %n alike", nullptr,
-                           static_cast<int>(location->range_size))
+                           static_cast<int>(location->name_range_size))
                             .arg(to_qstring(location->key).toHtmlEscaped()));
     }
-    if (!other_paths_.empty()) {
-      QStringList names = selection_;
+    if (!other_selected_element_paths_.empty()) {
+      QStringList names = selected_names_;
       for (QString& name : names) name = name.remove("domain:").toHtmlEscaped();
       title = QStringLiteral("<b>%1</b><br/><small>%2</small>")
                   .arg(names.join(", "), tr("what is written here is written to all of them"));
@@ -461,7 +465,7 @@ void PropertySheet::rebuild() {
   }
   // Show each error on the deepest row whose path contains it.
   const Theme theme = theme_of(palette());
-  for (const Diagnostic& d : document_.loaded().errors) {
+  for (const Diagnostic& d : document_.load_result().errors) {
     const KeyPath path = key_path_at(root, d.span.begin);
     QTreeWidgetItem* best_row = nullptr;
     std::size_t best_depth = 0;
@@ -553,17 +557,19 @@ void PropertySheet::write_value(const KeyPath& path, ValueType type, const QStri
   } else {
     yaml_value = yaml_scalar(yaml_value, true);
   }
-  apply_to_selection(tr("Set %1").arg(key), path, [&](DocumentEdit& edit, const KeyPath& key_path) {
-    return is_already_chosen(edit.find(key_path)) || edit.set(key_path, yaml_value);
-  });
+  apply_to_selection(
+      tr("Set %1").arg(key), path, [&](EditableYamlText& edit, const KeyPath& key_path) {
+        return is_already_chosen(edit.find(key_path)) || edit.set(key_path, yaml_value);
+      });
 }
 
-void PropertySheet::add_entry(QTreeWidgetItem* row) {
+void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
   const RowInfo info = row_info(row);
   if (info.parameter->type == ValueType::list) {
-    apply_to_selection(
-        tr("Add %1").arg(translate_message(info.new_entry_schema->name)), info.path,
-        [](DocumentEdit& edit, const KeyPath& key_path) { return edit.append(key_path, "{}"); });
+    apply_to_selection(tr("Add %1").arg(translate_message(info.new_entry_schema->name)), info.path,
+                       [](EditableYamlText& edit, const KeyPath& key_path) {
+                         return edit.append(key_path, "{}");
+                       });
     return;
   }
   bool accepted = false;
@@ -572,15 +578,16 @@ void PropertySheet::add_entry(QTreeWidgetItem* row) {
                             tr("Its name:"), QLineEdit::Normal, {}, &accepted)
           .trimmed();
   if (!accepted || name.isEmpty()) return;
-  if (const std::string error = validate_new_name({}, name.toStdString()); !error.empty()) {
+  if (const std::string error = validation_error_for_new_name({}, name.toStdString());
+      !error.empty()) {
     help_browser_->setHtml(translate_message(error).toHtmlEscaped());
     return;
   }
   KeyPath path = info.path;
   path.push_back(name.toStdString());
-  const std::vector<KeyPath> all_paths = paths_in_selection(path);
+  const std::vector<KeyPath> all_paths = path_in_each_selected_element(path);
   const auto key_exists = [&](const KeyPath& key_path) {
-    return find_node(document_.loaded().root, key_path) != nullptr;
+    return find_node(document_.load_result().root, key_path) != nullptr;
   };
   if (std::all_of(all_paths.begin(), all_paths.end(), key_exists)) {
     help_browser_->setHtml(tr("There is a %1 already.").arg(name.toHtmlEscaped()));
@@ -589,16 +596,16 @@ void PropertySheet::add_entry(QTreeWidgetItem* row) {
   // A failure mode needs `mttf` and `mttr`, so start it with example values.
   const bool is_failure_mode = info.new_entry_schema->name == "failure mode";
   apply_to_selection(tr("Add %1").arg(name), path,
-                     [&](DocumentEdit& edit, const KeyPath& key_path) {
+                     [&](EditableYamlText& edit, const KeyPath& key_path) {
                        return edit.find(key_path) != nullptr ||
                               edit.set(key_path, is_failure_mode ? "{mttf: 1y, mttr: 4h}" : "{}");
                      });
 }
 
 void PropertySheet::remove_key(const KeyPath& path, const QString& name) {
-  const YamlValue& root = document_.loaded().root;
+  const YamlValue& root = document_.load_result().root;
   apply_to_selection(tr("Take out %1").arg(name), path,
-                     [&](DocumentEdit& edit, const KeyPath& key_path) {
+                     [&](EditableYamlText& edit, const KeyPath& key_path) {
                        return find_node(root, key_path) == nullptr || edit.erase(key_path);
                      });
 }
@@ -608,12 +615,12 @@ void PropertySheet::show_help(QTreeWidgetItem* row) {
   const Parameter* p = info == nullptr ? nullptr : info->parameter;
   if (p == nullptr) {
     help_browser_->setHtml(row == nullptr ? tr("Select a row to read what it means.") : QString());
-    distribution_view_->hide();
+    distribution_chart_view_->hide();
     return;
   }
   QString html = QStringLiteral("<p><b>%1</b></p><p>%2</p><p>")
                      .arg(to_qstring(p->key), translate_message(p->help).toHtmlEscaped());
-  if (!has_children(*p)) html += translate_message(describe_expected(*p)).toHtmlEscaped();
+  if (!has_children(*p)) html += translate_message(describe_expected_value(*p)).toHtmlEscaped();
   if (p->type == ValueType::quantity || p->type == ValueType::mean_time ||
       p->type == ValueType::distribution) {
     const Dimension dimension = p->type == ValueType::quantity ? p->dimension : Dimension::duration;
@@ -625,7 +632,7 @@ void PropertySheet::show_help(QTreeWidgetItem* row) {
   if (!p->default_text.empty()) {
     html += "<br/>" + tr("by default %1: %2")
                           .arg(to_qstring(p->default_text).toHtmlEscaped(),
-                               translate_message(p->default_source).toHtmlEscaped());
+                               translate_message(p->default_rationale).toHtmlEscaped());
   }
   if (!row->toolTip(1).isEmpty()) {
     html += QStringLiteral("</p><p style=\"color:%1\">%2")
@@ -635,11 +642,11 @@ void PropertySheet::show_help(QTreeWidgetItem* row) {
   const DistributionPtr distribution = takes_distribution(*p) && !row->text(1).isEmpty()
                                            ? try_parse_distribution(*p, row->text(1).toStdString())
                                            : nullptr;
-  distribution_view_->setVisible(distribution != nullptr);
+  distribution_chart_view_->setVisible(distribution != nullptr);
   if (!distribution) return;
-  Chart chart = make_distribution_chart(*distribution);
+  Chart chart = make_density_and_hazard_chart(*distribution);
   chart.title = row->text(1).toStdString();
-  distribution_view_->show_chart(chart);
+  distribution_chart_view_->show_chart(chart);
 }
 
 }  // namespace nines::gui

@@ -24,15 +24,15 @@ class PropertySheet final : public QWidget {
   void show_element(const QString& name) { set_selection({name}); }
   /// Shows one form for several elements of a section. An edit then applies to all of them.
   void set_selection(const QStringList& names);
-  const QString& element() const { return element_; }
+  const QString& shown_element_name() const { return shown_element_name_; }
   /// Returns the row at a path of keys, such as {"failures", "disk", "mttf"}, or null.
   QTreeWidgetItem* find_row(const QStringList& keys) const;
   /// Sets a value as if the user had typed it. Empty text removes the key, restoring its default.
   void set_value(QTreeWidgetItem* row, const QString& text);
   /// Writes the value of an open editor to the document. Call before saving, running or closing.
-  void commit();
+  void commit_pending_edit();
   QTreeWidget* tree() const { return tree_; }
-  ChartView* distribution_view() const { return distribution_view_; }
+  ChartView* distribution_chart_view() const { return distribution_chart_view_; }
 
  Q_SIGNALS:
   void rename_requested(const QString& name);
@@ -52,35 +52,35 @@ class PropertySheet final : public QWidget {
 
   enum class Direction : unsigned char { next, previous };
   /// Opens the editor of the next or previous editable row. If there is none, leaves the tree.
-  void edit_adjacent(Direction direction);
+  void edit_adjacent_row(Direction direction);
   void rebuild();
   void retranslate();
   void add_rows(QTreeWidgetItem* parent, const MapSchema& schema, const KeyPath& path,
                 const Settings* settings);
   QTreeWidgetItem* add_row(QTreeWidgetItem* parent, const QString& key, const RowInfo& info);
   void show_help(QTreeWidgetItem* row);
-  void add_entry(QTreeWidgetItem* row);
+  void add_table_or_list_entry(QTreeWidgetItem* row);
   void remove_key(const KeyPath& path, const QString& name);
   void write_value(const KeyPath& path, ValueType type, const QString& value);
   /// Calls `edit_path` with `path` in each selected element, as one undo command.
   bool apply_to_selection(const QString& description, const KeyPath& path,
-                          const std::function<bool(DocumentEdit&, const KeyPath&)>& edit_path);
-  /// Returns `path`, which is in the first element, and the matching path in each other element.
-  std::vector<KeyPath> paths_in_selection(const KeyPath& path) const;
+                          const std::function<bool(EditableYamlText&, const KeyPath&)>& edit_path);
+  /// Returns `path`, which is in the first selected element, and the same path in each other one.
+  std::vector<KeyPath> path_in_each_selected_element(const KeyPath& path) const;
   bool has_mixed_values(const KeyPath& path) const;
-  void resolve_selection();
+  void narrow_selection_to_one_section();
   QString source_text(const KeyPath& path) const;
   QString editor_text(const KeyPath& path) const;
   const RowInfo& row_info(const QTreeWidgetItem* row) const;
 
   Document& document_;
-  QString element_;
-  QStringList selection_;             ///< all selected names, with `element_` first
-  std::vector<KeyPath> other_paths_;  ///< YAML entries of the other selected elements
+  QString shown_element_name_;
+  QStringList selected_names_;  ///< the element that is shown comes first
+  std::vector<KeyPath> other_selected_element_paths_;
   QLabel* title_label_;
   QTreeWidget* tree_;
   QTextBrowser* help_browser_;
-  ChartView* distribution_view_;
+  ChartView* distribution_chart_view_;
   std::vector<RowInfo> row_infos_;
   std::vector<std::shared_ptr<const MapSchema>> schemas_;  ///< keeps the `RowInfo` pointers valid
   bool is_rebuilding_ = false;

@@ -19,16 +19,16 @@ constexpr const char* kUserPickedProperty = "chosen";
 class KeywordComboBox final : public QComboBox {
  public:
   using QComboBox::QComboBox;
-  bool is_handling_key() const { return is_handling_key_; }
+  bool is_handling_key_press() const { return is_handling_key_press_; }
 
  protected:
   void keyPressEvent(QKeyEvent* event) override {
-    const QScopedValueRollback handling(is_handling_key_, true);
+    const QScopedValueRollback handling(is_handling_key_press_, true);
     QComboBox::keyPressEvent(event);
   }
 
  private:
-  bool is_handling_key_ = false;
+  bool is_handling_key_press_ = false;
 };
 
 /// Handles Tab itself, because a completer's popup bypasses the delegate's event filter.
@@ -53,22 +53,22 @@ QWidget* ValueDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
   if (p == nullptr || (has_children(*p) && p->type != ValueType::choice)) return nullptr;
   QStringList keywords;
   if (p->type == ValueType::keyword) {
-    for (const std::string& keyword : p->keywords) keywords << to_qstring(keyword);
+    for (const std::string& keyword : p->allowed_keywords) keywords << to_qstring(keyword);
   } else if (p->type == ValueType::boolean) {
     keywords << "true"
              << "false";
   } else if (p->type == ValueType::choice) {
-    for (const Parameter& choice : p->schema->parameters) keywords << to_qstring(choice.key);
+    for (const Parameter& choice : p->nested_schema->parameters) keywords << to_qstring(choice.key);
   }
   if (!keywords.isEmpty()) {
     auto* box = new KeywordComboBox(parent);
     box->addItem(QString());
     box->addItems(keywords);
     box->setAccessibleName(to_qstring(p->key));
-    // Only an explicit choice is written. Opening the list must not write its default.
+    // Write to the document only what the user picks, not the default shown when the list opens.
     QObject::connect(box, &QComboBox::activated, box, [this, box] {
       box->setProperty(kUserPickedProperty, true);
-      if (box->is_handling_key()) return;  // the user may still be stepping through the items
+      if (box->is_handling_key_press()) return;  // the user may still be stepping through the items
       auto* self = const_cast<ValueDelegate*>(this);
       Q_EMIT self->commitData(box);
       Q_EMIT self->closeEditor(box);
@@ -81,12 +81,12 @@ QWidget* ValueDelegate::createEditor(QWidget* parent, const QStyleOptionViewItem
   line_edit->setPlaceholderText(to_qstring(p->default_text));
   QStringList completions;
   if (p->type == ValueType::distribution) {
-    for (const DistributionSyntax& syntax : distribution_syntaxes()) {
+    for (const DistributionSyntaxHelp& syntax : distribution_syntaxes()) {
       completions << QString::fromUtf8(syntax.example.data(),
                                        static_cast<int>(syntax.example.size()));
     }
   } else if (p->type == ValueType::names || p->type == ValueType::tagged_names) {
-    completions = completion_names(*p, sheet_.document_, sheet_.selection_);
+    completions = autocomplete_names(*p, sheet_.document_, sheet_.selected_names_);
   }
   if (!completions.isEmpty()) {
     auto* completer = new QCompleter(completions, line_edit);
@@ -135,9 +135,9 @@ bool ValueDelegate::eventFilter(QObject* editor, QEvent* event) {
 bool ValueDelegate::handle_tab(QEvent* event) const {
   const int key = event->type() == QEvent::KeyPress ? static_cast<QKeyEvent*>(event)->key() : 0;
   if (key != Qt::Key_Tab && key != Qt::Key_Backtab) return false;
-  sheet_.commit();
-  sheet_.edit_adjacent(key == Qt::Key_Tab ? PropertySheet::Direction::next
-                                          : PropertySheet::Direction::previous);
+  sheet_.commit_pending_edit();
+  sheet_.edit_adjacent_row(key == Qt::Key_Tab ? PropertySheet::Direction::next
+                                              : PropertySheet::Direction::previous);
   return true;
 }
 

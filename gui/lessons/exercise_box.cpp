@@ -12,7 +12,8 @@
 namespace nines::gui {
 namespace {
 
-void compose_goals(PaintedPage& page, const std::vector<report::LessonStepText::GoalLine>& lines) {
+void lay_out_goals(PaintedPage& page,
+                   const std::vector<report::LessonStepFormatter::GoalLine>& lines) {
   constexpr double kGlyphSize = 16.0;
   static const QRegularExpression kSpaceInQuantity(
       "(?<=[0-9]) (?=%|[a-z]{1,3}\\b|[A-Z]{3})|(?<=[0-9] [dh]) (?=[0-9])");
@@ -41,15 +42,15 @@ ExerciseBox::ExerciseBox() {
   goals_view_->remove_margins();
   answer_edit_ = new QLineEdit;
   answer_edit_->setObjectName("figure");
-  edit_buttons_ = new QWidget;
-  edit_buttons_->setLayout(new FlowLayout(kSpacing));
+  design_edit_buttons_ = new QWidget;
+  design_edit_buttons_->setLayout(new FlowLayout(kSpacing));
   for (const char* action : {"twin", "delete", "undo"}) {
     QPushButton* const button =
         make_button(ButtonRole::normal, QStringLiteral("exercise-") + action);
     button->setFocusPolicy(Qt::TabFocus);
-    edit_buttons_->layout()->addWidget(button);
+    design_edit_buttons_->layout()->addWidget(button);
     connect(button, &QPushButton::clicked, this,
-            [this, action] { Q_EMIT action_requested(action); });
+            [this, action] { Q_EMIT window_action_requested(action); });
   }
   hint_button_ = make_button(ButtonRole::normal, "hint");
   solution_button_ = make_button(ButtonRole::normal, "solution");
@@ -62,7 +63,8 @@ ExerciseBox::ExerciseBox() {
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(kSpacing);
-  for (QWidget* widget : std::initializer_list<QWidget*>{goals_view_, answer_edit_, edit_buttons_})
+  for (QWidget* widget :
+       std::initializer_list<QWidget*>{goals_view_, answer_edit_, design_edit_buttons_})
     layout->addWidget(widget);
   layout->addLayout(row);
   connect(check_button_, &QPushButton::clicked, this, &ExerciseBox::check_requested);
@@ -78,22 +80,22 @@ void ExerciseBox::focus_answer() {
   if (answer_edit_->isVisibleTo(window())) answer_edit_->setFocus();
 }
 
-void ExerciseBox::show_exercise(const LessonStep& step, const Attempt& attempt,
+void ExerciseBox::show_exercise(const LessonStep& step, const StudentStepAttempt& attempt,
                                 const Grade* grade) {
-  std::vector<report::LessonStepText::GoalLine> lines =
-      report::LessonStepText(step, ui_language()).goal_lines(grade);
+  std::vector<report::LessonStepFormatter::GoalLine> lines =
+      report::LessonStepFormatter(step, ui_language()).goal_lines(grade);
   if (grade == nullptr && step.action == StepAction::find_exercise &&
-      step.deciding_metric != kFindLargestCause)
+      step.grading_metric != kFindLargestCause)
     lines.back().text += to_utf8(tr(" (Ctrl and a click select more)"));
   goals_view_->setAccessibleName(tr("Goals"));
-  goals_view_->set_composer([lines](PaintedPage& page) { compose_goals(page, lines); });
+  goals_view_->set_layout_callback([lines](PaintedPage& page) { lay_out_goals(page, lines); });
   answer_edit_->setVisible(step.action == StepAction::calculation_exercise);
   answer_edit_->setAccessibleName(tr("Your figure"));
-  answer_edit_->setPlaceholderText(step.deciding_metric == "availability" ? tr("such as 99.5 %")
-                                                                          : tr("such as 2.5 h"));
-  edit_buttons_->setVisible(step.action == StepAction::design_exercise);
+  answer_edit_->setPlaceholderText(step.grading_metric == "availability" ? tr("such as 99.5 %")
+                                                                         : tr("such as 2.5 h"));
+  design_edit_buttons_->setVisible(step.action == StepAction::design_exercise);
   const QStringList labels{tr("Double"), tr("Remove"), tr("Undo")};
-  const QList<QPushButton*> buttons = edit_buttons_->findChildren<QPushButton*>();
+  const QList<QPushButton*> buttons = design_edit_buttons_->findChildren<QPushButton*>();
   for (int i = 0; i < buttons.size(); ++i) buttons[i]->setText(labels[i]);
   const bool has_hint = attempt.hints_shown < step.hints.size();
   hint_button_->setText(
@@ -103,14 +105,15 @@ void ExerciseBox::show_exercise(const LessonStep& step, const Attempt& attempt,
   // Offer the solution only after all hints and at least one check.
   solution_button_->setText(tr("Solution"));
   solution_button_->setToolTip(tr("The exercise gives no point after that."));
-  solution_button_->setVisible(!has_hint && attempt.check_count > 0 &&
-                               (step.action != StepAction::design_exercise || step.second_design));
+  solution_button_->setVisible(
+      !has_hint && attempt.submission_count > 0 &&
+      (step.action != StepAction::design_exercise || step.comparison_or_solution_design));
   check_button_->setText(tr("Check"));
   set_button_role(*check_button_,
                   grade != nullptr && grade->is_correct ? ButtonRole::normal : ButtonRole::primary);
 }
 
-void ExerciseBox::set_checking(bool checking) {
+void ExerciseBox::set_grading_in_progress(bool checking) {
   check_button_->setEnabled(!checking);
   check_button_->setText(checking ? tr("Checking…") : tr("Check"));
 }

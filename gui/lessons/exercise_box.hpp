@@ -14,10 +14,10 @@ class ExerciseBox final : public QWidget {
  public:
   ExerciseBox();
   /// `grade` is the result for the current design or answer, or null if that has not been checked.
-  void show_exercise(const LessonStep& step, const Attempt& attempt, const Grade* grade);
+  void show_exercise(const LessonStep& step, const StudentStepAttempt& attempt, const Grade* grade);
   /// Gives the keyboard focus to the answer field, if the exercise has one.
   void focus_answer();
-  void set_checking(bool checking);
+  void set_grading_in_progress(bool checking);
   std::string typed_answer() const { return answer_edit_->text().trimmed().toStdString(); }
   void set_typed_answer(const std::string& answer) {
     answer_edit_->setText(QString::fromStdString(answer));
@@ -27,13 +27,13 @@ class ExerciseBox final : public QWidget {
   void check_requested();
   void hint_requested();
   void solution_requested();
-  /// Asks the main window to trigger one of its actions: "twin", "delete" or "undo".
-  void action_requested(const QString& action_name);
+  /// Asks the main window to trigger one of its actions: "twin" (clone), "delete" or "undo".
+  void window_action_requested(const QString& action_name);
 
  private:
   PaintedPageView* goals_view_;
   QLineEdit* answer_edit_;
-  QWidget* edit_buttons_;
+  QWidget* design_edit_buttons_;
   QPushButton* hint_button_;
   QPushButton* solution_button_;
   QPushButton* check_button_;

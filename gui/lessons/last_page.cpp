@@ -15,12 +15,12 @@
 namespace nines::gui {
 
 LastPage::LastPage() {
-  sheet_view_ = new LessonTextView("last-page");
+  score_sheet_view_ = new LessonTextView("last-page");
   auto* label = new ThemedLabel(FontSize::body, FontWeight::bold);
-  name_edit_ = new QLineEdit;
-  name_edit_->setObjectName("pupil");
-  label->setBuddy(name_edit_);
-  setFocusProxy(name_edit_);
+  student_name_edit_ = new QLineEdit;
+  student_name_edit_->setObjectName("pupil");
+  label->setBuddy(student_name_edit_);
+  setFocusProxy(student_name_edit_);
   status_label_ = new ThemedLabel(FontSize::caption, FontWeight::normal, &Theme::muted_text);
   status_label_->setWordWrap(true);
   QPushButton* const hand_in_button = make_button(ButtonRole::primary, "hand-in");
@@ -30,7 +30,7 @@ LastPage::LastPage() {
   QPushButton* const end_button = make_button(ButtonRole::link, "close-lesson");
   auto* sidebar = new QVBoxLayout;
   sidebar->setSpacing(kSpacing);
-  for (QWidget* widget : std::initializer_list<QWidget*>{label, name_edit_, hand_in_button,
+  for (QWidget* widget : std::initializer_list<QWidget*>{label, student_name_edit_, hand_in_button,
                                                          save_button, print_button, status_label_})
     sidebar->addWidget(widget);
   sidebar->addStretch();
@@ -39,11 +39,11 @@ LastPage::LastPage() {
   auto* layout = new QHBoxLayout(this);
   layout->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, 2 * kSpacing);
   layout->setSpacing(4 * kSpacing);
-  layout->addWidget(sheet_view_, 3);
+  layout->addWidget(score_sheet_view_, 3);
   layout->addLayout(sidebar, 1);
-  retranslator_.add([=, this] {
+  retranslator_.add_text_setter([=, this] {
     label->setText(tr("Your name"));
-    sheet_view_->setAccessibleName(tr("Last page"));
+    score_sheet_view_->setAccessibleName(tr("Last page"));
     hand_in_button->setText(tr("Hand in…"));
     save_button->setText(tr("Save…"));
     print_button->setText(tr("Print…"));
@@ -51,52 +51,55 @@ LastPage::LastPage() {
     end_button->setText(tr("End lesson"));
     status_label_->setText(
         tr("Hand in writes a file with your answers and designs, for the teacher."));
-    update_sheet();
+    update_score_sheet();
   });
-  connect(name_edit_, &QLineEdit::textChanged, this, [this](const QString& name) {
+  connect(student_name_edit_, &QLineEdit::textChanged, this, [this](const QString& name) {
     if (progress_ != nullptr) progress_->homework.student_name = to_utf8(name.trimmed());
   });
-  connect(name_edit_, &QLineEdit::editingFinished, this, &LastPage::update_sheet);
+  connect(student_name_edit_, &QLineEdit::editingFinished, this, &LastPage::update_score_sheet);
   connect(hand_in_button, &QPushButton::clicked, this, [this] {
-    if (name_edit_->text().trimmed().isEmpty()) {
+    if (student_name_edit_->text().trimmed().isEmpty()) {
       status_label_->setText(tr("Write your name first."));
-      return name_edit_->setFocus();
+      return student_name_edit_->setFocus();
     }
     save_with_dialog(tr("Hand in"), ".homework.yaml", tr("Homework (*.yaml)"),
                      &LastPage::save_homework);
   });
   connect(save_button, &QPushButton::clicked, this, [this] {
     save_with_dialog(tr("Save the last page"), ".pdf", tr("PDF (*.pdf);;Web page (*.html)"),
-                     &LastPage::save);
+                     &LastPage::save_score_sheet);
   });
   connect(print_button, &QPushButton::clicked, this, &LastPage::print);
   connect(back_button, &QPushButton::clicked, this, &LastPage::back_requested);
-  connect(end_button, &QPushButton::clicked, this, &LastPage::end_requested);
+  connect(end_button, &QPushButton::clicked, this, &LastPage::end_lesson_requested);
 }
 
 void LastPage::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
-  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) update_sheet();
+  if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange)
+    update_score_sheet();
   QWidget::changeEvent(event);
 }
 
 void LastPage::show_progress(LessonProgress* progress) {
   progress_ = progress;
-  if (progress != nullptr) progress->homework.student_name = to_utf8(name_edit_->text().trimmed());
+  if (progress != nullptr)
+    progress->homework.student_name = to_utf8(student_name_edit_->text().trimmed());
   retranslator_.retranslate();
 }
 
-report::LessonSheet LastPage::make_sheet() const {
+report::LessonSheet LastPage::make_score_sheet_from_progress() const {
   return report::make_score_sheet(progress_->lesson, progress_->homework, progress_->grades,
                                   ui_language());
 }
 
-void LastPage::update_sheet() {
-  if (progress_ != nullptr) sheet_view_->show_sheet(progress_->lesson, make_sheet());
+void LastPage::update_score_sheet() {
+  if (progress_ != nullptr)
+    score_sheet_view_->show_sheet(progress_->lesson, make_score_sheet_from_progress());
 }
 
-void LastPage::save(const QString& path) const {
-  save_sheet(progress_->lesson, make_sheet(), path);
+void LastPage::save_score_sheet(const QString& path) const {
+  save_lesson_sheet(progress_->lesson, make_score_sheet_from_progress(), path);
 }
 
 void LastPage::save_homework(const QString& path) const {
@@ -108,13 +111,13 @@ void LastPage::save_with_dialog(const QString& title, const QString& extension,
                                 void (LastPage::*write)(const QString&) const) {
   static const QRegularExpression kNonAlphanumeric("[^\\p{L}\\p{N}]+");
   const QString stem =
-      QFileInfo(to_qstring(progress_->lesson.path)).baseName() + " " + name_edit_->text();
+      QFileInfo(to_qstring(progress_->lesson.path)).baseName() + " " + student_name_edit_->text();
   const QString path = QFileDialog::getSaveFileName(
       this, title, stem.trimmed().replace(kNonAlphanumeric, "-") + extension, filter);
   if (path.isEmpty()) return;
   try {
     (this->*write)(path);
-    progress_->is_saved = true;
+    progress_->all_attempts_saved = true;
     status_label_->setText(tr("Saved as %1.").arg(QFileInfo(path).fileName()));
   } catch (const std::exception& error) {
     status_label_->setText(translate_message(error.what()));
@@ -125,8 +128,8 @@ void LastPage::print() {
   QPrinter printer(QPrinter::HighResolution);
   QPrintDialog dialog(&printer, this);
   if (dialog.exec() != QDialog::Accepted) return;
-  print_sheet(progress_->lesson, make_sheet(), printer);
-  progress_->is_saved = true;
+  print_lesson_sheet(progress_->lesson, make_score_sheet_from_progress(), printer);
+  progress_->all_attempts_saved = true;
 }
 
 }  // namespace nines::gui

@@ -16,28 +16,28 @@ class LastPage final : public QWidget {
   LastPage();
   /// Shows `progress` and stores the student's name in it. Pass null when the lesson has ended.
   void show_progress(LessonProgress* progress);
-  /// `save` and `save_homework` throw std::runtime_error if the file cannot be written.
-  void save(const QString& path) const;
+  /// These two functions throw std::runtime_error if the file cannot be written.
+  void save_score_sheet(const QString& path) const;
   void save_homework(const QString& path) const;
 
  Q_SIGNALS:
   void back_requested();
-  void end_requested();
+  void end_lesson_requested();
 
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
-  report::LessonSheet make_sheet() const;
-  void update_sheet();
+  report::LessonSheet make_score_sheet_from_progress() const;
+  void update_score_sheet();
   void save_with_dialog(const QString& title, const QString& extension, const QString& filter,
                         void (LastPage::*write)(const QString&) const);
   void print();
 
   LessonProgress* progress_ = nullptr;
   Retranslator retranslator_;
-  LessonTextView* sheet_view_;
-  QLineEdit* name_edit_;
+  LessonTextView* score_sheet_view_;
+  QLineEdit* student_name_edit_;
   QLabel* status_label_;
 };
 

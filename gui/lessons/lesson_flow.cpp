@@ -7,48 +7,53 @@
 
 namespace nines::gui {
 
-LessonFlow::LessonFlow(Widgets widgets, QObject* parent)
+LessonFlow::LessonFlow(ControlledWidgets widgets, QObject* parent)
     : QObject(parent), widgets_(std::move(widgets)) {
   ExerciseBox* const exercise = &widgets_.lesson.exercise_box();
   connect(&widgets_.lesson, &LessonPanel::step_started, this, &LessonFlow::begin_step);
-  connect(&widgets_.lesson, &LessonPanel::action_requested, this, &LessonFlow::begin_action);
+  connect(&widgets_.lesson, &LessonPanel::step_action_requested, this,
+          &LessonFlow::begin_step_action);
   connect(exercise, &ExerciseBox::solution_requested, this, &LessonFlow::reveal_solution);
-  connect(&widgets_.lesson, &LessonPanel::ended, this, [this] {
-    pending_action_ = StepAction::none;
+  connect(&widgets_.lesson, &LessonPanel::lesson_closed, this, [this] {
+    running_step_action_ = StepAction::none;
     grading_task_.cancel();
   });
   connect(exercise, &ExerciseBox::check_requested, this, &LessonFlow::check_exercise);
-  connect(&grading_task_, &BackgroundTask::running_changed, exercise, &ExerciseBox::set_checking);
+  connect(&grading_task_, &BackgroundTask::running_changed, exercise,
+          &ExerciseBox::set_grading_in_progress);
   connect(&grading_task_, &BackgroundTask::failed, this, &LessonFlow::status_message);
   connect(&widgets_.document, &Document::changed, &widgets_.lesson,
           [this] { on_design_changed(); });
-  // Opening another file does not overwrite the student's draft; only editing that file does.
+  // Track file opening, so that the opened text is not stored as the student's exercise design.
   connect(&widgets_.document, &Document::about_to_open, &widgets_.lesson,
           [this] { is_opening_document_ = true; });
   connect(&widgets_.document, &Document::opened, &widgets_.lesson,
           [this] { is_opening_document_ = false; });
   connect(&widgets_.playback, &PlaybackPanel::scenario_finished, this, [this] {
-    if (pending_action_ == StepAction::inject_failures)
-      finish_action(play_step_failures(widgets_.lesson.step(), 0));
+    if (running_step_action_ == StepAction::inject_failures)
+      finish_step_action(simulate_injected_failures(widgets_.lesson.step(), 0));
   });
   connect(&widgets_.results, &ResultsPage::finished, this, [this] {
-    if (pending_action_ == StepAction::simulate)
-      finish_action(to_step_result(widgets_.results.raw_result()->estimates));
+    if (running_step_action_ == StepAction::simulate) {
+      finish_step_action(
+          to_step_result(widgets_.results.result_without_symmetry_averaging()->estimates));
+    }
   });
   connect(&widgets_.compare, &ComparePage::finished, this, [this] {
-    if (pending_action_ == StepAction::compare)
-      finish_action(to_step_result(*widgets_.compare.comparison()));
+    if (running_step_action_ == StepAction::compare)
+      finish_step_action(to_step_result(*widgets_.compare.comparison()));
   });
   connect(&widgets_.structure, &StructurePanel::finished, this, [this] {
-    if (pending_action_ == StepAction::show_spofs)
-      finish_action(to_step_result(widgets_.document.displayed_topology(),
-                                   first_n(widgets_.structure.analyses(), 1)));
+    if (running_step_action_ == StepAction::show_spofs) {
+      finish_step_action(to_step_result(widgets_.document.displayed_topology(),
+                                        first_n(widgets_.structure.analyses(), 1)));
+    }
   });
 }
 
-void LessonFlow::finish_action(const StepResult& result) {
-  if (std::exchange(pending_action_, StepAction::none) == widgets_.lesson.step().action)
-    widgets_.lesson.show_action_result(result);
+void LessonFlow::finish_step_action(const LessonStepResult& result) {
+  if (std::exchange(running_step_action_, StepAction::none) == widgets_.lesson.step().action)
+    widgets_.lesson.grade_answer_against_result(result);
 }
 
 void LessonFlow::open_design(const std::string& design) {
@@ -59,11 +64,11 @@ void LessonFlow::open_design(const std::string& design) {
 }
 
 void LessonFlow::begin_step() {
-  pending_action_ = StepAction::none;
+  running_step_action_ = StepAction::none;
   grading_task_.cancel();
-  widgets_.results.job().stop();
+  widgets_.results.job().stop_with_partial_result();
   LessonProgress& progress = widgets_.lesson.progress();
-  const std::string& draft = progress.drafts[progress.step_index];
+  const std::string& draft = progress.edited_yaml_by_step[progress.step_index];
   if (progress.current_step().design)
     open_design(draft.empty() ? progress.current_step().design->yaml : draft);
 }
@@ -73,7 +78,8 @@ void LessonFlow::on_design_changed() {
       widgets_.lesson.step().action != StepAction::design_exercise)
     return;
   LessonProgress& progress = widgets_.lesson.progress();
-  if (!is_opening_document_) progress.drafts[progress.step_index] = widgets_.document.text();
+  if (!is_opening_document_)
+    progress.edited_yaml_by_step[progress.step_index] = widgets_.document.text();
   grading_task_.cancel();
   widgets_.scene.label_links();
   widgets_.lesson.clear_grade();
@@ -81,14 +87,15 @@ void LessonFlow::on_design_changed() {
 
 void LessonFlow::check_exercise() {
   const LessonStep& step = widgets_.lesson.step();
-  Attempt attempt;
+  StudentStepAttempt attempt;
   if (step.action == StepAction::design_exercise) attempt.design_yaml = widgets_.document.text();
   if (step.action == StepAction::calculation_exercise)
-    attempt.typed_text = widgets_.lesson.exercise_box().typed_answer();
+    attempt.entered_answer_text = widgets_.lesson.exercise_box().typed_answer();
   for (const QString& name :
        step.action == StepAction::find_exercise ? widgets_.scene.selected_names() : QStringList())
     attempt.selected_names.push_back(to_utf8(name));
-  grading_task_.start([this, step, attempt, previous_grade = widgets_.lesson.progress().grade()](
+  grading_task_.start([this, step, attempt,
+                       previous_grade = widgets_.lesson.progress().current_grade()](
                           const std::atomic<bool>& cancelled) {
     return BackgroundTask::Completion(
         [this, attempt,
@@ -101,44 +108,47 @@ void LessonFlow::check_exercise() {
 
 void LessonFlow::reveal_solution() {
   grading_task_.start([this, step = widgets_.lesson.step()](const std::atomic<bool>& cancelled) {
-    return BackgroundTask::Completion([this, step, solution = grade_solution(step, cancelled)] {
-      if (step.action == StepAction::design_exercise) open_design(step.second_design->yaml);
-      QStringList culprits;
-      for (const std::string& name : solution.result.culprit_names) culprits << to_qstring(name);
-      if (step.action == StepAction::find_exercise) widgets_.scene.select(culprits);
-      widgets_.lesson.show_solution(solution);
-    });
+    return BackgroundTask::Completion(
+        [this, step, solution = grade_reference_solution(step, cancelled)] {
+          if (step.action == StepAction::design_exercise)
+            open_design(step.comparison_or_solution_design->yaml);
+          QStringList culprits;
+          for (const std::string& name : solution.result.weak_point_names)
+            culprits << to_qstring(name);
+          if (step.action == StepAction::find_exercise) widgets_.scene.select(culprits);
+          widgets_.lesson.show_solution(solution);
+        });
   });
 }
 
-void LessonFlow::begin_action() {
+void LessonFlow::begin_step_action() {
   const LessonStep& step = widgets_.lesson.step();
-  pending_action_ = StepAction::none;
+  running_step_action_ = StepAction::none;
   // Restore the step's design if the user has edited it.
   if (widgets_.document.text() != step.design->yaml) open_design(step.design->yaml);
-  Q_EMIT action_page_requested(step.action);
+  Q_EMIT show_page_for_action_requested(step.action);
   switch (step.action) {
     case StepAction::simulate:
-      widgets_.results.start(kLessonRuns, "1y", 1);
+      widgets_.results.start_simulation(kLessonRuns, "1y", 1);
       if (widgets_.results.job().state() != SimulationJob::State::idle)
-        pending_action_ = step.action;
+        running_step_action_ = step.action;
       return;
     case StepAction::show_spofs:
-      pending_action_ = step.action;
+      running_step_action_ = step.action;
       widgets_.structure.show_on_canvas(StructurePanel::StructureOverlay::spofs);
-      widgets_.structure.start();
+      widgets_.structure.start_analysis();
       return;
     case StepAction::inject_failures:
-      pending_action_ = step.action;
-      widgets_.playback.play_scenario(
+      running_step_action_ = step.action;
+      widgets_.playback.play_injected_failures(
           [&](Playback& playback) { inject_step_failures(step, playback); });
       return;
     case StepAction::compare:
-      pending_action_ = step.action;
+      running_step_action_ = step.action;
       widgets_.compare.clear();
-      for (const LessonDesignPtr& design : {step.design, step.second_design})
+      for (const LessonTopologyPtr& design : {step.design, step.comparison_or_solution_design})
         widgets_.compare.add_design(to_qstring(design->topology->name), design->topology);
-      widgets_.compare.start();
+      widgets_.compare.start_comparison();
       return;
     default:
       return;

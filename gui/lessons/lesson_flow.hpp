@@ -1,7 +1,7 @@
-// Drives a lesson: starts each step's action in the window and reports the result to the panel.
+// Drives a lesson: runs each step's action (simulate, compare, …) and passes on its result.
 //
 // Start reading this folder here. lesson_panel.hpp shows the current step, lessons_page.hpp lists
-// the lessons, and last_page.hpp shows the student's record.
+// the lessons, and last_page.hpp shows the student's score sheet.
 #pragma once
 
 #include <functional>
@@ -20,7 +20,7 @@ class LessonFlow final : public QObject {
   Q_OBJECT
  public:
   /// The parts of the main window that a lesson controls.
-  struct Widgets {
+  struct ControlledWidgets {
     LessonPanel& lesson;
     ResultsPage& results;
     ComparePage& compare;
@@ -31,28 +31,28 @@ class LessonFlow final : public QObject {
     /// Opens the topology whose YAML is `text` on the canvas, as a document called `name`.
     std::function<void(const QString& text, const QString& name)> open_design;
   };
-  LessonFlow(Widgets widgets, QObject* parent);
-  bool is_checking() const { return grading_task_.is_running(); }
+  LessonFlow(ControlledWidgets widgets, QObject* parent);
+  bool is_grading() const { return grading_task_.is_running(); }
 
  Q_SIGNALS:
   /// Asks the main window to switch to the page on which `action` is shown.
-  void action_page_requested(nines::StepAction action);
+  void show_page_for_action_requested(nines::StepAction action);
   void status_message(const QString& text);
 
  private:
   void open_design(const std::string& design);
   void begin_step();
-  void begin_action();
+  void begin_step_action();
   void check_exercise();
   void reveal_solution();
   void on_design_changed();
-  void finish_action(const StepResult& result);
+  void finish_step_action(const LessonStepResult& result);
 
-  Widgets widgets_;
+  ControlledWidgets widgets_;
   BackgroundTask grading_task_;
   bool is_opening_lesson_design_ = false;
   bool is_opening_document_ = false;
-  StepAction pending_action_ = StepAction::none;
+  StepAction running_step_action_ = StepAction::none;
 };
 
 }  // namespace nines::gui

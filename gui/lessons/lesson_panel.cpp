@@ -12,7 +12,7 @@
 
 namespace nines::gui {
 
-std::vector<QString> lesson_paths() {
+std::vector<QString> lesson_paths_for_ui_language() {
   std::vector<QString> paths;
   for (const std::string& path : nines::bundled_lesson_paths(is_korean_ui() ? "ko" : "en"))
     paths.push_back(to_qstring(path));
@@ -46,7 +46,7 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
   text_view_ = new LessonTextView("lesson");
   make_question_box();
   exercise_box_ = new ExerciseBox;
-  action_button_ = make_button(ButtonRole::primary, "deed");
+  run_step_button_ = make_button(ButtonRole::primary, "deed");
   back_button_ = new QPushButton;
   back_button_->setObjectName("previous");
   next_button_ = new QPushButton;
@@ -58,41 +58,41 @@ LessonPanel::LessonPanel(QWidget* parent) : QWidget(parent) {
   layout->addWidget(text_view_, 1);
   layout->addWidget(question_box_);
   layout->addWidget(exercise_box_);
-  layout->addWidget(action_button_);
+  layout->addWidget(run_step_button_);
   auto* navigation_row = new QHBoxLayout;
   navigation_row->addWidget(end_button_);
   navigation_row->addStretch();
   navigation_row->addWidget(back_button_);
   navigation_row->addWidget(next_button_);
   layout->addLayout(navigation_row);
-  connect(action_button_, &QPushButton::clicked, this, &LessonPanel::run_action);
+  connect(run_step_button_, &QPushButton::clicked, this, &LessonPanel::run_step_action);
   connect(exercise_box_, &ExerciseBox::hint_requested, this, &LessonPanel::reveal_next_hint);
   connect(back_button_, &QPushButton::clicked, this, &LessonPanel::previous_step);
   connect(next_button_, &QPushButton::clicked, this, &LessonPanel::next_step);
-  connect(end_button_, &QPushButton::clicked, this, &LessonPanel::end_requested);
-  retranslator_.add([this] {
+  connect(end_button_, &QPushButton::clicked, this, &LessonPanel::end_lesson_requested);
+  retranslator_.add_text_setter([this] {
     end_button_->setText(tr("End lesson"));
     back_button_->setText(tr("Back"));
     next_button_->setText(tr("Next"));
-    action_button_->setText(tr("Run it"));
+    run_step_button_->setText(tr("Run it"));
     text_view_->setAccessibleName(tr("Lesson"));
     // With no lesson, only set the texts and accessible names of the exercise controls.
     if (!is_active()) return exercise_box_->show_exercise({}, {}, nullptr);
     // Reload a bundled lesson in the new language.
-    for (const QString& path : lesson_paths()) {
+    for (const QString& path : lesson_paths_for_ui_language()) {
       const QString other_language_path =
           QString(path).replace(is_korean_ui() ? "/lessons/ko/" : "/lessons/en/",
                                 is_korean_ui() ? "/lessons/en/" : "/lessons/ko/");
       if (other_language_path == to_qstring(lesson().path))
         progress_->lesson = read_lesson(to_utf8(path));
     }
-    update_step();
+    refresh_step_display();
   });
 }
 
 void LessonPanel::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
-  if (event->type() == QEvent::PaletteChange && is_active()) update_step();
+  if (event->type() == QEvent::PaletteChange && is_active()) refresh_step_display();
   QWidget::changeEvent(event);
 }
 
@@ -104,15 +104,15 @@ void LessonPanel::begin_lesson(Lesson lesson) {
 
 void LessonPanel::go_to_step(std::size_t step) {
   progress_->step_index = step;
-  const Attempt& attempt = progress_->attempt();
-  selected_answer_ = attempt.answer_index ? static_cast<int>(*attempt.answer_index) : -1;
-  displayed_grade_ = progress_->grade();
+  const StudentStepAttempt& attempt = progress_->current_attempt();
+  selected_answer_index_ = attempt.answer_index ? static_cast<int>(*attempt.answer_index) : -1;
+  displayed_grade_ = progress_->current_grade();
   if (this->step().action == StepAction::design_exercise &&
-      progress_->drafts[step] != attempt.design_yaml)
+      progress_->edited_yaml_by_step[step] != attempt.design_yaml)
     displayed_grade_.reset();
-  action_started_ = displayed_grade_.has_value();
-  exercise_box_->set_typed_answer(attempt.typed_text);
-  update_step();
+  step_action_started_ = displayed_grade_.has_value();
+  exercise_box_->set_typed_answer(attempt.entered_answer_text);
+  refresh_step_display();
   Q_EMIT step_started();
   exercise_box_->focus_answer();
 }
@@ -123,18 +123,19 @@ void LessonPanel::update_text() {
   std::string markdown = "### " + report::escape_markdown(current.title) + "\n\n" + current.text;
   const bool is_done =
       displayed_grade_ && (displayed_grade_->is_correct || !is_exercise(current.action));
-  for (std::size_t h = 0; h < progress_->attempt().hints_shown && !is_done; ++h)
+  for (std::size_t h = 0; h < progress_->current_attempt().hints_shown && !is_done; ++h)
     markdown += "\n\n**" + to_utf8(tr("Hint %1:").arg(h + 1)) + "** " + current.hints[h];
-  if (is_done)
-    markdown += "\n\n" + report::LessonStepText(current, ui_language())
+  if (is_done) {
+    markdown += "\n\n" + report::LessonStepFormatter(current, ui_language())
                              .explanation_markdown(displayed_grade_->result);
+  }
   text_view_->show_sheet(lesson(), {markdown});
-  if (!is_done && progress_->attempt().hints_shown == 0) return;
-  // New text is at the end. Scroll there after the next layout, when the view's size is known.
+  if (!is_done && progress_->current_attempt().hints_shown == 0) return;
+  // Scroll to the new hint or explanation at the end, once layout has set the view's size.
   QTimer::singleShot(0, text_view_, [this] { text_view_->moveCursor(QTextCursor::End); });
 }
 
-void LessonPanel::update_step() {
+void LessonPanel::refresh_step_display() {
   title_label_->setText(
       QStringLiteral("<b>%1</b><br/><span style=\"color:%2\">%3</span>")
           .arg(to_qstring(lesson().title).toHtmlEscaped(), theme_of(palette()).muted_text.name(),
@@ -152,11 +153,11 @@ void LessonPanel::update_step() {
     connect(button, &QRadioButton::clicked, this,
             [this, i] { select_answer(static_cast<int>(i)); });
   }
-  update_answers();
+  update_answer_buttons_and_verdict();
 }
 
 /// Updates the answer buttons and the verdict. After grading, marks the chosen and correct answers.
-void LessonPanel::update_answers() {
+void LessonPanel::update_answer_buttons_and_verdict() {
   const LessonStep& current = step();
   const Theme theme = theme_of(palette());
   const auto correct_index =
@@ -165,7 +166,7 @@ void LessonPanel::update_answers() {
   question_box_->setVisible(!current.question.empty() || nothing_failed);
   question_label_->setText(to_qstring(current.question));
   for (std::size_t i = 0; i < answer_buttons_.size(); ++i) {
-    const bool is_chosen = static_cast<int>(i) == selected_answer_;
+    const bool is_chosen = static_cast<int>(i) == selected_answer_index_;
     const QString prefix = !correct_index ? QString()
                            : is_correct_answer(current, i, displayed_grade_->result)
                                ? QStringLiteral("✓ ")
@@ -174,7 +175,7 @@ void LessonPanel::update_answers() {
     answer_buttons_[i]->setText(prefix + to_qstring(current.answers[i].text).replace('&', "&&"));
     answer_buttons_[i]->setChecked(is_chosen);
     // Lock a submitted answer without disabling the buttons, which would grey out their text.
-    const bool is_final = progress_->attempt().answer_index.has_value();
+    const bool is_final = progress_->current_attempt().answer_index.has_value();
     answer_buttons_[i]->setAttribute(Qt::WA_TransparentForMouseEvents, is_final);
     answer_buttons_[i]->setFocusPolicy(is_final ? Qt::NoFocus : Qt::StrongFocus);
   }
@@ -197,16 +198,17 @@ void LessonPanel::update_buttons() {
   const LessonStep& current = step();
   const bool has_exercise = is_exercise(current.action);
   exercise_box_->setVisible(has_exercise);
-  if (has_exercise)
-    exercise_box_->show_exercise(current, progress_->attempt(),
+  if (has_exercise) {
+    exercise_box_->show_exercise(current, progress_->current_attempt(),
                                  displayed_grade_ ? &*displayed_grade_ : nullptr);
+  }
   const bool has_result = displayed_grade_.has_value();
   const bool has_action =
       !has_exercise && (current.action != StepAction::none || !current.answers.empty());
-  action_button_->setVisible(has_action && (current.action != StepAction::none || !has_result));
-  action_button_->setEnabled((current.answers.empty() || selected_answer_ >= 0) &&
-                             (has_result || !action_started_));
-  action_button_->setText(
+  run_step_button_->setVisible(has_action && (current.action != StepAction::none || !has_result));
+  run_step_button_->setEnabled((current.answers.empty() || selected_answer_index_ >= 0) &&
+                               (has_result || !step_action_started_));
+  run_step_button_->setText(
       current.action == StepAction::simulate     ? has_result ? tr("Run it again") : tr("Run it")
           : current.action == StepAction::show_spofs ? tr("Show single points of failure")
       : current.action == StepAction::inject_failures
@@ -214,80 +216,86 @@ void LessonPanel::update_buttons() {
       : current.action == StepAction::none ? tr("Check")
                                            : tr("Compare the two"));
   const bool is_unsolved = has_exercise && !(has_result && displayed_grade_->is_correct) &&
-                           !(progress_->grade() && progress_->grade()->is_correct);
+                           !(progress_->current_grade() && progress_->current_grade()->is_correct);
   back_button_->setEnabled(progress_->step_index > 0);
   next_button_->setText(progress_->step_index + 1 == lesson().steps.size() ? tr("Finish")
                         : is_unsolved                                      ? tr("Skip")
                                                                            : tr("Next"));
   next_button_->setEnabled(has_result || !has_action);
-  set_button_role(*action_button_, has_result ? ButtonRole::normal : ButtonRole::primary);
+  set_button_role(*run_step_button_, has_result ? ButtonRole::normal : ButtonRole::primary);
   set_button_role(*next_button_, next_button_->isEnabled() && !is_unsolved ? ButtonRole::primary
                                                                            : ButtonRole::normal);
 }
 
 void LessonPanel::select_answer(int index) {
-  if (progress_->attempt().answer_index) return;
-  selected_answer_ = index;
-  update_answers();
+  if (progress_->current_attempt().answer_index) return;
+  selected_answer_index_ = index;
+  update_answer_buttons_and_verdict();
 }
 
-void LessonPanel::run_action() {
+void LessonPanel::run_step_action() {
   if (!is_active()) return;
-  action_started_ = true;
-  if (selected_answer_ >= 0) progress_->attempt().answer_index = selected_answer_;
+  step_action_started_ = true;
+  if (selected_answer_index_ >= 0)
+    progress_->current_attempt().answer_index = selected_answer_index_;
   displayed_grade_.reset();
-  update_step();
-  step().action == StepAction::none ? show_action_result({}) : Q_EMIT action_requested();
+  refresh_step_display();
+  step().action == StepAction::none ? grade_answer_against_result({})
+                                    : Q_EMIT
+                                      step_action_requested();
 }
 
-void LessonPanel::show_action_result(const StepResult& result) {
+void LessonPanel::grade_answer_against_result(const LessonStepResult& result) {
   if (!is_active()) return;
-  progress_->grade() = displayed_grade_ = grade_answer(step(), progress_->attempt(), result);
+  progress_->current_grade() = displayed_grade_ =
+      grade_multiple_choice(step(), progress_->current_attempt(), result);
   update_text();
-  update_answers();
+  update_answer_buttons_and_verdict();
 }
 
 void LessonPanel::reveal_next_hint() {
-  Attempt& attempt = progress_->attempt();
+  StudentStepAttempt& attempt = progress_->current_attempt();
   attempt.hints_shown = std::min(attempt.hints_shown + 1, step().hints.size());
   if (displayed_grade_ && displayed_grade_->is_correct) displayed_grade_.reset();
-  update_step();
+  refresh_step_display();
 }
 
-void LessonPanel::record_attempt(const Attempt& attempt, Grade grade) {
+void LessonPanel::record_attempt(const StudentStepAttempt& attempt, Grade grade) {
   if (!grade.load_error.empty()) grade.load_error = to_utf8(translate_message(grade.load_error));
-  Attempt& recorded = progress_->attempt();
-  if (!recorded.saw_solution && !earns_point(recorded, progress_->grade())) {
+  StudentStepAttempt& recorded = progress_->current_attempt();
+  if (!recorded.saw_solution && !earns_point(recorded, progress_->current_grade())) {
     recorded = {{},
                 attempt.design_yaml,
                 attempt.selected_names,
-                attempt.typed_text,
-                recorded.check_count + 1,
+                attempt.entered_answer_text,
+                recorded.submission_count + 1,
                 recorded.hints_shown};
-    progress_->grade() = grade;
-    progress_->is_saved = false;
+    progress_->current_grade() = grade;
+    progress_->all_attempts_saved = false;
   }
   displayed_grade_ = std::move(grade);
-  update_step();
+  refresh_step_display();
 }
 
 void LessonPanel::show_solution(const Grade& solution) {
-  progress_->attempt().saw_solution = !earns_point(progress_->attempt(), progress_->grade());
+  progress_->current_attempt().saw_solution =
+      !earns_point(progress_->current_attempt(), progress_->current_grade());
   displayed_grade_ = solution;
-  update_step();
+  refresh_step_display();
 }
 
 void LessonPanel::clear_grade() {
   if (!displayed_grade_) return;
   displayed_grade_.reset();
-  update_step();
+  refresh_step_display();
 }
 
 void LessonPanel::next_step() {
   if (!is_active()) return;
   if (progress_->step_index + 1 < lesson().steps.size())
     return go_to_step(progress_->step_index + 1);
-  std::ranges::any_of(lesson().steps, &LessonStep::is_scored) ? Q_EMIT finished() : end_lesson();
+  std::ranges::any_of(lesson().steps, &LessonStep::is_scored) ? Q_EMIT last_step_completed()
+                                                              : end_lesson();
 }
 
 void LessonPanel::previous_step() {
@@ -296,10 +304,10 @@ void LessonPanel::previous_step() {
 
 void LessonPanel::end_lesson() {
   if (!is_active()) return;
-  // Keep the progress alive while `ended` is emitted, because other widgets still point to it.
+  // Keep the progress alive while `lesson_closed` is emitted: other widgets still point to it.
   const std::unique_ptr<LessonProgress> ending_progress = std::move(progress_);
   hide();
-  Q_EMIT ended();
+  Q_EMIT lesson_closed();
 }
 
 }  // namespace nines::gui

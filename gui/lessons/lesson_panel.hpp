@@ -17,7 +17,7 @@
 namespace nines::gui {
 
 /// Returns the paths of the bundled lessons in the current UI language.
-std::vector<QString> lesson_paths();
+std::vector<QString> lesson_paths_for_ui_language();
 
 class LessonPanel final : public QWidget {
   Q_OBJECT
@@ -29,15 +29,15 @@ class LessonPanel final : public QWidget {
   const Lesson& lesson() const { return progress_->lesson; }
   const LessonStep& step() const { return progress_->current_step(); }
   ExerciseBox& exercise_box() { return *exercise_box_; }
-  /// Selects an answer. The choice can be changed until the step's action is started.
+  /// Selects a multiple-choice answer. It can be changed until the student runs the step.
   void select_answer(int index);
   void next_step();
   void previous_step();
   void end_lesson();
   /// Grades the selected answer against the `result` of the step's action, and shows the grade.
-  void show_action_result(const StepResult& result);
-  /// Shows `grade`, and records the attempt unless the student has the point or saw the solution.
-  void record_attempt(const Attempt& attempt, Grade grade);
+  void grade_answer_against_result(const LessonStepResult& result);
+  /// Shows `grade`, and records the attempt unless already solved or the solution was shown.
+  void record_attempt(const StudentStepAttempt& attempt, Grade grade);
   void show_solution(const Grade& solution);
   /// Removes the displayed grade, because the design has changed since it was checked.
   void clear_grade();
@@ -45,11 +45,11 @@ class LessonPanel final : public QWidget {
  Q_SIGNALS:
   /// Emitted when a step begins, so that its topology can be opened on the canvas.
   void step_started();
-  void action_requested();
-  void end_requested();
+  void step_action_requested();
+  void end_lesson_requested();
   /// Emitted after the last step, if the lesson has a score to show.
-  void finished();
-  void ended();
+  void last_step_completed();
+  void lesson_closed();
 
  protected:
   void changeEvent(QEvent* event) override;
@@ -57,18 +57,18 @@ class LessonPanel final : public QWidget {
  private:
   void make_question_box();
   void go_to_step(std::size_t step);
-  void run_action();
+  void run_step_action();
   void reveal_next_hint();
-  void update_step();
+  void refresh_step_display();
   void update_text();
-  void update_answers();
+  void update_answer_buttons_and_verdict();
   void update_buttons();
 
   Retranslator retranslator_;
   std::unique_ptr<LessonProgress> progress_;
-  int selected_answer_ = -1;
-  bool action_started_ = false;
-  std::optional<Grade> displayed_grade_;  ///< from the finished action, or an exercise's last check
+  int selected_answer_index_ = -1;
+  bool step_action_started_ = false;
+  std::optional<Grade> displayed_grade_;  ///< of the answer, or of an exercise's last check
 
   QLabel* title_label_;
   LessonTextView* text_view_;
@@ -78,7 +78,7 @@ class LessonPanel final : public QWidget {
   std::vector<QRadioButton*> answer_buttons_;
   QLabel* verdict_label_ = nullptr;
   ExerciseBox* exercise_box_;
-  QPushButton* action_button_;
+  QPushButton* run_step_button_;
   QPushButton* back_button_;
   QPushButton* next_button_;
   QPushButton* end_button_;

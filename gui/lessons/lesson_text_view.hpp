@@ -9,7 +9,7 @@ class QPagedPaintDevice;
 
 namespace nines::gui {
 
-/// Shows a lesson sheet. It never loads local files, and opens only http and https links.
+/// Shows a lesson's Markdown. It never loads local files, and opens only http and https links.
 class LessonTextView final : public QTextBrowser {
   Q_OBJECT
  public:
@@ -23,12 +23,13 @@ class LessonTextView final : public QTextBrowser {
   void rebuild_document();
 
   report::LessonSheet sheet_;
-  std::map<std::string, std::string> images_;
-  int layout_width_ = 0;  ///< widget width for which the images were last scaled
+  std::map<std::string, std::string> data_url_by_image_name_;
+  int width_at_last_layout_ = 0;  ///< widget width for which the images were last scaled
 };
 
-void print_sheet(const Lesson& lesson, const report::LessonSheet& sheet, QPagedPaintDevice& device);
+void print_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet,
+                        QPagedPaintDevice& device);
 /// Saves `sheet` as a single HTML file if `path` ends in .html, else as PDF. Throws on failure.
-void save_sheet(const Lesson& lesson, const report::LessonSheet& sheet, const QString& path);
+void save_lesson_sheet(const Lesson& lesson, const report::LessonSheet& sheet, const QString& path);
 
 }  // namespace nines::gui

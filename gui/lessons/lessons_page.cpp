@@ -17,10 +17,10 @@ namespace nines::gui {
 
 namespace {
 
-/// Path of the saved copy; empty for a bundled lesson.
+/// Item data role for the path of a recent lesson's saved copy; empty for a bundled lesson.
 constexpr int kCopyPathRole = Qt::UserRole + 1;
 
-void compose_lesson_row(PaintedPage& page, const QModelIndex& row) {
+void lay_out_lesson_row(PaintedPage& page, const QModelIndex& row) {
   const double y =
       page.add_text(row.data().toString(), {FontSize::body, &Theme::accent, FontWeight::bold}, {},
                     page.width())
@@ -36,17 +36,17 @@ LessonsPage::LessonsPage(RecentLessons recent_lessons)
   lesson_list_ = new QListWidget;
   lesson_list_->setObjectName("lessons");
   lesson_list_->setResizeMode(QListView::Adjust);
-  new PaintedRowDelegate(compose_lesson_row, *lesson_list_);
-  gallery_ = new QListWidget;
-  gallery_->setObjectName("gallery");
-  gallery_->setViewMode(QListView::IconMode);
-  gallery_->setFrameShape(QFrame::NoFrame);
-  gallery_->setTextElideMode(Qt::ElideNone);
-  gallery_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
-  gallery_->setResizeMode(QListView::Adjust);
-  gallery_->setMovement(QListView::Static);
-  gallery_->setWordWrap(true);
-  gallery_->setSpacing(6);
+  new PaintedRowDelegate(lay_out_lesson_row, *lesson_list_);
+  topology_gallery_ = new QListWidget;
+  topology_gallery_->setObjectName("gallery");
+  topology_gallery_->setViewMode(QListView::IconMode);
+  topology_gallery_->setFrameShape(QFrame::NoFrame);
+  topology_gallery_->setTextElideMode(Qt::ElideNone);
+  topology_gallery_->setVerticalScrollMode(QAbstractItemView::ScrollPerPixel);
+  topology_gallery_->setResizeMode(QListView::Adjust);
+  topology_gallery_->setMovement(QListView::Static);
+  topology_gallery_->setWordWrap(true);
+  topology_gallery_->setSpacing(6);
   lessons_title_ = new ThemedLabel(FontSize::heading);
   gallery_title_ = new ThemedLabel(FontSize::heading);
   description_view_ = new QTextBrowser;
@@ -72,7 +72,7 @@ LessonsPage::LessonsPage(RecentLessons recent_lessons)
   layout->addLayout(header, 0, 0);
   layout->addWidget(lesson_list_, 1, 0, 2, 1);
   layout->addWidget(gallery_title_, 0, 1);
-  layout->addWidget(gallery_, 1, 1);
+  layout->addWidget(topology_gallery_, 1, 1);
   layout->addLayout(bottom_row, 2, 1);
   layout->setColumnStretch(0, 1);
   layout->setColumnStretch(1, 2);
@@ -88,12 +88,12 @@ LessonsPage::LessonsPage(RecentLessons recent_lessons)
         QFile::remove(copy_path))
       populate_lesson_list();
   });
-  retranslator_.add([this, open_file_button] {
+  retranslator_.add_text_setter([this, open_file_button] {
     open_file_button->setText(tr("Open a file…"));
     lessons_title_->setText(tr("Lessons"));
     gallery_title_->setText(tr("Gallery of the library"));
     lesson_list_->setAccessibleName(tr("Lessons"));
-    gallery_->setAccessibleName(tr("Gallery of the library"));
+    topology_gallery_->setAccessibleName(tr("Gallery of the library"));
     description_view_->setAccessibleName(tr("What it teaches"));
     open_button_->setText(tr("Open"));
     compare_button_->setText(tr("Compare"));
@@ -104,17 +104,18 @@ LessonsPage::LessonsPage(RecentLessons recent_lessons)
   };
   connect(lesson_list_, &QListWidget::itemClicked, this, request_lesson);
   connect(lesson_list_, &QListWidget::itemActivated, this, request_lesson);
-  connect(gallery_, &QListWidget::itemActivated, this, [this](QListWidgetItem* item) {
+  connect(topology_gallery_, &QListWidget::itemActivated, this, [this](QListWidgetItem* item) {
     Q_EMIT open_topology_requested(item->data(Qt::UserRole).toString());
   });
-  connect(gallery_, &QListWidget::currentItemChanged, this, &LessonsPage::update_description);
+  connect(topology_gallery_, &QListWidget::currentItemChanged, this,
+          &LessonsPage::update_description);
   connect(open_button_, &QPushButton::clicked, this, [this] {
-    if (const auto* item = gallery_->currentItem()) {
+    if (const auto* item = topology_gallery_->currentItem()) {
       Q_EMIT open_topology_requested(item->data(Qt::UserRole).toString());
     }
   });
   connect(compare_button_, &QPushButton::clicked, this, [this] {
-    if (const auto* item = gallery_->currentItem()) {
+    if (const auto* item = topology_gallery_->currentItem()) {
       Q_EMIT compare_topology_requested(item->data(Qt::UserRole).toString());
     }
   });
@@ -127,7 +128,7 @@ void LessonsPage::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
   if (event->type() == QEvent::PaletteChange || event->type() == QEvent::FontChange) {
     update_sizes();
-    next_thumbnail_ = 0;
+    next_thumbnail_index_ = 0;
     if (isVisible()) thumbnail_timer_.start();
   }
   QWidget::changeEvent(event);
@@ -135,12 +136,12 @@ void LessonsPage::changeEvent(QEvent* event) {
 
 void LessonsPage::showEvent(QShowEvent* event) {
   QWidget::showEvent(event);
-  if (next_thumbnail_ < gallery_->count()) thumbnail_timer_.start();
+  if (next_thumbnail_index_ < topology_gallery_->count()) thumbnail_timer_.start();
 }
 
 void LessonsPage::update_sizes() {
-  gallery_->setIconSize(kThumbnailSize * text_scale());
-  gallery_->setGridSize((kThumbnailSize + QSize(16, 72)) * text_scale());
+  topology_gallery_->setIconSize(kThumbnailSize * text_scale());
+  topology_gallery_->setGridSize((kThumbnailSize + QSize(16, 72)) * text_scale());
   description_view_->setMinimumHeight(scaled_px(96));
 }
 
@@ -156,7 +157,7 @@ void LessonsPage::remember_lesson(const Lesson& lesson) {
 void LessonsPage::populate_lesson_list() {
   lesson_list_->clear();
   std::vector<RecentLessons::Entry> entries = recent_lessons_.entries();
-  for (const QString& path : lesson_paths()) entries.push_back({{}, path});
+  for (const QString& path : lesson_paths_for_ui_language()) entries.push_back({{}, path});
   for (const auto& [copy_path, path] : entries) {
     const Lesson metadata = read_lesson_metadata(to_utf8(copy_path.isEmpty() ? path : copy_path));
     auto* item = new QListWidgetItem(to_qstring(metadata.title));
@@ -172,31 +173,31 @@ void LessonsPage::populate_lesson_list() {
 void LessonsPage::populate() {
   update_sizes();
   populate_lesson_list();
-  const bool is_first_call = gallery_->count() == 0;
-  const std::vector<std::string> names = library_names();
+  const bool is_first_call = topology_gallery_->count() == 0;
+  const std::vector<std::string> names = library_topology_names();
   QPixmap placeholder(2 * kThumbnailSize);
   placeholder.setDevicePixelRatio(2);
   placeholder.fill(theme_of(palette()).background);
   for (std::size_t i = 0; i < names.size(); ++i) {
-    const LibraryDescription description = read_library_description(to_qstring(names[i]));
+    const LibraryTopologyDescription description = read_library_description(to_qstring(names[i]));
     if (is_first_call) {
       auto* item = new QListWidgetItem(QIcon(placeholder), {});
       item->setData(Qt::UserRole, to_qstring(names[i]));
       item->setTextAlignment(Qt::AlignHCenter | Qt::AlignTop);
-      gallery_->addItem(item);
+      topology_gallery_->addItem(item);
     }
-    gallery_->item(static_cast<int>(i))->setText(description.title);
-    gallery_->item(static_cast<int>(i))->setToolTip(to_qstring(names[i]));
+    topology_gallery_->item(static_cast<int>(i))->setText(description.title);
+    topology_gallery_->item(static_cast<int>(i))->setToolTip(to_qstring(names[i]));
   }
   update_description();
 }
 
 void LessonsPage::draw_next_thumbnail() {
-  if (next_thumbnail_ >= gallery_->count()) {
+  if (next_thumbnail_index_ >= topology_gallery_->count()) {
     thumbnail_timer_.stop();
     return;
   }
-  QListWidgetItem* item = gallery_->item(next_thumbnail_++);
+  QListWidgetItem* item = topology_gallery_->item(next_thumbnail_index_++);
   try {
     const QPixmap picture =
         render_library_thumbnail(item->data(Qt::UserRole).toString(), theme_of(palette()));
@@ -204,12 +205,12 @@ void LessonsPage::draw_next_thumbnail() {
     icon.addPixmap(picture, QIcon::Selected);  // otherwise Qt tints the selected icon
     item->setIcon(icon);
   } catch (const std::exception&) {
-    // Leave the placeholder. Opening the topology will report the error.
+    // Keep the placeholder thumbnail. The error is reported if the user opens this topology.
   }
 }
 
 void LessonsPage::update_description() {
-  const QListWidgetItem* item = gallery_->currentItem();
+  const QListWidgetItem* item = topology_gallery_->currentItem();
   open_button_->setEnabled(item != nullptr);
   compare_button_->setEnabled(item != nullptr);
   if (item == nullptr) {
@@ -218,7 +219,7 @@ void LessonsPage::update_description() {
     return;
   }
   const QString name = item->data(Qt::UserRole).toString();
-  const LibraryDescription description = read_library_description(name);
+  const LibraryTopologyDescription description = read_library_description(name);
   description_view_->setHtml(
       QStringLiteral("<p><b>%1</b> (%2)<br/>%3</p>")
           .arg(description.title.toHtmlEscaped(), name.toHtmlEscaped(),

@@ -19,7 +19,7 @@ class LessonsPage final : public QWidget {
   explicit LessonsPage(RecentLessons recent_lessons);
   /// Adds a lesson that was opened from a file to the list, also for later sessions.
   void remember_lesson(const Lesson& lesson);
-  QListWidget* gallery() const { return gallery_; }
+  QListWidget* topology_gallery() const { return topology_gallery_; }
   QListWidget* lesson_list() const { return lesson_list_; }
 
  Q_SIGNALS:
@@ -42,14 +42,14 @@ class LessonsPage final : public QWidget {
   RecentLessons recent_lessons_;
   Retranslator retranslator_;
   QListWidget* lesson_list_;
-  QListWidget* gallery_;
+  QListWidget* topology_gallery_;
   QLabel* lessons_title_;
   QLabel* gallery_title_;
   QTextBrowser* description_view_;
   QPushButton* open_button_;
   QPushButton* compare_button_;
   QTimer thumbnail_timer_;
-  int next_thumbnail_ = 0;
+  int next_thumbnail_index_ = 0;
 };
 
 }  // namespace nines::gui

@@ -8,21 +8,21 @@ namespace nines::gui {
 struct LessonProgress {
   explicit LessonProgress(Lesson source)
       : lesson(std::move(source)),
-        homework{"", std::vector<Attempt>(lesson.steps.size())},
+        homework{"", std::vector<StudentStepAttempt>(lesson.steps.size())},
         grades(lesson.steps.size()),
-        drafts(lesson.steps.size()) {}
+        edited_yaml_by_step(lesson.steps.size()) {}
 
   Lesson lesson;
   /// Keeps each question's first answer and each exercise's first correct (or else last) attempt.
-  Homework homework;
+  HomeworkSubmission homework;
   StepGrades grades;
-  std::vector<std::string> drafts;  ///< per step: YAML of the edited design; empty if unedited
+  std::vector<std::string> edited_yaml_by_step;  ///< the student's design; empty if unedited
   std::size_t step_index = 0;
-  bool is_saved = true;  ///< no attempt recorded since the last save, print or hand-in
+  bool all_attempts_saved = true;  ///< no attempt recorded since the last save, print or hand-in
 
   const LessonStep& current_step() const { return lesson.steps[step_index]; }
-  Attempt& attempt() { return homework.attempts[step_index]; }
-  std::optional<Grade>& grade() { return grades[step_index]; }
+  StudentStepAttempt& current_attempt() { return homework.attempts[step_index]; }
+  std::optional<Grade>& current_grade() { return grades[step_index]; }
 };
 
 }  // namespace nines::gui

@@ -9,7 +9,7 @@
 namespace nines::gui {
 namespace {
 
-constexpr QLatin1String kOriginPrefix("# from ");
+constexpr QLatin1String kOriginalPathCommentPrefix("# from ");
 
 }  // namespace
 
@@ -19,7 +19,8 @@ std::vector<RecentLessons::Entry> RecentLessons::entries() const {
     QFile file(folder_.filePath(name));
     if (std::cmp_greater(file.size(), kMaxDocumentBytes) || !file.open(QIODevice::ReadOnly))
       continue;
-    const QString origin = QString::fromUtf8(file.readLine().trimmed()).mid(kOriginPrefix.size());
+    const QString origin =
+        QString::fromUtf8(file.readLine().trimmed()).mid(kOriginalPathCommentPrefix.size());
     result.push_back({file.fileName(), is_lesson_file(to_utf8(origin)) ? origin : file.fileName()});
   }
   return result;
@@ -34,14 +35,14 @@ void RecentLessons::add(const Lesson& lesson) const {
   const QString name = QString::number(stable_hash(lesson.title + '\n' + lesson.author), 16);
   QString contents;
   try {
-    contents = to_qstring(pack_lesson(lesson));
+    contents = to_qstring(to_self_contained_yaml(lesson));
   } catch (const std::invalid_argument&) {
-    contents =
-        to_qstring(lesson.source_text);  // too large to pack; its images need the original file
+    contents = to_qstring(lesson.source_text);  // too large with images embedded, so omit them
   }
   QSaveFile file(folder_.filePath(name + ".yaml"));
   if (!file.open(QIODevice::WriteOnly)) return;
-  file.write((kOriginPrefix + origin.absoluteFilePath().remove('\n') + "\n" + contents).toUtf8());
+  file.write((kOriginalPathCommentPrefix + origin.absoluteFilePath().remove('\n') + "\n" + contents)
+                 .toUtf8());
   file.commit();
 }
 

@@ -1,4 +1,4 @@
-// The form on the Plan page: the factors to vary, and the objectives that a design must meet.
+// The form on the Plan page: the parameters to sweep, and the objectives that a design must meet.
 #pragma once
 
 #include <QComboBox>
@@ -6,7 +6,7 @@
 #include <QVBoxLayout>
 
 #include "gui/document/document.hpp"
-#include "gui/editing/plan_request.hpp"
+#include "gui/editing/purchase_study_request.hpp"
 #include "gui/style/retranslator.hpp"
 
 namespace nines::gui {
@@ -16,8 +16,8 @@ class PlanForm final : public QWidget {
  public:
   explicit PlanForm(Document& document);
 
-  PlanRequest question() const;
-  /// Offers the variables of the current design, and removes factors that it no longer has.
+  PurchaseStudyRequest study_request() const;
+  /// Offers the current design's parameters to sweep, and removes rows for any it no longer has.
   void sync_with_design();
 
  Q_SIGNALS:
@@ -27,26 +27,26 @@ class PlanForm final : public QWidget {
   void changeEvent(QEvent* event) override;
 
  private:
-  struct FactorRow {
-    PlanVariable variable;
+  struct ParameterRow {
+    SweepParameter parameter;
     QWidget* widget;
     QLineEdit* values_edit;
   };
-  void add_objective(QVBoxLayout& column, const char* key, const char* example,
-                     TranslatableText title_text);
-  void add_factor(const PlanVariable& variable);
-  void remove_factors(const std::function<bool(const FactorRow&)>& should_remove);
-  void update_factor_choices();
-  static QString variable_title(const PlanVariable& variable);
+  void add_objective_field(QVBoxLayout& column, const char* key, const char* example,
+                           TranslatableText title_text);
+  void add_parameter_row(const SweepParameter& parameter);
+  void remove_parameter_rows(const std::function<bool(const ParameterRow&)>& should_remove);
+  void update_parameter_choices();
+  static QString parameter_title(const SweepParameter& parameter);
 
   Document& document_;
   Retranslator retranslator_;
-  std::vector<PlanVariable> variables_;
-  std::vector<FactorRow> factor_rows_;
+  std::vector<SweepParameter> available_parameters_;
+  std::vector<ParameterRow> parameter_rows_;
   std::vector<QLineEdit*> objective_edits_;  ///< each has the objective's key as its object name
-  bool needs_reset_ = true;
-  QVBoxLayout* factors_layout_;
-  QComboBox* add_factor_box_;
+  bool needs_reset_for_new_document_ = true;
+  QVBoxLayout* parameter_rows_layout_;
+  QComboBox* add_parameter_box_;
 };
 
 }  // namespace nines::gui

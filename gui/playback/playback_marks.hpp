@@ -1,4 +1,4 @@
-// Marks the diagram with a playback's current statuses, roles, replication lag, traffic and phases.
+// Shows a played-back run's state on the diagram: statuses, roles, lag, traffic and failovers.
 #pragma once
 
 #include "gui/diagram/diagram.hpp"
@@ -6,21 +6,22 @@
 
 namespace nines::gui {
 
-class PlaybackMarks {
+class PlaybackStatusMarker {
  public:
-  void apply(Diagram& diagram, Playback& playback, const Playback::SystemView& view);
-  /// Call this when the run's future changes, for example after an injected failure.
-  void clear_phase_cache() { phase_cache_.clear(); }
+  void mark_diagram(Diagram& diagram, Playback& playback, const Playback::SystemView& view);
+  /// Call this when predicted phase end times become invalid, such as after an injected failure.
+  void clear_recovery_phase_cache() { recovery_phase_by_group_.clear(); }
 
  private:
-  /// A group's current phase (such as failover), and its end time if that is within a day.
-  struct CachedPhase {
+  /// A group's current recovery phase (such as "takeover"), and its end time if within a day.
+  struct CachedRecoveryPhase {
     std::string name;
     std::optional<double> end_s;
   };
-  Mark phase_mark(Playback& playback, const Playback::SystemView& view, std::size_t group);
+  StatusMark recovery_phase_mark(Playback& playback, const Playback::SystemView& view,
+                                 std::size_t group);
 
-  std::vector<CachedPhase> phase_cache_;  ///< indexed by group
+  std::vector<CachedRecoveryPhase> recovery_phase_by_group_;
 };
 
 }  // namespace nines::gui

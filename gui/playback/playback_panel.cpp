@@ -27,18 +27,18 @@ constexpr int kMaxEventRows = 2000;
 constexpr double kHorizon_s = 10 * kYear_s;
 constexpr double kMinSpeed = 1.0;
 constexpr double kMaxSpeed = kYear_s;
-// Limits on the wall-clock time for which each segment of a scenario is played.
-constexpr double kMinSegmentTime_s = 1.2;
-constexpr double kMaxSegmentTime_s = 4.0;
+// Limits on the wall-clock time in which `play_injected_failures` plays the gap between two events.
+constexpr double kMinSegmentWallTime_s = 1.2;
+constexpr double kMaxSegmentWallTime_s = 4.0;
 
 }  // namespace
 
 PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView& view,
                              QWidget* parent)
     : QWidget(parent), document_(document), scene_(scene), view_(view) {
-  begin_button_ = new QPushButton;
-  begin_button_->setCheckable(true);
-  begin_button_->setObjectName("begin");
+  toggle_playback_mode_button_ = new QPushButton;
+  toggle_playback_mode_button_->setCheckable(true);
+  toggle_playback_mode_button_->setObjectName("begin");
   play_button_ = new QToolButton;
   play_button_->setObjectName("play");
   back_button_ = new QToolButton;
@@ -51,10 +51,10 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
   speed_slider_->setMaximumWidth(150);
   speed_label_ = new QLabel;
   speed_label_->setMinimumWidth(104);
-  skip_quiet_box_ = new QCheckBox;
-  skip_quiet_box_->setChecked(true);
-  run_box_ = new QSpinBox;
-  run_box_->setRange(0, 999'999'999);
+  skip_idle_time_box_ = new QCheckBox;
+  skip_idle_time_box_->setChecked(true);
+  run_number_box_ = new QSpinBox;
+  run_number_box_->setRange(0, 999'999'999);
   find_outage_button_ = new QPushButton;
   clock_label_ = new QLabel;
   QFont font;
@@ -70,19 +70,20 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
   event_list_->setFrameShape(QFrame::NoFrame);
   event_list_->setTextElideMode(Qt::ElideNone);
 
-  run_label_ = new QLabel;
-  run_label_->setBuddy(run_box_);
+  run_number_label_ = new QLabel;
+  run_number_label_->setBuddy(run_number_box_);
   auto* toolbar = new FlowLayout;
   for (QWidget* widget : std::initializer_list<QWidget*>{
-           begin_button_, run_label_, run_box_, find_outage_button_, back_button_, play_button_,
-           step_button_, speed_slider_, speed_label_, skip_quiet_box_}) {
+           toggle_playback_mode_button_, run_number_label_, run_number_box_, find_outage_button_,
+           back_button_, play_button_, step_button_, speed_slider_, speed_label_,
+           skip_idle_time_box_}) {
     toolbar->addWidget(widget);
   }
   toolbar->addWidget(clock_label_);
   auto* splitter = new QSplitter(Qt::Horizontal);
   splitter->addWidget(timeline_);
   splitter->addWidget(event_list_);
-  splitter->setMinimumHeight(1);  // shrink this before the controls
+  splitter->setMinimumHeight(1);  // in a short panel, the splitter shrinks, not the toolbar
   splitter->setStretchFactor(0, 1);
   splitter->setStretchFactor(1, 1);
   splitter->setSizes({400, 400});
@@ -93,13 +94,14 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
   layout->addWidget(status_label_);
   layout->addWidget(splitter, 1);
 
-  retranslator_.add([this] {
-    begin_button_->setText(is_active() ? tr("End playback") : tr("Begin playback"));
+  retranslator_.add_text_setter([this] {
+    toggle_playback_mode_button_->setText(is_in_playback_mode() ? tr("End playback")
+                                                                : tr("Begin playback"));
     find_outage_button_->setText(tr("Find an outage"));
     find_outage_button_->setToolTip(tr("The next run in which a service goes down"));
-    run_label_->setText(tr("run"));
-    run_box_->setAccessibleName(tr("Number of the run"));
-    skip_quiet_box_->setText(tr("skip quiet times"));
+    run_number_label_->setText(tr("run"));
+    run_number_box_->setAccessibleName(tr("Number of the run"));
+    skip_idle_time_box_->setText(tr("skip quiet times"));
     play_button_->setToolTip(tr("Play or pause (F10)"));
     play_button_->setAccessibleName(tr("Play or pause"));
     back_button_->setToolTip(tr("Back by one event (,)"));
@@ -110,35 +112,36 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
     timeline_->setAccessibleName(tr("Timeline"));
     event_list_->setAccessibleName(tr("What happened"));
     update_speed_label(speed());
-    next_trace_line_ = 0;
+    next_trace_line_index_ = 0;
     event_list_->clear();
     update_view();
   });
 
-  connect(begin_button_, &QPushButton::clicked, this,
-          [this] { is_active() ? end_playback() : void(begin_playback()); });
+  connect(toggle_playback_mode_button_, &QPushButton::clicked, this,
+          [this] { is_in_playback_mode() ? end_playback() : void(begin_playback()); });
   connect(play_button_, &QToolButton::clicked, this, [this] { is_playing() ? pause() : play(); });
   connect(step_button_, &QToolButton::clicked, this, &PlaybackPanel::step_forward);
   connect(back_button_, &QToolButton::clicked, this, &PlaybackPanel::step_back);
-  connect(find_outage_button_, &QPushButton::clicked, this, &PlaybackPanel::find_outage);
+  connect(find_outage_button_, &QPushButton::clicked, this,
+          &PlaybackPanel::find_next_run_with_outage);
   connect(speed_slider_, &QSlider::valueChanged, this, [this] {
     update_speed_label(speed());
     end_scenario();
   });
-  connect(skip_quiet_box_, &QCheckBox::toggled, this, &PlaybackPanel::end_scenario);
-  connect(run_box_, &QSpinBox::valueChanged, this, [this] {
-    if (is_active()) begin_playback();
+  connect(skip_idle_time_box_, &QCheckBox::toggled, this, &PlaybackPanel::end_scenario);
+  connect(run_number_box_, &QSpinBox::valueChanged, this, [this] {
+    if (is_in_playback_mode()) begin_playback();
   });
   connect(timeline_, &Timeline::seek_requested, this, &PlaybackPanel::seek);
   connect(event_list_, &QListWidget::itemActivated, this,
           [this](QListWidgetItem* item) { seek(item->data(Qt::UserRole).toDouble()); });
-  connect(&outage_search_, &BackgroundTask::failed, this, &PlaybackPanel::status_message);
+  connect(&outage_search_task_, &BackgroundTask::failed, this, &PlaybackPanel::status_message);
   update_icons();
   frame_timer_.setInterval(kFrame_ms);
   connect(&frame_timer_, &QTimer::timeout, this, &PlaybackPanel::on_frame);
   connect(&document_, &Document::changed, this, [this] {
-    outage_search_.cancel();
-    if (is_active()) end_playback();
+    outage_search_task_.cancel();
+    if (is_in_playback_mode()) end_playback();
   });
   connect(&scene_, &CanvasScene::rebuilt, this, [this] { update_marks_and_status(); });
 }
@@ -148,7 +151,7 @@ void PlaybackPanel::changeEvent(QEvent* event) {
   if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange ||
       event->type() == QEvent::FontChange) {
     update_icons();
-    next_trace_line_ = 0;
+    next_trace_line_index_ = 0;
     event_list_->clear();
     update_view();
   }
@@ -163,27 +166,27 @@ void PlaybackPanel::update_icons() {
 }
 
 bool PlaybackPanel::begin_playback() {
-  if (!document_.topology()) {
-    begin_button_->setChecked(false);
+  if (!document_.validated_topology()) {
+    toggle_playback_mode_button_->setChecked(false);
     Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return false;
   }
   pause();
-  topology_ = document_.topology();
+  topology_ = document_.validated_topology();
   try {
     playback_ = std::make_unique<Playback>(
-        *topology_, 1, static_cast<std::uint32_t>(run_box_->value()), kHorizon_s);
+        *topology_, 1, static_cast<std::uint32_t>(run_number_box_->value()), kHorizon_s);
   } catch (const std::exception& error) {
-    begin_button_->setChecked(false);
+    toggle_playback_mode_button_->setChecked(false);
     Q_EMIT status_message(translate_message(error.what()));
     return false;
   }
-  next_trace_line_ = 0;
-  marks_.clear_phase_cache();
+  next_trace_line_index_ = 0;
+  diagram_status_marks_.clear_recovery_phase_cache();
   event_list_->clear();
   timeline_->set_playback(playback_.get());
-  begin_button_->setChecked(true);
-  begin_button_->setText(tr("End playback"));
+  toggle_playback_mode_button_->setChecked(true);
+  toggle_playback_mode_button_->setText(tr("End playback"));
   view_.set_read_only(true);
   update_view();
   Q_EMIT active_changed(true);
@@ -195,9 +198,9 @@ void PlaybackPanel::end_playback() {
   timeline_->set_playback(nullptr);
   playback_.reset();
   event_list_->clear();
-  next_trace_line_ = 0;
-  begin_button_->setChecked(false);
-  begin_button_->setText(tr("Begin playback"));
+  next_trace_line_index_ = 0;
+  toggle_playback_mode_button_->setChecked(false);
+  toggle_playback_mode_button_->setText(tr("Begin playback"));
   view_.set_read_only(false);
   scene_.clear_marks();
   update_view();
@@ -214,8 +217,8 @@ void PlaybackPanel::set_speed(double speed) {
 }
 
 void PlaybackPanel::play() {
-  if (!is_active() && !begin_playback()) return;
-  stopwatch_.start();
+  if (!is_in_playback_mode() && !begin_playback()) return;
+  wall_clock_timer_.start();
   frame_timer_.start();
   play_button_->setIcon(themed_icon("pause", theme_of(palette())));
 }
@@ -226,10 +229,11 @@ void PlaybackPanel::pause() {
   end_scenario();
 }
 
-/// Ends the automatic pacing of `play_scenario`, for example when the user operates a control.
+/// Ends the automatic pacing of `play_injected_failures`, for example when the user operates a
+/// control.
 void PlaybackPanel::end_scenario() {
-  if (!segment_) return;
-  segment_.reset();
+  if (!current_scenario_segment_) return;
+  current_scenario_segment_.reset();
   update_speed_label(speed());
   Q_EMIT scenario_finished();
 }
@@ -239,17 +243,18 @@ void PlaybackPanel::update_speed_label(double speed) {
 }
 
 void PlaybackPanel::on_frame() {
-  segment_ ? advance_segment() : advance_at_speed();
+  current_scenario_segment_ ? advance_scenario_segment() : advance_at_selected_speed();
   update_view();
   if (playback_->now_s() >= playback_->horizon_s()) pause();
 }
 
-void PlaybackPanel::advance_at_speed() {
-  const double elapsed_s = 1e-3 * static_cast<double>(stopwatch_.restart()) * speed();
+void PlaybackPanel::advance_at_selected_speed() {
+  const double elapsed_s = 1e-3 * static_cast<double>(wall_clock_timer_.restart()) * speed();
   QElapsedTimer frame_stopwatch;
   frame_stopwatch.start();
   double to_s = playback_->now_s() + std::min(elapsed_s, speed());
-  if (skip_quiet_box_->isChecked() && playback_->next_event_s() - playback_->now_s() > speed()) {
+  if (skip_idle_time_box_->isChecked() &&
+      playback_->next_event_s() - playback_->now_s() > speed()) {
     // Nothing would happen for over a second of wall-clock time, so skip to the next event.
     to_s = playback_->next_event_s();
   }
@@ -262,72 +267,75 @@ void PlaybackPanel::advance_at_speed() {
   }
 }
 
-void PlaybackPanel::play_scenario(const std::function<void(Playback&)>& inject_failures) {
+void PlaybackPanel::play_injected_failures(const std::function<void(Playback&)>& inject_failures) {
   end_playback();
-  run_box_->setValue(0);
+  run_number_box_->setValue(0);
   if (!begin_playback()) return;
   inject_failures(*playback_);
-  switch_to_real_time();
+  slow_to_real_time_speed();
   update_view();
-  segment_ = ScenarioSegment{};
-  if (start_next_segment()) {
+  current_scenario_segment_ = IntervalBetweenShownEvents{};
+  if (start_next_scenario_segment()) {
     play();
   } else {
     pause();
   }
 }
 
-/// Starts the segment up to the next notable event. Returns false if there is none.
-bool PlaybackPanel::start_next_segment() {
+/// Starts playing up to the next event that is shown to the user. Returns false if there is none.
+bool PlaybackPanel::start_next_scenario_segment() {
   const double from_s = playback_->now_s();
-  const std::optional<double> to_s = playback_->next_notable_s(from_s + Playback::kQuietPeriod_s);
+  const std::optional<double> to_s =
+      playback_->next_notable_event_s(from_s + Playback::kQuietPeriodAfterFailure_s);
   if (!to_s) return false;
-  const double wall_time_s = std::clamp(*to_s - from_s, kMinSegmentTime_s, kMaxSegmentTime_s);
-  segment_ = {from_s, *to_s, wall_time_s};
+  const double wall_time_s =
+      std::clamp(*to_s - from_s, kMinSegmentWallTime_s, kMaxSegmentWallTime_s);
+  current_scenario_segment_ = {from_s, *to_s, wall_time_s};
   update_speed_label((*to_s - from_s) / wall_time_s);
-  stopwatch_.start();
+  wall_clock_timer_.start();
   return true;
 }
 
-void PlaybackPanel::advance_segment() {
-  const ScenarioSegment segment = *segment_;
-  const double fraction = 1e-3 * static_cast<double>(stopwatch_.elapsed()) / segment.wall_time_s;
+void PlaybackPanel::advance_scenario_segment() {
+  const IntervalBetweenShownEvents segment = *current_scenario_segment_;
+  const double fraction =
+      1e-3 * static_cast<double>(wall_clock_timer_.elapsed()) / segment.wall_time_s;
   playback_->seek(fraction < 1 ? segment.from_s + fraction * (segment.to_s - segment.from_s)
                                : segment.to_s);
-  if (fraction >= 1 && !start_next_segment()) pause();
+  if (fraction >= 1 && !start_next_scenario_segment()) pause();
 }
 
 void PlaybackPanel::set_advanced_controls_visible(bool visible) {
-  for (QWidget* widget :
-       std::initializer_list<QWidget*>{begin_button_, run_label_, run_box_, find_outage_button_,
-                                       speed_slider_, skip_quiet_box_}) {
+  for (QWidget* widget : std::initializer_list<QWidget*>{
+           toggle_playback_mode_button_, run_number_label_, run_number_box_, find_outage_button_,
+           speed_slider_, skip_idle_time_box_}) {
     widget->setVisible(visible);
   }
 }
 
 void PlaybackPanel::step_forward() {
-  if (!is_active() && !begin_playback()) return;
+  if (!is_in_playback_mode() && !begin_playback()) return;
   pause();
-  playback_->step_to_notable();
+  playback_->step_to_notable_event();
   update_view();
 }
 
 void PlaybackPanel::step_back() {
-  if (!is_active()) return;
+  if (!is_in_playback_mode()) return;
   pause();
-  playback_->step_back_to_notable();
+  playback_->step_back_to_notable_event();
   update_view();
 }
 
 void PlaybackPanel::seek(double t_s) {
-  if (!is_active()) return;
+  if (!is_in_playback_mode()) return;
   end_scenario();
   playback_->seek(t_s);
   update_view();
 }
 
 std::optional<std::size_t> PlaybackPanel::find_component(const QString& name) const {
-  if (!is_active()) return std::nullopt;
+  if (!is_in_playback_mode()) return std::nullopt;
   const auto& components = playback_->topology().components;
   for (std::size_t c = 0; c < components.size(); ++c) {
     if (to_qstring(components[c].name) == name) return c;
@@ -336,10 +344,11 @@ std::optional<std::size_t> PlaybackPanel::find_component(const QString& name) co
 }
 
 /// Switches to real time after an injected failure, so that the user can follow its effects.
-void PlaybackPanel::switch_to_real_time() {
-  skip_quiet_box_->setChecked(false);
+void PlaybackPanel::slow_to_real_time_speed() {
+  skip_idle_time_box_->setChecked(false);
   set_speed(kMinSpeed);
-  marks_.clear_phase_cache();  // the injected failure changes the future
+  diagram_status_marks_
+      .clear_recovery_phase_cache();  // the failure changes the predicted end times
   timeline_->set_view_start(playback_->now_s() - 1.0);
 }
 
@@ -349,15 +358,16 @@ void PlaybackPanel::inject_failure(const QString& name) {
     Q_EMIT status_message(tr("%1 cannot be made to fail.").arg(name));
     return;
   }
-  switch_to_real_time();
+  slow_to_real_time_speed();
   update_view();
-  if (const ComponentItem* const item = scene_.component(name)) view_.ensureVisible(item, 8, 8);
+  if (const ComponentItem* const item = scene_.find_component_item(name))
+    view_.ensureVisible(item, 8, 8);
 }
 
 void PlaybackPanel::inject_failure(const QString& name, std::size_t mode) {
   const auto c = find_component(name);
   if (!c || !playback_->inject_failure(*c, mode)) return;
-  switch_to_real_time();
+  slow_to_real_time_speed();
   update_view();
 }
 
@@ -367,22 +377,23 @@ void PlaybackPanel::repair(const QString& name) {
   if (!playback_->repair_component(*c)) {
     Q_EMIT status_message(tr("%1 waits for a crew, or has not failed.").arg(name));
   }
-  marks_.clear_phase_cache();
+  diagram_status_marks_.clear_recovery_phase_cache();
   update_view();
 }
 
-void PlaybackPanel::partition(const QString& domain, const QString& other_domain) {
+void PlaybackPanel::partition_network(const QString& domain, const QString& other_domain) {
   const auto a = find_component(domain);
   const auto b = find_component(other_domain);
   if (!a) return;
   const std::vector<std::size_t> links =
-      b ? min_cut_links(playback_->topology(), *a, *b) : boundary_links(playback_->topology(), *a);
+      b ? min_cut_links(playback_->topology(), *a, *b)
+        : links_crossing_domain_boundary(playback_->topology(), *a);
   if (links.empty()) {
     Q_EMIT status_message(tr("There is no link to cut."));
     return;
   }
   for (const std::size_t link : links) playback_->fail_component(link);
-  switch_to_real_time();
+  slow_to_real_time_speed();
   update_view();
 }
 
@@ -395,88 +406,92 @@ QMenu* PlaybackPanel::make_context_menu(const QString& name) {
   const Topology& topology = playback_->topology();
   const bool is_link = topology.components[*c].has_network_role(NetworkRole::link);
   const bool is_domain = topology.components[*c].has_network_role(NetworkRole::domain);
-  for (std::size_t m = 0; m < compiled.modes.size(); ++m) {
-    const bool is_manual_mode = m + 1 == compiled.modes.size();
-    const QString label = is_manual_mode ? is_link ? tr("Cut it, until it is repaired by hand")
-                                                   : tr("Fail it, until it is repaired by hand")
-                                         : tr("Fail: %1").arg(to_qstring(compiled.modes[m].name));
+  for (std::size_t m = 0; m < compiled.failure_modes.size(); ++m) {
+    const bool is_manual_mode = m + 1 == compiled.failure_modes.size();
+    const QString label = is_manual_mode
+                              ? is_link ? tr("Cut it, until it is repaired by hand")
+                                        : tr("Fail it, until it is repaired by hand")
+                              : tr("Fail: %1").arg(to_qstring(compiled.failure_modes[m].name));
     menu->addAction(label, this, [this, name, m] { inject_failure(name, m); })
-        ->setEnabled(
-            playback_->state().mode_failed[static_cast<std::size_t>(compiled.modes[m].id)] == 0);
+        ->setEnabled(playback_->state()
+                         .mode_failed[static_cast<std::size_t>(compiled.failure_modes[m].id)] == 0);
   }
-  if (!compiled.modes.empty()) {
+  if (!compiled.failure_modes.empty()) {
     menu->addSeparator();
     menu->addAction(tr("Repair it now"), this, [this, name] { repair(name); });
   }
   // The table layout does not draw every link, so offer this component's links in the menu.
   for (const TopologyComponent& link : topology.components) {
     constexpr qsizetype kMaxMenuActions = 16;
-    if (!scene_.is_table_layout() || !contains(link.link_ends, *c) ||
+    if (!scene_.is_table_layout() || !contains(link.link_end_components, *c) ||
         menu->actions().size() >= kMaxMenuActions)
       continue;
-    const QString other =
-        to_qstring(topology.components[link.link_ends[link.link_ends[0] == *c ? 1 : 0]].name);
+    const QString other = to_qstring(
+        topology.components[link.link_end_components[link.link_end_components[0] == *c ? 1 : 0]]
+            .name);
     menu->addAction(tr("Cut the link to %1").arg(other), this,
                     [this, link_name = to_qstring(link.name)] { inject_failure(link_name); });
   }
-  if (is_domain && !boundary_links(topology, *c).empty()) {
+  if (is_domain && !links_crossing_domain_boundary(topology, *c).empty()) {
     menu->addSeparator();
     menu->addAction(tr("Cut off: all links that leave it"), this,
-                    [this, name] { partition(name, {}); });
+                    [this, name] { partition_network(name, {}); });
     for (std::size_t d = 0; d < topology.components.size(); ++d) {
       const std::string& other = topology.components[d].name;
       if (!topology.components[d].has_network_role(NetworkRole::domain) ||
           min_cut_links(topology, *c, d).empty()) {
         continue;
       }
-      menu->addAction(
-          resolve_particles(tr("Partition from %1").arg(display_name(other))), this,
-          [this, name, other_domain = to_qstring(other)] { partition(name, other_domain); });
+      menu->addAction(resolve_korean_particles(tr("Partition from %1").arg(display_name(other))),
+                      this, [this, name, other_domain = to_qstring(other)] {
+                        partition_network(name, other_domain);
+                      });
     }
   }
   return menu;
 }
 
 /// Searches in the background for the next run with an outage, like `nines trace --with-outage`.
-void PlaybackPanel::find_outage() {
-  if (!document_.topology()) {
+void PlaybackPanel::find_next_run_with_outage() {
+  if (!document_.validated_topology()) {
     Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
-  const auto first_run = static_cast<std::uint32_t>(run_box_->value()) + (is_active() ? 1 : 0);
+  const auto first_run =
+      static_cast<std::uint32_t>(run_number_box_->value()) + (is_in_playback_mode() ? 1 : 0);
   Q_EMIT status_message(tr("Looking for an outage…"));
-  outage_search_.start(
-      [this, first_run, topology = document_.topology()](const std::atomic<bool>& cancelled) {
-        const System& system = topology->system();
-        const auto run = find_run_with_outage(system, 1, first_run, kYear_s, 100'000, cancelled);
-        return BackgroundTask::Completion([this, run] {
-          if (!run) {
-            Q_EMIT status_message(tr("A hundred thousand years have no outage."));
-            return;
-          }
-          {
-            const QSignalBlocker blocker(run_box_);
-            run_box_->setValue(static_cast<int>(*run));
-          }
-          if (!begin_playback()) return;
-          // Advance to the start of the outage.
-          const auto service_is_down = [this] {
-            const auto& changes = playback_->changes();
-            return !changes.empty() && changes.back().is_service;
-          };
-          while (!service_is_down() && playback_->now_s() < kYear_s && playback_->step()) {
-          }
-          if (!service_is_down()) return;
-          Q_EMIT status_message(tr("Run %1: a service goes down after %2.")
-                                    .arg(*run)
-                                    .arg(format_duration(playback_->now_s())));
-          update_view();
-        });
-      });
+  outage_search_task_.start([this, first_run, topology = document_.validated_topology()](
+                                const std::atomic<bool>& cancelled) {
+    const System& system = topology->system();
+    const auto run = find_run_with_outage(system, 1, first_run, kYear_s, 100'000, cancelled);
+    return BackgroundTask::Completion([this, run] {
+      if (!run) {
+        Q_EMIT status_message(tr("A hundred thousand years have no outage."));
+        return;
+      }
+      {
+        const QSignalBlocker blocker(run_number_box_);
+        run_number_box_->setValue(static_cast<int>(*run));
+      }
+      if (!begin_playback()) return;
+      // Advance to the start of the outage.
+      const auto service_is_down = [this] {
+        const auto& changes = playback_->status_changes();
+        return !changes.empty() && changes.back().is_service;
+      };
+      while (!service_is_down() && playback_->now_s() < kYear_s && playback_->step()) {
+      }
+      if (!service_is_down()) return;
+      Q_EMIT status_message(tr("Run %1: a service goes down after %2.")
+                                .arg(*run)
+                                .arg(format_duration(playback_->now_s())));
+      update_view();
+    });
+  });
 }
 
 void PlaybackPanel::update_view() {
-  const bool has_playback = is_active();
+  const bool has_playback = is_in_playback_mode();
   play_button_->setEnabled(true);
   back_button_->setEnabled(has_playback);
   const Theme theme = theme_of(palette());
@@ -488,30 +503,30 @@ void PlaybackPanel::update_view() {
                  tr("Watch one run: a click on a part fails it, repairs it, cuts it.")));
     return;
   }
-  clock_label_->setText(format_clock(playback_->now_s()));
+  clock_label_->setText(format_simulation_time(playback_->now_s()));
   update_marks_and_status();
   update_event_list();
   timeline_->refresh();
 }
 
 void PlaybackPanel::update_marks_and_status() {
-  if (!is_active()) return;
+  if (!is_in_playback_mode()) return;
   const Theme& theme = scene_.theme();
   const Playback::SystemView snapshot = playback_->view();
   const Topology& topology = playback_->topology();
-  marks_.apply(scene_, *playback_, snapshot);
+  diagram_status_marks_.mark_diagram(scene_, *playback_, snapshot);
   double lost_writes = 0.0;
   bool tracks_writes = false;
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const CompiledGroup& group = playback_->system().groups[g];
-    if (!group.replication || !group.replication->has_workload()) continue;
+    if (!group.replication_measures || !group.replication_measures->has_workload()) continue;
     tracks_writes = true;
     lost_writes += snapshot.groups[g].lost_writes;
   }
   QStringList status_items;
   const auto& services = playback_->system().services;
   for (std::size_t s = 0; s < services.size(); ++s) {
-    if (services[s].parent) continue;
+    if (services[s].parent_service_index) continue;
     const Playback::ServiceView& service = snapshot.services[s];
     QString line = QStringLiteral("<span style=\"color:%1\"><b>%2 %3</b></span>")
                        .arg((service.available ? theme.good : theme.bad).name(),
@@ -527,12 +542,12 @@ void PlaybackPanel::update_marks_and_status() {
   if (tracks_writes) {
     status_items << QStringLiteral("<span style=\"color:%1\">%2</span>")
                         .arg((lost_writes > 0 ? theme.bad : theme.muted_text).name(),
-                             tr("lost writes: <b>%1</b>").arg(format_count(lost_writes)));
+                             tr("lost writes: <b>%1</b>").arg(format_rounded_integer(lost_writes)));
   }
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
-    if (!playback_->system().groups[g].queue) continue;
+    if (!playback_->system().groups[g].queue_measures) continue;
     status_items << tr("%1 wait in %2")
-                        .arg(format_count(snapshot.groups[g].queued_writes),
+                        .arg(format_rounded_integer(snapshot.groups[g].queued_writes),
                              to_qstring(topology.groups[g].name));
   }
   status_label_->setText(status_items.join(" &nbsp; "));
@@ -547,30 +562,31 @@ void PlaybackPanel::update_event_list() {
              trace.size()) {
     delete event_list_->takeItem(event_list_->count() - 1);
   }
-  next_trace_line_ = std::min(next_trace_line_, trace.size());
-  if (trace.size() - next_trace_line_ > kMaxEventRows) {
+  next_trace_line_index_ = std::min(next_trace_line_index_, trace.size());
+  if (trace.size() - next_trace_line_index_ > kMaxEventRows) {
     event_list_->clear();
-    next_trace_line_ = trace.size() - kMaxEventRows;
+    next_trace_line_index_ = trace.size() - kMaxEventRows;
   }
   bool has_new_rows = false;
-  for (; next_trace_line_ < trace.size(); ++next_trace_line_) {
-    const TraceLine& line = trace[next_trace_line_];
+  for (; next_trace_line_index_ < trace.size(); ++next_trace_line_index_) {
+    const TraceLine& line = trace[next_trace_line_index_];
     if (line.format_string.empty()) continue;
-    // Skip the event of a request class if its service has the same event at the same time.
+    // Skip the event of a request class ("service/class") if it duplicates an event of the service.
     const std::size_t slash = line.subject.find('/');
-    if (line.event.starts_with("service_") && slash != std::string::npos &&
+    if (line.event_type.starts_with("service_") && slash != std::string::npos &&
         std::any_of(trace.begin(), trace.end(), [&](const TraceLine& other) {
-          return other.t_s == line.t_s && other.event == line.event &&
+          return other.t_s == line.t_s && other.event_type == line.event_type &&
                  other.subject == line.subject.substr(0, slash);
         })) {
       continue;
     }
-    auto* item = new QListWidgetItem(format_short_clock(line.t_s) + "   " +
-                                     (line.is_consequence ? "   " : "") + format_trace_line(line));
+    auto* item = new QListWidgetItem(format_short_simulation_time(line.t_s) + "   " +
+                                     (line.is_effect_of_previous_event ? "   " : "") +
+                                     format_trace_line(line));
     // Set a fixed size hint, so that the text is measured only once.
     item->setSizeHint(event_list_->fontMetrics().size(0, item->text()) + QSize(kSpacing, 2));
     item->setData(Qt::UserRole, line.t_s);
-    item->setData(Qt::UserRole + 1, static_cast<qulonglong>(next_trace_line_));
+    item->setData(Qt::UserRole + 1, static_cast<qulonglong>(next_trace_line_index_));
     switch (line.tone) {
       case TraceLine::Tone::good:
         item->setForeground(theme.good);

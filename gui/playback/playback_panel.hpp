@@ -31,10 +31,10 @@ class PlaybackPanel final : public QWidget {
   /// Starts playing back the current topology. Emits `status_message` and returns false on error.
   bool begin_playback();
   void end_playback();
-  bool is_active() const { return playback_ != nullptr; }
-  bool is_finding_outage() const { return outage_search_.is_running(); }
+  bool is_in_playback_mode() const { return playback_ != nullptr; }
+  bool is_searching_for_outage() const { return outage_search_task_.is_running(); }
   Playback* playback() { return playback_.get(); }
-  std::uint32_t run_number() const { return static_cast<std::uint32_t>(run_box_->value()); }
+  std::uint32_t run_number() const { return static_cast<std::uint32_t>(run_number_box_->value()); }
 
   void play();
   void pause();
@@ -50,11 +50,11 @@ class PlaybackPanel final : public QWidget {
   void inject_failure(const QString& name, std::size_t mode);
   void repair(const QString& name);
   /// Cuts the fewest links between two domains. With no `other_domain`, isolates `domain`.
-  void partition(const QString& domain, const QString& other_domain);
+  void partition_network(const QString& domain, const QString& other_domain);
   /// Restarts run 0, calls `inject_failures`, and plays the consequences slowly enough to follow
   /// each event. Pauses when nothing more happens.
-  void play_scenario(const std::function<void(Playback&)>& inject_failures);
-  /// Shows or hides the controls that presenting does not need, such as run number and speed.
+  void play_injected_failures(const std::function<void(Playback&)>& inject_failures);
+  /// Shows or hides the controls that presentation mode omits, such as run number and speed.
   void set_advanced_controls_visible(bool visible);
   QMenu* make_context_menu(const QString& name);
 
@@ -64,7 +64,7 @@ class PlaybackPanel final : public QWidget {
  Q_SIGNALS:
   void status_message(const QString& text);
   void active_changed(bool is_active);
-  /// Emitted when the playback started by `play_scenario` ends, or the user takes over.
+  /// Emitted when the playback started by `play_injected_failures` ends, or the user takes over.
   void scenario_finished();
 
  protected:
@@ -72,17 +72,17 @@ class PlaybackPanel final : public QWidget {
 
  private:
   void on_frame();
-  void advance_at_speed();
-  void advance_segment();
-  bool start_next_segment();
+  void advance_at_selected_speed();
+  void advance_scenario_segment();
+  bool start_next_scenario_segment();
   void end_scenario();
-  void switch_to_real_time();
+  void slow_to_real_time_speed();
   void update_speed_label(double speed);
   void update_icons();
   void update_view();
   void update_marks_and_status();
   void update_event_list();
-  void find_outage();
+  void find_next_run_with_outage();
   std::optional<std::size_t> find_component(const QString& name) const;
 
   Document& document_;
@@ -92,27 +92,28 @@ class PlaybackPanel final : public QWidget {
   std::unique_ptr<Playback> playback_;
   std::shared_ptr<const Topology> topology_;
   QTimer frame_timer_;
-  QElapsedTimer stopwatch_;
-  BackgroundTask outage_search_;
-  std::size_t next_trace_line_ = 0;
-  /// The stretch of simulated time between two notable events, during `play_scenario`.
-  struct ScenarioSegment {
+  QElapsedTimer wall_clock_timer_;
+  BackgroundTask outage_search_task_;
+  std::size_t next_trace_line_index_ = 0;
+  /// The stretch of simulated time between two events shown to the user, during
+  /// `play_injected_failures`.
+  struct IntervalBetweenShownEvents {
     double from_s = 0.0;
     double to_s = 0.0;
     double wall_time_s = 0.0;  ///< how long the segment takes to play
   };
-  std::optional<ScenarioSegment> segment_;
-  PlaybackMarks marks_;
+  std::optional<IntervalBetweenShownEvents> current_scenario_segment_;
+  PlaybackStatusMarker diagram_status_marks_;
 
-  QPushButton* begin_button_;
+  QPushButton* toggle_playback_mode_button_;
   QToolButton* play_button_;
   QToolButton* back_button_;
   QToolButton* step_button_;
   QSlider* speed_slider_;
   QLabel* speed_label_;
-  QCheckBox* skip_quiet_box_;
-  QLabel* run_label_;
-  QSpinBox* run_box_;
+  QCheckBox* skip_idle_time_box_;
+  QLabel* run_number_label_;
+  QSpinBox* run_number_box_;
   QPushButton* find_outage_button_;
   QLabel* clock_label_;
   QLabel* status_label_;

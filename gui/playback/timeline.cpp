@@ -31,8 +31,8 @@ Timeline::Timeline(QWidget* parent) : QAbstractScrollArea(parent) {
 
 void Timeline::set_playback(const Playback* playback) {
   playback_ = playback;
-  follow_start_s_ = 0.0;
-  is_following_ = true;
+  view_start_while_following_s_ = 0.0;
+  is_following_playhead_ = true;
   refresh();
 }
 
@@ -42,22 +42,23 @@ void Timeline::rebuild_rows() {
   if (playback_ == nullptr) return;
   const auto& services = playback_->system().services;
   for (std::size_t s = 0; s < services.size(); ++s) {
-    if (!services[s].parent) rows_.push_back({true, s});
+    if (!services[s].parent_service_index) rows_.push_back({true, s});
   }
-  for (const Playback::StatusChange& change : playback_->changes()) {
+  for (const Playback::StatusChange& change : playback_->status_changes()) {
     if (change.is_service) continue;
-    const Row row{false, change.index};
+    const Row row{false, change.component_or_service};
     if (std::find(rows_.begin(), rows_.end(), row) == rows_.end()) rows_.push_back(row);
   }
 }
 
 void Timeline::refresh() {
   rebuild_rows();
-  if (playback_ != nullptr && is_following_) {
-    if (playback_->now_s() < follow_start_s_) follow_start_s_ = 0.0;
-    view_start_s_ = follow_start_s_;
-    const double until_s = std::max(playback_->recorded_until_s(), playback_->now_s());
-    view_end_s_ = follow_start_s_ + std::max(kMinSpan_s, (until_s - follow_start_s_) * 1.02);
+  if (playback_ != nullptr && is_following_playhead_) {
+    if (playback_->now_s() < view_start_while_following_s_) view_start_while_following_s_ = 0.0;
+    view_start_s_ = view_start_while_following_s_;
+    const double until_s = std::max(playback_->furthest_played_time_s(), playback_->now_s());
+    view_end_s_ = view_start_while_following_s_ +
+                  std::max(kMinSpan_s, (until_s - view_start_while_following_s_) * 1.02);
   }
   verticalScrollBar()->setRange(
       0, std::max(0, header_height() + row_height() * static_cast<int>(rows_.size()) -
@@ -67,8 +68,8 @@ void Timeline::refresh() {
 }
 
 void Timeline::set_view_start(double t_s) {
-  follow_start_s_ = std::max(0.0, t_s);
-  is_following_ = true;
+  view_start_while_following_s_ = std::max(0.0, t_s);
+  is_following_playhead_ = true;
   refresh();
 }
 
@@ -97,7 +98,7 @@ void Timeline::paintEvent(QPaintEvent*) {
 
 void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
   const int width = size.width();
-  painter.fillRect(QRect(QPoint(), size), theme.surface);
+  painter.fillRect(QRect(QPoint(), size), theme.panel_background);
   if (playback_ == nullptr) return;
   QFont font = painter.font();
   font.setPixelSize(scaled_px(12));
@@ -114,20 +115,21 @@ void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
   const double first_tick_s = std::ceil(view_start_s_ / step_s) * step_s;
   QStringList labels;
   for (double t = first_tick_s; t <= view_end_s_; t += step_s) labels << format_duration(t);
-  // late in a run, rounded durations coincide
+  // Late in a run, rounded durations can give equal tick labels; use the time of day then.
   const bool has_duplicate_labels = labels.removeDuplicates() > 0;
   for (double t = first_tick_s; t <= view_end_s_; t += step_s) {
     const double x = time_to_x(t, width);
-    painter.setPen(theme.domain_fill);
+    painter.setPen(theme.failure_domain_fill);
     painter.drawLine(QPointF(x, header_height() - 4), QPointF(x, size.height()));
     painter.setPen(theme.muted_text);
-    const QString label = has_duplicate_labels ? format_short_clock(t) : format_duration(t);
+    const QString label =
+        has_duplicate_labels ? format_short_simulation_time(t) : format_duration(t);
     if (x + painter.fontMetrics().horizontalAdvance(label) / 2.0 > width) continue;
     painter.drawText(QRectF(x - scaled_px(60), 0, scaled_px(120), header_height() - 4),
                      Qt::AlignCenter, label);
   }
   painter.setClipRect(0, 0, width, size.height());
-  const auto& changes = playback_->changes();
+  const auto& changes = playback_->status_changes();
   for (std::size_t r = 0; r < rows_.size(); ++r) {
     const Row& row = rows_[r];
     const double top = header_height() + row_height() * static_cast<double>(r);
@@ -156,7 +158,7 @@ void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
           color);
     };
     for (const Playback::StatusChange& change : changes) {
-      if (change.is_service != row.is_service || change.index != row.index) continue;
+      if (change.is_service != row.is_service || change.component_or_service != row.index) continue;
       paint_bar(change.t_s);
       status = change.new_status;
       since_s = change.t_s;
@@ -190,11 +192,11 @@ void Timeline::wheelEvent(QWheelEvent* event) {
   }
   const double pointer_s = x_to_time(event->position().x());
   const double zoom = std::pow(0.998, event->angleDelta().y());
-  const double max_end_s = std::max(kMinSpan_s, playback_->recorded_until_s()) * 1.02;
+  const double max_end_s = std::max(kMinSpan_s, playback_->furthest_played_time_s()) * 1.02;
   view_start_s_ = std::max(0.0, pointer_s - (pointer_s - view_start_s_) * zoom);
   view_end_s_ = std::min(max_end_s, pointer_s + (view_end_s_ - pointer_s) * zoom);
   view_end_s_ = std::max(view_end_s_, view_start_s_ + 1.0);
-  is_following_ = view_start_s_ <= 0.0 && view_end_s_ >= max_end_s;
+  is_following_playhead_ = view_start_s_ <= 0.0 && view_end_s_ >= max_end_s;
   viewport()->update();
   event->accept();
 }

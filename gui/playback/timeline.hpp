@@ -42,10 +42,10 @@ class Timeline final : public QAbstractScrollArea {
 
   const Playback* playback_ = nullptr;
   std::vector<Row> rows_;
-  double follow_start_s_ = 0.0;  ///< start of the visible range while `is_following_`
+  double view_start_while_following_s_ = 0.0;
   double view_start_s_ = 0.0;
   double view_end_s_ = 1.0;
-  bool is_following_ = true;  ///< the visible range grows with the playback
+  bool is_following_playhead_ = true;  ///< the visible range grows with the playback
 };
 
 }  // namespace nines::gui

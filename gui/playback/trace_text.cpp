@@ -57,13 +57,14 @@ QString format_trace_line(const TraceLine& line) {
   for (const TraceLine::Argument& a : line.arguments) {
     const QString translated = QCoreApplication::translate("Story", a.text.c_str());
     // An argument with spaces is a phrase to translate; one without is a name.
-    arguments << (a.duration_s               ? format_duration(*a.duration_s)
-                  : a.count                  ? format_count(*a.count)
-                  : translated.contains(' ') ? translate_phrase(translated).value_or(translated)
-                                             : translated);
+    arguments << (a.duration_s ? format_duration(*a.duration_s)
+                  : a.count    ? format_rounded_integer(*a.count)
+                  : translated.contains(' ')
+                      ? translate_by_template(translated).value_or(translated)
+                      : translated);
   }
   const QString pattern = QCoreApplication::translate("Story", line.format_string.c_str());
-  return resolve_particles(substitute_arguments(pattern, arguments))
+  return resolve_korean_particles(substitute_arguments(pattern, arguments))
       .remove(QStringLiteral("domain:"));
 }
 
@@ -71,7 +72,7 @@ QString status_name(ComponentStatus status) {
   switch (status) {
     case ComponentStatus::up:
       return QCoreApplication::translate("Story", "up");
-    case ComponentStatus::absent:
+    case ComponentStatus::not_provisioned:
       return QCoreApplication::translate("Story", "not there");
     case ComponentStatus::degraded:
       return QCoreApplication::translate("Story", "degraded");

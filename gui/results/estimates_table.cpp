@@ -20,7 +20,7 @@ struct Measures {
 };
 
 /// Returns the untranslated labels, by measure key without its period and unit suffixes.
-const std::map<QString, const char*>& measure_labels() {
+const std::map<QString, const char*>& labels_by_measure_key() {
   static const std::map<QString, const char*> labels{
       {"unavailability", QT_TRANSLATE_NOOP("Measures", "unavailability")},
       {"availability", QT_TRANSLATE_NOOP("Measures", "availability")},
@@ -110,7 +110,7 @@ class AutoSizingTable final : public QTableWidget {
   }
 };
 
-/// Splits a key into the captures 1: stem, 2: period, 3: `_s` suffix, 4: percentile, 5: subject.
+/// Splits a metric's key into captures 1: name, 2: year or run, 3: `_s`, 4: percentile, 5: element.
 QRegularExpressionMatch parse_measure_key(const std::string& measure) {
   static const QRegularExpression pattern(
       "^(.*?)(?:_per_(year|run))?(_s)?(?:_p(\\d\\d))?(?::(.*))?$");
@@ -126,23 +126,25 @@ QString format_measure_value(const std::string& measure, double value) {
   const Measure* const declared = match.hasCaptured(2) ? nullptr : find_measure(to_utf8(stem));
   const bool is_share =
       declared != nullptr ? declared->kind == Measure::Kind::share : !match.hasCaptured(2);
-  if (is_share)
+  if (is_share) {
     return value > 0.99 && value < 1.0 ? format_percent(value)
                                        : format_value(value, DisplayUnit::percent);
-  return value > 0 && value < 1e-4 ? Measures::tr("1 in %1").arg(format_count(1.0 / value))
-                                   : format_number(value);
+  }
+  return value > 0 && value < 1e-4
+             ? Measures::tr("1 in %1").arg(format_rounded_integer(1.0 / value))
+             : format_number(value);
 }
 
 }  // namespace
 
 bool has_measure_label(const std::string& measure) {
-  return measure_labels().contains(parse_measure_key(measure).captured(1));
+  return labels_by_measure_key().contains(parse_measure_key(measure).captured(1));
 }
 
 QString measure_label(const std::string& measure) {
   const QRegularExpressionMatch match = parse_measure_key(measure);
   const QString stem = match.captured(1);
-  QString label = has_measure_label(measure) ? Measures::tr(measure_labels().at(stem))
+  QString label = has_measure_label(measure) ? Measures::tr(labels_by_measure_key().at(stem))
                                              : QString(stem).replace('_', ' ');
   if (match.hasCaptured(2)) {
     label = (match.captured(2) == "year" ? Measures::tr("%1 a year") : Measures::tr("%1 a run"))

@@ -13,8 +13,8 @@
 
 namespace nines::gui {
 
-ExactView::ExactView(Document& document, const ResultSnapshot& simulation)
-    : document_(document), simulation_(simulation) {
+ExactView::ExactView(Document& document, const DisplayedSimulationResult& simulation)
+    : document_(document), simulation_result_(simulation) {
   solve_button_ = make_button(ButtonRole::outline, "solve");
   note_label_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   note_label_->setWordWrap(true);
@@ -29,7 +29,7 @@ ExactView::ExactView(Document& document, const ResultSnapshot& simulation)
   layout->addWidget(table_, 1);
   layout->addStretch();
   connect(solve_button_, &QPushButton::clicked, this,
-          [this] { solve_task_.is_running() ? solve_task_.cancel() : start(); });
+          [this] { solve_task_.is_running() ? solve_task_.cancel() : start_markov_solver(); });
   connect(&solve_task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
     solve_button_->setText(is_running ? tr("Stop") : tr("Solve &exactly"));
     if (is_running) note_label_->setText(tr("The Markov chain of the same model is solved…"));
@@ -51,23 +51,24 @@ void ExactView::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
 }
 
-void ExactView::start() {
-  if (!document_.topology()) {
+void ExactView::start_markov_solver() {
+  if (!document_.validated_topology()) {
     Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
-  solve_task_.start([this, topology = document_.topology()](const std::atomic<bool>& cancelled) {
-    const System& system = topology->system();
-    ExactRequest request;
-    request.interrupted = &cancelled;
-    request.interchangeable_sets = find_interchangeable(*topology, system);
-    request.avoid_lumping_if_small = true;
-    auto solution = std::make_shared<ExactSolution>(solve_exact(system, request));
-    return BackgroundTask::Completion([this, solution] {
-      solution_ = solution;
-      update_table();
-    });
-  });
+  solve_task_.start(
+      [this, topology = document_.validated_topology()](const std::atomic<bool>& cancelled) {
+        const System& system = topology->system();
+        ExactSolverOptions request;
+        request.interrupted = &cancelled;
+        request.interchangeable_sets = find_interchangeable_components(*topology, system);
+        request.avoid_lumping_if_small = true;
+        auto solution = std::make_shared<ExactSolution>(solve_exact(system, request));
+        return BackgroundTask::Completion([this, solution] {
+          solution_ = solution;
+          update_table();
+        });
+      });
 }
 
 void ExactView::update_table() {
@@ -80,17 +81,17 @@ void ExactView::update_table() {
   note_label_->setText(
       tr("Where all times are exponential, the Markov chain gives the figures without chance."));
   if (!solution_) return;
-  // Compare only with a finished simulation of the same topology. It starts with all components
-  // new, so it only approximates the steady state.
-  const auto current_topology = document_.topology();
+  // Compare only with a finished simulation of the same topology. A simulation starts with all
+  // components new, so it only approximates the exact steady-state values.
+  const auto current_topology = document_.validated_topology();
   const bool is_comparable =
-      simulation_.result && simulation_.summaries && current_topology &&
-      simulation_.diagram_content.topology->input_hash == current_topology->input_hash;
+      simulation_result_.result && simulation_result_.summaries && current_topology &&
+      simulation_result_.diagram_content.topology->input_hash == current_topology->input_hash;
   for (std::size_t i = 0; i < solution_->services.size(); ++i) {
     const ExactService& s = solution_->services[i];
     const ServiceEstimates* const simulated_service =
-        is_comparable && i < simulation_.result->estimates.services.size()
-            ? &simulation_.result->estimates.services[i]
+        is_comparable && i < simulation_result_.result->estimates.services.size()
+            ? &simulation_result_.result->estimates.services[i]
             : nullptr;
     const auto add_row = [&](const QString& measure, double value, const Estimate* estimate,
                              const std::function<QString(double, int)>& formatter) {
@@ -140,7 +141,7 @@ void ExactView::update_table() {
       const std::vector<CauseShare>& simulated_shares =
           simulated_service != nullptr ? simulated_service->downtime_by_cut_set : no_shares;
       const auto same_set = std::ranges::find(simulated_shares, set.names, &CauseShare::names);
-      add_row(tr("share of %1").arg(to_qstring(report::format_cause(set.names))),
+      add_row(tr("share of %1").arg(to_qstring(report::format_outage_cause(set.names))),
               set.downtime_fraction,
               same_set == simulated_shares.end() ? nullptr : &same_set->share,
               [](double value, int) { return QString::number(100.0 * value, 'f', 2) + " %"; });
@@ -150,7 +151,7 @@ void ExactView::update_table() {
   note_label_->setText(
       tr("%1 states, in the long run. A simulation from new until a horizon differs by its "
          "beginning.")
-          .arg(format_count(static_cast<double>(solution_->state_count))));
+          .arg(format_rounded_integer(static_cast<double>(solution_->state_count))));
 }
 
 }  // namespace nines::gui

@@ -14,9 +14,9 @@ class ExactView final : public QWidget {
   Q_OBJECT
  public:
   /// `simulation` is shown beside the exact values if it comes from the same topology.
-  ExactView(Document& document, const ResultSnapshot& simulation);
-  void start();
-  QString note() const { return note_label_->text(); }
+  ExactView(Document& document, const DisplayedSimulationResult& simulation);
+  void start_markov_solver();
+  QString solver_note_text() const { return note_label_->text(); }
 
  Q_SIGNALS:
   void status_message(const QString& text);
@@ -28,7 +28,7 @@ class ExactView final : public QWidget {
   void update_table();
 
   Document& document_;
-  const ResultSnapshot& simulation_;
+  const DisplayedSimulationResult& simulation_result_;
   BackgroundTask solve_task_;
   std::shared_ptr<const ExactSolution> solution_;
   QPushButton* solve_button_;

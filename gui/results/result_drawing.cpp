@@ -12,7 +12,7 @@
 namespace nines::gui {
 namespace {
 
-constexpr std::array kLoadThresholds{0.5, 0.7, 0.85};
+constexpr std::array kUtilisationHeatThresholds{0.5, 0.7, 0.85};
 
 const MeasureEstimate* find_extra_measure(const ServiceEstimates& s, std::string_view key) {
   const auto it = std::ranges::find(s.extra_measures, key,
@@ -20,49 +20,55 @@ const MeasureEstimate* find_extra_measure(const ServiceEstimates& s, std::string
   return it == s.extra_measures.end() ? nullptr : &*it;
 }
 
-void connect_failure_pairs(Diagram& diagram, const report::DowntimeAttribution& attribution) {
+void draw_two_component_cut_sets(Diagram& diagram, const report::DowntimeAttribution& attribution) {
   const std::vector<TopologyComponent>& components = diagram.topology().components;
-  std::set<const ComponentItem*> joined;  // several lines from one row would overlap
-  for (const report::DowntimeAttribution::ComponentPair& pair : first_n(attribution.pairs, 12)) {
-    const ComponentItem* const a = diagram.component(to_qstring(components[pair.first].name));
-    const ComponentItem* const b = diagram.component(to_qstring(components[pair.second].name));
+  std::set<const ComponentItem*> joined;  // at most one line per diagram row, to avoid overlap
+  for (const report::DowntimeAttribution::ComponentPair& pair :
+       first_n(attribution.two_component_cut_sets, 12)) {
+    const ComponentItem* const a =
+        diagram.find_component_item(to_qstring(components[pair.first].name));
+    const ComponentItem* const b =
+        diagram.find_component_item(to_qstring(components[pair.second].name));
     if (pair.share < 0.01 || a == nullptr || b == nullptr || joined.size() >= 6) continue;
     if (std::ranges::any_of(joined,
                             [&](const auto* c) { return c->y() == a->y() || c->y() == b->y(); }))
       continue;
-    diagram.add_connector(a->name(), b->name(),
-                          Results::tr("both: %1").arg(format_share(pair.share)));
+    diagram.add_labelled_line(a->name(), b->name(),
+                              Results::tr("both: %1").arg(format_whole_percent(pair.share)));
     joined.insert({a, b});
   }
 }
 
 }  // namespace
 
-QString mark_downtime_shares(Diagram& diagram, const ResultSnapshot& snapshot) {
+QString mark_downtime_shares(Diagram& diagram, const DisplayedSimulationResult& snapshot) {
   if (snapshot.service_estimates().no_downtime_seen) return Results::tr("No downtime was seen.");
   const report::DowntimeAttribution attribution =
       report::attribute_downtime(snapshot.report(), ui_language(), snapshot.service_index);
   for (const auto& [c, share] : attribution.share_by_component) {
     const TopologyComponent& component = diagram.topology().components[c];
-    const std::size_t heat_level = report::share_colour_level(share.value);
+    const std::size_t heat_level = report::heat_level_of_share(share.value);
     const bool has_note = diagram.is_table_layout() && component.is_network_node();
-    diagram.set_mark(to_qstring(component.name),
-                     {style_for_share_level(heat_level),
-                      heat_level == 0 || has_note ? QString() : format_share(share.value),
-                      Results::tr("involved in %1 of the downtime (%2)")
-                          .arg(format_share(share.value),
-                               format_range(format_share(share.low), format_share(share.high)))});
+    diagram.set_status_mark(
+        to_qstring(component.name),
+        {style_for_heat_level(heat_level),
+         heat_level == 0 || has_note ? QString() : format_whole_percent(share.value),
+         Results::tr("involved in %1 of the downtime (%2)")
+             .arg(
+                 format_whole_percent(share.value),
+                 format_range(format_whole_percent(share.low), format_whole_percent(share.high)))});
   }
   for (std::size_t r = 0; r < diagram.table_layout().rows.size(); ++r) {
-    const report::LabelledCause cause =
-        attribution.cause_involving(diagram.table_layout().rows[r].components);
+    const report::LabelledDowntimeCause cause =
+        attribution.total_share_involving(diagram.table_layout().rows[r].components);
     if (cause.share.value > 0) {
-      diagram.add_row_note(r, format_share(cause.share.value),
-                           cause.share.value < 0.01 ? QString() : to_qstring(cause.label));
+      diagram.add_table_row_annotation(
+          r, format_whole_percent(cause.share.value),
+          cause.share.value < 0.01 ? QString() : to_qstring(cause.label));
     }
   }
-  connect_failure_pairs(diagram, attribution);
-  const RateBasis& basis = snapshot.result->estimates.rate_basis;
+  draw_two_component_cut_sets(diagram, attribution);
+  const RateReportingPeriod& basis = snapshot.result->estimates.rate_basis;
   return (basis.is_per_run ? Results::tr("Share of %1 down a run")
                            : Results::tr("Share of %1 down a year"))
       .arg(format_duration(basis.period_years() *
@@ -72,11 +78,11 @@ QString mark_downtime_shares(Diagram& diagram, const ResultSnapshot& snapshot) {
 QString mark_spofs(Diagram& diagram, const StructuralAnalysis& structure) {
   std::vector<std::string> names;
   for (const Spof& spof : structure.spofs) {
-    const std::string& name = structure.elements[spof.element].name;
+    const std::string& name = structure.basic_events[spof.basic_event_index].name;
     // A common-cause failure is named "domain/cause"; mark the domain.
-    diagram.set_mark(to_qstring(name.substr(0, name.find('/'))),
-                     {Mark::Style::down, Results::tr("SPOF"),
-                      Results::tr("without it %1").arg(translate_message(spof.reason))});
+    diagram.set_status_mark(to_qstring(name.substr(0, name.find('/'))),
+                            {StatusMark::Style::down, Results::tr("SPOF"),
+                             Results::tr("without it %1").arg(translate_message(spof.reason))});
     names.push_back(to_utf8(display_name(name)));
   }
   if (names.empty()) return Results::tr("No single point of failure.");
@@ -85,7 +91,7 @@ QString mark_spofs(Diagram& diagram, const StructuralAnalysis& structure) {
            to_qstring(report::Localiser(ui_language()).join_names(names, 5)));
 }
 
-QString mark_load(Diagram& diagram, const ResultSnapshot& snapshot) {
+QString mark_utilisation(Diagram& diagram, const DisplayedSimulationResult& snapshot) {
   const MeasureEstimate* const average =
       find_extra_measure(snapshot.service_estimates(), "utilisation");
   const MeasureEstimate* const busiest_hour =
@@ -99,11 +105,13 @@ QString mark_load(Diagram& diagram, const ResultSnapshot& snapshot) {
     return it == measure.by_component.end() ? 0.0 : it->second.value;
   };
   for (const auto& [name, share] : highest.by_component) {
-    const auto heat_level = static_cast<std::size_t>(
-        std::ranges::upper_bound(kLoadThresholds, share.value) - kLoadThresholds.begin());
-    diagram.set_mark(to_qstring(name),
-                     {style_for_share_level(heat_level), format_share(share.value),
-                      Results::tr("uses %1 of its capacity").arg(format_share(share.value))});
+    const auto heat_level =
+        static_cast<std::size_t>(std::ranges::upper_bound(kUtilisationHeatThresholds, share.value) -
+                                 kUtilisationHeatThresholds.begin());
+    diagram.set_status_mark(
+        to_qstring(name),
+        {style_for_heat_level(heat_level), format_whole_percent(share.value),
+         Results::tr("uses %1 of its capacity").arg(format_whole_percent(share.value))});
   }
   for (std::size_t r = 0; r < diagram.table_layout().rows.size(); ++r) {
     double mean = 0.0;
@@ -113,21 +121,21 @@ QString mark_load(Diagram& diagram, const ResultSnapshot& snapshot) {
       peak = std::max(peak, utilisation_of(highest, diagram.topology().components[c].name));
     }
     if (peak > 0) {
-      diagram.add_row_note(
-          r, format_share(peak),
+      diagram.add_table_row_annotation(
+          r, format_whole_percent(peak),
           busiest_hour == nullptr
               ? Results::tr("of the capacity")
-              : Results::tr("in the busiest hour; usually %1").arg(format_share(mean)));
+              : Results::tr("in the busiest hour; usually %1").arg(format_whole_percent(mean)));
     }
   }
   const MeasureEstimate* const with_one_lost =
       find_extra_measure(snapshot.service_estimates(), "utilisation_with_one_lost");
   QString caption = Results::tr("The busiest part uses %1 of its capacity.")
-                        .arg(format_share(highest.estimate.value));
+                        .arg(format_whole_percent(highest.estimate.value));
   if (with_one_lost == nullptr || !std::isfinite(with_one_lost->estimate.value)) return caption;
   return caption + " " +
          Results::tr("After the worst single failure it would need %1.")
-             .arg(format_share(with_one_lost->estimate.value));
+             .arg(format_whole_percent(with_one_lost->estimate.value));
 }
 
 ResultDrawing::ResultDrawing() {
@@ -155,19 +163,20 @@ void ResultDrawing::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
 }
 
-void ResultDrawing::show_snapshot(const ResultSnapshot& snapshot, ResultOverlay overlay) {
+void ResultDrawing::show_snapshot(const DisplayedSimulationResult& snapshot,
+                                  ResultOverlay overlay) {
   const bool is_new_topology =
       snapshot.diagram_content.topology != snapshot_.diagram_content.topology;
   if (is_new_topology || snapshot.service_index != snapshot_.service_index) {
-    structure_.reset();
+    spof_analysis_.reset();
     spof_task_.cancel();
   }
   const bool needs_refit = is_new_topology || overlay != overlay_;
   snapshot_ = snapshot;
   overlay_ = overlay;
   is_new_topology ? diagram_.set_content(snapshot.diagram_content) : update_marks();
-  if (needs_refit) view_->fit();
-  if (overlay != ResultOverlay::spofs || structure_ || spof_task_.is_running() ||
+  if (needs_refit) view_->zoom_to_fit_legibly();
+  if (overlay != ResultOverlay::spofs || spof_analysis_ || spof_task_.is_running() ||
       snapshot.diagram_content.topology->services.empty())
     return;
   const std::string name = snapshot.has_estimates() ? snapshot.service_estimates().name : "";
@@ -178,13 +187,13 @@ void ResultDrawing::show_snapshot(const ResultSnapshot& snapshot, ResultOverlay 
         std::ranges::find(services, name.substr(0, name.find('/')), &TopologyService::name);
     const auto service =
         match == services.end() ? 0 : static_cast<std::size_t>(match - services.begin());
-    const StructuralAnalysis analysis = structure_with_spofs(
+    const StructuralAnalysis analysis = analyse_structure_with_spofs(
         *topology, service,
         {.max_cut_order = 1, .compute_probabilities = false, .interrupted = &cancelled},
-        simulate_single_failures(PreparedTopology(*topology, ComputeHash::no), &cancelled)
+        simulate_single_failures(LazilyCompiledTopology(*topology, ComputeHash::no), &cancelled)
             .at(service));
     return BackgroundTask::Completion([this, analysis] {
-      structure_ = analysis;
+      spof_analysis_ = analysis;
       update_marks();
     });
   });
@@ -200,10 +209,10 @@ void ResultDrawing::update_marks() {
                                             : tr("Run to see what takes it down."));
       break;
     case ResultOverlay::spofs:
-      caption_label_->setText(structure_ ? mark_spofs(diagram_, *structure_) : QString());
+      caption_label_->setText(spof_analysis_ ? mark_spofs(diagram_, *spof_analysis_) : QString());
       break;
     case ResultOverlay::load:
-      caption_label_->setText(has_estimates ? mark_load(diagram_, snapshot_)
+      caption_label_->setText(has_estimates ? mark_utilisation(diagram_, snapshot_)
                                             : tr("Run to see the load."));
       break;
     case ResultOverlay::none:
@@ -211,16 +220,16 @@ void ResultDrawing::update_marks() {
       break;
   }
   view_->setAccessibleName(tr("The result on the drawing"));
-  if (diagram_.content_rect() != old_bounds) view_->refit();
-  legend_view_->set_composer([this](PaintedPage& page) { compose_legend(page); });
+  if (diagram_.content_rect() != old_bounds) view_->refit_if_auto_fit();
+  legend_view_->set_layout_callback([this](PaintedPage& page) { lay_out_legend(page); });
 }
 
-void ResultDrawing::compose_legend(PaintedPage& page) const {
+void ResultDrawing::lay_out_legend(PaintedPage& page) const {
   if (!snapshot_.has_estimates() ||
       (overlay_ != ResultOverlay::downtime_shares && overlay_ != ResultOverlay::load))
     return;
   const std::array thresholds =
-      overlay_ == ResultOverlay::load ? kLoadThresholds : std::array{0.01, 0.1, 0.5};
+      overlay_ == ResultOverlay::load ? kUtilisationHeatThresholds : std::array{0.01, 0.1, 0.5};
   const QString title = overlay_ == ResultOverlay::load
                             ? tr("Share of its capacity that a part uses")
                             : tr("Share of the downtime that a part is involved in");
@@ -228,14 +237,15 @@ void ResultDrawing::compose_legend(PaintedPage& page) const {
       page.add_text(title, {FontSize::body, &Theme::muted_text}, {}, page.width()).bottomRight() +
       QPointF(24, -20);
   for (std::size_t heat_level = 0; heat_level <= thresholds.size(); ++heat_level) {
-    const QString label = heat_level == 0 ? tr("under %1").arg(format_share(thresholds[0]))
+    const QString label = heat_level == 0 ? tr("under %1").arg(format_whole_percent(thresholds[0]))
                           : heat_level == thresholds.size()
-                              ? Results::tr("over %1").arg(format_share(thresholds.back()))
+                              ? Results::tr("over %1").arg(format_whole_percent(thresholds.back()))
                               : format_range(QString::number(100 * thresholds[heat_level - 1]),
-                                             format_share(thresholds[heat_level]));
+                                             format_whole_percent(thresholds[heat_level]));
     if (position.x() + 32 + PaintedPage::text_width(label, {}) > page.width())
       position = {0, position.y() + 24};
-    page.add_bar({position.x(), position.y() + 2, 24, 16}, page.theme().heat_scale[heat_level]);
+    page.add_filled_rect({position.x(), position.y() + 2, 24, 16},
+                         page.theme().heat_scale[heat_level]);
     position.setX(page.add_text(label, {}, position + QPointF(32, 0), page.width()).right() + 24);
   }
 }

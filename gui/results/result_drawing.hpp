@@ -11,9 +11,9 @@
 namespace nines::gui {
 
 // Each of these functions marks `diagram` and returns a caption that explains the marks.
-QString mark_downtime_shares(Diagram& diagram, const ResultSnapshot& snapshot);
+QString mark_downtime_shares(Diagram& diagram, const DisplayedSimulationResult& snapshot);
 QString mark_spofs(Diagram& diagram, const StructuralAnalysis& structure);
-QString mark_load(Diagram& diagram, const ResultSnapshot& snapshot);
+QString mark_utilisation(Diagram& diagram, const DisplayedSimulationResult& snapshot);
 
 class ResultDrawing final : public QWidget {
   Q_OBJECT
@@ -22,7 +22,7 @@ class ResultDrawing final : public QWidget {
   ResultDrawing();
 
   /// Draws the snapshot's topology with `overlay`. Downtime and load appear once there is a result.
-  void show_snapshot(const ResultSnapshot& snapshot, ResultOverlay overlay);
+  void show_snapshot(const DisplayedSimulationResult& snapshot, ResultOverlay overlay);
   bool is_busy() const { return spof_task_.is_running(); }
   Diagram& diagram() { return diagram_; }
 
@@ -31,13 +31,13 @@ class ResultDrawing final : public QWidget {
 
  private:
   void update_marks();
-  void compose_legend(PaintedPage& page) const;
+  void lay_out_legend(PaintedPage& page) const;
 
-  Diagram diagram_{Diagram::GroupColors::neutral};
+  Diagram diagram_{Diagram::GroupColorMode::neutral};
   BackgroundTask spof_task_;
-  ResultSnapshot snapshot_;
+  DisplayedSimulationResult snapshot_;
   ResultOverlay overlay_ = ResultOverlay::none;
-  std::optional<StructuralAnalysis> structure_;
+  std::optional<StructuralAnalysis> spof_analysis_;
   ThemedLabel* caption_label_;
   DiagramView* view_;
   PaintedPageView* legend_view_;

@@ -14,21 +14,22 @@ namespace nines::gui {
 report::Language ui_language();
 
 /// The summary that `nines run` prints first, in both UI languages.
-struct FinalSummaries {
-  report::RunSummary english;
-  report::RunSummary korean;
-  std::shared_ptr<const RunResult> display_result;  ///< shares averaged over symmetric components
+struct BilingualRunSummary {
+  report::RunSummaryText english;
+  report::RunSummaryText korean;
+  std::shared_ptr<const CampaignResult>
+      symmetry_averaged_result;  ///< equivalent components get equal shares
 };
 /// Returns a callback that fills `summaries` on the worker thread when the simulation ends.
-SimulationJob::FinishCallback make_summariser(const std::shared_ptr<FinalSummaries>& summaries,
-                                              const LoadResult& loaded,
-                                              const PreparedTopologyPtr& simulated,
-                                              const TrimOptions& trim);
+SimulationJob::FinishCallback make_summary_callback(
+    const std::shared_ptr<BilingualRunSummary>& summaries, const LoadResult& loaded,
+    const PreparedTopologyPtr& simulated, const SimulatedEventFilter& trim);
 
-struct ResultSnapshot {
+struct DisplayedSimulationResult {
   DiagramContent diagram_content;  ///< the topology that was simulated
-  std::shared_ptr<const RunResult> result = {};
-  std::shared_ptr<const FinalSummaries> summaries = {};  ///< null while the simulation is running
+  std::shared_ptr<const CampaignResult> result = {};
+  std::shared_ptr<const BilingualRunSummary> summaries =
+      {};  ///< null while the simulation is running
   std::size_t service_index = 0;
   QString stale_reason = {};  ///< empty if the design and settings are unchanged
 
@@ -39,11 +40,11 @@ struct ResultSnapshot {
   const ServiceEstimates& service_estimates() const {
     return result->estimates.services[service_index];
   }
-  report::RunReport report() const {
+  report::RunReportData report() const {
     return {*diagram_content.topology, result->campaign, result->outcome, result->estimates};
   }
   /// Returns the summary in the UI language, or null while the simulation is running.
-  const report::RunSummary* summary() const {
+  const report::RunSummaryText* summary() const {
     return !summaries                                  ? nullptr
            : ui_language() == report::Language::korean ? &summaries->korean
                                                        : &summaries->english;

@@ -26,12 +26,12 @@ QColor Theme::*tone_color(report::SummaryTone tone) {
 }
 
 /// The availability in the headline: by requests if failed requests dominate, otherwise by time.
-struct HeadlineMetric {
+struct HeadlineAvailability {
   Estimate nines;
   Estimate availability;
   bool no_downtime_seen = false;
 };
-HeadlineMetric headline_metric(const ServiceEstimates& s) {
+HeadlineAvailability headline_availability(const ServiceEstimates& s) {
   if (!failed_requests_dominate(s) || !s.request_availability)
     return {s.nines, s.availability, s.no_downtime_seen};
   return {map_increasing(*s.request_availability,
@@ -39,8 +39,9 @@ HeadlineMetric headline_metric(const ServiceEstimates& s) {
           *s.request_availability, false};
 }
 
-double add_nines(PaintedPage& page, PageColumn column, const ResultSnapshot& snapshot) {
-  const HeadlineMetric metric = headline_metric(snapshot.service_estimates());
+double add_headline_nines(PaintedPage& page, PageColumn column,
+                          const DisplayedSimulationResult& snapshot) {
+  const HeadlineAvailability metric = headline_availability(snapshot.service_estimates());
   if (std::isinf(metric.nines.low)) return column.y;
   if (metric.no_downtime_seen) {
     column.y = page.add_text(Results::tr("at least"), {FontSize::large, &Theme::muted_text},
@@ -73,14 +74,15 @@ double add_nines(PaintedPage& page, PageColumn column, const ResultSnapshot& sna
       .bottom();
 }
 
-double add_verdict(PaintedPage& page, PageColumn column, const report::ObjectiveVerdict& verdict) {
+double add_objective_verdict(PaintedPage& page, PageColumn column,
+                             const report::ObjectiveVerdict& verdict) {
   constexpr double kGlyphColumnWidth = 56.0;
   page.add_glyph(verdict.tone == report::SummaryTone::bad ? Glyph::cross : Glyph::check,
                  {column.x, column.y + 6, 40, 40}, tone_color(verdict.tone));
-  page.add_hotspot({column.x, column.y, column.width, 52}, to_qstring(verdict.objective));
+  page.add_hotspot({column.x, column.y, column.width, 52}, to_qstring(verdict.objective_text));
   const PaintedPage::TextStyle heading_style{FontSize::heading};
   const QString objective =
-      Results::tr("Goal: %1").arg(to_qstring(verdict.objective).section('(', 0, 0).trimmed());
+      Results::tr("Goal: %1").arg(to_qstring(verdict.objective_text).section('(', 0, 0).trimmed());
   const bool fits =
       PaintedPage::text_width(objective, heading_style) <= column.width - kGlyphColumnWidth;
   const double y =
@@ -91,17 +93,17 @@ double add_verdict(PaintedPage& page, PageColumn column, const report::Objective
                     column.width - kGlyphColumnWidth)
           .bottom();
   return page
-      .add_text(to_qstring(verdict.outcome), {FontSize::large, tone_color(verdict.tone)},
+      .add_text(to_qstring(verdict.outcome_text), {FontSize::large, tone_color(verdict.tone)},
                 {column.x + kGlyphColumnWidth, y}, column.width - kGlyphColumnWidth)
       .bottom();
 }
 
-/// Adds the urgent lines of the summary, which qualify the headline. Returns the bottom y.
-double add_warnings(PaintedPage& page, double y, const ResultSnapshot& snapshot) {
-  const report::RunSummary* const summary = snapshot.summary();
+/// Adds the summary's caveats about the headline result, with warning icons. Returns the bottom y.
+double add_warnings(PaintedPage& page, double y, const DisplayedSimulationResult& snapshot) {
+  const report::RunSummaryText* const summary = snapshot.summary();
   if (summary == nullptr) return y;
   for (const report::SummaryLine& line : summary->lines) {
-    if (!line.is_caveat) continue;
+    if (!line.is_downtime_caveat) continue;
     page.add_glyph(Glyph::warning, {0, y + 2, 20, 20}, &Theme::warning);
     y = page.add_text(to_qstring(line.text), {FontSize::large, tone_color(line.tone)}, {28, y},
                       page.width() - 28)
@@ -111,8 +113,8 @@ double add_warnings(PaintedPage& page, double y, const ResultSnapshot& snapshot)
   return y;
 }
 
-double add_header(PaintedPage& page, const ResultSnapshot& snapshot,
-                  const report::ServiceHeadline& headline) {
+double add_headline_and_verdicts(PaintedPage& page, const DisplayedSimulationResult& snapshot,
+                                 const report::ServiceHeadline& headline) {
   // If the headline needs more than one line, break it between sentences.
   const QString sentence = to_qstring(headline.sentence);
   const bool fits = PaintedPage::text_width(sentence, {FontSize::headline}) <= page.width();
@@ -122,8 +124,8 @@ double add_header(PaintedPage& page, const ResultSnapshot& snapshot,
     top = page.add_text(line, {FontSize::headline}, {0, top}, page.width()).bottom();
   top += kSpacing;
   std::vector<PageColumn> columns = make_columns(page, top);
-  columns[0].y = add_nines(page, columns[0], snapshot) + kSpacing;
-  // Place the objectives' verdicts in the columns beside the nines.
+  columns[0].y = add_headline_nines(page, columns[0], snapshot) + kSpacing;
+  // Show whether each objective (SLO) is met, in the columns beside the number of nines.
   const std::span<PageColumn> verdict_columns =
       std::span(columns).subspan(columns.size() > 1 ? 1 : 0);
   if (columns.size() > 1 && headline.verdicts.size() <= verdict_columns.size()) {
@@ -131,27 +133,29 @@ double add_header(PaintedPage& page, const ResultSnapshot& snapshot,
   }
   for (std::size_t i = 0; i < headline.verdicts.size(); ++i) {
     PageColumn& column = verdict_columns[i % verdict_columns.size()];
-    column.y = add_verdict(page, column, headline.verdicts[i]) + kSpacing;
+    column.y = add_objective_verdict(page, column, headline.verdicts[i]) + kSpacing;
   }
   return add_warnings(page, std::ranges::max(columns, {}, &PageColumn::y).y, snapshot) + kSpacing;
 }
 
-void add_summary_lines(PaintedPage& page, double y, const report::RunSummary& summary) {
-  page.add_rule({0, y}, page.width());
+void add_summary_lines(PaintedPage& page, double y, const report::RunSummaryText& summary) {
+  page.add_horizontal_rule({0, y}, page.width());
   y = page.add_text(Results::tr("In words"), {FontSize::heading}, {0, y + 2 * kSpacing},
                     page.width())
           .bottom();
-  y = page.add_text(QStringLiteral("%1: %2 (%3)")
-                        .arg(to_qstring(summary.name), to_qstring(summary.scope_text),
-                             to_qstring(summary.runs_text)),
-                    {FontSize::body, &Theme::muted_text}, {0, y}, page.width())
+  y = page.add_text(
+              QStringLiteral("%1: %2 (%3)")
+                  .arg(to_qstring(summary.topology_name), to_qstring(summary.modelled_events_text),
+                       to_qstring(summary.run_count_text)),
+              {FontSize::body, &Theme::muted_text}, {0, y}, page.width())
           .bottom() +
       kSpacing;
   const PaintedPage::TextStyle label_style{FontSize::large, &Theme::muted_text};
   double label_width = 0.0;
-  for (const report::SummaryLine& line : summary.lines)
+  for (const report::SummaryLine& line : summary.lines) {
     label_width =
         std::max(label_width, PaintedPage::text_width(to_qstring(line.label), label_style) + 24);
+  }
   std::string previous_label;
   for (const report::SummaryLine& line : summary.lines) {
     if (std::exchange(previous_label, line.label) != line.label)
@@ -165,8 +169,8 @@ void add_summary_lines(PaintedPage& page, double y, const report::RunSummary& su
 
 }  // namespace
 
-QString format_headline_nines(const ResultSnapshot& snapshot) {
-  const Estimate nines = headline_metric(snapshot.service_estimates()).nines;
+QString format_headline_nines(const DisplayedSimulationResult& snapshot) {
+  const Estimate nines = headline_availability(snapshot.service_estimates()).nines;
   if (std::isfinite(nines.value) && nines.value > kMaxNines) return QStringLiteral(">9");
   if (!std::isfinite(nines.value))
     return QString::number(std::floor(10.0 * std::min(kMaxNines, nines.low)) / 10.0, 'f', 1);
@@ -180,51 +184,57 @@ QString format_headline_nines(const ResultSnapshot& snapshot) {
       decimals);
 }
 
-void compose_result_summary(PaintedPage& page, const ResultSnapshot& snapshot) {
+void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& snapshot) {
   const report::ServiceHeadline headline =
       report::make_headline(snapshot.report(), ui_language(), snapshot.service_index);
-  std::vector<PageColumn> columns = make_columns(page, add_header(page, snapshot, headline));
+  std::vector<PageColumn> columns =
+      make_columns(page, add_headline_and_verdicts(page, snapshot, headline));
   std::vector<std::function<double(PageColumn)>> sections;
-  if (!headline.causes.empty())
-    sections.emplace_back(
-        [&](PageColumn area) { return add_causes_section(page, area, snapshot, headline.causes); });
-  if (!snapshot.service_estimates().no_downtime_seen)
+  if (!headline.causes.empty()) {
+    sections.emplace_back([&](PageColumn area) {
+      return add_downtime_causes_section(page, area, snapshot, headline.causes);
+    });
+  }
+  if (!snapshot.service_estimates().no_downtime_seen) {
     sections.emplace_back(
         [&](PageColumn area) { return add_downtime_section(page, area, snapshot); });
-  if (has_outage_durations(snapshot))
+  }
+  if (can_chart_outage_durations(snapshot)) {
     sections.emplace_back(
-        [&](PageColumn area) { return add_durations_section(page, area, snapshot); });
+        [&](PageColumn area) { return add_outage_durations_section(page, area, snapshot); });
+  }
   double y = columns[0].y;
   double bottom = y;
   for (std::size_t i = 0; i < sections.size(); ++i) {
     if (i % columns.size() == 0) y = bottom;
     const PageColumn& column = columns[i % columns.size()];
-    page.add_rule({column.x, y}, column.width);
+    page.add_horizontal_rule({column.x, y}, column.width);
     bottom =
         std::max(bottom, sections[i]({column.x, y + 2 * kSpacing, column.width}) + 3 * kSpacing);
   }
-  if (const report::RunSummary* const summary = snapshot.summary())
+  if (const report::RunSummaryText* const summary = snapshot.summary())
     add_summary_lines(page, bottom, *summary);
 }
 
-void compose_result_slide(PaintedPage& page, const ResultSnapshot& snapshot) {
+void lay_out_result_slide(PaintedPage& page, const DisplayedSimulationResult& snapshot) {
   const report::ServiceHeadline headline =
       report::make_headline(snapshot.report(), ui_language(), snapshot.service_index);
-  double y = add_header(page, snapshot, headline);
+  double y = add_headline_and_verdicts(page, snapshot, headline);
   const double label_width = 0.45 * page.width();
-  for (const report::LabelledCause& cause : first_n(headline.causes, 3)) {
+  for (const report::LabelledDowntimeCause& cause : first_n(headline.causes, 3)) {
     if (cause.share.value < 0.01) break;
-    page.add_rule({0, y}, page.width());
-    page.add_text(format_share(cause.share.value),
+    page.add_horizontal_rule({0, y}, page.width());
+    page.add_text(format_whole_percent(cause.share.value),
                   {FontSize::heading, &Theme::text, FontWeight::bold, Qt::AlignRight}, {0, y + 4},
                   64);
-    page.add_bar(
+    page.add_filled_rect(
         {80 + label_width, y + 6,
          (page.width() - 80 - label_width) * cause.share.value / headline.causes[0].share.value,
          24},
-        page.theme().heat_scale[report::share_colour_level(cause.share.value)]);
-    y = page.add_text(capitalise_unless_name(cause.label, *snapshot.diagram_content.topology),
-                      {FontSize::large}, {80, y + 6}, label_width - kSpacing)
+        page.theme().heat_scale[report::heat_level_of_share(cause.share.value)]);
+    y = page.add_text(
+                capitalise_unless_element_name(cause.label, *snapshot.diagram_content.topology),
+                {FontSize::large}, {80, y + 6}, label_width - kSpacing)
             .bottom() +
         6;
   }

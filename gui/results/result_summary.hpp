@@ -6,11 +6,11 @@
 namespace nines::gui {
 
 /// Lays out the headline, nines and objectives, then the sections, then the summary's text lines.
-void compose_result_summary(PaintedPage& page, const ResultSnapshot& snapshot);
+void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& snapshot);
 /// Lays out a short summary for presenting: headline, nines, objectives and the top three causes.
-void compose_result_slide(PaintedPage& page, const ResultSnapshot& snapshot);
+void lay_out_result_slide(PaintedPage& page, const DisplayedSimulationResult& snapshot);
 
-/// Formats the nines. While simulating, a wider confidence interval gives fewer decimals.
-QString format_headline_nines(const ResultSnapshot& snapshot);
+/// Formats the availability in nines. Mid-run, a wider confidence interval gives fewer decimals.
+QString format_headline_nines(const DisplayedSimulationResult& snapshot);
 
 }  // namespace nines::gui

@@ -20,33 +20,33 @@ ResultsPage::ResultsPage(Document& document, QWidget* parent)
     : QWidget(parent), document_(document) {
   controls_ = new RunControls(job_, snapshot_);
   toolbar_ = make_toolbar();
-  stale_label_ = new ThemedLabel(FontSize::body, FontWeight::bold, &Theme::warning);
-  stale_label_->setWordWrap(true);
+  stale_result_label_ = new ThemedLabel(FontSize::body, FontWeight::bold, &Theme::warning);
+  stale_result_label_->setWordWrap(true);
   summary_view_ = new PaintedPageView("summary");
-  drawing_ = new ResultDrawing;
+  result_diagram_ = new ResultDrawing;
   chart_grid_ = new ChartGrid;
   estimates_table_ = make_table("numbers", 5);
-  exact_view_ = new ExactView(document_, snapshot_);
+  markov_solution_view_ = new ExactView(document_, snapshot_);
   auto* table_widget = new QWidget;
   auto* table_layout = new QVBoxLayout(table_widget);
   table_layout->setContentsMargins(4 * kSpacing, 0, 0, 0);
   table_layout->addWidget(estimates_table_);
   view_stack_ = new QStackedWidget;
-  for (QWidget* view : std::initializer_list<QWidget*>{summary_view_, drawing_, chart_grid_,
-                                                       table_widget, exact_view_})
+  for (QWidget* view : std::initializer_list<QWidget*>{summary_view_, result_diagram_, chart_grid_,
+                                                       table_widget, markov_solution_view_})
     view_stack_->addWidget(view);
   auto* header = new QVBoxLayout;
   header->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, kSpacing);
   header->setSpacing(0);
   header->addWidget(toolbar_);
   header->addWidget(controls_);
-  header->addWidget(stale_label_);
+  header->addWidget(stale_result_label_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(0);
   layout->addLayout(header);
   layout->addWidget(view_stack_, 1);
-  retranslator_.add([this] {
+  retranslator_.add_text_setter([this] {
     estimates_table_->setAccessibleName(tr("All figures"));
     summary_view_->setAccessibleName(tr("Summary"));
     update_view();
@@ -54,11 +54,11 @@ ResultsPage::ResultsPage(Document& document, QWidget* parent)
   refresh_timer_.setSingleShot(true);
   refresh_timer_.setInterval(250);
   connect(&refresh_timer_, &QTimer::timeout, this, &ResultsPage::update_view);
-  connect(controls_, &RunControls::start_requested, this, [this] { start(); });
+  connect(controls_, &RunControls::start_requested, this, [this] { start_simulation(); });
   connect(controls_, &RunControls::settings_changed, this, &ResultsPage::update_stale_notice);
-  connect(&job_, &SimulationJob::updated, this, &ResultsPage::on_result);
+  connect(&job_, &SimulationJob::result_updated, this, &ResultsPage::on_result);
   connect(&job_, &SimulationJob::failed, this, &ResultsPage::status_message);
-  connect(exact_view_, &ExactView::status_message, this, &ResultsPage::status_message);
+  connect(markov_solution_view_, &ExactView::status_message, this, &ResultsPage::status_message);
   connect(&document_, &Document::changed, this,
           [this] { snapshot_.result ? update_stale_notice() : update_view(); });
 }
@@ -71,7 +71,7 @@ QWidget* ResultsPage::make_toolbar() {
     QPushButton* const button = make_button(ButtonRole::toggle);
     view_buttons_.addButton(button, static_cast<int>(view));
     row->addWidget(button);
-    retranslator_.add([button, label] { button->setText(label()); });
+    retranslator_.add_text_setter([button, label] { button->setText(label()); });
   };
   service_box_ = new QComboBox;
   service_box_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
@@ -96,7 +96,7 @@ QWidget* ResultsPage::make_toolbar() {
   connect(&report_task_, &BackgroundTask::failed, this, [this](const QString& message) {
     QMessageBox::warning(this, tr("Save the report"), message);
   });
-  retranslator_.add([this, settings_button] {
+  retranslator_.add_text_setter([this, settings_button] {
     report_button_->setText(tr("Report…"));
     settings_button->setText(tr("Settings"));
     service_box_->setAccessibleName(tr("Service"));
@@ -126,47 +126,48 @@ void ResultsPage::show_view(View view) {
   update_view();
 }
 
-void ResultsPage::start(std::uint64_t runs, const QString& horizon, std::uint64_t seed) {
-  controls_->set_settings(runs, horizon, seed);
-  start();
+void ResultsPage::start_simulation(std::uint64_t runs, const QString& horizon, std::uint64_t seed) {
+  controls_->set_runs_horizon_and_seed(runs, horizon, seed);
+  start_simulation();
 }
 
-void ResultsPage::start() {
-  if (!document_.topology()) {
+void ResultsPage::start_simulation() {
+  if (!document_.validated_topology()) {
     Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
   try {
     const PreparedTopologyPtr topology =
-        trim_topology(document_.topology(), controls_->trim_options());
+        filter_topology_events(document_.validated_topology(), controls_->trim_options());
     const Campaign campaign = controls_->make_campaign(*topology);
-    simulated_hash_ = document_.topology()->input_hash;
-    simulated_settings_ = controls_->settings_key();
-    const LoadResult& design = document_.loaded();
+    simulated_topology_hash_ = document_.validated_topology()->input_hash;
+    simulated_settings_fingerprint_ = controls_->settings_fingerprint();
+    const LoadResult& design = document_.load_result();
     simulated_design_ = std::make_shared<const LoadResult>(
-        LoadResult{.source = design.source, .files = design.files, .topology = topology});
+        LoadResult{.source = design.source, .data_files = design.data_files, .topology = topology});
     trim_options_ = controls_->trim_options();
-    snapshot_ = {{topology, document_.positions()}};
+    snapshot_ = {{topology, document_.component_positions()}};
     {
       const QSignalBlocker blocker(service_box_);
       service_box_->clear();
     }
-    summaries_ = std::make_shared<FinalSummaries>();
-    job_.start(
-        topology, campaign,
-        make_summariser(summaries_, document_.loaded(), topology, controls_->trim_options()));
+    summaries_ = std::make_shared<BilingualRunSummary>();
+    job_.start(topology, campaign,
+               make_summary_callback(summaries_, document_.load_result(), topology,
+                                     controls_->trim_options()));
     show_view(current_view_ == View::exact ? View::summary : current_view_);
   } catch (const std::exception& error) {
     Q_EMIT status_message(translate_message(error.what()));
   }
 }
 
-void ResultsPage::on_result(const std::shared_ptr<const RunResult>& result, bool is_final) {
+void ResultsPage::on_result(const std::shared_ptr<const CampaignResult>& result, bool is_final) {
   const bool is_first = !snapshot_.result;
-  snapshot_.result = raw_result_ = result;
+  snapshot_.result = result_without_symmetry_averaging_ = result;
   if (is_final) {
     snapshot_.summaries = summaries_;
-    if (summaries_->display_result) snapshot_.result = summaries_->display_result;
+    if (summaries_->symmetry_averaged_result)
+      snapshot_.result = summaries_->symmetry_averaged_result;
   }
   if (is_first) {
     const QSignalBlocker blocker(service_box_);
@@ -182,15 +183,16 @@ void ResultsPage::on_result(const std::shared_ptr<const RunResult>& result, bool
 }
 
 void ResultsPage::update_stale_notice() {
-  const auto current_topology = document_.topology();
-  stale_label_->setText(!snapshot_.result ? QString()
-                        : !current_topology || current_topology->input_hash != simulated_hash_
-                            ? tr("The topology has changed since: start again.")
-                        : controls_->settings_key() != simulated_settings_
-                            ? tr("The settings have changed since: start again.")
-                            : QString());
-  stale_label_->setVisible(!stale_label_->text().isEmpty());
-  snapshot_.stale_reason = stale_label_->text();
+  const auto current_topology = document_.validated_topology();
+  stale_result_label_->setText(
+      !snapshot_.result ? QString()
+      : !current_topology || current_topology->input_hash != simulated_topology_hash_
+          ? tr("The topology has changed since: start again.")
+      : controls_->settings_fingerprint() != simulated_settings_fingerprint_
+          ? tr("The settings have changed since: start again.")
+          : QString());
+  stale_result_label_->setVisible(!stale_result_label_->text().isEmpty());
+  snapshot_.stale_reason = stale_result_label_->text();
   Q_EMIT snapshot_changed();
 }
 
@@ -200,9 +202,9 @@ void ResultsPage::update_view() {
   refresh_timer_.stop();
   view_buttons_.button(static_cast<int>(current_view_))->setChecked(true);
   service_box_->setVisible(service_box_->count() > 1);
-  controls_->update_state();
+  controls_->refresh_from_job_state();
   const bool is_running = job_.state() != SimulationJob::State::idle;
-  if (!snapshot_.result && !is_running && document_.topology())
+  if (!snapshot_.result && !is_running && document_.validated_topology())
     snapshot_.diagram_content = document_.diagram_content();
   update_stale_notice();
   const bool is_diagram_view =
@@ -211,17 +213,18 @@ void ResultsPage::update_view() {
                                                : std::max(0, static_cast<int>(current_view_) - 3));
   if (!isVisible() && !snapshot_.summaries) return;
   if (is_diagram_view) {
-    drawing_->show_snapshot(
+    result_diagram_->show_snapshot(
         snapshot_, static_cast<ResultDrawing::ResultOverlay>(static_cast<int>(current_view_) - 1));
   } else if (current_view_ == View::charts) {
     chart_grid_->show_charts(charts());
   } else if (current_view_ == View::estimates) {
-    populate_estimates_table(*estimates_table_, snapshot_.has_estimates()
-                                                    ? flatten_estimates(raw_result_->estimates)
-                                                    : std::vector<NamedEstimate>{});
+    populate_estimates_table(*estimates_table_,
+                             snapshot_.has_estimates()
+                                 ? flatten_estimates(result_without_symmetry_averaging_->estimates)
+                                 : std::vector<NamedEstimate>{});
   }
-  summary_view_->set_composer([snapshot = snapshot_, is_running](PaintedPage& page) {
-    if (snapshot.has_estimates()) return compose_result_summary(page, snapshot);
+  summary_view_->set_layout_callback([snapshot = snapshot_, is_running](PaintedPage& page) {
+    if (snapshot.has_estimates()) return lay_out_result_summary(page, snapshot);
     if (is_running) return;
     const double y =
         page.add_text(tr("How many nines will it have?"), {FontSize::headline}, {}, page.width())
@@ -242,9 +245,9 @@ std::vector<Chart> ResultsPage::charts() const {
   return result_charts;
 }
 
-void ResultsPage::solve_exactly() {
+void ResultsPage::solve_markov_chain() {
   show_view(View::exact);
-  exact_view_->start();
+  markov_solution_view_->start_markov_solver();
 }
 
 void ResultsPage::save_report(const QString& path) {
@@ -253,10 +256,11 @@ void ResultsPage::save_report(const QString& path) {
   report_task_.start([this, path, snapshot = snapshot_, summary = *snapshot_.summary(),
                       loaded = simulated_design_, trim = trim_options_,
                       language = ui_language()](const std::atomic<bool>&) {
-    const LoadedStudy study =
-        report::run_as_study(*loaded, loaded->source.text(), snapshot.result->campaign, trim, "");
-    report::ChartRenderer chart_renderer({"--run", study.study ? study.study->label(0) : ""},
-                                         serialize_chart_data(*snapshot.result));
+    const LoadedStudy study = report::make_single_design_study(*loaded, loaded->source.text(),
+                                                               snapshot.result->campaign, trim, "");
+    report::ChartRendererProcess chart_renderer(
+        {"--run", study.study ? study.study->design_label(0) : ""},
+        serialize_chart_data(*snapshot.result));
     report::write_output(to_utf8(path), report::run_report_html(study, snapshot.report(), summary,
                                                                 language, &chart_renderer, ""));
     return [this, path] { Q_EMIT status_message(tr("Saved %1.").arg(path)); };

@@ -30,24 +30,24 @@ class ResultsPage final : public QWidget {
   };
   explicit ResultsPage(Document& document, QWidget* parent = nullptr);
 
-  void start();
+  void start_simulation();
   /// Sets the run controls to these values and starts the simulation. Lessons use this.
-  void start(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
-  void solve_exactly();
+  void start_simulation(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
+  void solve_markov_chain();
   void show_view(View view);
   /// Shows or hides the toolbar, which is hidden while presenting.
   void set_controls_visible(bool visible) { toolbar_->setVisible(visible); }
   SimulationJob& job() { return job_; }
-  const ResultSnapshot& snapshot() const { return snapshot_; }
-  /// Returns the result without averaging over symmetric components, for JSON and CSV export.
-  std::shared_ptr<const RunResult> raw_result() const {
-    return snapshot_.result ? raw_result_ : nullptr;
+  const DisplayedSimulationResult& snapshot() const { return snapshot_; }
+  /// Returns the result for export, without averaging downtime shares over equivalent components.
+  std::shared_ptr<const CampaignResult> result_without_symmetry_averaging() const {
+    return snapshot_.result ? result_without_symmetry_averaging_ : nullptr;
   }
-  const PaintedPage& summary_page() const { return summary_view_->page(); }
-  ResultDrawing& drawing() const { return *drawing_; }
+  const PaintedPage& painted_summary() const { return summary_view_->page(); }
+  ResultDrawing& result_diagram() const { return *result_diagram_; }
   QTableWidget* estimates_table() const { return estimates_table_; }
   std::vector<Chart> charts() const;
-  QString exact_note() const { return exact_view_->note(); }
+  QString markov_solver_note() const { return markov_solution_view_->solver_note_text(); }
   void save_all_charts(QWidget* dialog_parent);
   /// Writes the HTML report of `nines run --report` to `path`, in the background.
   void save_report(const QString& path);
@@ -64,7 +64,7 @@ class ResultsPage final : public QWidget {
 
  private:
   QWidget* make_toolbar();
-  void on_result(const std::shared_ptr<const RunResult>& result, bool is_final);
+  void on_result(const std::shared_ptr<const CampaignResult>& result, bool is_final);
   void update_view();
   void update_stale_notice();
 
@@ -72,13 +72,13 @@ class ResultsPage final : public QWidget {
   SimulationJob job_;
   BackgroundTask report_task_;
   Retranslator retranslator_;
-  ResultSnapshot snapshot_;
-  std::shared_ptr<const RunResult> raw_result_;
-  std::shared_ptr<FinalSummaries> summaries_;  ///< written by the worker thread
-  std::string simulated_hash_;                 ///< `input_hash` of the simulated document
-  QString simulated_settings_;
+  DisplayedSimulationResult snapshot_;
+  std::shared_ptr<const CampaignResult> result_without_symmetry_averaging_;
+  std::shared_ptr<BilingualRunSummary> summaries_;  ///< written by the worker thread
+  std::string simulated_topology_hash_;
+  QString simulated_settings_fingerprint_;
   std::shared_ptr<const LoadResult> simulated_design_;
-  TrimOptions trim_options_;
+  SimulatedEventFilter trim_options_;
   View current_view_ = View::summary;
   QTimer refresh_timer_;
 
@@ -87,13 +87,13 @@ class ResultsPage final : public QWidget {
   QComboBox* service_box_ = nullptr;
   QPushButton* report_button_ = nullptr;
   RunControls* controls_;
-  ThemedLabel* stale_label_;
+  ThemedLabel* stale_result_label_;
   QStackedWidget* view_stack_;
   PaintedPageView* summary_view_;
-  ResultDrawing* drawing_;
+  ResultDrawing* result_diagram_;
   ChartGrid* chart_grid_;
   QTableWidget* estimates_table_;
-  ExactView* exact_view_;
+  ExactView* markov_solution_view_;
 };
 
 }  // namespace nines::gui

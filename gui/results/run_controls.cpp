@@ -12,7 +12,7 @@
 
 namespace nines::gui {
 
-RunControls::RunControls(SimulationJob& job, const ResultSnapshot& snapshot)
+RunControls::RunControls(SimulationJob& job, const DisplayedSimulationResult& snapshot)
     : job_(job), snapshot_(snapshot) {
   settings_row_ = make_settings_row();
   settings_row_->hide();
@@ -35,25 +35,25 @@ RunControls::RunControls(SimulationJob& job, const ResultSnapshot& snapshot)
   layout->setSpacing(0);
   layout->addWidget(settings_row_);
   layout->addWidget(progress_row_);
-  retranslator_.add([this] {
+  retranslator_.add_text_setter([this] {
     stop_button_->setText(tr("S&top"));
     progress_bar_->setAccessibleName(tr("Progress"));
-    update_state();
+    refresh_from_job_state();
   });
   connect(pause_button_, &QPushButton::clicked, this,
           [this] { job_.state() == SimulationJob::State::paused ? job_.resume() : job_.pause(); });
-  connect(stop_button_, &QPushButton::clicked, &job_, &SimulationJob::stop);
-  connect(&job_, &SimulationJob::state_changed, this, &RunControls::update_state);
+  connect(stop_button_, &QPushButton::clicked, &job_, &SimulationJob::stop_with_partial_result);
+  connect(&job_, &SimulationJob::state_changed, this, &RunControls::refresh_from_job_state);
   progress_timer_.setInterval(250);
-  connect(&progress_timer_, &QTimer::timeout, this, &RunControls::update_state);
+  connect(&progress_timer_, &QTimer::timeout, this, &RunControls::refresh_from_job_state);
 }
 
 QWidget* RunControls::make_settings_row() {
-  runs_box_ = new QSpinBox;
-  runs_box_->setRange(0, 2'000'000'000);  // 0: as many as needed
-  runs_box_->setValue(0);
-  runs_box_->setGroupSeparatorShown(true);
-  runs_box_->setObjectName("runs");
+  run_count_box_ = new QSpinBox;
+  run_count_box_->setRange(0, 2'000'000'000);  // 0: choose the run count automatically
+  run_count_box_->setValue(0);
+  run_count_box_->setGroupSeparatorShown(true);
+  run_count_box_->setObjectName("runs");
   horizon_edit_ = new QLineEdit("1y");
   horizon_edit_->setMaximumWidth(120);
   horizon_edit_->setObjectName("horizon");
@@ -62,8 +62,8 @@ QWidget* RunControls::make_settings_row() {
   seed_box_->setValue(1);
   failures_only_box_ = new QCheckBox;
   failures_only_box_->setObjectName("untouched");
-  retranslator_.add([this] {
-    runs_box_->setSpecialValueText(tr("as needed"));
+  retranslator_.add_text_setter([this] {
+    run_count_box_->setSpecialValueText(tr("as needed"));
     failures_only_box_->setText(tr("as if nobody to&uched it"));
     failures_only_box_->setToolTip(
         tr("Without planned work, mistakes, surges and growth: failures alone"));
@@ -77,19 +77,19 @@ QWidget* RunControls::make_settings_row() {
   const auto add_labelled = [&](QWidget* widget, const std::function<QString()>& name) {
     auto* label = new QLabel;
     label->setBuddy(widget);
-    retranslator_.add([label, widget, name] {
+    retranslator_.add_text_setter([label, widget, name] {
       label->setText(name());
       widget->setAccessibleName(name().remove('&'));
     });
     flow->addWidget(label);
     flow->addWidget(widget);
   };
-  add_labelled(runs_box_, [] { return tr("&Runs"); });
+  add_labelled(run_count_box_, [] { return tr("&Runs"); });
   add_labelled(horizon_edit_, [] { return tr("of"); });
   add_labelled(seed_box_, [] { return tr("see&d"); });
   flow->addWidget(failures_only_box_);
   flow->addWidget(start_button_);
-  retranslator_.add([this] { start_button_->setText(tr("&Start")); });
+  retranslator_.add_text_setter([this] { start_button_->setText(tr("&Start")); });
   connect(start_button_, &QPushButton::clicked, this, &RunControls::start_requested);
   connect(failures_only_box_, &QCheckBox::toggled, this, &RunControls::settings_changed);
   connect(horizon_edit_, &QLineEdit::textChanged, this, &RunControls::settings_changed);
@@ -105,8 +105,10 @@ void RunControls::set_settings_visible(bool visible) { settings_row_->setVisible
 
 Campaign RunControls::make_campaign(const Topology& topology) const {
   Campaign campaign = default_campaign(topology);
-  campaign.sampling = runs_box_->value() == 0 ? Sampling::as_needed : Sampling::fixed;
-  if (runs_box_->value() != 0) campaign.runs = static_cast<std::uint64_t>(runs_box_->value());
+  campaign.sampling =
+      run_count_box_->value() == 0 ? Sampling::as_needed : Sampling::fixed_run_count;
+  if (run_count_box_->value() != 0)
+    campaign.runs = static_cast<std::uint64_t>(run_count_box_->value());
   campaign.seed = static_cast<std::uint64_t>(seed_box_->value());
   const ParseResult<double> horizon =
       parse_quantity(horizon_edit_->text().toStdString(), Dimension::duration);
@@ -120,32 +122,34 @@ Campaign RunControls::make_campaign(const Topology& topology) const {
   return campaign;
 }
 
-void RunControls::set_settings(std::uint64_t runs, const QString& horizon, std::uint64_t seed) {
-  runs_box_->setValue(static_cast<int>(runs));
+void RunControls::set_runs_horizon_and_seed(std::uint64_t runs, const QString& horizon,
+                                            std::uint64_t seed) {
+  run_count_box_->setValue(static_cast<int>(runs));
   horizon_edit_->setText(horizon);
   seed_box_->setValue(static_cast<int>(seed));
 }
 
-void RunControls::update_state() {
+void RunControls::refresh_from_job_state() {
   const SimulationJob::State state = job_.state();
   const bool is_idle = state == SimulationJob::State::idle;
   start_button_->setEnabled(is_idle);
   progress_row_->setVisible(!is_idle);
   is_idle ? progress_timer_.stop() : progress_timer_.start();
   pause_button_->setText(state == SimulationJob::State::paused ? tr("Go o&n") : tr("&Pause"));
-  const RunResult* const result = snapshot_.result.get();
+  const CampaignResult* const result = snapshot_.result.get();
   const double runs_done =
       result != nullptr ? static_cast<double>(result->outcome.summary.runs) : 0.0;
   const double runs_planned = result != nullptr ? static_cast<double>(result->campaign.runs) : 1.0;
   progress_bar_->setValue(static_cast<int>(1000.0 * std::min(1.0, runs_done / runs_planned)));
   const bool end_is_unknown = runs_done >= runs_planned;
   progress_label_->setText(
-      runs_done == 0                          ? tr("compiling…")
-      : state == SimulationJob::State::paused ? tr("paused at %1 runs").arg(format_count(runs_done))
+      runs_done == 0 ? tr("compiling…")
+      : state == SimulationJob::State::paused
+          ? tr("paused at %1 runs").arg(format_rounded_integer(runs_done))
       : end_is_unknown
-          ? tr("%1 runs").arg(format_count(runs_done))
+          ? tr("%1 runs").arg(format_rounded_integer(runs_done))
           : tr("%1 runs, %2 left")
-                .arg(format_count(runs_done),
+                .arg(format_rounded_integer(runs_done),
                      format_duration(job_.elapsed_s() * (runs_planned - runs_done) / runs_done)));
 }
 

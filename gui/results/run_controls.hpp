@@ -16,18 +16,20 @@ namespace nines::gui {
 class RunControls final : public QWidget {
   Q_OBJECT
  public:
-  RunControls(SimulationJob& job, const ResultSnapshot& snapshot);
+  RunControls(SimulationJob& job, const DisplayedSimulationResult& snapshot);
 
-  /// Returns a campaign with the current settings. Throws std::runtime_error on an invalid horizon.
+  /// Returns the run count, horizon and seed as set. Throws std::runtime_error on a bad horizon.
   Campaign make_campaign(const Topology& topology) const;
-  TrimOptions trim_options() const { return {.failures_only = failures_only_box_->isChecked()}; }
+  SimulatedEventFilter trim_options() const {
+    return {.failures_only = failures_only_box_->isChecked()};
+  }
   /// Returns a string that changes whenever a setting changes that makes a result stale.
-  QString settings_key() const {
+  QString settings_fingerprint() const {
     return horizon_edit_->text() + (failures_only_box_->isChecked() ? " untouched" : "");
   }
-  void set_settings(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
+  void set_runs_horizon_and_seed(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
   void set_settings_visible(bool visible);
-  void update_state();
+  void refresh_from_job_state();
 
  Q_SIGNALS:
   void start_requested();
@@ -40,12 +42,12 @@ class RunControls final : public QWidget {
   QWidget* make_settings_row();
 
   SimulationJob& job_;
-  const ResultSnapshot& snapshot_;
+  const DisplayedSimulationResult& snapshot_;
   Retranslator retranslator_;
   QTimer progress_timer_;
   QWidget* settings_row_;
   QWidget* progress_row_;
-  QSpinBox* runs_box_ = nullptr;
+  QSpinBox* run_count_box_ = nullptr;
   QLineEdit* horizon_edit_ = nullptr;
   QSpinBox* seed_box_ = nullptr;
   QCheckBox* failures_only_box_ = nullptr;

@@ -14,14 +14,14 @@ SlideView::SlideView() {
   setFocusPolicy(Qt::StrongFocus);
 }
 
-void SlideView::show_snapshot(const ResultSnapshot& snapshot) {
+void SlideView::show_snapshot(const DisplayedSimulationResult& snapshot) {
   snapshot_ = snapshot;
   go_to_slide(current_slide_);
 }
 
 int SlideView::slide_count() const {
   return !snapshot_.has_estimates() || snapshot_.service_estimates().no_downtime_seen ? 1
-         : has_outage_durations(snapshot_)                                            ? 4
+         : can_chart_outage_durations(snapshot_)                                      ? 4
                                                                                       : 3;
 }
 
@@ -35,8 +35,8 @@ void SlideView::paint_slide(QPainter& painter, const QRectF& box, const Theme& t
   // On a 1366 × 768 projector, everything is drawn at twice its normal size.
   const double scale = 2.0 * std::min(box.width() / 1366, box.height() / 768);
   const QRectF content_box = box.adjusted(32 * scale, 20 * scale, -32 * scale, -28 * scale);
-  const auto paint_composed = [&](const PageComposer& composer) {
-    paint_to_fit(painter, content_box, theme, composer, scale);
+  const auto paint_page = [&](const PageLayoutCallback& layout_callback) {
+    paint_page_scaled_to_fit(painter, content_box, theme, layout_callback, scale);
   };
   PaintedPage stale_notice(theme, content_box.width() / scale);
   stale_notice.add_text(snapshot_.stale_reason,
@@ -48,25 +48,27 @@ void SlideView::paint_slide(QPainter& painter, const QRectF& box, const Theme& t
   stale_notice.paint(painter);
   painter.restore();
   if (!snapshot_.has_estimates()) {
-    return paint_composed([](PaintedPage& page) {
+    return paint_page([](PaintedPage& page) {
       page.add_text(tr("There is no result yet."), {FontSize::headline}, {}, page.width());
     });
   }
   if (slide == 0)
-    return paint_composed([&](PaintedPage& page) { compose_result_slide(page, snapshot_); });
-  if (slide == 2)
-    return paint_composed([&](PaintedPage& page) {
+    return paint_page([&](PaintedPage& page) { lay_out_result_slide(page, snapshot_); });
+  if (slide == 2) {
+    return paint_page([&](PaintedPage& page) {
       add_downtime_section(page, {0, 0, page.width()}, snapshot_);
     });
-  if (slide == 3)
-    return paint_composed([&](PaintedPage& page) {
-      add_durations_section(page, {0, 0, page.width()}, snapshot_);
+  }
+  if (slide == 3) {
+    return paint_page([&](PaintedPage& page) {
+      add_outage_durations_section(page, {0, 0, page.width()}, snapshot_);
     });
-  Diagram diagram(Diagram::GroupColors::neutral);
+  }
+  Diagram diagram(Diagram::GroupColorMode::neutral);
   diagram.set_theme(theme);
   diagram.set_content(snapshot_.diagram_content);
   const QString caption = mark_downtime_shares(diagram, snapshot_);
-  paint_composed(
+  paint_page(
       [&](PaintedPage& page) { page.add_text(caption, {FontSize::heading}, {}, page.width()); });
   diagram.paint_into(painter, content_box.adjusted(0, 36 * scale, 0, 0), scale);
 }

@@ -13,7 +13,7 @@ class SlideView final : public QWidget {
   Q_OBJECT
  public:
   SlideView();
-  void show_snapshot(const ResultSnapshot& snapshot);
+  void show_snapshot(const DisplayedSimulationResult& snapshot);
   /// Returns how many slides have data, of: summary, diagram, downtime and outage durations.
   int slide_count() const;
   void go_to_slide(int slide);
@@ -31,7 +31,7 @@ class SlideView final : public QWidget {
  private:
   void paint_slide(QPainter& painter, const QRectF& box, const Theme& theme, int slide) const;
 
-  ResultSnapshot snapshot_;
+  DisplayedSimulationResult snapshot_;
   int current_slide_ = 0;
 };
 

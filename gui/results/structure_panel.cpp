@@ -15,7 +15,7 @@ namespace nines::gui {
 namespace {
 
 /// Returns the name to mark on the diagram: for a common-cause failure, that of its domain.
-QString diagram_name_of(const StructureElement& element) {
+QString diagram_element_name_for_event(const BasicEvent& element) {
   return to_qstring(element.name.substr(0, element.name.find('/')));
 }
 
@@ -25,8 +25,8 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
     : QWidget(parent), document_(document), scene_(scene) {
   start_button_ = new QPushButton;
   start_button_->setObjectName("find-spofs");
-  overlay_box_ = new QComboBox;
-  overlay_box_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
+  overlay_selector_ = new QComboBox;
+  overlay_selector_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   service_box_ = new QComboBox;
   note_label_ = new QLabel;
   note_label_->setWordWrap(true);
@@ -34,7 +34,7 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   table_->setSelectionMode(QAbstractItemView::SingleSelection);
   auto* toolbar = new FlowLayout;
   toolbar->addWidget(start_button_);
-  toolbar->addWidget(overlay_box_);
+  toolbar->addWidget(overlay_selector_);
   toolbar->addWidget(service_box_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(2 * kSpacing, kSpacing, kSpacing, 0);
@@ -42,31 +42,32 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   layout->addWidget(note_label_);
   layout->addWidget(table_, 1);
   layout->addStretch();
-  retranslator_.add([this] {
-    start_button_->setText(analyses_.empty() ? tr("Find single points of failure") : tr("Clear"));
-    const int row = std::max(0, overlay_box_->currentIndex());
-    const QSignalBlocker blocker(overlay_box_);
-    overlay_box_->clear();
-    overlay_box_->addItems({tr("Single points"), tr("Cut sets"), tr("Importance")});
-    overlay_box_->setCurrentIndex(row);
-    overlay_box_->setAccessibleName(tr("What is shown on the canvas"));
+  retranslator_.add_text_setter([this] {
+    start_button_->setText(analyses_by_service_.empty() ? tr("Find single points of failure")
+                                                        : tr("Clear"));
+    const int row = std::max(0, overlay_selector_->currentIndex());
+    const QSignalBlocker blocker(overlay_selector_);
+    overlay_selector_->clear();
+    overlay_selector_->addItems({tr("Single points"), tr("Cut sets"), tr("Importance")});
+    overlay_selector_->setCurrentIndex(row);
+    overlay_selector_->setAccessibleName(tr("What is shown on the canvas"));
     service_box_->setAccessibleName(tr("Service"));
     table_->setAccessibleName(tr("Single points of failure and cut sets"));
     update_table();
   });
   connect(start_button_, &QPushButton::clicked, this,
-          [this] { analyses_.empty() ? start() : clear(); });
-  connect(overlay_box_, &QComboBox::currentIndexChanged, this,
+          [this] { analyses_by_service_.empty() ? start_analysis() : clear(); });
+  connect(overlay_selector_, &QComboBox::currentIndexChanged, this,
           [this](int row) { show_on_canvas(static_cast<StructureOverlay>(std::max(0, row))); });
   connect(service_box_, &QComboBox::currentIndexChanged, this, &StructurePanel::update_table);
   connect(table_, &QTableWidget::currentCellChanged, this, &StructurePanel::update_marks);
-  connect(&task_, &BackgroundTask::failed, this, &StructurePanel::status_message);
-  connect(&task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
+  connect(&analysis_task_, &BackgroundTask::failed, this, &StructurePanel::status_message);
+  connect(&analysis_task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
     if (is_running) note_label_->setText(tr("looking…"));
   });
   connect(&document_, &Document::changed, this, [this] {
-    task_.cancel();
-    if (!analyses_.empty()) clear();
+    analysis_task_.cancel();
+    if (!analyses_by_service_.empty()) clear();
   });
   connect(&scene_, &CanvasScene::rebuilt, this, [this] { update_marks(); });
 }
@@ -76,35 +77,38 @@ void StructurePanel::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
 }
 
-void StructurePanel::start() {
-  if (!document_.topology()) {
+void StructurePanel::start_analysis() {
+  if (!document_.validated_topology()) {
     Q_EMIT status_message(tr("Something is wrong with the topology: see the problems."));
     return;
   }
-  task_.start([this, topology = document_.topology()](const std::atomic<bool>& cancelled) {
-    std::vector<StructuralAnalysis> analyses;
-    StructureOptions options;
-    options.wiring = std::make_shared<const Wiring>(*topology);
-    const std::vector<SingleFailures> simulated = simulate_single_failures(*topology, &cancelled);
-    for (std::size_t s = 0; s < topology->services.size() && !cancelled; ++s) {
-      analyses.push_back(structure_with_spofs(*topology, s, options, simulated[s]));
-    }
-    return BackgroundTask::Completion([this, analyses = std::move(analyses)] {
-      analyses_ = analyses;
-      const QSignalBlocker blocker(service_box_);
-      service_box_->clear();
-      for (const StructuralAnalysis& s : analyses_) service_box_->addItem(to_qstring(s.service));
-      service_box_->setVisible(analyses_.size() > 1);
-      start_button_->setText(tr("Clear"));
-      update_table();
-      Q_EMIT finished();
-    });
-  });
+  analysis_task_.start(
+      [this, topology = document_.validated_topology()](const std::atomic<bool>& cancelled) {
+        std::vector<StructuralAnalysis> analyses;
+        StructuralAnalysisOptions options;
+        options.wiring = std::make_shared<const TopologyStructureIndex>(*topology);
+        const std::vector<SingleFailureEffects> simulated =
+            simulate_single_failures(*topology, &cancelled);
+        for (std::size_t s = 0; s < topology->services.size() && !cancelled; ++s) {
+          analyses.push_back(analyse_structure_with_spofs(*topology, s, options, simulated[s]));
+        }
+        return BackgroundTask::Completion([this, analyses = std::move(analyses)] {
+          analyses_by_service_ = analyses;
+          const QSignalBlocker blocker(service_box_);
+          service_box_->clear();
+          for (const StructuralAnalysis& s : analyses_by_service_)
+            service_box_->addItem(to_qstring(s.service));
+          service_box_->setVisible(analyses_by_service_.size() > 1);
+          start_button_->setText(tr("Clear"));
+          update_table();
+          Q_EMIT finished();
+        });
+      });
 }
 
 void StructurePanel::clear() {
-  task_.cancel();
-  analyses_.clear();
+  analysis_task_.cancel();
+  analyses_by_service_.clear();
   start_button_->setText(tr("Find single points of failure"));
   scene_.clear_marks();
   update_table();
@@ -112,14 +116,14 @@ void StructurePanel::clear() {
 
 const StructuralAnalysis* StructurePanel::current_analysis() const {
   const auto s = static_cast<std::size_t>(std::max(0, service_box_->currentIndex()));
-  return s < analyses_.size() ? &analyses_[s] : nullptr;
+  return s < analyses_by_service_.size() ? &analyses_by_service_[s] : nullptr;
 }
 
 void StructurePanel::show_on_canvas(StructureOverlay overlay) {
   overlay_ = overlay;
   {
-    const QSignalBlocker blocker(overlay_box_);
-    overlay_box_->setCurrentIndex(static_cast<int>(overlay));
+    const QSignalBlocker blocker(overlay_selector_);
+    overlay_selector_->setCurrentIndex(static_cast<int>(overlay));
   }
   update_table();
 }
@@ -128,7 +132,7 @@ void StructurePanel::update_table() {
   const QSignalBlocker blocker(table_);
   table_->setRowCount(0);
   const StructuralAnalysis* s = current_analysis();
-  service_box_->setVisible(analyses_.size() > 1);
+  service_box_->setVisible(analyses_by_service_.size() > 1);
   table_->setVisible(s != nullptr);
   if (s == nullptr) {
     note_label_->setText(
@@ -147,7 +151,7 @@ void StructurePanel::update_table() {
       table_->setItem(row, i, item);
     }
   };
-  const bool has_probabilities = s->no_probability_reasons.empty();
+  const bool has_probabilities = s->why_no_probabilities.empty();
   if (overlay_ == StructureOverlay::importance) {
     table_->setHorizontalHeaderLabels(
         {tr("component"), tr("share of downtime with it"), tr("nines gained if doubled")});
@@ -157,7 +161,7 @@ void StructurePanel::update_table() {
       return s->importance[a].criticality > s->importance[b].criticality;
     });
     for (const std::size_t i : order) {
-      add_row(display_name(s->elements[i].name),
+      add_row(display_name(s->basic_events[i].name),
               format_value(s->importance[i].criticality, DisplayUnit::percent),
               format_number(s->importance[i].nines_gained_if_duplicated),
               static_cast<qulonglong>(i));
@@ -166,12 +170,12 @@ void StructurePanel::update_table() {
     table_->setHorizontalHeaderLabels(
         {tr("single point of failure"), tr("unavailable"), tr("why")});
     for (const Spof& spof : s->spofs) {
-      add_row(display_name(s->elements[spof.element].name),
-              has_probabilities && spof.element < s->failing_element_count
-                  ? format_number(s->elements[spof.element].down_probability)
+      add_row(display_name(s->basic_events[spof.basic_event_index].name),
+              has_probabilities && spof.basic_event_index < s->events_with_failure_data_count
+                  ? format_number(s->basic_events[spof.basic_event_index].down_probability)
                   : QString(),
               tr("without it %1").arg(translate_message(spof.reason)),
-              static_cast<qulonglong>(spof.element));
+              static_cast<qulonglong>(spof.basic_event_index));
     }
   } else {
     table_->setHorizontalHeaderLabels({tr("cut set"), tr("probability"), tr("how many")});
@@ -184,7 +188,8 @@ void StructurePanel::update_table() {
     }
     for (const std::size_t i : order) {
       QStringList names;
-      for (const std::uint32_t e : s->cut_sets.sets[i]) names << display_name(s->elements[e].name);
+      for (const std::uint32_t e : s->cut_sets.sets[i])
+        names << display_name(s->basic_events[e].name);
       add_row(names.join(" + "),
               has_probabilities ? format_number(s->cut_probability[i]) : QString(),
               QString::number(s->cut_sets.sets[i].size()), static_cast<qulonglong>(i));
@@ -197,11 +202,13 @@ void StructurePanel::update_table() {
     note += "  " + tr("%1 nines, if failovers took no time.")
                        .arg(to_qstring(report::format_nines(-std::log10(s->unavailability_low))));
   }
-  if (!s->ignored_causes.empty())
-    note += "  " + tr("Not looked at: %1.").arg(translate_message(s->ignored_causes.front()));
-  if (overlay_ == StructureOverlay::importance && s->importance.empty() && !has_probabilities) {
+  if (!s->outage_causes_outside_analysis.empty()) {
     note +=
-        "  " + tr("No importance: %1.").arg(translate_message(s->no_probability_reasons.front()));
+        "  " +
+        tr("Not looked at: %1.").arg(translate_message(s->outage_causes_outside_analysis.front()));
+  }
+  if (overlay_ == StructureOverlay::importance && s->importance.empty() && !has_probabilities) {
+    note += "  " + tr("No importance: %1.").arg(translate_message(s->why_no_probabilities.front()));
   }
   note_label_->setText(note);
   if (table_->rowCount() > 0 && overlay_ == StructureOverlay::cut_sets)
@@ -211,31 +218,31 @@ void StructurePanel::update_table() {
 
 void StructurePanel::update_marks() {
   const StructuralAnalysis* s = current_analysis();
-  if (s == nullptr || is_marking_) return;
-  is_marking_ = true;
+  if (s == nullptr || is_updating_marks_) return;
+  is_updating_marks_ = true;
   scene_.clear_marks();
-  const auto mark_element = [&](std::size_t e, const Mark& mark) {
-    scene_.set_mark(diagram_name_of(s->elements[e]), mark);
+  const auto mark_element = [&](std::size_t e, const StatusMark& mark) {
+    scene_.set_status_mark(diagram_element_name_for_event(s->basic_events[e]), mark);
   };
   if (overlay_ == StructureOverlay::importance) {
     for (std::size_t e = 0; e < s->importance.size(); ++e) {
       const double share = s->importance[e].criticality;
-      mark_element(e,
-                   {style_for_share_level(report::share_colour_level(share)), format_share(share)});
+      mark_element(e, {style_for_heat_level(report::heat_level_of_share(share)),
+                       format_whole_percent(share)});
     }
   } else if (overlay_ == StructureOverlay::spofs) {
     for (const Spof& spof : s->spofs) {
-      mark_element(spof.element, {Mark::Style::down, tr("SPOF")});
+      mark_element(spof.basic_event_index, {StatusMark::Style::down, tr("SPOF")});
     }
   }
   const int row = table_->currentRow();
   if (overlay_ == StructureOverlay::cut_sets && row >= 0) {
     const auto i = table_->item(row, 0)->data(Qt::UserRole).toULongLong();
     for (const std::uint32_t e : s->cut_sets.sets[i]) {
-      mark_element(e, {Mark::Style::down});
+      mark_element(e, {StatusMark::Style::down});
     }
   }
-  is_marking_ = false;
+  is_updating_marks_ = false;
 }
 
 }  // namespace nines::gui

@@ -18,10 +18,10 @@ class StructurePanel final : public QWidget {
  public:
   StructurePanel(Document& document, CanvasScene& scene, QWidget* parent = nullptr);
 
-  void start();
+  void start_analysis();
   void clear();
-  bool is_running() const { return task_.is_running(); }
-  const std::vector<StructuralAnalysis>& analyses() const { return analyses_; }
+  bool is_running() const { return analysis_task_.is_running(); }
+  const std::vector<StructuralAnalysis>& analyses() const { return analyses_by_service_; }
   QTableWidget* table() const { return table_; }
   enum class StructureOverlay : unsigned char { spofs, cut_sets, importance };
   void show_on_canvas(StructureOverlay overlay);
@@ -40,14 +40,14 @@ class StructurePanel final : public QWidget {
 
   Document& document_;
   CanvasScene& scene_;
-  BackgroundTask task_;
+  BackgroundTask analysis_task_;
   Retranslator retranslator_;
-  std::vector<StructuralAnalysis> analyses_;
+  std::vector<StructuralAnalysis> analyses_by_service_;
   StructureOverlay overlay_ = StructureOverlay::spofs;
-  bool is_marking_ = false;
+  bool is_updating_marks_ = false;
 
   QPushButton* start_button_;
-  QComboBox* overlay_box_;
+  QComboBox* overlay_selector_;
   QComboBox* service_box_;
   QLabel* note_label_;
   QTableWidget* table_;

@@ -25,13 +25,14 @@ double add_heading(PaintedPage& page, PageColumn column, const QString& title,
          2 * kSpacing;
 }
 
-ServiceObjectives service_objectives(const ResultSnapshot& snapshot) {
+ServiceObjectives service_objectives(const DisplayedSimulationResult& snapshot) {
   const auto& services = snapshot.result->estimates.services;
   return snapshot.result->campaign.measure_options.objectives_for(
-      services[snapshot.service_estimates().parent.value_or(snapshot.service_index)].name);
+      services[snapshot.service_estimates().parent_service_index.value_or(snapshot.service_index)]
+          .name);
 }
 
-bool has_one_year_horizon(const ResultSnapshot& snapshot) {
+bool has_one_year_horizon(const DisplayedSimulationResult& snapshot) {
   return std::abs(snapshot.result->campaign.horizon_s - kYear_s) < 1.0;
 }
 
@@ -44,7 +45,8 @@ double histogram_bin_width_s(double longest_s, std::optional<double> allowed_s) 
   return round_time == kRoundTimes_s.end() ? min_width_s : *round_time;
 }
 
-double add_histogram(PaintedPage& page, PageColumn column, const ResultSnapshot& snapshot) {
+double add_downtime_histogram(PaintedPage& page, PageColumn column,
+                              const DisplayedSimulationResult& snapshot) {
   constexpr double kHeight = 120.0;
   const ServiceSummary& summary = snapshot.result->outcome.summary.services[snapshot.service_index];
   const double horizon_s = snapshot.result->campaign.horizon_s;
@@ -72,15 +74,16 @@ double add_histogram(PaintedPage& page, PageColumn column, const ResultSnapshot&
     const QColor color = !shows_objective                   ? theme.border
                          : i + 0.99 < bars_within_objective ? theme.good
                                                             : theme.heat_scale[2];
-    page.add_bar({column.x + i * bar_pitch, baseline_y - height, bar_pitch - 2, height}, color);
+    page.add_filled_rect({column.x + i * bar_pitch, baseline_y - height, bar_pitch - 2, height},
+                         color);
     const QString from = format_duration(i * width_s);
     page.add_hotspot(
         {column.x + i * bar_pitch, baseline_y - kHeight, bar_pitch, kHeight},
         (i + 1 == kHistogramBars ? Results::tr("over %1").arg(from)
                                  : format_range(from, format_duration((i + 1) * width_s))) +
-            ": " + format_count(count));
+            ": " + format_rounded_integer(count));
   }
-  page.add_bar({column.x, baseline_y, column.width - 2, 1}, theme.border);
+  page.add_filled_rect({column.x, baseline_y, column.width - 2, 1}, theme.border);
   page.add_text("0", kCaptionStyle, {column.x, baseline_y + 6}, bar_pitch);
   constexpr int kMiddleBar = kHistogramBars / 2 - 1;
   page.add_text(format_duration(kMiddleBar * width_s),
@@ -96,7 +99,7 @@ double add_histogram(PaintedPage& page, PageColumn column, const ResultSnapshot&
         column.x + std::min<double>(bars_within_objective, kHistogramBars) * bar_pitch - 1;
     const double label_width = PaintedPage::text_width(text, style);
     for (double y = column.y; y < baseline_y && bars_within_objective < kHistogramBars; y += 8)
-      page.add_bar({x - 1, y, 2, 4}, theme.text);
+      page.add_filled_rect({x - 1, y, 2, 4}, theme.text);
     page.add_text(
         text, style,
         {x + 8 + label_width < column.x + column.width ? x + 8 : x - 8 - label_width, column.y - 4},
@@ -107,19 +110,20 @@ double add_histogram(PaintedPage& page, PageColumn column, const ResultSnapshot&
 
 }  // namespace
 
-QString capitalise_unless_name(const std::string& text, const Topology& topology) {
+QString capitalise_unless_element_name(const std::string& text, const Topology& topology) {
   const std::string first_word = text.substr(0, text.find_first_of(" ,:"));
   const bool is_name =
       std::ranges::any_of(topology.components,
-                          [&](const auto& c) { return c.short_name() == first_word; }) ||
+                          [&](const auto& c) { return c.declared_name() == first_word; }) ||
       std::ranges::any_of(topology.groups,
                           [&](const auto& g) { return g.declared_name() == first_word; });
   const QString result = to_qstring(text);
   return is_name ? result : result.left(1).toUpper() + result.mid(1);
 }
 
-double add_causes_section(PaintedPage& page, PageColumn column, const ResultSnapshot& snapshot,
-                          const std::vector<report::LabelledCause>& causes) {
+double add_downtime_causes_section(PaintedPage& page, PageColumn column,
+                                   const DisplayedSimulationResult& snapshot,
+                                   const std::vector<report::LabelledDowntimeCause>& causes) {
   constexpr double kShareWidth = 80.0;
   constexpr double kRangeWidth = 88.0;
   double y = failed_requests_dominate(snapshot.service_estimates())
@@ -128,20 +132,22 @@ double add_causes_section(PaintedPage& page, PageColumn column, const ResultSnap
                  : add_heading(page, column, Results::tr("What took it down"),
                                Results::tr("share of the downtime"));
   const double max_bar_width = column.width - kShareWidth - kRangeWidth;
-  for (const report::LabelledCause& cause : first_n(causes, 4)) {
+  for (const report::LabelledDowntimeCause& cause : first_n(causes, 4)) {
     const Estimate& share = cause.share;
-    page.add_text(format_share(share.value),
+    page.add_text(format_whole_percent(share.value),
                   {FontSize::heading, &Theme::text, FontWeight::bold, Qt::AlignRight},
                   {column.x - 8, y - 2}, kShareWidth - 8);
-    y = page.add_text(capitalise_unless_name(cause.label, *snapshot.diagram_content.topology),
-                      {FontSize::large}, {column.x + kShareWidth, y}, column.width - kShareWidth)
+    y = page.add_text(
+                capitalise_unless_element_name(cause.label, *snapshot.diagram_content.topology),
+                {FontSize::large}, {column.x + kShareWidth, y}, column.width - kShareWidth)
             .bottom() +
         4;
     const double width = std::max(2.0, max_bar_width * share.value / causes.front().share.value *
                                            std::min(1.0, 0.5 + causes.front().share.value));
-    const std::size_t heat_level = report::share_colour_level(share.value);
-    page.add_bar({column.x + kShareWidth, y, width, 16},
-                 heat_level == 0 ? page.theme().border : page.theme().heat_scale[heat_level]);
+    const std::size_t heat_level = report::heat_level_of_share(share.value);
+    page.add_filled_rect(
+        {column.x + kShareWidth, y, width, 16},
+        heat_level == 0 ? page.theme().border : page.theme().heat_scale[heat_level]);
     const QString low = QString::number(std::floor(100.0 * share.low));
     if (heat_level > 0) {
       page.add_text(format_range(low, format_value(std::ceil(100.0 * share.high) / 100.0,
@@ -153,11 +159,12 @@ double add_causes_section(PaintedPage& page, PageColumn column, const ResultSnap
   return y - 20;
 }
 
-double add_downtime_section(PaintedPage& page, PageColumn column, const ResultSnapshot& snapshot) {
+double add_downtime_section(PaintedPage& page, PageColumn column,
+                            const DisplayedSimulationResult& snapshot) {
   const ServiceEstimates& s = snapshot.service_estimates();
   const bool is_yearly = has_one_year_horizon(snapshot);
   const QString run_count =
-      format_count(static_cast<double>(snapshot.result->outcome.summary.runs));
+      format_rounded_integer(static_cast<double>(snapshot.result->outcome.summary.runs));
   const bool outages_are_rare = !(s.downtime_quantiles_s.p95.value > 0);
   double y = add_heading(
       page, column, is_yearly ? Results::tr("Odds of a year") : Results::tr("Odds of a run"),
@@ -178,11 +185,12 @@ double add_downtime_section(PaintedPage& page, PageColumn column, const ResultSn
   if (outages_are_rare) {
     const double outage_probability =
         s.outage_probability > 0 ? s.outage_probability : 1.0 - s.no_outage_probability.value;
-    if (outage_probability > 0)
-      add_line(to_qstring(report::format_rough(1.0 / outage_probability)),
+    if (outage_probability > 0) {
+      add_line(to_qstring(report::format_two_significant_digits(1.0 / outage_probability)),
                Results::tr("has an outage"));
+    }
   } else {
-    y = add_histogram(page, {column.x, y, column.width}, snapshot);
+    y = add_downtime_histogram(page, {column.x, y, column.width}, snapshot);
   }
   const Quantiles& q = s.downtime_quantiles_s;
   for (const auto& [one_in, quantile] :
@@ -194,21 +202,22 @@ double add_downtime_section(PaintedPage& page, PageColumn column, const ResultSn
   return y;
 }
 
-bool has_outage_durations(const ResultSnapshot& snapshot) {
+bool can_chart_outage_durations(const DisplayedSimulationResult& snapshot) {
   const std::uint64_t outage_count =
       snapshot.result->outcome.summary.services[snapshot.service_index].outage_durations_s.count();
-  return outage_count >= (snapshot.service_estimates().runs_with_branches > 0 ? 30U : 1U) &&
+  return outage_count >= (snapshot.service_estimates().rare_event_runs > 0 ? 30U : 1U) &&
          snapshot.service_estimates().outage_duration_quantiles_s;
 }
 
-double add_durations_section(PaintedPage& page, PageColumn column, const ResultSnapshot& snapshot) {
-  constexpr std::size_t kMaxEdges = 5;
-  const CensoredTimes& durations =
+double add_outage_durations_section(PaintedPage& page, PageColumn column,
+                                    const DisplayedSimulationResult& snapshot) {
+  constexpr std::size_t kMaxBinEdges = 5;
+  const DurationsWithCensoring& durations =
       snapshot.result->outcome.summary.services[snapshot.service_index].outage_durations_s;
-  const RateBasis& basis = snapshot.result->estimates.rate_basis;
+  const RateReportingPeriod& basis = snapshot.result->estimates.rate_basis;
   const double median_s =
       snapshot.service_estimates().outage_duration_quantiles_s.value_or(Quantiles{}).p50.value;
-  const QString count = to_qstring(report::format_rough(
+  const QString count = to_qstring(report::format_two_significant_digits(
       basis.period_years() * snapshot.service_estimates().outages_per_year.value));
   QString subtitle =
       (basis.is_per_run ? Results::tr("%1 outages a run") : Results::tr("%1 outages a year"))
@@ -223,7 +232,7 @@ double add_durations_section(PaintedPage& page, PageColumn column, const ResultS
   std::map<double, double> survival_by_edge;  // cached: each lookup scans all durations
   for (const double edge : edges)
     survival_by_edge[edge] = edge > durations.max_value() ? 0.0 : durations.survival(edge);
-  // Merge bins by repeatedly removing the edge beside the smallest bin. The RTO edge always stays.
+  // Repeatedly merge the smallest histogram bin into a neighbour, but keep the bin edge at the RTO.
   const auto survival_at = [&](std::size_t i) {
     return i == 0 ? 1.0 : i > edges.size() ? 0.0 : survival_by_edge.at(edges[i - 1]);
   };
@@ -237,7 +246,7 @@ double add_durations_section(PaintedPage& page, PageColumn column, const ResultS
     std::size_t weakest = 0;
     for (std::size_t e = 1; e < edges.size(); ++e)
       weakest = weight(e) < weight(weakest) ? e : weakest;
-    if (edges.size() <= kMaxEdges && weight(weakest) > 0) break;
+    if (edges.size() <= kMaxBinEdges && weight(weakest) > 0) break;
     edges.erase(edges.begin() + static_cast<std::ptrdiff_t>(weakest));
   }
   if (edges.size() == 1 && bin_share(0) * bin_share(1) == 0 && edges[0] != rto_s) {
@@ -261,9 +270,9 @@ double add_durations_section(PaintedPage& page, PageColumn column, const ResultS
         std::max(1.0, (column.width - label_width - 64) * bin_share(i) / max_share);
     const bool is_too_long = rto_s && i > 0 && edges[i - 1] >= *rto_s;
     page.add_text(labels[static_cast<qsizetype>(i)], {FontSize::large}, {column.x, y}, label_width);
-    page.add_bar({column.x + label_width, y + 4, width, 16},
-                 is_too_long ? page.theme().heat_scale[3] : page.theme().border);
-    page.add_text(format_share(bin_share(i)), {FontSize::large},
+    page.add_filled_rect({column.x + label_width, y + 4, width, 16},
+                         is_too_long ? page.theme().heat_scale[3] : page.theme().border);
+    page.add_text(format_whole_percent(bin_share(i)), {FontSize::large},
                   {column.x + label_width + width + 8, y}, 64);
   }
   return y - 16;

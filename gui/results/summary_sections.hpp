@@ -20,13 +20,16 @@ struct PageColumn {
 };
 
 /// Capitalises the first letter of `text`, unless its first word names a component or a group.
-QString capitalise_unless_name(const std::string& text, const Topology& topology);
+QString capitalise_unless_element_name(const std::string& text, const Topology& topology);
 
-double add_causes_section(PaintedPage& page, PageColumn column, const ResultSnapshot& snapshot,
-                          const std::vector<report::LabelledCause>& causes);
-double add_downtime_section(PaintedPage& page, PageColumn column, const ResultSnapshot& snapshot);
-/// Returns true if the plain runs had enough outages to chart the distribution of their durations.
-bool has_outage_durations(const ResultSnapshot& snapshot);
-double add_durations_section(PaintedPage& page, PageColumn column, const ResultSnapshot& snapshot);
+double add_downtime_causes_section(PaintedPage& page, PageColumn column,
+                                   const DisplayedSimulationResult& snapshot,
+                                   const std::vector<report::LabelledDowntimeCause>& causes);
+double add_downtime_section(PaintedPage& page, PageColumn column,
+                            const DisplayedSimulationResult& snapshot);
+/// Returns true if the runs without rare-event sampling saw enough outages to chart their lengths.
+bool can_chart_outage_durations(const DisplayedSimulationResult& snapshot);
+double add_outage_durations_section(PaintedPage& page, PageColumn column,
+                                    const DisplayedSimulationResult& snapshot);
 
 }  // namespace nines::gui

@@ -13,8 +13,9 @@ namespace nines::gui {
 QPixmap render_library_thumbnail(const QString& name, const Theme& theme, QSize size) {
   QPixmap pixmap(2 * size * text_scale());
   pixmap.setDevicePixelRatio(2);
-  pixmap.fill(theme.surface);
-  const LoadResult loaded = load_topology_file(library_path(name.toStdString()), ComputeHash::no);
+  pixmap.fill(theme.panel_background);
+  const LoadResult loaded =
+      load_topology_file(library_topology_path(name.toStdString()), ComputeHash::no);
   if (!loaded.topology) return pixmap;
   Diagram diagram;
   diagram.set_theme(theme);
@@ -27,9 +28,9 @@ QPixmap render_library_thumbnail(const QString& name, const Theme& theme, QSize 
   return pixmap;
 }
 
-LibraryDescription read_library_description(const QString& name) {
-  LibraryDescription out;
-  QFile file(to_qstring(library_path(name.toStdString())));
+LibraryTopologyDescription read_library_description(const QString& name) {
+  LibraryTopologyDescription out;
+  QFile file(to_qstring(library_topology_path(name.toStdString())));
   if (!file.open(QIODevice::ReadOnly)) return out;
   bool is_past_description = false;
   while (!file.atEnd()) {

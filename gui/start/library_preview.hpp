@@ -9,11 +9,11 @@
 namespace nines::gui {
 
 /// A library topology's title, and the description from the comments at the top of its file.
-struct LibraryDescription {
+struct LibraryTopologyDescription {
   QString title;
   QString description;
 };
-LibraryDescription read_library_description(const QString& name);
+LibraryTopologyDescription read_library_description(const QString& name);
 
 inline constexpr QSize kThumbnailSize{248, 152};
 /// `size` is in pixels at a text scale of 100 %.

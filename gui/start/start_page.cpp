@@ -23,15 +23,15 @@ constexpr QSize kActionCardSize{248, 80};
 constexpr QSize kExampleCardSize{336, 288};
 constexpr int kCardFooterHeight = 80;
 
-void compose_recent_row(PaintedPage& page, const QModelIndex& row) {
+void lay_out_recent_file_row(PaintedPage& page, const QModelIndex& row) {
   const QFileInfo file(row.data(Qt::UserRole).toString());
   const double column_width = page.width() / 3;
   const PaintedPage::TextStyle muted_style{FontSize::body, &Theme::muted_text};
   const auto elide = [](const QString& text, double width) {
-    return QFontMetricsF(base_font(FontSize::body))
+    return QFontMetricsF(unscaled_font(FontSize::body))
         .elidedText(text, Qt::ElideMiddle, width - kSpacing);
   };
-  page.add_rule({-kSpacing, -6}, page.width() + 2 * kSpacing);
+  page.add_horizontal_rule({-kSpacing, -6}, page.width() + 2 * kSpacing);
   page.add_text(elide(file.fileName(), column_width),
                 file.exists() ? PaintedPage::TextStyle{} : muted_style, {}, column_width);
   const QString home = QDir::homePath() + "/";
@@ -50,12 +50,12 @@ StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
   auto* headline = new ThemedLabel(FontSize::headline);
   headline->setWordWrap(true);
   auto* examples_title = new ThemedLabel(FontSize::large, FontWeight::bold);
-  recent_title_ = new ThemedLabel(FontSize::large, FontWeight::bold);
-  recent_list_ = new QListWidget;
-  recent_list_->setObjectName("recent");
-  recent_list_->setResizeMode(QListView::Adjust);
-  recent_list_->viewport()->setAutoFillBackground(false);
-  new PaintedRowDelegate(compose_recent_row, *recent_list_);
+  recent_files_title_ = new ThemedLabel(FontSize::large, FontWeight::bold);
+  recent_files_list_ = new QListWidget;
+  recent_files_list_->setObjectName("recent");
+  recent_files_list_->setResizeMode(QListView::Adjust);
+  recent_files_list_->viewport()->setAutoFillBackground(false);
+  new PaintedRowDelegate(lay_out_recent_file_row, *recent_files_list_);
   content_ = new QWidget;
   auto* column = new QVBoxLayout(content_);
   column->setContentsMargins(0, 4 * kSpacing, 0, 2 * kSpacing);
@@ -67,8 +67,8 @@ StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
   column->addWidget(examples_title);
   column->addLayout(make_example_cards());
   column->addSpacing(2 * kSpacing);
-  column->addWidget(recent_title_);
-  column->addWidget(recent_list_);
+  column->addWidget(recent_files_title_);
+  column->addWidget(recent_files_list_);
   column->addStretch();
   setFrameShape(QFrame::NoFrame);
   setWidgetResizable(true);
@@ -78,10 +78,10 @@ StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
   auto* centering_layout = new QHBoxLayout(widget());
   centering_layout->setContentsMargins(0, 0, 0, 0);
   centering_layout->addWidget(content_);
-  retranslator_.add([this, headline, examples_title] {
+  retranslator_.add_text_setter([this, headline, examples_title] {
     headline->setText(tr("How many nines will it have?"));
-    recent_title_->setText(tr("Recent files"));
-    recent_list_->setAccessibleName(tr("Recent files"));
+    recent_files_title_->setText(tr("Recent files"));
+    recent_files_list_->setAccessibleName(tr("Recent files"));
     examples_title->setText(tr("Or begin with an example"));
     update_example_labels();
   });
@@ -89,8 +89,8 @@ StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
     const QString path = item->data(Qt::UserRole).toString();
     QFileInfo::exists(path) ? Q_EMIT open_file_requested(path) : Q_EMIT forget_file_requested(path);
   };
-  connect(recent_list_, &QListWidget::itemClicked, this, open);
-  connect(recent_list_, &QListWidget::itemActivated, this, open);
+  connect(recent_files_list_, &QListWidget::itemClicked, this, open);
+  connect(recent_files_list_, &QListWidget::itemActivated, this, open);
   set_recent_files({});
 }
 
@@ -102,7 +102,7 @@ QLayout* StartPage::make_action_cards() {
     auto* card = new CardButton(
         kActionCardSize, is_primary ? CardButton::Fill::accent : CardButton::Fill::surface,
         [=](PaintedPage& page) {
-          const auto color = is_primary ? &Theme::on_accent : &Theme::text;
+          const auto color = is_primary ? &Theme::text_on_accent : &Theme::text;
           add_icon(page, icon_name, {16, 28, 24, 24}, color);
           const double y = page.add_text(title(), {FontSize::body, color, FontWeight::bold},
                                          {56, 21}, page.width() - 60)
@@ -111,7 +111,7 @@ QLayout* StartPage::make_action_cards() {
                         {56, y}, page.width() - 60);
         });
     card->setObjectName(QStringLiteral("begin-") + action);
-    retranslator_.add([card, title] { card->setText(title()); });
+    retranslator_.add_text_setter([card, title] { card->setText(title()); });
     connect(card, &CardButton::clicked, this, [this, action] { Q_EMIT action_requested(action); });
     cards->addWidget(card);
   };
@@ -136,10 +136,10 @@ QLayout* StartPage::make_example_cards() {
   examples_ = {{"one-server", [] { return tr("One server"); }},
                {"active-standby", [] { return tr("Two servers, one takes over"); }},
                {"web-shop", [] { return tr("Web shop, two of everything"); }}};
-  for (Example& example : examples_) {
+  for (ExampleTopologyCard& example : examples_) {
     example.card =
         new CardButton(kExampleCardSize, CardButton::Fill::surface,
-                       [&example](PaintedPage& page) { compose_example(page, example); });
+                       [&example](PaintedPage& page) { lay_out_example_card(page, example); });
     example.card->setObjectName("example-" + example.name);
     connect(example.card, &CardButton::clicked, this,
             [this, name = example.name] { Q_EMIT open_topology_requested(name); });
@@ -148,17 +148,17 @@ QLayout* StartPage::make_example_cards() {
   return row;
 }
 
-void StartPage::compose_example(PaintedPage& page, Example& example) {
+void StartPage::lay_out_example_card(PaintedPage& page, ExampleTopologyCard& example) {
   const QRectF box(4, 4, kExampleCardSize.width() - 8,
                    kExampleCardSize.height() - kCardFooterHeight - 8);
   if (example.thumbnail.isNull())
     example.thumbnail = render_library_thumbnail(example.name, page.theme(), box.size().toSize());
-  page.add_picture(box, [box, thumbnail = example.thumbnail](QPainter& painter) {
+  page.add_custom_drawing(box, [box, thumbnail = example.thumbnail](QPainter& painter) {
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
     painter.drawPixmap(box, thumbnail, thumbnail.rect());
   });
   const double y = kExampleCardSize.height() - kCardFooterHeight;
-  page.add_rule({1, y}, page.width() - 2);
+  page.add_horizontal_rule({1, y}, page.width() - 2);
   const double title_bottom =
       page.add_text(example.title(), {FontSize::body, &Theme::text, FontWeight::bold}, {80, y + 14},
                     page.width() - 88)
@@ -177,7 +177,7 @@ void StartPage::changeEvent(QEvent* event) {
   if (type == QEvent::LanguageChange) retranslator_.retranslate();
   if (type == QEvent::LanguageChange || type == QEvent::PaletteChange ||
       type == QEvent::FontChange) {
-    for (Example& example : examples_) example.thumbnail = {};
+    for (ExampleTopologyCard& example : examples_) example.thumbnail = {};
     update_sizes();
   }
   QScrollArea::changeEvent(event);
@@ -191,33 +191,34 @@ void StartPage::resizeEvent(QResizeEvent* event) {
 void StartPage::update_sizes() {
   content_->setFixedWidth(std::max(scaled_px(kExampleCardSize.width()),
                                    std::min(scaled_px(kMaxContentWidth), width() - 8 * kSpacing)));
-  recent_list_->setFixedHeight(recent_list_->count() * scaled_px(kControlHeight) + 2);
+  recent_files_list_->setFixedHeight(recent_files_list_->count() * scaled_px(kControlHeight) + 2);
 }
 
 void StartPage::showEvent(QShowEvent* event) {
   QScrollArea::showEvent(event);
-  if (!examples_.front().unavailability && !task_.is_running()) simulate_examples();
+  if (!examples_.front().unavailability && !example_simulation_task_.is_running())
+    simulate_examples();
 }
 
 void StartPage::set_recent_files(const QStringList& paths) {
-  recent_list_->clear();
+  recent_files_list_->clear();
   for (const QString& path : paths) {
-    auto* item = new QListWidgetItem(QFileInfo(path).fileName(), recent_list_);
+    auto* item = new QListWidgetItem(QFileInfo(path).fileName(), recent_files_list_);
     item->setData(Qt::UserRole, path);
     item->setToolTip(QDir::toNativeSeparators(path));
   }
-  recent_title_->setVisible(recent_list_->count() > 0);
-  recent_list_->setVisible(recent_list_->count() > 0);
+  recent_files_title_->setVisible(recent_files_list_->count() > 0);
+  recent_files_list_->setVisible(recent_files_list_->count() > 0);
   update_sizes();
 }
 
 void StartPage::simulate_examples() {
   std::vector<std::string> names;
-  for (const Example& example : examples_) names.push_back(to_utf8(example.name));
-  task_.start([this, names](const std::atomic<bool>& cancelled) {
+  for (const ExampleTopologyCard& example : examples_) names.push_back(to_utf8(example.name));
+  example_simulation_task_.start([this, names](const std::atomic<bool>& cancelled) {
     std::vector<double> unavailabilities;
     for (const std::string& name : names) {
-      const LoadResult loaded = load_topology_file(library_path(name));
+      const LoadResult loaded = load_topology_file(library_topology_path(name));
       Campaign campaign = default_campaign(*loaded.topology);
       campaign.sampling = Sampling::as_needed;
       campaign.interrupted = &cancelled;
@@ -234,7 +235,7 @@ void StartPage::simulate_examples() {
 }
 
 void StartPage::update_example_labels() {
-  for (const Example& example : examples_) {
+  for (const ExampleTopologyCard& example : examples_) {
     const QString nines = example.unavailability
                               ? QString::number(-std::log10(*example.unavailability), 'f', 1)
                               : QStringLiteral("…");

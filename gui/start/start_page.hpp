@@ -20,7 +20,7 @@ class StartPage final : public QScrollArea {
  public:
   explicit StartPage(QWidget* parent = nullptr);
   void set_recent_files(const QStringList& paths);
-  bool is_busy() const { return task_.is_running(); }
+  bool is_simulating_examples() const { return example_simulation_task_.is_running(); }
 
  Q_SIGNALS:
   /// Asks the main window to trigger one of its actions: "new", "open", "import" or "page-lessons".
@@ -35,7 +35,7 @@ class StartPage final : public QScrollArea {
   void resizeEvent(QResizeEvent* event) override;
 
  private:
-  struct Example {
+  struct ExampleTopologyCard {
     QString name;
     QString (*title)() = nullptr;
     CardButton* card = nullptr;
@@ -44,17 +44,17 @@ class StartPage final : public QScrollArea {
   };
   QLayout* make_action_cards();
   QLayout* make_example_cards();
-  static void compose_example(PaintedPage& page, Example& example);
+  static void lay_out_example_card(PaintedPage& page, ExampleTopologyCard& example);
   void simulate_examples();
   void update_example_labels();
   void update_sizes();
 
   Retranslator retranslator_;
-  BackgroundTask task_;
-  std::vector<Example> examples_;
+  BackgroundTask example_simulation_task_;
+  std::vector<ExampleTopologyCard> examples_;
   QWidget* content_;
-  ThemedLabel* recent_title_;
-  QListWidget* recent_list_;
+  ThemedLabel* recent_files_title_;
+  QListWidget* recent_files_list_;
 };
 
 }  // namespace nines::gui

@@ -52,7 +52,7 @@ int FlowLayout::arrange(const QRect& rect, bool apply_geometry) const {
     row_items.clear();
   };
   for (QLayoutItem* item : items_) {
-    if (first_right_aligned_ < items_.size() && item == items_[first_right_aligned_])
+    if (first_right_aligned_index_ < items_.size() && item == items_[first_right_aligned_index_])
       x += std::max(0, rect.width() + gap_ - sizeHint().width());
     if (item->isEmpty()) continue;
     const QSize size = item->sizeHint().expandedTo(item->minimumSize());

@@ -17,7 +17,7 @@ class FlowLayout final : public QLayout {
   FlowLayout& operator=(const FlowLayout&) = delete;
 
   /// Right-aligns the items that are added after this call, provided that all items fit in one row.
-  void add_stretch() { first_right_aligned_ = items_.size(); }
+  void add_stretch() { first_right_aligned_index_ = items_.size(); }
 
   void addItem(QLayoutItem* item) override { items_.push_back(item); }
   int count() const override { return static_cast<int>(items_.size()); }
@@ -35,7 +35,7 @@ class FlowLayout final : public QLayout {
   int arrange(const QRect& rect, bool apply_geometry) const;
   std::vector<QLayoutItem*> items_;
   int gap_;
-  std::size_t first_right_aligned_ = SIZE_MAX;
+  std::size_t first_right_aligned_index_ = SIZE_MAX;
 };
 
 }  // namespace nines::gui

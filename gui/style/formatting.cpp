@@ -38,7 +38,7 @@ QLocale number_locale() {
   return locale;
 }
 
-QString format_significant(double value) {
+QString format_three_significant_digits(double value) {
   if (value == 0) return QStringLiteral("0");
   const int decimals =
       std::clamp(2 - static_cast<int>(std::floor(std::log10(std::abs(value)))), 0, 12);
@@ -59,12 +59,15 @@ QString format_duration(double seconds) {
   if (seconds < 1e-9)
     return append_unit(QStringLiteral("<0.001"), QT_TRANSLATE_NOOP("Units", "µs"));
   if (seconds < 0.9995e-3) {
-    return append_unit(format_significant(seconds * 1e6), QT_TRANSLATE_NOOP("Units", "µs"));
+    return append_unit(format_three_significant_digits(seconds * 1e6),
+                       QT_TRANSLATE_NOOP("Units", "µs"));
   }
   if (seconds < 0.9995) {
-    return append_unit(format_significant(seconds * 1e3), QT_TRANSLATE_NOOP("Units", "ms"));
+    return append_unit(format_three_significant_digits(seconds * 1e3),
+                       QT_TRANSLATE_NOOP("Units", "ms"));
   }
-  if (seconds < 59.95) return append_unit(format_significant(seconds), kDurationUnits[4].name);
+  if (seconds < 59.95)
+    return append_unit(format_three_significant_digits(seconds), kDurationUnits[4].name);
   std::size_t i = 0;
   while (i < 3 && seconds < kDurationUnits[i].seconds) ++i;
   // Round to the minor unit first, because the rounding may carry into the major unit.
@@ -89,10 +92,12 @@ QString format_number(double value) {
   if (std::abs(value) >= 1000) {
     return number_locale().toString(std::round(value), 'f', 0).replace('-', QChar(0x2212));
   }
-  return format_significant(value).replace('-', QChar(0x2212));
+  return format_three_significant_digits(value).replace('-', QChar(0x2212));
 }
 
-QString format_count(double value) { return number_locale().toString(std::round(value), 'f', 0); }
+QString format_rounded_integer(double value) {
+  return number_locale().toString(std::round(value), 'f', 0);
+}
 
 QString format_percent(double fraction) {
   const double distance_to_limit = std::min(fraction, 1.0 - fraction);
@@ -120,7 +125,7 @@ QString format_percent(const Estimate& fraction) {
          QString::number(half_width, 'f', decimals);
 }
 
-QString format_share(double fraction) {
+QString format_whole_percent(double fraction) {
   const double rounded_percent = std::round(100.0 * fraction);
   return append_percent_sign(fraction > 0 && fraction < 0.01 ? QStringLiteral("<1")
                              : fraction < 1 && rounded_percent == 100
@@ -150,7 +155,7 @@ QString format_value(double value, DisplayUnit unit) {
     case DisplayUnit::duration:
       return format_duration(value);
     case DisplayUnit::percent:
-      return append_percent_sign(format_significant(100.0 * value));
+      return append_percent_sign(format_three_significant_digits(100.0 * value));
     case DisplayUnit::number:
       break;
   }
@@ -164,7 +169,7 @@ QString display_name(const std::string& name) {
   return out;
 }
 
-QString format_short_clock(double t_s) {
+QString format_short_simulation_time(double t_s) {
   const double day = std::floor(t_s / 86400.0);
   const int time_of_day_s = static_cast<int>(t_s - day * 86400.0);
   const double seconds =
@@ -176,7 +181,7 @@ QString format_short_clock(double t_s) {
       .arg(seconds, 4, 'f', 1, QChar('0'));
 }
 
-QString format_clock(double t_s) {
+QString format_simulation_time(double t_s) {
   const double day = std::floor(t_s / 86400.0);
   const double time_of_day_s = t_s - day * 86400.0;
   const int hours = static_cast<int>(time_of_day_s / 3600.0);
@@ -192,7 +197,7 @@ QString format_clock(double t_s) {
 
 QString translate_message(const std::string& english) {
   const QString translated = QCoreApplication::translate("Declarations", english.c_str());
-  return translated == to_qstring(english) ? translate_phrase(translated).value_or(translated)
+  return translated == to_qstring(english) ? translate_by_template(translated).value_or(translated)
                                            : translated;
 }
 

@@ -13,7 +13,7 @@ namespace nines::gui {
 /// Conversions between `QString` and the UTF-8 strings of the lower layers, which do not use Qt.
 inline QString to_qstring(const std::string& utf8) { return QString::fromStdString(utf8); }
 inline std::string to_utf8(const QString& text) { return text.toStdString(); }
-/// Translates a help text or message from the lower layers. Returns it unchanged if it is unknown.
+/// Translates a help text or message from outside the GUI. Returns it unchanged if it is unknown.
 QString translate_message(const std::string& english);
 
 /// Formats a duration with at most two units: "2 h 31 min", "41 s", "3.2 ms".
@@ -21,13 +21,13 @@ QString format_duration(double seconds);
 /// Formats to three significant digits; from 1,000 up, as an integer with thousands separators.
 QString format_number(double value);
 /// Rounds `value` to an integer and formats it with thousands separators.
-QString format_count(double value);
+QString format_rounded_integer(double value);
 /// Formats as a percentage with enough decimals to distinguish it from 0 and 100 %: "99.971 %".
 QString format_percent(double fraction);
 /// Formats as "99.9712 % ± 0.0021", or with both bounds if the confidence interval reaches 100 %.
 QString format_percent(const Estimate& fraction);
 /// Formats as a whole percentage: "35 %". Gives "<1 %" or ">99 %" rather than round to 0 or 100.
-QString format_share(double fraction);
+QString format_whole_percent(double fraction);
 /// Returns "3.69 to 3.71", or a single value if `low` equals `high`.
 QString format_range(const QString& low, const QString& high);
 bool is_korean_ui();
@@ -38,8 +38,8 @@ QString format_value(double value, DisplayUnit unit);
 /// Converts an internal name for display: "domain:rack-a/power" becomes "rack-a power".
 QString display_name(const std::string& name);
 /// Formats a simulation time as day and time of day, to the millisecond. Day 1 is a Monday.
-QString format_clock(double t_s);
+QString format_simulation_time(double t_s);
 /// Formats a simulation time compactly, to a tenth of a second: "d3 14:05:09.2".
-QString format_short_clock(double t_s);
+QString format_short_simulation_time(double t_s);
 
 }  // namespace nines::gui

@@ -31,8 +31,8 @@ QPixmap icon_pixmap(const QString& name, const QColor& color, int size) {
 }
 
 void add_icon(PaintedPage& page, const QString& name, const QRectF& box, QColor Theme::*color) {
-  page.add_picture(box, [box, pixmap = icon_pixmap(name, page.theme().*color, scaled_px(24))](
-                            QPainter& painter) {
+  page.add_custom_drawing(box, [box, pixmap = icon_pixmap(name, page.theme().*color,
+                                                          scaled_px(24))](QPainter& painter) {
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
     painter.drawPixmap(box, pixmap, pixmap.rect());
   });
@@ -42,7 +42,7 @@ QIcon themed_icon(const QString& name, const Theme& theme) {
   QIcon out;
   out.addPixmap(icon_pixmap(name, theme.text, 24));
   out.addPixmap(icon_pixmap(name, theme.disabled_color(), 24), QIcon::Disabled);
-  out.addPixmap(icon_pixmap(name, theme.on_accent, 24), QIcon::Selected);
+  out.addPixmap(icon_pixmap(name, theme.text_on_accent, 24), QIcon::Selected);
   return out;
 }
 

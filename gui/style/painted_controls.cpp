@@ -4,8 +4,8 @@
 
 namespace nines::gui {
 
-CardButton::CardButton(QSize size, Fill fill, PageComposer composer)
-    : size_(size), fill_(fill), composer_(std::move(composer)) {
+CardButton::CardButton(QSize size, Fill fill, PageLayoutCallback layout_callback)
+    : size_(size), fill_(fill), layout_callback_(std::move(layout_callback)) {
   setAttribute(Qt::WA_Hover);
   setCursor(Qt::PointingHandCursor);
   setFocusPolicy(Qt::TabFocus);
@@ -22,18 +22,18 @@ void CardButton::paintEvent(QPaintEvent*) {
                       : is_primary   ? theme.accent
                                      : theme.border,
                       is_highlighted ? 2 : 1));
-  painter.setBrush(is_primary ? theme.accent : theme.surface);
+  painter.setBrush(is_primary ? theme.accent : theme.panel_background);
   const double inset = painter.pen().widthF() / 2;
   painter.drawRoundedRect(QRectF(rect()).adjusted(inset, inset, -inset, -inset),
                           scaled_px(kCornerRadius), scaled_px(kCornerRadius));
   painter.scale(text_scale(), text_scale());
   PaintedPage page(theme, size_.width());
-  composer_(page);
+  layout_callback_(page);
   page.paint(painter);
 }
 
-PaintedRowDelegate::PaintedRowDelegate(RowComposer composer, QAbstractItemView& view)
-    : QStyledItemDelegate(&view), composer_(std::move(composer)), view_(view) {
+PaintedRowDelegate::PaintedRowDelegate(RowLayoutCallback layout_callback, QAbstractItemView& view)
+    : QStyledItemDelegate(&view), layout_callback_(std::move(layout_callback)), view_(view) {
   view.setItemDelegate(this);
   view.setFrameShape(QFrame::NoFrame);
   view.setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
@@ -41,10 +41,10 @@ PaintedRowDelegate::PaintedRowDelegate(RowComposer composer, QAbstractItemView& 
   view.viewport()->setAttribute(Qt::WA_Hover);
 }
 
-PaintedPage PaintedRowDelegate::compose_row(const QModelIndex& index) const {
+PaintedPage PaintedRowDelegate::lay_out_row(const QModelIndex& index) const {
   PaintedPage page(theme_of(view_.palette()),
                    std::max(24.0, view_.viewport()->width() / text_scale() - 2 * kSpacing));
-  composer_(page, index);
+  layout_callback_(page, index);
   return page;
 }
 
@@ -59,12 +59,12 @@ void PaintedRowDelegate::paint(QPainter* painter, const QStyleOptionViewItem& op
   painter->translate(option.rect.topLeft());
   painter->scale(text_scale(), text_scale());
   painter->translate(kSpacing, 6);
-  compose_row(index).paint(*painter);
+  lay_out_row(index).paint(*painter);
   painter->restore();
 }
 
 QSize PaintedRowDelegate::sizeHint(const QStyleOptionViewItem&, const QModelIndex& index) const {
-  return {view_.viewport()->width(), scaled_px(static_cast<int>(compose_row(index).height()) + 12)};
+  return {view_.viewport()->width(), scaled_px(static_cast<int>(lay_out_row(index).height()) + 12)};
 }
 
 }  // namespace nines::gui

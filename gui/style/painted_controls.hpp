@@ -12,7 +12,7 @@ class CardButton final : public QAbstractButton {
  public:
   enum class Fill : unsigned char { surface, accent };
   /// `size` is in pixels at a text scale of 100 %.
-  CardButton(QSize size, Fill fill, PageComposer composer);
+  CardButton(QSize size, Fill fill, PageLayoutCallback layout_callback);
   QSize sizeHint() const override { return size_ * text_scale(); }
 
  protected:
@@ -21,21 +21,21 @@ class CardButton final : public QAbstractButton {
  private:
   QSize size_;
   Fill fill_;
-  PageComposer composer_;
+  PageLayoutCallback layout_callback_;
 };
 
 /// Paints each row of a list as a `PaintedPage` of the list's full width.
 class PaintedRowDelegate final : public QStyledItemDelegate {
  public:
-  using RowComposer = std::function<void(PaintedPage&, const QModelIndex&)>;
-  PaintedRowDelegate(RowComposer composer, QAbstractItemView& view);
+  using RowLayoutCallback = std::function<void(PaintedPage&, const QModelIndex&)>;
+  PaintedRowDelegate(RowLayoutCallback layout_callback, QAbstractItemView& view);
   void paint(QPainter* painter, const QStyleOptionViewItem& option,
              const QModelIndex& index) const override;
   QSize sizeHint(const QStyleOptionViewItem& option, const QModelIndex& index) const override;
 
  private:
-  PaintedPage compose_row(const QModelIndex& index) const;
-  RowComposer composer_;
+  PaintedPage lay_out_row(const QModelIndex& index) const;
+  RowLayoutCallback layout_callback_;
   QAbstractItemView& view_;
 };
 

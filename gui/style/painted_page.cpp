@@ -40,13 +40,13 @@ QStringList wrap_lines(const QString& text, const QFontMetricsF& metrics, double
 }  // namespace
 
 double PaintedPage::text_width(const QString& text, const TextStyle& style) {
-  return QFontMetricsF(base_font(style.size, style.weight)).horizontalAdvance(text);
+  return QFontMetricsF(unscaled_font(style.size, style.weight)).horizontalAdvance(text);
 }
 
 QRectF PaintedPage::add_text(const QString& text, const TextStyle& style, QPointF position,
                              double width) {
   if (text.isEmpty()) return {position, QSizeF(0, 0)};
-  const QFont font = base_font(style.size, style.weight);
+  const QFont font = unscaled_font(style.size, style.weight);
   const QFontMetricsF metrics(font);
   const double height = line_height(style.size);
   QRectF bounds;
@@ -58,7 +58,7 @@ QRectF PaintedPage::add_text(const QString& text, const TextStyle& style, QPoint
     const QRectF box(position.x() + (style.align == Qt::AlignRight ? slack : slack / 2),
                      position.y(), line_width, height);
     const double baseline = box.center().y() + 0.36 * font.pixelSize();
-    add_picture(box, [=, color = theme_->*style.color](QPainter& painter) {
+    add_custom_drawing(box, [=, color = theme_->*style.color](QPainter& painter) {
       painter.setFont(font);
       painter.setPen(color);
       painter.drawText(QPointF(box.left(), baseline), line);
@@ -70,9 +70,9 @@ QRectF PaintedPage::add_text(const QString& text, const TextStyle& style, QPoint
   return bounds;
 }
 
-void PaintedPage::add_bar(const QRectF& box, const QColor& color) {
+void PaintedPage::add_filled_rect(const QRectF& box, const QColor& color) {
   const bool is_light = color == theme_->heat_scale[0] || color == theme_->heat_scale[1];
-  add_picture(box, [=, border = theme_->border](QPainter& painter) {
+  add_custom_drawing(box, [=, border = theme_->border](QPainter& painter) {
     painter.setPen(is_light ? QPen(border) : QPen(Qt::NoPen));
     painter.setBrush(color);
     painter.drawRect(is_light ? box.adjusted(0.5, 0.5, -0.5, -0.5) : box);
@@ -80,17 +80,18 @@ void PaintedPage::add_bar(const QRectF& box, const QColor& color) {
 }
 
 void PaintedPage::add_glyph(Glyph glyph, const QRectF& box, QColor Theme::*color) {
-  add_picture(box, [glyph, box, glyph_color = theme_->*color, &t = *theme_](QPainter& painter) {
-    painter.setPen(QPen(glyph_color, std::max(1.5, box.width() / 20)));
-    painter.setBrush(glyph == Glyph::cross ? QBrush(glyph_color) : QBrush());
-    painter.drawEllipse(box.adjusted(1, 1, -1, -1));
-    const double inset = 0.27 * box.width();
-    paint_glyph(painter, glyph, box.adjusted(inset, inset, -inset, -inset),
-                glyph == Glyph::cross ? t.on_bad : glyph_color);
-  });
+  add_custom_drawing(box,
+                     [glyph, box, glyph_color = theme_->*color, &t = *theme_](QPainter& painter) {
+                       painter.setPen(QPen(glyph_color, std::max(1.5, box.width() / 20)));
+                       painter.setBrush(glyph == Glyph::cross ? QBrush(glyph_color) : QBrush());
+                       painter.drawEllipse(box.adjusted(1, 1, -1, -1));
+                       const double inset = 0.27 * box.width();
+                       paint_glyph(painter, glyph, box.adjusted(inset, inset, -inset, -inset),
+                                   glyph == Glyph::cross ? t.text_on_bad : glyph_color);
+                     });
 }
 
-void PaintedPage::add_picture(const QRectF& box, std::function<void(QPainter&)> paint) {
+void PaintedPage::add_custom_drawing(const QRectF& box, std::function<void(QPainter&)> paint) {
   height_ = std::max(height_, box.bottom());
   paint_calls_.push_back(std::move(paint));
 }
@@ -116,23 +117,23 @@ PaintedPageView::PaintedPageView(const QString& object_name) {
   verticalScrollBar()->setSingleStep(3 * kSpacing);
 }
 
-void PaintedPageView::set_composer(PageComposer composer) {
-  composer_ = std::move(composer);
-  compose();
+void PaintedPageView::set_layout_callback(PageLayoutCallback layout_callback) {
+  layout_callback_ = std::move(layout_callback);
+  lay_out_page();
 }
 
 /// Lays out the page. The scroll bar sits in the margin, so the page width does not depend on it.
-void PaintedPageView::compose() {
+void PaintedPageView::lay_out_page() {
   constexpr double kMinPageWidth = 240.0;
   page_ = PaintedPage(theme_of(palette()),
                       std::max(kMinPageWidth, (width() - 2 * margin_) / text_scale()));
-  if (composer_) composer_(page_);
+  if (layout_callback_) layout_callback_(page_);
   const int height = static_cast<int>(std::ceil(page_.height() * text_scale())) + 3 * kSpacing;
   if (fits_height_to_page_) setFixedHeight(height - kSpacing);
   verticalScrollBar()->setRange(
       0, fits_height_to_page_ ? 0 : std::max(0, height - viewport()->height()));
   verticalScrollBar()->setPageStep(viewport()->height());
-  setAccessibleDescription(page_.texts().join('\n'));
+  setAccessibleDescription(page_.screen_reader_texts().join('\n'));
   viewport()->update();
 }
 
@@ -155,7 +156,7 @@ void PaintedPageView::mousePressEvent(QMouseEvent* event) {
 
 void PaintedPageView::resizeEvent(QResizeEvent*) {
   const int old_height = height();
-  compose();
+  lay_out_page();
   // Qt does not update the viewport when the height changes during a resize event, so force it.
   if (height() != old_height) QTimer::singleShot(0, this, [this] { setViewportMargins({}); });
 }
@@ -163,7 +164,7 @@ void PaintedPageView::resizeEvent(QResizeEvent*) {
 void PaintedPageView::changeEvent(QEvent* event) {
   const QEvent::Type type = event->type();
   if (type == QEvent::LanguageChange || type == QEvent::PaletteChange || type == QEvent::FontChange)
-    compose();
+    lay_out_page();
   QAbstractScrollArea::changeEvent(event);
 }
 
@@ -176,12 +177,12 @@ bool PaintedPageView::viewportEvent(QEvent* event) {
   return true;
 }
 
-void paint_to_fit(QPainter& painter, const QRectF& box, const Theme& theme,
-                  const PageComposer& composer, double max_scale) {
+void paint_page_scaled_to_fit(QPainter& painter, const QRectF& box, const Theme& theme,
+                              const PageLayoutCallback& layout_callback, double max_scale) {
   for (int step = 0;; ++step) {
     const double scale = max_scale * std::pow(0.95, step);
     PaintedPage page(theme, box.width() / scale);
-    composer(page);
+    layout_callback(page);
     if (page.height() * scale > box.height() && step < 40) continue;
     painter.save();
     painter.translate(box.topLeft());

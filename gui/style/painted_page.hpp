@@ -38,13 +38,13 @@ class PaintedPage {
   /// Adds `text`, wrapped at spaces to `width`. Returns the bounding box of the wrapped lines.
   QRectF add_text(const QString& text, const TextStyle& style, QPointF position, double width);
   /// Adds a filled rectangle. The two lightest colours of the heat scale also get a border.
-  void add_bar(const QRectF& box, const QColor& color);
-  void add_rule(QPointF position, double width) {
-    add_bar({position, QSizeF(width, 1)}, theme_->divider);
+  void add_filled_rect(const QRectF& box, const QColor& color);
+  void add_horizontal_rule(QPointF position, double width) {
+    add_filled_rect({position, QSizeF(width, 1)}, theme_->divider);
   }
   /// Adds `glyph` inside a circle. The circle is filled for `Glyph::cross`.
   void add_glyph(Glyph glyph, const QRectF& box, QColor Theme::*color);
-  void add_picture(const QRectF& box, std::function<void(QPainter&)> paint);
+  void add_custom_drawing(const QRectF& box, std::function<void(QPainter&)> paint);
   void add_hotspot(const QRectF& box, const QString& tooltip, std::function<void()> on_click = {}) {
     hotspots_.push_back({box, tooltip, std::move(on_click)});
   }
@@ -54,7 +54,7 @@ class PaintedPage {
   Hotspot hotspot_at(QPointF position) const;
   const std::vector<Hotspot>& hotspots() const { return hotspots_; }
   /// Returns all text on the page, for screen readers.
-  const QStringList& texts() const { return texts_; }
+  const QStringList& screen_reader_texts() const { return texts_; }
 
  private:
   const Theme* theme_;
@@ -65,14 +65,14 @@ class PaintedPage {
   QStringList texts_;
 };
 
-using PageComposer = std::function<void(PaintedPage&)>;
+using PageLayoutCallback = std::function<void(PaintedPage&)>;
 
 /// Shows a painted page at the widget's width, with a scroll bar if the page is taller.
 class PaintedPageView final : public QAbstractScrollArea {
   Q_OBJECT
  public:
   explicit PaintedPageView(const QString& object_name);
-  void set_composer(PageComposer composer);
+  void set_layout_callback(PageLayoutCallback layout_callback);
   /// Makes the widget as tall as the page, so that it never scrolls.
   void fit_height_to_page() { fits_height_to_page_ = true; }
   void remove_margins() { margin_ = 0; }
@@ -87,15 +87,15 @@ class PaintedPageView final : public QAbstractScrollArea {
   bool viewportEvent(QEvent* event) override;
 
  private:
-  void compose();
+  void lay_out_page();
   bool fits_height_to_page_ = false;
   int margin_ = 4 * kSpacing;
-  PageComposer composer_;
+  PageLayoutCallback layout_callback_;
   PaintedPage page_{light_theme(), 0.0};
 };
 
-/// Composes a page and paints it at the largest scale, up to `max_scale`, at which it fits `box`.
-void paint_to_fit(QPainter& painter, const QRectF& box, const Theme& theme,
-                  const PageComposer& composer, double max_scale);
+/// Lays out a page and paints it at the largest scale, up to `max_scale`, at which it fits `box`.
+void paint_page_scaled_to_fit(QPainter& painter, const QRectF& box, const Theme& theme,
+                              const PageLayoutCallback& layout_callback, double max_scale);
 
 }  // namespace nines::gui

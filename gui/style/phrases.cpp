@@ -14,65 +14,69 @@
 namespace nines::gui {
 namespace {
 
-/// An English pattern, split at its placeholders, together with its translation.
-struct PhrasePattern {
-  QStringList literals;
-  std::vector<bool> is_nested_phrase;  ///< per placeholder: true for {~}, false for a verbatim {}
+/// An English message with placeholders, split at them, together with its translation.
+struct MessageTemplate {
+  QStringList text_around_placeholders;
+  std::vector<bool> should_translate_by_placeholder;  ///< true for {~}, false for {} (copied as is)
   QString translation;
-  qsizetype literal_length = 0;  ///< total length of `literals`; longer patterns are tried first
+  qsizetype fixed_text_length = 0;  ///< templates with more fixed text are tried first
 };
 
-std::vector<PhrasePattern>& loaded_patterns() {
-  static std::vector<PhrasePattern> all;
+std::vector<MessageTemplate>& loaded_message_templates() {
+  static std::vector<MessageTemplate> all;
   return all;
 }
 
-PhrasePattern parse_pattern(const QString& english, const QString& translation) {
-  PhrasePattern pattern;
-  pattern.translation = translation;
+MessageTemplate parse_message_template(const QString& english, const QString& translation) {
+  MessageTemplate message_template;
+  message_template.translation = translation;
   qsizetype from = 0;
   for (qsizetype at = 0; (at = english.indexOf('{', at)) >= 0; ++at) {
     const bool is_nested = english.mid(at, 3) == QLatin1String("{~}");
     if (!is_nested && english.mid(at, 2) != QLatin1String("{}")) continue;
-    pattern.literals << english.mid(from, at - from);
-    pattern.is_nested_phrase.push_back(is_nested);
+    message_template.text_around_placeholders << english.mid(from, at - from);
+    message_template.should_translate_by_placeholder.push_back(is_nested);
     from = at + (is_nested ? 3 : 2);
   }
-  pattern.literals << english.mid(from);
-  for (const QString& literal : pattern.literals) pattern.literal_length += literal.size();
-  return pattern;
+  message_template.text_around_placeholders << english.mid(from);
+  for (const QString& literal : message_template.text_around_placeholders)
+    message_template.fixed_text_length += literal.size();
+  return message_template;
 }
 
 /// Returns true if `argument` looks like a name, a value or YAML rather than English prose.
-bool is_verbatim(const QString& argument) {
+bool looks_like_name_or_value(const QString& argument) {
   static const QRegularExpression english_words(
       QStringLiteral("\\b(the|of(?= )|is|are|has|have|with|that|it|its|which)\\b"));
   return !argument.isEmpty() && !english_words.match(argument).hasMatch();
 }
 
-std::optional<QString> try_translate(const PhrasePattern& pattern, const QString& english) {
-  if (!english.startsWith(pattern.literals.front()) || !english.endsWith(pattern.literals.back())) {
+std::optional<QString> try_translate(const MessageTemplate& message_template,
+                                     const QString& english) {
+  if (!english.startsWith(message_template.text_around_placeholders.front()) ||
+      !english.endsWith(message_template.text_around_placeholders.back())) {
     return std::nullopt;
   }
   QStringList arguments;
-  qsizetype at = pattern.literals.front().size();
-  for (qsizetype i = 1; i < pattern.literals.size(); ++i) {
-    const QString& next_literal = pattern.literals[i];
-    const bool is_last = i + 1 == pattern.literals.size();
+  qsizetype at = message_template.text_around_placeholders.front().size();
+  for (qsizetype i = 1; i < message_template.text_around_placeholders.size(); ++i) {
+    const QString& next_literal = message_template.text_around_placeholders[i];
+    const bool is_last = i + 1 == message_template.text_around_placeholders.size();
     const qsizetype end =
         is_last ? english.size() - next_literal.size() : english.indexOf(next_literal, at);
     if (end < at) return std::nullopt;
     const QString argument = english.mid(at, end - at);
-    const QString& previous_literal = pattern.literals[i - 1];
+    const QString& previous_literal = message_template.text_around_placeholders[i - 1];
     const bool is_quoted = previous_literal.endsWith('\'') || previous_literal.endsWith('"');
-    if (pattern.is_nested_phrase[static_cast<std::size_t>(i - 1)]) {
+    if (message_template.should_translate_by_placeholder[static_cast<std::size_t>(i - 1)]) {
       const QString from_catalogue =
           QCoreApplication::translate("Declarations", argument.toUtf8().constData());
       const std::optional<QString> nested =
-          from_catalogue != argument ? from_catalogue : translate_phrase(argument);
+          from_catalogue != argument ? from_catalogue : translate_by_template(argument);
       if (!nested) return std::nullopt;
       arguments << *nested;
-    } else if (is_quoted ? argument.contains(previous_literal.back()) : !is_verbatim(argument)) {
+    } else if (is_quoted ? argument.contains(previous_literal.back())
+                         : !looks_like_name_or_value(argument)) {
       return std::nullopt;
     } else {
       arguments << argument;
@@ -80,11 +84,11 @@ std::optional<QString> try_translate(const PhrasePattern& pattern, const QString
     at = end + next_literal.size();
   }
   if (at != english.size()) return std::nullopt;
-  return resolve_particles(substitute_arguments(pattern.translation, arguments));
+  return resolve_korean_particles(substitute_arguments(message_template.translation, arguments));
 }
 
 /// Returns whether the text, read in Korean, ends in a consonant, and whether that consonant is L.
-std::pair<bool, bool> classify_final_sound(const QString& preceding_text) {
+std::pair<bool, bool> classify_korean_final_sound(const QString& preceding_text) {
   constexpr int kFirstHangulSyllable = 0xAC00;
   constexpr int kFinalConsonantCount = 28;
   constexpr int kFinalL = 8;
@@ -114,8 +118,8 @@ std::pair<bool, bool> classify_final_sound(const QString& preceding_text) {
 
 }  // namespace
 
-void load_phrases(const QString& path) {
-  loaded_patterns().clear();
+void load_message_templates(const QString& path) {
+  loaded_message_templates().clear();
   QFile file(path);
   if (!file.open(QIODevice::ReadOnly)) return;
   QString english;
@@ -124,33 +128,36 @@ void load_phrases(const QString& path) {
     if (english.isEmpty()) {
       english = line;
     } else {
-      loaded_patterns().push_back(parse_pattern(std::exchange(english, {}), line));
+      loaded_message_templates().push_back(
+          parse_message_template(std::exchange(english, {}), line));
     }
   }
-  std::stable_sort(loaded_patterns().begin(), loaded_patterns().end(),
-                   [](const PhrasePattern& a, const PhrasePattern& b) {
-                     return a.literal_length > b.literal_length;
+  std::stable_sort(loaded_message_templates().begin(), loaded_message_templates().end(),
+                   [](const MessageTemplate& a, const MessageTemplate& b) {
+                     return a.fixed_text_length > b.fixed_text_length;
                    });
 }
 
-std::optional<QString> translate_phrase(const QString& english) {
-  for (const PhrasePattern& pattern : loaded_patterns()) {
-    if (std::optional<QString> translation = try_translate(pattern, english)) return translation;
+std::optional<QString> translate_by_template(const QString& english) {
+  for (const MessageTemplate& message_template : loaded_message_templates()) {
+    if (std::optional<QString> translation = try_translate(message_template, english))
+      return translation;
   }
   return std::nullopt;
 }
 
-QString substitute_arguments(const QString& pattern, const QStringList& arguments) {
+QString substitute_arguments(const QString& message_template, const QStringList& arguments) {
   QString out;
   qsizetype next_argument = 0;
-  for (qsizetype i = 0; i < pattern.size(); ++i) {
-    const qsizetype closing_brace = pattern[i] == '{' ? pattern.indexOf('}', i) : -1;
-    const QString inside =
-        closing_brace < 0 ? QStringLiteral("no") : pattern.mid(i + 1, closing_brace - i - 1);
+  for (qsizetype i = 0; i < message_template.size(); ++i) {
+    const qsizetype closing_brace =
+        message_template[i] == '{' ? message_template.indexOf('}', i) : -1;
+    const QString inside = closing_brace < 0 ? QStringLiteral("no")
+                                             : message_template.mid(i + 1, closing_brace - i - 1);
     bool is_number = false;
     const int number = inside.toInt(&is_number);
     if (!is_number && !inside.isEmpty()) {
-      out += pattern[i];
+      out += message_template[i];
       continue;
     }
     out += arguments.value(is_number ? number - 1 : next_argument++);
@@ -159,24 +166,24 @@ QString substitute_arguments(const QString& pattern, const QStringList& argument
   return out;
 }
 
-QString resolve_particles(const QString& korean) {
-  struct Particle {
-    const char* placeholder;  ///< both forms, as written in the translations
+QString resolve_korean_particles(const QString& korean) {
+  struct KoreanParticle {
+    const char* placeholder;  ///< the two forms as the translations write them: "은(는)"
     const char* after_consonant;
     const char* after_vowel;
     bool treats_l_as_vowel = false;
   };
-  constexpr std::array<Particle, 6> kParticles{{{"이(가)", "이", "가"},
-                                                {"은(는)", "은", "는"},
-                                                {"을(를)", "을", "를"},
-                                                {"와(과)", "과", "와"},
-                                                {"(으)로", "으로", "로", true},
-                                                {"(이)라", "이라", "라"}}};
+  constexpr std::array<KoreanParticle, 6> kParticles{{{"이(가)", "이", "가"},
+                                                      {"은(는)", "은", "는"},
+                                                      {"을(를)", "을", "를"},
+                                                      {"와(과)", "과", "와"},
+                                                      {"(으)로", "으로", "로", true},
+                                                      {"(이)라", "이라", "라"}}};
   QString out = korean;
-  for (const Particle& particle : kParticles) {
+  for (const KoreanParticle& particle : kParticles) {
     const QString placeholder = QString::fromUtf8(particle.placeholder);
     for (qsizetype at = 0; (at = out.indexOf(placeholder, at)) >= 0; ++at) {
-      const auto [ends_in_consonant, ends_in_l] = classify_final_sound(out.left(at));
+      const auto [ends_in_consonant, ends_in_l] = classify_korean_final_sound(out.left(at));
       const bool use_consonant_form =
           ends_in_consonant && !(ends_in_l && particle.treats_l_as_vowel);
       out.replace(

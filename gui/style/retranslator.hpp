@@ -13,7 +13,7 @@ using TranslatableText = std::function<QString()>;
 
 class Retranslator {
  public:
-  void add(std::function<void()> setter) {
+  void add_text_setter(std::function<void()> setter) {
     setter();
     setters_.push_back(std::move(setter));
   }

@@ -51,7 +51,7 @@ void paint_input_field(QPainter& painter, const QStyleOption& option) {
   const QColor border = has_focus                                  ? t.accent
                         : has_state(option, QStyle::State_Enabled) ? t.border
                                                                    : t.divider;
-  paint_box(painter, option.rect, t.surface, border, has_focus ? 2.0 : 1.0);
+  paint_box(painter, option.rect, t.panel_background, border, has_focus ? 2.0 : 1.0);
 }
 
 void paint_small_glyph(QPainter& painter, Glyph glyph, QPointF center, const QColor& color) {
@@ -68,14 +68,14 @@ void paint_button(QPainter& painter, const QStyleOption& option, ButtonRole role
   const bool enabled = has_state(option, QStyle::State_Enabled);
   const bool is_on = has_state(option, QStyle::State_On) || has_state(option, QStyle::State_Sunken);
   const bool is_hovered = enabled && has_state(option, QStyle::State_MouseOver);
-  const QColor highlight = is_on ? t.accent_fill : is_hovered ? t.domain_fill : QColor();
+  const QColor highlight = is_on ? t.accent_fill : is_hovered ? t.failure_domain_fill : QColor();
   if (role == ButtonRole::primary && enabled) {
     paint_box(painter, option.rect, is_hovered || is_on ? t.accent.darker(115) : t.accent, {});
   } else if (role >= ButtonRole::link) {
     paint_box(painter, option.rect, highlight, {});
   } else {
     const QColor border = !enabled ? t.divider : role == ButtonRole::outline ? t.accent : t.border;
-    paint_box(painter, option.rect, highlight.isValid() ? highlight : t.surface, border);
+    paint_box(painter, option.rect, highlight.isValid() ? highlight : t.panel_background, border);
   }
   const QRect& r = option.rect;
   if (role == ButtonRole::toggle && has_state(option, QStyle::State_On))
@@ -92,14 +92,14 @@ void paint_check_indicator(QPainter& painter, const QStyleOption& option, bool i
                                                                  : t.border;
   const QRectF box = QRectF(option.rect).adjusted(1, 1, -1, -1);
   if (!is_radio) {
-    paint_box(painter, box, is_on ? color : t.surface, color, 1.5);
-    if (is_on) paint_small_glyph(painter, Glyph::check, box.center(), t.on_accent);
+    paint_box(painter, box, is_on ? color : t.panel_background, color, 1.5);
+    if (is_on) paint_small_glyph(painter, Glyph::check, box.center(), t.text_on_accent);
     return;
   }
   painter.save();
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(QPen(color, 1.5));
-  painter.setBrush(t.surface);
+  painter.setBrush(t.panel_background);
   painter.drawEllipse(box);
   painter.setBrush(color);
   if (is_on) painter.drawEllipse(box.center(), box.width() / 5, box.width() / 5);
@@ -168,15 +168,15 @@ class FlatStyle final : public QProxyStyle {
         return paint_tab(*painter, *qstyleoption_cast<const QStyleOptionTab*>(option));
       case CE_HeaderSection:
       case CE_HeaderEmptyArea:
-        painter->fillRect(r, t.surface);
+        painter->fillRect(r, t.panel_background);
         return painter->fillRect(r.left(), r.bottom(), r.width(), 1, t.divider);
       case CE_Splitter:
         return painter->fillRect(r, t.divider);
       case CE_MenuBarEmptyArea:
-        return painter->fillRect(r, t.surface);
+        return painter->fillRect(r, t.panel_background);
       case CE_MenuBarItem: {
         const bool is_selected = has_state(*option, State_Selected);
-        painter->fillRect(r, is_selected ? t.accent_fill : t.surface);
+        painter->fillRect(r, is_selected ? t.accent_fill : t.panel_background);
         return drawItemText(painter, r, Qt::AlignCenter | Qt::TextShowMnemonic, option->palette,
                             true, qstyleoption_cast<const QStyleOptionMenuItem*>(option)->text,
                             QPalette::Text);
@@ -211,7 +211,7 @@ class FlatStyle final : public QProxyStyle {
     if (control == CC_SpinBox) return paint_input_field(*painter, *option);
     if (control != CC_ScrollBar)
       return QProxyStyle::drawComplexControl(control, option, painter, widget);
-    painter->fillRect(option->rect, t.surface);
+    painter->fillRect(option->rect, t.panel_background);
     paint_box(*painter,
               subControlRect(control, option, SC_ScrollBarSlider, widget).adjusted(3, 3, -3, -3),
               has_state(*option, State_MouseOver) ? t.border : t.maintenance_fill, {});
@@ -300,7 +300,7 @@ class FlatStyle final : public QProxyStyle {
     const ButtonRole role = button_role(widget);
     const bool is_accented = role == ButtonRole::outline || role == ButtonRole::link;
     if (has_state(button, State_Enabled)) {
-      button.palette.setColor(QPalette::ButtonText, role == ButtonRole::primary   ? t.on_accent
+      button.palette.setColor(QPalette::ButtonText, role == ButtonRole::primary   ? t.text_on_accent
                                                     : is_accented                 ? t.accent
                                                     : role == ButtonRole::compact ? t.muted_text
                                                                                   : t.text);

@@ -29,26 +29,26 @@ Theme make_theme(bool dark) {
   Theme t;
   t.is_dark = dark;
   t.background = pick(0xF3F5F7, 0x12171D);
-  t.surface = pick(0xFFFFFF, 0x1B222A);
-  t.domain_fill = pick(0xE6EAEE, 0x27303A);
+  t.panel_background = pick(0xFFFFFF, 0x1B222A);
+  t.failure_domain_fill = pick(0xE6EAEE, 0x27303A);
   t.divider = pick(0xCDD5DC, 0x3A4653);
   t.border = pick(0x76838F, 0x8494A3);
   t.text = pick(0x17212B, 0xE9EEF3);
   t.muted_text = pick(0x53606D, 0xA9B5C1);
   t.accent = pick(0x0B5FC0, 0x7DB8FF);
-  t.on_accent = pick(0xFFFFFF, 0x0E1A28);
+  t.text_on_accent = pick(0xFFFFFF, 0x0E1A28);
   t.accent_fill = pick(0xE3EEFB, 0x1C3350);
   t.good = pick(0x00695C, 0x5CCBB8);
   t.warning = pick(0x6E4A00, 0xFFC95C);
   t.warning_fill = pick(0xFFE08F, 0x6B5010);
   t.bad = pick(0xB3202A, 0xFF9C94);
-  t.on_bad = pick(0xFFFFFF, 0x33080A);
+  t.text_on_bad = pick(0xFFFFFF, 0x33080A);
   t.maintenance_fill = pick(0xC6CFD7, 0x495765);
   t.failover_border = pick(0x5A3293, 0xD3BAFF);
   t.failover_fill = pick(0xCDB8F5, 0x6A48A8);
-  t.heat_scale = {t.surface, pick(0xFFE3D1, 0x4A2A1C), pick(0xF9A877, 0xA34A1E),
+  t.heat_scale = {t.panel_background, pick(0xFFE3D1, 0x4A2A1C), pick(0xF9A877, 0xA34A1E),
                   pick(0xB23A0A, 0xFFB38A)};
-  t.on_heat_scale = {t.text, t.text, pick(0x17212B, 0xFFFFFF), pick(0xFFFFFF, 0x2A0F04)};
+  t.text_on_heat_scale = {t.text, t.text, pick(0x17212B, 0xFFFFFF), pick(0xFFFFFF, 0x2A0F04)};
   t.group_colors = {pick(0x0F6784, 0x86CDE8), pick(0x6B2562, 0xD58BCB), pick(0x62610C, 0xDAD67A),
                     pick(0x44525F, 0xB9C6D2)};
   return t;
@@ -56,19 +56,19 @@ Theme make_theme(bool dark) {
 
 }  // namespace
 
-QFont base_font(FontSize size, FontWeight weight) {
+QFont unscaled_font(FontSize size, FontWeight weight) {
   QFont font;
   // Noto Sans has digits of equal width, so columns of numbers align.
   font.setFamilies({"Noto Sans", "Noto Sans CJK KR"});
   font.setPixelSize(kFontSizes.at(static_cast<std::size_t>(size)).pixel_size);
   font.setBold(weight == FontWeight::bold || size <= FontSize::heading);
-  // so that text width scales linearly with zoom
+  // Disable hinting, so that text width scales linearly with zoom.
   font.setHintingPreference(QFont::PreferNoHinting);
   return font;
 }
 
 QFont scaled_font(FontSize size, FontWeight weight) {
-  QFont font = base_font(size, weight);
+  QFont font = unscaled_font(size, weight);
   font.setPixelSize(scaled_px(font.pixelSize()));
   return font;
 }
@@ -118,7 +118,7 @@ QColor Theme::color_of(ComponentStatus status) const {
   switch (status) {
     case ComponentStatus::up:
       return good;
-    case ComponentStatus::absent:
+    case ComponentStatus::not_provisioned:
       return divider;
     case ComponentStatus::degraded:
       return heat_scale[2];
@@ -143,15 +143,15 @@ QPalette palette_of(const Theme& t) {
   const auto set = [&p](const QColor& color, std::initializer_list<QPalette::ColorRole> roles) {
     for (const QPalette::ColorRole role : roles) p.setColor(role, color);
   };
-  set(t.surface,
+  set(t.panel_background,
       {QPalette::Window, QPalette::Base, QPalette::Button, QPalette::ToolTipBase, QPalette::Light});
   set(t.text, {QPalette::WindowText, QPalette::Text, QPalette::ButtonText, QPalette::ToolTipText});
   set(t.background, {QPalette::AlternateBase});
   set(t.bad, {QPalette::BrightText});
   set(t.muted_text, {QPalette::PlaceholderText});
   set(t.accent, {QPalette::Highlight, QPalette::Link, QPalette::LinkVisited});
-  set(t.on_accent, {QPalette::HighlightedText});
-  set(t.domain_fill, {QPalette::Midlight});
+  set(t.text_on_accent, {QPalette::HighlightedText});
+  set(t.failure_domain_fill, {QPalette::Midlight});
   set(t.divider, {QPalette::Mid, QPalette::Dark});
   set(t.border, {QPalette::Shadow});
   for (const auto color : {QPalette::WindowText, QPalette::Text, QPalette::ButtonText}) {

@@ -20,27 +20,27 @@ namespace nines::gui {
 
 struct Theme {
   bool is_dark = false;
-  QColor background;   ///< start page and alternating table rows
-  QColor surface;      ///< background of panels, the canvas and healthy components
-  QColor domain_fill;  ///< racks, zones and sites; also grid lines and hovered buttons
-  QColor divider;      ///< decorative lines, such as those between rows
-  QColor border;       ///< frames, arrows and neutral bars
+  QColor background;           ///< fills the start page and alternating table rows
+  QColor panel_background;     ///< background of panels, the canvas and healthy components
+  QColor failure_domain_fill;  ///< racks, zones and sites; also grid lines and hovered buttons
+  QColor divider;              ///< decorative lines, such as those between rows
+  QColor border;               ///< frames, arrows and neutral bars
   QColor text;
   QColor muted_text;
   QColor accent;
-  QColor on_accent;
+  QColor text_on_accent;
   QColor accent_fill;
   QColor good;
   QColor warning;
   QColor warning_fill;
   QColor bad;
-  QColor on_bad;
+  QColor text_on_bad;
   QColor maintenance_fill;
   QColor failover_border;
   QColor failover_fill;
   /// Colours for a share of the downtime: below 1 %, up to 10 %, up to 50 %, and above 50 %.
   std::array<QColor, 4> heat_scale;
-  std::array<QColor, 4> on_heat_scale;
+  std::array<QColor, 4> text_on_heat_scale;
   std::array<QColor, 4> group_colors;
 
   QColor disabled_color() const;
@@ -61,12 +61,12 @@ enum class FontSize : unsigned char {
   heading,
   large,  ///< body text that is readable on a projector
   body,
-  caption,  ///< units and ranges; the smallest size
+  caption,  ///< the smallest size, for units and confidence intervals
 };
 enum class FontWeight : unsigned char { normal, bold };
 
 /// Returns the font at a text scale of 100 %. `display`, `headline` and `heading` are always bold.
-QFont base_font(FontSize size, FontWeight weight = FontWeight::normal);
+QFont unscaled_font(FontSize size, FontWeight weight = FontWeight::normal);
 /// Returns the font at the user's text scale, for use in widgets.
 QFont scaled_font(FontSize size, FontWeight weight = FontWeight::normal);
 int line_height(FontSize size);

@@ -17,20 +17,20 @@ namespace nines::gui {
 void save_diagram(Diagram& diagram, const QString& path, const QString& title) {
   const QRectF box({}, diagram.content_rect().size() + QSizeF(60, 60));
   save_picture(path, box.size().toSize(), title, [&](QPainter& painter) {
-    painter.fillRect(box, diagram.theme().surface);
+    painter.fillRect(box, diagram.theme().panel_background);
     diagram.paint_into(painter, box, 1.0);
   });
 }
 
-void export_charts(const QString& path, const QString& folder, const Theme& theme) {
+void simulate_and_export_charts(const QString& path, const QString& folder, const Theme& theme) {
   const LoadResult loaded = load_topology_file(path.toStdString());
   if (!loaded.topology) throw std::runtime_error(format_diagnostics(loaded.errors, loaded.source));
   if (!QDir().mkpath(folder)) {
     throw std::runtime_error((folder + ": cannot be made").toStdString());
   }
   Campaign campaign = default_campaign(*loaded.topology);
-  campaign.charted_services = SIZE_MAX;
-  const RunResult result = simulate(*loaded.topology, campaign);
+  campaign.charted_service_count = SIZE_MAX;
+  const CampaignResult result = simulate(*loaded.topology, campaign);
   for (std::size_t s = 0; s < result.estimates.services.size(); ++s) {
     const ServiceEstimates& service = result.estimates.services[s];
     QString prefix = folder + "/";
@@ -45,7 +45,8 @@ void export_charts(const QString& path, const QString& folder, const Theme& them
   }
   Diagram diagram;
   diagram.set_theme(theme);
-  diagram.set_content({loaded.topology, compute_positions(*loaded.topology, loaded.root)});
+  diagram.set_content(
+      {loaded.topology, compute_free_layout_positions(*loaded.topology, loaded.root)});
   for (const char* extension : {".png", ".svg", ".pdf"}) {
     save_diagram(diagram, folder + "/topology" + extension, QFileInfo(path).fileName());
   }

@@ -12,6 +12,6 @@ void save_diagram(Diagram& diagram, const QString& path, const QString& title);
 
 /// Simulates the topology file at `path` as `nines run` does, and writes all charts and the diagram
 /// into `folder`. Needs no display. Throws std::runtime_error.
-void export_charts(const QString& path, const QString& folder, const Theme& theme);
+void simulate_and_export_charts(const QString& path, const QString& folder, const Theme& theme);
 
 }  // namespace nines::gui

@@ -14,8 +14,8 @@ namespace {
 
 using Clock = std::chrono::steady_clock;
 constexpr auto kMinUpdateInterval = std::chrono::milliseconds(100);
-/// The gap between snapshots of the result is at least this many times the time to take one.
-constexpr int kSnapshotCostFactor = 10;
+/// The interval between partial results is at least this many times the time to compute one.
+constexpr int kUpdateIntervalToSnapshotTimeRatio = 10;
 
 QString error_message(const std::exception& error) { return QString::fromStdString(error.what()); }
 
@@ -79,7 +79,7 @@ void BackgroundTask::cancel() {
 
 struct SimulationJob::SharedState {
   std::atomic<bool> interrupted{false};
-  std::atomic<bool> update_delivered{true};  ///< the GUI thread has received the last update
+  std::atomic<bool> last_update_reached_gui{true};
   std::mutex mutex;
   std::condition_variable resumed;
   bool paused = false;
@@ -91,7 +91,7 @@ struct SimulationJob::SharedState {
 SimulationJob::SimulationJob(QObject* parent) : QObject(parent) {}
 
 SimulationJob::~SimulationJob() {
-  stop();
+  stop_with_partial_result();
   if (thread_.joinable()) thread_.join();
 }
 
@@ -112,30 +112,30 @@ double SimulationJob::elapsed_s() const {
 
 void SimulationJob::start(const PreparedTopologyPtr& topology, const Campaign& campaign,
                           const FinishCallback& on_finish) {
-  stop();
-  // A stopped thread first finishes its current slice of runs; the new thread waits for it.
+  stop_with_partial_result();
+  // A stopped thread first finishes its current batch of runs; the new thread waits for it.
   auto previous_thread = std::make_shared<std::thread>(std::move(thread_));
   shared_state_ = std::make_shared<SharedState>();
   set_state(State::running);
   thread_ =
       std::thread([this, shared = shared_state_, previous_thread, topology, campaign, on_finish] {
         if (previous_thread->joinable()) previous_thread->join();
-        const auto post_update = [&](std::shared_ptr<const RunResult> result, bool is_final) {
-          shared->update_delivered = false;
+        const auto post_update = [&](std::shared_ptr<const CampaignResult> result, bool is_final) {
+          shared->last_update_reached_gui = false;
           QMetaObject::invokeMethod(
               this,
               [this, shared, result = std::move(result), is_final] {
-                shared->update_delivered = true;
+                shared->last_update_reached_gui = true;
                 if (shared_state_ != shared) return;
                 if (is_final) set_state(State::idle);
-                Q_EMIT updated(result, is_final);
+                Q_EMIT result_updated(result, is_final);
               },
               Qt::QueuedConnection);
         };
         try {
           Campaign run_campaign = campaign;
           run_campaign.interrupted = &shared->interrupted;
-          run_campaign.charted_services = SIZE_MAX;
+          run_campaign.charted_service_count = SIZE_MAX;
           Clock::time_point next_update = Clock::now() + kMinUpdateInterval;
           const auto on_progress = [&](const Progress& progress, const auto& result_so_far) {
             {
@@ -143,18 +143,19 @@ void SimulationJob::start(const PreparedTopologyPtr& topology, const Campaign& c
               shared->resumed.wait(lock, [&] { return !shared->paused || shared->interrupted; });
             }
             const Clock::time_point now = Clock::now();
-            if (now < next_update || !shared->update_delivered) return;
-            auto result = std::make_shared<RunResult>(result_so_far());
-            // Once rare-event branches are running, no more plain runs will follow.
-            if (progress.runs_with_branches) result->campaign.runs = progress.runs_done;
+            if (now < next_update || !shared->last_update_reached_gui) return;
+            auto result = std::make_shared<CampaignResult>(result_so_far());
+            // Rare-event sampling follows the ordinary runs, so by then `runs_done` is their total.
+            if (progress.rare_event_runs) result->campaign.runs = progress.runs_done;
             post_update(std::move(result), false);
             const Clock::time_point snapshot_end = Clock::now();
             next_update =
-                snapshot_end + std::max<Clock::duration>(
-                                   kMinUpdateInterval, kSnapshotCostFactor * (snapshot_end - now));
+                snapshot_end +
+                std::max<Clock::duration>(
+                    kMinUpdateInterval, kUpdateIntervalToSnapshotTimeRatio * (snapshot_end - now));
           };
           const auto final_result =
-              std::make_shared<RunResult>(simulate(*topology, run_campaign, on_progress));
+              std::make_shared<CampaignResult>(simulate(*topology, run_campaign, on_progress));
           if (on_finish) on_finish(*final_result, shared->interrupted);
           post_update(final_result, true);
         } catch (const std::exception& error) {
@@ -191,18 +192,18 @@ void SimulationJob::resume() {
   set_state(State::running);
 }
 
-void SimulationJob::stop() {
+void SimulationJob::stop_with_partial_result() {
   if (!shared_state_ || state_ == State::idle) return;
   resume();
   shared_state_->interrupted = true;
   shared_state_->resumed.notify_all();
 }
 
-std::string format_result_json(const Topology& topology, const RunResult& result) {
+std::string format_result_json(const Topology& topology, const CampaignResult& result) {
   return report::report_json({topology, result.campaign, result.outcome, result.estimates});
 }
 
-std::string format_result_csv(const Topology& topology, const RunResult& result) {
+std::string format_result_csv(const Topology& topology, const CampaignResult& result) {
   return report::report_csv({topology, result.campaign, result.outcome, result.estimates}, false);
 }
 

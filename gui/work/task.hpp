@@ -29,7 +29,7 @@ class BackgroundTask final : public QObject {
 
   explicit BackgroundTask(QObject* parent = nullptr);
   ~BackgroundTask() override;
-  /// Cancels the current work without blocking, and starts `work` once that has ended.
+  /// Cancels the running function without blocking, and starts `work` after that function returns.
   void start(Work work);
   void cancel();
   bool is_running() const { return is_running_; }
@@ -56,19 +56,20 @@ class SimulationJob final : public QObject {
   ~SimulationJob() override;
 
   /// Called on the worker thread with the final result. It should return early if `stopped` is set.
-  using FinishCallback = std::function<void(const RunResult&, const std::atomic<bool>& stopped)>;
+  using FinishCallback =
+      std::function<void(const CampaignResult&, const std::atomic<bool>& stopped)>;
   void start(const PreparedTopologyPtr& topology, const Campaign& campaign,
              const FinishCallback& on_finish = {});
   void pause();
   void resume();
-  /// Stops the simulation early. The result so far is emitted by `updated` as the final one.
-  void stop();
+  /// Stops the simulation early. `result_updated` then emits the result so far as the final one.
+  void stop_with_partial_result();
   State state() const { return state_; }
   double elapsed_s() const;
 
  Q_SIGNALS:
   void state_changed();
-  void updated(std::shared_ptr<const nines::RunResult> result, bool is_final);
+  void result_updated(std::shared_ptr<const nines::CampaignResult> result, bool is_final);
   void failed(const QString& message);
 
  private:
@@ -80,7 +81,7 @@ class SimulationJob final : public QObject {
 };
 
 /// These two functions format `result` as `nines run` does for JSON and for CSV output.
-std::string format_result_json(const Topology& topology, const RunResult& result);
-std::string format_result_csv(const Topology& topology, const RunResult& result);
+std::string format_result_json(const Topology& topology, const CampaignResult& result);
+std::string format_result_csv(const Topology& topology, const CampaignResult& result);
 
 }  // namespace nines::gui

@@ -27,7 +27,7 @@ Policy primary_replica_policy();
 Policy quorum_policy();
 Policy raid_policy();
 
-const std::vector<ComponentKind>& all_kinds() {
+const std::vector<ComponentKind>& all_component_kinds() {
   static const std::vector<ComponentKind> kinds{
       client_kind(),   node_kind(),   load_balancer_kind(), switch_kind(),  router_kind(),
       firewall_kind(), wan_kind(),    internet_kind(),      storage_kind(), volume_kind(),
@@ -44,14 +44,14 @@ const std::vector<Policy>& all_policies() {
     // The first key of each policy is `policy`, which accepts the name of any policy.
     std::vector<std::string> names;
     for (const Policy& policy : all) names.push_back(policy.schema.name);
-    for (Policy& policy : all) policy.schema.parameters.front().keywords = names;
+    for (Policy& policy : all) policy.schema.parameters.front().allowed_keywords = names;
     return all;
   }();
   return policies;
 }
 
-const ComponentKind* find_kind(const std::string& name) {
-  for (const ComponentKind& kind : all_kinds()) {
+const ComponentKind* find_component_kind(const std::string& name) {
+  for (const ComponentKind& kind : all_component_kinds()) {
     if (kind.schema.name == name) return &kind;
   }
   return nullptr;

@@ -9,11 +9,11 @@
 namespace nines {
 
 /// Includes links, domains and replication streams, which have their own YAML sections.
-const std::vector<ComponentKind>& all_kinds();
+const std::vector<ComponentKind>& all_component_kinds();
 const std::vector<Policy>& all_policies();
 
-/// Both return null if the name is unknown.
-const ComponentKind* find_kind(const std::string& name);
+/// These two lookups return null if the name is unknown.
+const ComponentKind* find_component_kind(const std::string& name);
 const Policy* find_policy(const std::string& name);
 
 }  // namespace nines

@@ -4,21 +4,22 @@ namespace nines {
 
 MeasureId CompiledGroup::add_measure(const Measure& measure, ModelBuilder& model) {
   const auto it =
-      std::ranges::find(extra_measures, &measure, [](const auto& entry) { return entry.first; });
-  if (it != extra_measures.end()) return it->second;
-  return extra_measures
+      std::ranges::find(policy_measures, &measure, [](const auto& entry) { return entry.first; });
+  if (it != policy_measures.end()) return it->second;
+  return policy_measures
       .emplace_back(&measure, model.add_measure(name + "/" + std::string(measure.key)))
       .second;
 }
 
-void add_leave_reason(CompiledComponent& component, SignalId not_leaving, ModelBuilder& model) {
+void add_drain_trigger(CompiledComponent& component, SignalId not_leaving, ModelBuilder& model) {
   component.not_leaving =
       component.not_leaving == kNone<SignalId>
           ? not_leaving
           : model.add_gate(component.name + "/stays", 2, {component.not_leaving, not_leaving});
-  if (component.drain_announced == kNone<CellId>) {
-    component.drain_announced = model.add_cell({component.name + "/announced", 0, 1, 1});
-    model.mark_controlled(component.id);  // its failure clocks stop while it is out of service
+  if (component.drain_announced == kNone<VariableId>) {
+    component.drain_announced = model.add_variable({component.name + "/announced", 0, 1, 1});
+    model.allow_reaction_control(
+        component.id);  // its failure clocks stop while it is out of service
   }
 }
 

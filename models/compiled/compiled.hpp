@@ -1,6 +1,6 @@
-// The compiled form of a topology: its components and groups, with their signals and cells in the
-// model. Policies, mechanisms and measures build on these structs, so start here. service.hpp adds
-// services, and serving.hpp computes their availability and throughput from the current state.
+// The compiled form of a topology: its components and groups, with their signals and state
+// variables. Policies, mechanisms and measures build on these structs, so start here. service.hpp
+// adds services, and serving.hpp computes their availability and throughput in a given state.
 #pragma once
 
 #include <algorithm>
@@ -19,30 +19,31 @@
 namespace nines {
 
 /// The properties of a failure mode that services, crews and domains need.
-struct CompiledMode {
-  std::string name;          ///< e.g. "disk"
-  std::string behaves_like;  ///< `name`, or the mode that a scripted fault imitates
-  ModeId id{};
+struct CompiledFailureMode {
+  std::string name;                 ///< e.g. "disk"
+  std::string effective_mode_name;  ///< `name`, or the mode that a scripted fault imitates
+  FailureModeId id{};
   double capacity_factor = 1.0;  ///< below 1: the mode only degrades the component
   double repair_cost = 0.0;      ///< per repair
   double mean_repair_s = 0.0;
   bool destroys_data = false;
   bool human_caused = false;  ///< triggered by human error or by a chaos experiment
   /// How the failed component appears to its peers and clients.
-  enum class FailureSign : unsigned char {
+  enum class FailureSymptom : unsigned char {
     refused,  ///< the process is gone, and its host refuses connections
     hangs,    ///< accepts connections but never responds
     silent,   ///< sends no packets at all
     errors,   ///< responds with errors
     mute,     ///< keeps serving, but stops sending heartbeats and advertisements
   };
-  FailureSign sign = FailureSign::refused;
-  bool takes_down() const {
-    return capacity_factor == 1.0 && common_cause_mode.empty() && sign != FailureSign::mute;
+  FailureSymptom symptom = FailureSymptom::refused;
+  bool takes_component_down() const {
+    return capacity_factor == 1.0 && triggered_member_mode.empty() &&
+           symptom != FailureSymptom::mute;
   }
   /// For a domain: the failure mode that this failure triggers in the members. Empty: the members
   /// are only unusable while the domain is down.
-  std::string common_cause_mode;
+  std::string triggered_member_mode;
   double common_cause_probability = 1.0;
 };
 
@@ -65,66 +66,69 @@ struct CompiledComponent {
   SignalId usable = kNone<SignalId>;      ///< up, with its domains, host and dependencies available
   SignalId host_usable = kNone<SignalId>;  ///< kNone: the component has no host
   SignalId started_on_host = kNone<SignalId>;
-  std::vector<SignalId> placed_on;  ///< by candidate host: true while placed on that host
-  /// Signals that are false while its data is incomplete, which makes it an unhealthy member.
-  std::vector<SignalId> has_data;
-  // For a component that can be taken out of service on purpose; otherwise kNone.
-  SignalId is_present = kNone<SignalId>;   ///< false while scaled in
-  SignalId in_service = kNone<SignalId>;   ///< false while out of service for maintenance
-  SignalId not_leaving = kNone<SignalId>;  ///< false once asked to leave, for any reason
-  CellId keep_running = kNone<CellId>;     ///< 0: asked to stop for maintenance
-  CellId still_needed = kNone<CellId>;     ///< 0: an underused host that is to be removed
-  CellId drain_announced = kNone<CellId>;  ///< not 0: the load balancer is notified of a drain
+  std::vector<SignalId>
+      placed_on_host_signals;  ///< by candidate host: true while placed on that host
+  /// Signals that are false while the component's data is incomplete, which makes it unhealthy.
+  std::vector<SignalId> data_complete_signals;
+  // The next six fields are kNone unless maintenance or scaling can stop the component.
+  SignalId is_provisioned = kNone<SignalId>;    ///< false while autoscaling has removed it
+  SignalId in_service = kNone<SignalId>;        ///< false while out of service for maintenance
+  SignalId not_leaving = kNone<SignalId>;       ///< false once a drain is requested, for any reason
+  VariableId keep_running = kNone<VariableId>;  ///< 0: asked to stop for maintenance
+  VariableId host_still_needed = kNone<VariableId>;  ///< 0: an underused host that is to be removed
+  VariableId drain_announced =
+      kNone<VariableId>;  ///< not 0: the load balancer is notified of a drain
   /// A change of capacity, which takes effect when the named maintenance has updated the component.
-  struct Resize {
+  struct CapacityChange {
     std::string maintenance_name;
-    SignalId has_old_size{};
+    SignalId has_old_capacity{};
     double capacity_factor = 1.0;
   };
-  std::vector<Resize> resizes;
-  double propagation_delay_s = 0.0;  ///< time for which clients still write to a departing primary
+  std::vector<CapacityChange> capacity_changes;
+  double client_switch_delay_s =
+      0.0;  ///< time for which clients keep writing to a primary that is being drained
   /// On a host: one signal per movable workload, true while the workload runs here.
-  std::vector<SignalId> hosted;
+  std::vector<SignalId> hosted_workloads;
   /// A release that makes `error_share` of the component's responses fail while `is_ok` is false.
-  struct ErrorSource {
+  struct BadReleaseErrors {
     std::string release;  ///< name of the release that has the bad version
     SignalId is_ok{};
     double error_share = 0.0;
     std::string cause_label = "bad " + release;
   };
-  std::vector<ErrorSource> error_sources;
-  /// Signals that are false while the component waits with nothing down, each with a label.
-  std::vector<std::pair<SignalId, std::string>> waits;
+  std::vector<BadReleaseErrors> bad_release_errors;
+  /// Labelled signals, each false during downtime that is not a failure, such as maintenance.
+  std::vector<std::pair<SignalId, std::string>> downtime_phases;
   std::optional<double> capacity_per_s;
   int concurrency = 1;  ///< number of requests processed at once
   double running_cost_per_s = 0.0;
   double purchase_price = 0.0;  ///< 0 if already owned
   double latency_s = 0.0;       ///< one-way latency of a link or network device
-  bool has_restart = false;
-  bool forwards = false;
+  bool has_restart_delay = false;
+  bool forwards_traffic = false;
   bool is_switch = false;        ///< forwards within one network segment
   bool direct_attached = false;  ///< storage without a link, which all its users reach
-  std::vector<CompiledMode> modes;
+  std::vector<CompiledFailureMode> failure_modes;
   std::vector<const CompiledComponent*> depends_on;  ///< other components that `usable` reads
   std::vector<const CompiledGroup*> depends_on_groups;
-  std::vector<CompiledAnyOf> must_reach;  ///< dependencies to reach over the network
+  std::vector<CompiledAnyOf> network_dependencies;  ///< dependencies to reach over the network
   /// All dependencies, local or remote. Requests that fail there also fail at this component.
-  std::vector<CompiledAnyOf> calls;
+  std::vector<CompiledAnyOf> called_dependencies;
 };
 
-/// A source of writes to a group. With a workload, the rate per second is number `rate_number` of
-/// `evaluation`. Without one, the rate is one write per second while `available` is true.
+/// A source of writes to a group. With a workload, the rate per second is the numeric output
+/// `served_rate_index` of `rate_source`. Without one, it is 1/s while `service_available` is true.
 struct WriteSource {
-  EvaluationId evaluation = kNone<EvaluationId>;
-  std::size_t rate_number = 0;
-  /// Index of the number for the part of that rate that only former primaries get.
-  std::size_t former_primary_number = 0;
-  SignalId available = kNone<SignalId>;
+  SignalFunctionId rate_source = kNone<SignalFunctionId>;
+  std::size_t served_rate_index = 0;
+  /// Index of the numeric output that gives the rate of writes that reach only former primaries.
+  std::size_t former_primary_rate_index = 0;
+  SignalId service_available = kNone<SignalId>;
   double offered_per_s = 0.0;
-  double write_share = 1.0;  ///< fraction of that rate that is writes rather than reads
+  double write_share = 1.0;  ///< fraction of the served requests that are writes
 };
 
-/// A group. It is available while `min_healthy` members are available and all `conditions` hold.
+/// A group is available while `min_healthy` members are, and all `availability_conditions` hold.
 struct CompiledGroup {
   std::string name;
   struct Member {
@@ -138,55 +142,59 @@ struct CompiledGroup {
     /// False while the member is missing writes or has a cold cache. It still serves, but
     /// maintenance waits for it. kNone: it never lags.
     SignalId has_caught_up = kNone<SignalId>;
-    CellId active = kNone<CellId>;  ///< not 0 while active or in rotation; kNone: always active
-    /// Not 0 while the member's share of requests is sent to it, including retries on the same
-    /// member. kNone: use `active`.
-    CellId receives_requests = kNone<CellId>;
+    VariableId active =
+        kNone<VariableId>;  ///< not 0 while active or in rotation; kNone: always active
+    /// Not 0 while the load balancer sends the member its share of requests, including retries on
+    /// the same member. kNone: use `active`.
+    VariableId receives_requests = kNone<VariableId>;
     int ack_votes = 1;  ///< number of votes that this member's acknowledgement counts for
-    CellId failover_state = kNone<CellId>;  ///< a `FailoverState`, in a group with failover
-    CellId superseded = kNone<CellId>;      ///< not 0 while still active although another took over
-    CellId cache_warm = kNone<CellId>;      ///< 0 while the member's cache is empty
-    CellId missing_writes = kNone<CellId>;  ///< not 0 while its responses are stale
-    CellId is_lagging = kNone<CellId>;      ///< not 0 while missing writes; read by alerts
+    VariableId failover_state = kNone<VariableId>;  ///< a `FailoverState`, in a group with failover
+    VariableId superseded = kNone<VariableId>;      ///< not 0 while still active after a failover
+    VariableId cache_warm = kNone<VariableId>;      ///< 0 while the member's cache is empty
+    VariableId missing_writes = kNone<VariableId>;  ///< not 0 while its responses are stale
+    VariableId is_lagging = kNone<VariableId>;      ///< not 0 while missing writes; read by alerts
     /// The route by which writes reach a replica.
     struct ReplicationFeed {
       const CompiledComponent* stream = nullptr;      ///< null: no replication stream is declared
       const Settings* settings = nullptr;             ///< the settings of `stream`
       std::optional<std::size_t> source_member = {};  ///< nullopt: fed by the primary
-      /// Acknowledged writes not yet received; kNone: not tracked.
+      /// Acknowledged writes that this replica has not yet received; kNone: not tracked.
       FluidId backlog = kNone<FluidId>;
-      FluidId unsent_writes = kNone<FluidId>;  ///< not yet sent by an asynchronous stream
+      FluidId unsent_writes = kNone<FluidId>;  ///< writes an async stream has yet to send
     };
     ReplicationFeed feed = {};
     const std::string& name() const { return component != nullptr ? component->name : group->name; }
   };
   std::vector<Member> members;
   int min_healthy = 1;
-  /// The same members as seen by reads or by a queue's consumers, if their requirements differ from
-  /// those of writes; otherwise null.
-  std::unique_ptr<CompiledGroup> read_group;
-  /// In a `read_group`: the owner, whose `waits` apply.
-  const CompiledGroup* read_group_of = nullptr;
-  bool is_target_list = false;     ///< only lists the targets of maintenance or an experiment
-  bool has_network = false;        ///< links are modelled, so members can be partitioned
-  double hit_ratio = 0.0;          ///< fraction of reads that a cache group can answer
-  bool needs_usage = false;        ///< the utilisation of its members must be computed
-  bool needs_could_serve = false;  ///< needs `PolicyInputs::could_serve` despite having no roles
-  int required_acks = 1;           ///< votes that a serving member waits for, including its own
-  ReplicaPlacement key_placement = {};  ///< for shards whose keys may be on any member
-  /// In the first shard with `key_placement`: all the shards as one group, as requests see them.
+  /// A second group with the same members, which reads or a queue's consumers use if their
+  /// availability requirements differ from those of writes; otherwise null.
+  std::unique_ptr<CompiledGroup> group_for_reads;
+  /// In a `group_for_reads`: the group that owns it, whose `downtime_phases` apply.
+  const CompiledGroup* owning_write_group = nullptr;
+  /// True if this is not a real group, but lists the targets of maintenance or a chaos experiment.
+  bool only_lists_maintenance_targets = false;
+  bool has_network = false;      ///< links are modelled, so members can be partitioned
+  double cache_hit_ratio = 0.0;  ///< fraction of reads that a cache group can answer
+  bool needs_utilisation = false;
+  /// If true, the compiler fills `PolicyInputs::member_could_serve` even without standbys.
+  bool needs_could_serve_signals = false;
+  int required_acks = 1;  ///< votes that a serving member waits for, including its own
+  ReplicaPlacement key_placement = {};  ///< used if a key's replicas may be on any member
+  /// Set in the first shard, if keys may be on any member: all shards as one group, for routing.
   std::unique_ptr<CompiledGroup> merged_shards;
   /// Settings of a group with active and standby members.
-  struct Roles {
-    int active_count = 0;      ///< target number of active members; 0: no roles, all serve
+  struct ActiveStandbyRoles {
+    int active_count = 0;      ///< target number of active members; 0: no standbys, all serve
     bool has_fencing = false;  ///< a live member may be powered off
   };
-  Roles roles;
-  std::vector<SignalId> conditions;
-  std::vector<const CompiledComponent*> depends_on;  ///< components that `conditions` read
+  ActiveStandbyRoles roles;
+  std::vector<SignalId> availability_conditions;
+  std::vector<const CompiledComponent*> depends_on;  ///< inputs of `availability_conditions`
   std::vector<const CompiledGroup*> depends_on_groups;
-  std::vector<CompiledAnyOf> must_reach;  ///< dependencies that each member must reach
-  std::vector<CompiledAnyOf> calls;       ///< see `CompiledComponent::calls`
+  std::vector<CompiledAnyOf> network_dependencies;  ///< dependencies that each member must reach
+  /// Dependencies whose errors also fail this group's requests.
+  std::vector<CompiledAnyOf> called_dependencies;
   /// How a load balancer distributes requests over the members in rotation, even failed ones.
   struct LoadBalancing {
     enum class Algorithm : unsigned char { even, weighted, least_connections };
@@ -194,33 +202,33 @@ struct CompiledGroup {
     std::vector<double> weights;          ///< by member; empty for `least_connections`
     std::vector<std::uint8_t> is_backup;  ///< by member: used only if no other is in rotation
     double skew = 0.0;  ///< extra load, beyond an even share, on the first member in rotation
-    /// By `FailureSign`, except `mute`: whether a request that hits a failed member is retried on
-    /// another member before the client gives up.
+    /// By `FailureSymptom`, except `mute`: whether a request that hits a failed member is retried
+    /// on another member before the client gives up.
     std::array<bool, 4> retried_elsewhere{};
-    /// By `FailureSign`, except `mute`: how long a request stays connected to a failed member.
+    /// By `FailureSymptom`, except `mute`: how long a request stays connected to a failed member.
     std::array<double, 4> fails_after_s{};
   };
   LoadBalancing balancing;
-  /// Signals that are false while the group waits with nothing down, each with the label under
-  /// which that downtime is reported, such as "restore".
-  std::vector<std::pair<SignalId, std::string>> waits;
-  std::vector<SignalId> pause_conditions;  ///< the `conditions` that recover by themselves
-  double longest_mean_wait_s = 0.0;        ///< excludes the repair times of components
+  /// Signals that are false while the group is down for a delay rather than a failed component,
+  /// each with the label under which that downtime is reported, such as "restore".
+  std::vector<std::pair<SignalId, std::string>> downtime_phases;
+  /// The `availability_conditions` that recover without a repair.
+  std::vector<SignalId> self_recovering_conditions;
+  double longest_mean_recovery_delay_s = 0.0;  ///< excludes the repair times of components
   /// The size and limit of a group that scales with its load.
   struct AutoscalingState {
-    CellId desired_size{};
+    VariableId desired_size{};
     int max_size = 0;
     /// Load, in units of one member's capacity, above which `max_size` members are too few.
     double max_tolerated_load = 0.0;
   };
   std::optional<AutoscalingState> autoscaling;
-  /// The running cost so far of members that come and go; kNone if there is no such cost.
+  /// The running cost so far of autoscaled members; kNone if there is no such cost.
   FluidId accrued_cost = kNone<FluidId>;
-  /// Purchase prices of members that come and go. The cell turns 1 when the member is first
-  /// ordered.
-  std::vector<std::pair<CellId, double>> purchases;
+  /// Prices of autoscaled members, each with a state variable that turns 1 on its first order.
+  std::vector<std::pair<VariableId, double>> member_purchase_prices;
   /// State and retry settings of a group whose overload can sustain itself through retries.
-  struct OverloadState {
+  struct RetryStormState {
     SignalId on_time{};      ///< false while all responses arrive after the client's timeout
     SignalId has_backlog{};  ///< true while requests are queued
     double retry_load_factor = 1.0;    ///< multiplies the load while responses are late
@@ -230,7 +238,7 @@ struct CompiledGroup {
     /// False while members restart to clear the overload.
     SignalId not_restarting = kNone<SignalId>;
   };
-  std::optional<OverloadState> overload;
+  std::optional<RetryStormState> overload;
   /// The measures and signals from which failover statistics are collected.
   struct FailoverMeasures {
     struct MonitoredMember {
@@ -247,7 +255,7 @@ struct CompiledGroup {
     SignalId not_electing = kNone<SignalId>;    ///< false during a leader election
     bool any() const { return !monitored.empty() || started != kNone<MeasureId>; }
   };
-  FailoverMeasures failovers;
+  FailoverMeasures failover_measures;
   /// The measures and write sources from which data-loss statistics are collected.
   struct ReplicationMeasures {
     MeasureId lost_writes = kNone<MeasureId>;  ///< acknowledged writes; kNone: not tracked
@@ -261,14 +269,14 @@ struct CompiledGroup {
       return std::ranges::any_of(writes, [](const WriteSource& w) { return w.offered_per_s > 0; });
     }
   };
-  std::optional<ReplicationMeasures> replication;
+  std::optional<ReplicationMeasures> replication_measures;
   SignalId backups_running = kNone<SignalId>;  ///< false while no backups are made; kNone: always
-  /// Tracks the writes in flight when a primary or leader fails, whose outcome is unknown.
+  /// Tracks the writes in flight when a primary or leader fails: their outcome is in doubt.
   struct InFlightWrites {
     MeasureId leader_failures{};
     std::vector<WriteSource> writes = {};  ///< writes that pass through the leader
   };
-  std::optional<InFlightWrites> in_flight;
+  std::optional<InFlightWrites> in_flight_writes;
   /// The backlog of a message queue, and the flows into and out of it.
   struct QueueMeasures {
     FluidId backlog{};
@@ -276,7 +284,7 @@ struct CompiledGroup {
     std::vector<WriteSource> inflow = {};   ///< writes that the queue acknowledges
     std::vector<WriteSource> outflow = {};  ///< writes that the consumers could accept
   };
-  std::optional<QueueMeasures> queue;
+  std::optional<QueueMeasures> queue_measures;
   /// A manual task on the group. When `timer` is started with `duration`, it stays paused until a
   /// member of `crew` works on the task.
   struct CrewTask {
@@ -289,19 +297,19 @@ struct CompiledGroup {
   void add_crew_task(const std::string& crew, TimerId timer, DistributionId duration) {
     if (!crew.empty()) crew_tasks.push_back({crew, timer, duration});
   }
-  /// Further measures that the group's policy declares.
-  std::vector<std::pair<const Measure*, MeasureId>> extra_measures;
-  /// Adds `measure` to `extra_measures` unless it is already listed, and returns its id.
+  /// Result measures that only this group's policy reports, such as pauses per year.
+  std::vector<std::pair<const Measure*, MeasureId>> policy_measures;
+  /// Adds `measure` to `policy_measures` unless it is already listed, and returns its id.
   MeasureId add_measure(const Measure& measure, ModelBuilder& model);
-  /// True if any member can be asked to leave, and so to hand over its role.
-  bool members_may_leave() const {
+  /// True if maintenance or scaling can drain a member, which must then hand over its role.
+  bool members_may_be_drained() const {
     return std::ranges::any_of(members, [](const Member& member) {
       return member.component != nullptr && member.component->not_leaving != kNone<SignalId>;
     });
   }
   bool has_measures() const {
-    return failovers.any() || replication.has_value() || queue.has_value() ||
-           !extra_measures.empty();
+    return failover_measures.any() || replication_measures.has_value() ||
+           queue_measures.has_value() || !policy_measures.empty();
   }
   /// The policy's private data, passed from `Policy::prepare` to `Policy::add_reactions`.
   std::shared_ptr<void> policy_data;
@@ -309,9 +317,8 @@ struct CompiledGroup {
   SignalId is_available = kNone<SignalId>;
 };
 
-/// Adds a reason for `component` to leave service: it is asked to leave while `not_leaving` is
-/// false.
-void add_leave_reason(CompiledComponent& component, SignalId not_leaving, ModelBuilder& model);
+/// Requests a drain of `component` while `not_leaving` is false, in addition to earlier triggers.
+void add_drain_trigger(CompiledComponent& component, SignalId not_leaving, ModelBuilder& model);
 
 /// Returns all components in `member`, descending into nested groups.
 std::vector<const CompiledComponent*> leaf_components(const CompiledGroup::Member& member);
@@ -320,15 +327,16 @@ std::vector<const CompiledComponent*> leaf_components(const CompiledGroup::Membe
 struct PolicyInputs {
   /// By member: true if it could serve when given the active role. It must be usable and, in a
   /// network, connected to the previous and next steps of the request path.
-  std::vector<SignalId> could_serve;
+  std::vector<SignalId> member_could_serve;
   /// [i][j]: members i and j reach each other (kNone: always). Empty if members need no contact.
-  std::vector<std::vector<SignalId>> reachable;
+  std::vector<std::vector<SignalId>> peer_reachability;
   double offered_per_s = 0.0;  ///< total of all services that use the group, at 100 % load
-  /// The evaluation that computes the group's `GroupUsage`; kNone unless `needs_usage` is set.
-  EvaluationId usage_evaluation = kNone<EvaluationId>;
-  std::size_t first_usage_number = 0;  ///< index into the numbers of `usage_evaluation`
-  std::vector<WriteSource> writes;
-  std::vector<WriteSource> consumer_writes;  ///< for a queue: the writes that its consumers accept
+  /// The cached function that computes the group's `GroupUsage`; kNone without `needs_utilisation`.
+  SignalFunctionId group_usage_function = kNone<SignalFunctionId>;
+  std::size_t group_usage_output_offset = 0;  ///< index into the numeric outputs of `usage_source`
+  std::vector<WriteSource> write_sources;
+  std::vector<WriteSource>
+      queue_consumer_writes;  ///< for a queue: the writes that its consumers accept
   const CompiledComponent* witness = nullptr;
   std::vector<SignalId> witness_reachable;  ///< by member; kNone: always reachable
   /// A member of any shard, in a cluster where the primaries of all shards vote on a failover.

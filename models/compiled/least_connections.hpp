@@ -7,10 +7,11 @@
 
 namespace nines {
 
-/// A pool of identical members.
-struct MemberPool {
+/// All members of a pool are identical.
+struct IdenticalMemberPool {
   int size = 0;
-  double hold_time_s = 0.0;  ///< time that a request holds its connection, without queueing
+  double connection_hold_time_s =
+      0.0;  ///< time that a request holds its connection, without queueing
   double capacity_per_s = std::numeric_limits<double>::infinity();  ///< of one member
 };
 
@@ -21,7 +22,8 @@ struct MemberPool {
 /// mean-field approximation treats the connection counts as independent birth-death processes. It
 /// is within four percentage points of a simulation for 2 to 100 members and requests of 5 ms to 2
 /// s. A member that fails more slowly is assumed to hold one connection more than the others.
-std::vector<double> failed_member_shares(double requests_per_s, const MemberPool& healthy,
-                                         const std::vector<double>& fails_after_s);
+std::vector<double> failed_member_request_shares(double requests_per_s,
+                                                 const IdenticalMemberPool& healthy,
+                                                 const std::vector<double>& fails_after_s);
 
 }  // namespace nines

@@ -12,13 +12,13 @@
 namespace nines {
 namespace {
 
-/// Adds one evaluation for the whole network, and returns its reachability signal for each pair.
-std::vector<SignalId> evaluate_pairs(
+/// Adds one cached function of the whole network, and returns a reachability signal for each pair.
+std::vector<SignalId> add_pair_reachability_signals(
     const std::string& name, const NetworkGraph& graph,
     const std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>>& queried,
     ModelBuilder& model, bool within_segment) {
   const auto can_forward = [&](const CompiledComponent* component) {
-    return component->forwards && (!within_segment || component->is_switch);
+    return component->forwards_traffic && (!within_segment || component->is_switch);
   };
   ServingGraph network;
   network.has_network = true;
@@ -27,8 +27,8 @@ std::vector<SignalId> evaluate_pairs(
     const auto [it, inserted] = vertex_ids.emplace(component, static_cast<int>(vertex_ids.size()));
     if (inserted) {
       ServingGraph::Vertex vertex;
-      vertex.forwards = can_forward(component);
-      if (vertex.forwards) vertex.signal = usable_signal(*component);
+      vertex.forwards_traffic = can_forward(component);
+      if (vertex.forwards_traffic) vertex.signal = usable_signal(*component);
       network.vertices.push_back(std::move(vertex));
     }
     return it->second;
@@ -50,20 +50,20 @@ std::vector<SignalId> evaluate_pairs(
     const auto b = vertex_ids.find(graph.vertices[link.b]);
     if (a == vertex_ids.end() || b == vertex_ids.end()) continue;  // leads to no queried end point
     network.edges.push_back(
-        {a->second, b->second, usable_signal(*link.component), ServingGraph::kAlways, 0.0});
+        {a->second, b->second, usable_signal(*link.component), ServingGraph::kAlwaysOnBit, 0.0});
   }
   network.finalize();
   const auto shared = std::make_shared<const ServingGraph>(std::move(network));
-  EvaluationSpec spec;
+  SignalFunctionSpec spec;
   spec.name = name;
-  spec.inputs = shared->inputs();
+  spec.inputs = shared->input_signals();
   for (std::size_t i = 0; i < pairs.size(); ++i) {
     spec.output_names.push_back(fmt::format("{}/{}", name, i));
   }
-  spec.function = [shared, pairs](const std::uint64_t* pattern, std::uint8_t* outputs, double*) {
-    shared->evaluate_pairs(pattern, pairs, outputs);
+  spec.compute = [shared, pairs](const std::uint64_t* pattern, std::uint8_t* outputs, double*) {
+    shared->evaluate_reachability(pattern, pairs, outputs);
   };
-  const std::vector<SignalId> outputs = model.add_evaluation(std::move(spec));
+  const std::vector<SignalId> outputs = model.add_signal_function(std::move(spec));
   std::vector<SignalId> signals;
   for (const auto& [a, b] : queried) {
     signals.push_back(outputs[output_of.at(std::minmax({vertex_of(a), vertex_of(b)}))]);
@@ -71,8 +71,8 @@ std::vector<SignalId> evaluate_pairs(
   return signals;
 }
 
-/// The only link of an end point, and the forwarder at its other end. A query about the end point
-/// reduces to a query about that forwarder.
+/// The only link of an end point, and the switch or router at its other end. The end point's
+/// reachability reduces to that device's.
 struct Uplink {
   const CompiledComponent* forwarder = nullptr;
   const CompiledComponent* link = nullptr;
@@ -84,8 +84,8 @@ std::map<const CompiledComponent*, Uplink> find_uplinks(const NetworkGraph& grap
     const CompiledComponent* const a = graph.vertices[link.a];
     const CompiledComponent* const b = graph.vertices[link.b];
     for (const auto& [end, other] : {std::pair(a, b), std::pair(b, a)}) {
-      if (end->forwards) continue;
-      if (!other->forwards || !uplinks.emplace(end, Uplink{other, link.component}).second) {
+      if (end->forwards_traffic) continue;
+      if (!other->forwards_traffic || !uplinks.emplace(end, Uplink{other, link.component}).second) {
         excluded.insert(end);
       }
     }
@@ -97,8 +97,8 @@ std::map<const CompiledComponent*, Uplink> find_uplinks(const NetworkGraph& grap
 }  // namespace
 
 SignalId usable_signal(const CompiledComponent& component) {
-  const bool always_usable =
-      component.modes.empty() && !component.has_restart && component.usable == component.up;
+  const bool always_usable = component.failure_modes.empty() && !component.has_restart_delay &&
+                             component.usable == component.up;
   return always_usable ? kNone<SignalId> : component.usable;
 }
 
@@ -106,8 +106,9 @@ std::vector<SignalId> compile_reachability(
     const std::string& name, const NetworkGraph& graph,
     const std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>>& queried,
     ModelBuilder& model, bool within_segment) {
-  if (graph.vertices.size() <= graph.thresholds.max_vertices || within_segment) {
-    return evaluate_pairs(name, graph, queried, model, within_segment);
+  if (graph.vertices.size() <= graph.size_thresholds.max_vertices_without_uplink_gates ||
+      within_segment) {
+    return add_pair_reachability_signals(name, graph, queried, model, within_segment);
   }
   const std::map<const CompiledComponent*, Uplink> uplinks = find_uplinks(graph);
   std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> core_pairs;
@@ -127,7 +128,8 @@ std::vector<SignalId> compile_reachability(
     core_pairs.push_back(between);
     extra_signals.push_back(std::move(pair_signals));
   }
-  std::vector<SignalId> signals = evaluate_pairs(name, graph, core_pairs, model, false);
+  std::vector<SignalId> signals =
+      add_pair_reachability_signals(name, graph, core_pairs, model, false);
   for (std::size_t i = 0; i < signals.size(); ++i) {
     if (extra_signals[i].empty()) continue;
     std::sort(extra_signals[i].begin(), extra_signals[i].end());
@@ -154,11 +156,11 @@ void compile_member_reachability(const CompiledGroup& group, const NetworkGraph&
   }
   const std::vector<SignalId> signals =
       compile_reachability(group.name + "/reach", graph, pairs, model, within_segment);
-  inputs.reachable.assign(size, std::vector<SignalId>(size, kNone<SignalId>));
+  inputs.peer_reachability.assign(size, std::vector<SignalId>(size, kNone<SignalId>));
   std::size_t next = 0;
   for (std::size_t i = 0; i < size; ++i) {
     for (std::size_t j = 0; j < i; ++j)
-      inputs.reachable[i][j] = inputs.reachable[j][i] = signals[next++];
+      inputs.peer_reachability[i][j] = inputs.peer_reachability[j][i] = signals[next++];
   }
   while (next < signals.size()) inputs.witness_reachable.push_back(signals[next++]);
 }

@@ -10,10 +10,10 @@
 namespace nines {
 
 /// Network sizes above which the compiler switches to methods that scale better.
-struct NetworkThresholds {
-  /// Above this, end points with a single link are handled by gates, outside the evaluation.
-  std::size_t max_vertices = 2'000;
-  /// Above this, services share one reachability evaluation instead of each holding the network.
+struct LargeNetworkThresholds {
+  /// In a larger network, end points with a single link get AND gates instead of a path search.
+  std::size_t max_vertices_without_uplink_gates = 2'000;
+  /// If services times vertices exceeds this, all services share one reachability computation.
   std::size_t max_services_times_vertices = 5'000'000;
 };
 
@@ -25,7 +25,7 @@ struct NetworkGraph {
     std::size_t b = 0;
   };
   bool has_network = false;  ///< false: no links, so all components reach each other
-  NetworkThresholds thresholds;
+  LargeNetworkThresholds size_thresholds;
   std::vector<const CompiledComponent*> vertices;
   std::vector<Link> links;
 };
@@ -40,7 +40,7 @@ std::vector<SignalId> compile_reachability(
     const std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>>& pairs,
     ModelBuilder& model, bool within_segment = false);
 
-/// Fills `inputs.reachable` and `inputs.witness_reachable` for the members of `group`.
+/// Fills `inputs.peer_reachability` and `inputs.witness_reachable` for the members of `group`.
 void compile_member_reachability(const CompiledGroup& group, const NetworkGraph& graph,
                                  PolicyInputs& inputs, ModelBuilder& model, bool within_segment);
 

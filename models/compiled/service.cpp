@@ -6,36 +6,38 @@
 
 #include <fmt/format.h>
 
-#include "models/compiled/coupled.hpp"
+#include "models/compiled/relevant_components.hpp"
 #include "models/compiled/service_gates.hpp"
-#include "models/compiled/support.hpp"
+#include "models/compiled/shared_capacity.hpp"
 
 namespace nines {
 namespace {
 
-/// Builds one `ServingGraph`, and its evaluation, for a set of services that share capacity.
-class ServingBuilder {
+/// Builds one `ServingGraph` for a set of services that share capacity, and adds it to the model.
+class ServingGraphBuilder {
  public:
-  ServingBuilder(const NetworkGraph& graph, const NetworkSupport& network, ModelBuilder& model,
-                 bool by_pairs)
-      : graph_(graph), network_(network), model_(model) {
-    serving_.has_network = graph.has_network;
-    serving_.uses_pair_signals = by_pairs;
+  ServingGraphBuilder(const NetworkGraph& graph, const RelevantComponentFinder& network,
+                      ModelBuilder& model, bool use_pair_signals)
+      : network_graph_(graph), network_components_(network), model_(model) {
+    serving_graph_.has_network = graph.has_network;
+    serving_graph_.uses_shared_reachability = use_pair_signals;
   }
 
-  void add(const ServiceSpec& spec, std::size_t spec_index) {
-    has_load_ = has_load_ || spec.has_load;
+  void add_service_spec(const ServiceSpec& spec, std::size_t spec_index) {
+    any_service_has_load_ = any_service_has_load_ || spec.has_load;
     ServingGraph::Service service;
     service.has_load = spec.has_load;
     service.min_served_share = spec.min_served_share;
     service.allows_partial_outage = spec.allows_partial_outage;
-    service.reports_overload = spec.reports_overload;
-    service.must_reach = add_clauses(spec.must_reach);
-    for (const SignalId signal : spec.conditions) service.conditions.push_back(bit(signal));
-    if (spec.parent && !spec.starts_at_queue) {  // reuse the parent's routes and their load
-      const std::vector<int>& route_ids = route_of_path_.at(*spec.parent);
+    service.counts_overload_as_downtime = spec.counts_overload_as_downtime;
+    service.network_dependencies = compile_dependencies(spec.network_dependencies);
+    for (const SignalId signal : spec.availability_conditions)
+      service.conditions.push_back(input_bit(signal));
+    if (spec.parent_service_index &&
+        !spec.starts_at_queue) {  // reuse the parent's routes and their load
+      const std::vector<int>& route_ids = route_indices_by_spec_.at(*spec.parent_service_index);
       for (std::size_t p = 0; p < spec.paths.size(); ++p) {
-        service.routes.push_back(route_ids[spec.parent_paths[p]]);
+        service.routes.push_back(route_ids[spec.path_indices_in_parent[p]]);
         service.is_read.push_back(spec.paths[p].is_read ? 1 : 0);
       }
       const double total_per_s = route_at(service.routes.front()).offered_per_s;
@@ -43,7 +45,7 @@ class ServingBuilder {
       add_service(std::move(service), spec, spec_index);
       return;
     }
-    std::vector<int>& route_ids = route_of_path_[spec_index];
+    std::vector<int>& route_ids = route_indices_by_spec_[spec_index];
     for (const ServiceSpec::Path& path : spec.paths) {
       // Shards that spread their keys over all members are one group, so their paths are merged.
       const auto same = std::ranges::find_if(spec.paths, [&](const ServiceSpec::Path& other) {
@@ -54,8 +56,8 @@ class ServingBuilder {
         route_at(route_ids.back()).offered_per_s += path.offered_per_s;
         continue;
       }
-      route_ids.push_back(static_cast<int>(serving_.routes.size()));
-      serving_.routes.push_back(make_route(spec, path, route_ids.back()));
+      route_ids.push_back(static_cast<int>(serving_graph_.routes.size()));
+      serving_graph_.routes.push_back(make_route(spec, path, route_ids.back()));
       if (path.miss_path) route_at(route_ids[*path.miss_path]).hit_route = route_ids.back();
       service.routes.push_back(route_ids.back());
       service.is_read.push_back(path.is_read ? 1 : 0);
@@ -63,50 +65,45 @@ class ServingBuilder {
     add_service(std::move(service), spec, spec_index);
   }
 
-  /// Returns the pairs of components whose reachability the evaluation needs.
-  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> queried_pairs() const {
+  /// Returns the pairs of components whose mutual reachability these services depend on.
+  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>>
+  required_reachability_pairs() const {
     std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
-    for (const auto& [a, b] : serving_.required_pairs()) {
-      pairs.emplace_back(components_[static_cast<std::size_t>(a)],
-                         components_[static_cast<std::size_t>(b)]);
+    for (const auto& [a, b] : serving_graph_.required_reachability_pairs()) {
+      pairs.emplace_back(component_by_vertex_[static_cast<std::size_t>(a)],
+                         component_by_vertex_[static_cast<std::size_t>(b)]);
     }
     return pairs;
   }
-  void set_pair(const CompiledComponent* a, const CompiledComponent* b, SignalId signal) {
-    serving_.set_pair(vertices_.at(a), vertices_.at(b), signal);
+  void set_reachability_signal(const CompiledComponent* a, const CompiledComponent* b,
+                               SignalId signal) {
+    serving_graph_.set_reachability_signal(vertex_index_of_.at(a), vertex_index_of_.at(b), signal);
   }
 
-  /// Adds the evaluation to the model. Returns the services in the order in which they were added.
+  /// Adds the serving graph to the model. Returns the services in insertion order.
   std::vector<CompiledService> finish(CouldServeSignals& could_serve) {
-    if (graph_.has_network && !serving_.uses_pair_signals) add_network();
-    // This includes groups that are only dependencies.
-    const bool any_roles =
-        std::ranges::any_of(serving_.groups, [](const ServingGraph::Group& group) {
-          return std::ranges::any_of(
-                     group.members,
-                     [](const auto& member) { return member.active != ServingGraph::kAlways; }) ||
-                 !group.pause_conditions.empty();
-        });
-    for (ServingGraph::Service& service : serving_.services) service.has_roles = any_roles;
-    const std::vector<const CompiledGroup*> usage_groups = add_usage_groups();
-    serving_.finalize();
-    find_peak_hours();
-    auto responses = std::make_shared<ResponseRegistry>();
-    const auto shared = std::make_shared<const ServingGraph>(std::move(serving_));
-    // Added first, so that the main evaluation, which depends on roles, is evaluated after them.
-    for (auto& [group, queries] : queries_) add_could_serve(*group, queries, shared, could_serve);
+    if (network_graph_.has_network && !serving_graph_.uses_shared_reachability) add_network();
+    propagate_active_member_tracking();
+    const std::vector<const CompiledGroup*> usage_groups = register_utilisation_groups();
+    serving_graph_.finalize();
+    collect_peak_hour_loads();
+    auto responses = std::make_shared<ResponseDistributionRegistry>();
+    const auto shared = std::make_shared<const ServingGraph>(std::move(serving_graph_));
+    // Add could-serve signals first, so that failover moves roles before availability is computed.
+    for (auto& [group, queries] : could_serve_queries_)
+      add_could_serve_signals(*group, queries, shared, could_serve);
 
-    EvaluationSpec evaluation;
-    evaluation.output_names = output_names(*shared);
+    SignalFunctionSpec evaluation;
+    evaluation.output_names = output_signal_names(*shared);
     evaluation.name = evaluation.output_names.front();
-    evaluation.inputs = shared->inputs();
-    evaluation.number_count = shared->number_count();
-    evaluation.function = [shared, responses](const std::uint64_t* pattern, std::uint8_t* outputs,
-                                              double* numbers) {
+    evaluation.inputs = shared->input_signals();
+    evaluation.numeric_output_count = shared->numeric_output_count();
+    evaluation.compute = [shared, responses](const std::uint64_t* pattern, std::uint8_t* outputs,
+                                             double* numbers) {
       shared->evaluate(pattern, outputs, numbers, *responses);
     };
-    const std::vector<SignalId> outputs = model_.add_evaluation(std::move(evaluation));
-    const EvaluationId id = model_.last_evaluation();
+    const std::vector<SignalId> outputs = model_.add_signal_function(std::move(evaluation));
+    const SignalFunctionId id = model_.last_added_signal_function();
 
     std::vector<CompiledService> services;
     std::size_t output = 0;
@@ -115,72 +112,100 @@ class ServingBuilder {
       const ServiceSpec& spec = *specs_[i];
       CompiledService service;
       service.name = spec.name;
-      service.parent = spec.parent;
-      service.available = service.ideally_available = outputs[output++];
-      if (shared->services[i].has_roles) service.ideally_available = outputs[output++];
-      if (spec.reports_overload) {
-        service.not_overloaded = service.ideally_not_overloaded = outputs[output++];
-        if (shared->services[i].has_roles) service.ideally_not_overloaded = outputs[output++];
+      service.parent_service_index = spec.parent_service_index;
+      service.available = service.available_with_instant_failover = outputs[output++];
+      if (shared->services[i].tracks_active_members)
+        service.available_with_instant_failover = outputs[output++];
+      if (spec.counts_overload_as_downtime) {
+        service.available_and_not_overloaded =
+            service.available_and_not_overloaded_with_instant_failover = outputs[output++];
+        if (shared->services[i].tracks_active_members)
+          service.available_and_not_overloaded_with_instant_failover = outputs[output++];
       }
       service.has_load = spec.has_load;
-      service.counts_failed_requests = spec.has_load && !spec.allows_partial_outage && !spec.parent;
-      service.may_be_stale = shared->services[i].may_be_stale;
+      service.failed_requests_count_against_slo =
+          spec.has_load && !spec.allows_partial_outage && !spec.parent_service_index;
+      service.may_serve_stale_reads = shared->services[i].may_serve_stale_reads;
       service.has_response_times = spec.has_load && spec.paths.size() == 1 && !spec.starts_at_queue;
       if (spec.has_load) {
-        service.evaluation = id;
-        service.first_number = number;
-        service.serving = shared;
-        service.vertices = components_on_paths(spec);
-        number += ServiceNumbers::kCount;
+        service.metrics_source = id;
+        service.metrics_offset = number;
+        service.serving_graph = shared;
+        service.path_component_by_vertex = components_on_paths(spec);
+        number += ServiceStateMetrics::kFieldCount;
       }
-      service.responses = responses;
-      service.support = support_of(spec, *shared);
-      service.waits = collect_waits(spec);
+      service.response_time_registry = responses;
+      service.relevant_components = relevant_components_of(spec, *shared);
+      service.downtime_phases = collect_downtime_phases(spec);
       services.push_back(std::move(service));
     }
-    for (const CompiledGroup* const group : usage_groups) {
-      for (CompiledService& service : services) service.group_usages.emplace_back(group, number);
-      number += GroupUsage::kCount;
-    }
+    append_group_usage_offsets(usage_groups, number, services);
     return services;
   }
 
  private:
-  std::vector<std::string> output_names(const ServingGraph& serving) const {
+  /// Makes all services track active members if any group does.
+  void propagate_active_member_tracking() {
+    // Whether any group tracks its active members, including groups that are only dependencies.
+    const bool any_roles =
+        std::ranges::any_of(serving_graph_.groups, [](const ServingGraph::Group& group) {
+          return std::ranges::any_of(group.members,
+                                     [](const auto& member) {
+                                       return member.active != ServingGraph::kAlwaysOnBit;
+                                     }) ||
+                 !group.self_recovering_conditions.empty();
+        });
+    for (ServingGraph::Service& service : serving_graph_.services)
+      service.tracks_active_members = any_roles;
+  }
+
+  /// Tells each service where the usage of each group is, starting at numeric output `number`.
+  static void append_group_usage_offsets(const std::vector<const CompiledGroup*>& usage_groups,
+                                         std::uint32_t number,
+                                         std::vector<CompiledService>& services) {
+    for (const CompiledGroup* const group : usage_groups) {
+      for (CompiledService& service : services)
+        service.group_usage_offsets.emplace_back(group, number);
+      number += GroupUsage::kFieldCount;
+    }
+  }
+
+  std::vector<std::string> output_signal_names(const ServingGraph& serving) const {
     std::vector<std::string> names;
     for (std::size_t i = 0; i < specs_.size(); ++i) {
       const std::string name = "service/" + specs_[i]->name;
-      const bool has_ideal = serving.services[i].has_roles;
+      const bool has_ideal = serving.services[i].tracks_active_members;
       names.push_back(name);
       if (has_ideal) names.push_back(name + "/could-be");
-      if (!specs_[i]->reports_overload) continue;
+      if (!specs_[i]->counts_overload_as_downtime) continue;
       names.push_back(name + "/keeps-up");
       if (has_ideal) names.push_back(name + "/could-keep-up");
     }
     return names;
   }
 
-  /// Registers and returns the groups on a path that have `needs_usage`, in name order.
-  std::vector<const CompiledGroup*> add_usage_groups() {
+  /// Registers and returns the groups on a path that have `needs_utilisation`, in name order.
+  std::vector<const CompiledGroup*> register_utilisation_groups() {
     std::vector<const CompiledGroup*> usage_groups;
-    for (const auto& [group, id] : groups_) {
-      if (group->needs_usage && groups_on_paths_.contains(group)) usage_groups.push_back(group);
+    for (const auto& [group, id] : group_index_of_) {
+      if (group->needs_utilisation && groups_on_paths_.contains(group))
+        usage_groups.push_back(group);
     }
     std::ranges::sort(usage_groups, GroupNameLess());
     for (const CompiledGroup* const group : usage_groups)
-      serving_.usage_groups.push_back(groups_.at(group));
+      serving_graph_.utilisation_group_indices.push_back(group_index_of_.at(group));
     return usage_groups;
   }
 
   /// Returns, by vertex, the component if it is a member of a group on the paths; otherwise null.
   std::vector<const CompiledComponent*> components_on_paths(const ServiceSpec& spec) const {
-    std::vector<const CompiledComponent*> passed(components_.size(), nullptr);
+    std::vector<const CompiledComponent*> passed(component_by_vertex_.size(), nullptr);
     for (const ServiceSpec::Path& path : spec.paths) {
       for (const ServiceSpec::Step& step : path.steps) {
         for (const CompiledGroup* const group : step.groups) {
           for (const CompiledGroup::Member& member : group->members) {
             for (const CompiledComponent* const leaf : leaf_components(member)) {
-              passed[static_cast<std::size_t>(vertices_.at(leaf))] = leaf;
+              passed[static_cast<std::size_t>(vertex_index_of_.at(leaf))] = leaf;
             }
           }
         }
@@ -191,15 +216,15 @@ class ServingBuilder {
 
   /// Collects the load factors of the week's peak hours. An hour is dropped if another hour has at
   /// least as much load on every route.
-  void find_peak_hours() {
+  void collect_peak_hour_loads() {
     std::set<std::vector<double>> hours;
     constexpr std::size_t kHours = 7 * 24;
     for (std::size_t h = 0; h < kHours; ++h) {
-      std::vector<double> loads(serving_.routes.size(), 1.0);
+      std::vector<double> loads(serving_graph_.routes.size(), 1.0);
       for (std::size_t i = 0; i < specs_.size(); ++i) {
-        if (specs_[i]->hourly_load.empty()) continue;
-        for (const int route : serving_.services[i].routes) {
-          loads[static_cast<std::size_t>(route)] = specs_[i]->hourly_load[h];
+        if (specs_[i]->hourly_load_factors.empty()) continue;
+        for (const int route : serving_graph_.services[i].routes) {
+          loads[static_cast<std::size_t>(route)] = specs_[i]->hourly_load_factors[h];
         }
       }
       hours.insert(std::move(loads));
@@ -210,28 +235,29 @@ class ServingBuilder {
         return &other != &loads && std::equal(loads.begin(), loads.end(), other.begin(),
                                               [](double a, double b) { return a <= b; });
       });
-      if (!is_dominated) serving_.peak_loads.push_back(loads);
+      if (!is_dominated) serving_graph_.peak_hour_load_factors.push_back(loads);
     }
   }
 
-  /// Adds all forwarders, and the links among known vertices. Other links cannot affect a route.
+  /// Adds all forwarding devices, and the links among known vertices. Other links affect no route.
   void add_network() {
-    for (const CompiledComponent* component : graph_.vertices) {
-      if (component->forwards) add_vertex(component);
+    for (const CompiledComponent* component : network_graph_.vertices) {
+      if (component->forwards_traffic) add_vertex(component);
     }
-    for (const NetworkGraph::Link& link : graph_.links) {
-      const auto a = vertices_.find(graph_.vertices[link.a]);
-      const auto b = vertices_.find(graph_.vertices[link.b]);
-      if (a == vertices_.end() || b == vertices_.end()) continue;
-      serving_.edges.push_back({a->second, b->second, usable_signal(*link.component),
-                                ServingGraph::kAlways, link.component->latency_s});
+    for (const NetworkGraph::Link& link : network_graph_.links) {
+      const auto a = vertex_index_of_.find(network_graph_.vertices[link.a]);
+      const auto b = vertex_index_of_.find(network_graph_.vertices[link.b]);
+      if (a == vertex_index_of_.end() || b == vertex_index_of_.end()) continue;
+      serving_graph_.edges.push_back({a->second, b->second, usable_signal(*link.component),
+                                      ServingGraph::kAlwaysOnBit, link.component->latency_s});
     }
   }
 
-  ServingGraph::Bit bit(SignalId signal) { return serving_.bit(signal); }
+  ServingGraph::Bit input_bit(SignalId signal) { return serving_graph_.input_bit(signal); }
 
-  /// Quantiles need one stored distribution per state; too many kinds of member make that too many.
-  static bool keeps_distributions(const ServiceSpec& spec) {
+  /// False if members have so many different capacities that storing one response-time distribution
+  /// per system state, as quantiles require, would be too costly.
+  static bool can_store_response_distributions(const ServiceSpec& spec) {
     constexpr std::size_t kMaxKinds = 8;
     std::set<std::vector<double>> kinds;
     for (const ServiceSpec::Path& path : spec.paths) {
@@ -240,7 +266,8 @@ class ServingBuilder {
           for (const CompiledComponent* leaf : leaf_components({nullptr, group, {}, {}, {}})) {
             if (!leaf->capacity_per_s) continue;
             std::vector<double> kind{*leaf->capacity_per_s, static_cast<double>(leaf->concurrency)};
-            for (const CompiledMode& mode : leaf->modes) kind.push_back(mode.capacity_factor);
+            for (const CompiledFailureMode& mode : leaf->failure_modes)
+              kind.push_back(mode.capacity_factor);
             kinds.insert(std::move(kind));
           }
         }
@@ -249,12 +276,12 @@ class ServingBuilder {
     return kinds.size() <= kMaxKinds;
   }
 
-  static bool may_be_stale(const ServiceSpec& spec) {
+  static bool may_serve_stale_reads(const ServiceSpec& spec) {
     for (const ServiceSpec::Path& path : spec.paths) {
       for (const ServiceSpec::Step& step : path.steps) {
         for (const CompiledGroup* group : step.groups) {
           for (const CompiledGroup::Member& member : group->members) {
-            if (member.missing_writes != kNone<CellId>) return true;
+            if (member.missing_writes != kNone<VariableId>) return true;
           }
         }
       }
@@ -263,15 +290,15 @@ class ServingBuilder {
   }
 
   void add_service(ServingGraph::Service service, const ServiceSpec& spec, std::size_t spec_index) {
-    service.keeps_distributions = keeps_distributions(spec);
-    service.may_be_stale = may_be_stale(spec);
-    serving_.services.push_back(std::move(service));
+    service.stores_response_distributions = can_store_response_distributions(spec);
+    service.may_serve_stale_reads = may_serve_stale_reads(spec);
+    serving_graph_.services.push_back(std::move(service));
     specs_.push_back(&spec);
     spec_indices_.push_back(spec_index);
   }
 
-  ServingGraph::Route& route_at(int number) {
-    return serving_.routes[static_cast<std::size_t>(number)];
+  ServingGraph::Route& route_at(int route_index) {
+    return serving_graph_.routes[static_cast<std::size_t>(route_index)];
   }
 
   static bool is_same_route(const ServiceSpec::Path& a, const ServiceSpec::Path& b) {
@@ -283,65 +310,67 @@ class ServingBuilder {
   }
 
   ServingGraph::Route make_route(const ServiceSpec& spec, const ServiceSpec::Path& path,
-                                 int number) {
+                                 int route_index) {
     ServingGraph::Route route;
-    for (const auto& [level, load] : spec.load_levels)
-      route.load_levels.emplace_back(bit(level), load);
-    for (const auto& [is_active, factor] : spec.load_factors) {
-      route.load_factors.emplace_back(bit(is_active), factor);
+    for (const auto& [level, load] : spec.load_profile_levels)
+      route.load_profile_levels.emplace_back(input_bit(level), load);
+    for (const auto& [is_active, factor] : spec.surge_and_growth_factors) {
+      route.surge_and_growth_factors.emplace_back(input_bit(is_active), factor);
     }
     route.client = add_vertex(spec.client);
-    route.calls = add_calls(spec.calls);
+    route.called_dependencies = compile_called_dependencies(spec.called_dependencies);
     route.starts_at_queue = spec.starts_at_queue;
     route.offered_per_s = path.offered_per_s;
     for (const ServiceSpec::Step& step : path.steps) {
-      ServingGraph::Step route_step{step.kind, {}};
+      ServingGraph::RouteStep route_step{step.kind, {}};
       for (const CompiledGroup* group : step.groups) {
         route_step.groups.push_back(add_group(group));
-        add_role_queries(group, number);
+        add_could_serve_queries(group, route_index);
       }
       route.steps.push_back(std::move(route_step));
     }
-    if (path.miss_path) route.hit_ratio = path.steps.back().groups.front()->hit_ratio;
+    if (path.miss_path) route.hit_ratio = path.steps.back().groups.front()->cache_hit_ratio;
     return route;
   }
 
   int add_vertex(const CompiledComponent* component) {
-    const auto [it, inserted] = vertices_.emplace(component, static_cast<int>(vertices_.size()));
+    const auto [it, inserted] =
+        vertex_index_of_.emplace(component, static_cast<int>(vertex_index_of_.size()));
     if (!inserted) return it->second;
     const int number = it->second;
     ServingGraph::Vertex vertex;
     vertex.signal = usable_signal(*component);
-    vertex.forwards = component->forwards;
+    vertex.forwards_traffic = component->forwards_traffic;
     vertex.direct_attached = component->direct_attached;
     vertex.latency_s = component->latency_s;
     vertex.capacity_per_s = component->capacity_per_s;
     vertex.concurrency = component->concurrency;
     if (component->capacity_per_s) {
-      for (const CompiledMode& mode : component->modes) {
+      for (const CompiledFailureMode& mode : component->failure_modes) {
         if (mode.capacity_factor < 1.0) {
-          vertex.degradation_signals.emplace_back(model_.working_signal(mode.id),
+          vertex.degradation_signals.emplace_back(model_.not_failed_signal(mode.id),
                                                   mode.capacity_factor);
         }
       }
-      for (const auto& size : component->resizes)
-        vertex.degradation_signals.emplace_back(size.has_old_size, size.capacity_factor);
+      for (const auto& size : component->capacity_changes)
+        vertex.degradation_signals.emplace_back(size.has_old_capacity, size.capacity_factor);
     }
-    for (const CompiledComponent::ErrorSource& errors : component->error_sources) {
+    for (const CompiledComponent::BadReleaseErrors& errors : component->bad_release_errors) {
       if (errors.error_share > 0)
-        vertex.error_shares.emplace_back(bit(errors.is_ok), errors.error_share);
+        vertex.error_shares.emplace_back(input_bit(errors.is_ok), errors.error_share);
     }
-    serving_.vertices.push_back(std::move(vertex));
-    components_.push_back(component);
-    serving_.vertices[static_cast<std::size_t>(number)].must_reach =
-        add_clauses(component->must_reach);
-    serving_.vertices[static_cast<std::size_t>(number)].calls = add_calls(component->calls);
+    serving_graph_.vertices.push_back(std::move(vertex));
+    component_by_vertex_.push_back(component);
+    serving_graph_.vertices[static_cast<std::size_t>(number)].network_dependencies =
+        compile_dependencies(component->network_dependencies);
+    serving_graph_.vertices[static_cast<std::size_t>(number)].called_dependencies =
+        compile_called_dependencies(component->called_dependencies);
     return number;
   }
 
   int add_group(const CompiledGroup* group) {
-    const auto it = groups_.find(group);
-    if (it != groups_.end()) return it->second;
+    const auto it = group_index_of_.find(group);
+    if (it != group_index_of_.end()) return it->second;
     ServingGraph::Group compiled;
     compiled.min_healthy = group->min_healthy;
     compiled.required_acks = group->required_acks;
@@ -354,18 +383,19 @@ class ServingBuilder {
     compiled.fails_after_s = group->balancing.fails_after_s;
     if (group->overload) {
       compiled.has_queue = true;
-      compiled.has_backlog = bit(group->overload->has_backlog);
-      compiled.on_time = bit(group->overload->on_time);
+      compiled.has_backlog = input_bit(group->overload->has_backlog);
+      compiled.on_time = input_bit(group->overload->on_time);
       if (group->overload->queue_has_space != kNone<SignalId>) {
-        compiled.queue_has_space = bit(group->overload->queue_has_space);
+        compiled.queue_has_space = input_bit(group->overload->queue_has_space);
       }
       compiled.retry_load_factor = group->overload->retry_load_factor;
       compiled.extra_retries_per_s = group->overload->extra_retries_per_s;
       compiled.max_load_factor = group->overload->max_load_factor;
     }
-    for (const SignalId signal : group->conditions) {
-      const bool is_pause = std::ranges::count(group->pause_conditions, signal) > 0;
-      (is_pause ? compiled.pause_conditions : compiled.conditions).push_back(bit(signal));
+    for (const SignalId signal : group->availability_conditions) {
+      const bool is_pause = std::ranges::count(group->self_recovering_conditions, signal) > 0;
+      (is_pause ? compiled.self_recovering_conditions : compiled.conditions)
+          .push_back(input_bit(signal));
     }
     for (const CompiledGroup::Member& member : group->members) {
       ServingGraph::Member m;
@@ -374,58 +404,58 @@ class ServingBuilder {
       } else {
         m.group = add_group(member.group);
       }
-      for (const SignalId signal : member.conditions) m.conditions.push_back(bit(signal));
+      for (const SignalId signal : member.conditions) m.conditions.push_back(input_bit(signal));
       const auto position = static_cast<std::size_t>(&member - group->members.data());
       const CompiledGroup::LoadBalancing& balance = group->balancing;
       if (!balance.weights.empty()) m.weight = balance.weights[position];
       if (!balance.is_backup.empty()) m.is_backup = balance.is_backup[position] != 0;
-      const bool needs_signs =
+      const bool needs_symptoms =
           balance.algorithm == CompiledGroup::LoadBalancing::Algorithm::least_connections ||
           std::ranges::count(balance.retried_elsewhere, true) > 0;
-      if (needs_signs && member.component != nullptr) add_failure_signs(*member.component, m);
-      const CellId role =
-          member.receives_requests != kNone<CellId> ? member.receives_requests : member.active;
-      if (role != kNone<CellId>) m.active = bit(model_.nonzero_signal(role));
-      if (group->replication && member.superseded != kNone<CellId>) {
-        m.superseded = bit(model_.nonzero_signal(member.superseded));
+      if (needs_symptoms && member.component != nullptr) add_symptom_bits(*member.component, m);
+      const VariableId role =
+          member.receives_requests != kNone<VariableId> ? member.receives_requests : member.active;
+      if (role != kNone<VariableId>) m.active = input_bit(model_.nonzero_signal(role));
+      if (group->replication_measures && member.superseded != kNone<VariableId>) {
+        m.superseded = input_bit(model_.nonzero_signal(member.superseded));
       }
-      if (member.cache_warm != kNone<CellId>)
-        m.cache_warm = bit(model_.nonzero_signal(member.cache_warm));
-      if (member.missing_writes != kNone<CellId>)
-        m.missing_writes = bit(model_.nonzero_signal(member.missing_writes));
+      if (member.cache_warm != kNone<VariableId>)
+        m.cache_warm = input_bit(model_.nonzero_signal(member.cache_warm));
+      if (member.missing_writes != kNone<VariableId>)
+        m.missing_writes = input_bit(model_.nonzero_signal(member.missing_writes));
       m.ack_votes = member.ack_votes;
       compiled.members.push_back(std::move(m));
     }
-    compiled.must_reach = add_clauses(group->must_reach);
-    compiled.calls = add_calls(group->calls);
-    serving_.groups.push_back(std::move(compiled));
-    const int number = static_cast<int>(serving_.groups.size()) - 1;
-    groups_.emplace(group, number);
+    compiled.network_dependencies = compile_dependencies(group->network_dependencies);
+    compiled.called_dependencies = compile_called_dependencies(group->called_dependencies);
+    serving_graph_.groups.push_back(std::move(compiled));
+    const int number = static_cast<int>(serving_graph_.groups.size()) - 1;
+    group_index_of_.emplace(group, number);
     return number;
   }
 
-  /// Records the bits that show a caller how `component` has failed.
-  void add_failure_signs(const CompiledComponent& component, ServingGraph::Member& member) {
+  /// Records the input bits that tell if a failed `component` is silent, hangs or returns errors.
+  void add_symptom_bits(const CompiledComponent& component, ServingGraph::Member& member) {
     if (component.domains_up != kNone<SignalId>)
-      member.not_silent.push_back(bit(component.domains_up));
-    for (const CompiledMode& mode : component.modes) {
-      if (mode.capacity_factor < 1.0 || !mode.common_cause_mode.empty()) continue;
-      using Sign = CompiledMode::FailureSign;
-      if (mode.sign == Sign::silent)
-        member.not_silent.push_back(bit(model_.working_signal(mode.id)));
-      if (mode.sign == Sign::hangs)
-        member.not_hanging.push_back(bit(model_.working_signal(mode.id)));
-      if (mode.sign == Sign::errors)
-        member.no_errors.push_back(bit(model_.working_signal(mode.id)));
+      member.not_silent.push_back(input_bit(component.domains_up));
+    for (const CompiledFailureMode& mode : component.failure_modes) {
+      if (mode.capacity_factor < 1.0 || !mode.triggered_member_mode.empty()) continue;
+      using Symptom = CompiledFailureMode::FailureSymptom;
+      if (mode.symptom == Symptom::silent)
+        member.not_silent.push_back(input_bit(model_.not_failed_signal(mode.id)));
+      if (mode.symptom == Symptom::hangs)
+        member.not_hanging.push_back(input_bit(model_.not_failed_signal(mode.id)));
+      if (mode.symptom == Symptom::errors)
+        member.no_errors.push_back(input_bit(model_.not_failed_signal(mode.id)));
     }
   }
 
-  std::vector<ServingGraph::AnyOf> add_clauses(const std::vector<CompiledAnyOf>& clauses) {
+  std::vector<ServingGraph::AnyOf> compile_dependencies(const std::vector<CompiledAnyOf>& clauses) {
     std::vector<ServingGraph::AnyOf> result;
     for (const CompiledAnyOf& clause : clauses) {
       ServingGraph::AnyOf any_of;
       for (const CompiledDependency& dependency : clause) {
-        ServingGraph::Target n;
+        ServingGraph::DependencyTarget n;
         if (dependency.component != nullptr) {
           n.vertex = add_vertex(dependency.component);
         } else {
@@ -439,99 +469,105 @@ class ServingBuilder {
   }
 
   /// Keeps only dependencies that can fail some of their requests: most are simply up or down.
-  std::vector<ServingGraph::AnyOf> add_calls(std::vector<CompiledAnyOf> calls) {
-    std::erase_if(calls, [&](const auto& call) { return !has_load_ || !may_fail_partly(call); });
-    return add_clauses(calls);
+  std::vector<ServingGraph::AnyOf> compile_called_dependencies(std::vector<CompiledAnyOf> calls) {
+    std::erase_if(calls, [&](const auto& call) {
+      return !any_service_has_load_ || !may_fail_some_requests(call);
+    });
+    return compile_dependencies(calls);
   }
 
-  void add_role_queries(const CompiledGroup* group, int route) {
+  void add_could_serve_queries(const CompiledGroup* group, int route) {
     groups_on_paths_.insert(group);
-    if (group->needs_could_serve || group->members.front().active != kNone<CellId>) {
-      queries_[group].push_back({route, add_group(group)});
+    if (group->needs_could_serve_signals || group->members.front().active != kNone<VariableId>) {
+      could_serve_queries_[group].push_back({route, add_group(group)});
     }
     for (const CompiledGroup::Member& member : group->members) {
-      if (member.group != nullptr) add_role_queries(member.group, route);
+      if (member.group != nullptr) add_could_serve_queries(member.group, route);
     }
   }
 
-  /// Adds an evaluation of whether each member could serve on each route. Without a network none is
-  /// needed, because a member then only has to be usable.
-  void add_could_serve(const CompiledGroup& group,
-                       const std::vector<ServingGraph::RoleQuery>& queries,
-                       const std::shared_ptr<const ServingGraph>& serving,
-                       CouldServeSignals& could_serve) {
-    if (!graph_.has_network) return;
-    EvaluationSpec spec;
+  /// Adds signals for whether each member could serve on each route if made active. Without a
+  /// network none are needed, because a member then only has to be usable.
+  void add_could_serve_signals(const CompiledGroup& group,
+                               const std::vector<ServingGraph::CouldServeQuery>& queries,
+                               const std::shared_ptr<const ServingGraph>& serving,
+                               CouldServeSignals& could_serve) {
+    if (!network_graph_.has_network) return;
+    SignalFunctionSpec spec;
     spec.name = group.name + "/could-serve";
-    spec.inputs = serving->inputs();
+    spec.inputs = serving->input_signals();
     for (std::size_t q = 0; q < queries.size(); ++q) {
       for (const CompiledGroup::Member& member : group.members) {
         spec.output_names.push_back(fmt::format("{}/{}/{}", spec.name, q, member.name()));
       }
     }
-    spec.function = [serving, queries](const std::uint64_t* pattern, std::uint8_t* outputs,
-                                       double*) {
-      serving->evaluate_role_queries(pattern, queries, outputs);
+    spec.compute = [serving, queries](const std::uint64_t* pattern, std::uint8_t* outputs,
+                                      double*) {
+      serving->evaluate_could_serve(pattern, queries, outputs);
     };
-    const std::vector<SignalId> outputs = model_.add_evaluation(std::move(spec));
+    const std::vector<SignalId> outputs = model_.add_signal_function(std::move(spec));
     auto& per_route = could_serve[&group];
     per_route.insert(per_route.end(), outputs.begin(), outputs.end());
   }
 
-  SupportSet support_of(const ServiceSpec& spec, const ServingGraph& serving) const {
+  RelevantComponents relevant_components_of(const ServiceSpec& spec,
+                                            const ServingGraph& serving) const {
     ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
     for (const ServiceSpec::Path& path : spec.paths) {
       for (const ServiceSpec::Step& step : path.steps) {
-        for (const CompiledGroup* group : step.groups) add_support(group, support);
+        for (const CompiledGroup* group : step.groups) add_with_dependencies(group, support);
       }
     }
-    add_support(spec.must_reach, support);
-    if (graph_.has_network && !serving.uses_pair_signals) {
-      for (std::size_t v = 0; v < components_.size(); ++v) {
-        if (serving.vertices[v].is_relevant && serving.vertices[v].forwards) {
-          add_support(components_[v], support);
+    add_with_dependencies(spec.network_dependencies, support);
+    if (network_graph_.has_network && !serving.uses_shared_reachability) {
+      for (std::size_t v = 0; v < component_by_vertex_.size(); ++v) {
+        if (serving.vertices[v].is_relevant && serving.vertices[v].forwards_traffic) {
+          add_with_dependencies(component_by_vertex_[v], support);
         }
       }
       std::set<SignalId> kept;
       for (const ServingGraph::Edge& edge : serving.edges) kept.insert(edge.signal);
-      for (const NetworkGraph::Link& link : graph_.links) {
-        if (kept.count(link.component->usable) != 0) add_support(link.component, support);
+      for (const NetworkGraph::Link& link : network_graph_.links) {
+        if (kept.count(link.component->usable) != 0) add_with_dependencies(link.component, support);
       }
     }
-    if (serving.uses_pair_signals) return network_.service_support(components_, std::move(support));
-    return SupportSet(fallible_components(support));
+    if (serving.uses_shared_reachability)
+      return network_components_.components_for_service(component_by_vertex_, std::move(support));
+    return RelevantComponents(fallible_components(support));
   }
 
-  const NetworkGraph& graph_;
-  const NetworkSupport& network_;
+  const NetworkGraph& network_graph_;
+  const RelevantComponentFinder& network_components_;
   ModelBuilder& model_;
-  ServingGraph serving_;
+  ServingGraph serving_graph_;
   std::vector<const ServiceSpec*> specs_;
   std::vector<std::size_t> spec_indices_;
-  std::map<std::size_t, std::vector<int>> route_of_path_;  ///< by index of the top-level spec
-  std::map<const CompiledComponent*, int> vertices_;
-  std::vector<const CompiledComponent*> components_;  ///< by vertex
-  std::map<const CompiledGroup*, int> groups_;
+  std::map<std::size_t, std::vector<int>>
+      route_indices_by_spec_;  ///< by index of the top-level spec
+  std::map<const CompiledComponent*, int> vertex_index_of_;
+  std::vector<const CompiledComponent*> component_by_vertex_;
+  std::map<const CompiledGroup*, int> group_index_of_;
   std::set<const CompiledGroup*> groups_on_paths_;  ///< excludes groups that are only dependencies
-  bool has_load_ = false;
-  std::map<const CompiledGroup*, std::vector<ServingGraph::RoleQuery>, GroupNameLess> queries_;
+  bool any_service_has_load_ = false;
+  std::map<const CompiledGroup*, std::vector<ServingGraph::CouldServeQuery>, GroupNameLess>
+      could_serve_queries_;
 };
 
-/// Adds one evaluation that computes the reachability of every pair that the builders need. A
-/// network failure is then evaluated once, and after that only by the services whose pairs it
-/// changes.
-void compile_network(const NetworkGraph& graph,
-                     const std::vector<std::unique_ptr<ServingBuilder>>& builders,
-                     ModelBuilder& model) {
+/// Adds one cached function for the reachability of all component pairs that the builders need. A
+/// network failure then costs one search, and re-evaluates only services whose pairs it changes.
+void compile_shared_reachability(const NetworkGraph& graph,
+                                 const std::vector<std::unique_ptr<ServingGraphBuilder>>& builders,
+                                 ModelBuilder& model) {
   std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
   for (const auto& builder : builders) {
-    const auto builder_pairs = builder->queried_pairs();
+    const auto builder_pairs = builder->required_reachability_pairs();
     pairs.insert(pairs.end(), builder_pairs.begin(), builder_pairs.end());
   }
   const std::vector<SignalId> signals = compile_reachability("network", graph, pairs, model);
   std::size_t next = 0;
   for (const auto& builder : builders) {
-    for (const auto& [a, b] : builder->queried_pairs()) builder->set_pair(a, b, signals[next++]);
+    for (const auto& [a, b] : builder->required_reachability_pairs())
+      builder->set_reachability_signal(a, b, signals[next++]);
   }
 }
 
@@ -543,9 +579,9 @@ bool has_latency(const NetworkGraph& graph) {
          });
 }
 
-/// A member could serve if it could on any route to its group.
-void merge_could_serve(const CouldServeSignals& per_route, ModelBuilder& model,
-                       CouldServeSignals& could_serve) {
+/// Combines the signals by OR: a member could serve if it could on any route to its group.
+void merge_could_serve_over_routes(const CouldServeSignals& per_route, ModelBuilder& model,
+                                   CouldServeSignals& could_serve) {
   for (const auto& [group, signals] : per_route) {
     const std::size_t size = group->members.size();
     for (std::size_t m = 0; m < size; ++m) {
@@ -557,37 +593,57 @@ void merge_could_serve(const CouldServeSignals& per_route, ModelBuilder& model,
   }
 }
 
+/// Compiles the specs at the indices `simple_specs` into `services`. `client_pairs` holds one pair
+/// of client and member for each member of their groups, in order.
+void compile_simple_services(
+    const std::vector<ServiceSpec>& specs, const std::vector<std::size_t>& simple_specs,
+    const std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>>& client_pairs,
+    const NetworkGraph& graph, const RelevantComponentFinder& network, ModelBuilder& model,
+    std::vector<CompiledService>& services) {
+  if (simple_specs.empty()) return;
+  const std::vector<SignalId> reached = compile_reachability("clients", graph, client_pairs, model);
+  auto next = reached.begin();
+  for (const std::size_t i : simple_specs) {
+    const CompiledGroup& group = *sole_group_of_simple_service(specs[i]);
+    const auto end = next + static_cast<std::ptrdiff_t>(group.members.size());
+    services[i] = compile_single_group_service(specs[i], group, {next, end}, network, model);
+    next = end;
+  }
+}
+
 }  // namespace
 
 std::vector<CompiledService> compile_services(const std::vector<ServiceSpec>& specs,
                                               const NetworkGraph& graph, ModelBuilder& model,
                                               CouldServeSignals& could_serve) {
-  const std::vector<std::size_t> set_of = coupled_service_sets(specs);
+  const std::vector<std::size_t> set_of = shared_capacity_set_ids(specs);
   std::vector<CompiledService> services(specs.size());
-  // Each service holds its own copy of the network while that is affordable, or if latencies need
-  // the paths. The alternative, shared pair signals, re-examines all pairs at each failure.
+  // Each service gets its own copy of the network if that is affordable or latencies are modelled.
+  // Otherwise all share per-pair reachability signals, which are all recomputed at each failure.
   const bool any_latency = has_latency(graph);
   const bool is_large =
-      graph.has_network && !any_latency && graph.vertices.size() > graph.thresholds.max_vertices;
-  const bool by_pairs =
       graph.has_network && !any_latency &&
-      (specs.size() * graph.vertices.size() > graph.thresholds.max_services_times_vertices ||
-       (is_large && std::ranges::all_of(specs, needs_few_pairs)));
+      graph.vertices.size() > graph.size_thresholds.max_vertices_without_uplink_gates;
+  const bool use_pair_signals =
+      graph.has_network && !any_latency &&
+      (specs.size() * graph.vertices.size() > graph.size_thresholds.max_services_times_vertices ||
+       (is_large && std::ranges::all_of(specs, needs_few_reachability_pairs)));
 
   // In a large network, simple services only need to know which members their client reaches.
   std::vector<std::size_t> simple_specs;
   std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> client_pairs;
 
-  const NetworkSupport network(graph);
-  std::vector<std::unique_ptr<ServingBuilder>> builders;
-  std::map<std::size_t, std::size_t> builder_of;  ///< by coupled set
+  const RelevantComponentFinder network(graph);
+  std::vector<std::unique_ptr<ServingGraphBuilder>> builders;
+  std::map<std::size_t, std::size_t> builder_of;  ///< by id of the shared-capacity set
   std::vector<std::vector<std::size_t>> specs_of_builder;
   for (std::size_t i = 0; i < specs.size(); ++i) {
-    if (!graph.has_network && !specs[i].has_load && !has_roles(specs[i])) {
-      services[i] = compile_gate_service(specs[i], model);
+    if (!graph.has_network && !specs[i].has_load && !tracks_active_members(specs[i])) {
+      services[i] = compile_service_as_gates(specs[i], model);
       continue;
     }
-    if (const CompiledGroup* const group = is_large ? single_group(specs[i]) : nullptr) {
+    if (const CompiledGroup* const group =
+            is_large ? sole_group_of_simple_service(specs[i]) : nullptr) {
       simple_specs.push_back(i);
       for (const auto& member : group->members) {
         client_pairs.emplace_back(specs[i].client, member.component);
@@ -596,24 +652,15 @@ std::vector<CompiledService> compile_services(const std::vector<ServiceSpec>& sp
     }
     const auto [it, inserted] = builder_of.emplace(set_of[i], builders.size());
     if (inserted) {
-      builders.push_back(std::make_unique<ServingBuilder>(graph, network, model, by_pairs));
+      builders.push_back(
+          std::make_unique<ServingGraphBuilder>(graph, network, model, use_pair_signals));
       specs_of_builder.emplace_back();
     }
-    builders[it->second]->add(specs[i], i);
+    builders[it->second]->add_service_spec(specs[i], i);
     specs_of_builder[it->second].push_back(i);
   }
-  if (!simple_specs.empty()) {
-    const std::vector<SignalId> reached =
-        compile_reachability("clients", graph, client_pairs, model);
-    auto next = reached.begin();
-    for (const std::size_t i : simple_specs) {
-      const CompiledGroup& group = *single_group(specs[i]);
-      const auto end = next + static_cast<std::ptrdiff_t>(group.members.size());
-      services[i] = compile_single_group_service(specs[i], group, {next, end}, network, model);
-      next = end;
-    }
-  }
-  if (by_pairs) compile_network(graph, builders, model);
+  compile_simple_services(specs, simple_specs, client_pairs, graph, network, model, services);
+  if (use_pair_signals) compile_shared_reachability(graph, builders, model);
   CouldServeSignals per_route;
   for (std::size_t b = 0; b < builders.size(); ++b) {
     std::vector<CompiledService> compiled = builders[b]->finish(per_route);
@@ -622,10 +669,11 @@ std::vector<CompiledService> compile_services(const std::vector<ServiceSpec>& sp
     }
   }
   for (const CompiledService& service : services) {
-    model.observe(service.available);
-    if (service.not_overloaded != kNone<SignalId>) model.observe(service.not_overloaded);
+    model.mark_observed(service.available);
+    if (service.available_and_not_overloaded != kNone<SignalId>)
+      model.mark_observed(service.available_and_not_overloaded);
   }
-  merge_could_serve(per_route, model, could_serve);
+  merge_could_serve_over_routes(per_route, model, could_serve);
   return services;
 }
 

@@ -8,40 +8,42 @@ namespace nines {
 namespace {
 
 /// True if `group`, or a group nested in it, tracks which members are active or in rotation.
-bool group_has_roles(const CompiledGroup& group) {
+bool group_tracks_active_members(const CompiledGroup& group) {
   return std::ranges::any_of(group.members, [](const CompiledGroup::Member& member) {
-    return member.active != kNone<CellId> ||
-           (member.group != nullptr && group_has_roles(*member.group));
+    return member.active != kNone<VariableId> ||
+           (member.group != nullptr && group_tracks_active_members(*member.group));
   });
 }
 
 /// Returns a service that is available while all `required` signals are true.
-CompiledService make_all_of_service(const ServiceSpec& spec, const std::vector<SignalId>& required,
-                                    SupportSet support, ModelBuilder& model) {
+CompiledService make_and_gate_service(const ServiceSpec& spec,
+                                      const std::vector<SignalId>& required,
+                                      RelevantComponents support, ModelBuilder& model) {
   CompiledService service;
   service.name = spec.name;
-  service.parent = spec.parent;
+  service.parent_service_index = spec.parent_service_index;
   service.available =
       model.add_gate("service/" + spec.name, static_cast<int>(required.size()), required);
-  service.ideally_available = service.available;
-  service.waits = collect_waits(spec);
-  service.support = std::move(support);
+  service.available_with_instant_failover = service.available;
+  service.downtime_phases = collect_downtime_phases(spec);
+  service.relevant_components = std::move(support);
   return service;
 }
 
 }  // namespace
 
-bool has_roles(const ServiceSpec& spec) {
+bool tracks_active_members(const ServiceSpec& spec) {
   return std::ranges::any_of(spec.paths, [](const ServiceSpec::Path& path) {
     return std::ranges::any_of(path.steps, [](const ServiceSpec::Step& step) {
-      return std::ranges::any_of(
-          step.groups, [](const CompiledGroup* group) { return group_has_roles(*group); });
+      return std::ranges::any_of(step.groups, [](const CompiledGroup* group) {
+        return group_tracks_active_members(*group);
+      });
     });
   });
 }
 
-CompiledService compile_gate_service(const ServiceSpec& spec, ModelBuilder& model) {
-  std::vector<SignalId> required = spec.conditions;
+CompiledService compile_service_as_gates(const ServiceSpec& spec, ModelBuilder& model) {
+  std::vector<SignalId> required = spec.availability_conditions;
   ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
   int number = 0;
   for (const ServiceSpec::Path& path : spec.paths) {
@@ -49,9 +51,9 @@ CompiledService compile_gate_service(const ServiceSpec& spec, ModelBuilder& mode
       std::vector<SignalId> available;
       for (const CompiledGroup* group : step.groups) {
         available.push_back(group->is_available);
-        add_support(group, support);
+        add_with_dependencies(group, support);
       }
-      if (step.kind != ServingGraph::Step::Kind::any) {
+      if (step.kind != ServingGraph::RouteStep::Kind::any) {
         required.insert(required.end(), available.begin(), available.end());
       } else {
         required.push_back(
@@ -59,29 +61,30 @@ CompiledService compile_gate_service(const ServiceSpec& spec, ModelBuilder& mode
       }
     }
   }
-  return make_all_of_service(spec, required, SupportSet(fallible_components(support)), model);
+  return make_and_gate_service(spec, required, RelevantComponents(fallible_components(support)),
+                               model);
 }
 
-const CompiledGroup* single_group(const ServiceSpec& spec) {
+const CompiledGroup* sole_group_of_simple_service(const ServiceSpec& spec) {
   const bool is_single = spec.paths.size() == 1 && spec.paths[0].steps.size() == 1 &&
                          spec.paths[0].steps[0].groups.size() == 1;
-  if (!is_single || spec.has_load || spec.starts_at_queue || !spec.must_reach.empty() ||
-      has_roles(spec)) {
+  if (!is_single || spec.has_load || spec.starts_at_queue || !spec.network_dependencies.empty() ||
+      tracks_active_members(spec)) {
     return nullptr;
   }
   const CompiledGroup* const group = spec.paths[0].steps[0].groups[0];
   const bool is_simple =
-      group->must_reach.empty() && group->pause_conditions.empty() && !group->read_group &&
-      group->required_acks == 1 && !group->needs_could_serve &&
+      group->network_dependencies.empty() && group->self_recovering_conditions.empty() &&
+      !group->group_for_reads && group->required_acks == 1 && !group->needs_could_serve_signals &&
       group->key_placement.replicas == 0 &&
       std::ranges::all_of(group->members, [](const CompiledGroup::Member& member) {
-        return member.component != nullptr && member.component->must_reach.empty() &&
-               !member.component->forwards;
+        return member.component != nullptr && member.component->network_dependencies.empty() &&
+               !member.component->forwards_traffic;
       });
   return is_simple ? group : nullptr;
 }
 
-bool needs_few_pairs(const ServiceSpec& spec) {
+bool needs_few_reachability_pairs(const ServiceSpec& spec) {
   constexpr std::size_t kMaxMembers = 100;
   std::size_t members = 0;
   for (const ServiceSpec::Path& path : spec.paths) {
@@ -94,7 +97,8 @@ bool needs_few_pairs(const ServiceSpec& spec) {
 
 CompiledService compile_single_group_service(const ServiceSpec& spec, const CompiledGroup& group,
                                              const std::vector<SignalId>& reachable,
-                                             const NetworkSupport& network, ModelBuilder& model) {
+                                             const RelevantComponentFinder& network,
+                                             ModelBuilder& model) {
   std::vector<SignalId> members;
   std::vector<const CompiledComponent*> ends{spec.client};
   for (std::size_t m = 0; m < group.members.size(); ++m) {
@@ -105,14 +109,15 @@ CompiledService compile_single_group_service(const ServiceSpec& spec, const Comp
     members.push_back(model.add_gate(fmt::format("service/{}/{}", spec.name, member.name()),
                                      static_cast<int>(member_inputs.size()), member_inputs));
   }
-  std::vector<SignalId> required = spec.conditions;
-  required.insert(required.end(), group.conditions.begin(), group.conditions.end());
+  std::vector<SignalId> required = spec.availability_conditions;
+  required.insert(required.end(), group.availability_conditions.begin(),
+                  group.availability_conditions.end());
   required.push_back(
       model.add_gate(fmt::format("service/{}/enough", spec.name), group.min_healthy, members));
   ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
-  add_support(&group, support);
-  return make_all_of_service(spec, required, network.service_support(ends, std::move(support)),
-                             model);
+  add_with_dependencies(&group, support);
+  return make_and_gate_service(spec, required,
+                               network.components_for_service(ends, std::move(support)), model);
 }
 
 }  // namespace nines

@@ -13,7 +13,7 @@
 
 namespace nines {
 
-double ResponseRegistry::intern(const ResponseDistribution& distribution) const {
+double ResponseDistributionRegistry::intern(const ResponseTimeDistribution& distribution) const {
   std::uint64_t hash = 1;
   const std::vector<double> content = distribution.to_vector();
   for (const double value : content) hash = hash_mix(hash, std::bit_cast<std::uint64_t>(value));
@@ -24,36 +24,36 @@ double ResponseRegistry::intern(const ResponseDistribution& distribution) const 
   return static_cast<double>(hash);
 }
 
-const ResponseDistribution& ResponseRegistry::distribution(double id) const {
+const ResponseTimeDistribution& ResponseDistributionRegistry::distribution(double id) const {
   const std::lock_guard lock(mutex_);
   return distributions_.at(static_cast<std::uint64_t>(id));
 }
 
 // ---- Construction ----
 
-ServingGraph::Bit ServingGraph::bit(SignalId signal) {
-  const auto [it, inserted] =
-      bit_of_.emplace(static_cast<std::uint32_t>(signal), static_cast<Bit>(inputs_.size()));
-  if (inserted) inputs_.push_back(signal);
+ServingGraph::Bit ServingGraph::input_bit(SignalId signal) {
+  const auto [it, inserted] = input_bit_by_signal_.emplace(static_cast<std::uint32_t>(signal),
+                                                           static_cast<Bit>(input_signals_.size()));
+  if (inserted) input_signals_.push_back(signal);
   return it->second;
 }
 
-std::uint64_t ServingGraph::pair_key(int a, int b) {
+std::uint64_t ServingGraph::vertex_pair_key(int a, int b) {
   return static_cast<std::uint64_t>(std::min(a, b)) << 32U |
          static_cast<std::uint32_t>(std::max(a, b));
 }
 
-void ServingGraph::collect_leaves(int group, std::vector<int>& leaves) const {
+void ServingGraph::collect_leaf_vertices(int group, std::vector<int>& leaves) const {
   for (const Member& member : groups[to_index(group)].members) {
     if (member.vertex >= 0) {
       leaves.push_back(member.vertex);
     } else {
-      collect_leaves(member.group, leaves);
+      collect_leaf_vertices(member.group, leaves);
     }
   }
 }
 
-std::vector<std::pair<int, int>> ServingGraph::required_pairs() const {
+std::vector<std::pair<int, int>> ServingGraph::required_reachability_pairs() const {
   std::set<std::pair<int, int>> pairs;
   const auto add = [&](const std::vector<int>& from, const std::vector<int>& to) {
     for (const int a : from) {
@@ -65,11 +65,11 @@ std::vector<std::pair<int, int>> ServingGraph::required_pairs() const {
   const auto targets = [&](const std::vector<AnyOf>& clauses) {
     std::vector<int> result;
     for (const AnyOf& clause : clauses) {
-      for (const Target& target : clause) {
+      for (const DependencyTarget& target : clause) {
         if (target.vertex >= 0) {
           result.push_back(target.vertex);
         } else {
-          collect_leaves(target.group, result);
+          collect_leaf_vertices(target.group, result);
         }
       }
     }
@@ -78,39 +78,39 @@ std::vector<std::pair<int, int>> ServingGraph::required_pairs() const {
   for (const Route& route : routes) {
     std::vector<int> previous;
     if (!route.starts_at_queue) previous.push_back(route.client);
-    for (const Step& step : route.steps) {
+    for (const RouteStep& step : route.steps) {
       std::vector<int> current;
-      for (const int g : step.groups) collect_leaves(g, current);
+      for (const int g : step.groups) collect_leaf_vertices(g, current);
       add(previous, current);
       previous = std::move(current);
     }
   }
   for (std::size_t v = 0; v < vertices.size(); ++v) {
-    add({static_cast<int>(v)}, targets(vertices[v].must_reach));
+    add({static_cast<int>(v)}, targets(vertices[v].network_dependencies));
   }
   for (std::size_t g = 0; g < groups.size(); ++g) {
     std::vector<int> leaves;
-    collect_leaves(static_cast<int>(g), leaves);
-    add(leaves, targets(groups[g].must_reach));
+    collect_leaf_vertices(static_cast<int>(g), leaves);
+    add(leaves, targets(groups[g].network_dependencies));
     if (groups[g].key_placement.replicas > 0) add(leaves, leaves);
   }
   for (const Service& service : services) {
-    add({routes[to_index(service.routes.front())].client}, targets(service.must_reach));
+    add({routes[to_index(service.routes.front())].client}, targets(service.network_dependencies));
   }
   return {pairs.begin(), pairs.end()};
 }
 
-void ServingGraph::set_pair(int a, int b, SignalId signal) {
-  pair_signals_[pair_key(a, b)] = signal;
+void ServingGraph::set_reachability_signal(int a, int b, SignalId signal) {
+  reachability_signal_by_pair_[vertex_pair_key(a, b)] = signal;
 }
 
-void ServingGraph::prune() {
+void ServingGraph::prune_dead_end_vertices() {
   std::vector<std::uint8_t> terminal(vertices.size(), 0);
   for (std::size_t v = 0; v < vertices.size(); ++v) terminal[v] = vertices[v].is_terminal;
   for (const Route& route : routes) terminal[to_index(route.client)] = 1;
   const auto mark_terminals = [&](const std::vector<AnyOf>& clauses) {
     for (const AnyOf& clause : clauses) {
-      for (const Target& target : clause) {
+      for (const DependencyTarget& target : clause) {
         if (target.vertex >= 0) terminal[to_index(target.vertex)] = 1;
       }
     }
@@ -119,10 +119,11 @@ void ServingGraph::prune() {
     for (const Member& member : group.members) {
       if (member.vertex >= 0) terminal[to_index(member.vertex)] = 1;
     }
-    mark_terminals(group.must_reach);
+    mark_terminals(group.network_dependencies);
   }
-  for (const Service& service : services) mark_terminals(service.must_reach);
-  for (std::size_t v = 0; v < vertices.size(); ++v) mark_terminals(vertices[v].must_reach);
+  for (const Service& service : services) mark_terminals(service.network_dependencies);
+  for (std::size_t v = 0; v < vertices.size(); ++v)
+    mark_terminals(vertices[v].network_dependencies);
 
   // Repeatedly remove the dead ends that are not terminals, with their edges.
   std::vector<std::vector<std::size_t>> edges_at(vertices.size());
@@ -143,7 +144,8 @@ void ServingGraph::prune() {
   std::vector<std::size_t> degree(vertices.size());
   std::vector<std::size_t> dead_ends;
   const auto check_dead_end = [&](std::size_t v) {
-    if (terminal[v] == 0 && (degree[v] <= 1 || !vertices[v].forwards)) dead_ends.push_back(v);
+    if (terminal[v] == 0 && (degree[v] <= 1 || !vertices[v].forwards_traffic))
+      dead_ends.push_back(v);
   };
   for (std::size_t v = 0; v < vertices.size(); ++v) {
     degree[v] = neighbours_of(v).size();
@@ -170,66 +172,68 @@ void ServingGraph::prune() {
   }
 }
 
-int ServingGraph::count_leaves(int group) const {
+int ServingGraph::count_leaf_components(int group) const {
   int leaves = 0;
   for (const Member& member : groups[to_index(group)].members) {
-    leaves += member.vertex >= 0 ? 1 : count_leaves(member.group);
+    leaves += member.vertex >= 0 ? 1 : count_leaf_components(member.group);
   }
   return leaves;
 }
 
-void ServingGraph::visit_group(int group, std::vector<std::uint8_t>& visited) {
-  visit_targets(groups[to_index(group)].must_reach, visited);
+void ServingGraph::add_group_to_dependency_order(int group, std::vector<std::uint8_t>& visited) {
+  add_targets_to_dependency_order(groups[to_index(group)].network_dependencies, visited);
   for (const Member& member : groups[to_index(group)].members) {
-    member.vertex >= 0 ? visit_vertex(member.vertex, visited) : visit_group(member.group, visited);
+    member.vertex >= 0 ? add_to_dependency_order(member.vertex, visited)
+                       : add_group_to_dependency_order(member.group, visited);
   }
 }
 
-void ServingGraph::visit_vertex(int vertex, std::vector<std::uint8_t>& visited) {
+void ServingGraph::add_to_dependency_order(int vertex, std::vector<std::uint8_t>& visited) {
   const auto v = to_index(vertex);
   if (visited[v] != 0) return;
   visited[v] = 1;
-  visit_targets(vertices[v].must_reach, visited);
+  add_targets_to_dependency_order(vertices[v].network_dependencies, visited);
   dependency_order_.push_back(vertex);
 }
 
-void ServingGraph::visit_targets(const std::vector<AnyOf>& clauses,
-                                 std::vector<std::uint8_t>& visited) {
+void ServingGraph::add_targets_to_dependency_order(const std::vector<AnyOf>& clauses,
+                                                   std::vector<std::uint8_t>& visited) {
   for (const AnyOf& clause : clauses) {
-    for (const Target& target : clause) {
-      target.vertex >= 0 ? visit_vertex(target.vertex, visited)
-                         : visit_group(target.group, visited);
+    for (const DependencyTarget& target : clause) {
+      target.vertex >= 0 ? add_to_dependency_order(target.vertex, visited)
+                         : add_group_to_dependency_order(target.group, visited);
     }
   }
 }
 
 void ServingGraph::finalize() {
-  const auto makes_calls = [](const auto& row) { return !row.calls.empty(); };
-  has_calls_ = std::ranges::any_of(vertices, makes_calls) ||
-               std::ranges::any_of(groups, makes_calls) || std::ranges::any_of(routes, makes_calls);
-  if (has_network && !uses_pair_signals) prune();
-  if (uses_pair_signals) {
+  const auto makes_calls = [](const auto& row) { return !row.called_dependencies.empty(); };
+  has_called_dependencies_ = std::ranges::any_of(vertices, makes_calls) ||
+                             std::ranges::any_of(groups, makes_calls) ||
+                             std::ranges::any_of(routes, makes_calls);
+  if (has_network && !uses_shared_reachability) prune_dead_end_vertices();
+  if (uses_shared_reachability) {
     const std::size_t n = vertices.size();
-    pair_bits_.assign(n * n, kAlways);
-    for (const auto& [key, signal] : pair_signals_) {
+    reachability_bit_matrix_.assign(n * n, kAlwaysOnBit);
+    for (const auto& [key, signal] : reachability_signal_by_pair_) {
       const auto a = static_cast<std::size_t>(key >> 32U);
       const auto b = static_cast<std::size_t>(key & 0xFFFFFFFFU);
-      pair_bits_[a * n + b] = pair_bits_[b * n + a] = bit(signal);
+      reachability_bit_matrix_[a * n + b] = reachability_bit_matrix_[b * n + a] = input_bit(signal);
     }
   }
   for (Vertex& vertex : vertices) {
     // A graph without routes only answers pair queries, which ignore the state of the end points.
-    if (!vertex.is_relevant || (routes.empty() && !vertex.forwards)) continue;
-    if (vertex.signal != kNone<SignalId>) vertex.usable = bit(vertex.signal);
+    if (!vertex.is_relevant || (routes.empty() && !vertex.forwards_traffic)) continue;
+    if (vertex.signal != kNone<SignalId>) vertex.usable = input_bit(vertex.signal);
     for (const auto& [signal, factor] : vertex.degradation_signals) {
-      vertex.degradations.emplace_back(bit(signal), factor);
+      vertex.degradations.emplace_back(input_bit(signal), factor);
     }
   }
   for (Edge& edge : edges) {
-    if (edge.signal != kNone<SignalId>) edge.usable = bit(edge.signal);
+    if (edge.signal != kNone<SignalId>) edge.usable = input_bit(edge.signal);
   }
   for (std::size_t g = 0; g < groups.size(); ++g) {
-    groups[g].leaf_count = count_leaves(static_cast<int>(g));
+    groups[g].leaf_count = count_leaf_components(static_cast<int>(g));
   }
   neighbours_.assign(vertices.size(), {});
   for (std::size_t e = 0; e < edges.size(); ++e) {
@@ -251,16 +255,18 @@ void ServingGraph::finalize() {
   }
   std::vector<std::uint8_t> visited(vertices.size(), 0);
   dependency_order_.clear();
-  for (std::size_t v = 0; v < vertices.size(); ++v) visit_vertex(static_cast<int>(v), visited);
-  compute_overheads();
+  for (std::size_t v = 0; v < vertices.size(); ++v)
+    add_to_dependency_order(static_cast<int>(v), visited);
+  compute_downstream_delays();
 }
 
-std::uint32_t ServingGraph::number_count() const {
+std::uint32_t ServingGraph::numeric_output_count() const {
   std::uint32_t count = 0;
   for (const Service& service : services) {
-    count += service.has_load ? ServiceNumbers::kCount : 0;
+    count += service.has_load ? ServiceStateMetrics::kFieldCount : 0;
   }
-  return count + GroupUsage::kCount * static_cast<std::uint32_t>(usage_groups.size());
+  return count +
+         GroupUsage::kFieldCount * static_cast<std::uint32_t>(utilisation_group_indices.size());
 }
 
 }  // namespace nines

@@ -17,17 +17,18 @@ inline constexpr double kRoundingTolerance = 1e-12;
 
 /// A vector that needs no heap allocation for topologies of ordinary size.
 template <class T>
-using Small = boost::container::small_vector<T, 64>;
+using SmallVector = boost::container::small_vector<T, 64>;
 
 inline std::size_t to_index(int i) { return static_cast<std::size_t>(i); }
 
-inline bool is_on(const std::uint64_t* pattern, ServingGraph::Bit bit) {
-  return bit < 0 || ((pattern[bit / 64] >> (bit % 64)) & 1U) != 0;
+inline bool is_bit_on(const std::uint64_t* input_bits, ServingGraph::Bit bit) {
+  return bit < 0 || ((input_bits[bit / 64] >> (bit % 64)) & 1U) != 0;
 }
 
-inline bool all_on(const std::uint64_t* pattern, const std::vector<ServingGraph::Bit>& bits) {
+inline bool all_bits_on(const std::uint64_t* input_bits,
+                        const std::vector<ServingGraph::Bit>& bits) {
   return std::all_of(bits.begin(), bits.end(),
-                     [&](ServingGraph::Bit b) { return is_on(pattern, b); });
+                     [&](ServingGraph::Bit b) { return is_bit_on(input_bits, b); });
 }
 
 /// Holds each edge in both directions. The edge property is its index in `ServingGraph::edges`.

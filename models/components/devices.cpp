@@ -6,7 +6,7 @@ namespace {
 
 /// Returns a forwarding kind. Switches, routers, firewalls, WANs and the internet share this
 /// definition; their names differ for diagrams and for the attribution of downtime.
-ComponentKind device_kind(const char* name, const char* help) {
+ComponentKind make_network_device_kind(const char* name, const char* help) {
   ComponentKind kind;
   kind.role = NetworkRole::forwarder;
   kind.schema = {name, help, failable_component_keys()};
@@ -18,17 +18,20 @@ ComponentKind device_kind(const char* name, const char* help) {
 }  // namespace
 
 ComponentKind switch_kind() {
-  return device_kind("switch", "A switch: forwards between all components that are linked to it.");
+  return make_network_device_kind(
+      "switch", "A switch: forwards between all components that are linked to it.");
 }
 ComponentKind router_kind() {
-  return device_kind("router", "A router: forwards between networks.");
+  return make_network_device_kind("router", "A router: forwards between networks.");
 }
 ComponentKind firewall_kind() {
-  return device_kind("firewall", "A firewall: forwards the traffic that it permits.");
+  return make_network_device_kind("firewall", "A firewall: forwards the traffic that it permits.");
 }
-ComponentKind wan_kind() { return device_kind("wan", "A wide-area network between sites."); }
+ComponentKind wan_kind() {
+  return make_network_device_kind("wan", "A wide-area network between sites.");
+}
 ComponentKind internet_kind() {
-  return device_kind("internet", "The network between clients and a site.");
+  return make_network_device_kind("internet", "The network between clients and a site.");
 }
 
 }  // namespace nines

@@ -10,7 +10,6 @@
 
 namespace nines {
 
-/// The role that a kind of component plays in the network.
 enum class NetworkRole : unsigned char {
   client,
   stream,     ///< carries writes between replicas, over the network

@@ -19,13 +19,13 @@ ComponentKind stream_kind() {
               {names("to", "component",
                      "Name of the member of a primary_replica group that receives the writes.")
                    .required()
-                   .single(),
+                   .single_name(),
                names("from", "component",
                      "Name of the member that sends the writes. Default: the current primary.")
-                   .single()});
-  for (Parameter& key : stream_keys()) {
+                   .single_name()});
+  for (Parameter& key : replication_stream_keys()) {
     key.default_text.clear();  // an omitted key inherits the group's setting
-    key.default_source.clear();
+    key.default_rationale.clear();
     keys.push_back(std::move(key));
   }
   kind.compile = compile_failable_component;

@@ -11,7 +11,7 @@ const Parameter* find_parameter(const MapSchema& schema, const std::string& key)
 
 Parameter Parameter::by_default(std::string text, std::string source) && {
   default_text = std::move(text);
-  default_source = std::move(source);
+  default_rationale = std::move(source);
   return std::move(*this);
 }
 
@@ -30,24 +30,24 @@ Parameter Parameter::allow_crew() && {
   return std::move(*this);
 }
 
-Parameter Parameter::non_failure_event() && {
-  is_non_failure_event = true;
+Parameter Parameter::operator_or_load_event() && {
+  is_operator_or_load_event = true;
   return std::move(*this);
 }
 
-Parameter Parameter::older_form_of(std::string new_key) && {
+Parameter Parameter::legacy_alias_of(std::string new_key) && {
   replaced_by = std::move(new_key);
   return std::move(*this);
 }
 
-Parameter Parameter::single() && {
-  is_single = true;
+Parameter Parameter::single_name() && {
+  takes_single_name = true;
   return std::move(*this);
 }
 
-Parameter unsupported_key(std::string key, std::string missing_feature) {
+Parameter unsupported_key(std::string key, std::string unimplemented_feature) {
   Parameter p = parameter(std::move(key), ValueType::text, "Not supported yet.");
-  p.missing_feature = std::move(missing_feature);
+  p.unimplemented_feature = std::move(unimplemented_feature);
   return p;
 }
 
@@ -66,39 +66,39 @@ Parameter quantity(std::string key, Dimension dimension, std::string help) {
   return p;
 }
 
-Parameter count(std::string key, double max, std::string default_text, std::string default_source,
-                std::string help) {
+Parameter count(std::string key, double max, std::string default_text,
+                std::string default_rationale, std::string help) {
   Parameter p = parameter(std::move(key), ValueType::count, std::move(help));
   p.min = 1;
   p.max = max;
-  return std::move(p).by_default(std::move(default_text), std::move(default_source));
+  return std::move(p).by_default(std::move(default_text), std::move(default_rationale));
 }
 
-Parameter language_version(std::string key, std::string help) {
+Parameter language_version_key(std::string key, std::string help) {
   Parameter p = parameter(std::move(key), ValueType::count, std::move(help)).required();
   p.min = p.max = 1;
   return p;
 }
 
-Parameter random_time(std::string key, std::string help) {
+Parameter random_time_key(std::string key, std::string help) {
   return parameter(std::move(key), ValueType::distribution, std::move(help));
 }
 
-Parameter how_many(std::string key, std::string help) {
-  return parameter(std::move(key), ValueType::how_many, std::move(help));
+Parameter member_count_or_share(std::string key, std::string help) {
+  return parameter(std::move(key), ValueType::member_count_or_share, std::move(help));
 }
 
-Parameter selection(std::string key, std::string help) {
+Parameter component_selection_key(std::string key, std::string help) {
   return names(std::move(key), "component, link, domain or group", std::move(help)).required();
 }
 
-Parameter crew_name(std::string key, std::string help) {
-  return names(std::move(key), "crew", std::move(help)).single().required();
+Parameter crew_name_key(std::string key, std::string help) {
+  return names(std::move(key), "crew", std::move(help)).single_name().required();
 }
 
 Parameter keyword(std::string key, std::vector<std::string> keywords, std::string help) {
   Parameter p = parameter(std::move(key), ValueType::keyword, std::move(help));
-  p.keywords = std::move(keywords);
+  p.allowed_keywords = std::move(keywords);
   return p;
 }
 
@@ -110,23 +110,23 @@ Parameter numbers(std::string key, std::string help) {
   return parameter(std::move(key), ValueType::numbers, std::move(help));
 }
 
-Parameter names(std::string key, std::string refers_to, std::string help) {
+Parameter names(std::string key, std::string referenced_kinds, std::string help) {
   Parameter p = parameter(std::move(key), ValueType::names, std::move(help));
-  p.refers_to = std::move(refers_to);
+  p.referenced_kinds = std::move(referenced_kinds);
   return p;
 }
 
-Parameter tagged_names(std::string key, std::string refers_to, std::vector<std::string> keywords,
-                       std::string help) {
-  Parameter p = names(std::move(key), std::move(refers_to), std::move(help));
+Parameter tagged_names_key(std::string key, std::string referenced_kinds,
+                           std::vector<std::string> keywords, std::string help) {
+  Parameter p = names(std::move(key), std::move(referenced_kinds), std::move(help));
   p.type = ValueType::tagged_names;
-  p.keywords = std::move(keywords);
+  p.allowed_keywords = std::move(keywords);
   return p;
 }
 
 Parameter table(std::string key, std::shared_ptr<const MapSchema> schema, std::string help) {
   Parameter p = parameter(std::move(key), ValueType::table, std::move(help));
-  p.schema = std::move(schema);
+  p.nested_schema = std::move(schema);
   return p;
 }
 
@@ -146,8 +146,8 @@ Parameter choice_of(std::string key, std::string name, std::vector<Parameter> ch
   auto schema = std::make_shared<MapSchema>();
   schema->name = std::move(name);
   schema->help = help;
-  schema->exactly_one_of.emplace_back();
-  for (const Parameter& choice : choices) schema->exactly_one_of[0].push_back(choice.key);
+  schema->exactly_one_of_keys.emplace_back();
+  for (const Parameter& choice : choices) schema->exactly_one_of_keys[0].push_back(choice.key);
   schema->parameters = std::move(choices);
   Parameter p = map_of(std::move(key), std::move(schema), std::move(help));
   p.type = ValueType::choice;

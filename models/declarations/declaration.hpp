@@ -15,24 +15,24 @@ namespace nines {
 struct MapSchema;
 
 enum class ValueType : unsigned char {
-  quantity,      ///< a number with a unit of `Parameter::dimension`
-  distribution,  ///< a distribution of a duration; a plain duration is deterministic
-  mean_time,     ///< a duration, taken as the mean of an exponential distribution
-  count,         ///< an integer
-  how_many,      ///< a number of members, a percentage of them, or `all`
-  number,        ///< a dimensionless number
-  numbers,       ///< a list of dimensionless numbers
-  keyword,       ///< one of `Parameter::keywords`
+  quantity,               ///< a number with a unit of `Parameter::dimension`
+  distribution,           ///< a distribution of a duration; a plain duration is deterministic
+  mean_time,              ///< a duration, taken as the mean of an exponential distribution
+  count,                  ///< an integer
+  member_count_or_share,  ///< a number of members, a percentage of them, or `all`
+  number,                 ///< a dimensionless number
+  numbers,                ///< a list of dimensionless numbers
+  keyword,                ///< one of `Parameter::allowed_keywords`
   text,
   boolean,
   hours,         ///< a range of hours in the day: 08:00-20:00
   days,          ///< a weekday or a range of weekdays: mon-fri
-  names,         ///< one or more names or name patterns; see `Parameter::refers_to`
+  names,         ///< one or more names or name patterns; see `Parameter::referenced_kinds`
   tagged_names,  ///< names, maps from a keyword to names, or a list of both
-  map,           ///< a map that follows `Parameter::schema`
-  choice,        ///< exactly one key of `Parameter::schema`, alone or with its own map
-  list,          ///< a list of maps that follow `Parameter::schema`
-  table,         ///< a map from user-chosen names to maps that follow `Parameter::schema`
+  map,           ///< a map that follows `nested_schema`
+  choice,        ///< exactly one key of `nested_schema`, alone or with its own map
+  list,          ///< a list of maps that follow `nested_schema`
+  table,         ///< a map from user-chosen names to maps that follow `nested_schema`
   positions,     ///< diagram coordinates: a map from names to pairs of numbers
   any,           ///< unchecked; the consumer reads the value from the YAML document
 };
@@ -41,34 +41,35 @@ enum class ValueType : unsigned char {
 struct Parameter {
   std::string key;
   ValueType type = ValueType::text;
-  std::string help;  ///< one sentence
+  std::string help;  ///< one sentence of help text
 
   Dimension dimension = Dimension::duration;
   double min = 0.0;  ///< in SI units
   double max = 1e300;
   bool min_exclusive = false;
   bool max_exclusive = false;
-  std::vector<std::string> keywords;
-  std::string refers_to;
-  bool is_single = false;    ///< accepts exactly one name, not a list
-  bool allows_crew = false;  ///< the distribution may name a crew with `by(…)`
-  /// Caused by operators or by the load, not by a failure, so `--untouched` omits the key.
-  bool is_non_failure_event = false;
-  std::shared_ptr<const MapSchema> schema;
+  std::vector<std::string> allowed_keywords;
+  std::string referenced_kinds;
+  bool takes_single_name = false;  ///< accepts exactly one name, not a list
+  bool allows_crew = false;        ///< the distribution may name a crew with `by(…)`
+  /// The key describes events that operators or the load cause, so `--untouched` omits it.
+  bool is_operator_or_load_event = false;
+  std::shared_ptr<const MapSchema> nested_schema;
 
   bool is_required = false;
-  std::string default_text;     ///< the default in YAML syntax; empty: no default
-  std::string default_source;   ///< the source or rationale of the default
-  std::string replaced_by;      ///< if not empty, this key is an older form of that sibling key
-  std::string missing_feature;  ///< if not empty, the key is unsupported until that feature exists
+  std::string default_text;       ///< the default in YAML syntax; empty: no default
+  std::string default_rationale;  ///< the source or rationale of the default
+  std::string replaced_by;        ///< if not empty, this key is an older form of that sibling key
+  std::string
+      unimplemented_feature;  ///< if not empty, the key is unsupported until that feature exists
 
   // Modifiers, to be chained after one of the factory functions below.
   Parameter by_default(std::string text, std::string source) &&;
   Parameter above_zero() &&;
   Parameter required() &&;
-  Parameter non_failure_event() &&;
-  Parameter older_form_of(std::string new_key) &&;
-  Parameter single() &&;
+  Parameter operator_or_load_event() &&;
+  Parameter legacy_alias_of(std::string new_key) &&;
+  Parameter single_name() &&;
   Parameter allow_crew() &&;
 };
 
@@ -78,32 +79,32 @@ struct MapSchema {
   std::string help;
   std::vector<Parameter> parameters;
   /// Sets of alternative keys. Exactly one key of each set must be given.
-  std::vector<std::vector<std::string>> exactly_one_of = {};
+  std::vector<std::vector<std::string>> exactly_one_of_keys = {};
 };
 
 const Parameter* find_parameter(const MapSchema& schema, const std::string& key);
 
 // Factory functions. `parameter` suits any type that needs no further arguments.
 Parameter parameter(std::string key, ValueType type, std::string help);
-Parameter language_version(std::string key, std::string help);
-Parameter unsupported_key(std::string key, std::string missing_feature);
+Parameter language_version_key(std::string key, std::string help);
+Parameter unsupported_key(std::string key, std::string unimplemented_feature);
 Parameter quantity(std::string key, Dimension dimension, std::string help);
-/// Declares an integer from 1 to `max`. `default_text` and `default_source` may be empty.
-Parameter count(std::string key, double max, std::string default_text, std::string default_source,
-                std::string help);
-Parameter random_time(std::string key, std::string help);
+/// Declares an integer from 1 to `max`. `default_text` and `default_rationale` may be empty.
+Parameter count(std::string key, double max, std::string default_text,
+                std::string default_rationale, std::string help);
+Parameter random_time_key(std::string key, std::string help);
 /// Declares a number or percentage of members. Zero is valid unless `above_zero()` is chained.
-Parameter how_many(std::string key, std::string help);
+Parameter member_count_or_share(std::string key, std::string help);
 /// Declares a required list of components, links, domains or groups, by name, pattern or set.
-Parameter selection(std::string key, std::string help);
+Parameter component_selection_key(std::string key, std::string help);
 /// Declares the required name of one crew.
-Parameter crew_name(std::string key, std::string help);
+Parameter crew_name_key(std::string key, std::string help);
 Parameter keyword(std::string key, std::vector<std::string> keywords, std::string help);
 Parameter boolean(std::string key, std::string help);
 Parameter numbers(std::string key, std::string help);
-Parameter names(std::string key, std::string refers_to, std::string help);
-Parameter tagged_names(std::string key, std::string refers_to, std::vector<std::string> keywords,
-                       std::string help);
+Parameter names(std::string key, std::string referenced_kinds, std::string help);
+Parameter tagged_names_key(std::string key, std::string referenced_kinds,
+                           std::vector<std::string> keywords, std::string help);
 Parameter table(std::string key, std::shared_ptr<const MapSchema> schema, std::string help);
 Parameter map_of(std::string key, std::shared_ptr<const MapSchema> schema, std::string help);
 /// Declares a nested map whose schema is named after `key`.

@@ -1,5 +1,5 @@
 // Declares a result measure once: its key, help text and unit. The text, JSON and CSV reports,
-// their schemas, studies, plans and the GUI all read this declaration.
+// their schemas, studies, purchase plans and the GUI all read this declaration.
 #pragma once
 
 #include <string>

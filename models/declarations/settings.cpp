@@ -6,7 +6,7 @@ namespace nines {
 namespace {
 
 template <class T>
-const T& get(const Settings& settings, const std::string& key) {
+const T& get_typed_value(const Settings& settings, const std::string& key) {
   const T* value = std::get_if<T>(&settings.at(key).value);
   CHECK(value != nullptr, "setting '{}' has another type", key);
   return *value;
@@ -15,7 +15,7 @@ const T& get(const Settings& settings, const std::string& key) {
 template <class T>
 const std::vector<T>& list_or_empty(const Settings& settings, const std::string& key) {
   static const std::vector<T> none;
-  return settings.has(key) ? get<std::vector<T>>(settings, key) : none;
+  return settings.has(key) ? get_typed_value<std::vector<T>>(settings, key) : none;
 }
 
 }  // namespace
@@ -23,11 +23,11 @@ const std::vector<T>& list_or_empty(const Settings& settings, const std::string&
 const Setting& Settings::at(const std::string& key) const {
   const auto it = values.find(key);
   if (it != values.end()) return it->second;
-  CHECK(is_invalid(key) && invalid.at(key).is_default, "no setting '{}'", key);
-  return invalid.at(key);
+  CHECK(is_invalid(key) && invalid_values.at(key).is_default, "no setting '{}'", key);
+  return invalid_values.at(key);
 }
 
-bool Settings::is_invalid(const std::string& key) const { return invalid.contains(key); }
+bool Settings::is_invalid(const std::string& key) const { return invalid_values.contains(key); }
 
 bool Settings::is_explicit(const std::string& key) const { return has(key) && !at(key).is_default; }
 
@@ -42,25 +42,27 @@ void Settings::for_each_key(
   }
 }
 
-double Settings::number(const std::string& key) const { return get<double>(*this, key); }
+double Settings::number(const std::string& key) const {
+  return get_typed_value<double>(*this, key);
+}
 double Settings::number_or(const std::string& key, double fallback) const {
   return has(key) ? number(key) : fallback;
 }
 const std::vector<double>& Settings::numbers(const std::string& key) const {
-  return get<std::vector<double>>(*this, key);
+  return get_typed_value<std::vector<double>>(*this, key);
 }
 const DistributionPtr& Settings::distribution(const std::string& key) const {
-  return get<DistributionPtr>(*this, key);
+  return get_typed_value<DistributionPtr>(*this, key);
 }
-const std::string& Settings::crew(const std::string& key) const {
+const std::string& Settings::crew_name_at(const std::string& key) const {
   static const std::string none;
   return has(key) ? at(key).crew.name : none;
 }
 const std::string& Settings::text(const std::string& key) const {
-  return get<std::string>(*this, key);
+  return get_typed_value<std::string>(*this, key);
 }
 const LocatedName& Settings::name(const std::string& key) const {
-  return get<std::vector<LocatedName>>(*this, key).front();
+  return get_typed_value<std::vector<LocatedName>>(*this, key).front();
 }
 const std::vector<LocatedName>& Settings::names(const std::string& key) const {
   return list_or_empty<LocatedName>(*this, key);
@@ -68,15 +70,19 @@ const std::vector<LocatedName>& Settings::names(const std::string& key) const {
 const std::vector<TaggedNames>& Settings::tagged_names(const std::string& key) const {
   return list_or_empty<TaggedNames>(*this, key);
 }
-bool Settings::boolean(const std::string& key) const { return has(key) && get<bool>(*this, key); }
+bool Settings::boolean(const std::string& key) const {
+  return has(key) && get_typed_value<bool>(*this, key);
+}
 const std::vector<TableEntry>& Settings::table(const std::string& key) const {
   return list_or_empty<TableEntry>(*this, key);
 }
-const std::string& Settings::chosen_key(const std::string& key) const {
+const std::string& Settings::chosen_alternative(const std::string& key) const {
   const Settings& choice = map(key);
   CHECK(choice.values.size() == 1, "setting '{}' is no choice", key);
   return choice.values.begin()->first;
 }
-const Settings& Settings::map(const std::string& key) const { return get<Settings>(*this, key); }
+const Settings& Settings::map(const std::string& key) const {
+  return get_typed_value<Settings>(*this, key);
+}
 
 }  // namespace nines

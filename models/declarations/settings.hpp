@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "engine/random/distribution.hpp"
-#include "models/declarations/how_many.hpp"
+#include "models/declarations/count_or_share.hpp"
 
 namespace nines {
 
@@ -42,7 +42,7 @@ struct Settings {
   std::map<std::string, Setting> values;
   /// Keys with an invalid value, which has already been reported. Each holds its default, if it has
   /// one, so that the rest of the document can still be checked.
-  std::map<std::string, Setting> invalid;
+  std::map<std::string, Setting> invalid_values;
   SourceSpan span;
 
   bool has(const std::string& key) const { return values.count(key) != 0; }
@@ -56,10 +56,12 @@ struct Settings {
   double number(const std::string& key) const;  ///< in SI units: seconds, per second, fractions
   double number_or(const std::string& key, double fallback) const;
   const std::vector<double>& numbers(const std::string& key) const;
-  HowMany how_many(const std::string& key) const { return *parse_how_many(text(key)); }
+  CountOrShare count_or_share(const std::string& key) const {
+    return *parse_count_or_share(text(key));
+  }
   const DistributionPtr& distribution(const std::string& key) const;
   /// Returns the crew that the distribution at `key` names with `by(…)`, or an empty string.
-  const std::string& crew(const std::string& key) const;
+  const std::string& crew_name_at(const std::string& key) const;
   const std::string& text(const std::string& key) const;
   const LocatedName& name(const std::string& key) const;
   /// Empty if the key is absent.
@@ -70,7 +72,7 @@ struct Settings {
   /// Returns the entries of a table or list; empty if the key is absent.
   const std::vector<TableEntry>& table(const std::string& key) const;
   /// Returns the alternative that was selected for a `ValueType::choice`.
-  const std::string& chosen_key(const std::string& key) const;
+  const std::string& chosen_alternative(const std::string& key) const;
   /// Calls `visit` for every key, recursively. The keys of a nested map come before the map's key.
   void for_each_key(const std::function<void(const std::string& key, const Setting&)>& visit) const;
 };
@@ -86,10 +88,10 @@ struct Setting {
                std::vector<LocatedName>, std::vector<TaggedNames>, Settings,
                std::vector<TableEntry>>
       value;
-  SourceSpan span;  ///< position of the value
+  SourceSpan value_span;  ///< position of the value
   SourceSpan key_span;
   bool is_default = false;
-  std::string text;  ///< the value as written in the document or in the declared default
+  std::string source_text;  ///< the value as written in the document or in the declared default
   LocatedName crew;  ///< the crew that a distribution names with `by(…)`; empty name: no crew
 };
 

@@ -42,7 +42,7 @@ class CurrencyUnits {
     for (const std::string_view currency : kCurrencies) {
       for (const UnitDefinition& suffix : suffixes) {
         symbols_.push_back(std::string(currency) + std::string(suffix.symbol));
-        units_.push_back({symbols_.back(), suffix.to_si});
+        units_.push_back({symbols_.back(), suffix.si_factor});
       }
     }
   }

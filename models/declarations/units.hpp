@@ -19,7 +19,7 @@ enum class Dimension : unsigned char {
 
 struct UnitDefinition {
   std::string_view symbol;
-  double to_si;  ///< converts to seconds, events per second, fractions or bytes
+  double si_factor;  ///< converts to seconds, events per second, fractions or bytes
 };
 
 /// Returns all units of `dimension`, the preferred one first. A year is 365 days; a month is 1/12

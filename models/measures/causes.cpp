@@ -7,33 +7,37 @@
 #include "models/mechanisms/failover.hpp"
 
 namespace nines {
-CauseFinder::CauseFinder(const Model& model, const std::vector<CompiledService>& services,
-                         CutFinder& cut_finder)
+RootCauseFinder::RootCauseFinder(const Model& model, const std::vector<CompiledService>& services,
+                                 CutFinder& cut_finder)
     : model_(model),
       services_(services),
       cut_finder_(cut_finder),
-      support_(services.size()),
-      refusal_modes_(model.measure_names.size(), kNone<ModeId>) {
+      can_affect_by_service_(services.size()),
+      fail_on_demand_mode_by_measure_(model.measure_names.size(), kNone<FailureModeId>) {
   for (std::size_t m = 0; m < model.measure_names.size(); ++m) {
     const std::string_view name = model.measure_names[m];
     if (!name.starts_with(kFailedOnDemandPrefix)) continue;
-    const auto mode = std::find_if(model.modes.begin(), model.modes.end(), [&](const Mode& other) {
-      return other.name == name.substr(kFailedOnDemandPrefix.size());
-    });
-    refusal_modes_[m] = ModeId(static_cast<std::uint32_t>(mode - model.modes.begin()));
+    const auto mode = std::find_if(model.failure_modes.begin(), model.failure_modes.end(),
+                                   [&](const FailureMode& other) {
+                                     return other.name == name.substr(kFailedOnDemandPrefix.size());
+                                   });
+    fail_on_demand_mode_by_measure_[m] =
+        FailureModeId(static_cast<std::uint32_t>(mode - model.failure_modes.begin()));
   }
 }
 
-void CauseFinder::on_reward(const Snapshot& snapshot, MeasureId measure) {
-  const ModeId mode = refusal_modes_[index(measure)];
-  if (mode != kNone<ModeId>) failed_promotions_.add(snapshot.time_s, {mode, model_.slot(mode)});
+void RootCauseFinder::on_reward(const ObserverRunView& snapshot, MeasureId measure) {
+  const FailureModeId mode = fail_on_demand_mode_by_measure_[index(measure)];
+  if (mode != kNone<FailureModeId>)
+    failed_promotions_.add(snapshot.time_s, {mode, model_.event_source(mode)});
 }
 
-std::uint32_t CauseFinder::find_cause(const Snapshot& snapshot, std::size_t service,
-                                      std::uint32_t initial_cause, Harm harm) {
+std::uint32_t RootCauseFinder::find_cause(const ObserverRunView& snapshot, std::size_t service,
+                                          std::uint32_t initial_cause, AttributedImpact impact) {
   const std::span<const ModeFailure> failed_promotions = failed_promotions_.at(snapshot.time_s);
-  const std::span<const ModeFailure> faults =
-      harm == Harm::ongoing_outage ? std::span<const ModeFailure>() : snapshot.failures;
+  const std::span<const ModeFailure> faults = impact == AttributedImpact::ongoing_outage
+                                                  ? std::span<const ModeFailure>()
+                                                  : snapshot.simultaneous_failures;
   const auto is_other = [&](const ModeFailure& fault) {
     return static_cast<std::uint32_t>(fault.root_cause) != initial_cause;
   };
@@ -41,56 +45,67 @@ std::uint32_t CauseFinder::find_cause(const Snapshot& snapshot, std::size_t serv
       std::none_of(failed_promotions.begin(), failed_promotions.end(), is_other)) {
     return initial_cause;
   }
-  std::vector<std::uint32_t> slots;
+  std::vector<std::uint32_t> root_faults;
   // The last event of this instant is not necessarily the reason why requests fail.
-  if (harm != Harm::failed_requests || std::all_of(faults.begin(), faults.end(), is_other)) {
-    for_each_root(initial_cause, [&](std::uint32_t slot, double) { slots.push_back(slot); });
+  if (impact != AttributedImpact::failed_requests ||
+      std::all_of(faults.begin(), faults.end(), is_other)) {
+    for_each_root_fault(initial_cause, [&](std::uint32_t root_fault, double) {
+      root_faults.push_back(root_fault);
+    });
   }
   const CutSet down = cut_finder_.down_components(service, snapshot.state);
   for (const std::span<const ModeFailure>& fault_list : {faults, failed_promotions}) {
     for (const ModeFailure& fault : fault_list) {
-      const auto slot = static_cast<std::uint32_t>(fault.root_cause);
-      if (std::find(slots.begin(), slots.end(), slot) != slots.end()) continue;
-      const auto component = static_cast<std::uint32_t>(model_.modes[index(fault.mode)].component);
-      if (!is_in_support(service, component)) continue;
-      if (fault_list.size() > kMaxTestedFaults ||
-          contributes(snapshot, service, down, component, harm)) {
-        slots.push_back(slot);
+      const auto root_fault = static_cast<std::uint32_t>(fault.root_cause);
+      if (std::find(root_faults.begin(), root_faults.end(), root_fault) != root_faults.end())
+        continue;
+      const auto component =
+          static_cast<std::uint32_t>(model_.failure_modes[index(fault.mode)].component);
+      if (!can_affect_service(service, component)) continue;
+      if (fault_list.size() > kMaxIndividuallyTestedFaults ||
+          contributes_to_impact(snapshot, service, down, component, impact)) {
+        root_faults.push_back(root_fault);
       }
     }
   }
-  if (slots.empty()) return initial_cause;
-  return slots.size() == 1 ? slots.front() : intern_set(std::move(slots));
+  if (root_faults.empty()) return initial_cause;
+  return root_faults.size() == 1 ? root_faults.front()
+                                 : intern_combined_cause(std::move(root_faults));
 }
 
-bool CauseFinder::contributes(const Snapshot& snapshot, std::size_t service, const CutSet& down,
-                              std::uint32_t component, Harm harm) {
+bool RootCauseFinder::contributes_to_impact(const ObserverRunView& snapshot, std::size_t service,
+                                            const CutSet& down, std::uint32_t component,
+                                            AttributedImpact impact) {
   if (cut_finder_.is_in_minimal_cut(service, down, component, snapshot.state)) return true;
-  // The component may still hold a role that another member could take over but has not.
-  if (!actual_role_finder_)
-    actual_role_finder_.emplace(model_, services_, CutFinder::RoleAssumption::actual);
-  return actual_role_finder_->is_in_minimal_cut(service, down, component, snapshot.state) ||
-         (harm == Harm::failed_requests &&
-          actual_role_finder_->causes_failed_requests(service, down, component, snapshot.state));
+  // Retest with the actual roles: the component may still be active, with no failover done yet.
+  if (!no_failover_cut_finder_)
+    no_failover_cut_finder_.emplace(model_, services_, CutFinder::RoleAssumption::actual);
+  return no_failover_cut_finder_->is_in_minimal_cut(service, down, component, snapshot.state) ||
+         (impact == AttributedImpact::failed_requests &&
+          no_failover_cut_finder_->causes_failed_requests(service, down, component,
+                                                          snapshot.state));
 }
 
-bool CauseFinder::is_in_support(std::size_t service, std::uint32_t component) {
-  std::vector<bool>& support = support_[service];
+bool RootCauseFinder::can_affect_service(std::size_t service, std::uint32_t component) {
+  std::vector<bool>& support = can_affect_by_service_[service];
   if (support.empty()) {
     support.resize(model_.components.size());
-    for (const CompiledComponent* part : services_[service].support.in_name_order()) {
-      support[index(part->id)] = true;
+    for (const CompiledComponent* relevant :
+         services_[service].relevant_components.in_name_order()) {
+      support[index(relevant->id)] = true;
     }
   }
   return support[component];
 }
 
-std::uint32_t CauseFinder::intern_set(std::vector<std::uint32_t> slots) {
-  std::sort(slots.begin(), slots.end());
-  const auto it = std::find(sets_.begin(), sets_.end(), slots);
-  const auto set_index = static_cast<std::uint32_t>(it - sets_.begin());
-  if (it == sets_.end()) sets_.push_back(std::move(slots));
-  return kFirstSet + set_index;
+std::uint32_t RootCauseFinder::intern_combined_cause(std::vector<std::uint32_t> root_faults) {
+  std::sort(root_faults.begin(), root_faults.end());
+  const auto it =
+      std::find(faults_by_combined_cause_.begin(), faults_by_combined_cause_.end(), root_faults);
+  const auto set_index = static_cast<std::uint32_t>(it - faults_by_combined_cause_.begin());
+  if (it == faults_by_combined_cause_.end())
+    faults_by_combined_cause_.push_back(std::move(root_faults));
+  return kFirstCombinedCauseId + set_index;
 }
 
 }  // namespace nines

@@ -12,62 +12,66 @@
 
 namespace nines {
 
-/// Finds causes. A cause id is the slot at the root of a chain of events, or names a set of slots.
-class CauseFinder {
+/// A cause id names the failure process, timer or event that began a cascade, or a set of them.
+class RootCauseFinder {
  public:
   /// `cut_finder` must outlive this object.
-  CauseFinder(const Model& model, const std::vector<CompiledService>& services,
-              CutFinder& cut_finder);
+  RootCauseFinder(const Model& model, const std::vector<CompiledService>& services,
+                  CutFinder& cut_finder);
 
   void on_run_begin() { failed_promotions_.clear(); }
-  void on_reward(const Snapshot& snapshot, MeasureId measure);
+  void on_reward(const ObserverRunView& snapshot, MeasureId measure);
 
-  enum class Harm : std::uint8_t { outage_start, ongoing_outage, failed_requests };
+  enum class AttributedImpact : std::uint8_t { outage_start, ongoing_outage, failed_requests };
   /// Returns the cause that combines `initial_cause` with the contributing faults of this instant.
-  /// `initial_cause` is the slot that took the service down, or the cause so far. For an ongoing
+  /// `initial_cause` is the event that took the service down, or the cause so far. For an ongoing
   /// outage, only the faults of standbys that failed to take over are added.
-  std::uint32_t find_cause(const Snapshot& snapshot, std::size_t service,
-                           std::uint32_t initial_cause, Harm harm);
+  std::uint32_t find_cause(const ObserverRunView& snapshot, std::size_t service,
+                           std::uint32_t initial_cause, AttributedImpact impact);
 
-  /// Calls `visit(slot, share)` for each root fault of `cause`. The shares add up to 1.
+  /// Calls `visit(root_fault, share)` for each root fault of `cause`. The shares add up to 1.
   template <class Visit>
-  void for_each_root(std::uint32_t cause, const Visit& visit) const {
-    if (!is_set(cause)) return visit(cause, 1.0);
-    const std::vector<std::uint32_t>& slots = sets_[cause - kFirstSet];
-    for (const std::uint32_t slot : slots) visit(slot, 1.0 / static_cast<double>(slots.size()));
+  void for_each_root_fault(std::uint32_t cause, const Visit& visit) const {
+    if (!is_combined_cause(cause)) return visit(cause, 1.0);
+    const std::vector<std::uint32_t>& root_faults =
+        faults_by_combined_cause_[cause - kFirstCombinedCauseId];
+    for (const std::uint32_t root_fault : root_faults)
+      visit(root_fault, 1.0 / static_cast<double>(root_faults.size()));
   }
-  /// Converts amounts by cause id into amounts by the slot of each root fault.
-  std::map<std::uint32_t, double> by_root_fault(
+  /// Converts amounts by cause id into amounts by root fault, splitting combined causes equally.
+  std::map<std::uint32_t, double> split_by_root_fault(
       const std::map<std::uint32_t, double>& by_cause) const {
-    std::map<std::uint32_t, double> by_slot;
+    std::map<std::uint32_t, double> by_fault;
     for (const auto& [cause, amount] : by_cause) {
-      for_each_root(cause, [&, total = amount](std::uint32_t slot, double share) {
-        by_slot[slot] += share * total;
+      for_each_root_fault(cause, [&, total = amount](std::uint32_t root_fault, double share) {
+        by_fault[root_fault] += share * total;
       });
     }
-    return by_slot;
+    return by_fault;
   }
 
  private:
-  static constexpr std::uint32_t kFirstSet = 0x80000000U;
-  /// Above this, all faults of an instant count.
-  static constexpr std::size_t kMaxTestedFaults = 32;
-  bool is_set(std::uint32_t cause) const {
-    return cause >= kFirstSet && cause - kFirstSet < sets_.size();
+  static constexpr std::uint32_t kFirstCombinedCauseId = 0x80000000U;
+  /// If more faults than this are simultaneous, all count as causes without being tested.
+  static constexpr std::size_t kMaxIndividuallyTestedFaults = 32;
+  bool is_combined_cause(std::uint32_t cause) const {
+    return cause >= kFirstCombinedCauseId &&
+           cause - kFirstCombinedCauseId < faults_by_combined_cause_.size();
   }
-  bool contributes(const Snapshot& snapshot, std::size_t service, const CutSet& down,
-                   std::uint32_t component, Harm harm);
-  bool is_in_support(std::size_t service, std::uint32_t component);
-  std::uint32_t intern_set(std::vector<std::uint32_t> slots);
+  bool contributes_to_impact(const ObserverRunView& snapshot, std::size_t service,
+                             const CutSet& down, std::uint32_t component, AttributedImpact impact);
+  bool can_affect_service(std::size_t service, std::uint32_t component);
+  std::uint32_t intern_combined_cause(std::vector<std::uint32_t> root_faults);
 
   const Model& model_;
   const std::vector<CompiledService>& services_;
   CutFinder& cut_finder_;
-  std::optional<CutFinder> actual_role_finder_;  ///< created on first use
-  std::vector<std::vector<bool>> support_;       ///< by service and component; filled on first use
-  std::vector<std::vector<std::uint32_t>> sets_;
-  /// By measure: the mode whose failure to take over it counts, or kNone.
-  std::vector<ModeId> refusal_modes_;
+  std::optional<CutFinder> no_failover_cut_finder_;  ///< created on first use
+  std::vector<std::vector<bool>>
+      can_affect_by_service_;  ///< by service and component; filled on first use
+  std::vector<std::vector<std::uint32_t>> faults_by_combined_cause_;
+  /// By measure id: the failure mode, if the measure counts standbys failing on demand; else kNone.
+  std::vector<FailureModeId> fail_on_demand_mode_by_measure_;
   SimultaneousFailures failed_promotions_;
 };
 

@@ -5,44 +5,49 @@
 
 namespace nines {
 
-constexpr std::size_t kMaxDistinctSets = 500;  // per run, if most cut sets occur only once
+// A run stops telling cut sets apart once it has this many and most of them never repeat.
+constexpr std::size_t kMaxDistinctCutSets = 500;
 
 void CutSetTracker::begin_outage(double t_s) {
-  down_.clear();
-  cut_sets_.clear();
+  down_components_.clear();
+  current_cut_sets_.clear();
   outage_start_s_ = t_s;
-  since_s_ = t_s;
+  accumulated_until_s_ = t_s;
 }
 
-void CutSetTracker::accumulate(double t_s, DowntimeByCutSet& downtime, double weight) {
-  const double share_s =
-      (t_s - since_s_) / static_cast<double>(std::max<std::size_t>(1, cut_sets_.size()));
+void CutSetTracker::accumulate_downtime(double t_s, DowntimeByCutSet& downtime, double weight) {
+  const double share_s = (t_s - accumulated_until_s_) /
+                         static_cast<double>(std::max<std::size_t>(1, current_cut_sets_.size()));
   if (share_s > 0) {
-    for (const CutSet& cut : cut_sets_) downtime[cut] += weight * share_s;
+    for (const CutSet& cut : current_cut_sets_) downtime[cut] += weight * share_s;
   }
-  since_s_ = t_s;
+  accumulated_until_s_ = t_s;
 }
 
-void CutSetTracker::update(CutFinder& cut_finder, std::size_t service, const Snapshot& snapshot,
-                           DowntimeByCutSet& downtime, double weight) {
-  if (too_many_sets_) {
-    if (cut_sets_.empty()) cut_sets_ = {{kOneOfManySets}};
+void CutSetTracker::update(CutFinder& cut_finder, std::size_t service,
+                           const ObserverRunView& snapshot, DowntimeByCutSet& downtime,
+                           double weight) {
+  if (too_many_cut_sets_) {
+    if (current_cut_sets_.empty()) current_cut_sets_ = {{kOtherCutSets}};
     return;
   }
   CutSet down = cut_finder.down_components(service, snapshot.state);
-  std::vector<bool> flags = cut_finder.flag_values(service, snapshot.state);
-  if (down == down_ && flags == flags_ && snapshot.time_s > outage_start_s_) return;
+  std::vector<bool> flags = cut_finder.non_failure_state_flags(service, snapshot.state);
+  if (down == down_components_ && flags == non_failure_state_flags_ &&
+      snapshot.time_s > outage_start_s_)
+    return;
   std::vector<CutSet> current = cut_finder.minimal_cuts(service, down, snapshot.state);
-  down_ = std::move(down);
-  flags_ = std::move(flags);
-  if (current == cut_sets_) return;
-  accumulate(snapshot.time_s, downtime, weight);
-  occurrences_ += current.size();
-  cut_sets_ = std::move(current);
-  // Give up if sets rarely repeat, as with a thousand servers of which some are always down.
-  if (downtime.size() < kMaxDistinctSets || 2 * downtime.size() < occurrences_) return;
-  too_many_sets_ = true;
-  cut_sets_ = {{kOneOfManySets}};
+  down_components_ = std::move(down);
+  non_failure_state_flags_ = std::move(flags);
+  if (current == current_cut_sets_) return;
+  accumulate_downtime(snapshot.time_s, downtime, weight);
+  cut_set_occurrence_count_ += current.size();
+  current_cut_sets_ = std::move(current);
+  // Stop distinguishing cut sets if they rarely repeat, e.g. with 1,000 servers, some always down.
+  if (downtime.size() < kMaxDistinctCutSets || 2 * downtime.size() < cut_set_occurrence_count_)
+    return;
+  too_many_cut_sets_ = true;
+  current_cut_sets_ = {{kOtherCutSets}};
 }
 
 }  // namespace nines

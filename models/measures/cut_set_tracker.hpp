@@ -16,21 +16,22 @@ class CutSetTracker {
 
   /// Call when an outage begins, or when counting starts during an outage.
   void begin_outage(double t_s);
-  /// Call when the state may have changed. Adds elapsed time, times `weight`, to the run's
-  /// `downtime`.
-  void update(CutFinder& cut_finder, std::size_t service, const Snapshot& snapshot,
+  /// Call when the state may have changed. Adds elapsed time, times `weight`, to `downtime`.
+  void update(CutFinder& cut_finder, std::size_t service, const ObserverRunView& snapshot,
               DowntimeByCutSet& downtime, double weight = 1.0);
   /// Adds the time since the last change of cut sets, times `weight`, to `downtime`.
-  void accumulate(double t_s, DowntimeByCutSet& downtime, double weight = 1.0);
+  void accumulate_downtime(double t_s, DowntimeByCutSet& downtime, double weight = 1.0);
 
  private:
-  CutSet down_;              ///< components of the support that are down
-  std::vector<bool> flags_;  ///< the last result of `CutFinder::flag_values`
-  std::vector<CutSet> cut_sets_;
-  std::size_t occurrences_ = 0;  ///< cut sets summed over all changes, including repeats
-  bool too_many_sets_ = false;   ///< cut sets rarely repeat, so they are no longer distinguished
+  CutSet down_components_;  ///< relevant components that are down
+  std::vector<bool>
+      non_failure_state_flags_;  ///< last result of `CutFinder::non_failure_state_flags`
+  std::vector<CutSet> current_cut_sets_;
+  std::size_t cut_set_occurrence_count_ =
+      0;                            ///< cut sets summed over all changes, including repeats
+  bool too_many_cut_sets_ = false;  ///< cut sets rarely repeat, so they are no longer distinguished
   double outage_start_s_ = 0.0;
-  double since_s_ = 0.0;
+  double accumulated_until_s_ = 0.0;
 };
 
 }  // namespace nines

@@ -29,18 +29,18 @@ namespace nines {
 
 /// What to measure in every run, and the objectives to check.
 struct MeasureOptions {
-  std::vector<double> sample_times_s;            ///< times at which point availability is sampled
-  std::optional<double> availability_objective;  ///< a run meets it if all services do
+  std::vector<double> point_availability_times_s;  ///< times at which point availability is sampled
+  std::optional<double> availability_objective;    ///< a run meets this SLO if all services do
   /// The hours that count for `availability_objective`; null: all hours.
   std::shared_ptr<const ServiceHours> service_hours;
-  std::optional<double> rto_s;       ///< a run meets it if no outage lasts longer
-  std::optional<double> rpo_writes;  ///< a run meets it if no single loss is larger
-  std::optional<double> rpo_s;       ///< a run meets it if no loss reaches further back
+  std::optional<double> rto_s;       ///< a run meets the RTO if no outage lasts longer
+  std::optional<double> rpo_writes;  ///< a run meets the RPO if no incident loses more writes
+  std::optional<double> rpo_s;       ///< a run meets the RPO if no lost write is older
   bool until_first_outage = false;   ///< a run ends when every service has had an outage
   bool record_each_run = false;      ///< fill `RunsSummary::outcomes`
   /// If above 0, also count the periods of this length in which each objective is violated.
-  double period_s = 0.0;
-  std::optional<double> requests_objective = {};  ///< minimum share of requests served
+  double slo_period_s = 0.0;
+  std::optional<double> served_share_objective = {};  ///< minimum share of requests served
   /// By service name: objectives that override the general ones above.
   std::map<std::string, ServiceObjectives> service_objectives = {};
 
@@ -48,141 +48,147 @@ struct MeasureOptions {
 };
 
 /// The totals of one service in one run.
-struct RunOutcome {
-  std::uint32_t run = 0;
-  std::uint32_t service = 0;
+struct ServiceRunTotals {
+  std::uint32_t run_index = 0;
+  std::uint32_t service_index = 0;
   double downtime_s = 0.0;
-  std::uint64_t outages = 0;
+  std::uint64_t outage_count = 0;
   double longest_outage_s = 0.0;
   double failed_requests = 0.0;
 };
 
 /// Number of requests for each response-time distribution, keyed by its id in the
-/// `ResponseRegistry`. Counts are kept per group of runs, for confidence intervals.
-using ResponseWeights = std::map<double, std::array<double, CensoredTimes::kRunGroups>>;
+/// `ResponseDistributionRegistry`. Counts are kept per batch of runs, for confidence intervals.
+using ResponseWeights =
+    std::map<double, std::array<double, DurationsWithCensoring::kRunGroupCount>>;
 
-/// `keyed_sums` key: failed requests, by the slot of their root cause.
+/// Key in `extra_measure_sums`: failed requests, by root fault.
 inline constexpr const char* kFailedRequestsByCause = "failed_requests_by_cause";
-/// `keyed_sums` key: downtime, by the category of its cause.
+/// Key in `extra_measure_sums`: downtime, by the category of its cause.
 inline constexpr const char* kDowntimeByCategory = "downtime_by_origin";
-/// `keyed_sums` key: downtime within the `priced_hours` of a service that has them.
+/// Key in `extra_measure_sums`: downtime within a service's `downtime_cost_hours`, if it has any.
 inline constexpr const char* kPricedDowntime = "priced_downtime";
 
-/// `keyed_sums` key: downtime spent waiting for a crew, by the phase of the crew's work.
+/// Key in `extra_measure_sums`: downtime spent waiting for an on-call crew, by incident phase.
 inline constexpr const char* kDowntimeByCrewPhase = "downtime_by_work";
-/// Returns the phase of the crew's work that an outage with `cause` is waiting for, or 0 if the
-/// outage does not depend on a crew.
-std::uint32_t awaited_crew_phase(const Model& model, const CompiledService& service,
-                                 const CauseFinder& causes, std::uint32_t cause,
-                                 const StateView& state);
+/// Returns the `IncidentPhase` of the crew job that an outage with `cause` is waiting for, or 0 if
+/// the outage does not depend on an on-call crew.
+std::uint32_t awaited_incident_phase(const Model& model, const CompiledService& service,
+                                     const RootCauseFinder& causes, std::uint32_t cause,
+                                     const StateView& state);
 
 /// The totals of one service over many runs. Most sums skip the runs with no outage and no failed
 /// request; those runs contribute 0, and are counted only in `RunsSummary::runs`.
 struct ServiceSummary {
-  PairSums downtime;  ///< x: downtime in seconds; y: outages started
+  BivariateRunSums downtime_and_outage_sums;  ///< x: downtime in seconds; y: outages started
   std::uint64_t runs_with_downtime = 0;
   std::uint64_t runs_with_outage = 0;
-  PairSums outage_counts;  ///< x and y: outages started
+  BivariateRunSums outage_counts;  ///< x and y: outages started
   QuantileSketch downtime_per_run_s;
   std::map<std::uint64_t, std::uint64_t> runs_by_outage_count;
-  CensoredTimes outage_durations_s;  ///< censored at the horizon
-  CensoredTimes between_outages_s;   ///< from the end of an outage to the start of the next
-  CensoredTimes first_outage_s;      ///< measured from the start of the run
-  PairSums first_outage_time;        ///< x: seconds to the first outage, in runs that had one
-  PairSums degraded_time;            ///< x: seconds spent available but failing some requests
-  PairSums failed_requests;
-  PairSums stale_responses;       ///< x: requests answered by a replica with missing writes
-  double offered_requests = 0.0;  ///< total of all runs
-  PairSums response_time;         ///< x: sum of response times in seconds; y: number of responses
-  PairSums saturated_time;        ///< x: seconds with a saturated queue; y: the part while down
-  ResponseWeights response_distributions;
-  std::vector<std::uint64_t> runs_down_at;  ///< one count for each of `sample_times_s`
-  /// By slot of the root cause. x: downtime from that cause; y: total downtime of the run.
-  std::map<std::uint32_t, PairSums> downtime_by_cause;
-  std::map<CutSet, PairSums> downtime_by_cut_set;
+  DurationsWithCensoring outage_durations_s;  ///< censored at the horizon
+  DurationsWithCensoring between_outages_s;  ///< from the end of an outage to the start of the next
+  DurationsWithCensoring times_to_first_outage_s;  ///< measured from the start of the run
+  BivariateRunSums
+      time_to_first_outage_sums;   ///< x: seconds to the first outage, in runs that had one
+  BivariateRunSums degraded_time;  ///< x: seconds spent available but failing some requests
+  BivariateRunSums failed_requests;
+  BivariateRunSums stale_responses;  ///< x: requests answered by a replica with missing writes
+  double offered_requests = 0.0;     ///< total of all runs
+  BivariateRunSums response_time;   ///< x: sum of response times in seconds; y: number of responses
+  BivariateRunSums saturated_time;  ///< x: seconds with a saturated queue; y: those while down
+  ResponseWeights requests_by_response_distribution;
+  std::vector<std::uint64_t> runs_down_at_sample_time;  ///< by `point_availability_times_s`
+  /// By root fault. x: downtime from that fault; y: total downtime of the run.
+  std::map<std::uint32_t, BivariateRunSums> downtime_by_cause;
+  std::map<CutSet, BivariateRunSums> downtime_by_cut_set;
 
-  PairSums lost_sessions;  ///< x: sessions lost; y: loss events
-  double max_session_loss = 0.0;
-  double sessions_open_s = 0.0;  ///< time in which sessions could start, over all runs
-  KeyedSums keyed_sums;          ///< measures that have no field of their own
+  BivariateRunSums lost_sessions;  ///< x: sessions lost; y: loss events
+  double max_sessions_lost_at_once = 0.0;
+  double time_accepting_sessions_s = 0.0;  ///< time in which sessions could start, over all runs
+  KeyedSums extra_measure_sums;            ///< measures that have no field of their own
   /// Assumed length of an outage that no run observed; nullopt: the longest repair time.
-  std::optional<double> unobserved_outage_s;
+  std::optional<double> assumed_unobserved_outage_s;
 
   /// Lists the fields, for merging and serialisation. Append a new field at the end, guarded by a
-  /// new `kSummaryLayout`.
-  static void fields(const auto& visit, auto&... s) {
-    visit(s.downtime...), visit(s.runs_with_downtime...), visit(s.runs_with_outage...),
-        visit(s.outage_counts...);
+  /// new `kSummaryFormatVersion`.
+  static void visit_fields(const auto& visit, auto&... s) {
+    visit(s.downtime_and_outage_sums...), visit(s.runs_with_downtime...),
+        visit(s.runs_with_outage...), visit(s.outage_counts...);
     visit(s.downtime_per_run_s...), visit(s.runs_by_outage_count...),
         visit(s.outage_durations_s...), visit(s.between_outages_s...);
-    visit(s.first_outage_s...), visit(s.first_outage_time...), visit(s.degraded_time...),
-        visit(s.failed_requests...), visit(s.stale_responses...);
+    visit(s.times_to_first_outage_s...), visit(s.time_to_first_outage_sums...),
+        visit(s.degraded_time...), visit(s.failed_requests...), visit(s.stale_responses...);
     visit(s.offered_requests...), visit(s.response_time...), visit(s.saturated_time...),
-        visit(s.response_distributions...), visit(s.runs_down_at...);
+        visit(s.requests_by_response_distribution...), visit(s.runs_down_at_sample_time...);
     visit(s.downtime_by_cause...), visit(s.downtime_by_cut_set...), visit(s.lost_sessions...);
-    visit.maximum(s.max_session_loss...), visit(s.sessions_open_s...);
-    if (visit.layout > 2) visit(s.keyed_sums...);
+    visit.maximum(s.max_sessions_lost_at_once...), visit(s.time_accepting_sessions_s...);
+    if (visit.format_version > 2) visit(s.extra_measure_sums...);
   }
 };
 
 /// The failover, data-loss and queue totals of one group. Runs without such events add nothing.
 struct GroupSummary {
-  CensoredTimes detection_s;               ///< from a failure to its detection
-  CensoredTimes failover_s;                ///< from the start to the end of each completed failover
-  CensoredTimes recovery_s;                ///< detection plus failover: the achieved recovery time
-  PairSums detection, failover, recovery;  ///< x: sum of the times in seconds; y: their count
-  PairSums started, completed, failed, false_alarms, failbacks;
-  PairSums split_brain_s;  ///< time with too many active members
+  DurationsWithCensoring detection_s;  ///< from a failure to its detection
+  DurationsWithCensoring failover_s;   ///< from the start to the end of each completed failover
+  DurationsWithCensoring recovery_s;   ///< detection plus failover: the achieved recovery time
+  BivariateRunSums detection_time_sums, failover_time_sums,
+      recovery_time_sums;  ///< x: sum of the times in seconds; y: their count
+  BivariateRunSums failovers_started, failovers_completed, failovers_failed, false_alarms,
+      failbacks;
+  BivariateRunSums split_brain_s;  ///< time with too many active members
 
-  PairSums lost_writes;  ///< x: acknowledged writes lost; y: loss events
-  PairSums write_loss_events;
-  QuantileSketch lost_writes_per_run;  ///< only runs that lost writes
-  CensoredTimes loss_sizes;            ///< writes lost in each loss event
-  CensoredTimes recovery_points_s;     ///< age of the oldest write in each loss event
-  PairSums recovery_point;             ///< x: sum of `recovery_points_s`; y: loss events
-  PairSums data_losses;                ///< x: events that destroyed all replicas
-  PairSums unknown_commits;            ///< x: commits in flight when a primary or leader failed
-  PairSums queue_wait;       ///< x: total seconds that writes were queued; y: writes accepted
+  BivariateRunSums lost_writes;  ///< x: acknowledged writes lost; y: loss events
+  BivariateRunSums write_loss_events;
+  QuantileSketch lost_writes_per_run;        ///< only runs that lost writes
+  DurationsWithCensoring writes_per_loss;    ///< writes lost in each loss event
+  DurationsWithCensoring recovery_points_s;  ///< age of the oldest write in each loss event
+  BivariateRunSums recovery_point_sums;      ///< x: sum of `recovery_points_s`; y: loss events
+  BivariateRunSums total_data_losses;        ///< x: events that destroyed all replicas
+  BivariateRunSums in_doubt_commits;  ///< x: commits in flight when a primary or leader failed
+  BivariateRunSums
+      queue_wait_sums;       ///< x: total seconds that writes were queued; y: writes accepted
   double max_backlog = 0.0;  ///< largest queue length in any run
-  KeyedSums keyed_sums;
+  KeyedSums extra_measure_sums;
 
-  static void fields(const auto& visit, auto&... s) {
-    visit(s.detection_s...), visit(s.failover_s...), visit(s.recovery_s...), visit(s.detection...);
-    visit(s.failover...), visit(s.recovery...), visit(s.started...), visit(s.completed...),
-        visit(s.failed...);
+  static void visit_fields(const auto& visit, auto&... s) {
+    visit(s.detection_s...), visit(s.failover_s...), visit(s.recovery_s...),
+        visit(s.detection_time_sums...);
+    visit(s.failover_time_sums...), visit(s.recovery_time_sums...), visit(s.failovers_started...),
+        visit(s.failovers_completed...), visit(s.failovers_failed...);
     visit(s.false_alarms...), visit(s.failbacks...), visit(s.split_brain_s...),
         visit(s.lost_writes...), visit(s.write_loss_events...);
-    visit(s.lost_writes_per_run...), visit(s.loss_sizes...), visit(s.recovery_points_s...),
-        visit(s.recovery_point...);
-    visit(s.data_losses...), visit(s.unknown_commits...), visit(s.queue_wait...),
+    visit(s.lost_writes_per_run...), visit(s.writes_per_loss...), visit(s.recovery_points_s...),
+        visit(s.recovery_point_sums...);
+    visit(s.total_data_losses...), visit(s.in_doubt_commits...), visit(s.queue_wait_sums...),
         visit.maximum(s.max_backlog...);
-    if (visit.layout > 2) visit(s.keyed_sums...);
+    if (visit.format_version > 2) visit(s.extra_measure_sums...);
   }
 };
 
 /// The totals of one or more blocks of runs.
 struct RunsSummary final : BlockSummary {
   std::uint64_t runs = 0;
-  std::array<std::uint64_t, CensoredTimes::kRunGroups> runs_by_group{};
-  double observed_s = 0.0;  ///< total simulated time of all runs
-  std::uint64_t missed_availability = 0;
-  std::uint64_t missed_rto = 0;
-  std::uint64_t missed_rpo_writes = 0;
-  std::uint64_t missed_rpo_s = 0;
-  std::uint64_t events = 0;
-  std::uint64_t sampled_runs = 0;  ///< runs in which the state measures were computed
+  std::array<std::uint64_t, DurationsWithCensoring::kRunGroupCount> runs_by_statistical_batch{};
+  double total_simulated_s = 0.0;  ///< sum over all runs
+  std::uint64_t runs_missing_availability_slo = 0;
+  std::uint64_t runs_missing_rto = 0;
+  std::uint64_t runs_missing_rpo_writes = 0;
+  std::uint64_t runs_missing_rpo_time = 0;
+  std::uint64_t event_count = 0;
+  std::uint64_t runs_with_state_measures = 0;
   std::vector<ServiceSummary> services;
   std::vector<GroupSummary> groups;
-  CostSummary costs;
-  std::vector<RunOutcome> outcomes;  ///< by run and service; only with `record_each_run`
+  VariableCostSummary costs;
+  std::vector<ServiceRunTotals> outcomes;  ///< by run and service; only with `record_each_run`
 
-  static void fields(const auto& visit, auto&... s) {
-    visit(s.runs...), visit(s.runs_by_group...), visit(s.observed_s...),
-        visit(s.missed_availability...);
-    visit(s.missed_rto...), visit(s.missed_rpo_writes...), visit(s.missed_rpo_s...),
-        visit(s.events...);
+  static void visit_fields(const auto& visit, auto&... s) {
+    visit(s.runs...), visit(s.runs_by_statistical_batch...), visit(s.total_simulated_s...),
+        visit(s.runs_missing_availability_slo...);
+    visit(s.runs_missing_rto...), visit(s.runs_missing_rpo_writes...),
+        visit(s.runs_missing_rpo_time...), visit(s.event_count...);
     visit(s.services...), visit(s.groups...), visit(s.costs...);
-    if (visit.layout > 2) visit(s.sampled_runs...);
+    if (visit.format_version > 2) visit(s.runs_with_state_measures...);
   }
   void merge(const RunsSummary& other);
 };
@@ -194,49 +200,51 @@ class OutageObserver final : public Observer {
                  MeasureOptions options);
 
   /// Call at the start of a run, or at the end of its warm-up.
-  void start_counting(const Snapshot& snapshot, std::uint32_t run);
+  void start_counting(const ObserverRunView& snapshot, std::uint32_t run);
   /// Call at the horizon. The run may continue afterwards, but only to decide whether an outage in
   /// progress meets the recovery time objective (RTO).
-  void stop_counting(const Snapshot& snapshot);
-  /// Returns the time by which all outages open at the horizon exceed their RTO; 0 if there are
-  /// none.
-  double rto_deadline_s() const;
+  void stop_counting(const ObserverRunView& snapshot);
+  /// Returns the time by which all outages open at the horizon exceed their RTO; 0 if none is open.
+  double latest_open_outage_rto_deadline_s() const;
   /// Returns the downtime that has a cost in the last finished run, by service.
-  const std::vector<double>& priced_downtime_s() const { return priced_downtime_s_; }
+  const std::vector<double>& last_run_costed_downtime_s() const {
+    return last_run_costed_downtime_s_;
+  }
   /// Returns the number of failed requests in the last finished run, by service.
-  const std::vector<double>& failed_requests() const { return failed_requests_; }
+  const std::vector<double>& last_run_failed_requests() const { return last_run_failed_requests_; }
   /// Returns the totals since the previous call, and resets them.
   std::unique_ptr<RunsSummary> take_summary();
-  /// Returns the totals so far, without resetting them.
   const RunsSummary& summary() const { return *summary_; }
 
-  void on_run_begin(const Snapshot&) override;
-  void on_signal_change(const Snapshot&, SignalId, bool value, SlotId origin) override;
-  void on_numbers_change(const Snapshot&, EvaluationId, std::span<const double> numbers) override;
-  void on_reward(const Snapshot& snapshot, MeasureId measure, double) override {
-    causes_.on_reward(snapshot, measure);
+  void on_run_begin(const ObserverRunView&) override;
+  void on_signal_change(const ObserverRunView&, SignalId, bool value,
+                        EventSourceId origin) override;
+  void on_numeric_outputs_change(const ObserverRunView&, SignalFunctionId,
+                                 std::span<const double> numbers) override;
+  void on_reward(const ObserverRunView& snapshot, MeasureId measure, double) override {
+    cause_finder_.on_reward(snapshot, measure);
   }
-  void on_instant(const Snapshot&) override;
-  void on_run_end(const Snapshot&) override;
+  void on_instant_end(const ObserverRunView&) override;
+  void on_run_end(const ObserverRunView&) override;
 
  private:
-  static constexpr auto kNoCause = static_cast<std::uint32_t>(kNone<SlotId>);
+  static constexpr auto kNoCause = static_cast<std::uint32_t>(kNone<EventSourceId>);
   struct OutageState {
     bool up = true;
-    bool is_dirty = false;
+    bool had_downtime = false;
     bool outage_counted = false;  ///< false: the outage began before counting started
     double since_s = 0.0;         ///< time of the last change of `up`
     double downtime_s = 0.0;
     double service_hours_downtime_s = 0.0;  ///< the part of `downtime_s` in service hours
-    double priced_down_s = 0.0;  ///< the part of `downtime_s` in the service's priced hours
+    double priced_down_s = 0.0;  ///< the part of `downtime_s` in hours in which it has a cost
     double longest_outage_s = 0.0;
-    std::vector<double> downtime_by_period_s;  ///< empty if `period_s` is 0
+    std::vector<double> downtime_by_period_s;  ///< empty if `slo_period_s` is 0
     std::uint64_t outages = 0;
-    std::uint32_t cause = 0;  ///< a cause id from `CauseFinder`
+    std::uint32_t cause = 0;  ///< a cause id from `RootCauseFinder`
     double cause_since_s = 0.0;
     CutSetTracker cut_sets;
     double first_outage_s = -1.0;
-    std::uint32_t crew_phase = 0;  ///< see `awaited_crew_phase`; 0: not waiting for a crew
+    std::uint32_t crew_phase = 0;  ///< an `IncidentPhase`; 0: not waiting for a crew
     double crew_phase_since_s = 0.0;
     std::map<std::uint32_t, double> downtime_by_crew_phase;
     std::map<std::uint32_t, double> downtime_by_cause;
@@ -244,8 +252,8 @@ class OutageObserver final : public Observer {
     std::vector<bool> was_down_at;
   };
   /// The current request rates of a service, and its request totals in this run.
-  struct RequestState {
-    ServiceNumbers rates;
+  struct RequestRatesAndTotals {
+    ServiceStateMetrics rates;
     double since_s = 0.0;
     std::uint32_t cause = kNoCause;  ///< why requests are failing
     double offered = 0.0;
@@ -259,56 +267,56 @@ class OutageObserver final : public Observer {
     double saturated_s = 0.0;
     double saturated_down_s = 0.0;  ///< the part of `saturated_s` with the service down
     std::map<std::uint32_t, double> failed_by_cause;
-    /// Cached entry of `response_distributions` for the current distribution.
-    std::array<double, CensoredTimes::kRunGroups>* weights = nullptr;
+    /// Cached entry of `requests_by_response_distribution` for the current distribution.
+    std::array<double, DurationsWithCensoring::kRunGroupCount>* weights = nullptr;
   };
 
   bool meets_availability(std::size_t service, double until_s) const;
   bool exceeds_rto(std::size_t service, double outage_s) const;
-  void count_violation(std::size_t service, Violation violation);
-  void check_request_objectives();
-  bool check_availability_by_requests(double until_s);
-  double service_time_s(double from_s, double to_s) const;
+  void count_violation(std::size_t service, ViolationKind violation);
+  void check_served_share_objectives();
+  bool violates_slo_only_by_failed_requests(double until_s);
+  double time_in_service_hours_s(double from_s, double to_s) const;
   void add_downtime_to_periods(OutageState& outage, double until_s) const;
-  void check_periods(std::size_t service, double until_s);
-  void mark_dirty(std::size_t service);
-  void begin_outage(const Snapshot&, std::size_t service, std::uint32_t cause, bool is_new);
+  void check_availability_per_period(std::size_t service, double until_s);
+  void mark_had_downtime(std::size_t service);
+  void begin_outage(const ObserverRunView&, std::size_t service, std::uint32_t cause, bool is_new);
   void end_outage(double t_s, std::size_t service, bool censored);
   void accumulate_requests(double t_s, std::size_t service);
-  void add_attribution(const OutageState& outage, ServiceSummary& sums) const;
-  void add_outcomes(RunsSummary& summary) const;
-  void finish_requests(double t_s, std::uint32_t service);
-  void update_cause(const Snapshot&, std::size_t service);
-  void update_crew_phase(const Snapshot&, std::size_t service);
+  void add_downtime_breakdown(const OutageState& outage, ServiceSummary& sums) const;
+  void append_run_outcomes(RunsSummary& summary) const;
+  void flush_request_totals(double t_s, std::uint32_t service);
+  void update_outage_cause(const ObserverRunView&, std::size_t service);
+  void update_crew_phase(const ObserverRunView&, std::size_t service);
 
   const Model& model_;
   const std::vector<CompiledService>& services_;
   MeasureOptions options_;
   std::vector<ServiceObjectives> objectives_;  ///< by service; empty for a sub-service
-  bool count_per_service_ = false;             ///< violations are also counted for each service
+  bool counts_violations_per_service_ = false;
   std::vector<std::int32_t> service_of_signal_;
-  std::vector<OutageState> outages_;
-  std::vector<RequestState> requests_;  ///< by service
+  std::vector<OutageState> outage_states_;
+  std::vector<RequestRatesAndTotals> request_states_;  ///< by service
   std::vector<std::uint32_t> services_with_load_;
-  std::vector<std::vector<std::uint32_t>> services_of_evaluation_;
-  std::vector<std::uint32_t> dirty_services_;
-  std::vector<std::uint32_t> last_cause_;  ///< by service; updated during warm-up too
+  std::vector<std::vector<std::uint32_t>> services_by_metrics_source_;
+  std::vector<std::uint32_t> services_with_downtime_;
+  std::vector<std::uint32_t> last_outage_cause_;  ///< by service; updated during warm-up too
   CutFinder cut_finder_;
-  CauseFinder causes_;
+  RootCauseFinder cause_finder_;
   std::vector<std::size_t> down_services_;
-  std::size_t top_level_count_ = 0;  ///< number of services that are not sub-services
-  std::size_t services_without_outage_ = 0;
-  bool counting_ = false;
+  std::size_t top_level_service_count_ = 0;  ///< number of services that are not sub-services
+  std::size_t outage_free_service_count_ = 0;
+  bool in_measurement_window_ = false;
   /// Periods with more downtime than the objective allows.
-  PeriodViolations availability_violations_;
-  PeriodViolations rto_violations_;  ///< periods in which an outage longer than the RTO began
+  ViolatedPeriodSet availability_violations_;
+  ViolatedPeriodSet rto_violations_;  ///< periods in which an outage longer than the RTO began
   std::set<std::size_t> services_over_rto_;
   /// Start times of outages open at the horizon, by service.
-  std::map<std::size_t, double> open_outages_;
-  std::uint32_t run_ = 0;
-  double start_s_ = 0.0;
-  std::vector<double> priced_downtime_s_;  ///< by service, for the last run
-  std::vector<double> failed_requests_ = std::vector<double>(services_.size());
+  std::map<std::size_t, double> open_outage_starts_s_;
+  std::uint32_t run_index_ = 0;
+  double measurement_start_s_ = 0.0;
+  std::vector<double> last_run_costed_downtime_s_;  ///< by service
+  std::vector<double> last_run_failed_requests_ = std::vector<double>(services_.size());
   std::unique_ptr<RunsSummary> summary_;
 };
 

@@ -13,18 +13,19 @@ namespace nines {
 std::vector<Parameter> service_hours_keys();
 
 /// True if the service's downtime costs nothing outside the service hours.
-bool is_priced_in_service_hours(const Settings& service);
+bool downtime_costs_only_in_service_hours(const Settings& service);
 
 class ServiceHours {
  public:
   /// Returns null if all hours count: neither key is set, or together they would leave no time.
   static std::shared_ptr<const ServiceHours> from_settings(const Settings& objectives);
-  /// Returns the service time within [from_s, to_s]. Time 0 is a Monday at 00:00.
-  double service_time_s(double from_s, double to_s) const;
+  /// Returns the part of [from_s, to_s] that lies in service hours. Time 0 is a Monday at 00:00.
+  double time_in_service_hours_s(double from_s, double to_s) const;
 
  private:
-  double service_time_until_s(double t_s) const;
-  std::vector<double> cumulative_minutes_;  ///< service minutes before each minute of the week
+  double cumulative_service_hours_s(double t_s) const;
+  std::vector<double>
+      cumulative_service_minutes_;  ///< service minutes before each minute of the week
 };
 
 extern const Measure kAvailabilityInServiceHours;

@@ -9,20 +9,20 @@
 namespace nines {
 namespace {
 
-/// Throws if this release cannot read `layout`.
-void check_layout(std::uint64_t layout) {
-  if (layout < 1 || layout > kSummaryLayout) ByteReader::throw_corrupt();
+/// Throws if this release cannot read summaries in that version of the byte format.
+void check_format_version(std::uint64_t format_version) {
+  if (format_version < 1 || format_version > kSummaryFormatVersion) ByteReader::throw_corrupt();
 }
 
 struct SummaryWriter {
   ByteWriter& out;
-  std::uint64_t layout = kSummaryLayout;  ///< read by each struct's `fields`
+  std::uint64_t format_version = kSummaryFormatVersion;  ///< read by each struct's `visit_fields`
   void operator()(const std::uint64_t& value) const { out.write_varint(value); }
   void operator()(const std::uint32_t& value) const { out.write_varint(value); }
   void operator()(const double& value) const { out.write_double(value); }
   void maximum(double value) const { out.write_double(value); }
   void operator()(const std::string& text) const { out.write_string(text); }
-  void operator()(const PairSums& sums) const {
+  void operator()(const BivariateRunSums& sums) const {
     out.write_varint(sums.runs_added);
     if (sums.runs_added == 0) return;
     for (const double item : {sums.x, sums.y, sums.xx, sums.yy, sums.xy, sums.max_x}) {
@@ -45,10 +45,10 @@ struct SummaryWriter {
       if (bin.sole_value > 0) out.write_float(bin.sole_value);
     }
   }
-  void operator()(const CensoredTimes& times) const {
-    std::uint64_t group_mask = 0;  // one bit for each non-empty group of runs
+  void operator()(const DurationsWithCensoring& times) const {
+    std::uint64_t group_mask = 0;  // one bit for each non-empty batch of runs
     for (std::size_t g = 0; g < times.run_groups().size(); ++g) {
-      const CensoredTimes::RunGroup& pair = times.run_groups()[g];
+      const DurationsWithCensoring::RunGroup& pair = times.run_groups()[g];
       if (pair.complete.count() + pair.censored.count() > 0) group_mask |= std::uint64_t{1} << g;
     }
     out.write_varint(group_mask);
@@ -77,13 +77,13 @@ struct SummaryWriter {
   }
   template <class T>
   void operator()(const T& record) const {
-    T::fields(*this, record);
+    T::visit_fields(*this, record);
   }
 };
 
 struct SummaryReader {
   ByteReader& in;
-  std::uint64_t layout = kSummaryLayout;
+  std::uint64_t format_version = kSummaryFormatVersion;
   void operator()(std::uint64_t& value) const { value = in.read_varint(); }
   void operator()(std::uint32_t& value) const {
     value = static_cast<std::uint32_t>(in.read_varint());
@@ -91,7 +91,7 @@ struct SummaryReader {
   void operator()(double& value) const { value = in.read_double(); }
   void maximum(double& value) const { value = in.read_double(); }
   void operator()(std::string& text) const { text = in.read_string(); }
-  void operator()(PairSums& sums) const {
+  void operator()(BivariateRunSums& sums) const {
     sums.runs_added = in.read_varint();
     if (sums.runs_added == 0) return;
     for (double* item : {&sums.x, &sums.y, &sums.xx, &sums.yy, &sums.xy, &sums.max_x}) {
@@ -100,7 +100,7 @@ struct SummaryReader {
   }
   void operator()(QuantileSketch& sketch) const {
     const std::uint64_t zeros = in.read_varint();
-    const std::size_t size = in.read_length();
+    const std::size_t size = in.read_item_count();
     if (zeros == 0 && size == 0) return;
     const double largest = in.read_double();
     QuantileSketch::Bins bins;
@@ -110,7 +110,7 @@ struct SummaryReader {
       number += (delta & 1U) != 0 ? -static_cast<std::int64_t>(delta >> 1U)
                                   : static_cast<std::int64_t>(delta >> 1U);
       QuantileSketch::Bin bin{in.read_varint(), 0.0F};
-      if (layout > 1) {
+      if (format_version > 1) {
         const bool has_value = (bin.count & 1U) != 0;
         bin.count >>= 1U;
         if (has_value) bin.sole_value = in.read_float();
@@ -119,20 +119,20 @@ struct SummaryReader {
     }
     sketch = QuantileSketch(bins, zeros, largest);
   }
-  void operator()(CensoredTimes& times) const {
+  void operator()(DurationsWithCensoring& times) const {
     const std::uint64_t group_mask = in.read_varint();
     if (group_mask == 0) return;
-    std::vector<CensoredTimes::RunGroup> groups(CensoredTimes::kRunGroups);
+    std::vector<DurationsWithCensoring::RunGroup> groups(DurationsWithCensoring::kRunGroupCount);
     for (std::size_t g = 0; g < groups.size(); ++g) {
       if ((group_mask >> g & 1U) == 0) continue;
       (*this)(groups[g].complete);
       (*this)(groups[g].censored);
     }
-    times = CensoredTimes(std::move(groups));
+    times = DurationsWithCensoring(std::move(groups));
   }
   template <class T>
   void operator()(std::vector<T>& list) const {
-    list.resize(in.read_length());
+    list.resize(in.read_item_count());
     for (T& item : list) (*this)(item);
   }
   template <std::size_t kSize, class T>
@@ -141,7 +141,7 @@ struct SummaryReader {
   }
   template <class Key, class Value>
   void operator()(std::map<Key, Value>& map) const {
-    const std::size_t size = in.read_length();
+    const std::size_t size = in.read_item_count();
     for (std::size_t i = 0; i < size; ++i) {
       Key key{};
       (*this)(key);
@@ -150,12 +150,12 @@ struct SummaryReader {
   }
   template <class T>
   void operator()(T& record) const {
-    T::fields(*this, record);
+    T::visit_fields(*this, record);
   }
 };
 
 struct SummaryMerger {
-  std::uint64_t layout = kSummaryLayout;
+  std::uint64_t format_version = kSummaryFormatVersion;
   void maximum(double& into, double from) const { into = std::max(into, from); }
   template <class T>
   void operator()(T& into, const T& from) const {
@@ -169,7 +169,7 @@ struct SummaryMerger {
     } else if constexpr (requires { into.merge(from); }) {
       into.merge(from);
     } else {
-      T::fields(*this, into, from);
+      T::visit_fields(*this, into, from);
     }
   }
 };
@@ -177,50 +177,51 @@ struct SummaryMerger {
 }  // namespace
 
 void RunsSummary::merge(const RunsSummary& other) {
-  fields(SummaryMerger{}, *this, other);
+  visit_fields(SummaryMerger{}, *this, other);
   outcomes.insert(outcomes.end(), other.outcomes.begin(), other.outcomes.end());
 }
 
 std::string serialize_summary(const RunsSummary& summary) {
   ByteWriter bytes;
-  bytes.write_varint(kSummaryLayout);
+  bytes.write_varint(kSummaryFormatVersion);
   SummaryWriter{bytes}(summary);
   return bytes.take_bytes();
 }
 
 RunsSummary deserialize_summary(std::string_view bytes) {
   ByteReader in(bytes);
-  const std::uint64_t layout = in.read_varint();
-  check_layout(layout);
+  const std::uint64_t format_version = in.read_varint();
+  check_format_version(format_version);
   RunsSummary summary;
-  SummaryReader{in, layout}(summary);
+  SummaryReader{in, format_version}(summary);
   in.expect_end();
   return summary;
 }
 
-std::string ResponseEncoder::encode_new(const RunsSummary& summary,
-                                        const std::vector<CompiledService>& services) {
+std::string ResponseDistributionEncoder::encode_unseen_distributions(
+    const RunsSummary& summary, const std::vector<CompiledService>& services) {
   ByteWriter bytes;
   std::uint64_t count = 0;
   for (std::size_t s = 0; s < summary.services.size(); ++s) {
-    for (const auto& [id, weights] : summary.services[s].response_distributions) {
-      if (!encoded_.emplace(s, id).second) continue;
+    for (const auto& [id, weights] : summary.services[s].requests_by_response_distribution) {
+      if (!encoded_distribution_ids_.emplace(s, id).second) continue;
       ++count;
       bytes.write_varint(s);
-      SummaryWriter{bytes}(services[s].responses->distribution(id).to_vector());
+      SummaryWriter{bytes}(services[s].response_time_registry->distribution(id).to_vector());
     }
   }
   return count == 0 ? std::string() : bytes.take_bytes();
 }
 
-void decode_responses(std::string_view bytes, const std::vector<CompiledService>& services) {
+void decode_response_distributions(std::string_view bytes,
+                                   const std::vector<CompiledService>& services) {
   ByteReader in(bytes);
   while (!in.at_end()) {
     const std::uint64_t s = in.read_varint();
-    if (s >= services.size() || !services[s].responses) ByteReader::throw_corrupt();
+    if (s >= services.size() || !services[s].response_time_registry) ByteReader::throw_corrupt();
     std::vector<double> content;
     SummaryReader{in}(content);
-    services[s].responses->intern(ResponseDistribution::from_vector(content));
+    services[s].response_time_registry->intern(ResponseTimeDistribution::from_vector(content));
   }
 }
 

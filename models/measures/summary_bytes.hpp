@@ -13,24 +13,27 @@
 namespace nines {
 
 /// Version of the byte format. Version 1 had no exact values in the bins of sketches; versions 1
-/// and 2 had no `keyed_sums`.
-inline constexpr std::uint64_t kSummaryLayout = 3;
-/// Response-time distributions are written only as ids; `ResponseEncoder` writes their contents.
+/// and 2 had no `extra_measure_sums`.
+inline constexpr std::uint64_t kSummaryFormatVersion = 3;
+/// Writes response-time distributions only as ids; see `ResponseDistributionEncoder`.
 std::string serialize_summary(const RunsSummary& summary);
 /// Throws std::runtime_error if `bytes` is not valid output of `serialize_summary`.
 RunsSummary deserialize_summary(std::string_view bytes);
 
 /// Serialises the response-time distributions that summaries refer to, each only once.
-class ResponseEncoder {
+class ResponseDistributionEncoder {
  public:
   /// Returns the distributions of `summary` that no earlier call encoded; empty if there are none.
-  std::string encode_new(const RunsSummary& summary, const std::vector<CompiledService>& services);
+  std::string encode_unseen_distributions(const RunsSummary& summary,
+                                          const std::vector<CompiledService>& services);
 
  private:
-  std::set<std::pair<std::size_t, double>> encoded_;  ///< (service, distribution id)
+  std::set<std::pair<std::size_t, double>>
+      encoded_distribution_ids_;  ///< (service, distribution id)
 };
-/// Adds the distributions in `bytes` to each service's `ResponseRegistry`. Throws
-/// std::runtime_error if `bytes` is not valid output of `encode_new`.
-void decode_responses(std::string_view bytes, const std::vector<CompiledService>& services);
+/// Adds the distributions in `bytes` to each service's `ResponseDistributionRegistry`. Throws
+/// std::runtime_error if `bytes` is not valid output of `encode_unseen_distributions`.
+void decode_response_distributions(std::string_view bytes,
+                                   const std::vector<CompiledService>& services);
 
 }  // namespace nines

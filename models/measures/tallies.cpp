@@ -9,106 +9,114 @@
 
 namespace nines {
 
-TallyObserver::TallyObserver(const Model& model, const std::deque<CompiledGroup>& groups,
-                             const std::vector<CompiledService>& services,
-                             const MeasureOptions& options)
-    : by_signal_(model.signals.size()),
-      by_measure_(model.measure_names.size()),
-      commits_by_evaluation_(model.evaluations.size()),
-      queues_by_evaluation_(model.evaluations.size()),
-      sources_by_evaluation_(model.evaluations.size()),
-      sources_by_signal_(model.signals.size()),
+GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
+                                                 const std::deque<CompiledGroup>& groups,
+                                                 const std::vector<CompiledService>& services,
+                                                 const MeasureOptions& options)
+    : binding_by_signal_(model.signals.size()),
+      binding_by_measure_(model.measure_names.size()),
+      commit_sources_by_rate_source_(model.signal_functions.size()),
+      queue_tallies_by_rate_source_(model.signal_functions.size()),
+      write_sources_by_rate_source_(model.signal_functions.size()),
+      write_sources_by_signal_(model.signals.size()),
       options_(options),
-      rpo_writes_violations_(options.period_s),
-      rpo_time_violations_(options.period_s) {
+      rpo_writes_violations_(options.slo_period_s),
+      rpo_time_violations_(options.slo_period_s) {
   for (std::size_t g = 0; g < groups.size(); ++g) {
-    if (groups[g].replication) subscribe(*groups[g].replication, g);
-    if (groups[g].in_flight) subscribe(*groups[g].in_flight, g);
-    if (groups[g].queue) subscribe(*groups[g].queue, g);
-    if (groups[g].failovers.any()) subscribe(groups[g].failovers, g);
-    for (const auto& [measure, id] : groups[g].extra_measures) {
-      by_measure_[index(id)] = {EventBinding::Event::extra_measure, extras_.size(), 0};
-      extras_.push_back({g, measure});
+    if (groups[g].replication_measures) add_tally(*groups[g].replication_measures, g);
+    if (groups[g].in_flight_writes) add_tally(*groups[g].in_flight_writes, g);
+    if (groups[g].queue_measures) add_tally(*groups[g].queue_measures, g);
+    if (groups[g].failover_measures.any()) add_tally(groups[g].failover_measures, g);
+    for (const auto& [measure, id] : groups[g].policy_measures) {
+      binding_by_measure_[index(id)] = {EventBinding::Event::extra_measure,
+                                        policy_measure_tallies_.size(), 0};
+      policy_measure_tallies_.push_back({g, measure});
     }
   }
   for (std::size_t s = 0; s < services.size(); ++s) {
     std::vector<std::size_t> rows;
     for (std::size_t row = 0; options.rpo_writes && row < write_tallies_.size(); ++row) {
       if (write_tallies_[row].compiled->has_workload() &&
-          std::ranges::binary_search(services[s].groups, write_tallies_[row].group_index))
+          std::ranges::binary_search(services[s].group_indices, write_tallies_[row].group_index))
         rows.push_back(row);
     }
-    if (rows.size() > 1) tallies_by_service_.insert(std::move(rows));
+    if (rows.size() > 1) write_tally_indices_per_service_.insert(std::move(rows));
     if (!services[s].sessions) continue;
-    const std::size_t row = sessions_.size();
-    by_measure_[index(services[s].sessions->lost_sessions)] = {EventBinding::Event::lost_sessions,
-                                                               row, 0};
-    by_signal_[index(services[s].sessions->can_start)] = {EventBinding::Event::sessions_open, row,
-                                                          0};
-    session_open_signals_.push_back(services[s].sessions->can_start);
-    sessions_.push_back({.service_index = s});
+    const std::size_t row = session_tallies_.size();
+    binding_by_measure_[index(services[s].sessions->lost_sessions)] = {
+        EventBinding::Event::lost_sessions, row, 0};
+    binding_by_signal_[index(services[s].sessions->can_start_sessions)] = {
+        EventBinding::Event::sessions_open, row, 0};
+    can_start_session_signals_.push_back(services[s].sessions->can_start_sessions);
+    session_tallies_.push_back({.service_index = s});
   }
 }
 
-void TallyObserver::subscribe(const CompiledGroup::ReplicationMeasures& compiled, std::size_t g) {
+void GroupAndSessionObserver::add_tally(const CompiledGroup::ReplicationMeasures& compiled,
+                                        std::size_t g) {
   const std::size_t row = write_tallies_.size();
-  WriteTally tally;
+  WriteLossTally tally;
   tally.group_index = g;
   tally.compiled = &compiled;
   for (const WriteSource& source : compiled.writes) {
-    auto& rows = source.evaluation != kNone<EvaluationId>
-                     ? sources_by_evaluation_[index(source.evaluation)]
-                     : sources_by_signal_[index(source.available)];
+    auto& rows = source.rate_source != kNone<SignalFunctionId>
+                     ? write_sources_by_rate_source_[index(source.rate_source)]
+                     : write_sources_by_signal_[index(source.service_available)];
     rows.emplace_back(row, tally.rates_per_s.size());
     tally.rates_per_s.push_back(0.0);
     tally.old_primary_per_s.push_back(0.0);
   }
   if (compiled.lost_writes != kNone<MeasureId>) {
-    by_measure_[index(compiled.lost_writes)] = {EventBinding::Event::lost_writes, row, 0};
+    binding_by_measure_[index(compiled.lost_writes)] = {EventBinding::Event::lost_writes, row, 0};
   }
   if (compiled.data_losses != kNone<MeasureId>) {
-    by_measure_[index(compiled.data_losses)] = {EventBinding::Event::data_loss, row, 0};
+    binding_by_measure_[index(compiled.data_losses)] = {EventBinding::Event::data_loss, row, 0};
   }
   write_tallies_.push_back(std::move(tally));
 }
 
-void TallyObserver::subscribe(const CompiledGroup::InFlightWrites& in_flight, std::size_t g) {
-  CommitTally commits;
+void GroupAndSessionObserver::add_tally(const CompiledGroup::InFlightWrites& in_flight,
+                                        std::size_t g) {
+  InDoubtCommitTally commits;
   commits.group_index = g;
   for (const WriteSource& source : in_flight.writes) {
-    // Writes without a workload take no time.
-    if (source.evaluation == kNone<EvaluationId>) continue;
-    commits_by_evaluation_[index(source.evaluation)].emplace_back(commits_.size(),
-                                                                  commits.sources.size());
+    // A service without a workload has no response time, so it has no writes in flight.
+    if (source.rate_source == kNone<SignalFunctionId>) continue;
+    commit_sources_by_rate_source_[index(source.rate_source)].emplace_back(commit_tallies_.size(),
+                                                                           commits.sources.size());
     commits.sources.push_back({source});
   }
   if (commits.sources.empty()) return;
-  by_measure_[index(in_flight.leader_failures)] = {EventBinding::Event::leader_failed,
-                                                   commits_.size(), 0};
-  commits_.push_back(std::move(commits));
+  binding_by_measure_[index(in_flight.leader_failures)] = {EventBinding::Event::leader_failed,
+                                                           commit_tallies_.size(), 0};
+  commit_tallies_.push_back(std::move(commits));
 }
 
-void TallyObserver::subscribe(const CompiledGroup::QueueMeasures& compiled, std::size_t g) {
+void GroupAndSessionObserver::add_tally(const CompiledGroup::QueueMeasures& compiled,
+                                        std::size_t g) {
   for (const auto* sources : {&compiled.inflow, &compiled.outflow}) {
     for (const WriteSource& source : *sources) {
-      std::vector<std::size_t>& rows = queues_by_evaluation_[index(source.evaluation)];
-      if (rows.empty() || rows.back() != queues_.size()) rows.push_back(queues_.size());
+      std::vector<std::size_t>& rows = queue_tallies_by_rate_source_[index(source.rate_source)];
+      if (rows.empty() || rows.back() != queue_tallies_.size())
+        rows.push_back(queue_tallies_.size());
     }
   }
   QueueTally queue;
   queue.group_index = g;
   queue.compiled = &compiled;
-  queues_.push_back(queue);
+  queue_tallies_.push_back(queue);
 }
 
-void TallyObserver::subscribe(const CompiledGroup::FailoverMeasures& measures, std::size_t g) {
+void GroupAndSessionObserver::add_tally(const CompiledGroup::FailoverMeasures& measures,
+                                        std::size_t g) {
   using Event = EventBinding::Event;
-  const std::size_t row = failovers_.size();
+  const std::size_t row = failover_tallies_.size();
   const auto bind = [&](MeasureId measure, Event event, std::size_t item = 0) {
-    if (measure != kNone<MeasureId>) by_measure_[index(measure)] = {event, row, item};
+    if (measure != kNone<MeasureId>) binding_by_measure_[index(measure)] = {event, row, item};
   };
   for (std::size_t w = 0; w < measures.monitored.size(); ++w) {
-    by_signal_[index(measures.monitored[w].no_undetected_failure)] = {Event::undetected, row, w};
+    binding_by_signal_[index(measures.monitored[w].no_undetected_failure)] = {Event::undetected,
+                                                                              row, w};
     bind(measures.monitored[w].detections, Event::detected, w);
   }
   bind(measures.started, Event::started);
@@ -117,38 +125,39 @@ void TallyObserver::subscribe(const CompiledGroup::FailoverMeasures& measures, s
   bind(measures.false_alarms, Event::false_alarm);
   bind(measures.failbacks, Event::failback);
   if (measures.no_split_brain != kNone<SignalId>)
-    by_signal_[index(measures.no_split_brain)] = {Event::split_brain, row, 0};
-  split_signals_.push_back(measures.no_split_brain);
+    binding_by_signal_[index(measures.no_split_brain)] = {Event::split_brain, row, 0};
+  no_split_brain_signals_.push_back(measures.no_split_brain);
   FailoverTally group;
   group.group_index = g;
   group.failed_since_s.assign(measures.monitored.size(), kNoTime);
-  failovers_.push_back(std::move(group));
+  failover_tallies_.push_back(std::move(group));
 }
 
-void TallyObserver::on_run_begin(const Snapshot& snapshot) {
-  counting_ = false;
-  for (FailoverTally& group : failovers_) {
+void GroupAndSessionObserver::on_run_begin(const ObserverRunView& snapshot) {
+  in_measurement_window_ = false;
+  for (FailoverTally& group : failover_tallies_) {
     std::fill(group.failed_since_s.begin(), group.failed_since_s.end(), kNoTime);
     group.fault_s = group.detected_s = kNoTime;
     group.in_progress.clear();
   }
-  for (CommitTally& commits : commits_) {
-    for (CommitTally::Source& source : commits.sources)
+  for (InDoubtCommitTally& commits : commit_tallies_) {
+    for (InDoubtCommitTally::InFlightSource& source : commits.sources)
       source = {source.writes, 0.0, 0.0, snapshot.time_s};
   }
-  for (QueueTally& queue : queues_) {
+  for (QueueTally& queue : queue_tallies_) {
     queue.backlog = queue.slope_per_s = queue.inflow_per_s = 0.0;
     queue.since_s = snapshot.time_s;
   }
-  for (WriteTally& tally : write_tallies_) {
+  for (WriteLossTally& tally : write_tallies_) {
     tally.history.reset(snapshot.time_s);
     tally.split_intervals.clear();
     tally.current_loss_at_s = kNoTime;
     std::fill(tally.old_primary_per_s.begin(), tally.old_primary_per_s.end(), 0.0);
     for (std::size_t i = 0; i < tally.rates_per_s.size(); ++i) {
       const WriteSource& source = tally.compiled->writes[i];
-      const bool by_signal = source.evaluation == kNone<EvaluationId>;
-      tally.rates_per_s[i] = by_signal && snapshot.state.value(source.available) ? 1.0 : 0.0;
+      const bool by_signal = source.rate_source == kNone<SignalFunctionId>;
+      tally.rates_per_s[i] =
+          by_signal && snapshot.state.value(source.service_available) ? 1.0 : 0.0;
     }
     update_write_rates(tally, snapshot.time_s);
   }
@@ -156,36 +165,38 @@ void TallyObserver::on_run_begin(const Snapshot& snapshot) {
 
 // ---- Writes and their losses ----
 
-void TallyObserver::on_numbers_change(const Snapshot& snapshot, EvaluationId id,
-                                      std::span<const double> numbers) {
-  for (const auto& [row, source_index] : commits_by_evaluation_[index(id)]) {
-    CommitTally::Source& source = commits_[row].sources[source_index];
+void GroupAndSessionObserver::on_numeric_outputs_change(const ObserverRunView& snapshot,
+                                                        SignalFunctionId id,
+                                                        std::span<const double> numbers) {
+  for (const auto& [row, source_index] : commit_sources_by_rate_source_[index(id)]) {
+    InDoubtCommitTally::InFlightSource& source = commit_tallies_[row].sources[source_index];
     if (snapshot.time_s > source.since_s) source.previous_in_flight = source.in_flight;
     source.since_s = snapshot.time_s;
     const double response_s =
-        numbers[source.writes.rate_number - ServiceNumbers::kServed + ServiceNumbers::kResponse];
+        numbers[source.writes.served_rate_index - ServiceStateMetrics::kServedRateOffset +
+                ServiceStateMetrics::kMeanResponseOffset];
     // A saturated queue has an infinite response time, so the number in flight is unknown.
-    const double writes = numbers[source.writes.rate_number] * source.writes.write_share;
+    const double writes = numbers[source.writes.served_rate_index] * source.writes.write_share;
     source.in_flight = std::isfinite(response_s) ? writes * response_s : 0.0;
   }
-  for (const std::size_t row : queues_by_evaluation_[index(id)]) {
-    QueueTally& queue = queues_[row];
+  for (const std::size_t row : queue_tallies_by_rate_source_[index(id)]) {
+    QueueTally& queue = queue_tallies_[row];
     queue.advance(snapshot.time_s);
     queue.slope_per_s = snapshot.state.inflow_per_s(queue.compiled->backlog);
-    queue.inflow_per_s = acknowledged_per_s(snapshot.state, queue.compiled->inflow);
+    queue.inflow_per_s = acknowledged_writes_per_s(snapshot.state, queue.compiled->inflow);
   }
-  for (const auto& [row, source] : sources_by_evaluation_[index(id)]) {
-    WriteTally& tally = write_tallies_[row];
+  for (const auto& [row, source] : write_sources_by_rate_source_[index(id)]) {
+    WriteLossTally& tally = write_tallies_[row];
     const WriteSource& writes = tally.compiled->writes[source];
     tally.old_primary_per_s[source] =
-        tally.compiled->loses_split_writes ? numbers[writes.former_primary_number] : 0.0;
-    tally.rates_per_s[source] = numbers[writes.rate_number];
+        tally.compiled->loses_split_writes ? numbers[writes.former_primary_rate_index] : 0.0;
+    tally.rates_per_s[source] = numbers[writes.served_rate_index];
     update_write_rates(tally, snapshot.time_s);
   }
 }
 
 /// Integrates the backlog up to `t_s`. The backlog never falls below 0.
-void TallyObserver::QueueTally::advance(double t_s) {
+void GroupAndSessionObserver::QueueTally::advance(double t_s) {
   const double elapsed_s = t_s - since_s;
   since_s = t_s;
   const double until_empty_s =
@@ -197,38 +208,40 @@ void TallyObserver::QueueTally::advance(double t_s) {
   backlog = slope_per_s < 0 && until_empty_s < elapsed_s ? 0.0 : new_backlog;
 }
 
-TallyObserver::WriteTally* TallyObserver::find_write_tally(std::size_t group) {
-  const auto it = std::find_if(write_tallies_.begin(), write_tallies_.end(),
-                               [&](const WriteTally& tally) { return tally.group_index == group; });
+GroupAndSessionObserver::WriteLossTally* GroupAndSessionObserver::find_write_tally(
+    std::size_t group) {
+  const auto it =
+      std::find_if(write_tallies_.begin(), write_tallies_.end(),
+                   [&](const WriteLossTally& tally) { return tally.group_index == group; });
   return it == write_tallies_.end() ? nullptr : &*it;
 }
 
 /// Records the current write rates, which apply from `t_s` on.
-void TallyObserver::update_write_rates(WriteTally& tally, double t_s) const {
-  tally.history.set_rate(t_s,
-                         std::accumulate(tally.rates_per_s.begin(), tally.rates_per_s.end(), 0.0));
-  tally.history.set_split_rate(
+void GroupAndSessionObserver::update_write_rates(WriteLossTally& tally, double t_s) const {
+  tally.history.set_write_rate(
+      t_s, std::accumulate(tally.rates_per_s.begin(), tally.rates_per_s.end(), 0.0));
+  tally.history.set_split_brain_write_rate(
       t_s, std::accumulate(tally.old_primary_per_s.begin(), tally.old_primary_per_s.end(), 0.0));
 }
 
 /// An incident's amount is the sum of its losses. Its recovery point spans from the oldest lost
 /// write to the last loss.
-std::vector<TallyObserver::WriteTally::Loss> TallyObserver::merge_incidents(
-    const WriteTally& tally) {
-  std::vector<WriteTally::Loss> incidents;
+std::vector<GroupAndSessionObserver::WriteLossTally::Loss>
+GroupAndSessionObserver::merge_split_brain_losses(const WriteLossTally& tally) {
+  std::vector<WriteLossTally::Loss> incidents;
   std::size_t next = 0;
   for (std::size_t i = 0; i < tally.losses.size();) {
-    const WriteTally::Loss& first = tally.losses[i];
+    const WriteLossTally::Loss& first = tally.losses[i];
     while (next < tally.split_intervals.size() && tally.split_intervals[next].second < first.t_s)
       ++next;
     const bool split =
         next < tally.split_intervals.size() && tally.split_intervals[next].first <= first.t_s;
-    double writes = first.amount;
+    double writes = first.write_count;
     double recovery_point_s = first.recovery_point_s;
     for (++i; split && i < tally.losses.size() &&
               tally.losses[i].t_s <= tally.split_intervals[next].second;
          ++i) {
-      writes += tally.losses[i].amount;
+      writes += tally.losses[i].write_count;
       recovery_point_s = std::max({recovery_point_s, tally.losses[i].recovery_point_s,
                                    tally.losses[i].t_s - first.t_s + first.recovery_point_s});
     }
@@ -238,7 +251,7 @@ std::vector<TallyObserver::WriteTally::Loss> TallyObserver::merge_incidents(
 }
 
 /// Records all writes lost at one instant as a single loss event.
-void TallyObserver::flush_current_loss(WriteTally& tally) {
+void GroupAndSessionObserver::flush_current_loss(WriteLossTally& tally) {
   if (tally.current_loss_at_s == kNoTime) return;
   const double recovery_point_s =
       tally.history.recovery_point_s(tally.current_loss, tally.current_loss_at_s);
@@ -246,64 +259,67 @@ void TallyObserver::flush_current_loss(WriteTally& tally) {
   tally.loss_events += 1.0;
   tally.losses.push_back(
       {tally.current_loss_at_s, tally.current_loss, recovery_point_s, tally.origin});
-  tally.loss_sizes.add(run_, tally.current_loss, false);
-  tally.recovery_points_s.add(run_, recovery_point_s, false);
+  tally.loss_sizes.add(run_index_, tally.current_loss, false);
+  tally.recovery_points_s.add(run_index_, recovery_point_s, false);
   tally.recovery_point_sum_s += recovery_point_s;
   tally.current_loss_at_s = kNoTime;
 }
 
-void TallyObserver::start_counting(const Snapshot& snapshot, std::uint32_t run) {
-  counting_ = true;
-  run_ = run;
+void GroupAndSessionObserver::start_counting(const ObserverRunView& snapshot, std::uint32_t run) {
+  in_measurement_window_ = true;
+  run_index_ = run;
   rpo_writes_violations_.start_run(snapshot.time_s);
   rpo_time_violations_.start_run(snapshot.time_s);
-  for (std::size_t i = 0; i < failovers_.size(); ++i) {
-    FailoverTally& g = failovers_[i];
+  for (std::size_t i = 0; i < failover_tallies_.size(); ++i) {
+    FailoverTally& g = failover_tallies_[i];
     g.started = g.completed = g.failed = g.false_alarms = g.failbacks = g.split_s = 0.0;
-    const bool split =
-        split_signals_[i] != kNone<SignalId> && !snapshot.state.value(split_signals_[i]);
-    g.split_since_s = split ? snapshot.time_s : kNoTime;
+    const bool split = no_split_brain_signals_[i] != kNone<SignalId> &&
+                       !snapshot.state.value(no_split_brain_signals_[i]);
+    g.split_brain_since_s = split ? snapshot.time_s : kNoTime;
   }
-  for (QueueTally& queue : queues_) {
+  for (QueueTally& queue : queue_tallies_) {
     queue.advance(snapshot.time_s);
     queue.backlog_integral = queue.accepted = queue.max_backlog = 0.0;
   }
-  for (std::size_t i = 0; i < sessions_.size(); ++i) {
-    SessionTally& s = sessions_[i];
-    s = {
-        .service_index = s.service_index,
-        .open_since_s = snapshot.state.value(session_open_signals_[i]) ? snapshot.time_s : kNoTime};
+  for (std::size_t i = 0; i < session_tallies_.size(); ++i) {
+    SessionTally& s = session_tallies_[i];
+    s = {.service_index = s.service_index,
+         .accepting_since_s =
+             snapshot.state.value(can_start_session_signals_[i]) ? snapshot.time_s : kNoTime};
   }
 }
 
-void TallyObserver::on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
-                                     SlotId) {
-  const EventBinding binding = by_signal_[index(signal)];
+void GroupAndSessionObserver::on_signal_change(const ObserverRunView& snapshot, SignalId signal,
+                                               bool value, EventSourceId) {
+  const EventBinding binding = binding_by_signal_[index(signal)];
   const double t_s = snapshot.time_s;
-  for (const auto& [row, source] : sources_by_signal_[index(signal)]) {
+  for (const auto& [row, source] : write_sources_by_signal_[index(signal)]) {
     write_tallies_[row].rates_per_s[source] = value ? 1.0 : 0.0;
     update_write_rates(write_tallies_[row], t_s);
   }
   switch (binding.event) {
     case EventBinding::Event::undetected:
-      failovers_[binding.row].failed_since_s[binding.monitored_index] = value ? kNoTime : t_s;
+      failover_tallies_[binding.tally_index].failed_since_s[binding.monitored_index] =
+          value ? kNoTime : t_s;
       break;
     case EventBinding::Event::split_brain: {
-      FailoverTally& g = failovers_[binding.row];
-      if (WriteTally* const tally = find_write_tally(g.group_index)) {
-        tally->history.reset_split_writes(t_s);
+      FailoverTally& g = failover_tallies_[binding.tally_index];
+      if (WriteLossTally* const tally = find_write_tally(g.group_index)) {
+        tally->history.reset_split_brain_writes(t_s);
         if (!value)
           tally->split_intervals.emplace_back(t_s, std::numeric_limits<double>::infinity());
         if (value && !tally->split_intervals.empty()) tally->split_intervals.back().second = t_s;
       }
-      if (counting_ && value && g.split_since_s != kNoTime) g.split_s += t_s - g.split_since_s;
-      g.split_since_s = value ? kNoTime : t_s;
+      if (in_measurement_window_ && value && g.split_brain_since_s != kNoTime)
+        g.split_s += t_s - g.split_brain_since_s;
+      g.split_brain_since_s = value ? kNoTime : t_s;
       break;
     }
     case EventBinding::Event::sessions_open: {
-      SessionTally& s = sessions_[binding.row];
-      if (counting_ && !value && s.open_since_s != kNoTime) s.open_s += t_s - s.open_since_s;
-      s.open_since_s = value ? t_s : kNoTime;
+      SessionTally& s = session_tallies_[binding.tally_index];
+      if (in_measurement_window_ && !value && s.accepting_since_s != kNoTime)
+        s.accepting_time_s += t_s - s.accepting_since_s;
+      s.accepting_since_s = value ? t_s : kNoTime;
       break;
     }
     default:
@@ -311,16 +327,16 @@ void TallyObserver::on_signal_change(const Snapshot& snapshot, SignalId signal, 
   }
 }
 
-void TallyObserver::record_write_loss(WriteTally& tally, bool is_total, const Snapshot& snapshot,
-                                      double amount) {
+void GroupAndSessionObserver::record_write_loss(WriteLossTally& tally, bool is_total_data_loss,
+                                                const ObserverRunView& snapshot, double amount) {
   const double t_s = snapshot.time_s;
-  for (QueueTally& queue : queues_) {
+  for (QueueTally& queue : queue_tallies_) {
     if (queue.group_index != tally.group_index) continue;
     queue.advance(t_s);  // the whole backlog is lost
     queue.backlog = 0.0;
   }
-  if (!counting_ || !(amount > 0)) return;
-  if (is_total) {
+  if (!in_measurement_window_ || !(amount > 0)) return;
+  if (is_total_data_loss) {
     tally.data_losses += 1.0;
     if (tally.compiled->lost_writes == kNone<MeasureId>) tally.total_losses_at_s.push_back(t_s);
     return;
@@ -331,8 +347,9 @@ void TallyObserver::record_write_loss(WriteTally& tally, bool is_total, const Sn
   tally.origin = snapshot.root_cause;
 }
 
-void TallyObserver::record_session_loss(SessionTally& s, double t_s, double amount) const {
-  if (!counting_ || !(amount > 0)) return;
+void GroupAndSessionObserver::record_session_loss(SessionTally& s, double t_s,
+                                                  double amount) const {
+  if (!in_measurement_window_ || !(amount > 0)) return;
   // Losses at the same instant are one event, however many members they affect.
   s.loss_events += t_s == s.last_loss_s ? 0 : 1;
   s.current_loss = t_s == s.last_loss_s ? s.current_loss + amount : amount;
@@ -341,24 +358,24 @@ void TallyObserver::record_session_loss(SessionTally& s, double t_s, double amou
   s.largest_loss = std::max(s.largest_loss, s.current_loss);
 }
 
-void TallyObserver::record_leader_failure(CommitTally& commits, double t_s) const {
-  for (const CommitTally::Source& source : commits.sources) {
+void GroupAndSessionObserver::record_leader_failure(InDoubtCommitTally& commits, double t_s) const {
+  for (const InDoubtCommitTally::InFlightSource& source : commits.sources) {
     const double in_flight = t_s > source.since_s ? source.in_flight : source.previous_in_flight;
-    commits.unknown_commits += counting_ ? in_flight : 0.0;
+    commits.unknown_commits += in_measurement_window_ ? in_flight : 0.0;
   }
 }
 
-void TallyObserver::record_failover_event(FailoverTally& g, const EventBinding& binding,
-                                          double t_s) {
-  const double increment = counting_ ? 1.0 : 0.0;
+void GroupAndSessionObserver::record_failover_event(FailoverTally& g, const EventBinding& binding,
+                                                    double t_s) {
+  const double increment = in_measurement_window_ ? 1.0 : 0.0;
   switch (binding.event) {
     case EventBinding::Event::detected: {
-      // With instant detection, the failure was never signalled as undetected.
+      // `since_s` is kNoTime if detection was instant; the failure then began at `t_s`.
       double& since_s = g.failed_since_s[binding.monitored_index];
       g.fault_s = since_s == kNoTime ? t_s : since_s;
       g.detected_s = t_s;
       since_s = kNoTime;
-      if (counting_) g.detection.add(run_, t_s - g.fault_s);
+      if (in_measurement_window_) g.detection.add(run_index_, t_s - g.fault_s);
       break;
     }
     case EventBinding::Event::started:
@@ -368,10 +385,10 @@ void TallyObserver::record_failover_event(FailoverTally& g, const EventBinding& 
       break;
     case EventBinding::Event::completed:
       if (g.in_progress.empty()) break;
-      if (counting_) {
+      if (in_measurement_window_) {
         g.completed += 1.0;
-        g.failover.add(run_, t_s - g.in_progress.front().started_s);
-        g.recovery.add(run_, t_s - g.in_progress.front().fault_s);
+        g.failover.add(run_index_, t_s - g.in_progress.front().started_s);
+        g.recovery.add(run_index_, t_s - g.in_progress.front().fault_s);
       }
       g.in_progress.pop_front();
       break;
@@ -390,85 +407,88 @@ void TallyObserver::record_failover_event(FailoverTally& g, const EventBinding& 
   }
 }
 
-void TallyObserver::on_reward(const Snapshot& snapshot, MeasureId measure, double amount) {
-  const EventBinding binding = by_measure_[index(measure)];
+void GroupAndSessionObserver::on_reward(const ObserverRunView& snapshot, MeasureId measure,
+                                        double amount) {
+  const EventBinding binding = binding_by_measure_[index(measure)];
   switch (binding.event) {
     case EventBinding::Event::none:
       return;
     case EventBinding::Event::extra_measure:
-      extras_[binding.row].sum += counting_ ? amount : 0.0;
+      policy_measure_tallies_[binding.tally_index].sum += in_measurement_window_ ? amount : 0.0;
       return;
     case EventBinding::Event::leader_failed:
-      return record_leader_failure(commits_[binding.row], snapshot.time_s);
+      return record_leader_failure(commit_tallies_[binding.tally_index], snapshot.time_s);
     case EventBinding::Event::lost_writes:
     case EventBinding::Event::data_loss:
-      return record_write_loss(write_tallies_[binding.row],
+      return record_write_loss(write_tallies_[binding.tally_index],
                                binding.event == EventBinding::Event::data_loss, snapshot, amount);
     case EventBinding::Event::lost_sessions:
-      return record_session_loss(sessions_[binding.row], snapshot.time_s, amount);
+      return record_session_loss(session_tallies_[binding.tally_index], snapshot.time_s, amount);
     default:
-      return record_failover_event(failovers_[binding.row], binding, snapshot.time_s);
+      return record_failover_event(failover_tallies_[binding.tally_index], binding,
+                                   snapshot.time_s);
   }
 }
 
 namespace {
 
-void add_nonzero(PairSums& sums, double x) {
+void add_nonzero(BivariateRunSums& sums, double x) {
   if (x > 0) sums.add(x, 0.0);
 }
 
 }  // namespace
 
-void TallyObserver::finish_failovers(double t_s, RunsSummary& summary) {
-  const auto flush = [](DelayStats& delays, CensoredTimes& times, PairSums& sums) {
+void GroupAndSessionObserver::flush_failover_totals(double t_s, RunsSummary& summary) {
+  const auto flush = [](FailoverDelayStats& delays, DurationsWithCensoring& times,
+                        BivariateRunSums& sums) {
     if (delays.count > 0) {
       times.merge(delays.delays_s);
       sums.add(delays.sum_s, delays.count);
     }
     delays = {};
   };
-  for (FailoverTally& g : failovers_) {
-    if (g.split_since_s != kNoTime) g.split_s += t_s - g.split_since_s;
+  for (FailoverTally& g : failover_tallies_) {
+    if (g.split_brain_since_s != kNoTime) g.split_s += t_s - g.split_brain_since_s;
     GroupSummary& sums = summary.groups[g.group_index];
-    add_nonzero(sums.started, g.started);
-    add_nonzero(sums.completed, g.completed);
-    add_nonzero(sums.failed, g.failed);
+    add_nonzero(sums.failovers_started, g.started);
+    add_nonzero(sums.failovers_completed, g.completed);
+    add_nonzero(sums.failovers_failed, g.failed);
     add_nonzero(sums.false_alarms, g.false_alarms);
     add_nonzero(sums.failbacks, g.failbacks);
     add_nonzero(sums.split_brain_s, g.split_s);
-    flush(g.detection, sums.detection_s, sums.detection);
-    flush(g.failover, sums.failover_s, sums.failover);
-    flush(g.recovery, sums.recovery_s, sums.recovery);
+    flush(g.detection, sums.detection_s, sums.detection_time_sums);
+    flush(g.failover, sums.failover_s, sums.failover_time_sums);
+    flush(g.recovery, sums.recovery_s, sums.recovery_time_sums);
   }
 }
 
-void TallyObserver::finish_write_losses(double t_s, RunsSummary& summary) {
+void GroupAndSessionObserver::flush_write_loss_totals(double t_s, RunsSummary& summary) {
   // Writes that would be lost when a split brain ends also count as lost at the horizon.
-  for (const FailoverTally& g : failovers_) {
-    WriteTally* const tally =
-        g.split_since_s != kNoTime ? find_write_tally(g.group_index) : nullptr;
+  for (const FailoverTally& g : failover_tallies_) {
+    WriteLossTally* const tally =
+        g.split_brain_since_s != kNoTime ? find_write_tally(g.group_index) : nullptr;
     if (tally == nullptr) continue;
-    const double split_writes = tally->history.split_writes(t_s);
+    const double split_writes = tally->history.split_brain_writes(t_s);
     if (!(split_writes > 0)) continue;
     flush_current_loss(*tally);
     tally->current_loss = split_writes;
     tally->current_loss_at_s = t_s;
   }
-  for (WriteTally& tally : write_tallies_) flush_current_loss(tally);
+  for (WriteLossTally& tally : write_tallies_) flush_current_loss(tally);
   check_rpo(summary);
-  lost_writes_ = 0.0;
-  for (WriteTally& tally : write_tallies_) {
+  last_run_lost_writes_ = 0.0;
+  for (WriteLossTally& tally : write_tallies_) {
     GroupSummary& sums = summary.groups[tally.group_index];
     if (tally.loss_events > 0) {
       sums.lost_writes.add(tally.lost, tally.loss_events);
       sums.write_loss_events.add(tally.loss_events, 0.0);
       sums.lost_writes_per_run.add(tally.lost);
-      sums.loss_sizes.merge(tally.loss_sizes);
+      sums.writes_per_loss.merge(tally.loss_sizes);
       sums.recovery_points_s.merge(tally.recovery_points_s);
-      sums.recovery_point.add(tally.recovery_point_sum_s, tally.loss_events);
+      sums.recovery_point_sums.add(tally.recovery_point_sum_s, tally.loss_events);
     }
-    if (tally.compiled->has_workload()) lost_writes_ += tally.lost;
-    add_nonzero(sums.data_losses, tally.data_losses);
+    if (tally.compiled->has_workload()) last_run_lost_writes_ += tally.lost;
+    add_nonzero(sums.total_data_losses, tally.data_losses);
     tally.lost = tally.loss_events = tally.data_losses = tally.recovery_point_sum_s = 0.0;
     tally.losses.clear();
     tally.total_losses_at_s.clear();
@@ -476,12 +496,12 @@ void TallyObserver::finish_write_losses(double t_s, RunsSummary& summary) {
   }
 }
 
-void TallyObserver::check_rpo(RunsSummary& summary) {
+void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
   constexpr double kUnlimited = std::numeric_limits<double>::infinity();
   bool within_writes = true;
   bool within_time = true;
   const auto check = [&](const WriteLoss& loss) {
-    if (loss.amount > options_.rpo_writes.value_or(kUnlimited)) {
+    if (loss.write_count > options_.rpo_writes.value_or(kUnlimited)) {
       within_writes = false;
       rpo_writes_violations_.add_violation_at(loss.t_s);
     }
@@ -490,51 +510,54 @@ void TallyObserver::check_rpo(RunsSummary& summary) {
       rpo_time_violations_.add_violation_at(loss.t_s);
     }
   };
-  for (const WriteTally& tally : write_tallies_) {
-    std::ranges::for_each(merge_incidents(tally), check);
+  for (const WriteLossTally& tally : write_tallies_) {
+    std::ranges::for_each(merge_split_brain_losses(tally), check);
     for (const double t_s : tally.total_losses_at_s) check({t_s, kUnlimited, kUnlimited});
   }
-  for (const std::vector<std::size_t>& rows : tallies_by_service_) {
+  for (const std::vector<std::size_t>& rows : write_tally_indices_per_service_) {
     std::vector<std::vector<WriteLoss>> by_group;
     for (const std::size_t row : rows) {
       if (!write_tallies_[row].losses.empty())
-        by_group.push_back(merge_incidents(write_tallies_[row]));
+        by_group.push_back(merge_split_brain_losses(write_tallies_[row]));
     }
-    if (by_group.size() > 1) std::ranges::for_each(incidents_across_groups(by_group), check);
+    if (by_group.size() > 1) std::ranges::for_each(merge_losses_across_groups(by_group), check);
   }
-  summary.missed_rpo_writes += within_writes ? 0 : 1;
-  summary.missed_rpo_s += within_time ? 0 : 1;
+  summary.runs_missing_rpo_writes += within_writes ? 0 : 1;
+  summary.runs_missing_rpo_time += within_time ? 0 : 1;
   if (summary.services.empty()) return;
-  rpo_writes_violations_.flush(Objective::rpo_writes, summary.services.front().keyed_sums);
-  rpo_time_violations_.flush(Objective::rpo_s, summary.services.front().keyed_sums);
+  rpo_writes_violations_.flush_count_into(Objective::rpo_writes,
+                                          summary.services.front().extra_measure_sums);
+  rpo_time_violations_.flush_count_into(Objective::rpo_s,
+                                        summary.services.front().extra_measure_sums);
 }
 
-void TallyObserver::stop_counting(const Snapshot& snapshot, RunsSummary& summary) {
-  counting_ = false;
-  finish_failovers(snapshot.time_s, summary);
-  for (CommitTally& commits : commits_) {
-    add_nonzero(summary.groups[commits.group_index].unknown_commits, commits.unknown_commits);
+void GroupAndSessionObserver::stop_counting(const ObserverRunView& snapshot, RunsSummary& summary) {
+  in_measurement_window_ = false;
+  flush_failover_totals(snapshot.time_s, summary);
+  for (InDoubtCommitTally& commits : commit_tallies_) {
+    add_nonzero(summary.groups[commits.group_index].in_doubt_commits, commits.unknown_commits);
     commits.unknown_commits = 0.0;
   }
-  for (ExtraTally& extra : extras_) {
-    add_nonzero(summary.groups[extra.group_index].keyed_sums[std::string(extra.measure->key)][0],
-                extra.sum);
+  for (PolicyMeasureTally& extra : policy_measure_tallies_) {
+    add_nonzero(
+        summary.groups[extra.group_index].extra_measure_sums[std::string(extra.measure->key)][0],
+        extra.sum);
     extra.sum = 0.0;
   }
-  for (QueueTally& queue : queues_) {
+  for (QueueTally& queue : queue_tallies_) {
     queue.advance(snapshot.time_s);
     GroupSummary& sums = summary.groups[queue.group_index];
-    if (queue.accepted > 0) sums.queue_wait.add(queue.backlog_integral, queue.accepted);
+    if (queue.accepted > 0) sums.queue_wait_sums.add(queue.backlog_integral, queue.accepted);
     sums.max_backlog = std::max(sums.max_backlog, queue.max_backlog);
     queue.backlog_integral = queue.accepted = queue.max_backlog = 0.0;
   }
-  finish_write_losses(snapshot.time_s, summary);
-  for (SessionTally& s : sessions_) {
-    if (s.open_since_s != kNoTime) s.open_s += snapshot.time_s - s.open_since_s;
+  flush_write_loss_totals(snapshot.time_s, summary);
+  for (SessionTally& s : session_tallies_) {
+    if (s.accepting_since_s != kNoTime) s.accepting_time_s += snapshot.time_s - s.accepting_since_s;
     ServiceSummary& sums = summary.services[s.service_index];
     if (s.loss_events > 0) sums.lost_sessions.add(s.lost, static_cast<double>(s.loss_events));
-    sums.max_session_loss = std::max(sums.max_session_loss, s.largest_loss);
-    sums.sessions_open_s += s.open_s;
+    sums.max_sessions_lost_at_once = std::max(sums.max_sessions_lost_at_once, s.largest_loss);
+    sums.time_accepting_sessions_s += s.accepting_time_s;
   }
 }
 

@@ -9,39 +9,39 @@
 namespace nines {
 namespace {
 
-/// A larger support is too slow, because every component is tested in each new state.
-constexpr std::size_t kMaxSupportSize = 250;
-constexpr std::size_t kMaxCachedStates = 10'000;
+/// A service with more components is skipped, because every component is tested in each new state.
+constexpr std::size_t kMaxRelevantComponents = 250;
+constexpr std::size_t kMaxCachedRiskStates = 10'000;
 
-class AtRiskProbe final : public StateProbe {
+class SinglePointOfFailureProbe final : public StateMeasureProbe {
  public:
-  AtRiskProbe(const Model& model, const std::vector<CompiledService>& services)
+  SinglePointOfFailureProbe(const Model& model, const std::vector<CompiledService>& services)
       : services_(services), cut_finder_(model, services) {}
 
   bool applies_to(const CompiledService& service) const override {
-    return service.support.size() <= kMaxSupportSize;
+    return service.relevant_components.size() <= kMaxRelevantComponents;
   }
 
   const ComponentValues& evaluate(std::size_t service, const StateView& state) override {
     static const ComponentValues kNotAtRisk{{kWholeService, 0.0}};
     if (!state.value(services_[service].available)) return kNotAtRisk;
-    key_.assign(1, static_cast<std::uint32_t>(service));
-    cut_finder_.append_conditions(service, state, key_);
-    cut_finder_.append_down(service, state, key_);
-    const auto it = cache_.find(key_);
+    cache_key_.assign(1, static_cast<std::uint32_t>(service));
+    cut_finder_.append_non_failure_state(service, state, cache_key_);
+    cut_finder_.append_down_components(service, state, cache_key_);
+    const auto it = cache_.find(cache_key_);
     if (it != cache_.end()) return it->second;
-    const CutSet critical = cut_finder_.critical_components(
+    const CutSet critical = cut_finder_.current_single_points_of_failure(
         service, cut_finder_.down_components(service, state), state);
     ComponentValues values{{kWholeService, critical.empty() ? 0.0 : 1.0}};
     for (const std::uint32_t component : critical) values.emplace_back(component, 1.0);
-    if (cache_.size() == kMaxCachedStates) cache_.clear();
-    return cache_.emplace(key_, std::move(values)).first->second;
+    if (cache_.size() == kMaxCachedRiskStates) cache_.clear();
+    return cache_.emplace(cache_key_, std::move(values)).first->second;
   }
 
  private:
   const std::vector<CompiledService>& services_;
   CutFinder cut_finder_;
-  std::vector<std::uint32_t> key_;  ///< the service, its conditions and its down components
+  std::vector<std::uint32_t> cache_key_;  ///< service index, non-failure state and down components
   std::unordered_map<std::vector<std::uint32_t>, ComponentValues,
                      boost::hash<std::vector<std::uint32_t>>>
       cache_;
@@ -49,12 +49,12 @@ class AtRiskProbe final : public StateProbe {
 
 }  // namespace
 
-StateMeasure time_at_risk() {
+StateMeasure time_at_risk_measure() {
   return {{"time_at_risk",
            "Share of the time in which one more failure would take the service down, and which.",
            Measure::Kind::share},
           [](const Model& model, const std::vector<CompiledService>& services) {
-            return std::make_unique<AtRiskProbe>(model, services);
+            return std::make_unique<SinglePointOfFailureProbe>(model, services);
           }};
 }
 

@@ -6,11 +6,11 @@
 namespace nines {
 namespace {
 
-class MaintenanceProbe final : public StateProbe {
+class MaintenanceProbe final : public StateMeasureProbe {
  public:
   explicit MaintenanceProbe(const std::vector<CompiledService>& services) {
     for (const CompiledService& service : services)
-      maintained_.push_back(maintained_components(service));
+      maintained_by_service_.push_back(maintained_components(service));
   }
 
   bool applies_to(const CompiledService& service) const override {
@@ -18,31 +18,31 @@ class MaintenanceProbe final : public StateProbe {
   }
 
   const ComponentValues& evaluate(std::size_t service, const StateView& state) override {
-    values_.assign(1, {kWholeService, 0.0});
-    for (const CompiledComponent* component : maintained_[service]) {
+    result_buffer_.assign(1, {kWholeService, 0.0});
+    for (const CompiledComponent* component : maintained_by_service_[service]) {
       if (state.value(component->in_service)) continue;
-      values_.front().second = 1.0;
-      values_.emplace_back(static_cast<std::uint32_t>(component->id), 1.0);
+      result_buffer_.front().second = 1.0;
+      result_buffer_.emplace_back(static_cast<std::uint32_t>(component->id), 1.0);
     }
-    return values_;
+    return result_buffer_;
   }
 
  private:
-  /// Returns the components of the support that maintenance can take out of service.
-  static SupportSet::ComponentList maintained_components(const CompiledService& service) {
-    SupportSet::ComponentList components = service.support.in_name_order();
+  /// Returns the service's components that maintenance can take out of service.
+  static RelevantComponents::ComponentList maintained_components(const CompiledService& service) {
+    RelevantComponents::ComponentList components = service.relevant_components.in_name_order();
     std::erase_if(components,
                   [](const auto* component) { return component->in_service == kNone<SignalId>; });
     return components;
   }
 
-  std::vector<SupportSet::ComponentList> maintained_;  ///< by service
-  ComponentValues values_;
+  std::vector<RelevantComponents::ComponentList> maintained_by_service_;
+  ComponentValues result_buffer_;
 };
 
 }  // namespace
 
-StateMeasure time_in_maintenance() {
+StateMeasure time_in_maintenance_measure() {
   return {
       {"time_in_work", "Share of the time in which a member is away for planned work, and which.",
        Measure::Kind::share},

@@ -3,59 +3,61 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/run/evaluation_cache.hpp"
+#include "engine/run/signal_function_cache.hpp"
 #include "models/measures/state_measures.hpp"
 
 namespace nines {
 namespace {
 
 constexpr std::size_t kMaxListedMembers = 100;  // above this, only the maximum is reported
-constexpr std::size_t kMaxCachedPatterns = 10'000;
+constexpr std::size_t kMaxCachedUtilisations = 10'000;
 
-class UtilisationProbe final : public StateProbe {
+class UtilisationProbe final : public StateMeasureProbe {
  public:
-  enum class LoadBasis : unsigned char { current, busiest_hour };
+  enum class AssumedLoad : unsigned char { current, busiest_hour };
   UtilisationProbe(const Model& model, const std::vector<CompiledService>& services,
-                   LoadBasis basis)
-      : model_(model), services_(services), basis_(basis) {}
+                   AssumedLoad assumed_load)
+      : model_(model), services_(services), assumed_load_(assumed_load) {}
 
   bool applies_to(const CompiledService& service) const override {
     if (!service.has_load) return false;
-    // With autoscaling, the current members say nothing about another hour.
+    // With autoscaling, the current group size does not predict the size in the busiest hour.
     const bool autoscales =
-        std::any_of(service.group_usages.begin(), service.group_usages.end(),
+        std::any_of(service.group_usage_offsets.begin(), service.group_usage_offsets.end(),
                     [](const auto& usage) { return usage.first->autoscaling.has_value(); });
-    if (basis_ != LoadBasis::current && autoscales) return false;
-    return basis_ != LoadBasis::busiest_hour || !service.serving->peak_loads.empty();
+    if (assumed_load_ != AssumedLoad::current && autoscales) return false;
+    return assumed_load_ != AssumedLoad::busiest_hour ||
+           !service.serving_graph->peak_hour_load_factors.empty();
   }
 
   const ComponentValues& evaluate(std::size_t service_index, const StateView& state) override {
     const CompiledService& service = services_[service_index];
-    const Evaluation& evaluation = model_.evaluations[index(service.evaluation)];
+    const SignalFunction& evaluation = model_.signal_functions[index(service.metrics_source)];
     std::pair key{service_index,
-                  input_pattern(evaluation, [&](SignalId input) { return state.value(input); })};
+                  pack_input_bits(evaluation, [&](SignalId input) { return state.value(input); })};
     const auto it = cache_.find(key);
     if (it != cache_.end()) return it->second;
-    if (cache_.size() == kMaxCachedPatterns) cache_.clear();
-    return cache_[key] = compute(service, key.second);
+    if (cache_.size() == kMaxCachedUtilisations) cache_.clear();
+    return cache_[key] = compute_utilisations(service, key.second);
   }
 
  private:
-  ComponentValues compute(const CompiledService& service,
-                          const std::vector<std::uint64_t>& pattern) const {
-    const ServingGraph& serving = *service.serving;
+  ComponentValues compute_utilisations(const CompiledService& service,
+                                       const std::vector<std::uint64_t>& input_bits) const {
+    const ServingGraph& serving = *service.serving_graph;
     std::vector<double> used;
-    if (basis_ == LoadBasis::current || serving.peak_loads.empty())
-      used = serving.utilisation(pattern.data());
-    for (std::size_t h = 0; basis_ != LoadBasis::current && h < serving.peak_loads.size(); ++h) {
+    if (assumed_load_ == AssumedLoad::current || serving.peak_hour_load_factors.empty())
+      used = serving.utilisation_by_vertex(input_bits.data());
+    for (std::size_t h = 0;
+         assumed_load_ != AssumedLoad::current && h < serving.peak_hour_load_factors.size(); ++h) {
       const std::vector<double> in_hour =
-          serving.utilisation(pattern.data(), &serving.peak_loads[h]);
+          serving.utilisation_by_vertex(input_bits.data(), &serving.peak_hour_load_factors[h]);
       used.resize(in_hour.size(), -1.0);
       for (std::size_t v = 0; v < in_hour.size(); ++v) used[v] = std::max(used[v], in_hour[v]);
     }
     ComponentValues values{{kWholeService, -1.0}};
     for (std::size_t v = 0; v < used.size(); ++v) {
-      const CompiledComponent* const member = service.vertices[v];
+      const CompiledComponent* const member = service.path_component_by_vertex[v];
       if (used[v] < 0 || member == nullptr) continue;
       const double share = std::min(1.0, used[v]);
       values.front().second = std::max(values.front().second, share);
@@ -68,29 +70,29 @@ class UtilisationProbe final : public StateProbe {
 
   const Model& model_;
   const std::vector<CompiledService>& services_;
-  LoadBasis basis_;
+  AssumedLoad assumed_load_;
   std::map<std::pair<std::size_t, std::vector<std::uint64_t>>, ComponentValues> cache_;
 };
 
 StateMeasure make_utilisation_measure(const char* key, const char* help,
-                                      UtilisationProbe::LoadBasis basis) {
+                                      UtilisationProbe::AssumedLoad assumed_load) {
   return {{key, help, Measure::Kind::share},
-          [basis](const Model& model, const std::vector<CompiledService>& services) {
-            return std::make_unique<UtilisationProbe>(model, services, basis);
+          [assumed_load](const Model& model, const std::vector<CompiledService>& services) {
+            return std::make_unique<UtilisationProbe>(model, services, assumed_load);
           }};
 }
 
 }  // namespace
 
-StateMeasure utilisation() {
+StateMeasure utilisation_measure() {
   return make_utilisation_measure(
       "utilisation", "Share of its capacity that the busiest member uses, and each of them.",
-      UtilisationProbe::LoadBasis::current);
+      UtilisationProbe::AssumedLoad::current);
 }
-StateMeasure utilisation_in_busiest_hour() {
+StateMeasure busiest_hour_utilisation_measure() {
   return make_utilisation_measure("utilisation_in_busiest_hour",
                                   "The same in the hour of the week with the highest load.",
-                                  UtilisationProbe::LoadBasis::busiest_hour);
+                                  UtilisationProbe::AssumedLoad::busiest_hour);
 }
 
 }  // namespace nines

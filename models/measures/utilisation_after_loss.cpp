@@ -9,22 +9,24 @@
 namespace nines {
 namespace {
 
-/// True if `evaluation` has no numbers and other signals read its outputs, as with reachability.
-bool feeds_other_signals(const Model& model, std::uint32_t evaluation) {
-  const std::vector<SignalId>& outputs = model.evaluations[evaluation].outputs;
-  return model.evaluations[evaluation].number_count == 0 &&
+/// True if the cached function has only boolean outputs that other signals read, like reachability.
+bool is_intermediate_boolean_function(const Model& model, std::uint32_t evaluation) {
+  const std::vector<SignalId>& outputs = model.signal_functions[evaluation].outputs;
+  return model.signal_functions[evaluation].numeric_output_count == 0 &&
          std::any_of(outputs.begin(), outputs.end(), [&](SignalId id) {
-           return !model.gate_links[index(id)].empty() || !model.pattern_bits[index(id)].empty();
+           return !model.reader_gates_by_signal[index(id)].empty() ||
+                  !model.reader_functions_by_signal[index(id)].empty();
          });
 }
 
-/// Returns the input bits of evaluation `target` that turn false when the `pending` signals do,
-/// starting from the model's initial state.
-std::vector<std::uint32_t> inputs_lost_with(const Model& model, std::vector<SignalId> pending,
-                                            std::size_t target) {
+/// Returns the input bits of the cached function `target` that turn false when the `pending`
+/// signals do, starting from the model's initial state.
+std::vector<std::uint32_t> input_bits_turned_off_by(const Model& model,
+                                                    std::vector<SignalId> pending,
+                                                    std::size_t target) {
   std::set<std::uint32_t> false_signals;
   std::map<std::uint32_t, std::int32_t> counts;  // by gate
-  std::set<std::uint32_t> changed;               // other evaluations whose inputs changed
+  std::set<std::uint32_t> changed;               // other cached functions whose inputs changed
   std::vector<std::uint32_t> lost;
   const auto is_true = [&](SignalId id) {
     const auto signal = static_cast<std::uint32_t>(id);
@@ -36,27 +38,27 @@ std::vector<std::uint32_t> inputs_lost_with(const Model& model, std::vector<Sign
       pending.pop_back();
       if (!is_true(id)) continue;
       false_signals.insert(static_cast<std::uint32_t>(id));
-      for (const Signal::GateLink parent : model.gate_links[index(id)]) {
+      for (const Signal::GateLink parent : model.reader_gates_by_signal[index(id)]) {
         const Gate& gate = model.gates[parent.gate];
         std::int32_t& count =
-            counts.try_emplace(parent.gate, model.initial_state.gate_sums[parent.gate])
+            counts.try_emplace(parent.gate, model.initial_state.gate_input_sums[parent.gate])
                 .first->second;
         count -= parent.weight;
-        if (count < gate.threshold) pending.push_back(gate.signal);
+        if (count < gate.threshold) pending.push_back(gate.output_signal);
       }
-      for (const Signal::PatternBit bit : model.pattern_bits[index(id)]) {
-        if (bit.evaluation == target) {
+      for (const Signal::FunctionLink bit : model.reader_functions_by_signal[index(id)]) {
+        if (bit.function == target) {
           lost.push_back(bit.bit);
-        } else if (feeds_other_signals(model, bit.evaluation)) {
-          changed.insert(bit.evaluation);
+        } else if (is_intermediate_boolean_function(model, bit.function)) {
+          changed.insert(bit.function);
         }
       }
     }
     if (changed.empty()) break;
-    const Evaluation& evaluation = model.evaluations[*changed.begin()];
+    const SignalFunction& evaluation = model.signal_functions[*changed.begin()];
     changed.erase(changed.begin());
     std::vector<std::uint8_t> outputs(evaluation.outputs.size());
-    evaluation.function(input_pattern(evaluation, is_true).data(), outputs.data(), nullptr);
+    evaluation.compute(pack_input_bits(evaluation, is_true).data(), outputs.data(), nullptr);
     for (std::size_t i = 0; i < outputs.size(); ++i) {
       if (outputs[i] == 0) pending.push_back(evaluation.outputs[i]);
     }
@@ -65,108 +67,111 @@ std::vector<std::uint32_t> inputs_lost_with(const Model& model, std::vector<Sign
   return lost;
 }
 
-class LossUtilisationProbe final : public StateProbe {
+class NMinusOneUtilisationProbe final : public StateMeasureProbe {
  public:
-  LossUtilisationProbe(const Model& model, const std::vector<CompiledService>& services)
-      : model_(model), services_(services), losses_(services.size()) {}
+  NMinusOneUtilisationProbe(const Model& model, const std::vector<CompiledService>& services)
+      : model_(model), services_(services), worst_failures_by_service_(services.size()) {}
 
   bool applies_to(const CompiledService& service) const override {
-    // With autoscaling, the current members say nothing about another hour.
+    // With autoscaling, the current group size does not predict the size in the busiest hour.
     return service.has_load &&
-           std::none_of(service.group_usages.begin(), service.group_usages.end(),
+           std::none_of(service.group_usage_offsets.begin(), service.group_usage_offsets.end(),
                         [](const auto& use) { return use.first->autoscaling.has_value(); });
   }
 
   const ComponentValues& evaluate(std::size_t service_index, const StateView& state) override {
     const CompiledService& service = services_[service_index];
-    const Evaluation& evaluation = model_.evaluations[index(service.evaluation)];
-    Pattern pattern = input_pattern(evaluation, [&](SignalId id) { return state.value(id); });
-    empty_queues(*service.serving, pattern);
-    for (const ServingGraph::Route& route : service.serving->routes) {
+    const SignalFunction& evaluation = model_.signal_functions[index(service.metrics_source)];
+    InputBits input_bits =
+        pack_input_bits(evaluation, [&](SignalId id) { return state.value(id); });
+    assume_empty_queues(*service.serving_graph, input_bits);
+    for (const ServingGraph::Route& route : service.serving_graph->routes) {
       // Ignore the current load level: the peak hour is used instead.
-      for (const auto& [bit, load] : route.load_levels) {
-        if (!service.serving->peak_loads.empty())
-          turn_off(pattern, static_cast<std::uint32_t>(bit));
+      for (const auto& [bit, load] : route.load_profile_levels) {
+        if (!service.serving_graph->peak_hour_load_factors.empty())
+          clear_bit(input_bits, static_cast<std::uint32_t>(bit));
       }
     }
-    std::pair key{service_index, std::move(pattern)};
+    std::pair key{service_index, std::move(input_bits)};
     const auto it = cache_.find(key);
     if (it != cache_.end()) return it->second;
-    if (cache_.size() == kMaxPatterns) cache_.clear();
+    if (cache_.size() == kMaxCachedStates) cache_.clear();
     double highest = 0.0;
-    for (const LostInputs& loss : worst_losses(service_index)) {
-      highest = std::max(highest, demand_without(service, loss, key.second));
+    for (const FailureInputBits& loss : worst_single_failures(service_index)) {
+      highest = std::max(highest, peak_utilisation_after(service, loss, key.second));
     }
     return cache_[std::move(key)] =
                highest > 0 ? ComponentValues{{kWholeService, highest}} : ComponentValues{};
   }
 
  private:
-  static constexpr std::size_t kMaxLosses = 8;  ///< only the worst losses are tested in each state
-  static constexpr std::size_t kMaxPatterns = 10'000;
-  static constexpr double kProbeLoad = 1e-3;
-  using Pattern = std::vector<std::uint64_t>;
-  using LostInputs = std::vector<std::uint32_t>;  ///< bits of the evaluation's pattern
+  /// Only the worst failures are tested in each state.
+  static constexpr std::size_t kMaxTestedFailures = 8;
+  static constexpr std::size_t kMaxCachedStates = 10'000;
+  static constexpr double kNonSaturatingLoadFactor = 1e-3;
+  using InputBits = std::vector<std::uint64_t>;
+  using FailureInputBits = std::vector<std::uint32_t>;  ///< input bits that one failure turns off
 
-  static bool is_on(const Pattern& pattern, std::uint32_t bit) {
-    return ((pattern[bit / 64] >> (bit % 64)) & 1U) != 0;
+  static bool is_bit_on(const InputBits& input_bits, std::uint32_t bit) {
+    return ((input_bits[bit / 64] >> (bit % 64)) & 1U) != 0;
   }
-  static void turn_off(Pattern& pattern, std::uint32_t bit) {
-    pattern[bit / 64] &= ~(std::uint64_t{1} << (bit % 64));
+  static void clear_bit(InputBits& input_bits, std::uint32_t bit) {
+    input_bits[bit / 64] &= ~(std::uint64_t{1} << (bit % 64));
   }
-  static void turn_on(Pattern& pattern, std::uint32_t bit) {
-    pattern[bit / 64] |= std::uint64_t{1} << (bit % 64);
+  static void set_bit(InputBits& input_bits, std::uint32_t bit) {
+    input_bits[bit / 64] |= std::uint64_t{1} << (bit % 64);
   }
 
-  /// Clears backlogs and retries from `pattern`. A member with a backlog is fully busy, which hides
-  /// the real demand on it.
-  static void empty_queues(const ServingGraph& serving, Pattern& pattern) {
+  /// Clears backlogs and retries from `input_bits`. A member with a backlog is fully busy, which
+  /// hides the real demand on it.
+  static void assume_empty_queues(const ServingGraph& serving, InputBits& input_bits) {
     for (const ServingGraph::Group& group : serving.groups) {
       if (!group.has_queue) continue;
-      turn_off(pattern, static_cast<std::uint32_t>(group.has_backlog));
-      turn_on(pattern, static_cast<std::uint32_t>(group.on_time));
-      if (group.queue_has_space != ServingGraph::kAlways) {
-        turn_on(pattern, static_cast<std::uint32_t>(group.queue_has_space));
+      clear_bit(input_bits, static_cast<std::uint32_t>(group.has_backlog));
+      set_bit(input_bits, static_cast<std::uint32_t>(group.on_time));
+      if (group.queue_has_space != ServingGraph::kAlwaysOnBit) {
+        set_bit(input_bits, static_cast<std::uint32_t>(group.queue_has_space));
       }
     }
   }
 
-  /// Returns the inputs that each single failure takes out. If nothing can fail, returns each
-  /// member.
-  std::vector<LostInputs> find_losses(const CompiledService& service) const {
-    const std::size_t evaluation = index(service.evaluation);
-    const SupportSet::ComponentList support = service.support.in_name_order();
-    std::set<LostInputs> losses;
+  /// Returns the input bits that each single failure clears. If nothing can fail, the loss of each
+  /// member counts as a failure.
+  std::vector<FailureInputBits> enumerate_single_failures(const CompiledService& service) const {
+    const std::size_t evaluation = index(service.metrics_source);
+    const RelevantComponents::ComponentList support = service.relevant_components.in_name_order();
+    std::set<FailureInputBits> losses;
     for (const CompiledComponent* const component : support) {
       std::vector<SignalId> failed_signals;
-      for (const CompiledMode& mode : component->modes) {
-        if (mode.takes_down()) failed_signals = {component->up};
+      for (const CompiledFailureMode& mode : component->failure_modes) {
+        if (mode.takes_component_down()) failed_signals = {component->up};
       }
       if (failed_signals.empty()) failed_signals = common_cause_victims(*component, support);
       if (!failed_signals.empty())
-        losses.insert(inputs_lost_with(model_, failed_signals, evaluation));
+        losses.insert(input_bits_turned_off_by(model_, failed_signals, evaluation));
     }
-    losses.erase(LostInputs{});
+    losses.erase(FailureInputBits{});
     if (!losses.empty()) return {losses.begin(), losses.end()};
-    for (std::size_t v = 0; v < service.vertices.size(); ++v) {
-      const ServingGraph::Bit usable = service.serving->vertices[v].usable;
-      if (service.vertices[v] == nullptr || usable == ServingGraph::kAlways) continue;
+    for (std::size_t v = 0; v < service.path_component_by_vertex.size(); ++v) {
+      const ServingGraph::Bit usable = service.serving_graph->vertices[v].usable;
+      if (service.path_component_by_vertex[v] == nullptr || usable == ServingGraph::kAlwaysOnBit)
+        continue;
       losses.insert({static_cast<std::uint32_t>(usable)});
     }
     return {losses.begin(), losses.end()};
   }
   /// Returns the `up` signals of the members that a common-cause failure of `domain` always hits.
-  static std::vector<SignalId> common_cause_victims(const CompiledComponent& domain,
-                                                    const SupportSet::ComponentList& support) {
+  static std::vector<SignalId> common_cause_victims(
+      const CompiledComponent& domain, const RelevantComponents::ComponentList& support) {
     std::vector<SignalId> victims;
-    for (const CompiledMode& common_cause : domain.modes) {
-      if (common_cause.common_cause_mode.empty() || common_cause.common_cause_probability < 1.0)
+    for (const CompiledFailureMode& common_cause : domain.failure_modes) {
+      if (common_cause.triggered_member_mode.empty() || common_cause.common_cause_probability < 1.0)
         continue;
       for (const CompiledComponent* const member : support) {
         const auto& domains = member->depends_on;
         const bool has_mode = std::any_of(
-            member->modes.begin(), member->modes.end(),
-            [&](const auto& mode) { return mode.name == common_cause.common_cause_mode; });
+            member->failure_modes.begin(), member->failure_modes.end(),
+            [&](const auto& mode) { return mode.name == common_cause.triggered_member_mode; });
         if (has_mode && std::find(domains.begin(), domains.end(), &domain) != domains.end()) {
           victims.push_back(member->up);
         }
@@ -175,93 +180,98 @@ class LossUtilisationProbe final : public StateProbe {
     return victims;
   }
 
-  /// Returns up to `kMaxLosses` losses, ranked by their effect on the initial, all-up state.
-  const std::vector<LostInputs>& worst_losses(std::size_t service_index) {
-    std::optional<std::vector<LostInputs>>& losses = losses_[service_index];
+  /// Returns up to `kMaxTestedFailures` failures, the worst ones while all else is up.
+  const std::vector<FailureInputBits>& worst_single_failures(std::size_t service_index) {
+    std::optional<std::vector<FailureInputBits>>& losses =
+        worst_failures_by_service_[service_index];
     if (losses) return *losses;
     const CompiledService& service = services_[service_index];
-    losses = find_losses(service);
-    if (losses->size() <= kMaxLosses) return *losses;
-    const Pattern all_up = input_pattern(
-        model_.evaluations[index(service.evaluation)],
+    losses = enumerate_single_failures(service);
+    if (losses->size() <= kMaxTestedFailures) return *losses;
+    const InputBits all_up = pack_input_bits(
+        model_.signal_functions[index(service.metrics_source)],
         [&](SignalId id) { return model_.initial_state.signal_values[index(id)] != 0; });
-    std::vector<std::pair<double, LostInputs>> ranked;
-    for (LostInputs& loss : *losses) {
-      const double demand = demand_without(service, loss, all_up);
+    std::vector<std::pair<double, FailureInputBits>> ranked;
+    for (FailureInputBits& loss : *losses) {
+      const double demand = peak_utilisation_after(service, loss, all_up);
       ranked.emplace_back(-demand, std::move(loss));
     }
     std::sort(ranked.begin(), ranked.end());
     losses->clear();
-    for (std::size_t i = 0; i < kMaxLosses; ++i) losses->push_back(std::move(ranked[i].second));
+    for (std::size_t i = 0; i < kMaxTestedFailures; ++i)
+      losses->push_back(std::move(ranked[i].second));
     return *losses;
   }
 
   /// Returns the demand on the busiest member after `loss`, relative to its capacity. Returns 0 if
   /// no member remains, or if the loss has already happened.
-  double demand_without(const CompiledService& service, const LostInputs& loss,
-                        Pattern pattern) const {
-    const ServingGraph& serving = *service.serving;
-    if (std::none_of(loss.begin(), loss.end(), [&](auto bit) { return is_on(pattern, bit); })) {
+  double peak_utilisation_after(const CompiledService& service, const FailureInputBits& loss,
+                                InputBits input_bits) const {
+    const ServingGraph& serving = *service.serving_graph;
+    if (std::none_of(loss.begin(), loss.end(),
+                     [&](auto bit) { return is_bit_on(input_bits, bit); })) {
       return 0.0;
     }
-    for (const std::uint32_t bit : loss) turn_off(pattern, bit);
-    remove_from_rotation(serving, loss, pattern);
-    assume_failover(serving, pattern);
+    for (const std::uint32_t bit : loss) clear_bit(input_bits, bit);
+    remove_from_rotation(serving, loss, input_bits);
+    assume_failover(serving, input_bits);
     double highest = 0.0;
-    std::vector<std::vector<double>> peak_loads = serving.peak_loads;
+    std::vector<std::vector<double>> peak_loads = serving.peak_hour_load_factors;
     if (peak_loads.empty()) peak_loads.emplace_back(serving.routes.size(), 1.0);
     for (std::vector<double>& loads : peak_loads) {
       // Utilisation is capped at 1, so measure at a small load and scale the result back up.
-      for (double& load : loads) load *= kProbeLoad;
-      const std::vector<double> used = serving.utilisation(pattern.data(), &loads);
+      for (double& load : loads) load *= kNonSaturatingLoadFactor;
+      const std::vector<double> used = serving.utilisation_by_vertex(input_bits.data(), &loads);
       for (std::size_t v = 0; v < used.size(); ++v) {
-        if (service.vertices[v] == nullptr) continue;
-        highest = std::max(highest, used[v] / kProbeLoad);
+        if (service.path_component_by_vertex[v] == nullptr) continue;
+        highest = std::max(highest, used[v] / kNonSaturatingLoadFactor);
       }
     }
     return highest;
   }
   /// Moves the roles of unusable members to the first usable standbys.
-  static void assume_failover(const ServingGraph& serving, Pattern& pattern) {
+  static void assume_failover(const ServingGraph& serving, InputBits& input_bits) {
     const auto bit_of = [](ServingGraph::Bit bit) { return static_cast<std::uint32_t>(bit); };
     const auto is_usable = [&](const ServingGraph::Member& member) {
       if (member.vertex < 0) return false;
       const ServingGraph::Bit usable =
           serving.vertices[static_cast<std::size_t>(member.vertex)].usable;
-      return usable == ServingGraph::kAlways || is_on(pattern, bit_of(usable));
+      return usable == ServingGraph::kAlwaysOnBit || is_bit_on(input_bits, bit_of(usable));
     };
     for (const ServingGraph::Group& group : serving.groups) {
       int vacant = group.active_count;
       for (const ServingGraph::Member& member : group.members) {
-        if (member.active == ServingGraph::kAlways || !is_on(pattern, bit_of(member.active)))
+        if (member.active == ServingGraph::kAlwaysOnBit ||
+            !is_bit_on(input_bits, bit_of(member.active)))
           continue;
         if (is_usable(member)) {
           --vacant;
         } else if (group.active_count > 0 && member.vertex >= 0) {
-          turn_off(pattern, bit_of(member.active));
+          clear_bit(input_bits, bit_of(member.active));
         }
       }
       for (const ServingGraph::Member& member : group.members) {
         if (vacant <= 0) break;
-        if (member.active == ServingGraph::kAlways || is_on(pattern, bit_of(member.active)))
+        if (member.active == ServingGraph::kAlwaysOnBit ||
+            is_bit_on(input_bits, bit_of(member.active)))
           continue;
         if (!is_usable(member)) continue;
-        turn_on(pattern, bit_of(member.active));
+        set_bit(input_bits, bit_of(member.active));
         --vacant;
       }
     }
   }
   /// Takes the lost members out of rotation, as if their failure had been detected.
-  static void remove_from_rotation(const ServingGraph& serving, const LostInputs& loss,
-                                   Pattern& pattern) {
+  static void remove_from_rotation(const ServingGraph& serving, const FailureInputBits& loss,
+                                   InputBits& input_bits) {
     for (const ServingGraph::Group& group : serving.groups) {
       if (group.active_count > 0) continue;
       for (const ServingGraph::Member& member : group.members) {
-        if (member.vertex < 0 || member.active == ServingGraph::kAlways) continue;
+        if (member.vertex < 0 || member.active == ServingGraph::kAlwaysOnBit) continue;
         const auto usable = static_cast<std::uint32_t>(
             serving.vertices[static_cast<std::size_t>(member.vertex)].usable);
         if (std::binary_search(loss.begin(), loss.end(), usable)) {
-          turn_off(pattern, static_cast<std::uint32_t>(member.active));
+          clear_bit(input_bits, static_cast<std::uint32_t>(member.active));
         }
       }
     }
@@ -269,20 +279,21 @@ class LossUtilisationProbe final : public StateProbe {
 
   const Model& model_;
   const std::vector<CompiledService>& services_;
-  std::vector<std::optional<std::vector<LostInputs>>> losses_;  ///< by service; filled on first use
-  std::map<std::pair<std::size_t, Pattern>, ComponentValues> cache_;
+  std::vector<std::optional<std::vector<FailureInputBits>>>
+      worst_failures_by_service_;  ///< by service; filled on first use
+  std::map<std::pair<std::size_t, InputBits>, ComponentValues> cache_;
 };
 
 }  // namespace
 
-StateMeasure utilisation_with_one_lost() {
+StateMeasure n_minus_one_utilisation_measure() {
   StateMeasure measure{
       {"utilisation_with_one_lost",
        "The same in that hour while the largest part that fails at once is lost: a server, a host, "
        "a rack or a zone. Above 100 %, the others are too small.",
        Measure::Kind::share},
       [](const Model& model, const std::vector<CompiledService>& services) {
-        return std::make_unique<LossUtilisationProbe>(model, services);
+        return std::make_unique<NMinusOneUtilisationProbe>(model, services);
       }};
   measure.averaging = StateMeasure::Averaging::defined_time;
   return measure;

@@ -6,7 +6,7 @@
 
 namespace nines {
 
-std::vector<WriteLoss> incidents_across_groups(
+std::vector<WriteLoss> merge_losses_across_groups(
     const std::vector<std::vector<WriteLoss>>& by_group) {
   constexpr double kLongestIncident_s = 86400.0;
   std::vector<std::pair<const WriteLoss*, std::size_t>> losses;
@@ -21,7 +21,7 @@ std::vector<WriteLoss> incidents_across_groups(
   for (const auto& [loss, group] : losses) {
     if (!incidents.empty() && incidents.back().root_fault == loss->root_fault &&
         loss->t_s <= incidents.back().t_s + kLongestIncident_s && groups.insert(group).second) {
-      incidents.back().amount += loss->amount;
+      incidents.back().write_count += loss->write_count;
       incidents.back().recovery_point_s =
           std::max(incidents.back().recovery_point_s, loss->recovery_point_s);
     } else {

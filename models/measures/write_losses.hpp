@@ -9,14 +9,15 @@ namespace nines {
 
 struct WriteLoss {
   double t_s = 0.0;
-  double amount = 0.0;
+  double write_count = 0.0;
   double recovery_point_s = 0.0;  ///< age of the oldest lost write
-  SlotId root_fault = kNone<SlotId>;
+  EventSourceId root_fault = kNone<EventSourceId>;
 };
 
 /// Sums the losses that one fault causes in several groups, as when a host holds the primaries of
 /// many shards. Each group fails over or restores independently, so losses of different groups
 /// count as one incident if they have the same root fault and lie within a day.
-std::vector<WriteLoss> incidents_across_groups(const std::vector<std::vector<WriteLoss>>& by_group);
+std::vector<WriteLoss> merge_losses_across_groups(
+    const std::vector<std::vector<WriteLoss>>& by_group);
 
 }  // namespace nines

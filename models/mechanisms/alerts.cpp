@@ -23,221 +23,229 @@ class AlertingRule final : public Reaction {
  public:
   enum RuleState { kInactive = 0, kPending = 1, kFiring = 2 };
   /// The timing of scrapes and evaluations, shared by all targets of an alert.
-  struct RuleTimes {
-    DistributionId sample_delay{};
-    DistributionId slow_sample_delay{};
-    /// The delay until the first good sample after timeouts, when a scrape may be in flight.
-    DistributionId recovery_sample_delay{};
+  struct ScrapeAndRuleTiming {
+    DistributionId scrape_delay{};
+    DistributionId timed_out_scrape_delay{};
+    /// Delay to the first successful scrape after timeouts; a scrape may still be in flight.
+    DistributionId recovery_scrape_delay{};
     DistributionId sample_lifetime{};
-    /// `lookback` - `timeout`, because a sample bears the time at which its scrape began.
-    DistributionId slow_sample_lifetime{};
+    /// The lookback minus the scrape timeout: a sample is timestamped when its scrape begins.
+    DistributionId timed_out_sample_lifetime{};
     DistributionId evaluation_delay{};
     DistributionId pending_time{};
-    bool fires_at_once = false;    ///< the pending time is 0
-    bool has_sample_gaps = false;  ///< a sample expires before the next scrape
+    bool has_no_pending_period = false;  ///< the rule's `for` duration is 0
+    bool has_sample_gaps = false;        ///< a sample expires before the next scrape
   };
-  struct Plan {
+  struct Config {
     AlertCondition condition;
     std::vector<SignalId> dependencies;
-    CellId condition_met{};     ///< the true condition, whether or not it was sampled
-    CellId last_sample_bad{};   ///< the last sample met the condition and has not expired
-    CellId last_sample_slow{};  ///< the last scrape ended in a timeout
-    CellId rule_state{};        ///< a `RuleState`
+    VariableId condition_met{};    ///< 1 while the alert condition holds, scraped or not
+    VariableId last_sample_bad{};  ///< the last sample met the condition and has not expired
+    VariableId last_scrape_timed_out{};
+    VariableId rule_state{};  ///< a `RuleState`
     // The timers are listed in the order in which they fire when due at the same instant.
-    TimerId sample_timer{};
+    TimerId scrape_timer{};
     TimerId expiry_timer = kNone<TimerId>;  ///< expiry of a bad sample; kNone: no sample gaps
     TimerId evaluation_timer{};
     TimerId pending_timer{};
-    RuleTimes times;
+    ScrapeAndRuleTiming times;
   };
-  explicit AlertingRule(Plan plan) : plan_(std::move(plan)) {}
+  explicit AlertingRule(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    const bool bad = plan_.condition.is_met(context);
-    context.set(plan_.condition_met, bad ? 1 : 0);
-    if (!monitoring_is_up(context, plan_.dependencies)) {
-      for (const TimerId timer : {plan_.sample_timer, plan_.evaluation_timer, plan_.pending_timer})
+  void wake(ReactionContext& context, WakeReason why) const override {
+    const bool bad = config_.condition.is_met(context);
+    context.set(config_.condition_met, bad ? 1 : 0);
+    if (!monitoring_is_up(context, config_.dependencies)) {
+      for (const TimerId timer :
+           {config_.scrape_timer, config_.evaluation_timer, config_.pending_timer})
         context.cancel(timer);
-      cancel_expiry(context);
-      context.set(plan_.last_sample_bad, 0);
-      context.set(plan_.rule_state, kInactive);
+      cancel_sample_expiry(context);
+      context.set(config_.last_sample_bad, 0);
+      context.set(config_.rule_state, kInactive);
       return;
     }
-    if (why.is(plan_.sample_timer)) {
+    if (why.is(config_.scrape_timer)) {
       const bool slow = bad && scrape_times_out(context);
-      context.set(plan_.last_sample_slow, slow ? 1 : 0);
-      record_sample(context, bad);
-      cancel_expiry(context);
-      if (bad && plan_.expiry_timer != kNone<TimerId>) {
-        context.start(plan_.expiry_timer,
-                      slow ? plan_.times.slow_sample_lifetime : plan_.times.sample_lifetime);
+      context.set(config_.last_scrape_timed_out, slow ? 1 : 0);
+      record_scrape(context, bad);
+      cancel_sample_expiry(context);
+      if (bad && config_.expiry_timer != kNone<TimerId>) {
+        context.start(config_.expiry_timer, slow ? config_.times.timed_out_sample_lifetime
+                                                 : config_.times.sample_lifetime);
       }
-    } else if (plan_.expiry_timer != kNone<TimerId> && why.is(plan_.expiry_timer)) {
-      record_sample(context, false);
-    } else if (why.is(plan_.evaluation_timer)) {
+    } else if (config_.expiry_timer != kNone<TimerId> && why.is(config_.expiry_timer)) {
+      record_scrape(context, false);
+    } else if (why.is(config_.evaluation_timer)) {
       evaluate_rule(context);
-    } else if (why.is(plan_.pending_timer)) {
-      context.set(plan_.rule_state, kFiring);
+    } else if (why.is(config_.pending_timer)) {
+      context.set(config_.rule_state, kFiring);
     }
-    schedule_sample(context, bad);
+    schedule_scrape(context, bad);
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    // These delays follow the clock. They are random only under `--memoryless`.
-    const RuleTimes& times = plan_.times;
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    // Scrape and rule delays are fixed; only `--memoryless` makes them exponential.
+    const ScrapeAndRuleTiming& times = config_.times;
     sources.add_durations(
         "alert delay",
-        std::array{times.sample_delay, times.slow_sample_delay, times.recovery_sample_delay,
-                   times.sample_lifetime, times.slow_sample_lifetime, times.evaluation_delay,
+        std::array{times.scrape_delay, times.timed_out_scrape_delay, times.recovery_scrape_delay,
+                   times.sample_lifetime, times.timed_out_sample_lifetime, times.evaluation_delay,
                    times.pending_time});
   }
 
  private:
   /// Returns true if the target does not answer at all: its host or rack is down, or it hangs.
   bool scrape_times_out(const StateView& state) const {
-    if (plan_.condition.up == kNone<SignalId>) return false;
-    return state.value(plan_.condition.up) ||
-           std::ranges::any_of(plan_.condition.timeout_modes,
-                               [&](ModeId mode) { return state.has_failed(mode); });
+    if (config_.condition.component_up == kNone<SignalId>) return false;
+    return state.value(config_.condition.component_up) ||
+           std::ranges::any_of(config_.condition.scrape_timeout_modes,
+                               [&](FailureModeId mode) { return state.has_failed(mode); });
   }
 
-  void record_sample(Context& context, bool bad) const {
-    context.set(plan_.last_sample_bad, bad ? 1 : 0);
-    const bool state_will_change = bad == (context.cell(plan_.rule_state) == kInactive);
-    if (state_will_change && !context.is_pending(plan_.evaluation_timer)) {
-      context.start(plan_.evaluation_timer, plan_.times.evaluation_delay);
+  void record_scrape(ReactionContext& context, bool condition_met) const {
+    context.set(config_.last_sample_bad, condition_met ? 1 : 0);
+    const bool state_will_change =
+        condition_met == (context.variable(config_.rule_state) == kInactive);
+    if (state_will_change && !context.is_pending(config_.evaluation_timer)) {
+      context.start(config_.evaluation_timer, config_.times.evaluation_delay);
     }
   }
-  void cancel_expiry(Context& context) const {
-    if (plan_.expiry_timer != kNone<TimerId>) context.cancel(plan_.expiry_timer);
+  void cancel_sample_expiry(ReactionContext& context) const {
+    if (config_.expiry_timer != kNone<TimerId>) context.cancel(config_.expiry_timer);
   }
 
   /// Schedules the next scrape, but only if its result would differ from the last sample.
-  void schedule_sample(Context& context, bool bad) const {
-    const bool differs = bad != (context.cell(plan_.last_sample_bad) != 0);
+  void schedule_scrape(ReactionContext& context, bool condition_met) const {
+    const bool differs = condition_met != (context.variable(config_.last_sample_bad) != 0);
     if (!differs) {
-      context.cancel(plan_.sample_timer);
-    } else if (!context.is_pending(plan_.sample_timer)) {
-      const bool slow = bad && scrape_times_out(context);
-      const bool was_slow = !bad && context.cell(plan_.last_sample_slow) != 0;
-      context.start(plan_.sample_timer, slow       ? plan_.times.slow_sample_delay
-                                        : was_slow ? plan_.times.recovery_sample_delay
-                                                   : plan_.times.sample_delay);
+      context.cancel(config_.scrape_timer);
+    } else if (!context.is_pending(config_.scrape_timer)) {
+      const bool slow = condition_met && scrape_times_out(context);
+      const bool was_slow = !condition_met && context.variable(config_.last_scrape_timed_out) != 0;
+      context.start(config_.scrape_timer, slow       ? config_.times.timed_out_scrape_delay
+                                          : was_slow ? config_.times.recovery_scrape_delay
+                                                     : config_.times.scrape_delay);
     }
   }
 
-  void evaluate_rule(Context& context) const {
-    const bool bad = context.cell(plan_.last_sample_bad) != 0;
+  void evaluate_rule(ReactionContext& context) const {
+    const bool bad = context.variable(config_.last_sample_bad) != 0;
     if (!bad) {
-      context.cancel(plan_.pending_timer);
-      context.set(plan_.rule_state, kInactive);
-    } else if (context.cell(plan_.rule_state) == kInactive) {
-      context.set(plan_.rule_state, plan_.times.fires_at_once ? kFiring : kPending);
-      if (!plan_.times.fires_at_once) context.start(plan_.pending_timer, plan_.times.pending_time);
+      context.cancel(config_.pending_timer);
+      context.set(config_.rule_state, kInactive);
+    } else if (context.variable(config_.rule_state) == kInactive) {
+      context.set(config_.rule_state, config_.times.has_no_pending_period ? kFiring : kPending);
+      if (!config_.times.has_no_pending_period)
+        context.start(config_.pending_timer, config_.times.pending_time);
     }
   }
 
-  Plan plan_;
+  Config config_;
 };
 
 /// Groups the firing rules of one alert into notifications, as Alertmanager does.
 class AlertNotifier final : public Reaction {
  public:
   enum NotificationState { kNotSent = 0, kIgnored = 1, kAcknowledged = 2 };
-  struct Plan {
-    struct RuleCells {
-      CellId rule_state{};
-      CellId notification{};
+  struct Config {
+    struct RuleVariables {
+      VariableId rule_state{};
+      VariableId notification_state{};
     };
-    std::vector<RuleCells> rules;
+    std::vector<RuleVariables> rules;
     std::vector<SignalId> dependencies;
     TimerId group_wait_timer{};  ///< runs until the first notification of a group
     TimerId group_interval_timer{};
     DistributionId group_wait{};
     DistributionId group_interval{};
-    CellId intervals_since_sent{};  ///< group intervals since the last notification
-    int repeat_intervals = 1;       ///< `repeat_interval` in group intervals; 1 if none is ignored
+    /// Alertmanager group intervals since the last notification.
+    VariableId intervals_since_sent{};
+    int group_intervals_per_repeat = 1;  ///< 1 if notifications are never ignored
     double ignore_probability = 0.0;
-    CellId false_alarm = kNone<CellId>;
+    VariableId false_alarm = kNone<VariableId>;
     TimerId false_alarm_timer = kNone<TimerId>;
     DistributionId false_alarm_interval = kNone<DistributionId>;
   };
-  explicit AlertNotifier(Plan plan) : plan_(std::move(plan)) {}
+  explicit AlertNotifier(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    if (why.by == Wake::By::begin ||
-        (why.by == Wake::By::timer && why.is(plan_.false_alarm_timer))) {
-      if (why.by == Wake::By::timer && monitoring_is_up(context, plan_.dependencies))
-        context.set(plan_.false_alarm, 1);
-      if (plan_.false_alarm_timer != kNone<TimerId>)
-        context.start(plan_.false_alarm_timer, plan_.false_alarm_interval);
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.kind == WakeReason::Kind::run_start ||
+        (why.kind == WakeReason::Kind::timer && why.is(config_.false_alarm_timer))) {
+      if (why.kind == WakeReason::Kind::timer && monitoring_is_up(context, config_.dependencies))
+        context.set(config_.false_alarm, 1);
+      if (config_.false_alarm_timer != kNone<TimerId>)
+        context.start(config_.false_alarm_timer, config_.false_alarm_interval);
       return;
     }
-    if (!monitoring_is_up(context, plan_.dependencies)) {
-      context.cancel(plan_.group_wait_timer);
-      context.cancel(plan_.group_interval_timer);
-      for (const Plan::RuleCells& rule : plan_.rules) context.set(rule.notification, kNotSent);
+    if (!monitoring_is_up(context, config_.dependencies)) {
+      context.cancel(config_.group_wait_timer);
+      context.cancel(config_.group_interval_timer);
+      for (const Config::RuleVariables& rule : config_.rules)
+        context.set(rule.notification_state, kNotSent);
       return;
     }
-    for (const Plan::RuleCells& rule : plan_.rules) {  // a rule that fires again is notified again
+    for (const Config::RuleVariables& rule :
+         config_.rules) {  // a rule that fires again is notified again
       if (why.is(rule.rule_state) && is_firing(context, rule))
-        context.set(rule.notification, kNotSent);
+        context.set(rule.notification_state, kNotSent);
     }
-    if (why.is(plan_.group_wait_timer) || why.is(plan_.group_interval_timer)) {
-      send_notification(context);
-    } else if (!context.is_pending(plan_.group_wait_timer) &&
-               !context.is_pending(plan_.group_interval_timer) && any_firing(context)) {
-      context.set(plan_.intervals_since_sent, 0);
-      context.start(plan_.group_wait_timer, plan_.group_wait);
+    if (why.is(config_.group_wait_timer) || why.is(config_.group_interval_timer)) {
+      send_notification_if_due(context);
+    } else if (!context.is_pending(config_.group_wait_timer) &&
+               !context.is_pending(config_.group_interval_timer) && any_firing(context)) {
+      context.set(config_.intervals_since_sent, 0);
+      context.start(config_.group_wait_timer, config_.group_wait);
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_durations("alert delay", std::array{plan_.group_wait, plan_.group_interval});
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_durations("alert delay", std::array{config_.group_wait, config_.group_interval});
     sources.add_adverse_outcome(
-        {"ignored alert", plan_.ignore_probability,
-         std::vector(static_cast<std::size_t>(std::min(plan_.repeat_intervals, 1000)),
-                     plan_.group_interval)});
-    if (plan_.false_alarm_timer != kNone<TimerId>)
-      sources.triggers.push_back({plan_.false_alarm_timer, plan_.false_alarm_interval});
+        {"ignored alert", config_.ignore_probability,
+         std::vector(static_cast<std::size_t>(std::min(config_.group_intervals_per_repeat, 1000)),
+                     config_.group_interval)});
+    if (config_.false_alarm_timer != kNone<TimerId>) {
+      sources.disruption_timers.push_back(
+          {config_.false_alarm_timer, config_.false_alarm_interval});
+    }
   }
 
  private:
-  static bool is_firing(const StateView& state, const Plan::RuleCells& rule) {
-    return state.cell(rule.rule_state) == AlertingRule::kFiring;
+  static bool is_firing(const StateView& state, const Config::RuleVariables& rule) {
+    return state.variable(rule.rule_state) == AlertingRule::kFiring;
   }
   bool any_firing(const StateView& state) const {
-    return std::ranges::any_of(plan_.rules,
-                               [&](const Plan::RuleCells& rule) { return is_firing(state, rule); });
+    return std::ranges::any_of(
+        config_.rules, [&](const Config::RuleVariables& rule) { return is_firing(state, rule); });
   }
 
-  void send_notification(Context& context) const {
-    const int intervals_since_sent =
-        std::min(context.cell(plan_.intervals_since_sent) + 1, plan_.repeat_intervals);
-    bool should_send = intervals_since_sent == plan_.repeat_intervals;
-    for (const Plan::RuleCells& rule : plan_.rules) {
-      should_send =
-          should_send || (is_firing(context, rule) && context.cell(rule.notification) == kNotSent);
+  void send_notification_if_due(ReactionContext& context) const {
+    const int intervals_since_sent = std::min(context.variable(config_.intervals_since_sent) + 1,
+                                              config_.group_intervals_per_repeat);
+    bool should_send = intervals_since_sent == config_.group_intervals_per_repeat;
+    for (const Config::RuleVariables& rule : config_.rules) {
+      should_send = should_send || (is_firing(context, rule) &&
+                                    context.variable(rule.notification_state) == kNotSent);
     }
-    for (const Plan::RuleCells& rule : plan_.rules) {
+    for (const Config::RuleVariables& rule : config_.rules) {
       if (!is_firing(context, rule)) {
-        context.set(rule.notification, kNotSent);
-      } else if (should_send && context.cell(rule.notification) != kAcknowledged) {
-        const std::array weights{plan_.ignore_probability, 1.0 - plan_.ignore_probability};
-        const bool acknowledged = plan_.ignore_probability == 0.0 || context.choose(weights) == 1;
-        context.set(rule.notification, acknowledged ? kAcknowledged : kIgnored);
+        context.set(rule.notification_state, kNotSent);
+      } else if (should_send && context.variable(rule.notification_state) != kAcknowledged) {
+        const std::array weights{config_.ignore_probability, 1.0 - config_.ignore_probability};
+        const bool acknowledged = config_.ignore_probability == 0.0 || context.choose(weights) == 1;
+        context.set(rule.notification_state, acknowledged ? kAcknowledged : kIgnored);
       }
     }
-    context.set(plan_.intervals_since_sent, should_send ? 0 : intervals_since_sent);
-    if (any_firing(context)) context.start(plan_.group_interval_timer, plan_.group_interval);
+    context.set(config_.intervals_since_sent, should_send ? 0 : intervals_since_sent);
+    if (any_firing(context)) context.start(config_.group_interval_timer, config_.group_interval);
   }
 
-  Plan plan_;
+  Config config_;
 };
 
 /// Returns the offset of rule evaluations from scrapes. It places evaluations midway between
 /// scrapes, so that the wait from a scrape to the next evaluation has its average value.
-double evaluation_offset_s(double scrape_s, double evaluation_s) {
+double rule_evaluation_offset_s(double scrape_s, double evaluation_s) {
   const auto ms = [](double s) { return std::max(1LL, std::llround(s * 1000.0)); };
   return 0.5 * static_cast<double>(std::gcd(ms(scrape_s), ms(evaluation_s))) / 1000.0;
 }
@@ -245,10 +253,11 @@ double evaluation_offset_s(double scrape_s, double evaluation_s) {
 }  // namespace
 
 bool AlertCondition::is_met(const StateView& state) const {
-  if (missing_writes != kNone<CellId>) return state.cell(missing_writes) != 0;
-  if (is_healthy == kNone<SignalId>) return exceeds_threshold(state);
-  return !state.value(is_healthy) &&
-         std::ranges::all_of(expected_up, [&](SignalId signal) { return state.value(signal); });
+  if (replica_is_behind != kNone<VariableId>) return state.variable(replica_is_behind) != 0;
+  if (target_healthy == kNone<SignalId>) return exceeds_threshold(state);
+  return !state.value(target_healthy) &&
+         std::ranges::all_of(not_silenced_signals,
+                             [&](SignalId signal) { return state.value(signal); });
 }
 
 std::shared_ptr<const MapSchema> alert_schema() {
@@ -266,7 +275,7 @@ std::shared_ptr<const MapSchema> alert_schema() {
              "Components, groups, domains or services that the alert watches. It fires while one "
              "is down.")
            .required(),
-       crew_name("calls", "Name of the crew that is told, one of `crews`."),
+       crew_name_key("calls", "Name of the crew that is told, one of `crews`."),
        quantity("latency_above", Dimension::duration,
                 "Mean time of a request above which the alert fires, in place of being down; of "
                 "services.")
@@ -288,9 +297,10 @@ std::shared_ptr<const MapSchema> alert_schema() {
            "Share of the notices on which nobody acts, ignored or silenced. The next one comes "
            "after `repeat_interval`.")
            .by_default("0 %", "each is acted on"),
-       random_time("false_alarms",
-                   "Time from one notice without a cause to the next. A person who looks into a "
-                   "false alarm is busy. Default: there are none."),
+       random_time_key(
+           "false_alarms",
+           "Time from one notice without a cause to the next. A person who looks into a "
+           "false alarm is busy. Default: there are none."),
        duration_key("scrape", "1min", "Prometheus 3.14, scrape_interval",
                     "Time from one sample to the next."),
        quantity("timeout", Dimension::duration,
@@ -313,31 +323,31 @@ std::shared_ptr<const MapSchema> alert_schema() {
 
 namespace {
 
-AlertingRule::RuleTimes make_rule_times(const Settings& alert, ModelBuilder& model) {
+AlertingRule::ScrapeAndRuleTiming make_rule_timing(const Settings& alert, ModelBuilder& model) {
   const double scrape_s = alert.number("scrape");
   const double timeout_s = std::min(alert.number("timeout"), 0.999 * scrape_s);
   const double lookback_s = alert.number("lookback");
   const double evaluation_s = alert.number("evaluation");
-  const double pending_s = pending_duration_s(alert);
+  const double pending_s = alert_pending_duration_s(alert);
   const DistributionPtr sample = until_next_window(scrape_s);
-  AlertingRule::RuleTimes times;
-  times.sample_delay = model.add_distribution(sample);
-  times.slow_sample_delay = model.add_distribution(sum_of({sample, deterministic(timeout_s)}));
-  times.recovery_sample_delay = model.add_distribution(until_next_window(scrape_s, 0.0, timeout_s));
+  AlertingRule::ScrapeAndRuleTiming times;
+  times.scrape_delay = model.add_distribution(sample);
+  times.timed_out_scrape_delay = model.add_distribution(sum_of({sample, deterministic(timeout_s)}));
+  times.recovery_scrape_delay = model.add_distribution(until_next_window(scrape_s, 0.0, timeout_s));
   times.sample_lifetime = model.add_distribution(deterministic(lookback_s));
-  times.slow_sample_lifetime =
+  times.timed_out_sample_lifetime =
       model.add_distribution(deterministic(std::max(0.0, lookback_s - timeout_s)));
   times.evaluation_delay = model.add_distribution(
-      until_next_window(evaluation_s, evaluation_offset_s(scrape_s, evaluation_s)));
+      until_next_window(evaluation_s, rule_evaluation_offset_s(scrape_s, evaluation_s)));
   times.pending_time = model.add_distribution(deterministic(pending_s));
-  times.fires_at_once = pending_s == 0.0;
-  times.has_sample_gaps = has_sample_gaps(alert);
+  times.has_no_pending_period = pending_s == 0.0;
+  times.has_sample_gaps = sample_expires_before_next_scrape(alert);
   return times;
 }
 
 /// Sets the notifier's timers, delays and repeat interval from the alert's settings.
-void set_notifier_times(AlertNotifier::Plan& notifier, const std::string& name,
-                        const Settings& alert, ModelBuilder& model) {
+void set_notifier_timing(AlertNotifier::Config& notifier, const std::string& name,
+                         const Settings& alert, ModelBuilder& model) {
   const std::string prefix = "alert/" + name;
   notifier.group_wait_timer = model.add_timer(prefix + "/notice", "the alert " + name + " is sent");
   notifier.group_interval_timer = model.add_timer(prefix + "/next notice");
@@ -346,22 +356,23 @@ void set_notifier_times(AlertNotifier::Plan& notifier, const std::string& name,
   notifier.ignore_probability = alert.number("ignored");
   if (notifier.ignore_probability > 0) {
     const double intervals = alert.number("repeat_interval") / alert.number("group_interval");
-    notifier.repeat_intervals = std::max(1, static_cast<int>(std::ceil(intervals - 1e-9)));
+    notifier.group_intervals_per_repeat =
+        std::max(1, static_cast<int>(std::ceil(intervals - 1e-9)));
   }
   notifier.intervals_since_sent =
-      model.add_cell({prefix + "/since", 0, notifier.repeat_intervals, 0});
+      model.add_variable({prefix + "/since", 0, notifier.group_intervals_per_repeat, 0});
 }
 
 }  // namespace
 
-double pending_duration_s(const Settings& alert) {
+double alert_pending_duration_s(const Settings& alert) {
   const double evaluation_s = alert.number("evaluation");
   // A replica's lag exceeds `lag_above` once it has been missing writes for that long.
   const double for_s = alert.number("for") + alert.number_or("lag_above", 0.0);
   return std::ceil(for_s / evaluation_s - 1e-9) * evaluation_s;
 }
 
-bool has_sample_gaps(const Settings& alert) {
+bool sample_expires_before_next_scrape(const Settings& alert) {
   return alert.number("scrape") > alert.number("lookback") && !alert.has("lag_above");
 }
 
@@ -369,51 +380,52 @@ CompiledAlert compile_alert(const std::string& name, const Settings& alert,
                             std::vector<AlertCondition> conditions,
                             const std::vector<SignalId>& dependencies, ModelBuilder& model) {
   const std::string prefix = "alert/" + name;
-  const AlertingRule::RuleTimes times = make_rule_times(alert, model);
+  const AlertingRule::ScrapeAndRuleTiming times = make_rule_timing(alert, model);
   CompiledAlert compiled;
-  AlertNotifier::Plan notifier;
+  AlertNotifier::Config notifier;
   WatchList notifier_watches;
   for (const SignalId dependency : dependencies) notifier_watches.add_signal(dependency);
   for (AlertCondition& condition : conditions) {
-    const std::string rule_name = prefix + "/" + condition.name;
-    AlertingRule::Plan plan;
+    const std::string rule_name = prefix + "/" + condition.target_name;
+    AlertingRule::Config config;
     WatchList watches;
-    watches.add_signal(condition.is_healthy);
-    for (const SignalId expected : condition.expected_up) watches.add_signal(expected);
-    if (condition.evaluation != kNone<EvaluationId>)
-      watches.evaluations.push_back(condition.evaluation);
-    if (condition.missing_writes != kNone<CellId>)
-      watches.cells.push_back(condition.missing_writes);
+    watches.add_signal(condition.target_healthy);
+    for (const SignalId expected : condition.not_silenced_signals) watches.add_signal(expected);
+    if (condition.metric_source != kNone<SignalFunctionId>)
+      watches.signal_functions.push_back(condition.metric_source);
+    if (condition.replica_is_behind != kNone<VariableId>)
+      watches.variables.push_back(condition.replica_is_behind);
     for (const SignalId dependency : dependencies) watches.add_signal(dependency);
-    plan.condition = std::move(condition);
-    plan.dependencies = dependencies;
-    plan.condition_met = model.add_cell({rule_name + "/bad", 0, 1, 0});
-    plan.last_sample_bad = model.add_cell({rule_name + "/seen", 0, 1, 0});
-    plan.last_sample_slow = model.add_cell({rule_name + "/slow", 0, 1, 0});
-    plan.rule_state = model.add_cell({rule_name + "/state", AlertingRule::kInactive,
-                                      AlertingRule::kFiring, AlertingRule::kInactive});
-    plan.sample_timer = model.add_timer(rule_name + "/sample");
-    if (times.has_sample_gaps) plan.expiry_timer = model.add_timer(rule_name + "/sample expires");
-    plan.evaluation_timer = model.add_timer(rule_name + "/evaluation");
-    plan.pending_timer = model.add_timer(rule_name + "/held",
-                                         "the alert " + name + " fires for " + plan.condition.name);
-    plan.times = times;
-    notifier_watches.cells.push_back(plan.rule_state);
-    const CellId notification =
-        model.add_cell({rule_name + "/told", 0, AlertNotifier::kAcknowledged, 0});
-    notifier.rules.push_back({plan.rule_state, notification});
+    config.condition = std::move(condition);
+    config.dependencies = dependencies;
+    config.condition_met = model.add_variable({rule_name + "/bad", 0, 1, 0});
+    config.last_sample_bad = model.add_variable({rule_name + "/seen", 0, 1, 0});
+    config.last_scrape_timed_out = model.add_variable({rule_name + "/slow", 0, 1, 0});
+    config.rule_state = model.add_variable({rule_name + "/state", AlertingRule::kInactive,
+                                            AlertingRule::kFiring, AlertingRule::kInactive});
+    config.scrape_timer = model.add_timer(rule_name + "/sample");
+    if (times.has_sample_gaps) config.expiry_timer = model.add_timer(rule_name + "/sample expires");
+    config.evaluation_timer = model.add_timer(rule_name + "/evaluation");
+    config.pending_timer = model.add_timer(
+        rule_name + "/held", "the alert " + name + " fires for " + config.condition.target_name);
+    config.times = times;
+    notifier_watches.variables.push_back(config.rule_state);
+    const VariableId notification_state =
+        model.add_variable({rule_name + "/told", 0, AlertNotifier::kAcknowledged, 0});
+    notifier.rules.push_back({config.rule_state, notification_state});
     compiled.targets.push_back(
         {model.add_gate(rule_name + "/known", 2,
-                        {model.equals_signal(plan.rule_state, AlertingRule::kFiring),
-                         model.equals_signal(notification, AlertNotifier::kAcknowledged)}),
-         model.equals_signal(plan.condition_met, 0)});
-    model.add_reaction(rule_name + "#rule", std::make_unique<AlertingRule>(std::move(plan)),
+                        {model.equals_signal(config.rule_state, AlertingRule::kFiring),
+                         model.equals_signal(notification_state, AlertNotifier::kAcknowledged)}),
+         model.equals_signal(config.condition_met, 0)});
+    model.add_reaction(rule_name + "#rule", std::make_unique<AlertingRule>(std::move(config)),
                        std::move(watches));
   }
   notifier.dependencies = dependencies;
-  set_notifier_times(notifier, name, alert, model);
+  set_notifier_timing(notifier, name, alert, model);
   if (alert.has("false_alarms")) {
-    notifier.false_alarm = compiled.false_alarm = model.add_cell({prefix + "/alarm", 0, 1, 0});
+    notifier.false_alarm = compiled.false_alarm_active =
+        model.add_variable({prefix + "/alarm", 0, 1, 0});
     notifier.false_alarm_timer =
         model.add_timer(prefix + "/false alarm", "a false alarm of " + name);
     notifier.false_alarm_interval = model.add_distribution(alert.distribution("false_alarms"));

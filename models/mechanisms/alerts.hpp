@@ -15,23 +15,25 @@ namespace nines {
 std::shared_ptr<const MapSchema> alert_schema();
 
 /// Returns the time from the first evaluation at which the alert's rule holds until it fires.
-double pending_duration_s(const Settings& alert);
+double alert_pending_duration_s(const Settings& alert);
 /// Returns true if a sample expires before the next scrape, which resets a pending alert.
-bool has_sample_gaps(const Settings& alert);
+bool sample_expires_before_next_scrape(const Settings& alert);
 
 /// The condition that an alert checks for one target: down, over a threshold, or lagging.
 struct AlertCondition {
-  std::string name;
-  /// False while the target is down; kNone: a metric is watched.
-  SignalId is_healthy = kNone<SignalId>;
-  SignalId up = kNone<SignalId>;  ///< the component has not failed itself; kNone for other targets
-  std::vector<ModeId> timeout_modes;  ///< failure modes in which a scrape times out
-  /// The alert is silenced while one of these is false: the target was taken out on purpose.
-  std::vector<SignalId> expected_up;
-  /// For a metric alert: the evaluation whose numbers `exceeds_threshold` reads.
-  EvaluationId evaluation = kNone<EvaluationId>;
+  std::string target_name;
+  /// False while the monitored target is down. kNone if the alert watches a metric instead.
+  SignalId target_healthy = kNone<SignalId>;
+  /// True unless the target itself has failed, whatever its dependencies. kNone for non-components.
+  SignalId component_up = kNone<SignalId>;
+  std::vector<FailureModeId> scrape_timeout_modes;  ///< failure modes in which a scrape times out
+  /// Each signal is false while the target is stopped on purpose, which silences the alert.
+  std::vector<SignalId> not_silenced_signals;
+  /// For a metric alert: computes the values (such as latency) that `exceeds_threshold` reads.
+  SignalFunctionId metric_source = kNone<SignalFunctionId>;
   std::function<bool(const StateView&)> exceeds_threshold;
-  CellId missing_writes = kNone<CellId>;  ///< for a lag alert: not 0 while the replica is behind
+  /// For a lag alert: not 0 while the replica is behind.
+  VariableId replica_is_behind = kNone<VariableId>;
 
   bool is_met(const StateView& state) const;
 };
@@ -42,7 +44,8 @@ struct CompiledAlert {
     SignalId condition_clear{};  ///< the alert condition is not met
   };
   std::vector<TargetSignals> targets;
-  CellId false_alarm = kNone<CellId>;  ///< not 0 while a false alarm awaits diagnosis
+  /// Not 0 while a false alarm awaits diagnosis.
+  VariableId false_alarm_active = kNone<VariableId>;
 };
 CompiledAlert compile_alert(const std::string& name, const Settings& alert,
                             std::vector<AlertCondition> conditions,

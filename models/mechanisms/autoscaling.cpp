@@ -15,7 +15,7 @@
 namespace nines {
 namespace {
 
-constexpr double kRoundingSlack = 1e-9;
+constexpr double kRoundingTolerance = 1e-9;
 
 /// Compares the group's utilisation with its target whenever the utilisation changes. The wait for
 /// the next periodic check is drawn from a distribution, so an idle autoscaler causes no events.
@@ -26,35 +26,37 @@ class Autoscaler final : public Reaction {
     SignalId domains_up = kNone<SignalId>;  ///< all its domains are up; kNone: it has no domain
     SignalId in_service = kNone<SignalId>;  ///< false during maintenance; kNone: no maintenance
     SignalId usable{};
-    CellId is_present{};
+    VariableId is_present{};
     ComponentId component{};
     TimerId start_timer{};
     TimerId replace_timer = kNone<TimerId>;
-    bool is_hosted = false;  ///< the `Rescheduler` times its start-up
+    bool is_hosted = false;  ///< runs on a host, so `HostedComponentScheduler` times its start-up
   };
-  struct Stage {
+  struct MinSizeStageTimer {
     int min_members = 0;
     TimerId start_timer{};
     DistributionId start_delay{};
   };
-  struct Plan {
+  struct Config {
     std::vector<Member> members;
-    std::vector<Stage> stages;  ///< sorted by time
+    std::vector<MinSizeStageTimer> stages;  ///< sorted by time
     bool by_schedule = false;
-    EvaluationId usage{};
-    std::size_t first_usage_number = 0;
-    bool by_requests = false;
+    SignalFunctionId usage_source{};
+    std::size_t usage_offset = 0;
+    bool scales_by_requests = false;
     std::vector<std::pair<SignalId, int>>
-        min_by_level;  ///< by schedule level: its signal (kNone: always) and minimum size
+        scheduled_min_sizes;  ///< {true while in force (kNone: always), minimum group size}
     int max_members = 1;
     double target_utilisation = 1.0;
     double tolerance_up = 0.0;
     double tolerance_down = 0.0;
-    int step_up_floor = 0;  ///< one scale-out may always reach this size; 0: use `step_up_members`
-    int step_up_members = 0;     ///< members that one scale-out may add
-    double step_up_share = 0.0;  ///< share of the size that one scale-out may add, if larger
-    CellId desired{};            ///< target number of members, including those that are starting
-    CellId scale_in_target{};    ///< highest recommended size since `scale_in_timer` started
+    /// Size that one scale-out may always reach; 0: the limit is a number of added members instead.
+    int always_allowed_scale_out_size = 0;
+    int max_scale_out_members = 0;  ///< members that one scale-out may add
+    /// One scale-out may add this share of the group size, if that exceeds the limits above.
+    double max_scale_out_share = 0.0;
+    VariableId desired_size{};     ///< target number of members, including those that are starting
+    VariableId scale_in_target{};  ///< highest recommended size since `scale_in_timer` started
     TimerId scale_out_timer{};
     TimerId scale_in_timer{};
     DistributionId scale_out_delay{};
@@ -66,188 +68,202 @@ class Autoscaler final : public Reaction {
     DistributionId replace_delay = kNone<DistributionId>;
     MemberBilling billing;
   };
-  explicit Autoscaler(Plan plan) : plan_(std::move(plan)) {}
+  explicit Autoscaler(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    if (why.by == Wake::By::begin) initialise(context);
-    for (const Member& member : plan_.members) {
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.kind == WakeReason::Kind::run_start) set_initial_size(context);
+    for (const Member& member : config_.members) {
       if (why.is(member.start_timer) && (member.is_hosted || draw_start_success(context)))
-        activate(context, member);
-      if (plan_.replace_delay != kNone<DistributionId> && why.is(member.replace_timer))
-        deactivate(context, member);
+        mark_member_present(context, member);
+      if (config_.replace_delay != kNone<DistributionId> && why.is(member.replace_timer))
+        mark_member_absent(context, member);
     }
-    if (why.is(plan_.scale_out_timer)) {
-      const int current = context.cell(plan_.desired);
-      const int recommended = std::min(recommended_size(context), max_after_scale_out(current));
-      context.set(plan_.desired, std::max(current, recommended));
+    if (why.is(config_.scale_out_timer)) {
+      const int current = context.variable(config_.desired_size);
+      const int recommended =
+          std::min(recommended_size(context), max_size_after_scale_out(current));
+      context.set(config_.desired_size, std::max(current, recommended));
       if (recommended_size(context) > recommended)
-        context.start(plan_.scale_out_timer, plan_.sync_period);
+        context.start(config_.scale_out_timer, config_.sync_period);
     }
-    if (why.is(plan_.scale_in_timer)) {
-      context.set(plan_.desired, context.cell(plan_.scale_in_target));
-      context.set(plan_.scale_in_target, 0);
+    if (why.is(config_.scale_in_timer)) {
+      context.set(config_.desired_size, context.variable(config_.scale_in_target));
+      context.set(config_.scale_in_target, 0);
     }
     // Scheduled sizes apply at once, with no stabilisation window.
-    const int current = plan_.by_schedule ? 0 : context.cell(plan_.desired);
-    context.set(plan_.desired, std::clamp(current, std::min(min_size(context), plan_.max_members),
-                                          plan_.max_members));
+    const int current = config_.by_schedule ? 0 : context.variable(config_.desired_size);
+    context.set(
+        config_.desired_size,
+        std::clamp(current, std::min(min_size(context), config_.max_members), config_.max_members));
     update_replace_timers(context);
-    reconcile(context);
-    if (!plan_.by_schedule) schedule_scaling(context);
-    plan_.billing.update_charges(context);
+    reconcile_group_size(context);
+    if (!config_.by_schedule) update_scaling_timers(context);
+    config_.billing.update_charges(context);
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_durations("scaling decision", std::array{plan_.scale_out_delay, plan_.sync_period,
-                                                         plan_.scale_in_delay});
-    sources.add_duration("start", plan_.start_time);
-    sources.add_duration("replacement", plan_.replace_delay);
-    for (const Stage& stage : plan_.stages) sources.add_duration("stage", stage.start_delay);
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_durations(
+        "scaling decision",
+        std::array{config_.scale_out_delay, config_.sync_period, config_.scale_in_delay});
+    sources.add_duration("start", config_.start_time);
+    sources.add_duration("replacement", config_.replace_delay);
+    for (const MinSizeStageTimer& stage : config_.stages)
+      sources.add_duration("stage", stage.start_delay);
     sources.add_adverse_outcome(
-        {"failed start", plan_.start_failure_probability, {plan_.start_time}});
+        {"failed start", config_.start_failure_probability, {config_.start_time}});
   }
 
  private:
   bool is_present(const StateView& state, const Member& member) const {
-    return state.cell(member.is_present) != 0;
+    return state.variable(member.is_present) != 0;
   }
 
   static bool is_healthy(const StateView& state, const Member& member) {
     return state.value(member.up) &&
            (member.domains_up == kNone<SignalId> || state.value(member.domains_up));
   }
-  static bool is_in_service(const StateView& state, const Member& member) {
+  static bool is_outside_maintenance(const StateView& state, const Member& member) {
     return member.in_service == kNone<SignalId> || state.value(member.in_service);
   }
 
   int min_size(const StateView& state) const {
-    int size = scheduled_min_size(state);
-    for (const Stage& stage : plan_.stages) {
+    int size = weekly_schedule_min_size(state);
+    for (const MinSizeStageTimer& stage : config_.stages) {
       if (!state.is_pending(stage.start_timer)) size = std::max(size, stage.min_members);
     }
     return size;
   }
-  int scheduled_min_size(const StateView& state) const {
-    for (const auto& [level, size] : plan_.min_by_level) {
+  int weekly_schedule_min_size(const StateView& state) const {
+    for (const auto& [level, size] : config_.scheduled_min_sizes) {
       if (level == kNone<SignalId> || state.value(level)) return size;
     }
     return 1;
   }
 
   /// Returns the largest size that one scale-out may reach from `current` members.
-  int max_after_scale_out(int current) const {
+  int max_size_after_scale_out(int current) const {
     const int max_by_share =
-        current + static_cast<int>(std::ceil(plan_.step_up_share * current - kRoundingSlack));
-    return std::max(max_by_share, plan_.step_up_floor > 0 ? plan_.step_up_floor
-                                                          : current + plan_.step_up_members);
+        current +
+        static_cast<int>(std::ceil(config_.max_scale_out_share * current - kRoundingTolerance));
+    return std::max(max_by_share, config_.always_allowed_scale_out_size > 0
+                                      ? config_.always_allowed_scale_out_size
+                                      : current + config_.max_scale_out_members);
   }
 
   /// Starts the stage timers, and sizes the group for its initial load.
-  void initialise(Context& context) const {
-    for (const Stage& stage : plan_.stages) context.start(stage.start_timer, stage.start_delay);
-    if (plan_.by_schedule) return;
-    const double demand = GroupUsage::read(context, plan_.usage, plan_.first_usage_number).demand;
+  void set_initial_size(ReactionContext& context) const {
+    for (const MinSizeStageTimer& stage : config_.stages)
+      context.start(stage.start_timer, stage.start_delay);
+    if (config_.by_schedule) return;
+    const double demand =
+        GroupUsage::read_from_state(context, config_.usage_source, config_.usage_offset)
+            .demanded_member_equivalents;
     const auto needed =
-        static_cast<int>(std::ceil(demand / plan_.target_utilisation - kRoundingSlack));
-    context.set(plan_.desired, std::clamp(needed, min_size(context), plan_.max_members));
+        static_cast<int>(std::ceil(demand / config_.target_utilisation - kRoundingTolerance));
+    context.set(config_.desired_size, std::clamp(needed, min_size(context), config_.max_members));
   }
 
   /// Follows the algorithm details of "Horizontal Pod Autoscaling" (Kubernetes documentation 1.36):
   /// starting members count as idle, and utilisation is rounded down to a whole percentage.
   int recommended_size(const StateView& state) const {
-    const int current = state.cell(plan_.desired);
+    const int current = state.variable(config_.desired_size);
     const bool any_usable =
-        std::any_of(plan_.members.begin(), plan_.members.end(),
+        std::any_of(config_.members.begin(), config_.members.end(),
                     [&](const Member& member) { return state.value(member.usable); });
     if (!any_usable) return current;  // no metrics without a usable member
-    const GroupUsage usage = GroupUsage::read(state, plan_.usage, plan_.first_usage_number);
+    const GroupUsage usage =
+        GroupUsage::read_from_state(state, config_.usage_source, config_.usage_offset);
     // Zero requests are taken to mean a downstream outage, not a fall in demand: keep the size.
-    if (plan_.by_requests && usage.demand == 0.0) return current;
-    const double load = plan_.by_requests ? usage.demand : usage.busy;
-    const double ratio =
-        std::floor(100.0 * load / current + kRoundingSlack) / 100.0 / plan_.target_utilisation;
-    if (ratio >= 1.0 - plan_.tolerance_down - kRoundingSlack &&
-        ratio <= 1.0 + plan_.tolerance_up + kRoundingSlack) {
-      return std::clamp(current, min_size(state), plan_.max_members);
+    if (config_.scales_by_requests && usage.demanded_member_equivalents == 0.0) return current;
+    const double load = config_.scales_by_requests ? usage.demanded_member_equivalents
+                                                   : usage.busy_member_equivalents;
+    const double ratio = std::floor(100.0 * load / current + kRoundingTolerance) / 100.0 /
+                         config_.target_utilisation;
+    if (ratio >= 1.0 - config_.tolerance_down - kRoundingTolerance &&
+        ratio <= 1.0 + config_.tolerance_up + kRoundingTolerance) {
+      return std::clamp(current, min_size(state), config_.max_members);
     }
-    return std::clamp(static_cast<int>(std::ceil(ratio * current - kRoundingSlack)),
-                      min_size(state), plan_.max_members);
+    return std::clamp(static_cast<int>(std::ceil(ratio * current - kRoundingTolerance)),
+                      min_size(state), config_.max_members);
   }
 
-  void schedule_scaling(Context& context) const {
-    const int current = context.cell(plan_.desired);
+  void update_scaling_timers(ReactionContext& context) const {
+    const int current = context.variable(config_.desired_size);
     const int recommended = recommended_size(context);
-    if (recommended > current && !context.is_pending(plan_.scale_out_timer))
-      context.start(plan_.scale_out_timer, plan_.scale_out_delay);
-    if (recommended <= current) context.cancel(plan_.scale_out_timer);
+    if (recommended > current && !context.is_pending(config_.scale_out_timer))
+      context.start(config_.scale_out_timer, config_.scale_out_delay);
+    if (recommended <= current) context.cancel(config_.scale_out_timer);
     if (recommended >= current) {
-      context.cancel(plan_.scale_in_timer);
-      context.set(plan_.scale_in_target, 0);
+      context.cancel(config_.scale_in_timer);
+      context.set(config_.scale_in_target, 0);
       return;
     }
-    context.set(plan_.scale_in_target, std::max(context.cell(plan_.scale_in_target), recommended));
-    if (!context.is_pending(plan_.scale_in_timer))
-      context.start(plan_.scale_in_timer, plan_.scale_in_delay);
+    context.set(config_.scale_in_target,
+                std::max(context.variable(config_.scale_in_target), recommended));
+    if (!context.is_pending(config_.scale_in_timer))
+      context.start(config_.scale_in_timer, config_.scale_in_delay);
   }
 
-  /// Draws whether a start succeeds. After a failed start, `reconcile` starts a member again.
-  bool draw_start_success(Context& context) const {
-    const std::array<double, 2> weights{1.0 - plan_.start_failure_probability,
-                                        plan_.start_failure_probability};
-    return plan_.start_failure_probability == 0.0 || context.choose(weights) == 0;
+  /// Draws whether a start succeeds. After a failed start, `reconcile_group_size` tries again.
+  bool draw_start_success(ReactionContext& context) const {
+    const std::array<double, 2> weights{1.0 - config_.start_failure_probability,
+                                        config_.start_failure_probability};
+    return config_.start_failure_probability == 0.0 || context.choose(weights) == 0;
   }
-  void activate(Context& context, const Member& member) const {
+  void mark_member_present(ReactionContext& context, const Member& member) const {
     context.set(member.is_present, 1);
-    context.set_operating_speed(member.component, 1.0);
+    context.set_aging_speed(member.component, 1.0);
   }
-  void deactivate(Context& context, const Member& member) const {
+  void mark_member_absent(ReactionContext& context, const Member& member) const {
     context.set(member.is_present, 0);
-    context.set_operating_speed(member.component, 0.0);
-    if (plan_.replace_delay != kNone<DistributionId>) context.cancel(member.replace_timer);
+    context.set_aging_speed(member.component, 0.0);
+    if (config_.replace_delay != kNone<DistributionId>) context.cancel(member.replace_timer);
   }
 
   /// Runs `replace_timer` for each failed member. When the timer fires, the member is replaced.
-  void update_replace_timers(Context& context) const {
-    if (plan_.replace_delay == kNone<DistributionId>) return;
-    for (const Member& member : plan_.members) {
+  void update_replace_timers(ReactionContext& context) const {
+    if (config_.replace_delay == kNone<DistributionId>) return;
+    for (const Member& member : config_.members) {
       if (!is_present(context, member) || is_healthy(context, member)) {
         context.cancel(member.replace_timer);
       } else if (!context.is_pending(member.replace_timer)) {
-        context.start(member.replace_timer, plan_.replace_delay);
+        context.start(member.replace_timer, config_.replace_delay);
       }
     }
   }
 
   /// Returns how many of the declared members may be started. When scaling by schedule, members of
   /// later stages do not substitute for a failed one, unless `replaces_after` is set.
-  std::size_t eligible_member_count(const StateView& state) const {
-    if (!plan_.by_schedule || plan_.replace_delay != kNone<DistributionId>)
-      return plan_.members.size();
+  std::size_t startable_member_count(const StateView& state) const {
+    if (!config_.by_schedule || config_.replace_delay != kNone<DistributionId>)
+      return config_.members.size();
     int max_size = min_size(state);
-    for (const auto& [level, size] : plan_.min_by_level) max_size = std::max(max_size, size);
+    for (const auto& [level, size] : config_.scheduled_min_sizes)
+      max_size = std::max(max_size, size);
     return static_cast<std::size_t>(max_size);
   }
 
-  void reconcile(Context& context) const {
-    int shortfall = context.cell(plan_.desired);
-    for (const Member& member : plan_.members) {
+  void reconcile_group_size(ReactionContext& context) const {
+    int shortfall = context.variable(config_.desired_size);
+    for (const Member& member : config_.members) {
       if (is_present(context, member) || context.is_pending(member.start_timer)) --shortfall;
     }
-    for (const Member& member : first_n(plan_.members, eligible_member_count(context))) {
+    for (const Member& member : first_n(config_.members, startable_member_count(context))) {
       if (shortfall <= 0) break;
       const bool is_absent =
           !is_present(context, member) && !context.is_pending(member.start_timer);
-      if (!is_absent || !is_healthy(context, member) || !is_in_service(context, member)) continue;
-      context.start(member.start_timer, member.is_hosted ? plan_.zero_delay : plan_.start_time);
+      if (!is_absent || !is_healthy(context, member) || !is_outside_maintenance(context, member))
+        continue;
+      context.start(member.start_timer, member.is_hosted ? config_.zero_delay : config_.start_time);
       --shortfall;
     }
-    // Remove starting members first, then unusable ones, then the rest, each from the last.
+    // Remove starting members first, then unusable ones, then the rest; highest index first.
     const auto remove_surplus = [&](auto can_remove) {
-      for (auto member = plan_.members.rbegin(); member != plan_.members.rend(); ++member) {
+      for (auto member = config_.members.rbegin(); member != config_.members.rend(); ++member) {
         if (shortfall >= 0) return;
         if (!can_remove(*member)) continue;
         context.is_pending(member->start_timer) ? context.cancel(member->start_timer)
-                                                : deactivate(context, *member);
+                                                : mark_member_absent(context, *member);
         ++shortfall;
       }
     };
@@ -257,7 +273,7 @@ class Autoscaler final : public Reaction {
     remove_surplus([&](const Member& member) { return is_present(context, member); });
   }
 
-  Plan plan_;
+  Config config_;
 };
 
 std::shared_ptr<MapSchema> scaling_schedule_schema() {
@@ -299,7 +315,7 @@ Parameter scaling_key() {
           .above_zero(),
       count("least", 1e6, "1", "Kubernetes 1.36, `minReplicas`", "Smallest number of members."),
       count("most", 1e6, "", "", "Largest number of members; without it all that the group names."),
-      random_time("start", "Time from the decision until a new member serves.").required(),
+      random_time_key("start", "Time from the decision until a new member serves.").required(),
       quantity("fails_to_start", Dimension::fraction,
                "Share of the starts that fail, after all of that time. Then it starts anew."),
       keyword(
@@ -342,9 +358,10 @@ Parameter scaling_key() {
             "Hours in which there are more members at least, whatever the load is."),
       table("stages", scaling_stage_schema(),
             "Times from which there are more members at least, whatever the load is."),
-      random_time("replaces_after",
-                  "Time from the failure of a member until it is given up and a new one starts, as "
-                  "in an Auto Scaling group of AWS. Without it the members wait for their repair."),
+      random_time_key(
+          "replaces_after",
+          "Time from the failure of a member until it is given up and a new one starts, as "
+          "in an Auto Scaling group of AWS. Without it the members wait for their repair."),
   };
   for (Parameter& key : schema->parameters) {
     if (key.key == "up_share") key.max = 100.0;  // up to 100 times the current size in one step
@@ -357,8 +374,9 @@ bool scales_by_schedule(const Settings& scaling) {
   return scaling.has("by") && scaling.text("by") == "schedule";
 }
 
-std::vector<ScalingStage> scaling_stages_of(const Settings& scaling, std::size_t member_count) {
-  std::vector<ScalingStage> stages;
+std::vector<MinGroupSizeStage> scaling_stages_of(const Settings& scaling,
+                                                 std::size_t member_count) {
+  std::vector<MinGroupSizeStage> stages;
   for (const TableEntry& entry : scaling.table("stages")) {
     const Settings& stage_settings = entry.settings;
     if (!stage_settings.has("at") || stage_settings.is_invalid("least")) continue;
@@ -366,7 +384,7 @@ std::vector<ScalingStage> scaling_stages_of(const Settings& scaling, std::size_t
     stages.push_back({stage_settings.number("at"),
                       static_cast<int>(stage_settings.number_or("least", max_size))});
   }
-  std::ranges::stable_sort(stages, {}, &ScalingStage::at_s);
+  std::ranges::stable_sort(stages, {}, &MinGroupSizeStage::start_s);
   return stages;
 }
 
@@ -374,65 +392,67 @@ std::size_t max_scheduled_members(const Settings& scaling, std::size_t member_co
   double max_size = scaling.number_or("least", 0.0);
   for (const TableEntry& hours : scaling.table("schedule"))
     max_size = std::max(max_size, hours.settings.number_or("least", 0.0));
-  for (const ScalingStage& stage : scaling_stages_of(scaling, member_count)) {
-    if (stage.at_s < t_s) max_size = std::max<double>(max_size, stage.min_members);
+  for (const MinGroupSizeStage& stage : scaling_stages_of(scaling, member_count)) {
+    if (stage.start_s < t_s) max_size = std::max<double>(max_size, stage.min_members);
   }
   return static_cast<std::size_t>(max_size);
 }
 
-DistributionPtr hosted_start_time(const Settings& scaling, const DistributionPtr& host_start_time) {
+DistributionPtr hosted_member_startup_time(const Settings& scaling,
+                                           const DistributionPtr& host_start_time) {
   const DistributionPtr& start = scaling.distribution("start");
   return start->mean() < host_start_time->mean() ? host_start_time : start;
 }
 
 void prepare_scaled_member(CompiledComponent& component, ModelBuilder& model) {
-  component.is_present = model.nonzero_signal(model.add_cell({component.name + "/there", 0, 1, 1}));
-  add_leave_reason(component, component.is_present, model);
+  component.is_provisioned =
+      model.nonzero_signal(model.add_variable({component.name + "/there", 0, 1, 1}));
+  add_drain_trigger(component, component.is_provisioned, model);
 }
 
 namespace {
 
-/// Adds the weekly `schedule`. Returns the signal and the minimum group size of each of its levels.
-std::vector<std::pair<SignalId, int>> compile_min_by_level(const std::string& group,
-                                                           const Settings& settings,
-                                                           ModelBuilder& model) {
+/// Adds the weekly schedule. Returns each minimum group size with a signal, true while it applies.
+std::vector<std::pair<SignalId, int>> compile_scheduled_min_sizes(const std::string& group,
+                                                                  const Settings& settings,
+                                                                  ModelBuilder& model) {
   const double default_min = settings.number("least");
   const std::vector<TableEntry>& schedule = settings.table("schedule");
   if (schedule.empty()) return {{kNone<SignalId>, static_cast<int>(default_min)}};
   std::optional<ProfileOverlap> overlap;
   const WeeklyProfile week = make_weekly_profile(schedule, overlap, "least", default_min);
-  const CellId level =
-      compile_profile(group + "/schedule", week, group + " goes by its schedule", model);
+  const VariableId level =
+      compile_weekly_profile(group + "/schedule", week, group + " goes by its schedule", model);
   std::vector<std::pair<SignalId, int>> levels;
-  for (std::size_t k = 0; k < week.levels.size(); ++k) {
+  for (std::size_t k = 0; k < week.distinct_levels.size(); ++k) {
     levels.emplace_back(model.equals_signal(level, static_cast<int>(k)),
-                        static_cast<int>(week.levels[k]));
+                        static_cast<int>(week.distinct_levels[k]));
   }
   return levels;
 }
 
-void read_scaling_rules(const Settings& settings, double member_count, Autoscaler::Plan& plan) {
-  plan.by_requests = settings.text("by") == "requests";
-  plan.max_members = static_cast<int>(settings.number_or("most", member_count));
-  plan.target_utilisation = settings.number("target");
-  plan.tolerance_up = settings.number("up_tolerance");
-  plan.tolerance_down = settings.number("down_tolerance");
-  plan.step_up_members = static_cast<int>(settings.number("up_members"));
-  plan.step_up_share = settings.number("up_share");
+void read_scaling_rules(const Settings& settings, double member_count, Autoscaler::Config& config) {
+  config.scales_by_requests = settings.text("by") == "requests";
+  config.max_members = static_cast<int>(settings.number_or("most", member_count));
+  config.target_utilisation = settings.number("target");
+  config.tolerance_up = settings.number("up_tolerance");
+  config.tolerance_down = settings.number("down_tolerance");
+  config.max_scale_out_members = static_cast<int>(settings.number("up_members"));
+  config.max_scale_out_share = settings.number("up_share");
   if (settings.at("up_members").is_default && settings.at("up_share").is_default) {
-    std::swap(plan.step_up_floor, plan.step_up_members);
+    std::swap(config.always_allowed_scale_out_size, config.max_scale_out_members);
   }
 }
 
-void add_stages(const CompiledGroup& group, const Settings& settings, Autoscaler::Plan& plan,
-                ModelBuilder& model) {
-  for (const ScalingStage& stage : scaling_stages_of(settings, group.members.size())) {
-    if (!plan.stages.empty() && stage.min_members <= plan.stages.back().min_members) continue;
-    plan.stages.push_back(
+void add_scaling_stages(const CompiledGroup& group, const Settings& settings,
+                        Autoscaler::Config& config, ModelBuilder& model) {
+  for (const MinGroupSizeStage& stage : scaling_stages_of(settings, group.members.size())) {
+    if (!config.stages.empty() && stage.min_members <= config.stages.back().min_members) continue;
+    config.stages.push_back(
         {stage.min_members,
          model.add_timer(fmt::format("{}/scaling/stage/{}", group.name, stage.min_members),
                          fmt::format("{} grows to {} members", group.name, stage.min_members)),
-         model.add_distribution(deterministic(stage.at_s))});
+         model.add_distribution(deterministic(stage.start_s))});
   }
 }
 
@@ -440,34 +460,34 @@ void add_stages(const CompiledGroup& group, const Settings& settings, Autoscaler
 
 void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Settings& settings,
                      ModelBuilder& model) {
-  Autoscaler::Plan plan;
+  Autoscaler::Config config;
   WatchList watches;
   const auto members = static_cast<double>(group.members.size());
   const double period_s = settings.number("every");
-  plan.usage = inputs.usage_evaluation;
-  plan.first_usage_number = inputs.first_usage_number;
-  read_scaling_rules(settings, members, plan);
+  config.usage_source = inputs.group_usage_function;
+  config.usage_offset = inputs.group_usage_output_offset;
+  read_scaling_rules(settings, members, config);
   const std::string prefix = group.name + "/scaling";
-  plan.min_by_level = compile_min_by_level(group.name, settings, model);
-  for (const auto& [level, size] : plan.min_by_level) watches.add_signal(level);
-  plan.by_schedule = scales_by_schedule(settings);
-  add_stages(group, settings, plan, model);
-  plan.desired = model.add_cell(
-      {prefix + "/wanted", 0, static_cast<int>(members), plan.min_by_level.front().second});
-  plan.scale_in_target = model.add_cell({prefix + "/asked", 0, static_cast<int>(members), 0});
-  plan.scale_out_timer = model.add_timer(prefix + "/up", group.name + " needs more members");
-  plan.scale_in_timer = model.add_timer(prefix + "/down", group.name + " needs fewer members");
+  config.scheduled_min_sizes = compile_scheduled_min_sizes(group.name, settings, model);
+  for (const auto& [level, size] : config.scheduled_min_sizes) watches.add_signal(level);
+  config.by_schedule = scales_by_schedule(settings);
+  add_scaling_stages(group, settings, config, model);
+  config.desired_size = model.add_variable({prefix + "/wanted", 0, static_cast<int>(members),
+                                            config.scheduled_min_sizes.front().second});
+  config.scale_in_target = model.add_variable({prefix + "/asked", 0, static_cast<int>(members), 0});
+  config.scale_out_timer = model.add_timer(prefix + "/up", group.name + " needs more members");
+  config.scale_in_timer = model.add_timer(prefix + "/down", group.name + " needs fewer members");
   const double up_after_s = settings.number("up_after");
   const double metrics_s = settings.number("metrics");
   const DistributionPtr metric_age = metrics_s > 0 ? uniform(0.0, metrics_s) : deterministic(0.0);
-  plan.scale_out_delay = model.add_distribution(
+  config.scale_out_delay = model.add_distribution(
       with_jitter(up_after_s > 0 ? shifted(up_after_s, metric_age) : metric_age, period_s));
-  plan.sync_period = model.add_distribution(deterministic(period_s));
-  plan.scale_in_delay = model.add_distribution(deterministic(settings.number("down_after")));
-  plan.start_time = model.add_distribution(settings.distribution("start"));
-  plan.start_failure_probability = settings.number_or("fails_to_start", 0.0);
+  config.sync_period = model.add_distribution(deterministic(period_s));
+  config.scale_in_delay = model.add_distribution(deterministic(settings.number("down_after")));
+  config.start_time = model.add_distribution(settings.distribution("start"));
+  config.start_failure_probability = settings.number_or("fails_to_start", 0.0);
   if (settings.has("replaces_after"))
-    plan.replace_delay = model.add_distribution(settings.distribution("replaces_after"));
+    config.replace_delay = model.add_distribution(settings.distribution("replaces_after"));
   for (const CompiledGroup::Member& entry : group.members) {
     const CompiledComponent& component = *entry.component;
     Autoscaler::Member member;
@@ -476,33 +496,34 @@ void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Set
     member.in_service = component.in_service;
     watches.add_signal(member.in_service);
     member.usable = component.usable;
-    member.is_present = model.cell_of_flag(component.is_present);
+    member.is_present = model.variable_tested_by(component.is_provisioned);
     member.component = component.id;
     member.is_hosted = component.host_usable != kNone<SignalId>;
-    if (member.is_hosted && plan.zero_delay == kNone<DistributionId>)
-      plan.zero_delay = model.add_distribution(deterministic(0.0));
+    if (member.is_hosted && config.zero_delay == kNone<DistributionId>)
+      config.zero_delay = model.add_distribution(deterministic(0.0));
     member.start_timer = model.add_timer(prefix + "/starts/" + component.name,
-                                         plan.start_failure_probability > 0 && !member.is_hosted
+                                         config.start_failure_probability > 0 && !member.is_hosted
                                              ? "the start of " + component.name + " ends"
                                              : group.name + " gets " + component.name);
-    if (plan.replace_delay != kNone<DistributionId>) {
+    if (config.replace_delay != kNone<DistributionId>) {
       member.replace_timer =
           model.add_timer(prefix + "/replaces/" + component.name, component.name + " is given up");
     }
     watches.add_signal(member.up);
     watches.add_signal(member.domains_up);
     watches.add_signal(member.usable);
-    plan.billing.add_member(component, member.is_present, member.start_timer);
-    plan.members.push_back(member);
+    config.billing.add_member(component, member.is_present, member.start_timer);
+    config.members.push_back(member);
   }
-  plan.billing.compile(group, prefix + "/rent", model);
-  if (!plan.by_schedule) {
-    group.autoscaling = {plan.desired, plan.max_members,
-                         plan.max_members * plan.target_utilisation * (1.0 + plan.tolerance_up)};
-    watches.evaluations.push_back(inputs.usage_evaluation);
+  config.billing.add_to_model(group, prefix + "/rent", model);
+  if (!config.by_schedule) {
+    group.autoscaling = {
+        config.desired_size, config.max_members,
+        config.max_members * config.target_utilisation * (1.0 + config.tolerance_up)};
+    watches.signal_functions.push_back(inputs.group_usage_function);
   }
   watches.coalesce_wakes = true;
-  model.add_reaction(group.name + "#scaling", std::make_unique<Autoscaler>(std::move(plan)),
+  model.add_reaction(group.name + "#scaling", std::make_unique<Autoscaler>(std::move(config)),
                      std::move(watches));
 }
 

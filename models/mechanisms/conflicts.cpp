@@ -7,75 +7,78 @@
 namespace nines {
 namespace {
 
-class WriteConflicts final : public Reaction {
+class WriteConflictTracker final : public Reaction {
  public:
-  explicit WriteConflicts(WriteConflictPlan plan) : plan_(std::move(plan)) {}
+  explicit WriteConflictTracker(WriteConflictConfig config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake) const override {
+  void wake(ReactionContext& context, WakeReason) const override {
     bool is_partitioned = false;
     bool all_reconnected = true;  // all members with unshared writes can replicate again
     for (std::size_t a = 0; a < member_count(); ++a) {
       for (std::size_t b = a + 1; b < member_count(); ++b) {
         const bool is_linked = can_replicate(context, a, b);
-        if (has_unshared_writes(context, a) && has_unshared_writes(context, b) && !is_linked)
+        if (has_unreplicated_writes(context, a) && has_unreplicated_writes(context, b) &&
+            !is_linked)
           all_reconnected = false;
         if (is_linked || !accepts_writes(context, a) || !accepts_writes(context, b)) continue;
         is_partitioned = true;
       }
     }
     const double rate_per_s =
-        is_partitioned ? acknowledged_per_s(context, plan_.write_sources) : 0.0;
+        is_partitioned ? acknowledged_writes_per_s(context, config_.write_sources) : 0.0;
     if (is_partitioned) {
       for (std::size_t m = 0; m < member_count(); ++m) {
-        if (accepts_writes(context, m)) context.set(plan_.members[m].has_unshared_writes, 1);
+        if (accepts_writes(context, m)) context.set(config_.members[m].has_unreplicated_writes, 1);
       }
-    } else if (all_reconnected && any_unshared_writes(context)) {
-      context.scale_level(plan_.partitioned_writes, plan_.conflict_share);
-      context.add_reward(plan_.lost_writes, {1.0, kNone<DistributionId>, plan_.partitioned_writes});
-      context.set_level(plan_.partitioned_writes, 0.0);
-      for (const WriteConflictPlan::Member& member : plan_.members)
-        context.set(member.has_unshared_writes, 0);
+    } else if (all_reconnected && any_unreplicated_writes(context)) {
+      context.scale_level(config_.writes_during_partition, config_.conflicting_write_fraction);
+      context.add_reward(config_.lost_writes,
+                         {1.0, kNone<DistributionId>, config_.writes_during_partition});
+      context.set_level(config_.writes_during_partition, 0.0);
+      for (const WriteConflictConfig::Member& member : config_.members)
+        context.set(member.has_unreplicated_writes, 0);
     }
-    if (context.inflow_per_s(plan_.partitioned_writes) != rate_per_s)
-      context.set_flow(plan_.partitioned_writes, rate_per_s);
+    if (context.inflow_per_s(config_.writes_during_partition) != rate_per_s)
+      context.set_flow_rate(config_.writes_during_partition, rate_per_s);
   }
 
-  void declare_randomness(RandomSources& sources) const override {
+  void declare_randomness(DeclaredRandomness& sources) const override {
     sources.is_deterministic = true;
   }
 
  private:
-  std::size_t member_count() const { return plan_.members.size(); }
-  bool has_unshared_writes(const StateView& state, std::size_t m) const {
-    return state.cell(plan_.members[m].has_unshared_writes) != 0;
+  std::size_t member_count() const { return config_.members.size(); }
+  bool has_unreplicated_writes(const StateView& state, std::size_t m) const {
+    return state.variable(config_.members[m].has_unreplicated_writes) != 0;
   }
-  bool any_unshared_writes(const StateView& state) const {
-    return std::any_of(
-        plan_.members.begin(), plan_.members.end(),
-        [&](const WriteConflictPlan::Member& m) { return state.cell(m.has_unshared_writes) != 0; });
+  bool any_unreplicated_writes(const StateView& state) const {
+    return std::any_of(config_.members.begin(), config_.members.end(),
+                       [&](const WriteConflictConfig::Member& m) {
+                         return state.variable(m.has_unreplicated_writes) != 0;
+                       });
   }
   bool accepts_writes(const StateView& state, std::size_t m) const {
-    const WriteConflictPlan::Member& member = plan_.members[m];
+    const WriteConflictConfig::Member& member = config_.members[m];
     const bool is_routed_to =
-        member.in_rotation == kNone<CellId> || state.cell(member.in_rotation) != 0;
+        member.in_rotation == kNone<VariableId> || state.variable(member.in_rotation) != 0;
     return is_routed_to && state.value(member.usable) && state.value(member.could_serve);
   }
   bool can_replicate(const StateView& state, std::size_t a, std::size_t b) const {
-    const auto is_ready = [&](const WriteConflictPlan::Member& m) {
+    const auto is_ready = [&](const WriteConflictConfig::Member& m) {
       return state.value(m.usable) &&
              (m.stream_usable == kNone<SignalId> || state.value(m.stream_usable));
     };
-    const std::vector<SignalId>& reach = plan_.members[a].can_reach;
+    const std::vector<SignalId>& reach = config_.members[a].can_reach;
     const bool is_reachable = reach.empty() || reach[b] == kNone<SignalId> || state.value(reach[b]);
-    return is_ready(plan_.members[a]) && is_ready(plan_.members[b]) && is_reachable;
+    return is_ready(config_.members[a]) && is_ready(config_.members[b]) && is_reachable;
   }
-  WriteConflictPlan plan_;
+  WriteConflictConfig config_;
 };
 
 }  // namespace
 
-std::unique_ptr<const Reaction> make_write_conflicts(WriteConflictPlan plan) {
-  return std::make_unique<WriteConflicts>(std::move(plan));
+std::unique_ptr<const Reaction> make_write_conflict_tracker(WriteConflictConfig config) {
+  return std::make_unique<WriteConflictTracker>(std::move(config));
 }
 
 }  // namespace nines

@@ -14,96 +14,104 @@ namespace {
 enum RepairState { kIdle = 0, kWaiting = 1, kInRepair = 2 };
 
 struct RepairJob {
-  ModeId mode{};
-  CellId state{};
+  FailureModeId failure_mode{};
+  VariableId repair_state{};
 };
 
 /// A crew whose free repairers pick a waiting repair at random.
-class RandomCrew final : public Reaction {
+class RandomOrderCrew final : public Reaction {
  public:
-  RandomCrew(std::vector<RepairJob> jobs, CellId busy_count, CellId waiting_count, int size)
+  RandomOrderCrew(std::vector<RepairJob> jobs, VariableId busy_count, VariableId waiting_count,
+                  int crew_size)
       : jobs_(std::move(jobs)),
-        busy_count_(busy_count),
-        waiting_count_(waiting_count),
-        size_(size),
-        equal_weights_(jobs_.size(), 1.0) {
-    for (std::size_t i = 0; i < jobs_.size(); ++i) job_by_mode_[index(jobs_[i].mode)] = i;
+        busy_repairer_count_(busy_count),
+        waiting_job_count_(waiting_count),
+        crew_size_(crew_size),
+        uniform_choice_weights_(jobs_.size(), 1.0) {
+    for (std::size_t i = 0; i < jobs_.size(); ++i)
+      job_index_by_mode_[index(jobs_[i].failure_mode)] = i;
   }
 
-  void wake(Context& context, Wake why) const override {
-    if (why.by != Wake::By::mode) return;
-    const RepairJob& job = jobs_[job_by_mode_.at(why.id)];
-    // Wakes alternate between failure and repair. Use the job's state to tell them apart, because
-    // the mode may have failed again at this instant.
-    if (context.cell(job.state) == kIdle) {
-      context.set(job.state, kWaiting);
-      context.set(waiting_count_, context.cell(waiting_count_) + 1);
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.kind != WakeReason::Kind::mode) return;
+    const RepairJob& job = jobs_[job_index_by_mode_.at(why.source_index)];
+    // Wake-ups alternate between failure and end of repair. The job's state says which this is; the
+    // failure mode's state cannot, because the mode may have failed again at this instant.
+    if (context.variable(job.repair_state) == kIdle) {
+      context.set(job.repair_state, kWaiting);
+      context.set(waiting_job_count_, context.variable(waiting_job_count_) + 1);
     } else {
-      context.set(job.state, kIdle);
-      context.set(busy_count_, context.cell(busy_count_) - 1);
+      context.set(job.repair_state, kIdle);
+      context.set(busy_repairer_count_, context.variable(busy_repairer_count_) - 1);
     }
-    while (context.cell(busy_count_) < size_ && context.cell(waiting_count_) > 0) {
-      const auto waiting_count = static_cast<std::size_t>(context.cell(waiting_count_));
-      start_nth_waiting(
-          context,
-          waiting_count == 1 ? 0 : context.choose(std::span(equal_weights_).first(waiting_count)));
+    while (context.variable(busy_repairer_count_) < crew_size_ &&
+           context.variable(waiting_job_count_) > 0) {
+      const auto waiting_count = static_cast<std::size_t>(context.variable(waiting_job_count_));
+      start_nth_waiting_repair(
+          context, waiting_count == 1
+                       ? 0
+                       : context.choose(std::span(uniform_choice_weights_).first(waiting_count)));
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override { sources.picks_at_random = true; }
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.picks_random_targets = true;
+  }
 
  private:
-  void start_nth_waiting(Context& context, std::size_t nth) const {
+  void start_nth_waiting_repair(ReactionContext& context, std::size_t nth) const {
     for (const RepairJob& job : jobs_) {
-      if (context.cell(job.state) != kWaiting || nth-- != 0) continue;
-      context.start_repair(job.mode);
-      context.set(job.state, kInRepair);
-      context.set(waiting_count_, context.cell(waiting_count_) - 1);
-      context.set(busy_count_, context.cell(busy_count_) + 1);
+      if (context.variable(job.repair_state) != kWaiting || nth-- != 0) continue;
+      context.start_repair(job.failure_mode);
+      context.set(job.repair_state, kInRepair);
+      context.set(waiting_job_count_, context.variable(waiting_job_count_) - 1);
+      context.set(busy_repairer_count_, context.variable(busy_repairer_count_) + 1);
       return;
     }
   }
 
   std::vector<RepairJob> jobs_;
-  CellId busy_count_;
-  CellId waiting_count_;
-  int size_;
-  std::vector<double> equal_weights_;
-  std::unordered_map<std::size_t, std::size_t> job_by_mode_;
+  VariableId busy_repairer_count_;
+  VariableId waiting_job_count_;
+  int crew_size_;
+  std::vector<double> uniform_choice_weights_;
+  std::unordered_map<std::size_t, std::size_t> job_index_by_mode_;
 };
 
 /// A crew that shares its capacity equally among all open repairs (processor sharing).
-class SharedCrew final : public Reaction {
+class ProcessorSharingCrew final : public Reaction {
  public:
-  SharedCrew(std::vector<RepairJob> jobs, CellId failed_count, int size)
-      : jobs_(std::move(jobs)), failed_count_(failed_count), size_(size) {
-    for (std::size_t i = 0; i < jobs_.size(); ++i) job_by_mode_[index(jobs_[i].mode)] = i;
+  ProcessorSharingCrew(std::vector<RepairJob> jobs, VariableId failed_count, int crew_size)
+      : jobs_(std::move(jobs)), open_repair_count_(failed_count), crew_size_(crew_size) {
+    for (std::size_t i = 0; i < jobs_.size(); ++i)
+      job_index_by_mode_[index(jobs_[i].failure_mode)] = i;
   }
 
-  void wake(Context& context, Wake why) const override {
-    if (why.by != Wake::By::mode) return;
-    const RepairJob& job = jobs_[job_by_mode_.at(why.id)];
-    const bool has_failed = context.cell(job.state) == kIdle;
-    context.set(job.state, has_failed ? kInRepair : kIdle);
-    const int failed_count = context.cell(failed_count_) + (has_failed ? 1 : -1);
-    context.set(failed_count_, failed_count);
-    if (has_failed) context.start_repair(job.mode);
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.kind != WakeReason::Kind::mode) return;
+    const RepairJob& job = jobs_[job_index_by_mode_.at(why.source_index)];
+    const bool has_failed = context.variable(job.repair_state) == kIdle;
+    context.set(job.repair_state, has_failed ? kInRepair : kIdle);
+    const int failed_count = context.variable(open_repair_count_) + (has_failed ? 1 : -1);
+    context.set(open_repair_count_, failed_count);
+    if (has_failed) context.start_repair(job.failure_mode);
     if (failed_count == 0) return;
-    const double speed = std::min(1.0, static_cast<double>(size_) / failed_count);
+    const double speed = std::min(1.0, static_cast<double>(crew_size_) / failed_count);
     for (const RepairJob& other : jobs_) {
-      if (context.cell(other.state) != kIdle) context.set_repair_speed(other.mode, speed);
+      if (context.variable(other.repair_state) != kIdle)
+        context.set_repair_speed(other.failure_mode, speed);
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
+  void declare_randomness(DeclaredRandomness& sources) const override {
     sources.is_deterministic = true;
   }
 
  private:
   std::vector<RepairJob> jobs_;
-  CellId failed_count_;
-  int size_;
-  std::unordered_map<std::size_t, std::size_t> job_by_mode_;
+  VariableId open_repair_count_;
+  int crew_size_;
+  std::unordered_map<std::size_t, std::size_t> job_index_by_mode_;
 };
 
 }  // namespace
@@ -121,15 +129,15 @@ std::shared_ptr<const MapSchema> crew_schema() {
        count("spares", 1000, "", "",
              "Number of spare parts in stock, of which each repair uses one. Without it "
              "there are always enough."),
-       random_time("resupply", "Time until a part that was used has been replaced."),
-       random_time("response",
-                   "Time from the call until somebody is there, by the hour with `hours`. "
-                   "Who has just done something else needs no call. Default: no time."),
-       random_time("diagnosis",
-                   "Time until whoever came has found out what to do. Default: no time."),
-       random_time("notices_after",
-                   "Time after which somebody notices what no alert has told the crew, where "
-                   "alerts watch it. Default: never."),
+       random_time_key("resupply", "Time until a part that was used has been replaced."),
+       random_time_key("response",
+                       "Time from the call until somebody is there, by the hour with `hours`. "
+                       "Who has just done something else needs no call. Default: no time."),
+       random_time_key("diagnosis",
+                       "Time until whoever came has found out what to do. Default: no time."),
+       random_time_key("notices_after",
+                       "Time after which somebody notices what no alert has told the crew, where "
+                       "alerts watch it. Default: never."),
        map_of("cost",
               std::make_shared<MapSchema>(MapSchema{
                   "crew cost",
@@ -144,7 +152,7 @@ std::shared_ptr<const MapSchema> crew_schema() {
        unsupported_key("hours", "calendars")}});
 }
 
-QueueDiscipline discipline_of(const Settings& crew) {
+QueueDiscipline queue_discipline_of(const Settings& crew) {
   const std::string& discipline = crew.text("discipline");
   if (discipline == "priority") return QueueDiscipline::priority;
   if (discipline == "preemptive") return QueueDiscipline::preemptive;
@@ -157,63 +165,66 @@ namespace {
 
 /// Adds the stock of spare parts. At most `spares` + `job_count` orders can be outstanding.
 void add_spare_stock(const std::string& prefix, const Settings& crew, int job_count,
-                     QueueingCrewPlan& plan, ModelBuilder& model) {
+                     QueueingCrewConfig& config, ModelBuilder& model) {
   if (!crew.has("spares")) return;
   const int spares = static_cast<int>(crew.number("spares"));
-  plan.spares_in_stock = model.add_cell({prefix + "/spares", 0, spares + job_count, spares});
-  plan.initial_spares = spares;
-  plan.resupply_time = model.add_distribution(crew.distribution("resupply"));
+  config.spares_in_stock = model.add_variable({prefix + "/spares", 0, spares + job_count, spares});
+  config.initial_spare_part_count = spares;
+  config.spare_resupply_time = model.add_distribution(crew.distribution("resupply"));
   for (int i = 0; i < spares + job_count; ++i) {
-    plan.order_timers.push_back(model.add_timer(prefix + "/order " + std::to_string(i + 1),
-                                                prefix.substr(5) + " gets a spare part"));
+    config.spare_order_timers.push_back(model.add_timer(prefix + "/order " + std::to_string(i + 1),
+                                                        prefix.substr(5) + " gets a spare part"));
   }
 }
 
 /// Adds the delays before a job starts: noticing without an alert, response and diagnosis.
 void add_on_call_delays(const std::string& prefix, const Settings& crew,
-                        const std::vector<OnCallJob>& jobs, QueueingCrewPlan& plan,
+                        const std::vector<OnCallJob>& jobs, QueueingCrewConfig& config,
                         ModelBuilder& model) {
   const auto optional_time = [&](const char* key) {
     return crew.has(key) ? model.add_distribution(crew.distribution(key)) : kNone<DistributionId>;
   };
-  plan.notice_delay = optional_time("notices_after");
-  plan.response_time = optional_time("response");
-  plan.diagnosis_time = optional_time("diagnosis");
-  if (plan.response_time != kNone<DistributionId>) {
-    plan.just_freed_count = model.add_cell({prefix + "/awake", 0, plan.size, 0});
-    plan.off_duty_timer = model.add_timer(prefix + "/sleeps");
+  config.time_to_notice_without_alert = optional_time("notices_after");
+  config.response_time = optional_time("response");
+  config.diagnosis_time = optional_time("diagnosis");
+  if (config.response_time != kNone<DistributionId>) {
+    config.just_freed_operator_count =
+        model.add_variable({prefix + "/awake", 0, config.crew_size, 0});
+    config.off_duty_timer = model.add_timer(prefix + "/sleeps");
   }
-  for (int i = 0; plan.response_time != kNone<DistributionId> && i < plan.size; ++i) {
-    plan.response_timers.push_back(model.add_timer(prefix + "/answer " + std::to_string(i + 1),
-                                                   "somebody of " + prefix.substr(5) + " answers"));
+  for (int i = 0; config.response_time != kNone<DistributionId> && i < config.crew_size; ++i) {
+    config.response_timers.push_back(
+        model.add_timer(prefix + "/answer " + std::to_string(i + 1),
+                        "somebody of " + prefix.substr(5) + " answers"));
   }
   for (std::size_t i = 0; i < jobs.size(); ++i) {
     const std::string job_name = prefix + "/" + jobs[i].name;
-    if (jobs[i].alerted != kNone<SignalId> && plan.notice_delay != kNone<DistributionId>) {
-      plan.jobs[i].notice_timer =
+    if (jobs[i].alerted != kNone<SignalId> &&
+        config.time_to_notice_without_alert != kNone<DistributionId>) {
+      config.jobs[i].notice_timer =
           model.add_timer(job_name + "/found", jobs[i].name + " is noticed");
     }
-    if (plan.diagnosis_time != kNone<DistributionId>) {
-      plan.jobs[i].diagnosis_timer = model.add_timer(
+    if (config.diagnosis_time != kNone<DistributionId>) {
+      config.jobs[i].diagnosis_timer = model.add_timer(
           job_name + "/prepared", prefix.substr(5) + " is at work on " + jobs[i].name);
-      if (jobs[i].same_fault_jobs.empty()) continue;
-      plan.jobs[i].same_fault_jobs = jobs[i].same_fault_jobs;
-      plan.jobs[i].diagnosed = model.add_cell({job_name + "/explained", 0, 1, 0});
+      if (jobs[i].same_fault_job_indices.empty()) continue;
+      config.jobs[i].same_fault_job_indices = jobs[i].same_fault_job_indices;
+      config.jobs[i].diagnosed = model.add_variable({job_name + "/explained", 0, 1, 0});
     }
   }
 }
 
-std::vector<CellId> compile_queueing_crew(const std::string& prefix, const Settings& crew,
-                                          const std::vector<OnCallJob>& jobs, WatchList watches,
-                                          ModelBuilder& model) {
+std::vector<VariableId> compile_queueing_crew(const std::string& prefix, const Settings& crew,
+                                              const std::vector<OnCallJob>& jobs, WatchList watches,
+                                              ModelBuilder& model) {
   const int job_count = static_cast<int>(jobs.size());
-  const QueueDiscipline discipline = discipline_of(crew);
-  QueueingCrewPlan plan;
-  plan.size = std::min(static_cast<int>(crew.number("size")), job_count);
-  plan.busy_count = model.add_cell({prefix + "/busy", 0, plan.size, 0});
+  const QueueDiscipline discipline = queue_discipline_of(crew);
+  QueueingCrewConfig config;
+  config.crew_size = std::min(static_cast<int>(crew.number("size")), job_count);
+  config.busy_operator_count = model.add_variable({prefix + "/busy", 0, config.crew_size, 0});
   // Manual tasks (failover, rollback, restore) end an outage, so they go before all repairs.
   const auto urgency = [&](const OnCallJob& job) {
-    if (job.task_timer != kNone<TimerId>) return std::numeric_limits<int>::min();
+    if (job.manual_task_timer != kNone<TimerId>) return std::numeric_limits<int>::min();
     return discipline == QueueDiscipline::fcfs ? 0 : job.priority;
   };
   std::map<int, std::size_t> queue_by_urgency;  // most urgent first
@@ -221,83 +232,92 @@ std::vector<CellId> compile_queueing_crew(const std::string& prefix, const Setti
   std::size_t queue_count = 0;
   for (auto& [priority, queue] : queue_by_urgency) queue = queue_count++;
   const bool is_preemptive = discipline == QueueDiscipline::preemptive;
-  plan.preempting_queues =
+  config.preempting_queue_count =
       is_preemptive ? queue_count : queue_by_urgency.count(std::numeric_limits<int>::min());
 
-  std::vector<CellId> states;
+  std::vector<VariableId> states;
   for (const OnCallJob& job : jobs) {
     const std::string job_name = prefix + "/" + job.name;
-    QueueingCrewPlan::Job planned;
-    planned.mode = job.mode;
-    planned.task_timer = job.task_timer;
-    planned.follow_up_timer = job.follow_up_timer;
-    planned.false_alarm = job.false_alarm;
-    planned.alerted = job.alerted;
-    planned.alerts_clear = job.alerts_clear;
-    planned.services_up = job.services_up;
-    planned.phase =
-        model.add_cell({job_name + "/state", 0, static_cast<int>(IncidentPhase::in_progress), 0});
-    planned.next_in_queue = model.add_cell({job_name + "/next", 0, job_count, 0, watches.modes});
-    planned.queue = queue_by_urgency.at(urgency(job));
-    states.push_back(planned.phase);
-    plan.jobs.push_back(planned);
+    QueueingCrewConfig::Job job_config;
+    job_config.failure_mode = job.failure_mode;
+    job_config.manual_task_timer = job.manual_task_timer;
+    job_config.follow_up_task_timer = job.follow_up_task_timer;
+    job_config.false_alarm_active = job.false_alarm_active;
+    job_config.alerted = job.alerted;
+    job_config.no_alert_condition_met = job.no_alert_condition_met;
+    job_config.affected_services_up = job.affected_services_up;
+    job_config.phase = model.add_variable(
+        {job_name + "/state", 0, static_cast<int>(IncidentPhase::in_progress), 0});
+    job_config.next_in_queue =
+        model.add_variable({job_name + "/next", 0, job_count, 0, watches.failure_modes});
+    job_config.queue_index = queue_by_urgency.at(urgency(job));
+    states.push_back(job_config.phase);
+    config.jobs.push_back(job_config);
   }
   for (std::size_t q = 0; q < queue_count; ++q) {
     const std::string queue_name = prefix + "/queue-" + std::to_string(q + 1);
-    plan.queues.push_back({model.add_cell({queue_name + "/head", 0, job_count, 0, watches.modes}),
-                           model.add_cell({queue_name + "/tail", 0, job_count, 0, watches.modes})});
+    config.queues_by_urgency.push_back(
+        {model.add_variable({queue_name + "/head", 0, job_count, 0, watches.failure_modes}),
+         model.add_variable({queue_name + "/tail", 0, job_count, 0, watches.failure_modes})});
   }
-  add_spare_stock(prefix, crew, job_count, plan, model);
-  add_on_call_delays(prefix, crew, jobs, plan, model);
+  add_spare_stock(prefix, crew, job_count, config, model);
+  add_on_call_delays(prefix, crew, jobs, config, model);
   const bool needs_review = std::any_of(jobs.begin(), jobs.end(), [](const OnCallJob& job) {
-    return job.follow_up_timer != kNone<TimerId> || job.alerts_clear != kNone<SignalId>;
+    return job.follow_up_task_timer != kNone<TimerId> ||
+           job.no_alert_condition_met != kNone<SignalId>;
   });
-  if (needs_review) plan.review_timer = model.add_timer(prefix + "/looks");
-  if (needs_review || plan.response_time != kNone<DistributionId>)
-    plan.zero_delay = model.add_distribution(deterministic(0.0));
+  if (needs_review) config.job_sweep_timer = model.add_timer(prefix + "/looks");
+  if (needs_review || config.response_time != kNone<DistributionId>)
+    config.zero_delay = model.add_distribution(deterministic(0.0));
   const ReactionId reaction =
-      model.add_reaction(prefix, make_queueing_crew(std::move(plan)), std::move(watches));
+      model.add_reaction(prefix, make_queueing_crew(std::move(config)), std::move(watches));
   for (const OnCallJob& job : jobs) {
-    for (const DistributionId task_time : job.task_times) model.set_dispatcher(task_time, reaction);
+    for (const DistributionId task_time : job.manual_task_durations)
+      model.set_timer_dispatcher(task_time, reaction);
   }
   return states;
 }
 
 }  // namespace
 
-std::vector<CellId> compile_crew(const std::string& name, const Settings& crew,
-                                 const std::vector<OnCallJob>& jobs, ModelBuilder& model) {
-  const int size = static_cast<int>(crew.number("size"));
+std::vector<VariableId> compile_crew(const std::string& name, const Settings& crew,
+                                     const std::vector<OnCallJob>& jobs, ModelBuilder& model) {
+  const int crew_size = static_cast<int>(crew.number("size"));
   const int job_count = static_cast<int>(jobs.size());
   const std::string prefix = "crew#" + name;
   WatchList watches;
   for (const OnCallJob& job : jobs) {
-    if (job.mode != kNone<ModeId>) watches.modes.push_back(job.mode);
-    if (job.false_alarm != kNone<CellId>) watches.cells.push_back(job.false_alarm);
-    for (const SignalId signal : {job.alerted, job.alerts_clear, job.services_up})
+    if (job.failure_mode != kNone<FailureModeId>) watches.failure_modes.push_back(job.failure_mode);
+    if (job.false_alarm_active != kNone<VariableId>)
+      watches.variables.push_back(job.false_alarm_active);
+    for (const SignalId signal :
+         {job.alerted, job.no_alert_condition_met, job.affected_services_up})
       watches.add_signal(signal);
   }
-  const QueueDiscipline discipline = discipline_of(crew);
+  const QueueDiscipline discipline = queue_discipline_of(crew);
   if (discipline != QueueDiscipline::random && discipline != QueueDiscipline::shared) {
     return compile_queueing_crew(prefix, crew, jobs, std::move(watches), model);
   }
   std::vector<RepairJob> repairs;
   for (const OnCallJob& job : jobs) {
-    repairs.push_back(
-        {job.mode, model.add_cell({prefix + "/" + job.name + "/state", kIdle, kInRepair, kIdle})});
+    repairs.push_back({job.failure_mode, model.add_variable({prefix + "/" + job.name + "/state",
+                                                             kIdle, kInRepair, kIdle})});
   }
   if (discipline == QueueDiscipline::shared) {
-    const CellId failed_count = model.add_cell({prefix + "/failed", 0, job_count, 0});
-    model.add_reaction(prefix, std::make_unique<SharedCrew>(std::move(repairs), failed_count, size),
-                       std::move(watches));
+    const VariableId failed_count = model.add_variable({prefix + "/failed", 0, job_count, 0});
+    model.add_reaction(
+        prefix, std::make_unique<ProcessorSharingCrew>(std::move(repairs), failed_count, crew_size),
+        std::move(watches));
     return {};
   }
-  const CellId busy_count = model.add_cell({prefix + "/busy", 0, std::min(size, job_count), 0});
-  const CellId waiting_count = model.add_cell({prefix + "/waiting", 0, job_count, 0});
-  model.add_reaction(prefix,
-                     std::make_unique<RandomCrew>(std::move(repairs), busy_count, waiting_count,
-                                                  std::min(size, job_count)),
-                     std::move(watches));
+  const VariableId busy_count =
+      model.add_variable({prefix + "/busy", 0, std::min(crew_size, job_count), 0});
+  const VariableId waiting_count = model.add_variable({prefix + "/waiting", 0, job_count, 0});
+  model.add_reaction(
+      prefix,
+      std::make_unique<RandomOrderCrew>(std::move(repairs), busy_count, waiting_count,
+                                        std::min(crew_size, job_count)),
+      std::move(watches));
   return {};
 }
 

@@ -20,36 +20,39 @@ enum class QueueDiscipline : unsigned char {
 
 /// Returns the schema of an entry of `crews`.
 std::shared_ptr<const MapSchema> crew_schema();
-QueueDiscipline discipline_of(const Settings& crew);
+QueueDiscipline queue_discipline_of(const Settings& crew);
 
 /// A failure mode whose repairs are done by a crew.
 struct CrewJob {
   std::string name;  ///< for example "db-1/disk"
-  std::string crew;
-  ModeId mode = kNone<ModeId>;
+  std::string crew_name;
+  FailureModeId failure_mode = kNone<FailureModeId>;
   int priority = 1;
 };
 
 /// A job of a crew, and the signals by which the crew learns of it. The job is a repair or, if
-/// `mode` is kNone, a false alarm or a manual task such as a failover.
+/// `failure_mode` is kNone, a false alarm or a manual task such as a failover.
 struct OnCallJob : CrewJob {
-  TimerId task_timer = kNone<TimerId>;  ///< times a manual task; paused until the crew starts
-  /// The distributions of the task's duration. A timer started with one of them waits for the crew.
-  std::vector<DistributionId> task_times = {};
-  TimerId follow_up_timer = kNone<TimerId>;  ///< a second task for the same operator
-  const CompiledGroup* group = nullptr;      ///< the group on which the manual task is done
-  CellId false_alarm = kNone<CellId>;        ///< not 0 while a false alarm awaits diagnosis
+  /// Times a manual task; paused until the crew starts.
+  TimerId manual_task_timer = kNone<TimerId>;
+  /// A timer started with one of these durations stays paused until the crew begins the task.
+  std::vector<DistributionId> manual_task_durations = {};
+  TimerId follow_up_task_timer = kNone<TimerId>;  ///< a second task for the same operator
+  const CompiledGroup* target_group = nullptr;    ///< the group on which the manual task is done
+  /// Not 0 while a false alarm awaits diagnosis.
+  VariableId false_alarm_active = kNone<VariableId>;
   /// Indices of jobs that share this job's diagnosis.
-  std::vector<std::size_t> same_fault_jobs = {};
+  std::vector<std::size_t> same_fault_job_indices = {};
 
-  SignalId alerted = kNone<SignalId>;       ///< an alert reports the job; kNone: known at once
-  SignalId alerts_clear = kNone<SignalId>;  ///< no related alert condition is met; kNone: unused
-  SignalId services_up = kNone<SignalId>;   ///< all affected services are up; kNone: taken as false
+  SignalId alerted = kNone<SignalId>;  ///< an alert has paged the crew; kNone: no alert is needed
+  /// True while no alert that covers this job has its condition met; kNone: not tracked.
+  SignalId no_alert_condition_met = kNone<SignalId>;
+  SignalId affected_services_up = kNone<SignalId>;  ///< kNone: treated as an outage
 };
 
-/// Adds the reaction of a crew that does `jobs`. Returns the cell that holds each job's
+/// Adds a crew that does `jobs` to the model. Returns the state variable that holds each job's
 /// `IncidentPhase`, or an empty vector for the disciplines `random` and `shared`.
-std::vector<CellId> compile_crew(const std::string& name, const Settings& crew,
-                                 const std::vector<OnCallJob>& jobs, ModelBuilder& model);
+std::vector<VariableId> compile_crew(const std::string& name, const Settings& crew,
+                                     const std::vector<OnCallJob>& jobs, ModelBuilder& model);
 
 }  // namespace nines

@@ -15,75 +15,84 @@ DistributionPtr uniform_or_fixed(double low_s, double high_s) {
   return high_s > low_s ? uniform(low_s, high_s) : deterministic(low_s);
 }
 
-DistributionPtr mix_two(double probability, DistributionPtr first, DistributionPtr second) {
-  if (!(probability > 0)) return second;
-  if (!(probability < 1)) return first;
-  return mixture({{probability, std::move(first)}, {1.0 - probability, std::move(second)}});
+DistributionPtr mixture_of_two(double first_probability, DistributionPtr first,
+                               DistributionPtr second) {
+  if (!(first_probability > 0)) return second;
+  if (!(first_probability < 1)) return first;
+  return mixture(
+      {{first_probability, std::move(first)}, {1.0 - first_probability, std::move(second)}});
 }
 
 }  // namespace
 
-double HealthCheck::failed_check_duration_s(ObservedSign sign) const {
-  if (sign == ObservedSign::refused || sign == ObservedSign::errors) return 0.0;
-  return sign == ObservedSign::silent ? connect_timeout_s : timeout_s;
+double HealthCheck::failed_check_duration_s(ObservedSymptom symptom) const {
+  if (symptom == ObservedSymptom::refused || symptom == ObservedSymptom::errors) return 0.0;
+  return symptom == ObservedSymptom::silent ? connect_timeout_s : timeout_s;
 }
 
-DistributionPtr HealthCheck::detection_delay(ObservedSign sign) const {
+DistributionPtr HealthCheck::detection_delay(ObservedSymptom symptom) const {
   // The highest layer that still works: 6 (TLS) if the member answers with errors, 4 if it hangs.
-  const int working_layer = sign == ObservedSign::errors ? 6 : sign == ObservedSign::hangs ? 4 : 0;
-  if (sign == ObservedSign::hidden || layer <= working_layer) return nullptr;
-  if (sign == ObservedSign::refused && process_exit_delay) return process_exit_delay;
-  if (sign == ObservedSign::silent && host_loss_delay) return host_loss_delay;
-  const double duration_s = failed_check_duration_s(sign);
-  // The number of failed checks whose duration adds to the delay.
-  const double timed_checks = paced_by_start ? 1.0 : fall;
-  const double min_delay_s = (fall - 1) * fast_interval_s + timed_checks * duration_s;
+  const int working_layer = symptom == ObservedSymptom::errors  ? 6
+                            : symptom == ObservedSymptom::hangs ? 4
+                                                                : 0;
+  if (symptom == ObservedSymptom::undetectable || osi_layer <= working_layer) return nullptr;
+  if (symptom == ObservedSymptom::refused && process_exit_detection_delay)
+    return process_exit_detection_delay;
+  if (symptom == ObservedSymptom::silent && host_loss_detection_delay)
+    return host_loss_detection_delay;
+  const double duration_s = failed_check_duration_s(symptom);
+  // How many failed checks add their own duration to the detection delay.
+  const double timed_checks = interval_from_check_start ? 1.0 : failures_to_mark_down;
+  const double min_delay_s =
+      (failures_to_mark_down - 1) * interval_while_transitioning_s + timed_checks * duration_s;
   return uniform_or_fixed(min_delay_s, interval_s + min_delay_s);
 }
 
-double HealthCheck::check_gap_s(ObservedSign sign) const {
-  return paced_by_start ? std::max(0.0, down_interval_s - failed_check_duration_s(sign))
-                        : down_interval_s;
+double HealthCheck::idle_between_checks_s(ObservedSymptom symptom) const {
+  return interval_from_check_start
+             ? std::max(0.0, interval_while_down_s - failed_check_duration_s(symptom))
+             : interval_while_down_s;
 }
 
-DistributionPtr HealthCheck::recovery_delay(ObservedSign sign) const {
-  const double rise_time_s = (rise - 1) * fast_interval_s;
-  const double gap_s = check_gap_s(sign);
-  const double cycle_s = check_cycle_s(sign);
+DistributionPtr HealthCheck::mark_up_delay(ObservedSymptom symptom) const {
+  const double rise_time_s = (successes_to_mark_up - 1) * interval_while_transitioning_s;
+  const double gap_s = idle_between_checks_s(symptom);
+  const double cycle_s = check_period_while_down_s(symptom);
   // A check in flight succeeds as soon as a hung process resumes. After a silent failure that check
   // still fails, because its packets were lost.
-  return mix_two(gap_s / cycle_s, uniform_or_fixed(rise_time_s, gap_s + rise_time_s),
-                 sign == ObservedSign::hangs
-                     ? deterministic(rise_time_s)
-                     : uniform_or_fixed(gap_s + rise_time_s, cycle_s + rise_time_s));
+  return mixture_of_two(gap_s / cycle_s, uniform_or_fixed(rise_time_s, gap_s + rise_time_s),
+                        symptom == ObservedSymptom::hangs
+                            ? deterministic(rise_time_s)
+                            : uniform_or_fixed(gap_s + rise_time_s, cycle_s + rise_time_s));
 }
 
 DistributionPtr HealthCheck::time_to_false_alarm() const {
   if (!(false_failure_probability > 0)) return nullptr;
-  const double all_fail = std::pow(false_failure_probability, fall);
-  // By a renewal argument, F = `fall` failures in a row take (1 - p^F) / ((1 - p) p^F) checks on
+  const double all_fail = std::pow(false_failure_probability, failures_to_mark_down);
+  // By a renewal argument, F failed checks in a row take (1 - p^F) / ((1 - p) p^F) checks on
   // average (Feller, An Introduction to Probability Theory, vol. 1, XIII.7).
   return exponential((1.0 - all_fail) * interval_s /
                      ((1.0 - false_failure_probability) * all_fail));
 }
 
 DistributionPtr HealthCheck::false_alarm_duration() const {
-  // Enumerate the check sequences that end in `rise` successes in a row. The next check comes
-  // `down_interval_s` after a failure and `fast_interval_s` after a success.
-  struct CheckOutcome {
+  // Enumerate the check sequences that end with the member marked up. The next check comes
+  // `interval_while_down_s` after a failure and `interval_while_transitioning_s` after a success.
+  struct MarkUpCheckSequence {
     int successes;
     double elapsed_s;
     double probability;
   };
   constexpr double kMinProbability = 1e-13;
   std::map<double, double> probability_by_end_s;
-  std::vector<CheckOutcome> unfinished{{0, 0.0, 1.0}};
+  std::vector<MarkUpCheckSequence> unfinished{{0, 0.0, 1.0}};
   while (!unfinished.empty()) {
     std::map<std::pair<int, double>, double> next;
-    for (const CheckOutcome& outcome : unfinished) {
+    for (const MarkUpCheckSequence& outcome : unfinished) {
       const double at_s =
-          outcome.elapsed_s + (outcome.successes == 0 ? down_interval_s : fast_interval_s);
-      if (outcome.successes + 1 == rise) {
+          outcome.elapsed_s +
+          (outcome.successes == 0 ? interval_while_down_s : interval_while_transitioning_s);
+      if (outcome.successes + 1 == successes_to_mark_up) {
         probability_by_end_s[at_s] += outcome.probability * (1.0 - false_failure_probability);
       } else {
         next[{outcome.successes + 1, at_s}] +=
@@ -99,24 +108,25 @@ DistributionPtr HealthCheck::false_alarm_duration() const {
   }
   double total = 0.0;
   for (const auto& [s, probability] : probability_by_end_s) total += probability;
-  std::vector<MixtureTerm> parts;
+  std::vector<MixtureTerm> terms;
   for (const auto& [s, probability] : probability_by_end_s)
-    parts.push_back({probability / total, deterministic(s)});
-  return parts.size() == 1 ? parts[0].distribution : mixture(std::move(parts));
+    terms.push_back({probability / total, deterministic(s)});
+  return terms.size() == 1 ? terms[0].distribution : mixture(std::move(terms));
 }
 
-double Vrrp::skew_s(double priority) const {
+double Vrrp::skew_time_s(double priority) const {
   return (256.0 - priority) / 256.0 * (version == 2 ? 1.0 : advertisement_interval_s);
 }
 
 DistributionPtr Vrrp::detection_delay(double priority) const {
-  const double timeout_s = master_down_s(priority);
+  const double timeout_s = master_down_interval_s(priority);
   return uniform_or_fixed(timeout_s - advertisement_interval_s, timeout_s);
 }
 
 DistributionPtr Vrrp::script_detection_delay(double priority) const {
-  const double min_delay_s = (script_fall - 1) * script_interval_s + skew_s(priority);
-  return uniform_or_fixed(min_delay_s, script_interval_s + min_delay_s);
+  const double min_delay_s =
+      (track_script_failure_limit - 1) * track_script_interval_s + skew_time_s(priority);
+  return uniform_or_fixed(min_delay_s, track_script_interval_s + min_delay_s);
 }
 
 // ---- The `detection` key ----
@@ -130,7 +140,8 @@ Parameter duration_key(std::string key, std::string default_text, std::string so
       .above_zero();
 }
 
-Parameter map_option(std::string key, std::string help, std::vector<Parameter> parameters) {
+Parameter detection_method_option(std::string key, std::string help,
+                                  std::vector<Parameter> parameters) {
   auto schema = std::make_shared<MapSchema>();
   schema->name = key;
   schema->help = help;
@@ -138,11 +149,11 @@ Parameter map_option(std::string key, std::string help, std::vector<Parameter> p
   return map_of(std::move(key), std::move(schema), std::move(help));
 }
 
-Parameter process_ends_key(std::string help) {
-  return random_time("process_ends", std::move(help));
+Parameter process_exit_detection_key(std::string help) {
+  return random_time_key("process_ends", std::move(help));
 }
 
-Parameter observed_layer_key() {
+Parameter observed_network_layer_key() {
   Parameter layer = count(
       "observed_layer", 7, "7", "HAProxy Configuration Manual, `observe layer7`",
       "Layer of the requests that count as failed for `observed_errors`. 4: the member accepts "
@@ -161,7 +172,7 @@ Parameter health_check_option() {
                                          "Probability that a check of a member that is up fails.")
                                     .by_default("0 %", "checks that never err");
   error_probability.max_exclusive = true;
-  return map_option(
+  return detection_method_option(
       "health_check",
       "Health checks, which the group before this one sends to each member at intervals.",
       {duration_key("interval", "2s", "HAProxy Configuration Manual, `inter`",
@@ -195,14 +206,15 @@ Parameter health_check_option() {
        count("observed_errors", 1000, "", "",
              "Number of failed requests in a row that mark a member down before the checks do "
              "(`observe layer7`, `error-limit`, `on-error mark-down`)."),
-       observed_layer_key(),
-       process_ends_key(
+       observed_network_layer_key(),
+       process_exit_detection_key(
            "Time from the end of a member's process until the member is left out, where a "
            "supervisor such as the kubelet watches the process. Default: the checks notice it."),
-       random_time("host_is_lost",
-                   "Time from the loss of a member's host until the member is left out, where the "
-                   "checks are lost with the host (Kubernetes: node-monitor-grace-period, 40 s, "
-                   "looked at every 5 s). Default: the checks notice it.")});
+       random_time_key(
+           "host_is_lost",
+           "Time from the loss of a member's host until the member is left out, where the "
+           "checks are lost with the host (Kubernetes: node-monitor-grace-period, 40 s, "
+           "looked at every 5 s). Default: the checks notice it.")});
 }
 
 Parameter vrrp_option() {
@@ -221,7 +233,7 @@ Parameter vrrp_option() {
       "tracks", "failure mode",
       "Failure modes that a tracked script detects. Other modes that leave the host alive (crash, "
       "hang) then go unnoticed. Default: any failure ends the advertisements.");
-  return map_option(
+  return detection_method_option(
       "vrrp",
       "VRRP: the active member advertises itself, and another one takes over when it hears "
       "nothing.",
@@ -238,8 +250,8 @@ Parameter vrrp_option() {
            "Number of failed script runs in a row after which the member gives up the address.")});
 }
 
-Parameter passive_option() {
-  return map_option(
+Parameter passive_detection_option() {
+  return detection_method_option(
       "passive",
       "No checks: failed requests show that a member is down, and are passed to another member.",
       {count("errors", 1000, "1", "ngx_http_upstream_module, `max_fails`",
@@ -251,7 +263,7 @@ Parameter passive_option() {
 }
 
 Parameter heartbeat_option() {
-  return map_option(
+  return detection_method_option(
       "heartbeat", "Heartbeats, which the members send to one another.",
       {duration_key("interval", "1s", "corosync.conf(5), `token`, with `misses`",
                     "Interval between heartbeats."),
@@ -272,29 +284,29 @@ Parameter heartbeat_option() {
            "(Corosync: `consensus`). Default: no time if `interval` or `misses` is given. If none "
            "of the three is given they are as in Corosync: a token time-out of 3 s, 650 ms more "
            "for each member beyond two, and 1.2 times this time-out for the agreement."),
-       process_ends_key(
+       process_exit_detection_key(
            "Time from the end of a member's process on a host that is still heard until "
            "another member takes over (Patroni restarts it for up to "
            "`primary_start_timeout`, 300 s). Default: as if the member were silent.")});
 }
 
-Parameter dns_option() {
-  return map_option(
+Parameter dns_failover_option() {
+  return detection_method_option(
       "dns", "DNS: clients move to another member when the answer for the name changes.",
       {duration_key(
            "ttl", "1h", "RFC 1912, section 2.2: an hour is a low value",
            "Time for which clients keep an answer. They leave at times spread evenly over it."),
-       random_time("after",
-                   "Time from the fault until the name no longer points to the "
-                   "member. Three checks at intervals of 10 s: `uniform(20s 30s)`.")
+       random_time_key("after",
+                       "Time from the fault until the name no longer points to the "
+                       "member. Three checks at intervals of 10 s: `uniform(20s 30s)`.")
            .by_default("0s", "a name server that knows at once")});
 }
 
-Parameter delay_option() {
-  return map_option(
+Parameter explicit_detection_delay_option() {
+  return detection_method_option(
       "delay", "Monitoring of which only the delay is known.",
-      {random_time("down", "Time from the fault until monitoring notices it.").required(),
-       random_time("up", "Time from the end of the fault until monitoring notices it.")
+      {random_time_key("down", "Time from the fault until monitoring notices it.").required(),
+       random_time_key("up", "Time from the end of the fault until monitoring notices it.")
            .by_default("0s", "it tells that it is back")});
 }
 
@@ -303,28 +315,32 @@ Parameter delay_option() {
 Parameter detection_key() {
   return choice_of(
              "detection", "detection",
-             {map_option("perfect", "Detection without delay.", {}), health_check_option(),
-              vrrp_option(), heartbeat_option(), passive_option(), dns_option(), delay_option()},
+             {detection_method_option("perfect", "Detection without delay.", {}),
+              health_check_option(), vrrp_option(), heartbeat_option(), passive_detection_option(),
+              dns_failover_option(), explicit_detection_delay_option()},
              "How the failure of a member is detected.")
       .by_default("perfect", "the ideal that delays are compared with");
 }
 
-bool detects_perfectly(const Settings& group) { return group.chosen_key("detection") == "perfect"; }
+bool detects_perfectly(const Settings& group) {
+  return group.chosen_alternative("detection") == "perfect";
+}
 
-bool counts_failed_requests(const Settings& group) {
-  const std::string& method = group.chosen_key("detection");
+bool detects_by_failed_requests(const Settings& group) {
+  const std::string& method = group.chosen_alternative("detection");
   return method == "passive" || group.map("detection").map(method).has("observed_errors");
 }
 
-DistributionPtr time_to_error_limit(int error_limit, double rate_per_s, double request_failure_s) {
+DistributionPtr failed_request_detection_delay(int error_limit, double rate_per_s,
+                                               double time_to_fail_request_s) {
   DistributionPtr delay =
       error_limit == 1 ? exponential(1.0 / rate_per_s)
                        : gamma_distribution(static_cast<double>(error_limit), 1.0 / rate_per_s);
-  return request_failure_s > 0 ? shifted(request_failure_s, std::move(delay)) : delay;
+  return time_to_fail_request_s > 0 ? shifted(time_to_fail_request_s, std::move(delay)) : delay;
 }
 
 bool detects_by_peers(const Settings& group) {
-  const std::string& method = group.chosen_key("detection");
+  const std::string& method = group.chosen_alternative("detection");
   return method == "vrrp" || method == "heartbeat";
 }
 
@@ -333,40 +349,42 @@ namespace {
 HealthCheck read_health_check(const Settings& settings) {
   HealthCheck check;
   check.interval_s = settings.number("interval");
-  check.fast_interval_s = settings.number_or("fast_interval", check.interval_s);
-  check.down_interval_s = settings.number_or("down_interval", check.interval_s);
+  check.interval_while_transitioning_s = settings.number_or("fast_interval", check.interval_s);
+  check.interval_while_down_s = settings.number_or("down_interval", check.interval_s);
   check.timeout_s = settings.number_or("timeout", check.interval_s);
-  check.fall = static_cast<int>(settings.number("fall"));
-  check.rise = static_cast<int>(settings.number("rise"));
-  check.layer = static_cast<int>(settings.number("layer"));
-  check.paced_by_start = settings.text("paced") == "start";
+  check.failures_to_mark_down = static_cast<int>(settings.number("fall"));
+  check.successes_to_mark_up = static_cast<int>(settings.number("rise"));
+  check.osi_layer = static_cast<int>(settings.number("layer"));
+  check.interval_from_check_start = settings.text("paced") == "start";
   check.false_failure_probability = settings.number("errs");
   check.connect_timeout_s = settings.number_or("connect_timeout", check.timeout_s);
   if (settings.has("process_ends"))
-    check.process_exit_delay = settings.distribution("process_ends");
-  if (settings.has("host_is_lost")) check.host_loss_delay = settings.distribution("host_is_lost");
+    check.process_exit_detection_delay = settings.distribution("process_ends");
+  if (settings.has("host_is_lost"))
+    check.host_loss_detection_delay = settings.distribution("host_is_lost");
   return check;
 }
 
-void set_recovery_delays(const HealthCheck& check, Detection& detection) {
-  for (std::size_t i = 0; i < kSignCount; ++i) {
-    detection.recovery_delays[i] = check.recovery_delay(static_cast<ObservedSign>(i));
-    detection.check_cycle_s[i] = check.check_cycle_s(static_cast<ObservedSign>(i));
+void set_mark_up_delays(const HealthCheck& check, DetectionConfig& detection) {
+  for (std::size_t i = 0; i < kSymptomCount; ++i) {
+    detection.mark_up_delays[i] = check.mark_up_delay(static_cast<ObservedSymptom>(i));
+    detection.check_period_while_down_s[i] =
+        check.check_period_while_down_s(static_cast<ObservedSymptom>(i));
   }
 }
 
-void configure_health_check(const Settings& settings, Detection& detection) {
+void configure_health_check(const Settings& settings, DetectionConfig& detection) {
   const HealthCheck check = read_health_check(settings);
   detection.detection_delays.resize(1);
-  for (std::size_t i = 0; i < kSignCount; ++i) {
-    detection.detection_delays[0][i] = check.detection_delay(static_cast<ObservedSign>(i));
+  for (std::size_t i = 0; i < kSymptomCount; ++i) {
+    detection.detection_delays[0][i] = check.detection_delay(static_cast<ObservedSymptom>(i));
   }
-  set_recovery_delays(check, detection);
+  set_mark_up_delays(check, detection);
   // If a supervisor detects the failure, the phase of the check cycle is unknown.
-  if (check.process_exit_delay)
-    detection.check_cycle_s[static_cast<std::size_t>(ObservedSign::refused)] = 0.0;
-  if (check.host_loss_delay)
-    detection.check_cycle_s[static_cast<std::size_t>(ObservedSign::silent)] = 0.0;
+  if (check.process_exit_detection_delay)
+    detection.check_period_while_down_s[static_cast<std::size_t>(ObservedSymptom::refused)] = 0.0;
+  if (check.host_loss_detection_delay)
+    detection.check_period_while_down_s[static_cast<std::size_t>(ObservedSymptom::silent)] = 0.0;
   detection.time_to_false_alarm = check.time_to_false_alarm();
   if (detection.time_to_false_alarm) detection.false_alarm_duration = check.false_alarm_duration();
 }
@@ -374,38 +392,39 @@ void configure_health_check(const Settings& settings, Detection& detection) {
 /// Models passive checks in NGINX (ngx_http_upstream_round_robin.c). A server is skipped until the
 /// current second is more than `fail_timeout` after that of its last failure. One request then
 /// tries the server at the start of a second; if that request fails, the cycle repeats.
-void configure_passive(const Settings& settings, double connect_timeout_s, double request_timeout_s,
-                       Detection& detection) {
+void configure_passive_detection(const Settings& settings, double connect_timeout_s,
+                                 double request_timeout_s, DetectionConfig& detection) {
   constexpr double kSecond_s = 1.0;
   const double fail_timeout_s = settings.number("for");
   HealthCheck probe;
-  probe.down_interval_s = fail_timeout_s + kSecond_s;
-  probe.rise = 1;
+  probe.interval_while_down_s = fail_timeout_s + kSecond_s;
+  probe.successes_to_mark_up = 1;
   probe.connect_timeout_s = connect_timeout_s;
   probe.timeout_s = request_timeout_s;
   detection.detection_delays.emplace_back().fill(nullptr);
-  set_recovery_delays(probe, detection);
-  detection.ejection_time = uniform(fail_timeout_s, fail_timeout_s + kSecond_s);
-  detection.error_limit = static_cast<int>(settings.number("errors"));
+  set_mark_up_delays(probe, detection);
+  detection.ejection_duration = uniform(fail_timeout_s, fail_timeout_s + kSecond_s);
+  detection.failed_requests_to_mark_down = static_cast<int>(settings.number("errors"));
   // NGINX does not count an error response as a failure unless `proxy_next_upstream` lists its
   // status (ngx_http_proxy_module; the default is `error timeout`).
-  detection.request_failure_s[static_cast<std::size_t>(ObservedSign::errors)] =
+  detection.time_to_fail_request_s[static_cast<std::size_t>(ObservedSymptom::errors)] =
       std::numeric_limits<double>::infinity();
 }
 
-void configure_vrrp(const Settings& settings, std::size_t member_count, Detection& detection) {
+void configure_vrrp(const Settings& settings, std::size_t member_count,
+                    DetectionConfig& detection) {
   Vrrp vrrp;
   vrrp.advertisement_interval_s = settings.number("advertisement");
   vrrp.version = static_cast<int>(settings.number("version"));
-  vrrp.script_interval_s = settings.number("script_interval");
-  vrrp.script_fall = static_cast<int>(settings.number("script_fall"));
-  detection.by_peers = true;
-  detection.preempts = settings.boolean("preempt");
+  vrrp.track_script_interval_s = settings.number("script_interval");
+  vrrp.track_script_failure_limit = static_cast<int>(settings.number("script_fall"));
+  detection.is_by_peers = true;
+  detection.vrrp_preempts = settings.boolean("preempt");
   if (settings.has("tracks")) {
-    detection.tracked_modes.emplace();
+    detection.vrrp_tracked_modes.emplace();
     for (const LocatedName& name : settings.names("tracks"))
-      detection.tracked_modes->push_back(name.name);
-    detection.max_script_delay_s = vrrp.script_interval_s;
+      detection.vrrp_tracked_modes->push_back(name.name);
+    detection.max_track_script_delay_s = vrrp.track_script_interval_s;
   }
   for (std::size_t m = 0; m < member_count; ++m) {
     const double priority = settings.has("priorities") ? settings.numbers("priorities")[m]
@@ -414,19 +433,19 @@ void configure_vrrp(const Settings& settings, std::size_t member_count, Detectio
     detection.detection_delays.push_back({silence_delay, silence_delay, silence_delay,
                                           vrrp.script_detection_delay(priority), silence_delay,
                                           nullptr});
-    detection.master_down_s.push_back(vrrp.master_down_s(priority));
-    detection.priorities.push_back(priority);
+    detection.vrrp_master_down_intervals_s.push_back(vrrp.master_down_interval_s(priority));
+    detection.vrrp_priorities.push_back(priority);
   }
 }
 
-void set_common_delays(const DistributionPtr& down_delay, const DistributionPtr& up_delay,
-                       Detection& detection) {
+void set_delays_for_all_symptoms(const DistributionPtr& down_delay, const DistributionPtr& up_delay,
+                                 DetectionConfig& detection) {
   detection.detection_delays.emplace_back().fill(down_delay);
-  detection.recovery_delays.fill(up_delay);
+  detection.mark_up_delays.fill(up_delay);
 }
 
 void configure_heartbeats(const Settings& settings, std::size_t member_count,
-                          Detection& detection) {
+                          DetectionConfig& detection) {
   double max_silence_s = settings.number("misses") * settings.number("interval");
   double min_silence_s = max_silence_s - settings.number("interval");
   double agreement_s = settings.number_or("agreement", 0.0);
@@ -441,41 +460,43 @@ void configure_heartbeats(const Settings& settings, std::size_t member_count,
     min_silence_s = max_silence_s - 0.5;
     agreement_s = 1.2 * max_silence_s;
   }
-  detection.by_peers = true;
-  detection.min_detection_s = min_silence_s + agreement_s;
-  set_common_delays(uniform_or_fixed(min_silence_s + agreement_s, max_silence_s + agreement_s),
-                    deterministic(0.0), detection);
+  detection.is_by_peers = true;
+  detection.min_detection_delay_s = min_silence_s + agreement_s;
+  set_delays_for_all_symptoms(
+      uniform_or_fixed(min_silence_s + agreement_s, max_silence_s + agreement_s),
+      deterministic(0.0), detection);
   if (settings.has("process_ends")) {
-    detection.detection_delays[0][static_cast<std::size_t>(ObservedSign::refused)] =
+    detection.detection_delays[0][static_cast<std::size_t>(ObservedSymptom::refused)] =
         settings.distribution("process_ends");
   }
 }
 
 }  // namespace
 
-Detection detection_of(const Settings& group, std::size_t member_count) {
-  Detection detection;
-  const std::string& method = group.chosen_key("detection");
+DetectionConfig detection_of(const Settings& group, std::size_t member_count) {
+  DetectionConfig detection;
+  const std::string& method = group.chosen_alternative("detection");
   const Settings& settings = group.map("detection").map(method);
   const DistributionPtr zero_delay = deterministic(0.0);
   if (method == "perfect") {
     detection.is_perfect = true;
-    set_common_delays(zero_delay, zero_delay, detection);
+    set_delays_for_all_symptoms(zero_delay, zero_delay, detection);
   } else if (method == "health_check") {
     configure_health_check(settings, detection);
     if (settings.has("observed_errors")) {
-      detection.error_limit = static_cast<int>(settings.number("observed_errors"));
-      detection.check_cycle_s.fill(0.0);  // requests fail at any point of the check cycle
+      detection.failed_requests_to_mark_down = static_cast<int>(settings.number("observed_errors"));
+      detection.check_period_while_down_s.fill(
+          0.0);  // requests fail at any point of the check cycle
     }
   } else if (method == "passive" && member_count == 1) {
     // "If there is only a single server in a group, max_fails, fail_timeout … are ignored"
     // (ngx_http_upstream_module), so that server gets every request.
     detection.is_perfect = true;
-    set_common_delays(zero_delay, zero_delay, detection);
+    set_delays_for_all_symptoms(zero_delay, zero_delay, detection);
     return detection;
   } else if (method == "passive") {
-    configure_passive(settings, group.number("connect_timeout"), group.number("gives_up_after"),
-                      detection);
+    configure_passive_detection(settings, group.number("connect_timeout"),
+                                group.number("gives_up_after"), detection);
   } else if (method == "vrrp") {
     configure_vrrp(settings, member_count, detection);
   } else if (method == "heartbeat") {
@@ -483,126 +504,135 @@ Detection detection_of(const Settings& group, std::size_t member_count) {
   } else if (method == "dns") {
     const DistributionPtr update_delay = settings.distribution("after");
     const double ttl_s = settings.number("ttl");
-    set_common_delays(update_delay->cv() > 0
-                          ? with_jitter(update_delay, ttl_s)
-                          : uniform(update_delay->mean(), update_delay->mean() + ttl_s),
-                      uniform(0.0, ttl_s), detection);
+    set_delays_for_all_symptoms(update_delay->cv() > 0
+                                    ? with_jitter(update_delay, ttl_s)
+                                    : uniform(update_delay->mean(), update_delay->mean() + ttl_s),
+                                uniform(0.0, ttl_s), detection);
   } else {
-    set_common_delays(settings.distribution("down"), settings.distribution("up"), detection);
+    set_delays_for_all_symptoms(settings.distribution("down"), settings.distribution("up"),
+                                detection);
   }
-  if (detection.error_limit) {
+  if (detection.failed_requests_to_mark_down) {
     // A refused request fails at once; others wait for the connect or the client timeout.
-    detection.request_failure_s[static_cast<std::size_t>(ObservedSign::silent)] =
+    detection.time_to_fail_request_s[static_cast<std::size_t>(ObservedSymptom::silent)] =
         group.number("connect_timeout");
-    detection.request_failure_s[static_cast<std::size_t>(ObservedSign::hangs)] =
+    detection.time_to_fail_request_s[static_cast<std::size_t>(ObservedSymptom::hangs)] =
         group.number("gives_up_after");
   }
   // At layer 4, members that hang or answer with errors still accept connections.
   if (method == "health_check" && settings.number("observed_layer") < 7) {
-    detection.request_failure_s[static_cast<std::size_t>(ObservedSign::hangs)] =
-        detection.request_failure_s[static_cast<std::size_t>(ObservedSign::errors)] =
+    detection.time_to_fail_request_s[static_cast<std::size_t>(ObservedSymptom::hangs)] =
+        detection.time_to_fail_request_s[static_cast<std::size_t>(ObservedSymptom::errors)] =
             std::numeric_limits<double>::infinity();
   }
   return detection;
 }
 
-// ---- Observed signs ----
+// ---- Observed symptoms ----
 
 namespace {
 
-/// Returns true if sign `a` is observed rather than `b` when both failures are present. From
-/// highest to lowest: a hang (the slowest to detect), a stopped process, errors, hidden.
-bool takes_precedence(ObservedSign a, ObservedSign b) {
-  const auto rank = [](ObservedSign sign) {
-    return sign == ObservedSign::hidden   ? 0
-           : sign == ObservedSign::errors ? 1
-           : sign == ObservedSign::hangs  ? 3
-                                          : 2;
+/// Returns true if symptom `a` is observed rather than `b` when both failures are present. From
+/// highest to lowest: a hang (the slowest to detect), a stopped process, errors, undetectable.
+bool symptom_masks_other(ObservedSymptom a, ObservedSymptom b) {
+  const auto rank = [](ObservedSymptom symptom) {
+    return symptom == ObservedSymptom::undetectable ? 0
+           : symptom == ObservedSymptom::errors     ? 1
+           : symptom == ObservedSymptom::hangs      ? 3
+                                                    : 2;
   };
   return rank(a) > rank(b);
 }
 
 }  // namespace
 
-DetectionClock::DetectionClock(const std::string& name,
-                               const std::array<DistributionId, kSignCount>& delays,
-                               ModelBuilder& model) {
+DetectionTimerRescaler::DetectionTimerRescaler(
+    const std::string& name, const std::array<DistributionId, kSymptomCount>& delays,
+    ModelBuilder& model) {
   bool delays_differ = false;
-  for (std::size_t k = 0; k < kSignCount; ++k) {
+  for (std::size_t k = 0; k < kSymptomCount; ++k) {
     if (delays[k] == kNone<DistributionId>) continue;
     const Distribution& delay = model.distribution(delays[k]);
     // For a memoryless delay, restarting the timer is equivalent and needs fewer states.
     if (delay.memoryless_rate() || !std::isfinite(delay.mean())) continue;
-    mean_delay_s_[k] = delay.mean();
+    mean_delay_by_symptom_s_[k] = delay.mean();
     delays_differ = delays_differ || delays[k] != delays[0];
   }
-  if (delays_differ)
-    initial_sign_ = model.add_cell({name + "/began", 0, static_cast<int>(kSignCount), 0});
+  if (delays_differ) {
+    symptom_at_timer_start_ =
+        model.add_variable({name + "/began", 0, static_cast<int>(kSymptomCount), 0});
+  }
 }
 
-void DetectionClock::on_started(Context& context) const {
-  if (initial_sign_ != kNone<CellId>) context.set(initial_sign_, 0);
+void DetectionTimerRescaler::on_timer_started(ReactionContext& context) const {
+  if (symptom_at_timer_start_ != kNone<VariableId>) context.set(symptom_at_timer_start_, 0);
 }
 
-bool DetectionClock::try_rescale(Context& context, TimerId timer, int old_sign, int sign) const {
-  const double new_mean_s = mean_delay_s_[static_cast<std::size_t>(sign)];
+bool DetectionTimerRescaler::try_rescale(ReactionContext& context, TimerId timer, int old_symptom,
+                                         int symptom) const {
+  const double new_mean_s = mean_delay_by_symptom_s_[static_cast<std::size_t>(symptom)];
   if (!context.is_pending(timer) || !(new_mean_s > 0)) return false;
-  const int initial_sign = initial_sign_ == kNone<CellId> || context.cell(initial_sign_) == 0
-                               ? old_sign
-                               : context.cell(initial_sign_) - 1;
-  const double initial_mean_s = mean_delay_s_[static_cast<std::size_t>(initial_sign)];
+  const int initial_symptom =
+      symptom_at_timer_start_ == kNone<VariableId> || context.variable(symptom_at_timer_start_) == 0
+          ? old_symptom
+          : context.variable(symptom_at_timer_start_) - 1;
+  const double initial_mean_s = mean_delay_by_symptom_s_[static_cast<std::size_t>(initial_symptom)];
   if (!(initial_mean_s > 0)) return false;
-  if (initial_sign_ != kNone<CellId>) context.set(initial_sign_, initial_sign + 1);
+  if (symptom_at_timer_start_ != kNone<VariableId>)
+    context.set(symptom_at_timer_start_, initial_symptom + 1);
   context.set_speed(timer, initial_mean_s / new_mean_s);
   return true;
 }
 
-SignClassifier::SignClassifier(const CompiledGroup::Member& member, const Detection& detection) {
+SymptomClassifier::SymptomClassifier(const CompiledGroup::Member& member,
+                                     const DetectionConfig& detection) {
   if (member.component == nullptr) return;
   component_ = member.component->id;
   domains_up_ = member.component->domains_up;
   host_usable_ = member.component->host_usable;
-  has_tracked_script_ = detection.tracked_modes.has_value();
-  for (const CompiledMode& mode : member.component->modes) {
-    using FailureSign = CompiledMode::FailureSign;
-    if (mode.sign == FailureSign::mute) {
-      mute_modes_.push_back(mode.id);
+  has_vrrp_track_script_ = detection.vrrp_tracked_modes.has_value();
+  for (const CompiledFailureMode& mode : member.component->failure_modes) {
+    using FailureSign = CompiledFailureMode::FailureSymptom;
+    if (mode.symptom == FailureSign::mute) {
+      heartbeat_loss_modes_.push_back(mode.id);
       continue;
     }
-    if (mode.capacity_factor < 1.0 || !mode.common_cause_mode.empty()) continue;
-    ObservedSign sign = mode.sign == FailureSign::refused  ? ObservedSign::refused
-                        : mode.sign == FailureSign::errors ? ObservedSign::errors
-                        : mode.sign == FailureSign::hangs  ? ObservedSign::hangs
-                                                           : ObservedSign::silent;
-    if (detection.tracked_modes && sign != ObservedSign::silent) {
-      const auto& tracked_modes = *detection.tracked_modes;
+    if (mode.capacity_factor < 1.0 || !mode.triggered_member_mode.empty()) continue;
+    ObservedSymptom symptom = mode.symptom == FailureSign::refused  ? ObservedSymptom::refused
+                              : mode.symptom == FailureSign::errors ? ObservedSymptom::errors
+                              : mode.symptom == FailureSign::hangs  ? ObservedSymptom::hangs
+                                                                    : ObservedSymptom::silent;
+    if (detection.vrrp_tracked_modes && symptom != ObservedSymptom::silent) {
+      const auto& tracked_modes = *detection.vrrp_tracked_modes;
       const bool tracked = std::find(tracked_modes.begin(), tracked_modes.end(),
-                                     mode.behaves_like) != tracked_modes.end();
-      sign = tracked ? ObservedSign::released : ObservedSign::hidden;
+                                     mode.effective_mode_name) != tracked_modes.end();
+      symptom = tracked ? ObservedSymptom::vrrp_address_released : ObservedSymptom::undetectable;
     }
-    mode_signs_.push_back({mode.id, sign});
-    modes_.push_back(mode.id);
+    mode_symptoms_.push_back({mode.id, symptom});
+    failure_modes_.push_back(mode.id);
   }
 }
 
-ObservedSign SignClassifier::classify(const StateView& state, bool usable) const {
-  if (usable || component_ == kNone<ComponentId>) return ObservedSign::silent;
+ObservedSymptom SymptomClassifier::classify(const StateView& state, bool usable) const {
+  if (usable || component_ == kNone<ComponentId>) return ObservedSymptom::silent;
   for (const SignalId signal : {domains_up_, host_usable_}) {
-    if (signal != kNone<SignalId> && !state.value(signal)) return ObservedSign::silent;
+    if (signal != kNone<SignalId> && !state.value(signal)) return ObservedSymptom::silent;
   }
   bool any_failed = false;
-  // The sign if no mode of the member has failed, but a dependency such as a store is down.
-  ObservedSign sign = has_tracked_script_ ? ObservedSign::hidden : ObservedSign::refused;
-  for (const ModeSign& mode_sign : mode_signs_) {
-    if (!state.has_failed(mode_sign.mode)) continue;
-    if (mode_sign.sign == ObservedSign::silent) return ObservedSign::silent;
-    if (!any_failed || takes_precedence(mode_sign.sign, sign)) sign = mode_sign.sign;
+  // Default symptom, for a member that has not failed itself but whose dependency is down.
+  ObservedSymptom symptom =
+      has_vrrp_track_script_ ? ObservedSymptom::undetectable : ObservedSymptom::refused;
+  for (const ModeSymptom& mode_symptom : mode_symptoms_) {
+    if (!state.has_failed(mode_symptom.mode)) continue;
+    if (mode_symptom.symptom == ObservedSymptom::silent) return ObservedSymptom::silent;
+    if (!any_failed || symptom_masks_other(mode_symptom.symptom, symptom))
+      symptom = mode_symptom.symptom;
     any_failed = true;
   }
-  return sign;
+  return symptom;
 }
 
-std::vector<SignalId> SignClassifier::infrastructure_signals() const {
+std::vector<SignalId> SymptomClassifier::domain_and_host_signals() const {
   std::vector<SignalId> signals;
   for (const SignalId signal : {domains_up_, host_usable_}) {
     if (signal != kNone<SignalId>) signals.push_back(signal);
@@ -610,9 +640,9 @@ std::vector<SignalId> SignClassifier::infrastructure_signals() const {
   return signals;
 }
 
-bool SignClassifier::is_mute(const StateView& state) const {
-  return std::any_of(mute_modes_.begin(), mute_modes_.end(),
-                     [&](ModeId mode) { return state.has_failed(mode); });
+bool SymptomClassifier::has_lost_heartbeat(const StateView& state) const {
+  return std::any_of(heartbeat_loss_modes_.begin(), heartbeat_loss_modes_.end(),
+                     [&](FailureModeId mode) { return state.has_failed(mode); });
 }
 
 }  // namespace nines

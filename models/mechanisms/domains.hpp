@@ -14,7 +14,7 @@ void compile_domain_restart(const CompiledComponent& member, ModelBuilder& model
 /// that the shock names (if it has that mode) and needs its own repair. Independent shocks give the
 /// Marshall-Olkin distribution (Marshall and Olkin, "A multivariate exponential distribution", JASA
 /// 62, 1967); a single shock for all members gives the beta-factor model.
-void compile_common_cause_failure(const CompiledMode& shock, const std::string& shock_name,
+void compile_common_cause_failure(const CompiledFailureMode& shock, const std::string& shock_name,
                                   const CompiledComponent& member, ModelBuilder& model);
 
 }  // namespace nines

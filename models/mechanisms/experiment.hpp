@@ -17,10 +17,10 @@ const std::vector<const Measure*>& experiment_measures();
 extern const Measure kExperimentsFailed;
 
 /// Returns the name of the failure mode that an experiment adds to each member of its group.
-std::string experiment_mode_name(const std::string& experiment);
-Settings experiment_mode_settings(const Settings& experiment);
+std::string experiment_failure_mode_name(const std::string& experiment);
+Settings experiment_failure_mode_settings(const Settings& experiment);
 
-/// Adds the experiment's reaction. The hypothesis covers `services`, which all use `group`.
+/// Adds a chaos experiment on `group`. It fails if any of `services` stops serving meanwhile.
 void compile_experiment(const std::string& name, CompiledGroup& group, const Settings& experiment,
                         const std::vector<const CompiledService*>& services, ModelBuilder& model);
 

@@ -27,102 +27,104 @@ enum FailoverState : int {
   kAwaitingClients  ///< promoted in a switchover, but clients still use the old primary
 };
 /// True during a failback or an orderly switchover, neither of which loses writes.
-constexpr bool is_handover(int failover_state) {
+constexpr bool is_planned_handover(int failover_state) {
   return failover_state == kFailingBack || failover_state == kSwitchingOver;
 }
 
-struct FailoverPlan {
+struct FailoverConfig {
   struct Member {
-    std::vector<ComponentId> components;              ///< including those of nested groups
+    std::vector<ComponentId> components;  ///< all that the member consists of, if it is a group
     std::vector<ComponentId> restartable_components;  ///< components that have a restart time
     SignalId usable{};
     SignalId could_serve{};
-    SignClassifier sign_classifier;
-    CellId is_active{};  ///< the member believes that it is the one to serve
-    CellId failover_state{};
-    CellId is_superseded{};  ///< still active, although another member has taken its role
+    SymptomClassifier symptom_classifier;
+    VariableId is_active{};  ///< the member believes that it is the one to serve
+    VariableId failover_state{};
+    VariableId is_superseded{};  ///< still active, although another member has taken its role
     TimerId detection_timer{};
     TimerId false_alarm_timer = kNone<TimerId>;
     TimerId activation_timer{};
     TimerId failback_timer{};
     TimerId step_down_timer = kNone<TimerId>;
     TimerId mark_up_timer = kNone<TimerId>;  ///< runs from a recovery until it is detected
-    CellId has_joined{};                     ///< has heard a peer since it last started
-    CellId is_marked_up{};                   ///< health checks consider the member healthy
-    CellId last_sign{};                      ///< how its last failure appeared, or kFalseAlarm
-    CellId no_undetected_failure{};          ///< 0 from a failure until its detection
+    VariableId has_heard_peer{};             ///< has received a heartbeat since it last started
+    VariableId is_marked_up{};               ///< health checks consider the member healthy
+    VariableId last_symptom{};               ///< an `ObservedSymptom`, or kFalseAlarmSymptom
+    VariableId no_undetected_failure{};      ///< 0 from a failure until its detection
     MeasureId detections{};
-    /// Time to detect the active member's failure, by observed sign, when this member watches it.
-    std::array<DistributionId, kSignCount> detection_delays{};
-    DetectionClock detection_clock;
+    /// Time that this standby takes to detect a failure of the active member, by symptom.
+    std::array<DistributionId, kSymptomCount> detection_delays{};
+    DetectionTimerRescaler detection_rescaler;
     DistributionId failover_time{};
     DistributionId vacancy_fill_time{};  ///< replaces `failover_time` in kFillingVacancy
     DistributionId failback_delay{};     ///< wait before the member gets its role back
     std::vector<SignalId> can_reach;
     SignalId can_reach_witness = kNone<SignalId>;
-    /// The failure mode that fails if this member does not start when asked to take over.
-    ModeId on_demand_mode = kNone<ModeId>;
-    MeasureId on_demand_failures = kNone<MeasureId>;  ///< see `kFailedOnDemandPrefix`
-    SignalId has_data = kNone<SignalId>;              ///< kNone: always has its data
-    SignalId is_promotable = kNone<SignalId>;         ///< kNone: always promotable
-    CellId promotion_order = kNone<CellId>;           ///< the lowest value is promoted first
-    SignalId not_leaving = kNone<SignalId>;           ///< false during a planned stop
+    /// The failure mode that is triggered if this member does not start when asked to take over.
+    FailureModeId on_demand_failure_mode = kNone<FailureModeId>;
+    /// Counts failures to start when asked to take over.
+    MeasureId on_demand_failures = kNone<MeasureId>;
+    SignalId has_data = kNone<SignalId>;            ///< kNone: always has its data
+    SignalId is_promotable = kNone<SignalId>;       ///< kNone: always promotable
+    VariableId promotion_rank = kNone<VariableId>;  ///< the lowest value is promoted first
+    SignalId not_leaving = kNone<SignalId>;  ///< false while stopping for maintenance or scale-in
     /// In a switchover, time until clients move to this member's successor; kNone: at once.
     DistributionId client_switch_delay = kNone<DistributionId>;
   };
   /// A member of any shard. It votes on failovers while it is the primary of its shard.
-  struct ShardVoter {
+  struct CrossShardFailoverVoter {
     SignalId usable{};
-    CellId failover_state{};
-    CellId is_superseded{};
-    std::vector<SignalId> can_reach = {};  ///< by member of the plan; kNone or empty: always
+    VariableId failover_state{};
+    VariableId is_superseded{};
+    /// Whether this voter reaches each of `members`; kNone or empty: always.
+    std::vector<SignalId> can_reach = {};
   };
 
   std::vector<Member> members;
   /// The members of each shard. Empty: a failover needs no votes from other shards.
-  std::vector<std::vector<ShardVoter>> shards;
-  int active_count = 1;
+  std::vector<std::vector<CrossShardFailoverVoter>> voters_by_shard;
+  int active_role_count = 1;
   double standby_ageing_rate = 1.0;
   bool detection_by_peers = false;
-  double automatic_probability = 1.0;
+  double auto_failover_probability = 1.0;
   DistributionId manual_failover_time = kNone<DistributionId>;
   double fail_on_demand_probability = 0.0;
   bool has_failback = false;
   DistributionId failback_outage_time{};
   DistributionId false_alarm_interval = kNone<DistributionId>;
-  bool detects_recovery = false;
-  /// Time to detect a recovery, by observed sign. The last entry applies after a false alarm.
-  std::array<DistributionId, kSignCount + 1> mark_up_delays{};
+  bool has_mark_up_delay = false;
+  /// Time to detect a recovery, by observed symptom. The last entry applies after a false alarm.
+  std::array<DistributionId, kSymptomCount + 1> mark_up_delays{};
   bool uses_fencing = false;
   bool requires_quorum = false;
-  /// Of two active members, the one listed first stays (VRRP).
-  bool first_wins_split_brain = false;
+  /// When a split brain ends, the member listed first stays active (VRRP).
+  bool first_listed_wins_split_brain = false;
   SignalId witness_usable = kNone<SignalId>;
-  DistributionId step_down_delay{};
+  DistributionId quorum_loss_step_down_delay{};
   bool restarts_on_step_down = false;
   /// An active member that restarts without data before its failure is detected stays active.
-  bool empty_stays_active = false;
-  CellId vacancies{};       ///< active roles that are unfilled because no standby was ready
-  CellId no_split_brain{};  ///< 0 while more than `active_count` members are active
-  // Each of these cells is 0 during its phase, so that downtime can be attributed to the phase.
-  CellId not_detecting{};
-  CellId not_failing_over{};
-  CellId not_awaiting_operator{};
-  CellId not_failing_back{};
-  CellId not_marking_up{};
-  CellId not_awaiting_quorum{};
+  bool stays_active_without_data = false;
+  VariableId vacant_role_count{};  ///< active roles that are unfilled because no standby was ready
+  VariableId no_split_brain{};     ///< 0 while more than `active_role_count` members are active
+  // Each flag below is 0 during one phase of a failover, so that downtime can be split by phase.
+  VariableId no_detection_pending{};
+  VariableId not_failing_over{};
+  VariableId not_awaiting_operator{};
+  VariableId not_failing_back{};
+  VariableId no_mark_up_pending{};
+  VariableId not_awaiting_quorum{};
   CompiledGroup::FailoverMeasures measures;
-  MeasureId switchovers = kNone<MeasureId>;  ///< planned switchovers; kNone: no planned stops
+  MeasureId switchover_count = kNone<MeasureId>;  ///< planned switchovers; kNone: no planned stops
 };
 
-/// Returns the reaction that keeps `active_count` members active.
+/// Returns the reaction that keeps `active_role_count` members active.
 ///
 /// An active member is suspected when it stops serving or, with `detection_by_peers`, when a
 /// standby stops hearing it. After the detection delay it loses its role to a standby. If it is in
 /// fact still running and is not fenced, it stays active next to its successor: split brain.
 ///
-/// With `shards`, a member can become or stay active only while it reaches a majority of the
-/// primaries of all shards, and no member is declared dead without that majority.
-std::unique_ptr<const Reaction> make_failover(FailoverPlan plan);
+/// With `voters_by_shard`, a member can become or stay active only while it reaches a majority
+/// of the primaries of all shards, and no member is declared dead without that majority.
+std::unique_ptr<const Reaction> make_failover(FailoverConfig config);
 
 }  // namespace nines

@@ -1,7 +1,7 @@
 #include "models/mechanisms/failure_modes.hpp"
 
+#include "models/mechanisms/delayed_repair.hpp"
 #include "models/mechanisms/hosts.hpp"
-#include "models/mechanisms/repair_start.hpp"
 #include "models/mechanisms/replacement.hpp"
 
 #include <cmath>
@@ -13,7 +13,7 @@ std::shared_ptr<const MapSchema> repair_schema() {
   return std::make_shared<MapSchema>(
       MapSchema{"repair",
                 "Who repairs, and in which order.",
-                {crew_name("crew", "Name of the crew, one of `crews`."),
+                {crew_name_key("crew", "Name of the crew, one of `crews`."),
                  count("priority", 1000, "1", "all alike",
                        "Rank of the repair with crews of discipline `priority` or `preemptive`: "
                        "1 comes first.")}});
@@ -83,7 +83,7 @@ bool takes_component_down(const Settings& mode) {
 
 namespace {
 
-Parameter degraded_key() {
+Parameter degraded_capacity_key() {
   Parameter degraded = quantity(
       "degraded", Dimension::fraction,
       "Fraction of its capacity that the component keeps while the failure lasts; it stays up. The "
@@ -112,15 +112,15 @@ std::shared_ptr<const MapSchema> make_failure_mode_schema() {
   schema->name = "failure mode";
   schema->help = "One way in which a component fails.";
   schema->parameters = {
-      random_time("time_to_failure",
-                  "Operating time from new, or from the end of the last repair, until the "
-                  "component fails in this mode."),
+      random_time_key("time_to_failure",
+                      "Operating time from new, or from the end of the last repair, until the "
+                      "component fails in this mode."),
       mean_time_key("mttf", "Mean time to failure. The time is exponential."),
       afr,
       fit,
       availability,
-      random_time("time_to_repair",
-                  "Time from the start of the repair until the component is as good as new.")
+      random_time_key("time_to_repair",
+                      "Time from the start of the repair until the component is as good as new.")
           .allow_crew(),
       mean_time_key("mttr", "Mean time to repair. The time is exponential."),
       keyword(
@@ -131,7 +131,7 @@ std::shared_ptr<const MapSchema> make_failure_mode_schema() {
           "again. These four take the component down; detection sees each differently. mute: the "
           "component serves on, but its heartbeats or VRRP advertisements stop.")
           .by_default("crash", "the commonest failure of software"),
-      degraded_key(),
+      degraded_capacity_key(),
       parameter("counts_as", ValueType::text,
                 "What its downtime is told as in the table of where it comes from, such as "
                 "hardware. Default: the name of the failure mode."),
@@ -140,7 +140,7 @@ std::shared_ptr<const MapSchema> make_failure_mode_schema() {
           "Whether a repair makes the part as good as new; `false`: it leaves it as old as it was, "
           "so that a part that wears out fails ever more often.")
           .by_default("true", "a part is replaced"),
-      replaced_key(),
+      age_replacement_key(),
       map_of("repair", repair_schema(),
              "Crew that does the repair. Default: each repair starts at once."),
       boolean("destroys_data",
@@ -155,8 +155,8 @@ std::shared_ptr<const MapSchema> make_failure_mode_schema() {
           "Price of each failure in this mode. It replaces the component's `cost: {repair: …}`."),
       repair_starts_key(),
   };
-  schema->exactly_one_of = {{"time_to_failure", "mttf", "afr", "fit", "availability"},
-                            {"time_to_repair", "mttr", "strike"}};
+  schema->exactly_one_of_keys = {{"time_to_failure", "mttf", "afr", "fit", "availability"},
+                                 {"time_to_repair", "mttr", "strike"}};
   return schema;
 }
 
@@ -167,12 +167,13 @@ const std::shared_ptr<const MapSchema>& failure_mode_schema() {
   return schema;
 }
 
-const std::string& crew_of(const Settings& mode) {
+const std::string& repair_crew_name(const Settings& mode) {
   const bool has_crew = mode.has("repair") && mode.map("repair").has("crew");
-  return has_crew ? mode.map("repair").name("crew").name : mode.crew("time_to_repair");
+  return has_crew ? mode.map("repair").name("crew").name : mode.crew_name_at("time_to_repair");
 }
 
-Settings induced_mode_settings(const std::string& cause_category, const Setting& repair_time) {
+Settings induced_failure_mode_settings(const std::string& downtime_category,
+                                       const Setting& repair_time) {
   Settings mode;
   const auto set = [&](const char* key, auto value) {
     Setting setting;
@@ -182,30 +183,30 @@ Settings induced_mode_settings(const std::string& cause_category, const Setting&
   set("time_to_failure", never());
   mode.values["time_to_repair"] = repair_time;
   set("effect", std::string("crash"));
-  set("counts_as", cause_category);
-  set(kIsCauseKey, true);
-  set(kInducedKey, true);
+  set("counts_as", downtime_category);
+  set(kIsRootCauseKey, true);
+  set(kOperatorInducedKey, true);
   return mode;
 }
 
 std::vector<Parameter> failable_component_keys() {
-  return {
-      table("failures", failure_mode_schema(), "Failure modes of the component, by name."),
-      quantity("age", Dimension::duration, "Age of the component when a run starts.")
-          .by_default("0s", "a run starts with all components new"),
-      random_time("restart",
-                  "Time from the end of a repair until the component is up again. "
-                  "The clocks of its failure modes stand still meanwhile."),
-      tagged_names("domain", "domain", {"spread"},
-                   "Failure domains that contain the component, all of a list. With {spread: […]} "
-                   "the components of a range are distributed over the domains in turn."),
-      names("needs", "component, group or domain",
-            "Components, groups or domains that must be available to the component. In a "
-            "topology with links, an end point must also reach the components and groups."),
-      names("needs_any", "component, group or domain",
-            "Components, groups or domains of which at least one must be available, such as "
-            "two power feeds."),
-      map_of("cost", component_cost_schema(), "Prices of one component.")};
+  return {table("failures", failure_mode_schema(), "Failure modes of the component, by name."),
+          quantity("age", Dimension::duration, "Age of the component when a run starts.")
+              .by_default("0s", "a run starts with all components new"),
+          random_time_key("restart",
+                          "Time from the end of a repair until the component is up again. "
+                          "The clocks of its failure modes stand still meanwhile."),
+          tagged_names_key(
+              "domain", "domain", {"spread"},
+              "Failure domains that contain the component, all of a list. With {spread: […]} "
+              "the components of a range are distributed over the domains in turn."),
+          names("needs", "component, group or domain",
+                "Components, groups or domains that must be available to the component. In a "
+                "topology with links, an end point must also reach the components and groups."),
+          names("needs_any", "component, group or domain",
+                "Components, groups or domains of which at least one must be available, such as "
+                "two power feeds."),
+          map_of("cost", component_cost_schema(), "Prices of one component.")};
 }
 
 std::vector<Parameter> serving_component_keys() {
@@ -234,11 +235,13 @@ Parameter latency_key() {
 
 namespace {
 
-CompiledMode make_compiled_mode(const TableEntry& entry, ModeId id, const Settings& component) {
+CompiledFailureMode make_compiled_mode(const TableEntry& entry, FailureModeId id,
+                                       const Settings& component) {
   const Settings& mode = entry.settings;
-  CompiledMode compiled;
+  CompiledFailureMode compiled;
   compiled.name = entry.name.name;
-  compiled.behaves_like = mode.has(kImitatesKey) ? mode.text(kImitatesKey) : compiled.name;
+  compiled.effective_mode_name =
+      mode.has(kImitatedModeKey) ? mode.text(kImitatedModeKey) : compiled.name;
   compiled.id = id;
   compiled.capacity_factor = mode.number_or("degraded", 1.0);
   const double default_cost =
@@ -246,45 +249,47 @@ CompiledMode make_compiled_mode(const TableEntry& entry, ModeId id, const Settin
   compiled.repair_cost = mode.number_or("repair_cost", default_cost);
   compiled.mean_repair_s = time_to_repair_of(mode)->mean();
   compiled.destroys_data = mode.boolean("destroys_data");
-  compiled.human_caused = mode.has(kInducedKey);
-  using FailureSign = CompiledMode::FailureSign;
+  compiled.human_caused = mode.has(kOperatorInducedKey);
+  using FailureSign = CompiledFailureMode::FailureSymptom;
   const std::string& effect = mode.text("effect");
-  compiled.sign = effect == "hang"     ? FailureSign::hangs
-                  : effect == "silent" ? FailureSign::silent
-                  : effect == "errors" ? FailureSign::errors
-                  : effect == "mute"   ? FailureSign::mute
-                                       : FailureSign::refused;
+  compiled.symptom = effect == "hang"     ? FailureSign::hangs
+                     : effect == "silent" ? FailureSign::silent
+                     : effect == "errors" ? FailureSign::errors
+                     : effect == "mute"   ? FailureSign::mute
+                                          : FailureSign::refused;
   if (mode.has("strike")) {
-    compiled.common_cause_mode = mode.map("strike").text("mode");
+    compiled.triggered_member_mode = mode.map("strike").text("mode");
     compiled.common_cause_probability = mode.map("strike").number("probability");
   }
   return compiled;
 }
 
-/// Returns true if the mode has the key `replaced` and is not a scripted fault's imitation.
+/// Returns true if the failure mode sets `replaced` and is not a copy made for a scripted fault.
 bool has_age_replacement(const Settings& mode) {
-  return mode.has("replaced") && !mode.has(kImitatesKey);
+  return mode.has("replaced") && !mode.has(kImitatedModeKey);
 }
 
-void compile_replacements(CompiledComponent& component, const Settings& settings,
-                          ModelBuilder& model) {
+void compile_age_replacements(CompiledComponent& component, const Settings& settings,
+                              ModelBuilder& model) {
   const std::vector<TableEntry>& failures = settings.table("failures");
   for (std::size_t i = 0; i < failures.size(); ++i) {
     if (!has_age_replacement(failures[i].settings)) continue;
     const Settings& replaced = failures[i].settings.map("replaced");
-    CompiledMode replacement_mode;
-    replacement_mode.name = replacement_mode.behaves_like = failures[i].name.name + " replaced";
-    replacement_mode.id = model.mode(component.id, component.modes.size());
+    CompiledFailureMode replacement_mode;
+    replacement_mode.name = replacement_mode.effective_mode_name =
+        failures[i].name.name + " replaced";
+    replacement_mode.id = model.failure_mode(component.id, component.failure_modes.size());
     replacement_mode.repair_cost = replaced.number_or("cost", 0.0);
-    component.modes.push_back(std::move(replacement_mode));
-    compile_replacement(component, component.modes[i].id, component.modes.back().id,
-                        failures[i].settings.boolean("renews"), model);
+    component.failure_modes.push_back(std::move(replacement_mode));
+    compile_age_replacement(component, component.failure_modes[i].id,
+                            component.failure_modes.back().id,
+                            failures[i].settings.boolean("renews"), model);
   }
 }
 
 }  // namespace
 
-double purchase_price(const Settings& component) {
+double unpaid_purchase_price(const Settings& component) {
   if (!component.has("cost") || component.map("cost").has("owned")) return 0.0;
   return component.map("cost").number_or("buy", 0.0);
 }
@@ -296,52 +301,53 @@ CompiledComponent compile_failable_component(const std::string& name, const Sett
   if (settings.has("capacity")) component.capacity_per_s = settings.number("capacity");
   component.concurrency = static_cast<int>(settings.number_or("maxconn", 1.0));
   component.latency_s = settings.number_or("latency", 0.0);
-  component.has_restart = settings.has("restart");
+  component.has_restart_delay = settings.has("restart");
   if (settings.has("cost"))
     component.running_cost_per_s = settings.map("cost").number_or("run", 0.0);
-  component.purchase_price = purchase_price(settings);
+  component.purchase_price = unpaid_purchase_price(settings);
 
-  std::vector<ModeSpec> specs;
+  std::vector<FailureModeSpec> specs;
   const std::vector<TableEntry>& failures = settings.table("failures");
   for (const TableEntry& entry : failures) {
     const Settings& mode = entry.settings;
-    ModeSpec spec;
+    FailureModeSpec spec;
     spec.name = entry.name.name;
     if (mode.has("counts_as")) {
       spec.cause_category = mode.text("counts_as");
-    } else if (mode.has(kImitatesKey)) {
-      spec.cause_category = mode.text(kImitatesKey);
+    } else if (mode.has(kImitatedModeKey)) {
+      spec.cause_category = mode.text(kImitatedModeKey);
     }
     spec.lifetime = time_to_failure_of(mode);
     spec.repair_time = time_to_repair_of(mode);
     spec.effect = takes_component_down(mode) ? FailureEffect::down : FailureEffect::degraded;
-    spec.repair_start = mode.has("repair_starts") || !crew_of(mode).empty()
+    spec.repair_start = mode.has("repair_starts") || !repair_crew_name(mode).empty()
                             ? RepairStart::by_reaction
                             : RepairStart::immediate;
     spec.initial_age_s = settings.number("age");
-    spec.is_root_cause = mode.has(kIsCauseKey);
-    spec.keeps_age = mode.has("renews") && !mode.boolean("renews");
+    spec.is_root_cause = mode.has(kIsRootCauseKey);
+    spec.keeps_age_after_repair = mode.has("renews") && !mode.boolean("renews");
     specs.push_back(std::move(spec));
   }
   for (const TableEntry& entry : failures) {
     if (!has_age_replacement(entry.settings)) continue;
-    specs.push_back(make_replacement_mode(entry.name.name, entry.settings.map("replaced"),
-                                          settings.number("age")));
+    specs.push_back(make_replacement_outage_mode(entry.name.name, entry.settings.map("replaced"),
+                                                 settings.number("age")));
   }
   component.id = model.add_component(
       name, std::move(specs), settings.has("restart") ? settings.distribution("restart") : nullptr);
   component.up = model.up_signal(component.id);
   for (std::size_t i = 0; i < failures.size(); ++i) {
     const Settings& mode = failures[i].settings;
-    const ModeId id = model.mode(component.id, i);
-    CompiledMode compiled = make_compiled_mode(failures[i], id, settings);
-    if (!crew_of(mode).empty()) {
+    const FailureModeId id = model.failure_mode(component.id, i);
+    CompiledFailureMode compiled = make_compiled_mode(failures[i], id, settings);
+    if (!repair_crew_name(mode).empty()) {
       const double priority = mode.has("repair") ? mode.map("repair").number("priority") : 1.0;
-      jobs.push_back({name + "/" + compiled.name, crew_of(mode), id, static_cast<int>(priority)});
+      jobs.push_back(
+          {name + "/" + compiled.name, repair_crew_name(mode), id, static_cast<int>(priority)});
     }
-    component.modes.push_back(std::move(compiled));
+    component.failure_modes.push_back(std::move(compiled));
   }
-  compile_replacements(component, settings, model);
+  compile_age_replacements(component, settings, model);
   return component;
 }
 

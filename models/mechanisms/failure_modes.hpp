@@ -3,7 +3,7 @@
 //
 // This folder holds the mechanisms: the behaviours that policies and the topology compiler add to a
 // model, such as detection, failover, repair crews, maintenance and autoscaling. A typical file
-// declares its YAML keys, defines a `Reaction` whose `Plan` holds the ids of its cells and timers,
+// declares its YAML keys, defines a `Reaction` whose config holds its variables and timers,
 // and adds both to the model in a `compile_…` function. Start with this file, then read
 // scripted_faults.cpp (a short example) and detection.hpp.
 #pragma once
@@ -21,17 +21,18 @@ DistributionPtr time_to_failure_of(const Settings& mode);
 DistributionPtr time_to_repair_of(const Settings& mode);
 bool takes_component_down(const Settings& mode);
 /// Returns the name of the crew given by `repair` or `by(…)`; empty if the repair needs no crew.
-const std::string& crew_of(const Settings& mode);
+const std::string& repair_crew_name(const Settings& mode);
 
 /// Internal key of a scripted fault's mode: the name of the failure mode that it imitates.
-inline constexpr const char* kImitatesKey = "imitates";
+inline constexpr const char* kImitatedModeKey = "imitates";
 
-/// Internal key: the consequences of the mode's failure are attributed to the mode itself.
-inline constexpr const char* kIsCauseKey = "is cause";
+/// Internal settings key: downtime is attributed to this failure mode, not to what triggered it.
+inline constexpr const char* kIsRootCauseKey = "is cause";
 /// Internal key: operators cause the failure, and its end does not count as a repair.
-inline constexpr const char* kInducedKey = "brought about";
-/// Returns the settings of a mode that fails only when a reaction calls `Context::fail`.
-Settings induced_mode_settings(const std::string& cause_category, const Setting& repair_time);
+inline constexpr const char* kOperatorInducedKey = "brought about";
+/// Returns the settings of a mode that fails only when a reaction calls `ReactionContext::fail`.
+Settings induced_failure_mode_settings(const std::string& downtime_category,
+                                       const Setting& repair_time);
 
 /// Returns the keys of every component that can fail: `failures`, `age`, `restart` and so on.
 std::vector<Parameter> failable_component_keys();
@@ -46,6 +47,6 @@ CompiledComponent compile_failable_component(const std::string& name, const Sett
                                              ModelBuilder& model, std::vector<CrewJob>& jobs);
 
 /// Returns the price still to be paid for a component: 0 if the component is already owned.
-double purchase_price(const Settings& component);
+double unpaid_purchase_price(const Settings& component);
 
 }  // namespace nines

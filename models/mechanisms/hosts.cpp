@@ -7,80 +7,83 @@
 namespace nines {
 namespace {
 
-class Rescheduler final : public Reaction {
+class HostedComponentScheduler final : public Reaction {
  public:
   struct Host {
     SignalId usable{};
     SignalId not_leaving = kNone<SignalId>;  ///< false while the host is drained
-    struct Neighbour {                       ///< another component that may run on this host
-      CellId host_number{};
-      int this_host_number = 0;  ///< value of `host_number` while the neighbour is on this host
-      HostResources requests{};
+    struct CoTenant {                        ///< another component that may run on this host
+      VariableId host_number{};
+      int this_host_number = 0;  ///< value of `host_number` while the co-tenant is on this host
+      HostResources resource_requests{};
     };
-    std::vector<Neighbour> neighbours;
+    std::vector<CoTenant> co_tenants;
     HostResources capacity{};
   };
-  struct Plan {
+  struct Config {
     std::vector<Host> hosts;
-    CellId host_number{};  ///< 1 + index into `hosts`; 0: evicted and waiting for a host
-    CellId is_ready{};
-    CellId placement_state{};  ///< a `PlacementState`
+    VariableId host_number{};  ///< 1 + index into `hosts`; 0: evicted and waiting for a host
+    VariableId is_ready{};
+    VariableId placement_state{};  ///< a `PlacementState`
     TimerId eviction_timer{};
     TimerId start_timer{};
     DistributionId eviction_delay{};
     DistributionId start_time{};
     DistributionId move_time{};
-    DistributionId scale_out_time = kNone<DistributionId>;  ///< kNone: no autoscaling
+    DistributionId scale_out_startup_time = kNone<DistributionId>;  ///< kNone: no autoscaling
     double start_failure_probability = 0.0;
     bool can_move = true;
     SignalId scheduler_up = kNone<SignalId>;
-    CellId blocks_drain = kNone<CellId>;  ///< see `HostedComponent::blocks_drain`
-    std::vector<HostedComponent::DisruptionBudget> budgets;
+    /// 1 until an immovable component is evicted from a draining host.
+    VariableId blocks_drain = kNone<VariableId>;
+    std::vector<HostedComponent::DisruptionBudget> disruption_budgets;
     SignalId is_present = kNone<SignalId>;  ///< false while scaled in; kNone: no autoscaling
-    HostResources requests{};
-    CellId capacity_freed = kNone<CellId>;
-    TimerId initial_fit_timer = kNone<TimerId>;  ///< checks that the first host has capacity
+    HostResources resource_requests{};
+    VariableId capacity_freed_toggle = kNone<VariableId>;
+    /// Checks at run start that the initial host has room.
+    TimerId initial_capacity_check_timer = kNone<TimerId>;
     DistributionId zero_delay{};
   };
-  explicit Rescheduler(Plan plan) : plan_(std::move(plan)) {}
+  explicit HostedComponentScheduler(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    if (plan_.is_present != kNone<SignalId> && !context.value(plan_.is_present)) {
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (config_.is_present != kNone<SignalId> && !context.value(config_.is_present)) {
       on_scaled_in(context);
       return;
     }
-    if (why.by == Wake::By::begin) {
+    if (why.kind == WakeReason::Kind::run_start) {
       if (!has_usable_host(context)) on_host_lost(context);
       // Check the first host's capacity only after autoscaling has set the initial members.
-      if (plan_.initial_fit_timer != kNone<TimerId>)
-        context.start(plan_.initial_fit_timer, plan_.zero_delay);
+      if (config_.initial_capacity_check_timer != kNone<TimerId>)
+        context.start(config_.initial_capacity_check_timer, config_.zero_delay);
       return;
     }
-    if (plan_.initial_fit_timer != kNone<TimerId> && why.is(plan_.initial_fit_timer) &&
-        context.cell(plan_.host_number) > 0 &&
-        !fits_on(context,
-                 plan_.hosts[static_cast<std::size_t>(context.cell(plan_.host_number) - 1)])) {
+    if (config_.initial_capacity_check_timer != kNone<TimerId> &&
+        why.is(config_.initial_capacity_check_timer) && context.variable(config_.host_number) > 0 &&
+        !fits_on(
+            context,
+            config_.hosts[static_cast<std::size_t>(context.variable(config_.host_number) - 1)])) {
       leave_host(context);
     }
-    if (why.is(plan_.eviction_timer)) context.set(plan_.placement_state, kEvictionDue);
-    if (why.is(plan_.start_timer)) {
-      const bool is_new = context.cell(plan_.placement_state) == kNewStarting;
-      const double weights[] = {1.0 - plan_.start_failure_probability,
-                                plan_.start_failure_probability};
-      if (is_new && plan_.start_failure_probability > 0 && context.choose(weights) == 1) {
+    if (why.is(config_.eviction_timer)) context.set(config_.placement_state, kEvictionDue);
+    if (why.is(config_.start_timer)) {
+      const bool is_new = context.variable(config_.placement_state) == kNewStarting;
+      const double weights[] = {1.0 - config_.start_failure_probability,
+                                config_.start_failure_probability};
+      if (is_new && config_.start_failure_probability > 0 && context.choose(weights) == 1) {
         // A failed start is retried, and takes the full start-up time again.
-        context.start(plan_.start_timer, plan_.scale_out_time);
+        context.start(config_.start_timer, config_.scale_out_startup_time);
         return;
       }
-      context.set(plan_.is_ready, 1);
-      if (is_new) context.set(plan_.placement_state, kPlaced);
+      context.set(config_.is_ready, 1);
+      if (is_new) context.set(config_.placement_state, kPlaced);
     }
     // Eviction needs the scheduler. If the host returns before the scheduler, the component stays.
-    if (context.cell(plan_.placement_state) == kEvictionDue && scheduler_is_up(context) &&
+    if (context.variable(config_.placement_state) == kEvictionDue && scheduler_is_up(context) &&
         !has_usable_host(context)) {
       leave_host(context);
     }
-    if (context.cell(plan_.host_number) == 0) {
+    if (context.variable(config_.host_number) == 0) {
       reschedule(context);
       return;
     }
@@ -88,23 +91,25 @@ class Rescheduler final : public Reaction {
       on_host_lost(context);
       return;
     }
-    if (plan_.can_move && host_is_draining(context) && budgets_allow_eviction(context)) {
+    if (config_.can_move && host_is_draining(context) &&
+        disruption_budgets_allow_eviction(context)) {
       leave_host(context);
       reschedule(context);
       return;
     }
-    const bool must_restart = plan_.blocks_drain != kNone<CellId> && handle_drain_in_place(context);
+    const bool must_restart =
+        config_.blocks_drain != kNone<VariableId> && stop_or_resume_for_drain(context);
     if (is_placed(context) && !must_restart) return;
-    begin_startup(context, plan_.start_time);
+    begin_startup(context, config_.start_time);
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.picks_at_random = true;
-    sources.add_duration("eviction", plan_.eviction_delay);
-    sources.add_durations("start",
-                          std::array{plan_.start_time, plan_.move_time, plan_.scale_out_time});
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.picks_random_targets = true;
+    sources.add_duration("eviction", config_.eviction_delay);
+    sources.add_durations(
+        "start", std::array{config_.start_time, config_.move_time, config_.scale_out_startup_time});
     sources.add_adverse_outcome(
-        {"failed start", plan_.start_failure_probability, {plan_.scale_out_time}});
+        {"failed start", config_.start_failure_probability, {config_.scale_out_startup_time}});
   }
 
  private:
@@ -118,45 +123,45 @@ class Rescheduler final : public Reaction {
     kNewStarting
   };
   bool is_placed(const StateView& state) const {
-    const int placement_state = state.cell(plan_.placement_state);
+    const int placement_state = state.variable(config_.placement_state);
     return placement_state == kPlaced || placement_state == kNewStarting;
   }
 
   bool scheduler_is_up(const StateView& state) const {
-    return plan_.scheduler_up == kNone<SignalId> || state.value(plan_.scheduler_up);
+    return config_.scheduler_up == kNone<SignalId> || state.value(config_.scheduler_up);
   }
   bool has_usable_host(const StateView& state) const {
-    const int host_number = state.cell(plan_.host_number);
+    const int host_number = state.variable(config_.host_number);
     return host_number > 0 &&
-           state.value(plan_.hosts[static_cast<std::size_t>(host_number - 1)].usable);
+           state.value(config_.hosts[static_cast<std::size_t>(host_number - 1)].usable);
   }
 
   static bool is_not_leaving(const StateView& state, const Host& host) {
     return host.not_leaving == kNone<SignalId> || state.value(host.not_leaving);
   }
   bool host_is_draining(const StateView& state) const {
-    const int host_number = state.cell(plan_.host_number);
+    const int host_number = state.variable(config_.host_number);
     return host_number > 0 &&
-           !is_not_leaving(state, plan_.hosts[static_cast<std::size_t>(host_number - 1)]);
+           !is_not_leaving(state, config_.hosts[static_cast<std::size_t>(host_number - 1)]);
   }
   /// Stops a component that cannot move when its host is drained and its budgets allow it. Returns
   /// true if the component was stopped and the drain is over, so that it must restart.
-  bool handle_drain_in_place(Context& context) const {
-    const bool stopped = context.cell(plan_.blocks_drain) == 0;
+  bool stop_or_resume_for_drain(ReactionContext& context) const {
+    const bool stopped = context.variable(config_.blocks_drain) == 0;
     if (!host_is_draining(context)) {
-      context.set(plan_.blocks_drain, 1);
+      context.set(config_.blocks_drain, 1);
       return stopped;
     }
-    if (stopped || !budgets_allow_eviction(context)) return false;
-    context.cancel(plan_.start_timer);
-    context.set(plan_.is_ready, 0);
-    context.set(plan_.blocks_drain, 0);
+    if (stopped || !disruption_budgets_allow_eviction(context)) return false;
+    context.cancel(config_.start_timer);
+    context.set(config_.is_ready, 0);
+    context.set(config_.blocks_drain, 0);
     return false;
   }
   /// Returns true if every budget still holds without this component, as for API-initiated eviction
   /// in Kubernetes 1.36. Evicting an unhealthy component does not lower the healthy count.
-  bool budgets_allow_eviction(const StateView& state) const {
-    return std::ranges::all_of(plan_.budgets, [&](const auto& budget) {
+  bool disruption_budgets_allow_eviction(const StateView& state) const {
+    return std::ranges::all_of(config_.disruption_budgets, [&](const auto& budget) {
       const auto healthy = std::ranges::count_if(
           budget.healthy, [&](SignalId member) { return state.value(member); });
       const auto present = std::ranges::count_if(
@@ -168,27 +173,29 @@ class Rescheduler final : public Reaction {
     });
   }
 
-  /// Unplaces the component, and wakes the components that wait for host capacity.
-  void leave_host(Context& context) const {
-    if (context.cell(plan_.host_number) == 0) return;
-    context.set(plan_.host_number, 0);
-    if (plan_.capacity_freed != kNone<CellId>)
-      context.set(plan_.capacity_freed, 1 - context.cell(plan_.capacity_freed));
+  /// Removes the component from its host, and notifies the components that wait for capacity.
+  void leave_host(ReactionContext& context) const {
+    if (context.variable(config_.host_number) == 0) return;
+    context.set(config_.host_number, 0);
+    if (config_.capacity_freed_toggle != kNone<VariableId>) {
+      context.set(config_.capacity_freed_toggle,
+                  1 - context.variable(config_.capacity_freed_toggle));
+    }
   }
-  void on_scaled_in(Context& context) const {
+  void on_scaled_in(ReactionContext& context) const {
     leave_host(context);
-    context.cancel(plan_.eviction_timer);
-    context.cancel(plan_.start_timer);
-    context.set(plan_.placement_state,
-                plan_.scale_out_time == kNone<DistributionId> ? kPlaced : kNewUnplaced);
-    context.set(plan_.is_ready, 1);
+    context.cancel(config_.eviction_timer);
+    context.cancel(config_.start_timer);
+    context.set(config_.placement_state,
+                config_.scale_out_startup_time == kNone<DistributionId> ? kPlaced : kNewUnplaced);
+    context.set(config_.is_ready, 1);
   }
   bool fits_on(const StateView& state, const Host& host) const {
-    if (plan_.capacity_freed == kNone<CellId>) return true;
-    HostResources used = plan_.requests;
-    for (const Host::Neighbour& neighbour : host.neighbours) {
-      if (state.cell(neighbour.host_number) != neighbour.this_host_number) continue;
-      for (std::size_t k = 0; k < used.size(); ++k) used[k] += neighbour.requests[k];
+    if (config_.capacity_freed_toggle == kNone<VariableId>) return true;
+    HostResources used = config_.resource_requests;
+    for (const Host::CoTenant& neighbour : host.co_tenants) {
+      if (state.variable(neighbour.host_number) != neighbour.this_host_number) continue;
+      for (std::size_t k = 0; k < used.size(); ++k) used[k] += neighbour.resource_requests[k];
     }
     constexpr double kRelativeTolerance = 1e-9;
     return std::equal(used.begin(), used.end(), host.capacity.begin(),
@@ -197,36 +204,36 @@ class Rescheduler final : public Reaction {
                       });
   }
 
-  void on_host_lost(Context& context) const {
+  void on_host_lost(ReactionContext& context) const {
     // Set `is_ready`, so that the downtime is attributed to the host and not to start-up.
-    context.set(plan_.is_ready, 1);
-    context.cancel(plan_.start_timer);
+    context.set(config_.is_ready, 1);
+    context.cancel(config_.start_timer);
     if (!is_placed(context)) return;
-    context.set(plan_.placement_state, kHostLost);
-    if (plan_.can_move) context.start(plan_.eviction_timer, plan_.eviction_delay);
+    context.set(config_.placement_state, kHostLost);
+    if (config_.can_move) context.start(config_.eviction_timer, config_.eviction_delay);
   }
 
-  void begin_startup(Context& context, DistributionId start_time) const {
-    context.cancel(plan_.eviction_timer);
-    context.cancel(plan_.start_timer);
-    context.set(plan_.placement_state, kPlaced);
-    context.set(plan_.is_ready, 0);
-    context.start(plan_.start_timer, start_time);
+  void begin_startup(ReactionContext& context, DistributionId start_time) const {
+    context.cancel(config_.eviction_timer);
+    context.cancel(config_.start_timer);
+    context.set(config_.placement_state, kPlaced);
+    context.set(config_.is_ready, 0);
+    context.start(config_.start_timer, start_time);
   }
 
   /// Moves the component to the eligible host with the fewest components, breaking ties at random
   /// (Kubernetes documentation 1.31, kube-scheduler: node selection). Does nothing if there is no
   /// such host or the scheduler is down.
-  void reschedule(Context& context) const {
+  void reschedule(ReactionContext& context) const {
     if (!scheduler_is_up(context)) return;
     std::vector<int> best_hosts;
     std::ptrdiff_t fewest = 0;
-    for (std::size_t h = 0; h < plan_.hosts.size(); ++h) {
-      const Host& host = plan_.hosts[h];
+    for (std::size_t h = 0; h < config_.hosts.size(); ++h) {
+      const Host& host = config_.hosts[h];
       if (!context.value(host.usable) || !is_not_leaving(context, host) || !fits_on(context, host))
         continue;
-      const auto occupants = std::ranges::count_if(host.neighbours, [&](const auto& neighbour) {
-        return context.cell(neighbour.host_number) == neighbour.this_host_number;
+      const auto occupants = std::ranges::count_if(host.co_tenants, [&](const auto& neighbour) {
+        return context.variable(neighbour.host_number) == neighbour.this_host_number;
       });
       if (!best_hosts.empty() && occupants > fewest) continue;
       if (occupants < fewest) best_hosts.clear();
@@ -235,14 +242,14 @@ class Rescheduler final : public Reaction {
     }
     if (best_hosts.empty()) return;
     const std::vector<double> equal_weights(best_hosts.size(), 1.0);
-    context.set(plan_.host_number,
+    context.set(config_.host_number,
                 best_hosts.size() == 1 ? best_hosts[0] : best_hosts[context.choose(equal_weights)]);
-    const bool is_new = context.cell(plan_.placement_state) == kNewUnplaced;
-    begin_startup(context, is_new ? plan_.scale_out_time : plan_.move_time);
-    if (is_new) context.set(plan_.placement_state, kNewStarting);
+    const bool is_new = context.variable(config_.placement_state) == kNewUnplaced;
+    begin_startup(context, is_new ? config_.scale_out_startup_time : config_.move_time);
+    if (is_new) context.set(config_.placement_state, kNewStarting);
   }
 
-  Plan plan_;
+  Config config_;
 };
 
 }  // namespace
@@ -257,13 +264,13 @@ Parameter runs_on_key() {
       names("first_host", "component",
             "Host on which the component runs when a simulation begins. Default: the first of "
             "`hosts`; components of a range are on them in turn.")
-          .single(),
-      random_time("evicted_after",
-                  "Time from the loss of the host until the component may start elsewhere.")
+          .single_name(),
+      random_time_key("evicted_after",
+                      "Time from the loss of the host until the component may start elsewhere.")
           .by_default("340s",
                       "Kubernetes: 40 s (node-monitor-grace-period) and 5 min (tolerationSeconds "
                       "of not-ready)"),
-      random_time(
+      random_time_key(
           "start",
           "Time to start on another host, or on the component's own host when that returns.")
           .by_default("0s", "ready as soon as it is placed"),
@@ -277,7 +284,7 @@ Parameter runs_on_key() {
           .by_default("true", "Kubernetes, Deployment"),
       names("scheduler", "group",
             "Name of the group that must be available for the component to be moved.")
-          .single(),
+          .single_name(),
       quantity("memory", Dimension::size, "Memory that the component takes of its host's `room`.")
           .by_default("0B", "a pod without `requests`"),
       parameter("cpu", ValueType::number, "Processors that it takes, such as 0.5.")
@@ -313,86 +320,95 @@ HostedComponent place_on_host(CompiledComponent& component,
   HostedComponent hosted;
   hosted.component = &component;
   const int host_count = static_cast<int>(hosts.size());
-  std::vector<ModeId> host_labels;
+  std::vector<FailureModeId> host_labels;
   for (const CompiledComponent* host : hosts) {
-    if (!host->modes.empty()) host_labels.push_back(host->modes.front().id);
+    if (!host->failure_modes.empty()) host_labels.push_back(host->failure_modes.front().id);
   }
   if (host_labels.size() < hosts.size()) host_labels.clear();
-  hosted.host_number = model.add_cell({component.name + "/host", 0, host_count,
-                                       static_cast<int>(first_host) + 1, std::move(host_labels)});
+  hosted.current_host_number =
+      model.add_variable({component.name + "/host", 0, host_count, static_cast<int>(first_host) + 1,
+                          std::move(host_labels)});
   std::vector<SignalId> runs_on_host;
   for (std::size_t h = 0; h < hosts.size(); ++h) {
-    const SignalId is_on_host = model.equals_signal(hosted.host_number, static_cast<int>(h) + 1);
+    const SignalId is_on_host =
+        model.equals_signal(hosted.current_host_number, static_cast<int>(h) + 1);
     hosted.is_on_host.push_back(is_on_host);
     runs_on_host.push_back(model.add_gate(component.name + "/on " + hosts[h]->name, 2,
                                           {is_on_host, hosts[h]->usable}));
     component.depends_on.push_back(hosts[h]);
   }
-  hosted.hosts = std::move(hosts);
-  component.placed_on = hosted.is_on_host;
-  hosted.is_ready = model.add_cell({component.name + "/ready", 0, 1, 1});
+  hosted.candidate_hosts = std::move(hosts);
+  component.placed_on_host_signals = hosted.is_on_host;
+  hosted.is_ready = model.add_variable({component.name + "/ready", 0, 1, 1});
   component.host_usable = model.any_of(component.name + "/host", runs_on_host);
   component.started_on_host = model.nonzero_signal(hosted.is_ready);
-  component.waits.emplace_back(component.started_on_host, "start");
+  component.downtime_phases.emplace_back(component.started_on_host, "start");
   return hosted;
 }
 
 void compile_rescheduling(const HostedComponent& hosted,
                           const std::vector<const HostedComponent*>& all_hosted,
                           SignalId scheduler_up, const std::vector<HostResources>& capacities,
-                          CellId capacity_freed, const Settings& settings, ModelBuilder& model) {
+                          VariableId capacity_freed_toggle, const Settings& settings,
+                          ModelBuilder& model) {
   const std::string& name = hosted.component->name;
-  Rescheduler::Plan plan;
+  HostedComponentScheduler::Config config;
   WatchList watches;
-  for (std::size_t h = 0; h < hosted.hosts.size(); ++h) {
-    Rescheduler::Host host{
-        hosted.hosts[h]->usable, hosted.hosts[h]->not_leaving, {}, capacities[h]};
+  for (std::size_t h = 0; h < hosted.candidate_hosts.size(); ++h) {
+    HostedComponentScheduler::Host host{hosted.candidate_hosts[h]->usable,
+                                        hosted.candidate_hosts[h]->not_leaving,
+                                        {},
+                                        capacities[h]};
     watches.add_signal(host.not_leaving);
     for (const HostedComponent* other : all_hosted) {
       if (other == &hosted) continue;
-      for (std::size_t k = 0; k < other->hosts.size(); ++k) {
-        if (other->hosts[k] == hosted.hosts[h]) {
-          host.neighbours.push_back({other->host_number, static_cast<int>(k) + 1, other->requests});
+      for (std::size_t k = 0; k < other->candidate_hosts.size(); ++k) {
+        if (other->candidate_hosts[k] == hosted.candidate_hosts[h]) {
+          host.co_tenants.push_back(
+              {other->current_host_number, static_cast<int>(k) + 1, other->resource_requests});
         }
       }
     }
     watches.signals.push_back(host.usable);
-    plan.hosts.push_back(std::move(host));
+    config.hosts.push_back(std::move(host));
   }
-  plan.host_number = hosted.host_number;
-  plan.budgets = hosted.budgets;
-  plan.blocks_drain = hosted.blocks_drain;
-  plan.is_present = hosted.component->is_present;
-  watches.add_signal(plan.is_present);
-  plan.requests = hosted.requests;
-  plan.capacity_freed = capacity_freed;
-  if (capacity_freed != kNone<CellId>) watches.cells.push_back(capacity_freed);
-  for (const HostedComponent::DisruptionBudget& budget : plan.budgets) {
+  config.host_number = hosted.current_host_number;
+  config.disruption_budgets = hosted.disruption_budgets;
+  config.blocks_drain = hosted.blocks_host_drain;
+  config.is_present = hosted.component->is_provisioned;
+  watches.add_signal(config.is_present);
+  config.resource_requests = hosted.resource_requests;
+  config.capacity_freed_toggle = capacity_freed_toggle;
+  if (capacity_freed_toggle != kNone<VariableId>)
+    watches.variables.push_back(capacity_freed_toggle);
+  for (const HostedComponent::DisruptionBudget& budget : config.disruption_budgets) {
     for (const SignalId member : budget.healthy) watches.add_signal(member);
     for (const SignalId member : budget.is_present) watches.add_signal(member);
   }
-  plan.scheduler_up = scheduler_up;
+  config.scheduler_up = scheduler_up;
   if (scheduler_up != kNone<SignalId>) watches.signals.push_back(scheduler_up);
-  plan.is_ready = hosted.is_ready;
-  if (hosted.scale_out_time) plan.scale_out_time = model.add_distribution(hosted.scale_out_time);
-  plan.start_failure_probability = hosted.start_failure_probability;
-  plan.placement_state = model.add_cell({name + "/lost", 0, hosted.scale_out_time ? 4 : 2, 0});
-  plan.eviction_timer =
+  config.is_ready = hosted.is_ready;
+  if (hosted.scale_out_startup_time)
+    config.scale_out_startup_time = model.add_distribution(hosted.scale_out_startup_time);
+  config.start_failure_probability = hosted.start_failure_probability;
+  config.placement_state =
+      model.add_variable({name + "/lost", 0, hosted.scale_out_startup_time ? 4 : 2, 0});
+  config.eviction_timer =
       model.add_timer(name + "/eviction", name + " is evicted from its lost host");
-  plan.start_timer = model.add_timer(name + "/start", name + " has started");
-  if (capacity_freed != kNone<CellId> && plan.is_present != kNone<SignalId>) {
-    plan.initial_fit_timer = model.add_timer(name + "/settles");
-    plan.zero_delay = model.add_distribution(deterministic(0.0));
+  config.start_timer = model.add_timer(name + "/start", name + " has started");
+  if (capacity_freed_toggle != kNone<VariableId> && config.is_present != kNone<SignalId>) {
+    config.initial_capacity_check_timer = model.add_timer(name + "/settles");
+    config.zero_delay = model.add_distribution(deterministic(0.0));
   }
-  plan.eviction_delay = model.add_distribution(settings.distribution("evicted_after"));
-  plan.start_time = model.add_distribution(settings.distribution("start"));
+  config.eviction_delay = model.add_distribution(settings.distribution("evicted_after"));
+  config.start_time = model.add_distribution(settings.distribution("start"));
   const double reattach_s = settings.number("reattach");
-  plan.move_time = reattach_s > 0
-                       ? model.add_distribution(shifted(reattach_s, settings.distribution("start")))
-                       : plan.start_time;
-  plan.can_move = settings.boolean("moves");
+  config.move_time =
+      reattach_s > 0 ? model.add_distribution(shifted(reattach_s, settings.distribution("start")))
+                     : config.start_time;
+  config.can_move = settings.boolean("moves");
   watches.coalesce_wakes = true;
-  model.add_reaction(name + "#host", std::make_unique<Rescheduler>(std::move(plan)),
+  model.add_reaction(name + "#host", std::make_unique<HostedComponentScheduler>(std::move(config)),
                      std::move(watches));
 }
 

@@ -12,83 +12,84 @@ namespace {
 /// A recurring surge of load. If occurrences overlap, the surge is active until the last one ends.
 class LoadSurge final : public Reaction {
  public:
-  struct Plan {
-    CellId is_active{};
+  struct Config {
+    VariableId is_active{};
     TimerId start_timer{};
     std::vector<TimerId> end_timers;
     DistributionId first_start{};
     DistributionId interval{};
     DistributionId duration{};
   };
-  explicit LoadSurge(Plan plan) : plan_(std::move(plan)) {}
+  explicit LoadSurge(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    if (why.by == Wake::By::begin) {
-      context.start(plan_.start_timer, plan_.first_start);
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.kind == WakeReason::Kind::run_start) {
+      context.start(config_.start_timer, config_.first_start);
       return;
     }
-    if (why.is(plan_.start_timer)) {
-      context.start(plan_.start_timer, plan_.interval);
+    if (why.is(config_.start_timer)) {
+      context.start(config_.start_timer, config_.interval);
       const auto free_timer = std::ranges::find_if(
-          plan_.end_timers, [&](TimerId timer) { return !context.is_pending(timer); });
-      if (free_timer != plan_.end_timers.end()) context.start(*free_timer, plan_.duration);
+          config_.end_timers, [&](TimerId timer) { return !context.is_pending(timer); });
+      if (free_timer != config_.end_timers.end()) context.start(*free_timer, config_.duration);
     }
     const bool is_active = std::ranges::any_of(
-        plan_.end_timers, [&](TimerId timer) { return context.is_pending(timer); });
-    context.set(plan_.is_active, is_active ? 1 : 0);
+        config_.end_timers, [&](TimerId timer) { return context.is_pending(timer); });
+    context.set(config_.is_active, is_active ? 1 : 0);
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_duration("length", plan_.duration);
-    sources.triggers.push_back({plan_.start_timer,
-                                plan_.interval,
-                                {plan_.duration},
-                                {},
-                                plan_.is_active,
-                                plan_.end_timers});
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_duration("length", config_.duration);
+    sources.disruption_timers.push_back({config_.start_timer,
+                                         config_.interval,
+                                         {config_.duration},
+                                         {},
+                                         config_.is_active,
+                                         config_.end_timers});
   }
 
  private:
-  Plan plan_;
+  Config config_;
 };
 
-constexpr int kMonthBits = 7;
-constexpr int kMaxGrowthMonths = (1 << kMonthBits) - 1;
+constexpr int kMonthCounterBits = 7;
+constexpr int kMaxGrowthMonths = (1 << kMonthCounterBits) - 1;
 
 /// Counts elapsed months in binary. Bit d enables the load factor (1 + growth)^(2^d).
 class LoadGrowth final : public Reaction {
  public:
-  LoadGrowth(std::vector<CellId> month_bits, TimerId month_timer, DistributionId month_length)
-      : month_bits_(std::move(month_bits)),
+  LoadGrowth(std::vector<VariableId> month_counter_bits, TimerId month_timer,
+             DistributionId month_length)
+      : month_counter_bits_(std::move(month_counter_bits)),
         month_timer_(month_timer),
         month_length_(month_length) {}
 
-  void wake(Context& context, Wake why) const override {
-    for (std::size_t d = 0; why.is(month_timer_) && d < month_bits_.size(); ++d) {
-      const int bit = context.cell(month_bits_[d]);
-      context.set(month_bits_[d], 1 - bit);
+  void wake(ReactionContext& context, WakeReason why) const override {
+    for (std::size_t d = 0; why.is(month_timer_) && d < month_counter_bits_.size(); ++d) {
+      const int bit = context.variable(month_counter_bits_[d]);
+      context.set(month_counter_bits_[d], 1 - bit);
       if (bit == 0) break;
     }
-    for (const CellId bit : month_bits_) {
-      if (context.cell(bit) != 0) continue;
+    for (const VariableId bit : month_counter_bits_) {
+      if (context.variable(bit) != 0) continue;
       context.start(month_timer_, month_length_);
       return;
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
+  void declare_randomness(DeclaredRandomness& sources) const override {
     sources.add_duration("growth", month_length_);
   }
 
  private:
-  std::vector<CellId> month_bits_;
+  std::vector<VariableId> month_counter_bits_;
   TimerId month_timer_;
   DistributionId month_length_;
 };
 
 }  // namespace
 
-std::vector<Parameter> load_keys() {
+std::vector<Parameter> surge_and_growth_keys() {
   Parameter load = quantity("load", Dimension::fraction,
                             "Load while it lasts, as a percentage of what the workload and the "
                             "profile say for the hour.")
@@ -97,16 +98,16 @@ std::vector<Parameter> load_keys() {
   auto surge = std::make_shared<MapSchema>(
       MapSchema{"surge",
                 "Additional load for a while: a sale, an advertisement, a flood of requests.",
-                {when_key("the surge", "Hours at whose beginning the surge begins."), load,
-                 random_time("lasts", "Time for which the surge lasts.").required()}});
+                {schedule_key("the surge", "Hours at whose beginning the surge begins."), load,
+                 random_time_key("lasts", "Time for which the surge lasts.").required()}});
   Parameter growth = quantity("growth", Dimension::fraction,
                               "Growth of the load each month, as a percentage of that of the month "
                               "before; for 127 months.");
   growth.max = 10.0;
   return {table("surges", surge,
                 "Times of additional load, by name. Those that come together multiply.")
-              .non_failure_event(),
-          std::move(growth).non_failure_event()};
+              .operator_or_load_event(),
+          std::move(growth).operator_or_load_event()};
 }
 
 double growth_factor_at(const Settings& settings, double t_s) {
@@ -115,42 +116,44 @@ double growth_factor_at(const Settings& settings, double t_s) {
                   std::clamp(months, 0.0, static_cast<double>(kMaxGrowthMonths)));
 }
 
-std::vector<std::pair<SignalId, double>> compile_load_factors(const std::string& service,
-                                                              const Settings& settings,
-                                                              ModelBuilder& model) {
+std::vector<std::pair<SignalId, double>> compile_surges_and_growth(const std::string& service,
+                                                                   const Settings& settings,
+                                                                   ModelBuilder& model) {
   std::vector<std::pair<SignalId, double>> factors;
   for (const TableEntry& entry : settings.table("surges")) {
     const std::string name = service + "/surge " + entry.name.name;
     const Schedule schedule = schedule_of(entry.settings);
-    LoadSurge::Plan plan;
-    plan.is_active = model.add_cell({name + "/lasts", 0, 1, 0});
-    plan.start_timer = model.add_timer(name, "the surge " + entry.name.name + " begins");
+    LoadSurge::Config config;
+    config.is_active = model.add_variable({name + "/lasts", 0, 1, 0});
+    config.start_timer = model.add_timer(name, "the surge " + entry.name.name + " begins");
     constexpr int kMaxOverlapping = 4;
     for (int i = 1; i <= kMaxOverlapping; ++i) {
-      plan.end_timers.push_back(model.add_timer(name + "/ends " + std::to_string(i),
-                                                "the surge " + entry.name.name + " ends"));
+      config.end_timers.push_back(model.add_timer(name + "/ends " + std::to_string(i),
+                                                  "the surge " + entry.name.name + " ends"));
     }
-    model.mark_spontaneous(plan.start_timer, "load");
-    plan.first_start = model.add_distribution(schedule.first_start);
-    plan.interval = model.add_distribution(schedule.interval);
-    plan.duration = model.add_distribution(entry.settings.distribution("lasts"));
-    factors.emplace_back(model.nonzero_signal(plan.is_active), entry.settings.number("load"));
-    model.add_reaction(name + "#surge", std::make_unique<LoadSurge>(std::move(plan)), {},
+    model.mark_as_root_cause(config.start_timer, "load");
+    config.first_start = model.add_distribution(schedule.time_to_first_start);
+    config.interval = model.add_distribution(schedule.interval);
+    config.duration = model.add_distribution(entry.settings.distribution("lasts"));
+    factors.emplace_back(model.nonzero_signal(config.is_active), entry.settings.number("load"));
+    model.add_reaction(name + "#surge", std::make_unique<LoadSurge>(std::move(config)), {},
                        !schedule.is_random());
   }
   if (!(settings.number_or("growth", 0.0) > 0)) return factors;
   double factor = 1.0 + settings.number("growth");
-  std::vector<CellId> month_bits;
-  for (int d = 0; d < kMonthBits; ++d, factor *= factor) {
-    month_bits.push_back(model.add_cell({service + "/month digit " + std::to_string(d), 0, 1, 0}));
-    factors.emplace_back(model.nonzero_signal(month_bits.back()), factor);
+  std::vector<VariableId> month_counter_bits;
+  for (int d = 0; d < kMonthCounterBits; ++d, factor *= factor) {
+    month_counter_bits.push_back(
+        model.add_variable({service + "/month digit " + std::to_string(d), 0, 1, 0}));
+    factors.emplace_back(model.nonzero_signal(month_counter_bits.back()), factor);
   }
   const TimerId month_timer =
       model.add_timer(service + "/growth", "the load of " + service + " grows");
   const DistributionId month_length = model.add_distribution(deterministic(kYear_s / 12));
-  model.add_reaction(service + "#growth",
-                     std::make_unique<LoadGrowth>(std::move(month_bits), month_timer, month_length),
-                     {}, true);
+  model.add_reaction(
+      service + "#growth",
+      std::make_unique<LoadGrowth>(std::move(month_counter_bits), month_timer, month_length), {},
+      true);
   return factors;
 }
 

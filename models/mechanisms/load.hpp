@@ -11,14 +11,14 @@
 namespace nines {
 
 /// Declares the `surges` and `growth` keys of a service.
-std::vector<Parameter> load_keys();
+std::vector<Parameter> surge_and_growth_keys();
 
 /// Returns the factor by which a service's load has grown just before time `t_s` of a run.
 double growth_factor_at(const Settings& settings, double t_s);
 
 /// Adds surges and growth. Returns load factors, each of which applies while its signal is true.
-std::vector<std::pair<SignalId, double>> compile_load_factors(const std::string& service,
-                                                              const Settings& settings,
-                                                              ModelBuilder& model);
+std::vector<std::pair<SignalId, double>> compile_surges_and_growth(const std::string& service,
+                                                                   const Settings& settings,
+                                                                   ModelBuilder& model);
 
 }  // namespace nines

@@ -12,15 +12,30 @@ namespace nines {
 namespace {
 
 std::shared_ptr<const MapSchema> canary_step_schema() {
-  return std::make_shared<const MapSchema>(
-      MapSchema{"step",
-                "A step of a release.",
-                {how_many("members",
-                          "Number or percentage of the members that have the new version then. A "
-                          "percentage is rounded to the nearest number, but neither to none nor to "
-                          "all (Argo Rollouts 1.9).")
-                     .required(),
-                 random_time("pause", "Time for which it waits before it goes on.").required()}});
+  return std::make_shared<const MapSchema>(MapSchema{
+      "step",
+      "A step of a release.",
+      {member_count_or_share(
+           "members",
+           "Number or percentage of the members that have the new version then. A "
+           "percentage is rounded to the nearest number, but neither to none nor to "
+           "all (Argo Rollouts 1.9).")
+           .required(),
+       random_time_key("pause", "Time for which it waits before it goes on.").required()}});
+}
+
+Parameter rolling_update_key() {
+  return map_of(
+      "rolling",
+      {member_count_or_share("max_surge",
+                             "Number or percentage of new members that may exist beside the "
+                             "others until they are ready; rounded up.")
+           .by_default("25 %", "Kubernetes 1.36, `maxSurge`"),
+       member_count_or_share("max_unavailable",
+                             "Number or percentage of members that may be missing at once; rounded "
+                             "down. If both come to 0, it is 1.")
+           .by_default("25 %", "Kubernetes 1.36, `maxUnavailable`")},
+      "Members are replaced as by a Deployment of Kubernetes, in place of `at_a_time`.");
 }
 
 }  // namespace
@@ -36,32 +51,26 @@ std::shared_ptr<const MapSchema> maintenance_schema() {
     return std::make_shared<const MapSchema>(MapSchema{
         "work",
         "Planned work that takes parts away for a while, one after the other.",
-        {selection("of",
-                   "Parts that are worked on: the members of a group, components, links or "
-                   "domains. A domain counts as one member, and leaves with all that is in it."),
-         when_key("the work",
-                  "Hours in which members are taken out, the first one at their "
-                  "beginning. Members that the work does not reach come first the next "
-                  "time, before the others."),
-         random_time("takes", "Time for which a member is away.").required(),
-         how_many("at_a_time",
-                  "Number or percentage of members that may be missing at once; rounded down, but "
-                  "at least 1.")
+        {component_selection_key(
+             "of",
+             "Parts that are worked on: the members of a group, components, links or "
+             "domains. A domain counts as one member, and leaves with all that is in it."),
+         schedule_key("the work",
+                      "Hours in which members are taken out, the first one at their "
+                      "beginning. Members that the work does not reach come first the next "
+                      "time, before the others."),
+         random_time_key("takes", "Time for which a member is away.").required(),
+         member_count_or_share(
+             "at_a_time",
+             "Number or percentage of members that may be missing at once; rounded down, but "
+             "at least 1.")
              .above_zero()
              .by_default("1", "one after the other, as a StatefulSet of Kubernetes"),
-         map_of("rolling",
-                {how_many("max_surge",
-                          "Number or percentage of new members that may exist beside the "
-                          "others until they are ready; rounded up.")
-                     .by_default("25 %", "Kubernetes 1.36, `maxSurge`"),
-                 how_many("max_unavailable",
-                          "Number or percentage of members that may be missing at once; rounded "
-                          "down. If both come to 0, it is 1.")
-                     .by_default("25 %", "Kubernetes 1.36, `maxUnavailable`")},
-                "Members are replaced as by a Deployment of Kubernetes, in place of `at_a_time`."),
-         how_many("members",
-                  "Number or percentage of members that are worked on each time, the next ones the "
-                  "next time; rounded up. Default: all.")
+         rolling_update_key(),
+         member_count_or_share(
+             "members",
+             "Number or percentage of members that are worked on each time, the next ones the "
+             "next time; rounded up. Default: all.")
              .above_zero(),
          keyword("order", {"declared", "random", "failed_first"}, "Whose turn it is first.")
              .by_default("declared", "as they stand in the group"),
@@ -112,10 +121,10 @@ const std::vector<const Measure*>& maintenance_measures() {
 
 namespace {
 
-RollingLimits rolling_limits_of(const Settings& settings) {
-  if (!settings.has("rolling")) return {settings.how_many("at_a_time"), {}, true};
+RollingUpdateLimits rolling_limits_of(const Settings& settings) {
+  if (!settings.has("rolling")) return {settings.count_or_share("at_a_time"), {}, true};
   const Settings& rolling = settings.map("rolling");
-  return {rolling.how_many("max_unavailable"), rolling.how_many("max_surge"), true};
+  return {rolling.count_or_share("max_unavailable"), rolling.count_or_share("max_surge"), true};
 }
 
 }  // namespace
@@ -126,170 +135,181 @@ int max_unavailable_members(const Settings& settings, std::size_t member_count) 
 
 int members_per_rollout(const Settings& settings, std::size_t member_count) {
   const auto total = static_cast<int>(member_count);
-  return settings.has("members")
-             ? std::min(total, settings.how_many("members").count_of(member_count, Rounding::up))
-             : total;
+  return settings.has("members") ? std::min(total, settings.count_or_share("members").to_count(
+                                                       member_count, Rounding::up))
+                                 : total;
 }
 
-int canary_step_members(const HowMany& amount, std::size_t member_count) {
-  if (!amount.is_share || amount.number == 0.0 || amount.number == 1.0) {
-    return amount.count_of(member_count, Rounding::nearest);
+int canary_step_member_count(const CountOrShare& amount, std::size_t member_count) {
+  if (!amount.is_share || amount.value == 0.0 || amount.value == 1.0) {
+    return amount.to_count(member_count, Rounding::nearest);
   }
   const int max_count = std::max(1, static_cast<int>(member_count) - 1);
-  return std::clamp(amount.count_of(member_count, Rounding::nearest), 1, max_count);
+  return std::clamp(amount.to_count(member_count, Rounding::nearest), 1, max_count);
 }
 
 void prepare_maintenance(CompiledComponent& component, double propagation_delay_s,
                          ModelBuilder& model) {
-  component.propagation_delay_s = propagation_delay_s;
+  component.client_switch_delay_s = propagation_delay_s;
   component.in_service =
-      model.nonzero_signal(model.add_cell({component.name + "/present", 0, 1, 1}));
-  component.keep_running = model.add_cell({component.name + "/told", 0, 1, 1});
-  add_leave_reason(component, model.nonzero_signal(component.keep_running), model);
-  component.waits.emplace_back(component.in_service, "planned work");
+      model.nonzero_signal(model.add_variable({component.name + "/present", 0, 1, 1}));
+  component.keep_running = model.add_variable({component.name + "/told", 0, 1, 1});
+  add_drain_trigger(component, model.nonzero_signal(component.keep_running), model);
+  component.downtime_phases.emplace_back(component.in_service, "planned work");
 }
 
-void prepare_resize(CompiledComponent& component, const std::string& name, const Settings& settings,
-                    ModelBuilder& model) {
+void prepare_capacity_resize(CompiledComponent& component, const std::string& name,
+                             const Settings& settings, ModelBuilder& model) {
   if (!settings.has("resizes_to")) return;
-  const CellId has_old_size =
-      model.add_cell({component.name + "/old size before " + name, 0, 1, 1});
-  component.resizes.push_back(
+  const VariableId has_old_size =
+      model.add_variable({component.name + "/old size before " + name, 0, 1, 1});
+  component.capacity_changes.push_back(
       {name, model.nonzero_signal(has_old_size), settings.number("resizes_to")});
 }
 
 namespace {
 
 /// Returns how long requests still go to a replaced instance after it has stopped; <= 0 if never.
-double stale_endpoint_s(const Settings& settings) {
-  if (!(rolling_limits_of(settings).max_surge.number > 0)) return 0.0;
+double stale_endpoint_duration_s(const Settings& settings) {
+  if (!(rolling_limits_of(settings).max_surge.value > 0)) return 0.0;
   return settings.number("clients_follow") - settings.number("grace");
 }
-std::string old_version_name(const std::string& name) { return "old version before " + name; }
+std::string stale_endpoint_label(const std::string& name) { return "old version before " + name; }
 
 }  // namespace
 
 void prepare_stale_endpoints(CompiledComponent& component, const std::string& name,
                              const Settings& settings, ModelBuilder& model) {
-  if (!(stale_endpoint_s(settings) > 0)) return;
-  const CellId endpoints_current =
-      model.add_cell({component.name + "/" + old_version_name(name), 0, 1, 1});
-  component.error_sources.push_back(
-      {old_version_name(name), model.nonzero_signal(endpoints_current), 1.0, "planned work"});
+  if (!(stale_endpoint_duration_s(settings) > 0)) return;
+  const VariableId endpoints_current =
+      model.add_variable({component.name + "/" + stale_endpoint_label(name), 0, 1, 1});
+  component.bad_release_errors.push_back(
+      {stale_endpoint_label(name), model.nonzero_signal(endpoints_current), 1.0, "planned work"});
 }
 
 namespace {
 
 /// Adds one start-up timer for each replacement that may be starting at the same time.
-void add_replacement_timers(RollingPlan& plan, const std::string& prefix, std::size_t member_count,
-                            ModelBuilder& model) {
-  const int surge = plan.limits.max_surge_of(member_count);
-  const std::size_t max_starting = std::min(
-      member_count, static_cast<std::size_t>(surge + plan.limits.max_unavailable_of(member_count)));
+void add_surge_startup_timers(RollingUpdateConfig& config, const std::string& prefix,
+                              std::size_t member_count, ModelBuilder& model) {
+  const int surge = config.limits.max_surge_of(member_count);
+  const std::size_t max_starting =
+      std::min(member_count,
+               static_cast<std::size_t>(surge + config.limits.max_unavailable_of(member_count)));
   for (std::size_t i = 0; surge > 0 && i < max_starting; ++i) {
-    plan.replacement_timers.push_back(
+    config.surge_startup_timers.push_back(
         model.add_timer(fmt::format("{}/successor {}", prefix, i + 1),
                         "a new member of " + prefix.substr(5) + " is ready"));
   }
-  if (plan.replacement_timers.empty()) return;
-  plan.replacements_starting = model.add_cell(
-      {prefix + "/starting", 0, static_cast<int>(plan.replacement_timers.size()), 0});
+  if (config.surge_startup_timers.empty()) return;
+  config.starting_surge_count = model.add_variable(
+      {prefix + "/starting", 0, static_cast<int>(config.surge_startup_timers.size()), 0});
 }
 
-void add_canary_steps(RollingPlan& plan, const std::string& prefix, const Settings& settings,
-                      std::size_t member_count, ModelBuilder& model) {
+void add_canary_steps(RollingUpdateConfig& config, const std::string& prefix,
+                      const Settings& settings, std::size_t member_count, ModelBuilder& model) {
   for (const TableEntry& step : settings.table("steps")) {
-    plan.steps.push_back({canary_step_members(step.settings.how_many("members"), member_count),
-                          model.add_distribution(step.settings.distribution("pause"))});
+    config.canary_steps.push_back(
+        {canary_step_member_count(step.settings.count_or_share("members"), member_count),
+         model.add_distribution(step.settings.distribution("pause"))});
   }
-  if (plan.steps.empty()) return;
-  plan.current_step = model.add_cell({prefix + "/step", 0, static_cast<int>(plan.steps.size()), 0});
-  plan.pause_timer = model.add_timer(prefix + "/pause", prefix.substr(5) + " goes on");
+  if (config.canary_steps.empty()) return;
+  config.current_canary_step =
+      model.add_variable({prefix + "/step", 0, static_cast<int>(config.canary_steps.size()), 0});
+  config.canary_pause_timer = model.add_timer(prefix + "/pause", prefix.substr(5) + " goes on");
 }
 
-void add_rollout_schedule(RollingPlan& plan, const std::string& name, const std::string& group,
-                          const Schedule& schedule, ModelBuilder& model) {
+void add_rollout_schedule(RollingUpdateConfig& config, const std::string& name,
+                          const std::string& group, const Schedule& schedule, ModelBuilder& model) {
   const std::string prefix = "work/" + name;
-  plan.start_timer = model.add_timer(prefix, name + " begins on " + group);
-  plan.first_start = model.add_distribution(schedule.first_start);
-  plan.interval = model.add_distribution(schedule.interval);
+  config.rollout_start_timer = model.add_timer(prefix, name + " begins on " + group);
+  config.time_to_first_rollout = model.add_distribution(schedule.time_to_first_start);
+  config.rollout_interval = model.add_distribution(schedule.interval);
   if (schedule.is_random()) return;
-  plan.one_off = schedule.is_one_off();
-  plan.window_timer = model.add_timer(prefix + "/hours");
-  plan.window_length = model.add_distribution(deterministic(schedule.window_s));
+  config.is_one_off = schedule.is_one_off();
+  config.window_end_timer = model.add_timer(prefix + "/hours");
+  config.window_length = model.add_distribution(deterministic(schedule.daily_window_length_s));
 }
 
 /// Returns a signal that is true while the component is not draining or updating and, with
 /// `wait_for_healthy`, is also usable, in rotation and has all its data.
-SignalId make_available_signal(const CompiledComponent& component, SignalId in_rotation,
-                               bool wait_for_healthy, const std::string& prefix,
-                               ModelBuilder& model) {
+SignalId make_rollout_ready_signal(const CompiledComponent& component, SignalId in_rotation,
+                                   bool wait_for_healthy, const std::string& prefix,
+                                   ModelBuilder& model) {
   std::vector<SignalId> conditions{model.nonzero_signal(component.keep_running)};
   if (wait_for_healthy) {
     conditions.push_back(component.usable);
     if (in_rotation != kNone<SignalId>) conditions.push_back(in_rotation);
-    conditions.insert(conditions.end(), component.has_data.begin(), component.has_data.end());
+    conditions.insert(conditions.end(), component.data_complete_signals.begin(),
+                      component.data_complete_signals.end());
   }
   return model.all_of(prefix + "/counts/" + component.name, conditions);
 }
 
-/// Adds a component that stops with `member`. Returns its signal from `make_available_signal`.
-SignalId add_part(RollingPlan::Member& member, const std::string& prefix,
-                  const MaintainedComponent& part, const Settings& settings, WatchList& watches,
-                  ModelBuilder& model) {
-  const CompiledComponent& component = *part.component;
+/// Adds a component that stops with `member`. Returns its signal from `make_rollout_ready_signal`.
+SignalId add_member_component(RollingUpdateConfig::Member& member, const std::string& prefix,
+                              const MaintainedComponent& maintained, const Settings& settings,
+                              WatchList& watches, ModelBuilder& model) {
+  const CompiledComponent& component = *maintained.component;
   const bool failed_first = settings.text("order") == "failed_first";
   SignalId in_rotation = kNone<SignalId>;
-  for (const auto& [group, membership] : part.memberships) {
-    if (membership->active == kNone<CellId>) continue;
+  for (const auto& [group, membership] : maintained.group_memberships) {
+    if (membership->active == kNone<VariableId>) continue;
     const bool has_role = group->roles.active_count > 0;
     if (!has_role) {
       in_rotation = model.nonzero_signal(membership->active);
-    } else if (membership->failover_state != kNone<CellId>) {
-      member.roles.push_back({membership->failover_state, kNone<CellId>});
+    } else if (membership->failover_state != kNone<VariableId>) {
+      member.roles.push_back({membership->failover_state, kNone<VariableId>});
     } else {
-      member.roles.push_back({kNone<CellId>, membership->active});
+      member.roles.push_back({kNone<VariableId>, membership->active});
     }
     if (failed_first || has_role)
       watches.signals.push_back(model.nonzero_signal(membership->active));
   }
   if (failed_first || !member.roles.empty()) watches.signals.push_back(component.usable);
-  if (member.parts.empty()) member.in_rotation = in_rotation;
-  member.hosted.insert(member.hosted.end(), component.hosted.begin(), component.hosted.end());
+  if (member.components.empty()) member.in_rotation = in_rotation;
+  member.hosted_workloads.insert(member.hosted_workloads.end(), component.hosted_workloads.begin(),
+                                 component.hosted_workloads.end());
   // A scaled-in component of a domain does not make the domain count as unavailable.
-  const bool may_be_scaled_in = !member.parts.empty() && component.is_present != kNone<SignalId>;
-  member.parts.push_back({component.id, component.keep_running, component.drain_announced,
-                          model.cell_of_flag(component.in_service), component.is_present});
+  const bool may_be_scaled_in =
+      !member.components.empty() && component.is_provisioned != kNone<SignalId>;
+  member.components.push_back({component.id, component.keep_running, component.drain_announced,
+                               model.variable_tested_by(component.in_service),
+                               component.is_provisioned});
   if (settings.boolean("renews")) {
-    for (const CompiledMode& mode : component.modes) member.renewed_modes.push_back(mode.id);
+    for (const CompiledFailureMode& mode : component.failure_modes)
+      member.renewed_modes.push_back(mode.id);
   }
-  return make_available_signal(component, in_rotation,
-                               settings.boolean("waits") && !may_be_scaled_in, prefix, model);
+  return make_rollout_ready_signal(component, in_rotation,
+                                   settings.boolean("waits") && !may_be_scaled_in, prefix, model);
 }
 
-RollingPlan::Member make_rolling_member(const std::string& name,
-                                        const std::vector<MaintainedComponent>& parts,
-                                        const Settings& settings, WatchList& watches,
-                                        ModelBuilder& model) {
+RollingUpdateConfig::Member make_rolling_update_member(
+    const std::string& name, const std::vector<MaintainedComponent>& components,
+    const Settings& settings, WatchList& watches, ModelBuilder& model) {
   const std::string prefix = "work/" + name;
-  const CompiledComponent& component = *parts.front().component;
-  RollingPlan::Member member;
+  const CompiledComponent& component = *components.front().component;
+  RollingUpdateConfig::Member member;
   member.usable = component.usable;
-  std::vector<SignalId> parts_available;
-  for (const MaintainedComponent& part : parts)
-    parts_available.push_back(add_part(member, prefix, part, settings, watches, model));
-  member.available = model.all_of(prefix + "/whole/" + component.name, parts_available);
-  watches.signals.push_back(member.available);
-  for (const SignalId is_hosted : member.hosted) watches.add_signal(is_hosted);
-  member.is_present = component.is_present;
-  watches.add_signal(member.is_present);
-  for (const CompiledComponent::Resize& size : component.resizes) {
-    if (size.maintenance_name == name) member.has_old_size = model.cell_of_flag(size.has_old_size);
+  std::vector<SignalId> components_available;
+  for (const MaintainedComponent& maintained : components) {
+    components_available.push_back(
+        add_member_component(member, prefix, maintained, settings, watches, model));
   }
-  member.phase = model.add_cell({prefix + "/turn/" + component.name, 0, RollingPlan::kUpdating, 0});
-  for (const CompiledComponent::ErrorSource& errors : component.error_sources) {
-    if (errors.release == old_version_name(name))
-      member.endpoints_current = model.cell_of_flag(errors.is_ok);
+  member.available = model.all_of(prefix + "/whole/" + component.name, components_available);
+  watches.signals.push_back(member.available);
+  for (const SignalId is_hosted : member.hosted_workloads) watches.add_signal(is_hosted);
+  member.is_present = component.is_provisioned;
+  watches.add_signal(member.is_present);
+  for (const CompiledComponent::CapacityChange& size : component.capacity_changes) {
+    if (size.maintenance_name == name)
+      member.has_old_size = model.variable_tested_by(size.has_old_capacity);
+  }
+  member.phase = model.add_variable(
+      {prefix + "/turn/" + component.name, 0, RollingUpdateConfig::kUpdating, 0});
+  for (const CompiledComponent::BadReleaseErrors& errors : component.bad_release_errors) {
+    if (errors.release == stale_endpoint_label(name))
+      member.endpoints_current = model.variable_tested_by(errors.is_ok);
   }
   if (settings.number("clients_follow") > 0 && member.roles.empty()) {
     member.propagation_timer = model.add_timer(prefix + "/followed/" + component.name);
@@ -300,77 +320,83 @@ RollingPlan::Member make_rolling_member(const std::string& name,
   return member;
 }
 
-bool any_has_role(const std::vector<MaintainedComponent>& parts) {
-  return std::ranges::any_of(parts, [](const MaintainedComponent& part) {
-    return std::ranges::any_of(part.memberships, [](const auto& membership) {
+bool any_has_leader_role(const std::vector<MaintainedComponent>& components) {
+  return std::ranges::any_of(components, [](const MaintainedComponent& maintained) {
+    return std::ranges::any_of(maintained.group_memberships, [](const auto& membership) {
       return membership.first->roles.active_count > 0;
     });
   });
 }
 
-/// Adds the index of members by phase and, unless the group autoscales, the limit signals.
-void add_phase_counts(RollingPlan& plan, const std::string& prefix, ModelBuilder& model) {
-  const auto member_count = static_cast<int>(plan.members.size());
-  for (int phase = RollingPlan::kIdle; phase <= RollingPlan::kUpdating; ++phase) {
-    const int initial_count = phase == RollingPlan::kIdle ? member_count : 0;
-    plan.phase_count[static_cast<std::size_t>(phase)] =
-        model.add_cell({fmt::format("{}/count {}", prefix, phase), 0, member_count, initial_count});
-    plan.phase_first[static_cast<std::size_t>(phase)] = model.add_cell(
+/// Adds the member counts per rollout phase and, without autoscaling, the max_unavailable signals.
+void add_rollout_phase_counters(RollingUpdateConfig& config, const std::string& prefix,
+                                ModelBuilder& model) {
+  const auto member_count = static_cast<int>(config.members.size());
+  for (int phase = RollingUpdateConfig::kIdle; phase <= RollingUpdateConfig::kUpdating; ++phase) {
+    const int initial_count = phase == RollingUpdateConfig::kIdle ? member_count : 0;
+    config.phase_count[static_cast<std::size_t>(phase)] = model.add_variable(
+        {fmt::format("{}/count {}", prefix, phase), 0, member_count, initial_count});
+    config.first_member_in_phase[static_cast<std::size_t>(phase)] = model.add_variable(
         {fmt::format("{}/from {}", prefix, phase), 0, member_count, member_count - initial_count});
   }
   std::vector<SignalId> available;
-  for (const RollingPlan::Member& member : plan.members) {
+  for (const RollingUpdateConfig::Member& member : config.members) {
     if (member.is_present != kNone<SignalId>) return;
     available.push_back(member.available);
   }
-  const int min_available = member_count - plan.limits.max_unavailable_of(plan.members.size());
-  plan.within_limit = model.add_gate(prefix + "/enough", min_available, available);
-  plan.below_limit = model.add_gate(prefix + "/more than enough", min_available + 1, available);
+  const int min_available = member_count - config.limits.max_unavailable_of(config.members.size());
+  config.within_max_unavailable = model.add_gate(prefix + "/enough", min_available, available);
+  config.below_max_unavailable =
+      model.add_gate(prefix + "/more than enough", min_available + 1, available);
 }
 
 }  // namespace
 
-std::optional<RollbackTimers> compile_maintenance(
+std::optional<NoticeAndRollbackTimers> compile_maintenance(
     const std::string& name, CompiledGroup& group,
-    const std::vector<std::vector<MaintainedComponent>>& parts_by_member, const Settings& settings,
-    double offered_per_s, ModelBuilder& model) {
-  RollingPlan plan;
+    const std::vector<std::vector<MaintainedComponent>>& components_by_member,
+    const Settings& settings, double offered_per_s, ModelBuilder& model) {
+  RollingUpdateConfig config;
   WatchList watches;
   const std::string prefix = "work/" + name;
-  const std::size_t member_count = parts_by_member.size();
-  add_rollout_schedule(plan, name, group.name, schedule_of(settings), model);
-  model.mark_spontaneous(plan.start_timer, settings.has("bad") ? "releases" : "planned work");
+  const std::size_t member_count = components_by_member.size();
+  add_rollout_schedule(config, name, group.name, schedule_of(settings), model);
+  model.mark_as_root_cause(config.rollout_start_timer,
+                           settings.has("bad") ? "releases" : "planned work");
   const double grace_s = settings.number("grace");
-  // A member with a role gets a grace timer even of 0 s, so that its handover can start first.
-  if (grace_s > 0 || std::ranges::any_of(parts_by_member, any_has_role))
-    plan.grace_period = model.add_distribution(deterministic(grace_s));
-  plan.update_time = model.add_distribution(settings.distribution("takes"));
-  plan.propagation_delay = model.add_distribution(deterministic(settings.number("clients_follow")));
-  plan.stale_endpoint_time =
-      model.add_distribution(deterministic(std::max(0.0, stale_endpoint_s(settings))));
-  plan.limits = rolling_limits_of(settings);
-  add_replacement_timers(plan, prefix, member_count, model);
-  plan.members_per_rollout = members_per_rollout(settings, member_count);
+  // With a primary or leader, even a 0 s grace period is timed, so the switchover starts first.
+  if (grace_s > 0 || std::ranges::any_of(components_by_member, any_has_leader_role))
+    config.grace_period = model.add_distribution(deterministic(grace_s));
+  config.member_update_time = model.add_distribution(settings.distribution("takes"));
+  config.endpoint_propagation_delay =
+      model.add_distribution(deterministic(settings.number("clients_follow")));
+  config.stale_endpoint_time =
+      model.add_distribution(deterministic(std::max(0.0, stale_endpoint_duration_s(settings))));
+  config.limits = rolling_limits_of(settings);
+  add_surge_startup_timers(config, prefix, member_count, model);
+  config.members_per_rollout = members_per_rollout(settings, member_count);
   const std::string& order = settings.text("order");
-  plan.order = order == "random"     ? RollingPlan::Order::random
-               : order == "declared" ? RollingPlan::Order::declared
-                                     : RollingPlan::Order::failed_first;
-  if (plan.members_per_rollout < static_cast<int>(member_count) && order != "random") {
-    plan.next_member = model.add_cell({prefix + "/next", 0, static_cast<int>(member_count) - 1, 0});
+  config.order = order == "random"     ? RollingUpdateConfig::UpdateOrder::random
+                 : order == "declared" ? RollingUpdateConfig::UpdateOrder::declared
+                                       : RollingUpdateConfig::UpdateOrder::failed_first;
+  if (config.members_per_rollout < static_cast<int>(member_count) && order != "random") {
+    config.next_member_index =
+        model.add_variable({prefix + "/next", 0, static_cast<int>(member_count) - 1, 0});
   }
-  plan.wait_for_healthy = settings.boolean("waits");
-  plan.announce_drain = settings.boolean("announced");
-  plan.window_open = model.add_cell({prefix + "/open", 0, 1, 0});
-  add_canary_steps(plan, prefix, settings, member_count, model);
-  plan.unfinished_rollouts = group.add_measure(kUnfinishedRollouts, model);
-  plan.release = compile_release(name, group, settings, offered_per_s, model);
-  for (const std::vector<MaintainedComponent>& parts : parts_by_member) {
-    plan.members.push_back(make_rolling_member(name, parts, settings, watches, model));
+  config.wait_for_healthy = settings.boolean("waits");
+  config.announce_drain = settings.boolean("announced");
+  config.maintenance_window_open = model.add_variable({prefix + "/open", 0, 1, 0});
+  add_canary_steps(config, prefix, settings, member_count, model);
+  config.unfinished_rollouts = group.add_measure(kUnfinishedRollouts, model);
+  config.release = compile_release(name, group, settings, offered_per_s, model);
+  for (const std::vector<MaintainedComponent>& components : components_by_member) {
+    config.members.push_back(
+        make_rolling_update_member(name, components, settings, watches, model));
   }
-  add_phase_counts(plan, prefix, model);
-  const std::optional<RollbackTimers> rollback =
-      plan.release ? std::optional(plan.release->rollback_timers()) : std::nullopt;
-  model.add_reaction(prefix + "#work", make_rolling_update(std::move(plan)), std::move(watches));
+  add_rollout_phase_counters(config, prefix, model);
+  const std::optional<NoticeAndRollbackTimers> rollback =
+      config.release ? std::optional(config.release->rollback_timers()) : std::nullopt;
+  model.add_reaction(prefix + "#work", make_rolling_update(std::move(config)), std::move(watches));
   return rollback;
 }
 

@@ -3,36 +3,36 @@
 namespace nines {
 namespace {
 
-class MinReplicas final : public Reaction {
+class MinReplicasToWrite final : public Reaction {
  public:
-  explicit MinReplicas(MinReplicasPlan plan) : plan_(std::move(plan)) {}
+  explicit MinReplicasToWrite(MinReplicasConfig config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    for (const MinReplicasPlan::Member& member : plan_.members) {
+  void wake(ReactionContext& context, WakeReason why) const override {
+    for (const MinReplicasConfig::Member& member : config_.members) {
       if (context.value(member.has_enough_replicas)) {
         context.cancel(member.max_lag_timer);
         context.set(member.accepts_writes, 1);
       } else if (why.is(member.max_lag_timer)) {
         context.set(member.accepts_writes, 0);
-      } else if (context.cell(member.accepts_writes) != 0 &&
+      } else if (context.variable(member.accepts_writes) != 0 &&
                  !context.is_pending(member.max_lag_timer)) {
-        context.start(member.max_lag_timer, plan_.max_lag);
+        context.start(member.max_lag_timer, config_.max_replica_lag);
       }
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_duration("maximum lag", plan_.max_lag);
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_duration("maximum lag", config_.max_replica_lag);
   }
 
  private:
-  MinReplicasPlan plan_;
+  MinReplicasConfig config_;
 };
 
 }  // namespace
 
-std::unique_ptr<const Reaction> make_min_replicas(MinReplicasPlan plan) {
-  return std::make_unique<MinReplicas>(std::move(plan));
+std::unique_ptr<const Reaction> make_min_replicas_to_write(MinReplicasConfig config) {
+  return std::make_unique<MinReplicasToWrite>(std::move(config));
 }
 
 }  // namespace nines

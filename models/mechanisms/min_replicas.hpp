@@ -8,18 +8,18 @@
 
 namespace nines {
 
-struct MinReplicasPlan {
+struct MinReplicasConfig {
   struct Member {
     SignalId has_enough_replicas{};  ///< evaluated as if this member were the primary
-    CellId accepts_writes{};         ///< 0 after `max_lag` with too few replicas
+    VariableId accepts_writes{};     ///< 0 after `max_replica_lag` with too few replicas
     TimerId max_lag_timer{};
   };
   std::vector<Member> members;
-  DistributionId max_lag{};
+  DistributionId max_replica_lag{};
 };
 
 /// Returns the reaction for Redis's `min-replicas-to-write` and `min-replicas-max-lag`. The primary
-/// waits for no replica, but rejects writes after `max_lag` without enough of them.
-std::unique_ptr<const Reaction> make_min_replicas(MinReplicasPlan plan);
+/// waits for no replica, but rejects writes after `max_replica_lag` without enough of them.
+std::unique_ptr<const Reaction> make_min_replicas_to_write(MinReplicasConfig config);
 
 }  // namespace nines

@@ -8,34 +8,36 @@
 
 namespace nines {
 
-struct MissedWritesPlan {
+struct MissedWritesConfig {
   struct Member {
     SignalId usable{};                    ///< the member is running, with or without its data
     SignalId has_data = kNone<SignalId>;  ///< false while its data is lost; kNone: never
     /// Clients reach the member, and it reaches a quorum; kNone: whenever it is usable.
     SignalId can_coordinate = kNone<SignalId>;
-    std::vector<SignalId> can_reach = {};  ///< by member; kNone or empty: always reachable
+    std::vector<SignalId> can_reach = {};  ///< by peer index; kNone or empty: always reachable
     /// By member: 1 if that member has writes that this one is missing.
-    std::vector<CellId> missing_from;
-    CellId missing_writes{};               ///< 1 if any cell of `missing_from` is 1
-    CellId hints_expired = kNone<CellId>;  ///< 1 after an absence longer than `hint_window`
+    std::vector<VariableId> lacks_writes_of_peer;
+    VariableId missing_writes{};  ///< 1 if it lacks writes that any peer has
+    /// 1 after an absence longer than the hinted-handoff window.
+    VariableId hints_expired = kNone<VariableId>;
     TimerId hint_timer = kNone<TimerId>;
     TimerId catch_up_timer{};
   };
-  static constexpr std::size_t kMaxMembers = 32;  ///< limited because each pair needs a cell
+  static constexpr std::size_t kMaxMembers = 32;  ///< each pair of members needs a state variable
 
   std::vector<Member> members;
   std::vector<WriteSource> write_sources;
   DistributionId catch_up_time{};
-  DistributionId hint_window = kNone<DistributionId>;  ///< how long hints are kept; kNone: for ever
+  /// How long hints are kept; kNone: for ever.
+  DistributionId hinted_handoff_window = kNone<DistributionId>;
   /// Replaces `catch_up_time` once hints have expired.
-  DistributionId repair_delay = kNone<DistributionId>;
+  DistributionId anti_entropy_repair_delay = kNone<DistributionId>;
 };
 
 /// Returns the reaction that tracks, for each pair of members, whether one has writes that the
 /// other missed. A returning member receives new writes at once, and the missed ones after a delay
 /// (hinted handoff and anti-entropy repair: DeCandia et al., "Dynamo: Amazon's highly available
 /// key-value store", 2007, sections 4.6 and 4.7).
-std::unique_ptr<const Reaction> make_missed_writes(MissedWritesPlan plan);
+std::unique_ptr<const Reaction> make_missed_write_tracker(MissedWritesConfig config);
 
 }  // namespace nines

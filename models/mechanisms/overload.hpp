@@ -7,7 +7,6 @@
 
 namespace nines {
 
-/// Declares the `overload` key of a group.
 Parameter overload_key();
 
 /// Creates the group's overload signals, which services read. Call before `compile_overload`.

@@ -10,10 +10,9 @@
 
 namespace nines {
 
-/// Declares the `provisioning` key of a group of hosts.
 Parameter provisioning_key();
 
-/// Creates the cells that let `host` be added and removed. Call before its `usable` is built.
+/// Adds the variables that add and remove `host`. Call before building its `usable` signal.
 void prepare_provisioned_host(CompiledComponent& host, bool initially_present, ModelBuilder& model);
 
 /// Adds the autoscaler of the hosts in `group`, on which `workloads` may run.

@@ -11,105 +11,109 @@ namespace nines {
 const Measure kReleasesRolledBack{"releases_undone_per_year",
                                   "Number of releases a year that were bad and were undone."};
 
-bool Release::try_begin(Context& context) const {
-  if (context.cell(plan_.stage) != kGood) return false;
-  const std::array<double, 2> weights{1.0 - plan_.bad_probability, plan_.bad_probability};
+bool BadReleaseModel::try_start_release(ReactionContext& context) const {
+  if (context.variable(config_.stage) != kGood) return false;
+  const std::array<double, 2> weights{1.0 - config_.bad_probability, config_.bad_probability};
   if (context.choose(weights) == 0) return true;
-  context.set(plan_.stage, kBad);
-  if (!plan_.becomes_ready) start_detection(context);
+  context.set(config_.stage, kBad);
+  if (!config_.bad_version_becomes_ready) start_bad_release_detection(context);
   return true;
 }
 
-bool Release::is_stuck(const StateView& state) const {
-  return !plan_.becomes_ready && state.cell(plan_.stage) != kGood;
+bool BadReleaseModel::is_stuck_on_unready_version(const StateView& state) const {
+  return !config_.bad_version_becomes_ready && state.variable(config_.stage) != kGood;
 }
 
-bool Release::is_held(const StateView& state) const {
-  return can_be_held() && state.cell(plan_.last_check_failed) != 0;
+bool BadReleaseModel::is_paused_by_canary(const StateView& state) const {
+  return can_be_paused_by_canary() && state.variable(config_.last_check_failed) != 0;
 }
 
-void Release::on_member_updated(Context& context, std::size_t member) const {
-  if (context.cell(plan_.stage) == kBad)
-    context.start(plan_.members[member].failure_timer, plan_.failure_delay);
+void BadReleaseModel::on_member_updated(ReactionContext& context, std::size_t member) const {
+  if (context.variable(config_.stage) == kBad)
+    context.start(config_.members[member].failure_timer, config_.failure_delay);
 }
 
-void Release::report_progress(Context& context, bool is_advancing) const {
-  const bool failure_pending = std::ranges::any_of(plan_.members, [&](const Member& member) {
+void BadReleaseModel::update_rollout_settled(ReactionContext& context, bool is_advancing) const {
+  const bool failure_pending = std::ranges::any_of(config_.members, [&](const Member& member) {
     return context.is_pending(member.failure_timer);
   });
-  context.set(plan_.rollback_timers.settled, is_advancing || failure_pending ? 0 : 1);
+  context.set(config_.rollback_timers.rollout_settled, is_advancing || failure_pending ? 0 : 1);
 }
 
 /// Starts the operators' notice timer and the canary checks, unless they are already running.
-void Release::start_detection(Context& context) const {
-  if (context.is_pending(plan_.rollback_timers.notice_timer)) return;
-  context.start(plan_.rollback_timers.notice_timer, plan_.rollback_timers.notice_delay);
-  if (plan_.check_interval != kNone<DistributionId>)
-    context.start(plan_.check_timer, plan_.check_interval);
+void BadReleaseModel::start_bad_release_detection(ReactionContext& context) const {
+  if (context.is_pending(config_.rollback_timers.bad_release_notice_timer)) return;
+  context.start(config_.rollback_timers.bad_release_notice_timer,
+                config_.rollback_timers.time_to_notice);
+  if (config_.check_interval != kNone<DistributionId>)
+    context.start(config_.check_timer, config_.check_interval);
 }
 
-Release::ReleaseEvent Release::wake(Context& context, Wake why, bool in_progress) const {
-  for (const Member& member : plan_.members) {
+BadReleaseModel::ReleaseEvent BadReleaseModel::wake(ReactionContext& context, WakeReason why,
+                                                    bool in_progress) const {
+  for (const Member& member : config_.members) {
     if (!why.is(member.failure_timer)) continue;
     context.set(member.version_ok, 0);
-    if (context.cell(plan_.stage) == kBad) start_detection(context);
+    if (context.variable(config_.stage) == kBad) start_bad_release_detection(context);
   }
-  if (why.is(plan_.rollback_timers.notice_timer)) return stop(context);
-  if (why.is(plan_.rollback_timers.rollback_timer)) return roll_back(context);
+  if (why.is(config_.rollback_timers.bad_release_notice_timer)) return abort_rollout(context);
+  if (why.is(config_.rollback_timers.rollback_timer)) return roll_back(context);
   const bool is_check_due =
-      plan_.check_timer != kNone<TimerId> && why.is(plan_.check_timer) && in_progress;
-  return is_check_due ? run_check(context) : ReleaseEvent::none;
+      config_.check_timer != kNone<TimerId> && why.is(config_.check_timer) && in_progress;
+  return is_check_due ? run_canary_check(context) : ReleaseEvent::none;
 }
 
-void Release::declare_randomness(RandomSources& sources) const {
-  const RollbackTimers& rollback_timers = plan_.rollback_timers;
+void BadReleaseModel::declare_randomness(DeclaredRandomness& sources) const {
+  const NoticeAndRollbackTimers& rollback_timers = config_.rollback_timers;
   sources.adverse_outcomes.push_back(
       {"bad release",
-       plan_.bad_probability,
-       {rollback_timers.notice_delay, rollback_timers.rollback_time}});
-  sources.add_duration("time until a bad release fails", plan_.failure_delay);
-  sources.add_duration("time to notice a bad release", rollback_timers.notice_delay);
+       config_.bad_probability,
+       {rollback_timers.time_to_notice, rollback_timers.rollback_time}});
+  sources.add_duration("time until a bad release fails", config_.failure_delay);
+  sources.add_duration("time to notice a bad release", rollback_timers.time_to_notice);
   sources.add_duration("rollback", rollback_timers.rollback_time);
-  sources.add_duration("canary check", plan_.check_interval);
-  for (const double probability : plan_.detection_probability) {
+  sources.add_duration("canary check", config_.check_interval);
+  for (const double probability : config_.canary_failure_probabilities) {
     sources.add_adverse_outcome(
-        {"canary check that misses", 1.0 - probability, {plan_.check_interval}});
+        {"canary check that misses", 1.0 - probability, {config_.check_interval}});
   }
 }
 
 /// Runs one canary check. Failed checks add up over the release; a pass does not reset the count.
-Release::ReleaseEvent Release::run_check(Context& context) const {
-  const auto failing = std::ranges::count_if(
-      plan_.members, [&](const Member& member) { return context.cell(member.version_ok) == 0; });
-  const double probability = plan_.detection_probability[static_cast<std::size_t>(failing)];
+BadReleaseModel::ReleaseEvent BadReleaseModel::run_canary_check(ReactionContext& context) const {
+  const auto failing = std::ranges::count_if(config_.members, [&](const Member& member) {
+    return context.variable(member.version_ok) == 0;
+  });
+  const double probability =
+      config_.canary_failure_probabilities[static_cast<std::size_t>(failing)];
   const std::array<double, 2> weights{1.0 - probability, probability};
   const bool check_fails = context.choose(weights) == 1;
-  if (check_fails && plan_.failure_limit == 1) return stop(context);
-  if (plan_.failure_limit > 1) {
-    const int failed_count = context.cell(plan_.failed_checks) + (check_fails ? 1 : 0);
-    if (failed_count == plan_.failure_limit) return stop(context);
-    context.set(plan_.failed_checks, failed_count);
-    context.set(plan_.last_check_failed, check_fails ? 1 : 0);
+  if (check_fails && config_.failed_check_limit == 1) return abort_rollout(context);
+  if (config_.failed_check_limit > 1) {
+    const int failed_count = context.variable(config_.failed_checks) + (check_fails ? 1 : 0);
+    if (failed_count == config_.failed_check_limit) return abort_rollout(context);
+    context.set(config_.failed_checks, failed_count);
+    context.set(config_.last_check_failed, check_fails ? 1 : 0);
   }
-  context.start(plan_.check_timer, plan_.check_interval);
+  context.start(config_.check_timer, config_.check_interval);
   return ReleaseEvent::none;
 }
 
-Release::ReleaseEvent Release::stop(Context& context) const {
-  context.cancel(plan_.rollback_timers.notice_timer);
-  if (plan_.check_timer != kNone<TimerId>) context.cancel(plan_.check_timer);
-  for (const CellId cell : {plan_.failed_checks, plan_.last_check_failed}) {
-    if (cell != kNone<CellId>) context.set(cell, 0);
+BadReleaseModel::ReleaseEvent BadReleaseModel::abort_rollout(ReactionContext& context) const {
+  context.cancel(config_.rollback_timers.bad_release_notice_timer);
+  if (config_.check_timer != kNone<TimerId>) context.cancel(config_.check_timer);
+  for (const VariableId cell : {config_.failed_checks, config_.last_check_failed}) {
+    if (cell != kNone<VariableId>) context.set(cell, 0);
   }
-  context.set(plan_.stage, kStopped);
-  context.add_reward(plan_.rollbacks, {});
-  context.start(plan_.rollback_timers.rollback_timer, plan_.rollback_timers.rollback_time);
+  context.set(config_.stage, kStopped);
+  context.add_reward(config_.rollbacks, {});
+  context.start(config_.rollback_timers.rollback_timer, config_.rollback_timers.rollback_time);
   return ReleaseEvent::stopped;
 }
 
-Release::ReleaseEvent Release::roll_back(Context& context) const {
-  context.set(plan_.stage, kGood);
-  for (const Member& member : plan_.members) {
+BadReleaseModel::ReleaseEvent BadReleaseModel::roll_back(ReactionContext& context) const {
+  context.set(config_.stage, kGood);
+  for (const Member& member : config_.members) {
     context.cancel(member.failure_timer);
     context.set(member.version_ok, 1);
   }
@@ -129,10 +133,10 @@ Parameter bad_release_key() {
                 "Share of its requests that such a member fails; with `shows: errors`.")
            .by_default("100 %", "all of them")
            .above_zero(),
-       random_time("after", "Time from the return of a member until it fails: a leak, a cache.")
+       random_time_key("after", "Time from the return of a member until it fails: a leak, a cache.")
            .by_default("0s", "at once"),
-       random_time("noticed",
-                   "Time from the first failure until somebody notices, and stops the release.")
+       random_time_key("noticed",
+                       "Time from the first failure until somebody notices, and stops the release.")
            .required()
            .allow_crew(),
        map_of("check",
@@ -149,7 +153,7 @@ Parameter bad_release_key() {
                      "then the release goes no further while the last check has failed.")},
               "Automatic checks of the errors while the release goes on: they may notice it "
               "sooner."),
-       random_time("undone", "Time from then until all members have the old version again.")
+       random_time_key("undone", "Time from then until all members have the old version again.")
            .allow_crew()
            .by_default("0s", "the old version still runs, as in a blue-green deployment")},
       "Releases that go wrong. They strike each member that they have reached: redundancy does "
@@ -160,8 +164,8 @@ namespace {
 
 /// Returns, by number of failing members, the probability that a check sees more errors than its
 /// threshold. The error count is Poisson, so its tail is a gamma CDF.
-std::vector<double> detection_probabilities(const Settings& check, double error_share,
-                                            double offered_per_s, std::size_t member_count) {
+std::vector<double> canary_failure_probabilities(const Settings& check, double error_share,
+                                                 double offered_per_s, std::size_t member_count) {
   std::vector<double> probabilities;
   for (std::size_t failing = 0; failing <= member_count; ++failing) {
     const double requests = offered_per_s * check.number("interval") *
@@ -176,75 +180,77 @@ std::vector<double> detection_probabilities(const Settings& check, double error_
 
 }  // namespace
 
-void prepare_release(CompiledComponent& component, const std::string& name,
-                     const Settings& settings, std::vector<SignalId>& usable_conditions,
-                     ModelBuilder& model) {
+void prepare_bad_release(CompiledComponent& component, const std::string& name,
+                         const Settings& settings, std::vector<SignalId>& usable_conditions,
+                         ModelBuilder& model) {
   if (!settings.has("bad")) return;
   const Settings& bad = settings.map("bad");
-  const SignalId version_ok =
-      model.nonzero_signal(model.add_cell({component.name + "/right version of " + name, 0, 1, 1}));
+  const SignalId version_ok = model.nonzero_signal(
+      model.add_variable({component.name + "/right version of " + name, 0, 1, 1}));
   const bool returns_errors = bad.text("shows") == "errors";
   if (bad.text("shows") == "crash") usable_conditions.push_back(version_ok);
-  component.error_sources.push_back({name, version_ok, returns_errors ? bad.number("fails") : 0.0});
+  component.bad_release_errors.push_back(
+      {name, version_ok, returns_errors ? bad.number("fails") : 0.0});
 }
 
-void attribute_bad_releases(CompiledGroup& group) {
+void register_bad_release_causes(CompiledGroup& group) {
   for (const CompiledGroup::Member& member : group.members) {
     if (member.component == nullptr) continue;
-    for (const CompiledComponent::ErrorSource& errors : member.component->error_sources) {
-      group.waits.emplace_back(errors.is_ok, errors.cause_label);
+    for (const CompiledComponent::BadReleaseErrors& errors : member.component->bad_release_errors) {
+      group.downtime_phases.emplace_back(errors.is_ok, errors.cause_label);
     }
   }
 }
 
-std::optional<Release> compile_release(const std::string& name, CompiledGroup& group,
-                                       const Settings& settings, double offered_per_s,
-                                       ModelBuilder& model) {
+std::optional<BadReleaseModel> compile_release(const std::string& name, CompiledGroup& group,
+                                               const Settings& settings, double offered_per_s,
+                                               ModelBuilder& model) {
   if (!settings.has("bad")) return std::nullopt;
   const Settings& bad = settings.map("bad");
   const std::string prefix = "work/" + name;
-  Release::Plan plan;
-  plan.bad_probability = bad.number("share");
-  plan.becomes_ready = bad.text("shows") != "never_ready";
-  plan.failure_delay = model.add_distribution(bad.distribution("after"));
-  plan.rollback_timers.notice_delay = model.add_distribution(bad.distribution("noticed"));
-  plan.rollback_timers.rollback_time = model.add_distribution(bad.distribution("undone"));
-  if (!plan.becomes_ready || bad.text("shows") == "crash" || bad.number("fails") == 1.0) {
-    group.longest_mean_wait_s =
-        std::max(group.longest_mean_wait_s,
+  BadReleaseModel::Config config;
+  config.bad_probability = bad.number("share");
+  config.bad_version_becomes_ready = bad.text("shows") != "never_ready";
+  config.failure_delay = model.add_distribution(bad.distribution("after"));
+  config.rollback_timers.time_to_notice = model.add_distribution(bad.distribution("noticed"));
+  config.rollback_timers.rollback_time = model.add_distribution(bad.distribution("undone"));
+  if (!config.bad_version_becomes_ready || bad.text("shows") == "crash" ||
+      bad.number("fails") == 1.0) {
+    group.longest_mean_recovery_delay_s =
+        std::max(group.longest_mean_recovery_delay_s,
                  bad.distribution("noticed")->mean() + bad.distribution("undone")->mean());
   }
-  plan.stage = model.add_cell({prefix + "/stage", 0, 2, 0});
-  plan.rollback_timers.notice_timer =
+  config.stage = model.add_variable({prefix + "/stage", 0, 2, 0});
+  config.rollback_timers.bad_release_notice_timer =
       model.add_timer(prefix + "/notice", "the bad " + name + " is noticed");
-  plan.rollback_timers.rollback_timer =
+  config.rollback_timers.rollback_timer =
       model.add_timer(prefix + "/undo", "the bad " + name + " is undone");
-  if (!bad.crew("noticed").empty()) {
-    plan.rollback_timers.settled = model.add_cell({prefix + "/rests", 0, 1, 1});
+  if (!bad.crew_name_at("noticed").empty()) {
+    config.rollback_timers.rollout_settled = model.add_variable({prefix + "/rests", 0, 1, 1});
   }
   if (bad.has("check")) {
     const Settings& check = bad.map("check");
-    plan.check_timer = model.add_timer(prefix + "/check");
-    plan.check_interval = model.add_distribution(deterministic(check.number("interval")));
-    plan.detection_probability =
-        detection_probabilities(check, bad.number("fails"), offered_per_s, group.members.size());
-    plan.failure_limit = static_cast<int>(check.number("failed_checks"));
-    if (plan.failure_limit > 1) {
-      plan.failed_checks =
-          model.add_cell({prefix + "/failed checks", 0, plan.failure_limit - 1, 0});
-      plan.last_check_failed = model.add_cell({prefix + "/check failed", 0, 1, 0});
+    config.check_timer = model.add_timer(prefix + "/check");
+    config.check_interval = model.add_distribution(deterministic(check.number("interval")));
+    config.canary_failure_probabilities = canary_failure_probabilities(
+        check, bad.number("fails"), offered_per_s, group.members.size());
+    config.failed_check_limit = static_cast<int>(check.number("failed_checks"));
+    if (config.failed_check_limit > 1) {
+      config.failed_checks =
+          model.add_variable({prefix + "/failed checks", 0, config.failed_check_limit - 1, 0});
+      config.last_check_failed = model.add_variable({prefix + "/check failed", 0, 1, 0});
     }
   }
-  plan.rollbacks = group.add_measure(kReleasesRolledBack, model);
+  config.rollbacks = group.add_measure(kReleasesRolledBack, model);
   for (const CompiledGroup::Member& group_member : group.members) {
     const CompiledComponent& component = *group_member.component;
-    const auto errors =
-        std::ranges::find(component.error_sources, name, &CompiledComponent::ErrorSource::release);
-    plan.members.push_back({model.cell_of_flag(errors->is_ok),
-                            model.add_timer(prefix + "/shows/" + component.name,
-                                            component.name + " fails with the new " + name)});
+    const auto errors = std::ranges::find(component.bad_release_errors, name,
+                                          &CompiledComponent::BadReleaseErrors::release);
+    config.members.push_back({model.variable_tested_by(errors->is_ok),
+                              model.add_timer(prefix + "/shows/" + component.name,
+                                              component.name + " fails with the new " + name)});
   }
-  return Release(std::move(plan));
+  return BadReleaseModel(std::move(config));
 }
 
 }  // namespace nines

@@ -3,32 +3,35 @@
 namespace nines {
 namespace {
 
-/// Resets the part's age after a replacement, and the replacement clock after a renewing repair.
+/// Resets the wear-out age after a replacement, and the replacement clock after a renewing repair.
 class AgeReplacement final : public Reaction {
  public:
-  AgeReplacement(ModeId part_mode, ModeId replacement_mode, bool repair_renews)
-      : part_mode_(part_mode), replacement_mode_(replacement_mode), repair_renews_(repair_renews) {}
+  AgeReplacement(FailureModeId wear_out_mode, FailureModeId replacement_mode,
+                 bool repair_resets_age)
+      : wear_out_mode_(wear_out_mode),
+        replacement_outage_mode_(replacement_mode),
+        repair_resets_age_(repair_resets_age) {}
 
-  void wake(Context& context, Wake why) const override {
-    if (why.is(replacement_mode_) && !context.has_failed(replacement_mode_))
-      context.renew(part_mode_);
-    if (why.is(part_mode_) && !context.has_failed(part_mode_) && repair_renews_)
-      context.renew(replacement_mode_);
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.is(replacement_outage_mode_) && !context.has_failed(replacement_outage_mode_))
+      context.reset_age(wear_out_mode_);
+    if (why.is(wear_out_mode_) && !context.has_failed(wear_out_mode_) && repair_resets_age_)
+      context.reset_age(replacement_outage_mode_);
   }
 
-  void declare_randomness(RandomSources& sources) const override {
+  void declare_randomness(DeclaredRandomness& sources) const override {
     sources.is_deterministic = true;
   }
 
  private:
-  ModeId part_mode_;
-  ModeId replacement_mode_;
-  bool repair_renews_;
+  FailureModeId wear_out_mode_;
+  FailureModeId replacement_outage_mode_;
+  bool repair_resets_age_;
 };
 
 }  // namespace
 
-Parameter replaced_key() {
+Parameter age_replacement_key() {
   return map_of(
              "replaced",
              {quantity(
@@ -36,19 +39,19 @@ Parameter replaced_key() {
                   "Operating time after which the part is replaced, if it has not failed before.")
                   .required()
                   .above_zero(),
-              random_time("takes", "Time for which the component is down for the replacement.")
+              random_time_key("takes", "Time for which the component is down for the replacement.")
                   .required(),
               quantity("cost", Dimension::money, "Price of a replacement.")},
              "Replacement of the part that fails in this mode before it does. It pays where parts "
              "wear "
              "out: with a Weibull law of a shape above 1.")
-      .non_failure_event();
+      .operator_or_load_event();
 }
 
-ModeSpec make_replacement_mode(const std::string& part_name, const Settings& replaced,
-                               double age_s) {
-  ModeSpec spec;
-  spec.name = part_name + " replaced";
+FailureModeSpec make_replacement_outage_mode(const std::string& wear_out_mode_name,
+                                             const Settings& replaced, double age_s) {
+  FailureModeSpec spec;
+  spec.name = wear_out_mode_name + " replaced";
   spec.lifetime = deterministic(replaced.number("after"));
   spec.repair_time = replaced.distribution("takes");
   spec.cause_category = "planned work";
@@ -56,14 +59,16 @@ ModeSpec make_replacement_mode(const std::string& part_name, const Settings& rep
   return spec;
 }
 
-void compile_replacement(const CompiledComponent& component, ModeId part_mode,
-                         ModeId replacement_mode, bool repair_renews, ModelBuilder& model) {
+void compile_age_replacement(const CompiledComponent& component, FailureModeId wear_out_mode,
+                             FailureModeId replacement_mode, bool repair_resets_age,
+                             ModelBuilder& model) {
   WatchList watches;
-  watches.modes = {part_mode, replacement_mode};
-  model.mark_controlled(component.id);
-  model.add_reaction(component.name + "/" + component.modes.back().name + "#replacement",
-                     std::make_unique<AgeReplacement>(part_mode, replacement_mode, repair_renews),
-                     std::move(watches));
+  watches.failure_modes = {wear_out_mode, replacement_mode};
+  model.allow_reaction_control(component.id);
+  model.add_reaction(
+      component.name + "/" + component.failure_modes.back().name + "#replacement",
+      std::make_unique<AgeReplacement>(wear_out_mode, replacement_mode, repair_resets_age),
+      std::move(watches));
 }
 
 }  // namespace nines

@@ -8,100 +8,107 @@
 #include <vector>
 
 #include "engine/contract/model.hpp"
-#include "models/declarations/how_many.hpp"
+#include "models/declarations/count_or_share.hpp"
 #include "models/mechanisms/release.hpp"
 
 namespace nines {
 
 /// The `maxUnavailable` and `maxSurge` of a Kubernetes Deployment.
-struct RollingLimits {
-  HowMany max_unavailable;
-  HowMany max_surge;
-  bool at_least_one = false;  ///< if both limits round to 0, allow one unavailable member
+struct RollingUpdateLimits {
+  CountOrShare max_unavailable;
+  CountOrShare max_surge;
+  bool allows_one_unavailable_if_both_zero =
+      false;  ///< if both limits round to 0, allow one unavailable member
 
-  int max_surge_of(std::size_t members) const { return max_surge.count_of(members, Rounding::up); }
+  int max_surge_of(std::size_t members) const { return max_surge.to_count(members, Rounding::up); }
   int max_unavailable_of(std::size_t members) const;
 };
 
-struct RollingPlan {
+struct RollingUpdateConfig {
   /// The usual cycle is kIdle, kPending, kDraining, kUpdating (out of service), kIdle. A member
   /// that the previous rollout did not reach is kOverdue, and goes before the pending ones.
   enum Phase : unsigned char { kIdle, kPending, kOverdue, kDraining, kUpdating };
-  /// A role that the member hands over before it stops. One of the two cells is kNone.
-  struct Role {
-    CellId failover_state = kNone<CellId>;  ///< a `FailoverState`, in a group with failover
-    CellId is_leader = kNone<CellId>;       ///< in a group that elects a leader
+  /// A primary or leader role that the member hands over before it stops. One field is kNone.
+  struct LeaderRole {
+    VariableId failover_state = kNone<VariableId>;  ///< a `FailoverState`, in a group with failover
+    VariableId is_leader = kNone<VariableId>;       ///< in a group that elects a leader
   };
   /// A component that stops with the member. A failure domain, such as a rack, has several.
-  struct Part {
-    ComponentId component{};
+  struct MemberComponent {
+    ComponentId id{};
     /// 0 while draining or updating.
-    CellId keep_running{};
+    VariableId keep_running{};
     /// 0 while the load balancer has not been notified of a drain.
-    CellId announced{};
+    VariableId drain_announced{};
     /// 0 while updating.
-    CellId in_service{};
+    VariableId in_service{};
     SignalId is_present = kNone<SignalId>;
   };
   struct Member {
-    std::vector<Part> parts;
+    std::vector<MemberComponent> components;
     SignalId usable{};
-    SignalId in_rotation = kNone<SignalId>;  ///< at the load balancer; kNone: not tracked
+    SignalId in_rotation = kNone<SignalId>;  ///< the load balancer routes to it; kNone: not tracked
     SignalId available{};  ///< not draining or updating; with `wait_for_healthy`, also healthy
-    SignalId is_present = kNone<SignalId>;  ///< false while scaled in; kNone: no autoscaling
-    CellId has_old_size = kNone<CellId>;    ///< kNone: the update does not resize the member
-    std::vector<ModeId> renewed_modes;      ///< failure modes whose age the update resets
-    CellId phase{};
-    std::vector<Role> roles;
-    std::vector<SignalId> hosted;  ///< on a host: true for each workload not yet evicted
+    SignalId is_present = kNone<SignalId>;        ///< false while scaled in; kNone: no autoscaling
+    VariableId has_old_size = kNone<VariableId>;  ///< kNone: the update does not resize the member
+    std::vector<FailureModeId> renewed_modes;     ///< failure modes whose age the update resets
+    VariableId phase{};
+    std::vector<LeaderRole> roles;
+    std::vector<SignalId> hosted_workloads;  ///< on a host: true for each workload not yet evicted
     TimerId grace_timer{};
     TimerId update_timer{};
     TimerId propagation_timer = kNone<TimerId>;  ///< runs until all clients have the new endpoints
-    CellId endpoints_current = kNone<CellId>;    ///< 0 while requests go to the replaced instance
+    /// 0 while requests go to the replaced instance.
+    VariableId endpoints_current = kNone<VariableId>;
   };
   /// A canary step. The pause starts when the last member of the step is back in service.
-  struct Step {
+  struct CanaryStep {
     int cumulative_members = 0;
     DistributionId pause{};
   };
-  enum class Order : unsigned char { declared, random, failed_first };
+  enum class UpdateOrder : unsigned char { declared, random, failed_first };
 
   std::vector<Member> members;
-  /// The number of members in each phase. With `phase_first`, it saves scanning all members.
-  std::array<CellId, kUpdating + 1> phase_count{};
-  std::array<CellId, kUpdating + 1> phase_first{};  ///< lowest member index, or members.size()
-  CellId window_open{};
-  TimerId start_timer{};
-  TimerId window_timer = kNone<TimerId>;  ///< end of the maintenance window; if `one_off`, deadline
-  DistributionId first_start{};
-  DistributionId interval{};
+  /// The number of members in each rollout phase, kept so that events need not scan all members.
+  std::array<VariableId, kUpdating + 1> phase_count{};
+  /// The lowest index of a member in each rollout phase; members.size() if there is none.
+  std::array<VariableId, kUpdating + 1> first_member_in_phase{};
+  VariableId maintenance_window_open{};
+  TimerId rollout_start_timer{};
+  /// For a one-off rollout, the deadline after which it counts as unfinished.
+  TimerId window_end_timer = kNone<TimerId>;
+  DistributionId time_to_first_rollout{};
+  DistributionId rollout_interval{};
   DistributionId window_length = kNone<DistributionId>;
-  bool one_off = false;
+  bool is_one_off = false;
   DistributionId grace_period = kNone<DistributionId>;
-  DistributionId update_time{};
-  DistributionId propagation_delay{};
-  DistributionId stale_endpoint_time{};  ///< max(0, propagation_delay - grace_period)
-  RollingLimits limits;
-  /// `within_limit`: unavailable <= max_unavailable. `below_limit`: unavailable < max_unavailable.
+  DistributionId member_update_time{};
+  DistributionId endpoint_propagation_delay{};
+  /// How long clients still call a stopped instance: propagation delay minus grace period.
+  DistributionId stale_endpoint_time{};
+  RollingUpdateLimits limits;
+  /// True while the unavailable members number at most (`within`) or less than (`below`) the limit.
   /// Both are kNone if the group autoscales, because the limit then depends on its current size.
-  SignalId within_limit = kNone<SignalId>;
-  SignalId below_limit = kNone<SignalId>;
-  std::vector<TimerId> replacement_timers;  ///< start-up of replacements; empty if max_surge is 0
-  CellId replacements_starting = kNone<CellId>;
+  SignalId within_max_unavailable = kNone<SignalId>;
+  SignalId below_max_unavailable = kNone<SignalId>;
+  /// One per starting instance; empty if max_surge is 0.
+  std::vector<TimerId> surge_startup_timers;
+  VariableId starting_surge_count = kNone<VariableId>;
   int members_per_rollout = 0;
-  CellId next_member = kNone<CellId>;  ///< where the next partial rollout starts, round-robin
-  Order order = Order::declared;
+  /// Where the next partial rollout starts, round-robin.
+  VariableId next_member_index = kNone<VariableId>;
+  UpdateOrder order = UpdateOrder::declared;
   bool wait_for_healthy = true;
   bool announce_drain = true;
-  std::vector<Step> steps;
-  CellId current_step = kNone<CellId>;
-  TimerId pause_timer = kNone<TimerId>;
-  std::optional<Release> release;
+  std::vector<CanaryStep> canary_steps;
+  VariableId current_canary_step = kNone<VariableId>;
+  TimerId canary_pause_timer = kNone<TimerId>;
+  std::optional<BadReleaseModel> release;
   MeasureId unfinished_rollouts{};
 };
 
 /// Returns the reaction that runs the rollouts. With max_surge > 0, replacements start alongside
 /// the old members and are interchangeable: one that becomes ready may replace any of them.
-std::unique_ptr<const Reaction> make_rolling_update(RollingPlan plan);
+std::unique_ptr<const Reaction> make_rolling_update(RollingUpdateConfig config);
 
 }  // namespace nines

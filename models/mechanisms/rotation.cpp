@@ -5,79 +5,84 @@
 namespace nines {
 namespace {
 
-class RotationTracker final : public Reaction {
+class LoadBalancerRotationTracker final : public Reaction {
  public:
-  using Plan = RotationPlan;
+  using Config = LoadBalancerRotationConfig;
 
-  explicit RotationTracker(Plan plan) : plan_(std::move(plan)) {}
+  explicit LoadBalancerRotationTracker(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
+  void wake(ReactionContext& context, WakeReason why) const override {
     const bool not_leaving =
-        plan_.not_leaving == kNone<SignalId> || context.value(plan_.not_leaving);
-    const bool is_healthy = context.value(plan_.is_healthy) && not_leaving;
-    const bool was_in_rotation = context.cell(plan_.in_rotation) != 0;
-    if (!not_leaving && context.cell(plan_.drain_announced) != 0) {
+        config_.not_leaving == kNone<SignalId> || context.value(config_.not_leaving);
+    const bool is_healthy = context.value(config_.is_healthy) && not_leaving;
+    const bool was_in_rotation = context.variable(config_.in_rotation) != 0;
+    if (!not_leaving && context.variable(config_.drain_announced) != 0) {
       on_announced_drain(context);
-    } else if (why.is(plan_.detection_timer) ||
-               (plan_.error_limit_timer != kNone<TimerId> && why.is(plan_.error_limit_timer))) {
+    } else if (why.is(config_.detection_timer) ||
+               (config_.failed_request_limit_timer != kNone<TimerId> &&
+                why.is(config_.failed_request_limit_timer))) {
       cancel_detection(context);
-      context.set(plan_.in_rotation, 0);
-      context.add_reward(plan_.detections, {});
-      if (plan_.ejection_time != kNone<DistributionId>)
-        context.start(plan_.mark_up_timer, plan_.ejection_time);
-    } else if (why.is(plan_.false_alarm_timer)) {
-      context.set(plan_.in_rotation, 0);
-      context.set(plan_.last_sign, kFalseAlarm);
-      context.add_reward(plan_.false_alarms, {});
-      context.start(plan_.mark_up_timer, plan_.false_alarm_duration);
-    } else if (why.is(plan_.mark_up_timer)) {
-      if (is_healthy) context.set(plan_.in_rotation, 1);  // otherwise the probing request failed
+      context.set(config_.in_rotation, 0);
+      context.add_reward(config_.detection_count, {});
+      if (config_.ejection_duration != kNone<DistributionId>)
+        context.start(config_.mark_up_timer, config_.ejection_duration);
+    } else if (why.is(config_.false_alarm_timer)) {
+      context.set(config_.in_rotation, 0);
+      context.set(config_.last_symptom, kFalseAlarmSymptom);
+      context.add_reward(config_.false_alarm_count, {});
+      context.start(config_.mark_up_timer, config_.false_alarm_duration);
+    } else if (why.is(config_.mark_up_timer)) {
+      if (is_healthy) context.set(config_.in_rotation, 1);  // otherwise the probing request failed
     } else if (is_healthy) {
       on_healthy(context);
     } else {
       on_unhealthy(context, not_leaving);
     }
-    const bool in_rotation = context.cell(plan_.in_rotation) != 0;
-    context.set(plan_.no_undetected_failure, in_rotation && !is_healthy ? 0 : 1);
-    context.set(plan_.no_undetected_recovery, !in_rotation && is_healthy ? 0 : 1);
-    if (plan_.retries.gets_requests != kNone<CellId>)
+    const bool in_rotation = context.variable(config_.in_rotation) != 0;
+    context.set(config_.no_undetected_failure, in_rotation && !is_healthy ? 0 : 1);
+    context.set(config_.no_undetected_recovery, !in_rotation && is_healthy ? 0 : 1);
+    if (config_.retries.gets_requests != kNone<VariableId>)
       update_retries(context, was_in_rotation, in_rotation, is_healthy);
-    if (plan_.false_alarm_interval == kNone<DistributionId>) return;
+    if (config_.false_alarm_interval == kNone<DistributionId>) return;
     if (!is_healthy || !in_rotation) {
-      context.cancel(plan_.false_alarm_timer);
-    } else if (!context.is_pending(plan_.false_alarm_timer)) {
-      context.start(plan_.false_alarm_timer, plan_.false_alarm_interval);
+      context.cancel(config_.false_alarm_timer);
+    } else if (!context.is_pending(config_.false_alarm_timer)) {
+      context.start(config_.false_alarm_timer, config_.false_alarm_interval);
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_durations("detection", plan_.mark_down_delays);
-    for (const auto& delays : plan_.error_limit_delays) sources.add_durations("detection", delays);
-    sources.add_durations("return to rotation", plan_.mark_up_delays);
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_durations("detection", config_.mark_down_delays);
+    for (const auto& delays : config_.time_to_failed_request_limit)
+      sources.add_durations("detection", delays);
+    sources.add_durations("return to rotation", config_.mark_up_delays);
     sources.add_durations("return to rotation",
-                          std::array{plan_.ejection_time, plan_.false_alarm_duration});
-    if (plan_.retries.gets_requests != kNone<CellId>)
-      sources.add_durations("retries", plan_.retries.retry_times);
-    if (plan_.false_alarm_interval != kNone<DistributionId>)
-      sources.triggers.push_back(
-          {plan_.false_alarm_timer, plan_.false_alarm_interval, {plan_.false_alarm_duration}});
+                          std::array{config_.ejection_duration, config_.false_alarm_duration});
+    if (config_.retries.gets_requests != kNone<VariableId>)
+      sources.add_durations("retries", config_.retries.retry_times);
+    if (config_.false_alarm_interval != kNone<DistributionId>) {
+      sources.disruption_timers.push_back({config_.false_alarm_timer,
+                                           config_.false_alarm_interval,
+                                           {config_.false_alarm_duration}});
+    }
   }
 
  private:
-  void cancel_detection(Context& context) const {
-    context.cancel(plan_.detection_timer);
-    if (plan_.error_limit_timer != kNone<TimerId>) context.cancel(plan_.error_limit_timer);
+  void cancel_detection(ReactionContext& context) const {
+    context.cancel(config_.detection_timer);
+    if (config_.failed_request_limit_timer != kNone<TimerId>)
+      context.cancel(config_.failed_request_limit_timer);
   }
 
-  /// Updates `gets_requests`. A request fails only at its last try, so retries are modelled as if
-  /// requests reached the member later by the retry time.
-  void update_retries(Context& context, bool was_in_rotation, bool in_rotation,
+  /// Tracks whether requests can fail at this member. Only a request's last try decides that, so
+  /// retries are modelled by delaying each request's arrival by the time that all its tries take.
+  void update_retries(ReactionContext& context, bool was_in_rotation, bool in_rotation,
                       bool is_healthy) const {
-    const RotationPlan::RetryPlan& retries = plan_.retries;
-    const auto sign_index = static_cast<std::size_t>(context.cell(plan_.last_sign));
+    const LoadBalancerRotationConfig::SameMemberRetryConfig& retries = config_.retries;
+    const auto symptom_index = static_cast<std::size_t>(context.variable(config_.last_symptom));
     const DistributionId retry_time =
-        sign_index < kSignCount ? retries.retry_times[sign_index] : kNone<DistributionId>;
-    const bool failure_begins = !is_healthy && context.cell(retries.is_failing) == 0;
+        symptom_index < kSymptomCount ? retries.retry_times[symptom_index] : kNone<DistributionId>;
+    const bool failure_begins = !is_healthy && context.variable(retries.is_failing) == 0;
     context.set(retries.is_failing, is_healthy ? 0 : 1);
     if (is_healthy) {
       context.cancel(retries.first_retry_timer);
@@ -93,131 +98,139 @@ class RotationTracker final : public Reaction {
   }
 
   /// Takes the member out of rotation before it stops, so there is no failure to detect.
-  void on_announced_drain(Context& context) const {
-    context.cancel(plan_.mark_up_timer);
+  void on_announced_drain(ReactionContext& context) const {
+    context.cancel(config_.mark_up_timer);
     cancel_detection(context);
-    context.set(plan_.last_sign, kAnnounced);
-    context.set(plan_.in_rotation, 0);
+    context.set(config_.last_symptom, kAnnouncedDrainSymptom);
+    context.set(config_.in_rotation, 0);
   }
 
-  void on_unhealthy(Context& context, bool not_leaving) const {
-    // An ejected member is probed after `ejection_time`, even if it fails again meanwhile.
-    if (plan_.ejection_time == kNone<DistributionId>) context.cancel(plan_.mark_up_timer);
+  void on_unhealthy(ReactionContext& context, bool not_leaving) const {
+    // An ejected member is probed after `ejection_duration`, even if it fails again meanwhile.
+    if (config_.ejection_duration == kNone<DistributionId>) context.cancel(config_.mark_up_timer);
     // A member that is shutting down refuses health checks.
-    const ObservedSign sign =
-        not_leaving ? plan_.sign_classifier.classify(context, context.value(plan_.usable))
-                    : ObservedSign::refused;
-    const auto sign_index = static_cast<std::size_t>(sign);
-    const int last_sign = context.cell(plan_.last_sign);
-    if (last_sign != static_cast<int>(sign_index)) {
-      if (!plan_.detection_clock.try_rescale(context, plan_.detection_timer, last_sign,
-                                             static_cast<int>(sign_index))) {
-        context.cancel(plan_.detection_timer);
+    const ObservedSymptom symptom =
+        not_leaving ? config_.symptom_classifier.classify(context, context.value(config_.usable))
+                    : ObservedSymptom::refused;
+    const auto symptom_index = static_cast<std::size_t>(symptom);
+    const int last_symptom = context.variable(config_.last_symptom);
+    if (last_symptom != static_cast<int>(symptom_index)) {
+      if (!config_.detection_rescaler.try_rescale(context, config_.detection_timer, last_symptom,
+                                                  static_cast<int>(symptom_index))) {
+        context.cancel(config_.detection_timer);
       }
-      if (plan_.error_limit_timer != kNone<TimerId>) context.cancel(plan_.error_limit_timer);
+      if (config_.failed_request_limit_timer != kNone<TimerId>)
+        context.cancel(config_.failed_request_limit_timer);
     }
-    context.set(plan_.last_sign, static_cast<int>(sign_index));
-    if (context.cell(plan_.in_rotation) != 0 &&
-        plan_.mark_down_delays[sign_index] != kNone<DistributionId> &&
-        !context.is_pending(plan_.detection_timer)) {
-      context.start(plan_.detection_timer, plan_.mark_down_delays[sign_index]);
-      plan_.detection_clock.on_started(context);
+    context.set(config_.last_symptom, static_cast<int>(symptom_index));
+    if (context.variable(config_.in_rotation) != 0 &&
+        config_.mark_down_delays[symptom_index] != kNone<DistributionId> &&
+        !context.is_pending(config_.detection_timer)) {
+      context.start(config_.detection_timer, config_.mark_down_delays[symptom_index]);
+      config_.detection_rescaler.on_timer_started(context);
     }
-    if (plan_.error_limit_timer == kNone<TimerId> || context.cell(plan_.in_rotation) == 0) return;
-    const auto rotation_size = static_cast<std::size_t>(
-        std::count_if(plan_.rotation_cells.begin(), plan_.rotation_cells.end(),
-                      [&](CellId rotation_cell) { return context.cell(rotation_cell) != 0; }));
-    const DistributionId delay = plan_.error_limit_delays[rotation_size - 1][sign_index];
-    if (delay != kNone<DistributionId> && !context.is_pending(plan_.error_limit_timer)) {
-      context.start(plan_.error_limit_timer, delay);
+    if (config_.failed_request_limit_timer == kNone<TimerId> ||
+        context.variable(config_.in_rotation) == 0)
+      return;
+    const auto rotation_size = static_cast<std::size_t>(std::count_if(
+        config_.in_rotation_by_member.begin(), config_.in_rotation_by_member.end(),
+        [&](VariableId rotation_cell) { return context.variable(rotation_cell) != 0; }));
+    const DistributionId delay =
+        config_.time_to_failed_request_limit[rotation_size - 1][symptom_index];
+    if (delay != kNone<DistributionId> && !context.is_pending(config_.failed_request_limit_timer)) {
+      context.start(config_.failed_request_limit_timer, delay);
     }
   }
 
-  void on_healthy(Context& context) const {
+  void on_healthy(ReactionContext& context) const {
     cancel_detection(context);
-    if (context.cell(plan_.in_rotation) != 0 || context.is_pending(plan_.mark_up_timer)) return;
-    const auto last_sign = static_cast<std::size_t>(context.cell(plan_.last_sign));
-    if (last_sign >= kSignCount) {
-      context.start(plan_.mark_up_timer,
-                    plan_.mark_up_delays[static_cast<std::size_t>(ObservedSign::refused)]);
-    } else if (const double cycle_s = plan_.check_cycle_s[last_sign]; cycle_s > 0) {
-      const TimerId cycle_timer = plan_.ejection_time == kNone<DistributionId>
-                                      ? plan_.detection_timer
-                                      : plan_.mark_up_timer;
-      context.start_in_phase(plan_.mark_up_timer, plan_.mark_up_delays[last_sign], cycle_timer,
-                             cycle_s);
+    if (context.variable(config_.in_rotation) != 0 || context.is_pending(config_.mark_up_timer))
+      return;
+    const auto last_symptom = static_cast<std::size_t>(context.variable(config_.last_symptom));
+    if (last_symptom >= kSymptomCount) {
+      context.start(config_.mark_up_timer,
+                    config_.mark_up_delays[static_cast<std::size_t>(ObservedSymptom::refused)]);
+    } else if (const double cycle_s = config_.check_period_while_down_s[last_symptom];
+               cycle_s > 0) {
+      const TimerId cycle_timer = config_.ejection_duration == kNone<DistributionId>
+                                      ? config_.detection_timer
+                                      : config_.mark_up_timer;
+      context.start_aligned_to_cycle(config_.mark_up_timer, config_.mark_up_delays[last_symptom],
+                                     cycle_timer, cycle_s);
     } else {
-      context.start(plan_.mark_up_timer, plan_.mark_up_delays[last_sign]);
+      context.start(config_.mark_up_timer, config_.mark_up_delays[last_symptom]);
     }
   }
 
-  Plan plan_;
+  Config config_;
 };
 
-class FailoverPause final : public Reaction {
+class GroupFailoverPause final : public Reaction {
  public:
-  using Plan = FailoverPausePlan;
-  explicit FailoverPause(Plan plan) : plan_(std::move(plan)) {}
+  using Config = FailoverPauseConfig;
+  explicit GroupFailoverPause(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    if (why.is(plan_.pause_timer)) {
-      context.add_reward(plan_.failovers_completed, {});
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.is(config_.pause_timer)) {
+      context.add_reward(config_.failovers_completed, {});
       end_pause(context);
     }
     bool member_lost = false;
     bool any_healthy = false;
-    for (std::size_t m = 0; m < plan_.in_rotation.size(); ++m) {
-      const bool in_rotation = context.value(plan_.in_rotation[m]);
-      member_lost = member_lost || (!in_rotation && context.cell(plan_.was_in_rotation[m]) != 0);
-      any_healthy = any_healthy || context.value(plan_.is_healthy[m]);
-      context.set(plan_.was_in_rotation[m], in_rotation ? 1 : 0);
+    for (std::size_t m = 0; m < config_.in_rotation.size(); ++m) {
+      const bool in_rotation = context.value(config_.in_rotation[m]);
+      member_lost =
+          member_lost || (!in_rotation && context.variable(config_.was_in_rotation[m]) != 0);
+      any_healthy = any_healthy || context.value(config_.is_healthy[m]);
+      context.set(config_.was_in_rotation[m], in_rotation ? 1 : 0);
     }
-    const bool is_paused = context.is_pending(plan_.pause_timer);
+    const bool is_paused = context.is_pending(config_.pause_timer);
     if (is_paused && !any_healthy) {  // no member is left to take over
-      context.cancel(plan_.pause_timer);
-      context.add_reward(plan_.failovers_aborted, {});
+      context.cancel(config_.pause_timer);
+      context.add_reward(config_.failovers_aborted, {});
       end_pause(context);
     } else if (member_lost && any_healthy) {
       if (is_paused) {  // another member failed: restart the failover
-        context.cancel(plan_.pause_timer);
-        context.add_reward(plan_.failovers_aborted, {});
+        context.cancel(config_.pause_timer);
+        context.add_reward(config_.failovers_aborted, {});
         end_pause(context);
       }
-      context.add_reward(plan_.failovers_started, {});
-      const double probabilities[] = {plan_.automatic_probability,
-                                      1.0 - plan_.automatic_probability};
+      context.add_reward(config_.failovers_started, {});
+      const double probabilities[] = {config_.auto_failover_probability,
+                                      1.0 - config_.auto_failover_probability};
       const bool is_manual =
-          plan_.automatic_probability < 1.0 && context.choose(probabilities) == 1;
-      context.set(is_manual ? plan_.not_awaiting_operator : plan_.not_failing_over, 0);
-      context.start(plan_.pause_timer,
-                    is_manual ? plan_.manual_failover_time : plan_.failover_time);
+          config_.auto_failover_probability < 1.0 && context.choose(probabilities) == 1;
+      context.set(is_manual ? config_.not_awaiting_operator : config_.not_failing_over, 0);
+      context.start(config_.pause_timer,
+                    is_manual ? config_.manual_failover_time : config_.failover_time);
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_duration("failover", plan_.failover_time);
-    sources.add_duration("manual failover", plan_.manual_failover_time);
-    sources.add_adverse_outcome(
-        {"manual failover", 1.0 - plan_.automatic_probability, {plan_.manual_failover_time}});
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_duration("failover", config_.failover_time);
+    sources.add_duration("manual failover", config_.manual_failover_time);
+    sources.add_adverse_outcome({"manual failover",
+                                 1.0 - config_.auto_failover_probability,
+                                 {config_.manual_failover_time}});
   }
 
  private:
-  void end_pause(Context& context) const {
-    context.set(plan_.not_failing_over, 1);
-    context.set(plan_.not_awaiting_operator, 1);
+  void end_pause(ReactionContext& context) const {
+    context.set(config_.not_failing_over, 1);
+    context.set(config_.not_awaiting_operator, 1);
   }
 
-  Plan plan_;
+  Config config_;
 };
 
 }  // namespace
 
-std::unique_ptr<const Reaction> make_rotation_tracker(RotationPlan plan) {
-  return std::make_unique<RotationTracker>(std::move(plan));
+std::unique_ptr<const Reaction> make_rotation_tracker(LoadBalancerRotationConfig config) {
+  return std::make_unique<LoadBalancerRotationTracker>(std::move(config));
 }
 
-std::unique_ptr<const Reaction> make_failover_pause(FailoverPausePlan plan) {
-  return std::make_unique<FailoverPause>(std::move(plan));
+std::unique_ptr<const Reaction> make_failover_pause(FailoverPauseConfig config) {
+  return std::make_unique<GroupFailoverPause>(std::move(config));
 }
 
 }  // namespace nines

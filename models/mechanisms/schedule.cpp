@@ -12,26 +12,26 @@ constexpr int kMinutesInDay = 24 * 60;
 constexpr double kMinute_s = 60.0;
 constexpr double kDay_s = kMinutesInDay * kMinute_s;
 
-/// Returns the interval of a daily schedule on `days`: one day, or the gap after the last day.
-DistributionPtr interval_to_next_day(const std::string& text, DayRange days, int day_count,
+/// Returns the time between daily starts on `days`: one day, or from the last day to the first.
+DistributionPtr interval_to_next_day(const std::string& text, WeekdayRange days, int day_count,
                                      int from_minute) {
-  std::vector<std::uint8_t> part_by_minute(kMinutesPerWeek, 2);
-  const int first_minute = days.first * kMinutesInDay + from_minute;
+  std::vector<std::uint8_t> case_by_minute(kMinutesPerWeek, 2);
+  const int first_minute = days.first_weekday * kMinutesInDay + from_minute;
   for (int m = 0; m < day_count * kMinutesInDay; ++m) {
     const bool is_last_day = m >= (day_count - 1) * kMinutesInDay;
     const int minute = first_minute + m;
-    part_by_minute[static_cast<std::size_t>(minute) % kMinutesPerWeek] = is_last_day ? 1 : 0;
+    case_by_minute[static_cast<std::size_t>(minute) % kMinutesPerWeek] = is_last_day ? 1 : 0;
   }
   // Nothing starts on the other days; their entry only keeps the distribution's mean correct.
   return by_time_of_week({{text, deterministic(kDay_s)},
                           {"last", deterministic((8 - day_count) * kDay_s)},
                           {"else", deterministic(7 * kDay_s / day_count)}},
-                         std::move(part_by_minute));
+                         std::move(case_by_minute));
 }
 
 }  // namespace
 
-Parameter when_key(const std::string& subject, std::string hours_help) {
+Parameter schedule_key(const std::string& subject, std::string hours_help) {
   const auto duration_key = [](const char* key, const char* help) {
     return quantity(key, Dimension::duration, help);
   };
@@ -59,7 +59,7 @@ Parameter when_key(const std::string& subject, std::string hours_help) {
                  "is one. Default: mon."),
        parameter("day", ValueType::days, "Day of the first one.")
            .by_default("mon", "the first day of a run")
-           .older_form_of("days"),
+           .legacy_alias_of("days"),
        parameter("hours", ValueType::hours, std::move(hours_help))
            .by_default("00:00-24:00", "a whole day")},
       {{"every", "mean", "at"}}});
@@ -68,32 +68,33 @@ Parameter when_key(const std::string& subject, std::string hours_help) {
 
 Schedule schedule_of(const Settings& settings) {
   const Settings& when = settings.has("when") ? settings.map("when") : settings;
-  const HourRange hours = when.has("hours") ? parse_hours(when.text("hours")).value() : HourRange{};
+  const TimeOfDayRange hours =
+      when.has("hours") ? parse_hours(when.text("hours")).value() : TimeOfDayRange{};
   Schedule schedule;
-  schedule.window_s = (hours.to_minute - hours.from_minute +
-                       (hours.to_minute > hours.from_minute ? 0 : kMinutesInDay)) *
-                      kMinute_s;
+  schedule.daily_window_length_s = (hours.to_minute - hours.from_minute +
+                                    (hours.to_minute > hours.from_minute ? 0 : kMinutesInDay)) *
+                                   kMinute_s;
   if (when.has("mean")) {
-    schedule.first_start = schedule.interval = exponential(when.number("mean"));
+    schedule.time_to_first_start = schedule.interval = exponential(when.number("mean"));
     return schedule;
   }
   schedule.period_s = when.number_or("every", std::numeric_limits<double>::infinity());
   schedule.interval = schedule.is_one_off() ? never() : deterministic(schedule.period_s);
   schedule.first_start_s = when.number_or("at", when.number_or("first", 0.0));
   if (!when.has("at") && !when.has("first")) {
-    const std::string& text = when.text(days_key(when));
-    const DayRange days = parse_days(text).value();
-    const int day_count = (days.last - days.first + 7) % 7 + 1;
-    const bool wraps_to_monday = days.first + day_count > 7;
+    const std::string& text = when.text(days_key_name(when));
+    const WeekdayRange days = parse_days(text).value();
+    const int day_count = (days.last_weekday - days.first_weekday + 7) % 7 + 1;
+    const bool wraps_to_monday = days.first_weekday + day_count > 7;
     schedule.first_start_s =
-        (wraps_to_monday ? 0 : days.first) * kDay_s + hours.from_minute * kMinute_s;
+        (wraps_to_monday ? 0 : days.first_weekday) * kDay_s + hours.from_minute * kMinute_s;
     if (day_count > 1 && day_count < 7) {
       schedule.interval = interval_to_next_day(text, days, day_count, hours.from_minute);
       schedule.period_s = 7 * kDay_s;
     }
   }
   schedule.max_jitter_s = when.number_or("phase", 0.0);
-  schedule.first_start =
+  schedule.time_to_first_start =
       schedule.max_jitter_s > 0
           ? uniform(schedule.first_start_s, schedule.first_start_s + schedule.max_jitter_s)
           : deterministic(schedule.first_start_s);

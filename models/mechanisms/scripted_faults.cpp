@@ -10,35 +10,35 @@ namespace nines {
 namespace {
 
 /// Injects faults at scheduled times, counted from the run's start or from a shared random delay.
-class FaultScript final : public Reaction {
+class ScriptedFaultInjector final : public Reaction {
  public:
   struct Fault {
-    std::vector<ModeId> modes;
+    std::vector<FailureModeId> modes;
     TimerId timer;
     DistributionId first_delay;
     DistributionId interval = kNone<DistributionId>;  ///< kNone: the fault occurs once
   };
-  FaultScript(std::vector<Fault> faults, TimerId jitter_timer, DistributionId jitter)
+  ScriptedFaultInjector(std::vector<Fault> faults, TimerId jitter_timer, DistributionId jitter)
       : faults_(std::move(faults)), jitter_timer_(jitter_timer), jitter_(jitter) {}
-  void wake(Context& context, Wake why) const override {
-    if (why.by == Wake::By::begin && jitter_timer_ != kNone<TimerId>) {
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.kind == WakeReason::Kind::run_start && jitter_timer_ != kNone<TimerId>) {
       context.start(jitter_timer_, jitter_);
       return;
     }
     for (const Fault& fault : faults_) {
-      if (why.by == Wake::By::begin || why.is(jitter_timer_)) {
+      if (why.kind == WakeReason::Kind::run_start || why.is(jitter_timer_)) {
         context.start(fault.timer, fault.first_delay);
       } else if (why.is(fault.timer)) {
-        for (const ModeId mode : fault.modes) context.fail(mode);
+        for (const FailureModeId mode : fault.modes) context.fail(mode);
         if (fault.interval != kNone<DistributionId>) context.start(fault.timer, fault.interval);
       }
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
+  void declare_randomness(DeclaredRandomness& sources) const override {
     for (const Fault& fault : faults_)
-      sources.triggers.push_back({fault.timer, fault.interval, {}, fault.modes});
-    if (jitter_timer_ != kNone<TimerId>) sources.triggers.push_back({jitter_timer_});
+      sources.disruption_timers.push_back({fault.timer, fault.interval, {}, fault.modes});
+    if (jitter_timer_ != kNone<TimerId>) sources.disruption_timers.push_back({jitter_timer_});
   }
 
  private:
@@ -60,36 +60,36 @@ std::shared_ptr<const MapSchema> scripted_fault_schema() {
     return std::make_shared<const MapSchema>(MapSchema{
         "scripted fault",
         "Something that fails at a stated time.",
-        {selection(
+        {component_selection_key(
              "of",
              "Parts that fail together: components, links, domains, or the members of groups."),
-         when_key("the fault", "Hours at whose beginning the fault comes."),
+         schedule_key("the fault", "Hours at whose beginning the fault comes."),
          names("component", "component, link or domain",
                "Name of the component, link or domain that fails.")
-             .single()
-             .older_form_of("of"),
+             .single_name()
+             .legacy_alias_of("of"),
          quantity("at", Dimension::duration, "Time of the fault, from the start of a run.")
-             .older_form_of("when"),
+             .legacy_alias_of("when"),
          quantity("phase", Dimension::duration,
                   "Longest random delay of the fault. Each run draws a delay, which "
                   "faults with equal phases share.")
              .by_default("0s", "at that very time")
-             .older_form_of("when"),
+             .legacy_alias_of("when"),
          quantity("every", Dimension::duration,
                   "Time from one occurrence to the next. Without it the fault comes once.")
              .above_zero()
-             .older_form_of("when"),
+             .legacy_alias_of("when"),
          mode, effect,
-         random_time("for",
-                     "Time until the fault is repaired. Default: the time to repair of the "
-                     "failure mode.")}});
+         random_time_key("for",
+                         "Time until the fault is repaired. Default: the time to repair of the "
+                         "failure mode.")}});
   }();
   return schema;
 }
 
-Settings scripted_mode_settings(const Settings& fault, const Settings* imitated) {
+Settings scripted_failure_mode_settings(const Settings& fault, const Settings* imitated_mode) {
   Settings mode;
-  if (imitated != nullptr) mode = *imitated;
+  if (imitated_mode != nullptr) mode = *imitated_mode;
   for (const char* key : {"mttf", "afr", "fit", "availability"}) mode.values.erase(key);
   const auto set = [&](const char* key, DistributionPtr distribution) {
     Setting setting;
@@ -101,10 +101,10 @@ Settings scripted_mode_settings(const Settings& fault, const Settings* imitated)
     mode.values.erase("mttr");
     set("time_to_repair", fault.distribution("for"));
   }
-  if (imitated != nullptr) {
+  if (imitated_mode != nullptr) {
     Setting imitates;
     imitates.value = fault.text("mode");
-    mode.values[kImitatesKey] = std::move(imitates);
+    mode.values[kImitatedModeKey] = std::move(imitates);
   } else {
     Setting effect;
     effect.value = fault.has("effect") ? fault.text("effect") : std::string("crash");
@@ -113,12 +113,12 @@ Settings scripted_mode_settings(const Settings& fault, const Settings* imitated)
   return mode;
 }
 
-Settings manual_fault_settings() {
+Settings manually_injected_mode_settings() {
   Setting endless;
   endless.value = never();
   Settings fault;
   fault.values["for"] = std::move(endless);
-  return scripted_mode_settings(fault, nullptr);
+  return scripted_failure_mode_settings(fault, nullptr);
 }
 
 void compile_scripted_faults(const std::vector<ScriptedFault>& faults, ModelBuilder& model) {
@@ -134,12 +134,13 @@ void compile_scripted_faults(const std::vector<ScriptedFault>& faults, ModelBuil
     if (fault.schedule.max_jitter_s > 0 && by_phase.at(fault.schedule.max_jitter_s).size() > 1)
       continue;
     const TimerId timer = model.add_timer(fault.name);
-    model.set_cause_category(timer, model.cause_category_of(fault.modes.front()));
-    const FaultScript::Fault single_fault{
-        fault.modes, timer, model.add_distribution(fault.schedule.first_start), interval_of(fault)};
+    model.set_cause_category(timer, model.cause_category_of(fault.failure_modes.front()));
+    const ScriptedFaultInjector::Fault single_fault{
+        fault.failure_modes, timer, model.add_distribution(fault.schedule.time_to_first_start),
+        interval_of(fault)};
     model.add_reaction(fault.name + "#script",
-                       std::make_unique<FaultScript>(std::vector{single_fault}, kNone<TimerId>,
-                                                     kNone<DistributionId>),
+                       std::make_unique<ScriptedFaultInjector>(
+                           std::vector{single_fault}, kNone<TimerId>, kNone<DistributionId>),
                        {});
   }
   // Faults with the same `phase` share one random delay, so their spacing is preserved.
@@ -148,17 +149,18 @@ void compile_scripted_faults(const std::vector<ScriptedFault>& faults, ModelBuil
     const std::string name = fmt::format("phase of {:g} s", phase_s);
     const TimerId jitter_timer = model.add_timer(name);
     model.set_cause_category(jitter_timer,
-                             model.cause_category_of(same_phase.front()->modes.front()));
-    std::vector<FaultScript::Fault> script_faults;
+                             model.cause_category_of(same_phase.front()->failure_modes.front()));
+    std::vector<ScriptedFaultInjector::Fault> script_faults;
     for (const ScriptedFault* fault : same_phase) {
-      script_faults.push_back({fault->modes, model.add_timer(fault->name),
+      script_faults.push_back({fault->failure_modes, model.add_timer(fault->name),
                                model.add_distribution(deterministic(fault->schedule.first_start_s)),
                                interval_of(*fault)});
     }
-    model.add_reaction(name + "#script",
-                       std::make_unique<FaultScript>(std::move(script_faults), jitter_timer,
-                                                     model.add_distribution(uniform(0.0, phase_s))),
-                       {});
+    model.add_reaction(
+        name + "#script",
+        std::make_unique<ScriptedFaultInjector>(std::move(script_faults), jitter_timer,
+                                                model.add_distribution(uniform(0.0, phase_s))),
+        {});
   }
 }
 

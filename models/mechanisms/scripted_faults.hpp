@@ -14,17 +14,18 @@ namespace nines {
 std::shared_ptr<const MapSchema> scripted_fault_schema();
 
 /// Returns the failure mode that a scripted fault adds to its component; it never fails at random.
-/// The mode copies `imitated` or, if that is null, has the fault's `effect`.
-Settings scripted_mode_settings(const Settings& fault, const Settings* imitated);
+/// The mode copies `imitated_mode` or, if that is null, has the fault's `effect`.
+Settings scripted_failure_mode_settings(const Settings& fault, const Settings* imitated_mode);
 
 /// Returns a mode for manually injected faults, which neither fails nor is repaired by itself.
-Settings manual_fault_settings();
+Settings manually_injected_mode_settings();
 
 /// Modes that fail together on a schedule. Faults with equal `phase` share one random delay.
 struct ScriptedFault {
   std::string name;
   Schedule schedule;
-  std::vector<ModeId> modes = {};  ///< their components must be declared as governed
+  /// The caller must let reactions fail their components (`allow_reaction_control`).
+  std::vector<FailureModeId> failure_modes = {};
 };
 void compile_scripted_faults(const std::vector<ScriptedFault>& faults, ModelBuilder& model);
 

@@ -13,22 +13,23 @@ namespace nines {
 Parameter sessions_key();
 
 /// A group whose members hold sessions.
-struct SessionHolder {
+struct SessionStorageGroup {
   const CompiledGroup* group = nullptr;
-  int replicas = 1;
+  int replicas_per_session = 1;
 };
 
 struct SessionsSpec {
-  std::string service;
-  double population = 0.0;  ///< number of open sessions if none were lost
-  /// Lengths are exponential. nullopt: sessions are always spread evenly, and replaced when lost.
-  std::optional<double> mean_length_s;
-  std::vector<SessionHolder> holders;   ///< groups that share the population evenly
-  SignalId store_up = kNone<SignalId>;  ///< kNone: sessions live on the members
+  std::string service_name;
+  double concurrent_sessions = 0.0;  ///< number of open sessions if none were lost
+  /// Session lengths are exponential. nullopt: sessions stay evenly spread; lost ones are replaced.
+  std::optional<double> mean_session_length_s;
+  /// The sessions are spread evenly over these groups.
+  std::vector<SessionStorageGroup> storage_groups;
+  SignalId session_store_up = kNone<SignalId>;  ///< kNone: sessions live on the members
 };
 
 /// Adds the reaction that counts lost sessions. The sessions on a member, group or store are a
-/// fluid that tends to its share of the population at rate 1 / `mean_length_s` (Little's law).
-CompiledSessions compile_sessions(const SessionsSpec& spec, ModelBuilder& model);
+/// continuous count that tends to its share at rate 1 / `mean_session_length_s` (Little's law).
+SessionMeasures compile_sessions(const SessionsSpec& spec, ModelBuilder& model);
 
 }  // namespace nines

@@ -6,20 +6,20 @@ namespace nines {
 
 void watch_write_rate(WatchList& watches, const std::vector<WriteSource>& sources) {
   for (const WriteSource& source : sources) {
-    if (source.evaluation != kNone<EvaluationId>) {
-      watches.evaluations.push_back(source.evaluation);
+    if (source.rate_source != kNone<SignalFunctionId>) {
+      watches.signal_functions.push_back(source.rate_source);
     } else {
-      watches.add_signal(source.available);
+      watches.add_signal(source.service_available);
     }
   }
 }
 
-double acknowledged_per_s(const StateView& state, const std::vector<WriteSource>& sources) {
+double acknowledged_writes_per_s(const StateView& state, const std::vector<WriteSource>& sources) {
   double rate_per_s = 0.0;
   for (const WriteSource& source : sources) {
-    rate_per_s += source.evaluation == kNone<EvaluationId>
-                      ? (state.value(source.available) ? 1.0 : 0.0)
-                      : state.number(source.evaluation, source.rate_number);
+    rate_per_s += source.rate_source == kNone<SignalFunctionId>
+                      ? (state.value(source.service_available) ? 1.0 : 0.0)
+                      : state.numeric_output(source.rate_source, source.served_rate_index);
   }
   return rate_per_s;
 }
@@ -29,12 +29,13 @@ bool all_writes_served(const StateView& state, const std::vector<WriteSource>& s
   double offered_per_s = 0.0;
   bool all_available = true;
   for (const WriteSource& source : sources) {
-    all_available = all_available && state.value(source.available);
-    if (source.evaluation == kNone<EvaluationId>) continue;
-    offered_per_s += state.number(source.evaluation, source.rate_number - ServiceNumbers::kServed);
+    all_available = all_available && state.value(source.service_available);
+    if (source.rate_source == kNone<SignalFunctionId>) continue;
+    offered_per_s += state.numeric_output(
+        source.rate_source, source.served_rate_index - ServiceStateMetrics::kServedRateOffset);
   }
   return all_available &&
-         acknowledged_per_s(state, sources) >= offered_per_s * (1.0 - kRoundingTolerance);
+         acknowledged_writes_per_s(state, sources) >= offered_per_s * (1.0 - kRoundingTolerance);
 }
 
 }  // namespace nines

@@ -12,7 +12,7 @@ void watch_write_rate(WatchList& watches, const std::vector<WriteSource>& source
 
 /// Returns the acknowledged writes per second of all `sources`. A service without a workload counts
 /// as one write per second while it is available.
-double acknowledged_per_s(const StateView& state, const std::vector<WriteSource>& sources);
+double acknowledged_writes_per_s(const StateView& state, const std::vector<WriteSource>& sources);
 
 /// Returns true if all `sources` are available and every offered write is acknowledged.
 bool all_writes_served(const StateView& state, const std::vector<WriteSource>& sources);

@@ -18,7 +18,7 @@
 namespace nines {
 namespace {
 
-bool tracks_rotation(const Settings& settings) {
+bool tracks_balancer_rotation(const Settings& settings) {
   return !detects_perfectly(settings) || settings.has("backup") || settings.has("sessions");
 }
 
@@ -73,57 +73,63 @@ void configure_balancing(CompiledGroup& group, const Settings& settings) {
 
 // ---- Compilation ----
 
-/// Adds and returns a signal that is false while the group waits for the phase named `label`.
-SignalId add_wait(CompiledGroup& group, const char* label, const std::string& suffix,
-                  ModelBuilder& model) {
-  const CellId cell = model.add_cell({group.name + "/" + label + suffix, 0, 1, 1});
-  group.waits.emplace_back(model.nonzero_signal(cell), label);
-  return group.waits.back().first;
+/// Adds and returns a signal that is false during the delay named `label`, such as "detection".
+SignalId add_downtime_phase(CompiledGroup& group, const char* label, const std::string& suffix,
+                            ModelBuilder& model) {
+  const VariableId cell = model.add_variable({group.name + "/" + label + suffix, 0, 1, 1});
+  group.downtime_phases.emplace_back(model.nonzero_signal(cell), label);
+  return group.downtime_phases.back().first;
 }
 
 void prepare_rotation(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-  const Detection detection = detection_of(settings, group.members.size());
+  const DetectionConfig detection = detection_of(settings, group.members.size());
   for (CompiledGroup::Member& member : group.members) {
-    member.active = model.add_cell({group.name + "/view/" + member.name(), 0, 1, 1});
+    member.active = model.add_variable({group.name + "/view/" + member.name(), 0, 1, 1});
     if (retries_same_member(settings)) {
-      member.receives_requests = model.add_cell({group.name + "/asked/" + member.name(), 0, 1, 1});
+      member.receives_requests =
+          model.add_variable({group.name + "/asked/" + member.name(), 0, 1, 1});
     }
-    const SignalId no_undetected_failure = add_wait(group, "detection", "/" + member.name(), model);
-    add_wait(group, "return", "/" + member.name(), model);
-    group.failovers.monitored.push_back(
+    const SignalId no_undetected_failure =
+        add_downtime_phase(group, "detection", "/" + member.name(), model);
+    add_downtime_phase(group, "return", "/" + member.name(), model);
+    group.failover_measures.monitored.push_back(
         {no_undetected_failure, model.add_measure(group.name + "/noticed/" + member.name())});
   }
   for (const auto& delays : detection.detection_delays) {
     for (const DistributionPtr& delay : delays) {
-      if (delay) group.longest_mean_wait_s = std::max(group.longest_mean_wait_s, delay->mean());
+      if (delay) {
+        group.longest_mean_recovery_delay_s =
+            std::max(group.longest_mean_recovery_delay_s, delay->mean());
+      }
     }
   }
-  for (const DistributionPtr& delay : detection.recovery_delays) {
-    group.longest_mean_wait_s = std::max(group.longest_mean_wait_s, delay->mean());
+  for (const DistributionPtr& delay : detection.mark_up_delays) {
+    group.longest_mean_recovery_delay_s =
+        std::max(group.longest_mean_recovery_delay_s, delay->mean());
   }
-  group.failovers.false_alarms = model.add_measure(group.name + "/false alarms");
+  group.failover_measures.false_alarms = model.add_measure(group.name + "/false alarms");
 }
 
 void prepare_failover_pause(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-  group.conditions.push_back(add_wait(group, "takeover", "", model));
-  group.conditions.push_back(add_wait(group, "by hand", "", model));
-  group.pause_conditions = group.conditions;
-  group.longest_mean_wait_s =
-      std::max(group.longest_mean_wait_s, settings.distribution("takeover")->mean());
+  group.availability_conditions.push_back(add_downtime_phase(group, "takeover", "", model));
+  group.availability_conditions.push_back(add_downtime_phase(group, "by hand", "", model));
+  group.self_recovering_conditions = group.availability_conditions;
+  group.longest_mean_recovery_delay_s =
+      std::max(group.longest_mean_recovery_delay_s, settings.distribution("takeover")->mean());
   if (settings.has("otherwise")) {
-    group.longest_mean_wait_s =
-        std::max(group.longest_mean_wait_s, settings.distribution("otherwise")->mean());
+    group.longest_mean_recovery_delay_s =
+        std::max(group.longest_mean_recovery_delay_s, settings.distribution("otherwise")->mean());
   }
-  group.failovers.started = model.add_measure(group.name + "/failovers");
-  group.failovers.completed = model.add_measure(group.name + "/failovers done");
-  group.failovers.failed = model.add_measure(group.name + "/failed failovers");
+  group.failover_measures.started = model.add_measure(group.name + "/failovers");
+  group.failover_measures.completed = model.add_measure(group.name + "/failovers done");
+  group.failover_measures.failed = model.add_measure(group.name + "/failed failovers");
 }
 
 void prepare_active_active(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   group.min_healthy = static_cast<int>(settings.number("need"));
-  group.needs_usage = settings.has("scaling") && !scales_by_schedule(settings.map("scaling"));
+  group.needs_utilisation = settings.has("scaling") && !scales_by_schedule(settings.map("scaling"));
   configure_balancing(group, settings);
-  if (tracks_rotation(settings)) prepare_rotation(group, settings, model);
+  if (tracks_balancer_rotation(settings)) prepare_rotation(group, settings, model);
   if (has_failover_pause(settings)) prepare_failover_pause(group, settings, model);
   if (settings.has("overload")) prepare_overload(group, settings.map("overload"), model);
 }
@@ -133,17 +139,19 @@ DistributionId add_distribution_if_set(const DistributionPtr& distribution, Mode
 }
 
 /// Computes the time until failed requests mark a member down, for each size of the rotation.
-void add_error_limit_delays(RotationPlan& plan, const CompiledGroup& group, double offered_per_s,
-                            const Detection& detection, ModelBuilder& model) {
+void add_times_to_reach_error_limit(LoadBalancerRotationConfig& config, const CompiledGroup& group,
+                                    double offered_per_s, const DetectionConfig& detection,
+                                    ModelBuilder& model) {
   for (const CompiledGroup::Member& other : group.members) {
-    plan.rotation_cells.push_back(other.active);
-    const auto rotation_size = static_cast<double>(plan.rotation_cells.size());
-    auto& delays = plan.error_limit_delays.emplace_back();
-    for (std::size_t k = 0; k < kSignCount; ++k) {
-      const double error_time_s = detection.request_failure_s[k];
+    config.in_rotation_by_member.push_back(other.active);
+    const auto rotation_size = static_cast<double>(config.in_rotation_by_member.size());
+    auto& delays = config.time_to_failed_request_limit.emplace_back();
+    for (std::size_t k = 0; k < kSymptomCount; ++k) {
+      const double error_time_s = detection.time_to_fail_request_s[k];
       delays[k] = std::isfinite(error_time_s)
-                      ? model.add_distribution(time_to_error_limit(
-                            *detection.error_limit, offered_per_s / rotation_size, error_time_s))
+                      ? model.add_distribution(failed_request_detection_delay(
+                            *detection.failed_requests_to_mark_down, offered_per_s / rotation_size,
+                            error_time_s))
                       : kNone<DistributionId>;
     }
   }
@@ -151,114 +159,120 @@ void add_error_limit_delays(RotationPlan& plan, const CompiledGroup& group, doub
 
 /// HAProxy 2.6, `back_handle_st_cer`: a retry after a refusal waits one second, or `timeout
 /// connect` if that is shorter. A retry after a timeout does not wait.
-RotationPlan::RetryPlan make_retry_plan(const CompiledGroup& group,
-                                        const CompiledGroup::Member& member,
-                                        const Settings& settings, ModelBuilder& model) {
+LoadBalancerRotationConfig::SameMemberRetryConfig make_retry_config(
+    const CompiledGroup& group, const CompiledGroup::Member& member, const Settings& settings,
+    ModelBuilder& model) {
   const std::string prefix = group.name + "/" + member.name();
-  RotationPlan::RetryPlan retries;
+  LoadBalancerRotationConfig::SameMemberRetryConfig retries;
   retries.gets_requests = member.receives_requests;
-  retries.is_failing = model.add_cell({prefix + "/refuses", 0, 1, 0});
+  retries.is_failing = model.add_variable({prefix + "/refuses", 0, 1, 0});
   retries.first_retry_timer = model.add_timer(prefix + "/tried again");
   retries.last_retry_timer = model.add_timer(prefix + "/given up");
   retries.redispatch_once_down = settings.text("redispatch") == "once_down";
   retries.retry_times.fill(kNone<DistributionId>);
-  retries.retry_times[static_cast<std::size_t>(ObservedSign::refused)] =
+  retries.retry_times[static_cast<std::size_t>(ObservedSymptom::refused)] =
       model.add_distribution(deterministic(group.balancing.fails_after_s[0]));
-  retries.retry_times[static_cast<std::size_t>(ObservedSign::silent)] =
+  retries.retry_times[static_cast<std::size_t>(ObservedSymptom::silent)] =
       model.add_distribution(deterministic(group.balancing.fails_after_s[2]));
   return retries;
 }
 
 /// Adds the reaction that marks member `i` down and up. Returns its in-rotation signal.
-SignalId add_rotation_tracker(const CompiledGroup& group, const PolicyInputs& inputs,
-                              const Detection& detection, const Settings& settings, std::size_t i,
-                              ModelBuilder& model) {
+SignalId add_member_rotation_reaction(const CompiledGroup& group, const PolicyInputs& inputs,
+                                      const DetectionConfig& detection, const Settings& settings,
+                                      std::size_t i, ModelBuilder& model) {
   const CompiledGroup::Member& member = group.members[i];
   const std::string prefix = group.name + "/" + member.name();
-  RotationPlan plan;
-  plan.is_healthy = inputs.could_serve[i];
-  plan.usable = member.usable;
+  LoadBalancerRotationConfig config;
+  config.is_healthy = inputs.member_could_serve[i];
+  config.usable = member.usable;
   if (member.component != nullptr) {
-    plan.not_leaving = member.component->not_leaving;
-    plan.drain_announced = member.component->drain_announced;
+    config.not_leaving = member.component->not_leaving;
+    config.drain_announced = member.component->drain_announced;
   }
-  plan.sign_classifier = SignClassifier(member, detection);
-  plan.in_rotation = member.active;
-  plan.no_undetected_failure = model.cell_of_flag(group.waits[2 * i].first);
-  plan.no_undetected_recovery = model.cell_of_flag(group.waits[2 * i + 1].first);
-  plan.detections = group.failovers.monitored[i].detections;
-  plan.last_sign = model.add_cell({group.name + "/looked/" + member.name(), 0, kAnnounced, 0});
-  plan.detection_timer = model.add_timer(prefix + "/notice");
-  plan.mark_up_timer = model.add_timer(prefix + "/back");
-  for (std::size_t k = 0; k < kSignCount; ++k) {
-    plan.mark_down_delays[k] = add_distribution_if_set(detection.detection_delays[0][k], model);
-    plan.mark_up_delays[k] = add_distribution_if_set(detection.recovery_delays[k], model);
-    // With a memoryless delay, the phase of the check cycle does not matter.
-    const bool phase_matters = plan.mark_up_delays[k] != kNone<DistributionId> &&
-                               !model.distribution(plan.mark_up_delays[k]).memoryless_rate();
-    plan.check_cycle_s[k] = phase_matters ? detection.check_cycle_s[k] : 0.0;
+  config.symptom_classifier = SymptomClassifier(member, detection);
+  config.in_rotation = member.active;
+  config.no_undetected_failure = model.variable_tested_by(group.downtime_phases[2 * i].first);
+  config.no_undetected_recovery = model.variable_tested_by(group.downtime_phases[2 * i + 1].first);
+  config.detection_count = group.failover_measures.monitored[i].detections;
+  config.last_symptom =
+      model.add_variable({group.name + "/looked/" + member.name(), 0, kAnnouncedDrainSymptom, 0});
+  config.detection_timer = model.add_timer(prefix + "/notice");
+  config.mark_up_timer = model.add_timer(prefix + "/back");
+  for (std::size_t k = 0; k < kSymptomCount; ++k) {
+    config.mark_down_delays[k] = add_distribution_if_set(detection.detection_delays[0][k], model);
+    config.mark_up_delays[k] = add_distribution_if_set(detection.mark_up_delays[k], model);
+    // If the mark-up delay is exponential, the time since the last health check is irrelevant.
+    const bool phase_matters = config.mark_up_delays[k] != kNone<DistributionId> &&
+                               !model.distribution(config.mark_up_delays[k]).memoryless_rate();
+    config.check_period_while_down_s[k] =
+        phase_matters ? detection.check_period_while_down_s[k] : 0.0;
   }
-  plan.detection_clock = DetectionClock(prefix, plan.mark_down_delays, model);
-  plan.ejection_time = add_distribution_if_set(detection.ejection_time, model);
-  if (detection.error_limit) {
-    plan.error_limit_timer = model.add_timer(prefix + "/errors");
-    add_error_limit_delays(plan, group, inputs.offered_per_s, detection, model);
+  config.detection_rescaler = DetectionTimerRescaler(prefix, config.mark_down_delays, model);
+  config.ejection_duration = add_distribution_if_set(detection.ejection_duration, model);
+  if (detection.failed_requests_to_mark_down) {
+    config.failed_request_limit_timer = model.add_timer(prefix + "/errors");
+    add_times_to_reach_error_limit(config, group, inputs.offered_per_s, detection, model);
   }
-  if (retries_same_member(settings)) plan.retries = make_retry_plan(group, member, settings, model);
-  plan.false_alarm_timer = kNone<TimerId>;
+  if (retries_same_member(settings))
+    config.retries = make_retry_config(group, member, settings, model);
+  config.false_alarm_timer = kNone<TimerId>;
   if (detection.time_to_false_alarm) {
-    plan.false_alarm_timer = model.add_timer(
+    config.false_alarm_timer = model.add_timer(
         prefix + "/false alarm", group.name + " marks " + member.name() + " down by mistake");
-    model.mark_spontaneous(plan.false_alarm_timer, "false alarms");
-    plan.false_alarm_interval = add_distribution_if_set(detection.time_to_false_alarm, model);
-    plan.false_alarm_duration = add_distribution_if_set(detection.false_alarm_duration, model);
-    plan.false_alarms = group.failovers.false_alarms;
+    model.mark_as_root_cause(config.false_alarm_timer, "false alarms");
+    config.false_alarm_interval = add_distribution_if_set(detection.time_to_false_alarm, model);
+    config.false_alarm_duration = add_distribution_if_set(detection.false_alarm_duration, model);
+    config.false_alarm_count = group.failover_measures.false_alarms;
   }
   const SignalId in_rotation = model.nonzero_signal(member.active);
-  WatchList watches{{plan.is_healthy}, plan.sign_classifier.modes()};
-  watches.add_signal(plan.usable);
-  watches.add_signal(plan.not_leaving);
-  if (plan.drain_announced != kNone<CellId>) watches.cells.push_back(plan.drain_announced);
-  for (const SignalId signal : plan.sign_classifier.infrastructure_signals())
+  WatchList watches{{config.is_healthy}, config.symptom_classifier.failure_modes()};
+  watches.add_signal(config.usable);
+  watches.add_signal(config.not_leaving);
+  if (config.drain_announced != kNone<VariableId>)
+    watches.variables.push_back(config.drain_announced);
+  for (const SignalId signal : config.symptom_classifier.domain_and_host_signals())
     watches.add_signal(signal);
-  model.add_reaction(prefix + "#check", make_rotation_tracker(std::move(plan)), watches);
+  model.add_reaction(prefix + "#check", make_rotation_tracker(std::move(config)), watches);
   return in_rotation;
 }
 
 /// `in_rotation` has one signal per member; with perfect detection it is the member's health.
 void add_failover_pause(CompiledGroup& group, const PolicyInputs& inputs, const Settings& settings,
                         std::vector<SignalId> in_rotation, ModelBuilder& model) {
-  FailoverPausePlan plan;
-  plan.is_healthy = inputs.could_serve;
-  const std::size_t first_wait = tracks_rotation(settings) ? 2 * group.members.size() : 0;
-  plan.not_failing_over = model.cell_of_flag(group.waits[first_wait].first);
-  plan.not_awaiting_operator = model.cell_of_flag(group.waits[first_wait + 1].first);
-  plan.failover_time = model.add_distribution(settings.distribution("takeover"));
-  plan.automatic_probability = settings.number("automatic");
+  FailoverPauseConfig config;
+  config.is_healthy = inputs.member_could_serve;
+  const std::size_t first_wait = tracks_balancer_rotation(settings) ? 2 * group.members.size() : 0;
+  config.not_failing_over = model.variable_tested_by(group.downtime_phases[first_wait].first);
+  config.not_awaiting_operator =
+      model.variable_tested_by(group.downtime_phases[first_wait + 1].first);
+  config.failover_time = model.add_distribution(settings.distribution("takeover"));
+  config.auto_failover_probability = settings.number("automatic");
   if (settings.has("otherwise"))
-    plan.manual_failover_time = model.add_distribution(settings.distribution("otherwise"));
-  plan.pause_timer = model.add_timer(group.name + "/takeover");
-  group.add_crew_task(settings.crew("otherwise"), plan.pause_timer, plan.manual_failover_time);
+    config.manual_failover_time = model.add_distribution(settings.distribution("otherwise"));
+  config.pause_timer = model.add_timer(group.name + "/takeover");
+  group.add_crew_task(settings.crew_name_at("otherwise"), config.pause_timer,
+                      config.manual_failover_time);
   for (const CompiledGroup::Member& member : group.members) {
-    plan.was_in_rotation.push_back(
-        model.add_cell({group.name + "/counted/" + member.name(), 0, 1, 1}));
+    config.was_in_rotation.push_back(
+        model.add_variable({group.name + "/counted/" + member.name(), 0, 1, 1}));
   }
-  plan.failovers_started = group.failovers.started;
-  plan.failovers_completed = group.failovers.completed;
-  plan.failovers_aborted = group.failovers.failed;
+  config.failovers_started = group.failover_measures.started;
+  config.failovers_completed = group.failover_measures.completed;
+  config.failovers_aborted = group.failover_measures.failed;
   WatchList watches;
-  watches.signals = inputs.could_serve;
+  watches.signals = inputs.member_could_serve;
   for (const SignalId signal : in_rotation) watches.add_signal(signal);
-  plan.in_rotation = std::move(in_rotation);
-  model.add_reaction(group.name + "#takeover", make_failover_pause(std::move(plan)), watches);
+  config.in_rotation = std::move(in_rotation);
+  model.add_reaction(group.name + "#takeover", make_failover_pause(std::move(config)), watches);
 }
 
 void add_active_active_reactions(CompiledGroup& group, const PolicyInputs& inputs,
                                  const Settings& settings, ModelBuilder& model) {
-  const Detection detection = detection_of(settings, group.members.size());
-  std::vector<SignalId> in_rotation = inputs.could_serve;
-  for (std::size_t i = 0; tracks_rotation(settings) && i < group.members.size(); ++i) {
-    in_rotation[i] = add_rotation_tracker(group, inputs, detection, settings, i, model);
+  const DetectionConfig detection = detection_of(settings, group.members.size());
+  std::vector<SignalId> in_rotation = inputs.member_could_serve;
+  for (std::size_t i = 0; tracks_balancer_rotation(settings) && i < group.members.size(); ++i) {
+    in_rotation[i] = add_member_rotation_reaction(group, inputs, detection, settings, i, model);
   }
   if (has_failover_pause(settings))
     add_failover_pause(group, inputs, settings, std::move(in_rotation), model);
@@ -269,12 +283,12 @@ void add_active_active_reactions(CompiledGroup& group, const PolicyInputs& input
 // ---- Validation ----
 
 /// Checks that the request rate per member is known, which detection by failed requests needs.
-void check_error_detection(const GroupValidator& validator, const std::string& method) {
+void check_detection_by_request_errors(const GroupValidator& validator, const std::string& method) {
   const Settings& s = validator.settings();
   const Setting& setting = s.at("detection");
   bool has_traffic = false;
-  for (const TrafficFacts& traffic : validator.group().traffic) {
-    if (!traffic.is_direct || !(traffic.offered_per_s > 0)) continue;
+  for (const ServiceTrafficFacts& traffic : validator.group().traffic) {
+    if (!traffic.arrives_without_queue || !(traffic.offered_per_s > 0)) continue;
     has_traffic = true;
     if (traffic.load_profile->empty() && !traffic.has_surges_or_growth) continue;
     validator.report(setting,
@@ -297,7 +311,7 @@ void check_error_detection(const GroupValidator& validator, const std::string& m
                      fmt::format("'detection': no service with a workload passes group '{}', so no "
                                  "request can fail",
                                  validator.group().name),
-                     workload_hint(validator.group()));
+                     missing_workload_hint(validator.group()));
   }
   if (method == "passive" && s.has("redispatch") && s.text("redispatch") == "never") {
     validator.report(
@@ -307,7 +321,7 @@ void check_error_detection(const GroupValidator& validator, const std::string& m
   }
 }
 
-void check_backups(const GroupValidator& validator) {
+void check_backup_members(const GroupValidator& validator) {
   const Settings& s = validator.settings();
   const GroupFacts& group = validator.group();
   std::size_t backup_count = 0;
@@ -324,7 +338,7 @@ void check_backups(const GroupValidator& validator) {
   } else if (const std::size_t regular_count = group.members.size() - backup_count;
              s.has("need") && s.number("need") > static_cast<double>(regular_count)) {
     validator.report(
-        s.at("need").span,
+        s.at("need").value_span,
         fmt::format("'need' is {}, but only {} of the members {} no backup", s.number("need"),
                     regular_count, regular_count == 1 ? "is" : "are"));
   }
@@ -347,7 +361,7 @@ void check_balancing(const GroupValidator& validator) {
     validator.report_no_effect("weights", fmt::format("'balance' is {}", balance),
                                "write balance: weighted");
   }
-  validator.check_one_per_member(s, "weights");
+  validator.check_one_number_per_member(s, "weights");
   if (balance != "source_hash" && balance != "sticky") {
     validator.report_no_effect("skew", fmt::format("'balance' is {}", balance),
                                "write balance: source_hash");
@@ -357,7 +371,7 @@ void check_balancing(const GroupValidator& validator) {
 void check_active_active(const GroupValidator& validator) {
   const Settings& s = validator.settings();
   if (!s.has("detection")) return;
-  const std::string& method = s.chosen_key("detection");
+  const std::string& method = s.chosen_alternative("detection");
   if (detects_by_peers(s)) {
     validator.report(
         s.at("detection"),
@@ -366,8 +380,8 @@ void check_active_active(const GroupValidator& validator) {
                     method));
   }
   check_balancing(validator);
-  if (s.has("backup")) check_backups(validator);
-  if (counts_failed_requests(s)) check_error_detection(validator, method);
+  if (s.has("backup")) check_backup_members(validator);
+  if (detects_by_failed_requests(s)) check_detection_by_request_errors(validator, method);
   const bool retries_unused =
       s.has("redispatch") && s.text("redispatch") == "never" && !s.is_explicit("retries");
   for (const char* key : {"retries", "connect_timeout", "gives_up_after", "redispatch"}) {
@@ -376,25 +390,26 @@ void check_active_active(const GroupValidator& validator) {
     } else if (retries_unused && key != std::string_view("redispatch")) {
       validator.report_no_effect(key, "no try goes to another member", "write redispatch: last");
     }
-    // When failed requests are counted, the remaining keys set how long one takes to fail.
-    if (counts_failed_requests(s)) break;
+    // Detection by failed requests does use the loop's other keys: they set a request's duration.
+    if (detects_by_failed_requests(s)) break;
   }
   validator.check_detection();
   validator.check_scaling();
   validator.check_overload();
 }
 
-GroupStructure active_active_structure(const GroupFacts& group) {
+GroupCutSetModel active_active_cut_set_model(const GroupFacts& group) {
   const auto min_healthy = static_cast<std::size_t>(group.settings->number("need"));
-  GroupStructure structure{min_healthy, min_healthy};
-  add_failover_limits(*group.settings, structure);
+  GroupCutSetModel structure{min_healthy, min_healthy};
+  note_failover_caveats(*group.settings, structure);
   if (group.settings->has("backup")) {
-    structure.timing_effects.emplace_back("members in backup serve only while no other is in view");
+    structure.independence_violations.emplace_back(
+        "members in backup serve only while no other is in view");
   }
   if (group.settings->has("overload"))
-    structure.unmodelled_effects.emplace_back("it may be overloaded");
+    structure.effects_outside_cut_sets.emplace_back("it may be overloaded");
   if (group.settings->has("scaling")) {
-    structure.unmodelled_effects.emplace_back(fmt::format(
+    structure.effects_outside_cut_sets.emplace_back(fmt::format(
         "scaling may leave {} of its members", group.settings->map("scaling").number("least")));
   }
   return structure;
@@ -413,9 +428,9 @@ std::vector<Parameter> active_active_keys() {
                             "without `redispatch`, they go to the same member: an absence that is "
                             "over by then fails no request.");
   retries.min = 0;
-  std::vector<Parameter> keys = group_keys();
+  std::vector<Parameter> keys = common_group_keys();
   for (const Parameter& key :
-       {need_key("1"), scaling_key(), overload_key(), provisioning_key(), sessions_key(),
+       {min_healthy_key("1"), scaling_key(), overload_key(), provisioning_key(), sessions_key(),
         keyword("balance",
                 {"round_robin", "weighted", "least_connections", "source_hash", "sticky"},
                 "How requests are distributed over the members that count as up.")
@@ -458,15 +473,15 @@ Policy active_active_policy() {
   policy.schema = {"active_active",
                    "All members serve at once, each with its share of the requests.",
                    active_active_keys()};
-  policy.member_count_keys = {"need"};
+  policy.keys_capped_by_member_count = {"need"};
   policy.needs_reactions = [](const Settings& settings) {
-    return tracks_rotation(settings) || has_failover_pause(settings) || settings.has("scaling") ||
-           settings.has("overload");
+    return tracks_balancer_rotation(settings) || has_failover_pause(settings) ||
+           settings.has("scaling") || settings.has("overload");
   };
   policy.prepare = prepare_active_active;
   policy.add_reactions = add_active_active_reactions;
   policy.validate = check_active_active;
-  policy.compute_structure = active_active_structure;
+  policy.make_cut_set_model = active_active_cut_set_model;
   policy.allows_maintenance = true;
   policy.has_symmetric_members = [](const CompiledGroup&, const Settings& settings) {
     return !settings.has("backup") && !settings.has("weights") && !settings.has("scaling") &&

@@ -26,13 +26,13 @@ void add_active_standby_reactions(CompiledGroup& group, const PolicyInputs& inpu
       model);
 }
 
-GroupStructure active_standby_structure(const GroupFacts& group) {
+GroupCutSetModel active_standby_cut_set_model(const GroupFacts& group) {
   const Settings& s = *group.settings;
   const auto min_healthy = static_cast<std::size_t>(s.number_or("need", s.number("active")));
-  GroupStructure structure = failover_structure(group);
+  GroupCutSetModel structure = failover_cut_set_model(group);
   structure.min_healthy = structure.min_healthy_for_reads = min_healthy;
   if (s.number("dormancy") < 1.0) {
-    structure.timing_effects.emplace_back("members that stand by age more slowly");
+    structure.independence_violations.emplace_back("members that stand by age more slowly");
   }
   return structure;
 }
@@ -43,10 +43,10 @@ Policy active_standby_policy() {
   Policy policy;
   policy.schema = {"active_standby",
                    "Some members serve, at the start the first of the list. The others stand by.",
-                   group_keys()};
+                   common_group_keys()};
   std::vector<Parameter>& keys = policy.schema.parameters;
   keys.push_back(sessions_key());
-  keys.push_back(need_key(""));
+  keys.push_back(min_healthy_key(""));
   keys.back().help += " Default: as many as `active`.";
   keys.push_back(count("active", 1e6, "1", "one active member, as in VRRP (RFC 5798)",
                        "Number of members that serve at a time."));
@@ -59,14 +59,14 @@ Policy active_standby_policy() {
                           "Probability that a standby member fails when it is to take over, in its "
                           "first failure mode.")
                      .by_default("0 %", "a standby that was tested"));
-  for (Parameter& p : role_keys()) keys.push_back(std::move(p));
-  policy.member_count_keys = {"need", "active"};
-  policy.has_roles = policy.allows_maintenance = policy.needs_handover = true;
+  for (Parameter& p : active_role_keys()) keys.push_back(std::move(p));
+  policy.keys_capped_by_member_count = {"need", "active"};
+  policy.has_active_standby_roles = policy.allows_maintenance = policy.needs_role_handover = true;
   policy.prepare = prepare_active_standby;
   policy.add_reactions = add_active_standby_reactions;
   policy.has_peer_traffic = detects_by_peers;
-  policy.validate = check_role_keys;
-  policy.compute_structure = active_standby_structure;
+  policy.validate = check_active_role_keys;
+  policy.make_cut_set_model = active_standby_cut_set_model;
   return policy;
 }
 

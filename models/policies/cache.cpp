@@ -13,34 +13,35 @@ class CacheWarmUp final : public Reaction {
  public:
   struct Member {
     SignalId usable{};
-    CellId is_warm{};
+    VariableId is_warm{};
     TimerId warm_up_timer{};
   };
-  struct Plan {
+  struct Config {
     std::vector<Member> members;
     DistributionId warm_up_time{};
   };
-  explicit CacheWarmUp(Plan plan) : plan_(std::move(plan)) {}
+  explicit CacheWarmUp(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    for (const Member& member : plan_.members) {
+  void wake(ReactionContext& context, WakeReason why) const override {
+    for (const Member& member : config_.members) {
       if (!context.value(member.usable)) {
         context.cancel(member.warm_up_timer);
         context.set(member.is_warm, 0);
       } else if (why.is(member.warm_up_timer)) {
         context.set(member.is_warm, 1);
-      } else if (context.cell(member.is_warm) == 0 && !context.is_pending(member.warm_up_timer)) {
-        context.start(member.warm_up_timer, plan_.warm_up_time);
+      } else if (context.variable(member.is_warm) == 0 &&
+                 !context.is_pending(member.warm_up_timer)) {
+        context.start(member.warm_up_timer, config_.warm_up_time);
       }
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_duration("warm-up", plan_.warm_up_time);
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_duration("warm-up", config_.warm_up_time);
   }
 
  private:
-  Plan plan_;
+  Config config_;
 };
 
 }  // namespace
@@ -53,42 +54,43 @@ Policy cache_policy() {
                    "behind the cache are up; hits are served without them, too.",
                    {}};
   std::vector<Parameter>& keys = policy.schema.parameters;
-  keys = keys_without_detection();
+  keys = common_keys_without_detection();
   keys.push_back(
       quantity(
           "hit_ratio", Dimension::fraction,
           "Share of the reads that the cache answers. Each member holds its share of the keys.")
           .required()
           .above_zero());
-  keys.push_back(random_time("warm_up",
-                             "Time that a member needs to fill again after a failure. It has no "
-                             "hits meanwhile.")
-                     .by_default("0s", "a cache that is filled at once"));
-  policy.is_look_aside = true;
+  keys.push_back(
+      random_time_key("warm_up",
+                      "Time that a member needs to fill again after a failure. It has no "
+                      "hits meanwhile.")
+          .by_default("0s", "a cache that is filled at once"));
+  policy.is_look_aside_cache = true;
   policy.allows_maintenance = true;
-  policy.separates_reads = [](const Settings&, std::size_t) { return true; };
+  policy.needs_separate_read_group = [](const Settings&, std::size_t) { return true; };
   policy.prepare = [](CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-    group.hit_ratio = settings.number("hit_ratio");
+    group.cache_hit_ratio = settings.number("hit_ratio");
     for (CompiledGroup::Member& member : group.members) {
-      member.cache_warm = model.add_cell({group.name + "/" + member.name() + "/warm", 0, 1, 1});
+      member.cache_warm = model.add_variable({group.name + "/" + member.name() + "/warm", 0, 1, 1});
       member.has_caught_up = model.nonzero_signal(member.cache_warm);
     }
   };
   policy.add_reactions = [](CompiledGroup& group, const PolicyInputs&, const Settings& settings,
                             ModelBuilder& model) {
-    CacheWarmUp::Plan plan;
+    CacheWarmUp::Config config;
     WatchList watches;
-    plan.warm_up_time = model.add_distribution(settings.distribution("warm_up"));
+    config.warm_up_time = model.add_distribution(settings.distribution("warm_up"));
     for (const CompiledGroup::Member& member : group.members) {
-      plan.members.push_back({member.usable, member.cache_warm,
-                              model.add_timer(group.name + "/" + member.name() + "/warming",
-                                              member.name() + " of " + group.name + " is warm")});
+      config.members.push_back({member.usable, member.cache_warm,
+                                model.add_timer(group.name + "/" + member.name() + "/warming",
+                                                member.name() + " of " + group.name + " is warm")});
       watches.add_signal(member.usable);
     }
-    model.add_reaction(group.name + "#cache", std::make_unique<CacheWarmUp>(std::move(plan)),
+    model.add_reaction(group.name + "#cache", std::make_unique<CacheWarmUp>(std::move(config)),
                        std::move(watches));
   };
-  policy.validate = [](const GroupValidator& validator) { validator.require_components(); };
+  policy.validate = [](const GroupValidator& validator) { validator.require_component_members(); };
   return policy;
 }
 

@@ -13,7 +13,7 @@ namespace nines {
 void GroupValidator::check_detection() const {
   const Settings& s = settings();
   if (!s.has("detection")) return;
-  const std::string& method = s.chosen_key("detection");
+  const std::string& method = s.chosen_alternative("detection");
   const Settings& method_settings = s.map("detection").map(method);
   check_failover();
   if (method == "health_check") check_health_check(method_settings);
@@ -21,7 +21,7 @@ void GroupValidator::check_detection() const {
   if (!detects_by_peers(s)) return;
   for (const MemberFacts& member : group_.members) {
     if (!member.is_group()) continue;
-    report(s.at("members").span,
+    report(s.at("members").value_span,
            fmt::format("group '{}' is a member; with {} the members, which watch one another, are "
                        "components",
                        member.name, method));
@@ -51,10 +51,10 @@ void GroupValidator::check_failover() const {
 
 void GroupValidator::check_health_check(const Settings& health_check) const {
   const double layer = health_check.number_or("layer", 7);
-  if (layer == 5) report(health_check.at("layer").span, "'layer' is 5; expected 4, 6 or 7");
+  if (layer == 5) report(health_check.at("layer").value_span, "'layer' is 5; expected 4, 6 or 7");
   const double observed_layer = health_check.number_or("observed_layer", 7);
   if (observed_layer == 5 || observed_layer == 6) {
-    report(health_check.at("observed_layer").span,
+    report(health_check.at("observed_layer").value_span,
            fmt::format("'observed_layer' is {}; expected 4 or 7", observed_layer));
   }
   if (!health_check.has("observed_errors")) {
@@ -65,7 +65,7 @@ void GroupValidator::check_health_check(const Settings& health_check) const {
   for (const char* key : {"timeout", "connect_timeout"}) {
     const bool paced_by_start = health_check.has("paced") && health_check.text("paced") == "start";
     if (!paced_by_start || health_check.number_or(key, 0.0) <= interval_s) continue;
-    report(health_check.at(key).span,
+    report(health_check.at(key).value_span,
            "with 'paced: start' a check ends before the next; expected a timeout of at most the "
            "interval");
   }
@@ -73,9 +73,10 @@ void GroupValidator::check_health_check(const Settings& health_check) const {
   for (const MemberFacts& member : group_.members) {
     if (member.kind == nullptr || member.has_network_role(NetworkRole::end_point)) continue;
     const Setting& detection = settings().at("detection");
-    const bool is_shorthand = !detection.text.empty();  // `detection` is a single word, not a map
-    report(health_check.is_explicit("layer") ? health_check.at("layer").span
-           : is_shorthand                    ? detection.span
+    const bool is_shorthand =
+        !detection.source_text.empty();  // `detection` is a single word, not a map
+    report(health_check.is_explicit("layer") ? health_check.at("layer").value_span
+           : is_shorthand                    ? detection.value_span
                                              : health_check.span,
            fmt::format("'{}' is a {}; it cannot answer a check of layer 7", member.name,
                        member.kind->schema.name),
@@ -87,7 +88,7 @@ void GroupValidator::check_health_check(const Settings& health_check) const {
 namespace {
 
 /// Returns a hint with a descending list of VRRP priorities.
-std::string priorities_hint(std::size_t members) {
+std::string vrrp_priorities_hint(std::size_t members) {
   const std::size_t step = members < 4 ? 50 : members < 15 ? 10 : 1;
   std::string numbers;
   for (std::size_t m = 0; m < members; ++m) {
@@ -101,15 +102,15 @@ std::string priorities_hint(std::size_t members) {
 void GroupValidator::check_vrrp(const Settings& vrrp) const {
   const Settings& s = settings();
   if (s.has("active") && s.number("active") != 1.0) {
-    report(s.at("active").span,
+    report(s.at("active").value_span,
            fmt::format("'active' is {}; an address of VRRP has one master", s.number("active")),
            "write active: 1; a further address is a group of its own");
   }
   const double version = vrrp.number_or("version", 2);
   if (version != 2 && version != 3) {
-    report(vrrp.at("version").span, fmt::format("'version' is {}; expected 2 or 3", version));
+    report(vrrp.at("version").value_span, fmt::format("'version' is {}; expected 2 or 3", version));
   }
-  check_one_per_member(vrrp, "priorities");
+  check_one_number_per_member(vrrp, "priorities");
   if (!vrrp.has("priorities") && group_.members.size() > 99) {
     report(s.at("detection"), "more than 99 members; expected 'priorities'");
   }
@@ -117,28 +118,28 @@ void GroupValidator::check_vrrp(const Settings& vrrp) const {
     const std::vector<double>& priorities = vrrp.numbers("priorities");
     for (std::size_t i = 1; i < priorities.size(); ++i) {
       if (priorities[i] < priorities[i - 1]) continue;
-      report(vrrp.at("priorities").span,
+      report(vrrp.at("priorities").value_span,
              priorities[i] == priorities[i - 1]
                  ? fmt::format("two members have priority {}: which takes over is left to chance",
                                priorities[i])
                  : "'priorities' must fall: the first member is the master",
-             priorities_hint(priorities.size()));
+             vrrp_priorities_hint(priorities.size()));
       break;
     }
   }
   if (!vrrp.has("tracks")) {
     for (const char* key : {"script_interval", "script_fall"}) {
-      report_no_effect(vrrp, key, "no script is tracked", tracked_mode_hint(group_));
+      report_no_effect(vrrp, key, "no script is tracked", vrrp_tracked_mode_hint(group_));
     }
     return;
   }
-  for (const LocatedName& mode : vrrp.names("tracks")) check_tracked_mode(mode);
+  for (const LocatedName& mode : vrrp.names("tracks")) check_vrrp_tracked_mode(mode);
 }
 
-void GroupValidator::check_tracked_mode(const LocatedName& mode) const {
+void GroupValidator::check_vrrp_tracked_mode(const LocatedName& mode) const {
   bool mode_exists = false;
   for (const MemberFacts& member : group_.members) {
-    for (const TableEntry& failure : member.failures()) {
+    for (const TableEntry& failure : member.failure_modes()) {
       if (failure.name.name != mode.name) continue;
       mode_exists = true;
       const Settings& m = failure.settings;
@@ -154,22 +155,24 @@ void GroupValidator::check_tracked_mode(const LocatedName& mode) const {
           : fmt::format("no member of group '{}' has a failure mode '{}'", group_.name, mode.name));
 }
 
-void add_failover_limits(const Settings& settings, GroupStructure& structure) {
-  if (settings.chosen_key("detection") != "perfect")
-    structure.timing_effects.emplace_back("detection takes time");
+void note_failover_caveats(const Settings& settings, GroupCutSetModel& structure) {
+  if (settings.chosen_alternative("detection") != "perfect")
+    structure.independence_violations.emplace_back("detection takes time");
   if (settings.distribution("takeover")->mean() > 0)
-    structure.timing_effects.emplace_back("takeover takes time");
+    structure.independence_violations.emplace_back("takeover takes time");
   if (settings.number("automatic") < 1.0) {
     const bool operator_responds =
         settings.has("otherwise") && std::isfinite(settings.distribution("otherwise")->mean());
-    (operator_responds ? structure.unmodelled_effects : structure.unmodelled_causes)
+    (operator_responds ? structure.effects_outside_cut_sets
+                       : structure.outage_causes_missed_by_single_failure_test)
         .emplace_back("takeover may need a person");
   }
   if (settings.number_or("fails_on_demand", 0.0) > 0)
-    structure.unmodelled_causes.emplace_back("a takeover may fail");
-  if (settings.chosen_key("detection") == "health_check" &&
+    structure.outage_causes_missed_by_single_failure_test.emplace_back("a takeover may fail");
+  if (settings.chosen_alternative("detection") == "health_check" &&
       settings.map("detection").map("health_check").number("errs") > 0) {
-    structure.unmodelled_causes.emplace_back("checks may fail though the members are up");
+    structure.outage_causes_missed_by_single_failure_test.emplace_back(
+        "checks may fail though the members are up");
   }
 }
 

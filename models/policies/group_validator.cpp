@@ -6,14 +6,15 @@
 
 namespace nines {
 
-const std::vector<TableEntry>& MemberFacts::failures() const {
+const std::vector<TableEntry>& MemberFacts::failure_modes() const {
   static const std::vector<TableEntry> no_failures;
   return is_group() ? no_failures : settings->table("failures");
 }
 
 bool MemberFacts::can_lose_data() const {
-  return std::ranges::any_of(
-      failures(), [](const TableEntry& mode) { return mode.settings.boolean("destroys_data"); });
+  return std::ranges::any_of(failure_modes(), [](const TableEntry& mode) {
+    return mode.settings.boolean("destroys_data");
+  });
 }
 
 bool GroupFacts::can_lose_data() const {
@@ -31,19 +32,19 @@ void GroupValidator::report_no_effect(const Settings& section, const char* key,
   report(section.at(key), fmt::format("'{}' has no effect: {}", key, reason), std::move(hint));
 }
 
-void GroupValidator::check_one_per_member(const Settings& section, const char* key) const {
+void GroupValidator::check_one_number_per_member(const Settings& section, const char* key) const {
   if (!section.has(key)) return;
   const std::size_t count = section.numbers(key).size();
   if (count == group_.members.size()) return;
-  report(section.at(key).span,
+  report(section.at(key).value_span,
          fmt::format("'{}' has {} number{}; group '{}' has {} members", key, count,
                      count == 1 ? "" : "s", group_.name, group_.members.size()));
 }
 
-bool GroupValidator::require_components() const {
+bool GroupValidator::require_component_members() const {
   for (const MemberFacts& member : group_.members) {
     if (!member.is_group()) continue;
-    report(settings().at("members").span,
+    report(settings().at("members").value_span,
            fmt::format("group '{}' is a member of '{}', which stores something on each of its "
                        "members; expected components",
                        member.name, group_.name));
@@ -52,10 +53,10 @@ bool GroupValidator::require_components() const {
   return true;
 }
 
-bool GroupValidator::require_replicas() const {
-  if (!require_components()) return false;
+bool GroupValidator::require_multiple_replicas() const {
+  if (!require_component_members()) return false;
   if (group_.members.size() > 1 || !settings().has("copies")) return true;
-  report(settings().at("copies").span, "'copies' is 1; expected at least 2");
+  report(settings().at("copies").value_span, "'copies' is 1; expected at least 2");
   return false;
 }
 
@@ -63,13 +64,13 @@ void GroupValidator::check_witness() const {
   if (!group_.witness) return;
   const MemberFacts& witness = *group_.witness;
   if (group_.has_member(witness.name)) {
-    report(settings().at("witness").span,
+    report(settings().at("witness").value_span,
            fmt::format("'{}' is a member of group '{}' and has a vote already", witness.name,
                        group_.name));
   }
   if (witness.kind != nullptr && !witness.has_network_role(NetworkRole::end_point) &&
       !witness.has_network_role(NetworkRole::storage)) {
-    report(settings().at("witness").span,
+    report(settings().at("witness").value_span,
            fmt::format("'{}' is a {}; it cannot vote", witness.name, witness.kind->schema.name));
   }
 }

@@ -18,24 +18,24 @@ struct MemberFacts {
   const Settings* settings = nullptr;         ///< null if the member is a group
   const Settings* stream_settings = nullptr;  ///< its `stream` component; null if it has none
   /// Name of an earlier group with the same policy and this member, or empty.
-  std::string earlier_group = {};
-  bool is_cascaded = false;  ///< replicates from another replica, not from the primary
+  std::string earlier_group_with_same_policy = {};
+  bool is_cascading_replica = false;  ///< replicates from another replica, not from the primary
   bool has_network_dependency = false;
   bool is_group() const { return settings == nullptr; }
   bool has_network_role(NetworkRole role) const { return kind != nullptr && kind->role == role; }
-  const std::vector<TableEntry>& failures() const;
+  const std::vector<TableEntry>& failure_modes() const;
   /// True if one of the member's failure modes has `destroys_data`.
   bool can_lose_data() const;
 };
 
 /// The requests that one service sends through a group.
-struct TrafficFacts {
+struct ServiceTrafficFacts {
   std::string service;
   SourceSpan location;
   const std::vector<TableEntry>* load_profile = nullptr;
   double offered_per_s = 0.0;  ///< at 100 % load; 0 if the service has no workload
   bool has_writes = false;
-  bool is_direct = false;  ///< false if the requests arrive through a queue
+  bool arrives_without_queue = false;  ///< false if the requests arrive through a queue
   bool has_surges_or_growth = false;
   struct DownstreamGroup {
     std::string group;
@@ -44,7 +44,7 @@ struct TrafficFacts {
     bool operator==(const DownstreamGroup&) const = default;
   };
   /// The groups that consume this group's writes, if it is a queue.
-  std::optional<std::vector<DownstreamGroup>> downstream = {};
+  std::optional<std::vector<DownstreamGroup>> queue_consumers = {};
 };
 
 struct GroupFacts {
@@ -54,11 +54,11 @@ struct GroupFacts {
   std::vector<MemberFacts> members;
   std::optional<MemberFacts> witness;
   std::vector<std::string> parent_groups;  ///< names of the groups that contain this one
-  std::vector<TrafficFacts> traffic;
+  std::vector<ServiceTrafficFacts> traffic;
   bool is_networked = false;  ///< the topology has links
   /// Every member depends on a component or group across the network.
   bool has_network_dependency = false;
-  bool has_heartbeat_routes = false;  ///< the heartbeat settings have `over`
+  bool has_dedicated_heartbeat_links = false;  ///< the heartbeat settings name links with `over`
   bool can_lose_data() const;
   bool has_member(const std::string& member_name) const;
 };
@@ -89,11 +89,11 @@ class GroupValidator {
 
   // Checks that several policies share.
   /// Checks that the list under `key` has one number for each member.
-  void check_one_per_member(const Settings& section, const char* key) const;
+  void check_one_number_per_member(const Settings& section, const char* key) const;
   /// Reports an error and returns false if a member is a group rather than a component.
-  bool require_components() const;
-  /// Calls `require_components`, and also rejects shards with `copies: 1`.
-  bool require_replicas() const;
+  bool require_component_members() const;
+  /// Calls `require_component_members`, and also rejects shards with `copies: 1`.
+  bool require_multiple_replicas() const;
   void check_witness() const;
   /// Checks that `resync` and `data` are either both set or both absent.
   void check_resync_keys(const Settings& replication) const;
@@ -106,11 +106,11 @@ class GroupValidator {
   void check_overload() const;
 
  private:
-  void check_utilisation_inputs(const Setting& setting, const char* key) const;
+  void check_capacity_and_workload_given(const Setting& setting, const char* key) const;
   void check_failover() const;
   void check_health_check(const Settings& health_check) const;
   void check_vrrp(const Settings& vrrp) const;
-  void check_tracked_mode(const LocatedName& mode) const;
+  void check_vrrp_tracked_mode(const LocatedName& mode) const;
 
   const GroupFacts& group_;
   ErrorHandler on_error_;
@@ -118,23 +118,23 @@ class GroupValidator {
 
 /// What the search for cut sets must know about a group. It is derived from the settings
 /// independently of `Policy::prepare`, so that the two cross-check each other.
-struct GroupStructure {
+struct GroupCutSetModel {
   std::size_t min_healthy = 1;  ///< members, or votes, that must be available
   std::size_t min_healthy_for_reads = 1;
   /// Descriptions of effects that may take the group down but appear in no cut set.
-  std::vector<std::string> unmodelled_effects = {};
+  std::vector<std::string> effects_outside_cut_sets = {};
   /// Descriptions of delays and other effects that make component states depend on each other.
-  std::vector<std::string> timing_effects = {};
-  /// Like `unmodelled_effects`, for causes that simulating a single failure would also miss.
-  std::vector<std::string> unmodelled_causes = {};
+  std::vector<std::string> independence_violations = {};
+  /// Descriptions of outage causes that neither cut sets nor simulating one failure would reveal.
+  std::vector<std::string> outage_causes_missed_by_single_failure_test = {};
   /// Votes that a serving member must reach, its own and the witness's included; 0: no quorum.
   std::size_t majority_votes = 0;
   /// True if a serving member must reach `min_healthy` members; false if the client must.
   bool member_must_reach_peers = false;
   /// By member: 0 if it does not count towards `min_healthy` for writes. Empty: all count.
-  std::vector<int> counts_for_writes = {};
+  std::vector<int> member_counts_for_writes = {};
 };
 /// Adds to `structure` the effects that delay a failover or may make it fail.
-void add_failover_limits(const Settings& settings, GroupStructure& structure);
+void note_failover_caveats(const Settings& settings, GroupCutSetModel& structure);
 
 }  // namespace nines

@@ -6,7 +6,7 @@
 
 namespace nines {
 
-std::string workload_hint(const GroupFacts& group) {
+std::string missing_workload_hint(const GroupFacts& group) {
   if (group.traffic.empty()) return {};
   return fmt::format("write workload: {{reads: 100/s}} in service '{}'",
                      group.traffic.front().service);
@@ -15,7 +15,7 @@ std::string workload_hint(const GroupFacts& group) {
 std::string destroys_data_hint(const GroupFacts& group) {
   const bool has_failure_modes =
       std::any_of(group.members.begin(), group.members.end(),
-                  [](const MemberFacts& m) { return !m.failures().empty(); });
+                  [](const MemberFacts& m) { return !m.failure_modes().empty(); });
   return has_failure_modes ? "write destroys_data: true in a failure mode" : "";
 }
 
@@ -25,9 +25,9 @@ std::string number_list_hint(const char* key, std::size_t members, int first, in
   return fmt::format("write {}: [{}]", key, numbers);
 }
 
-std::string tracked_mode_hint(const GroupFacts& group) {
+std::string vrrp_tracked_mode_hint(const GroupFacts& group) {
   for (const MemberFacts& member : group.members) {
-    for (const TableEntry& mode : member.failures()) {
+    for (const TableEntry& mode : member.failure_modes()) {
       const Settings& m = mode.settings;
       const std::string effect = m.has("effect") ? m.text("effect") : "";
       if (effect == "crash" || effect == "hang") return "write tracks: " + mode.name.name;

@@ -8,7 +8,7 @@
 namespace nines {
 
 /// Returns "write workload: {reads: 100/s} in service 'shop'", or "" if no service uses the group.
-std::string workload_hint(const GroupFacts& group);
+std::string missing_workload_hint(const GroupFacts& group);
 
 /// Returns "write destroys_data: true in a failure mode", or "" if no member has a failure mode.
 std::string destroys_data_hint(const GroupFacts& group);
@@ -17,6 +17,6 @@ std::string destroys_data_hint(const GroupFacts& group);
 std::string number_list_hint(const char* key, std::size_t members, int first, int others);
 
 /// Returns "write tracks: web" for a failure mode that leaves the host up, or "" if there is none.
-std::string tracked_mode_hint(const GroupFacts& group);
+std::string vrrp_tracked_mode_hint(const GroupFacts& group);
 
 }  // namespace nines

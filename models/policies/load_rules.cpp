@@ -12,7 +12,8 @@
 namespace nines {
 
 /// Checks that every member has a capacity and that some workload passes through the group.
-void GroupValidator::check_utilisation_inputs(const Setting& setting, const char* key) const {
+void GroupValidator::check_capacity_and_workload_given(const Setting& setting,
+                                                       const char* key) const {
   for (const MemberFacts& member : group_.members) {
     if (member.settings->has("capacity") || member.settings->is_invalid("capacity")) continue;
     report(setting,
@@ -23,17 +24,17 @@ void GroupValidator::check_utilisation_inputs(const Setting& setting, const char
   }
   const bool has_traffic =
       std::any_of(group_.traffic.begin(), group_.traffic.end(),
-                  [](const TrafficFacts& traffic) { return traffic.offered_per_s > 0; });
+                  [](const ServiceTrafficFacts& traffic) { return traffic.offered_per_s > 0; });
   if (has_traffic) return;
   report(setting,
          fmt::format("'{}': no service with a workload passes group '{}'", key, group_.name),
-         workload_hint(group_));
+         missing_workload_hint(group_));
 }
 
 void GroupValidator::check_overload() const {
   const Settings& s = settings();
-  if (!s.has("overload") || !require_components()) return;
-  check_utilisation_inputs(s.at("overload"), "overload");
+  if (!s.has("overload") || !require_component_members()) return;
+  check_capacity_and_workload_given(s.at("overload"), "overload");
   const std::vector<MemberFacts>& members = group_.members;
   const auto different_size =
       std::find_if(members.begin(), members.end(), [&](const MemberFacts& member) {
@@ -50,7 +51,7 @@ void GroupValidator::check_overload() const {
   }
   const auto degradable =
       std::find_if(members.begin(), members.end(), [](const MemberFacts& member) {
-        return std::any_of(member.failures().begin(), member.failures().end(),
+        return std::any_of(member.failure_modes().begin(), member.failure_modes().end(),
                            [](const TableEntry& mode) { return mode.settings.has("degraded"); });
       });
   if (degradable != members.end()) {
@@ -82,25 +83,26 @@ void GroupValidator::check_scheduled_scaling(const Settings& scaling) const {
   if (max_scheduled >= members || scaling.has_or_invalid("replaces_after") || !scaling.has("least"))
     return;
   report(
-      scaling.at("by").span,
+      scaling.at("by").value_span,
       fmt::format("group '{}' names {} members, but its schedule never has more than {}; a stage "
                   "without 'least' orders all of them",
                   group_.name, members, max_scheduled));
 }
 
 void GroupValidator::check_scaling_stages(const Settings& scaling) const {
-  const std::vector<ScalingStage> stages = scaling_stages_of(scaling, group_.members.size());
+  const std::vector<MinGroupSizeStage> stages = scaling_stages_of(scaling, group_.members.size());
   const auto members = static_cast<double>(group_.members.size());
   const double max_members = scaling.number_or("most", members);
   for (const TableEntry& entry : scaling.table("stages")) {
     const Settings& stage = entry.settings;
-    // A stage without `least` orders all remaining members; a study's `count` factor may leave
-    // none.
+    // A stage without `least` adds all remaining members. It is not an error if none remain,
+    // because a study that varies `count` may shrink the group.
     if (!stage.has("at") || !stage.has("least")) continue;
     const double min_members = stage.number("least");
-    const SourceSpan location = stage.at("least").span;
-    const auto covers = [&](const ScalingStage& different_size) {
-      return different_size.at_s <= stage.number("at") && different_size.min_members >= min_members;
+    const SourceSpan location = stage.at("least").value_span;
+    const auto covers = [&](const MinGroupSizeStage& different_size) {
+      return different_size.start_s <= stage.number("at") &&
+             different_size.min_members >= min_members;
     };
     if (min_members > members) {
       report(location, fmt::format("'least' is {}, but group '{}' has {} members", min_members,
@@ -118,31 +120,31 @@ void GroupValidator::check_scaling_stages(const Settings& scaling) const {
 
 void GroupValidator::check_scaling() const {
   const Settings& s = settings();
-  if (!s.has("scaling") || !require_components()) return;
+  if (!s.has("scaling") || !require_component_members()) return;
   const Settings& scaling = s.map("scaling");
   const Setting& setting = s.at("scaling");
   scales_by_schedule(scaling) ? check_scheduled_scaling(scaling)
-                              : check_utilisation_inputs(setting, "scaling");
+                              : check_capacity_and_workload_given(setting, "scaling");
   check_scaling_stages(scaling);
   const auto members = static_cast<double>(group_.members.size());
   for (const MemberFacts& member : group_.members) {
-    if (!member.earlier_group.empty()) {
+    if (!member.earlier_group_with_same_policy.empty()) {
       report(setting, fmt::format("'scaling' takes '{}' away, but group '{}' has it, too",
-                                  member.name, member.earlier_group));
+                                  member.name, member.earlier_group_with_same_policy));
     }
   }
   const bool by_utilisation = scaling.has("by") && scaling.text("by") == "use";
   if (by_utilisation && scaling.has("target") && scaling.has("up_tolerance") &&
       scaling.number("target") * (1.0 + scaling.number("up_tolerance")) >= 1.0) {
     report(
-        scaling.at("target").span,
+        scaling.at("target").value_span,
         "a busy member tells no more than 100 %, which is within the tolerance of this target: no "
         "member would ever be added",
         "write target: 80 % or by: requests");
   }
   const auto check_at_most = [&](const char* key, double limit, const std::string& reason) {
     if (!scaling.has(key) || scaling.number(key) <= limit) return;
-    report(scaling.at(key).span,
+    report(scaling.at(key).value_span,
            fmt::format("'{}' is {}, but {}", key, scaling.number(key), reason));
   };
   const std::string size_text = fmt::format("group '{}' has {} members", group_.name, members);
@@ -161,18 +163,18 @@ void GroupValidator::check_scaling() const {
   std::optional<ProfileOverlap> overlap;
   if (is_complete && !schedule.empty()) make_weekly_profile(schedule, overlap, "least");
   if (overlap) {
-    report(schedule[overlap->second_entry].name.span,
+    report(schedule[overlap->second_entry_index].name.span,
            fmt::format("'{}' and '{}' overlap, on {}; expected one number for every hour",
-                       schedule[overlap->first_entry].name.name,
-                       schedule[overlap->second_entry].name.name, overlap->start_text));
+                       schedule[overlap->first_entry_index].name.name,
+                       schedule[overlap->second_entry_index].name.name, overlap->start_time_text));
   }
   for (const TableEntry& entry : schedule) {
     if (!entry.settings.has("least") || entry.settings.number("least") <= members) continue;
-    report(entry.settings.at("least").span,
+    report(entry.settings.at("least").value_span,
            fmt::format("'least' is {}, but {}", entry.settings.number("least"), size_text));
   }
   if (s.has("need") && scaling.has("least") && s.number("need") > scaling.number("least")) {
-    report(scaling.at("least").is_default ? setting.span : scaling.at("least").span,
+    report(scaling.at("least").is_default ? setting.value_span : scaling.at("least").value_span,
            fmt::format("'need' is {}, but scaling may leave only {}", s.number("need"),
                        scaling.number("least")),
            fmt::format("write least: {}", s.number("need")));

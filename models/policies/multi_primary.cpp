@@ -11,45 +11,46 @@ namespace nines {
 namespace {
 
 void prepare_multi_primary(CompiledGroup& group, ModelBuilder& model) {
-  group.needs_could_serve = true;
-  group.replication.emplace(
+  group.needs_could_serve_signals = true;
+  group.replication_measures.emplace(
       CompiledGroup::ReplicationMeasures{model.add_measure(group.name + "/lost writes")});
 }
 
-void add_conflict_reaction(CompiledGroup& group, const PolicyInputs& inputs,
-                           const Settings& settings, ModelBuilder& model) {
-  WriteConflictPlan plan;
+void add_write_conflict_reaction(CompiledGroup& group, const PolicyInputs& inputs,
+                                 const Settings& settings, ModelBuilder& model) {
+  WriteConflictConfig config;
   WatchList watches;
-  plan.write_sources = group.replication->writes = inputs.writes;
-  watch_write_rate(watches, inputs.writes);
+  config.write_sources = group.replication_measures->writes = inputs.write_sources;
+  watch_write_rate(watches, inputs.write_sources);
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
-    WriteConflictPlan::Member row;
-    row.usable = member.usable;
-    row.could_serve = inputs.could_serve[m];
-    if (member.active != kNone<CellId>) {
-      row.in_rotation = member.active;
-      watches.cells.push_back(row.in_rotation);
+    WriteConflictConfig::Member member_config;
+    member_config.usable = member.usable;
+    member_config.could_serve = inputs.member_could_serve[m];
+    if (member.active != kNone<VariableId>) {
+      member_config.in_rotation = member.active;
+      watches.variables.push_back(member_config.in_rotation);
     }
-    if (member.feed.stream != nullptr) row.stream_usable = member.feed.stream->usable;
-    if (!inputs.reachable.empty()) row.can_reach = inputs.reachable[m];
-    row.has_unshared_writes =
-        model.add_cell({group.name + "/" + member.name() + "/took writes apart", 0, 1, 0});
-    for (const SignalId signal : {row.usable, row.could_serve, row.stream_usable})
+    if (member.feed.stream != nullptr) member_config.stream_usable = member.feed.stream->usable;
+    if (!inputs.peer_reachability.empty()) member_config.can_reach = inputs.peer_reachability[m];
+    member_config.has_unreplicated_writes =
+        model.add_variable({group.name + "/" + member.name() + "/took writes apart", 0, 1, 0});
+    for (const SignalId signal :
+         {member_config.usable, member_config.could_serve, member_config.stream_usable})
       watches.add_signal(signal);
-    for (const SignalId signal : row.can_reach) watches.add_signal(signal);
-    plan.members.push_back(std::move(row));
+    for (const SignalId signal : member_config.can_reach) watches.add_signal(signal);
+    config.members.push_back(std::move(member_config));
   }
-  plan.conflict_share = settings.map("replication").number("conflicts");
-  plan.partitioned_writes = model.add_fluid(
+  config.conflicting_write_fraction = settings.map("replication").number("conflicts");
+  config.writes_during_partition = model.add_fluid(
       {group.name + "/written apart", 0.0, std::numeric_limits<double>::infinity(), 0.0});
-  plan.lost_writes = group.replication->lost_writes;
-  model.add_reaction(group.name + "#conflicts", make_write_conflicts(std::move(plan)),
+  config.lost_writes = group.replication_measures->lost_writes;
+  model.add_reaction(group.name + "#conflicts", make_write_conflict_tracker(std::move(config)),
                      std::move(watches));
 }
 
 /// Reports stream keys that have no effect: between primaries only a stream's failures matter.
-void check_primary_streams(const GroupValidator& validator) {
+void check_inter_primary_streams(const GroupValidator& validator) {
   for (const MemberFacts& member : validator.group().members) {
     if (member.stream_settings == nullptr) continue;
     for (const auto& [key, setting] : member.stream_settings->values) {
@@ -83,11 +84,11 @@ Policy multi_primary_policy() {
   policy.can_lose_writes = [](const GroupFacts&) { return true; };
   policy.validate = [base_policy](const GroupValidator& validator) {
     base_policy.validate(validator);
-    validator.require_replicas();
-    check_primary_streams(validator);
+    validator.require_multiple_replicas();
+    check_inter_primary_streams(validator);
   };
   policy.has_peer_traffic = [](const Settings&) { return true; };
-  policy.separates_reads = [](const Settings&, std::size_t) { return true; };
+  policy.needs_separate_read_group = [](const Settings&, std::size_t) { return true; };
   policy.prepare = [base_policy](CompiledGroup& group, const Settings& settings,
                                  ModelBuilder& model) {
     base_policy.prepare(group, settings, model);
@@ -97,7 +98,7 @@ Policy multi_primary_policy() {
                                        const Settings& settings, ModelBuilder& model) {
     if (base_policy.has_reactions(settings))
       base_policy.add_reactions(group, inputs, settings, model);
-    add_conflict_reaction(group, inputs, settings, model);
+    add_write_conflict_reaction(group, inputs, settings, model);
   };
   return policy;
 }

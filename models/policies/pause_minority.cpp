@@ -12,7 +12,7 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kMaxPauseMinorityMembers = 32;  // each pair needs a cell and a timer
+constexpr std::size_t kMaxPauseMinorityMembers = 32;  // each pair needs a variable and a timer
 
 constexpr Measure kPausesPerYear{
     "pauses_per_year",
@@ -27,32 +27,32 @@ class PauseMinority final : public Reaction {
   enum PauseState : int { kRunning, kAwaitingMajority, kAwaitingAll };
   struct Member {
     SignalId usable{};
-    SignClassifier sign_classifier;
-    CellId is_running{};
-    CellId pause_state{};
+    SymptomClassifier symptom_classifier;
+    VariableId is_running{};
+    VariableId pause_state{};
     std::vector<SignalId> can_reach = {};      ///< by member; kNone or empty: always reachable
-    std::vector<CellId> sees_peer = {};        ///< by member: 1 while that peer counts as up
+    std::vector<VariableId> sees_peer = {};    ///< by member: 1 while that peer counts as up
     std::vector<TimerId> silence_timers = {};  ///< by member: runs while that peer is silent
   };
-  struct Plan {
+  struct Config {
     std::vector<Member> members;
     DistributionId detection_delay{};  ///< until a silent peer counts as down
     MeasureId pauses{};
   };
-  explicit PauseMinority(Plan plan) : plan_(std::move(plan)) {}
+  explicit PauseMinority(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    for (const Member& member : plan_.members) {
-      for (std::size_t other = 0; other < plan_.members.size(); ++other) {
-        if (&member != &plan_.members[other]) update_peer(context, why, member, other);
+  void wake(ReactionContext& context, WakeReason why) const override {
+    for (const Member& member : config_.members) {
+      for (std::size_t other = 0; other < config_.members.size(); ++other) {
+        if (&member != &config_.members[other]) update_peer_visibility(context, why, member, other);
       }
     }
-    for (const Member& member : plan_.members) {
-      const int pause_state = context.cell(member.pause_state);
-      const std::size_t visible = count_visible(context, member);
-      const bool sees_majority = 2 * visible > plan_.members.size();
+    for (const Member& member : config_.members) {
+      const int pause_state = context.variable(member.pause_state);
+      const std::size_t visible = count_visible_members(context, member);
+      const bool sees_majority = 2 * visible > config_.members.size();
       const bool can_run =
-          pause_state == kAwaitingAll ? visible == plan_.members.size() : sees_majority;
+          pause_state == kAwaitingAll ? visible == config_.members.size() : sees_majority;
       if (!context.value(member.usable) || can_run) {
         set_pause_state(context, member, kRunning);
       } else if (pause_state == kRunning) {
@@ -61,125 +61,134 @@ class PauseMinority final : public Reaction {
     }
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_duration("detection", plan_.detection_delay);
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_duration("detection", config_.detection_delay);
   }
 
  private:
   bool has_contact(const StateView& state, const Member& member, std::size_t other) const {
-    if (!state.value(member.usable) || !state.value(plan_.members[other].usable)) return false;
+    if (!state.value(member.usable) || !state.value(config_.members[other].usable)) return false;
     const SignalId can_reach = member.can_reach.empty() ? kNone<SignalId> : member.can_reach[other];
     return can_reach == kNone<SignalId> || state.value(can_reach);
   }
-  std::size_t count_visible(const StateView& state, const Member& member) const {
+  std::size_t count_visible_members(const StateView& state, const Member& member) const {
     std::size_t visible = 0;
-    for (std::size_t other = 0; other < plan_.members.size(); ++other) {
-      visible +=
-          &member == &plan_.members[other] || state.cell(member.sees_peer[other]) != 0 ? 1 : 0;
+    for (std::size_t other = 0; other < config_.members.size(); ++other) {
+      visible += &member == &config_.members[other] || state.variable(member.sees_peer[other]) != 0
+                     ? 1
+                     : 0;
     }
     return visible;
   }
 
-  void update_peer(Context& context, Wake why, const Member& member, std::size_t other) const {
-    const Member& peer = plan_.members[other];
+  void update_peer_visibility(ReactionContext& context, WakeReason why, const Member& member,
+                              std::size_t other) const {
+    const Member& peer = config_.members[other];
     const TimerId silence_timer = member.silence_timers[other];
     const bool in_contact = has_contact(context, member, other);
     if (in_contact || !context.value(member.usable)) {
       context.cancel(silence_timer);
       context.set(member.sees_peer[other], 1);
-    } else if (context.cell(member.sees_peer[other]) != 0) {
+    } else if (context.variable(member.sees_peer[other]) != 0) {
       // A process that exits closes its connections. Any other failure needs a timeout.
       const bool is_partitioned = context.value(peer.usable);
       const bool connection_closed =
-          !is_partitioned && peer.sign_classifier.classify(context, false) == ObservedSign::refused;
+          !is_partitioned &&
+          peer.symptom_classifier.classify(context, false) == ObservedSymptom::refused;
       if (connection_closed || why.is(silence_timer)) {
         context.cancel(silence_timer);
         context.set(member.sees_peer[other], 0);
         if (is_partial_partition(context, member, other))
           set_pause_state(context, member, kAwaitingAll);
       } else if (!context.is_pending(silence_timer)) {
-        context.start(silence_timer, plan_.detection_delay);
+        context.start(silence_timer, config_.detection_delay);
       }
     }
   }
 
   /// True if `other` is running and a third member has contact with both it and `member`.
   bool is_partial_partition(const StateView& state, const Member& member, std::size_t other) const {
-    if (state.cell(plan_.members[other].is_running) == 0) return false;
-    for (std::size_t third = 0; third < plan_.members.size(); ++third) {
-      const Member& third_member = plan_.members[third];
-      if (&third_member == &member || third == other || state.cell(third_member.is_running) == 0)
+    if (state.variable(config_.members[other].is_running) == 0) return false;
+    for (std::size_t third = 0; third < config_.members.size(); ++third) {
+      const Member& third_member = config_.members[third];
+      if (&third_member == &member || third == other ||
+          state.variable(third_member.is_running) == 0)
         continue;
       if (has_contact(state, member, third) && has_contact(state, third_member, other)) return true;
     }
     return false;
   }
 
-  void set_pause_state(Context& context, const Member& member, PauseState pause_state) const {
-    if (pause_state != kRunning && context.cell(member.pause_state) == kRunning)
-      context.add_reward(plan_.pauses, {});
+  void set_pause_state(ReactionContext& context, const Member& member,
+                       PauseState pause_state) const {
+    if (pause_state != kRunning && context.variable(member.pause_state) == kRunning)
+      context.add_reward(config_.pauses, {});
     context.set(member.pause_state, pause_state);
     context.set(member.is_running, pause_state == kRunning ? 1 : 0);
   }
 
-  Plan plan_;
+  Config config_;
 };
 
 void prepare_pause_minority(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   group.min_healthy = static_cast<int>(settings.number("need"));
   for (CompiledGroup::Member& member : group.members) {
-    const CellId is_running = model.add_cell({group.name + "/" + member.name() + "/runs", 0, 1, 1});
+    const VariableId is_running =
+        model.add_variable({group.name + "/" + member.name() + "/runs", 0, 1, 1});
     member.conditions.push_back(model.nonzero_signal(is_running));
-    group.waits.emplace_back(member.conditions.back(), "paused");
+    group.downtime_phases.emplace_back(member.conditions.back(), "paused");
   }
-  group.extra_measures.emplace_back(&kPausesPerYear, model.add_measure(group.name + "/pauses"));
+  group.policy_measures.emplace_back(&kPausesPerYear, model.add_measure(group.name + "/pauses"));
 }
 
 void add_pause_minority_reaction(CompiledGroup& group, const PolicyInputs& inputs,
                                  const Settings& settings, ModelBuilder& model) {
-  PauseMinority::Plan plan;
+  PauseMinority::Config config;
   WatchList watches;
   // Erlang/OTP 26, kernel: a silent node counts as down after 3/4 to 5/4 of net_ticktime.
   const double tick_s = settings.number("net_ticktime");
-  plan.detection_delay = model.add_distribution(uniform(0.75 * tick_s, 1.25 * tick_s));
-  plan.pauses = group.extra_measures.front().second;
+  config.detection_delay = model.add_distribution(uniform(0.75 * tick_s, 1.25 * tick_s));
+  config.pauses = group.policy_measures.front().second;
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
     const std::string prefix = group.name + "/" + member.name();
-    PauseMinority::Member row{
-        member.usable, SignClassifier(member, {}), model.cell_of_flag(member.conditions.front()),
-        model.add_cell({prefix + "/until", 0, PauseMinority::kAwaitingAll, 0})};
-    if (!inputs.reachable.empty()) row.can_reach = inputs.reachable[m];
+    PauseMinority::Member member_config{
+        member.usable, SymptomClassifier(member, {}),
+        model.variable_tested_by(member.conditions.front()),
+        model.add_variable({prefix + "/until", 0, PauseMinority::kAwaitingAll, 0})};
+    if (!inputs.peer_reachability.empty()) member_config.can_reach = inputs.peer_reachability[m];
     for (const CompiledGroup::Member& other : group.members) {
-      row.sees_peer.push_back(model.add_cell({prefix + "/sees " + other.name(), 0, 1, 1}));
-      row.silence_timers.push_back(
+      member_config.sees_peer.push_back(
+          model.add_variable({prefix + "/sees " + other.name(), 0, 1, 1}));
+      member_config.silence_timers.push_back(
           model.add_timer(prefix + "/silence of " + other.name(),
                           member.name() + " no longer sees " + other.name()));
     }
-    watches.add_signal(row.usable);
-    for (const SignalId signal : row.can_reach) watches.add_signal(signal);
-    for (const SignalId signal : row.sign_classifier.infrastructure_signals())
+    watches.add_signal(member_config.usable);
+    for (const SignalId signal : member_config.can_reach) watches.add_signal(signal);
+    for (const SignalId signal : member_config.symptom_classifier.domain_and_host_signals())
       watches.add_signal(signal);
-    for (const ModeId mode : row.sign_classifier.modes()) watches.modes.push_back(mode);
-    plan.members.push_back(std::move(row));
+    for (const FailureModeId mode : member_config.symptom_classifier.failure_modes())
+      watches.failure_modes.push_back(mode);
+    config.members.push_back(std::move(member_config));
   }
   model.add_reaction(group.name + "#pause minority",
-                     std::make_unique<PauseMinority>(std::move(plan)), std::move(watches));
+                     std::make_unique<PauseMinority>(std::move(config)), std::move(watches));
 }
 
 void check_pause_minority(const GroupValidator& validator) {
   const std::size_t members = validator.group().members.size();
-  if (!validator.require_components() || members <= kMaxPauseMinorityMembers) return;
-  validator.report(validator.settings().at("members").span,
+  if (!validator.require_component_members() || members <= kMaxPauseMinorityMembers) return;
+  validator.report(validator.settings().at("members").value_span,
                    fmt::format("group '{}' has {} members; with pause_minority it has at most {}",
                                validator.group().name, members, kMaxPauseMinorityMembers));
 }
 
-GroupStructure pause_minority_structure(const GroupFacts& group) {
+GroupCutSetModel pause_minority_cut_set_model(const GroupFacts& group) {
   const auto min_healthy = static_cast<std::size_t>(group.settings->number("need"));
   return {.min_healthy = min_healthy,
           .min_healthy_for_reads = min_healthy,
-          .timing_effects = {"members that see too few others stop"},
+          .independence_violations = {"members that see too few others stop"},
           .majority_votes = group.members.size() / 2 + 1};
 }
 
@@ -190,22 +199,22 @@ Policy pause_minority_policy() {
   policy.schema = {"pause_minority",
                    "All members serve at once. A member that sees half of the group or less stops "
                    "until it sees more, so that in a parted network one side serves (RabbitMQ).",
-                   keys_without_detection()};
-  policy.schema.parameters.push_back(need_key("1"));
+                   common_keys_without_detection()};
+  policy.schema.parameters.push_back(min_healthy_key("1"));
   policy.schema.parameters.push_back(
       quantity("net_ticktime", Dimension::duration,
                "Time after which a member that is not heard counts as gone; drawn between three "
                "and five quarters of it.")
           .by_default("60s", "RabbitMQ 3.13, Net Tick Time")
           .above_zero());
-  policy.measures = {&kPausesPerYear};
+  policy.extra_measures = {&kPausesPerYear};
   policy.allows_maintenance = true;
-  policy.member_count_keys = {"need"};
+  policy.keys_capped_by_member_count = {"need"};
   policy.prepare = prepare_pause_minority;
   policy.add_reactions = add_pause_minority_reaction;
   policy.has_peer_traffic = [](const Settings&) { return true; };
   policy.validate = check_pause_minority;
-  policy.compute_structure = pause_minority_structure;
+  policy.make_cut_set_model = pause_minority_cut_set_model;
   return policy;
 }
 

@@ -18,10 +18,10 @@ namespace nines {
 struct Policy {
   MapSchema schema;
   /// Measures that the policy reports in addition to failovers and data losses.
-  std::vector<const Measure*> measures = {};
+  std::vector<const Measure*> extra_measures = {};
   /// Keys, such as `need`, whose value must not exceed the number of members or votes.
-  std::vector<std::string> member_count_keys;
-  /// First compilation step: sets the group's required count, roles and conditions.
+  std::vector<std::string> keys_capped_by_member_count;
+  /// First compilation step: sets the group's `min_healthy`, standbys and availability conditions.
   std::function<void(CompiledGroup&, const Settings&, ModelBuilder&)> prepare;
   /// Last compilation step: adds the reactions that model the group's behaviour over time.
   std::function<void(CompiledGroup&, const PolicyInputs&, const Settings&, ModelBuilder&)>
@@ -35,29 +35,30 @@ struct Policy {
   /// Whether members exchange heartbeats or writes with each other over the network.
   std::function<bool(const Settings&)> has_peer_traffic = {};
   /// Whether reads need different members or a different quorum than writes.
-  std::function<bool(const Settings&, std::size_t members)> separates_reads = {};
+  std::function<bool(const Settings&, std::size_t members)> needs_separate_read_group = {};
 
   /// Whether the primaries of all shards vote on a failover. `members` is the total of all shards.
-  std::function<bool(const Settings&, std::size_t members)> primaries_vote = {};
+  std::function<bool(const Settings&, std::size_t members)> primaries_vote_on_failover = {};
   /// Whether a key's replicas may be on any members, rather than on those of one fixed shard.
-  std::function<bool(const Settings&, std::size_t members)> has_mixed_placement = {};
+  std::function<bool(const Settings&, std::size_t members)> spreads_keys_over_all_members = {};
 
   // Traits that validation, compilation and the GUI query.
-  bool is_look_aside = false;   ///< a cache: misses go on to the next group
-  bool buffers_writes = false;  ///< a queue: forwards writes later; reads bypass it
-  bool stores_data = false;     ///< `destroys_data` applies to its members
-  bool has_roles = false;  ///< members are active or standby; a component can have only one role
+  bool is_look_aside_cache = false;  ///< a cache: misses go on to the next group
+  bool buffers_writes = false;       ///< a queue: forwards writes later; reads bypass it
+  bool stores_data = false;          ///< `destroys_data` applies to its members
+  bool has_active_standby_roles =
+      false;  ///< members are active or standby; a component can have only one role
   /// Maintenance may take members out of service, and the others then carry their load.
   bool allows_maintenance = false;
-  bool needs_handover = false;  ///< a stopping member must hand over a role, which takes time
+  bool needs_role_handover = false;  ///< a stopping member must hand over a role, which takes time
   /// A member may get its writes through a `stream` component.
   bool uses_replication_streams = false;
   /// Whether the group can lose acknowledged writes.
   std::function<bool(const GroupFacts&)> can_lose_writes = {};
   /// Reports settings that are inconsistent or have no effect.
   std::function<void(const GroupValidator&)> validate = {};
-  /// Describes the group for cut-set analysis. Empty: the group never blocks requests.
-  std::function<GroupStructure(const GroupFacts&)> compute_structure = {};
+  /// Describes the group for cut-set analysis. Empty: the group never blocks requests (a cache).
+  std::function<GroupCutSetModel(const GroupFacts&)> make_cut_set_model = {};
   /// Whether members are interchangeable, so that the exact solver may lump their states.
   std::function<bool(const CompiledGroup&, const Settings&)> has_symmetric_members = {};
   bool has_reactions(const Settings& settings) const {

@@ -11,20 +11,20 @@ namespace nines {
 
 namespace {
 
-std::shared_ptr<const MapSchema> budget_schema() {
-  return std::make_shared<const MapSchema>(
-      MapSchema{"budget",
-                "A disruption budget, as a PodDisruptionBudget of Kubernetes.",
-                {how_many("min_available",
-                          "Number or percentage of members that must stay healthy; rounded up."),
-                 how_many("max_unavailable",
-                          "Number or percentage of members that may be missing; rounded up.")},
-                {{"min_available", "max_unavailable"}}});
+std::shared_ptr<const MapSchema> disruption_budget_schema() {
+  return std::make_shared<const MapSchema>(MapSchema{
+      "budget",
+      "A disruption budget, as a PodDisruptionBudget of Kubernetes.",
+      {member_count_or_share("min_available",
+                             "Number or percentage of members that must stay healthy; rounded up."),
+       member_count_or_share("max_unavailable",
+                             "Number or percentage of members that may be missing; rounded up.")},
+      {{"min_available", "max_unavailable"}}});
 }
 
 }  // namespace
 
-std::vector<Parameter> group_keys() {
+std::vector<Parameter> common_group_keys() {
   Parameter members = names("members", "component or group", "").required();
   members.help =
       "Members of the group, in order: names or patterns of components, sets such as "
@@ -36,31 +36,31 @@ std::vector<Parameter> group_keys() {
           names("needs", "component, group or domain",
                 "Components, groups or domains that must be available to each member."),
           human_error_key(),
-          map_of("budget", budget_schema(),
+          map_of("budget", disruption_budget_schema(),
                  "Disruption budget: how many members must stay healthy when hosts are drained. "
                  "Failures use it up, and are not held back by it.")
-              .non_failure_event()};
+              .operator_or_load_event()};
 }
 
-std::vector<Parameter> keys_without_detection() {
-  std::vector<Parameter> keys = group_keys();
+std::vector<Parameter> common_keys_without_detection() {
+  std::vector<Parameter> keys = common_group_keys();
   std::erase_if(keys, [](const Parameter& key) { return key.key == "detection"; });
   return keys;
 }
 
 std::vector<Parameter> failover_keys(std::string help) {
-  return {random_time("takeover", std::move(help))
+  return {random_time_key("takeover", std::move(help))
               .by_default("0s", "the ideal that delays are compared with"),
           quantity("automatic", Dimension::fraction,
                    "Probability that a takeover needs no person. Drawn anew for each takeover.")
               .by_default("100 %", "automation that always works"),
-          random_time("otherwise",
-                      "Time from the detection until a person has finished the takeover, where "
-                      "automation failed.")
+          random_time_key("otherwise",
+                          "Time from the detection until a person has finished the takeover, where "
+                          "automation failed.")
               .allow_crew()};
 }
 
-Parameter need_key(std::string default_text) {
+Parameter min_healthy_key(std::string default_text) {
   return count("need", 1e6, std::move(default_text), "one member can do the job",
                "Number of members that must serve for the group to be available.");
 }
@@ -102,12 +102,14 @@ std::vector<Parameter> shard_keys() {
 Parameter backup_key() {
   return map_of(
       "backup",
-      {random_time("every", "Time from one backup to the next.").required(),
-       random_time("restore", "Time until the newest backup is in place.").required().allow_crew(),
+      {random_time_key("every", "Time from one backup to the next.").required(),
+       random_time_key("restore", "Time until the newest backup is in place.")
+           .required()
+           .allow_crew(),
        names("by", "component",
              "Component that makes the backups. While it is down there are none, and the newest "
              "one grows old.")
-           .single()},
+           .single_name()},
       "Backups. A group that has lost all copies returns to the newest one, and later writes are "
       "lost.");
 }

@@ -9,11 +9,11 @@ namespace nines {
 /// Returns the active-active policy, which the multi-primary policy extends.
 Policy active_active_policy();
 /// Returns the keys of every group: `policy`, `members`, `detection`, `needs` and others.
-std::vector<Parameter> group_keys();
-std::vector<Parameter> keys_without_detection();
+std::vector<Parameter> common_group_keys();
+std::vector<Parameter> common_keys_without_detection();
 /// Returns `takeover` (with the given help text), `automatic` and `otherwise`.
 std::vector<Parameter> failover_keys(std::string help);
-Parameter need_key(std::string default_text);
+Parameter min_healthy_key(std::string default_text);
 /// Returns `resync` and `data`, which together give the duration of a full resync.
 std::vector<Parameter> resync_keys();
 Parameter backup_key();

@@ -20,17 +20,17 @@
 namespace nines {
 namespace {
 
-using SyncMode = ReplicationPlan::SyncMode;
+using SyncMode = ReplicationConfig::SyncMode;
 constexpr double kInfinite = std::numeric_limits<double>::infinity();
 
-ReplicationPlan& replication_plan(const CompiledGroup& group) {
-  return *static_cast<ReplicationPlan*>(group.policy_data.get());
+ReplicationConfig& replication_config(const CompiledGroup& group) {
+  return *static_cast<ReplicationConfig*>(group.policy_data.get());
 }
 
 /// The settings of a member's replication stream, with the group's `replication` as fallback.
-class StreamSettings {
+class ReplicationStreamSettings {
  public:
-  StreamSettings(const CompiledGroup::Member& member, const Settings& group)
+  ReplicationStreamSettings(const CompiledGroup::Member& member, const Settings& group)
       : stream_(member.feed.settings), defaults_(group.map("replication")) {}
   bool has(const char* key) const { return section_with(key).has(key); }
   double number_or(const char* key, double fallback) const {
@@ -55,35 +55,35 @@ bool is_synchronous(const std::string& mode) {
 
 /// Returns true if a member that loses its data is, on average, back before the failure is
 /// detected. That holds for a restarted container, but not for a replaced disk.
-bool restarts_empty_undetected(const CompiledGroup& group, const Settings& settings) {
-  const Detection detection = detection_of(settings, group.members.size());
-  const auto detection_time_s = [&](ObservedSign sign) {
+bool restarts_without_data_before_detection(const CompiledGroup& group, const Settings& settings) {
+  const DetectionConfig detection = detection_of(settings, group.members.size());
+  const auto detection_time_s = [&](ObservedSymptom sign) {
     const DistributionPtr& delay = detection.detection_delay(0, sign);
     return delay ? delay->mean() : kInfinite;
   };
-  const double detected_after_s =
-      std::max(detection_time_s(ObservedSign::refused), detection_time_s(ObservedSign::silent));
+  const double detected_after_s = std::max(detection_time_s(ObservedSymptom::refused),
+                                           detection_time_s(ObservedSymptom::silent));
   return std::ranges::any_of(group.members, [&](const CompiledGroup::Member& member) {
     if (member.component == nullptr) return false;
-    const std::vector<CompiledMode>& modes = member.component->modes;
-    return std::ranges::any_of(modes, [&](const CompiledMode& mode) {
+    const std::vector<CompiledFailureMode>& modes = member.component->failure_modes;
+    return std::ranges::any_of(modes, [&](const CompiledFailureMode& mode) {
       return mode.destroys_data && mode.mean_repair_s < detected_after_s;
     });
   });
 }
 
 /// Returns true if the replicas resync from a primary that restarts without its data.
-bool copies_empty_primary(const CompiledGroup& group, const Settings& settings) {
+bool replicas_resync_from_empty_primary(const CompiledGroup& group, const Settings& settings) {
   const Settings& replication = settings.map("replication");
   if (replication.has("empty_primary")) return replication.text("empty_primary") == "followed";
-  return restarts_empty_undetected(group, settings) &&
+  return restarts_without_data_before_detection(group, settings) &&
          std::ranges::all_of(group.members, [&](const CompiledGroup::Member& member) {
-           return StreamSettings(member, settings).mode() == "asynchronous";
+           return ReplicationStreamSettings(member, settings).mode() == "asynchronous";
          });
 }
 
 /// Returns the number of replicas that must acknowledge a write; 0: all synchronous replicas.
-int configured_acks(const Settings& replication) {
+int configured_ack_count(const Settings& replication) {
   // MySQL 8.0, Reference Manual: `rpl_semi_sync_source_wait_for_replica_count` defaults to 1.
   const bool is_semi_synchronous =
       replication.has("mode") && replication.text("mode") == "semi_synchronous";
@@ -95,9 +95,11 @@ int required_acks(const CompiledGroup& group, const Settings& settings, std::siz
   int synchronous = 0;
   for (std::size_t j = 0; j < group.members.size(); ++j) {
     synchronous +=
-        j != primary && is_synchronous(StreamSettings(group.members[j], settings).mode()) ? 1 : 0;
+        j != primary && is_synchronous(ReplicationStreamSettings(group.members[j], settings).mode())
+            ? 1
+            : 0;
   }
-  const int configured = configured_acks(settings.map("replication"));
+  const int configured = configured_ack_count(settings.map("replication"));
   return configured > 0 ? std::min(synchronous, configured) : synchronous;
 }
 
@@ -105,7 +107,7 @@ int required_acks(const CompiledGroup& group, const Settings& settings, std::siz
 /// degraded to asynchronous replication.
 void require_acknowledgements(CompiledGroup& group, const PolicyInputs& inputs,
                               const Settings& settings, ModelBuilder& model) {
-  const SignalId is_degraded = model.nonzero_signal(replication_plan(group).is_degraded);
+  const SignalId is_degraded = model.nonzero_signal(replication_config(group).fell_back_to_async);
   for (std::size_t p = 0; p < group.members.size(); ++p) {
     const int required = required_acks(group, settings, p);
     if (required == 0) continue;
@@ -114,15 +116,15 @@ void require_acknowledgements(CompiledGroup& group, const PolicyInputs& inputs,
     std::vector<SignalId> replicas;
     for (std::size_t j = 0; j < group.members.size(); ++j) {
       const CompiledGroup::Member& member = group.members[j];
-      if (j == p || !is_synchronous(StreamSettings(member, settings).mode())) continue;
-      std::vector<SignalId> conditions{replication_plan(group).members[j].usable};
+      if (j == p || !is_synchronous(ReplicationStreamSettings(member, settings).mode())) continue;
+      std::vector<SignalId> conditions{replication_config(group).members[j].usable};
       if (member.feed.stream != nullptr) conditions.push_back(member.feed.stream->usable);
-      if (!inputs.reachable.empty() && inputs.reachable[p][j] != kNone<SignalId>) {
-        conditions.push_back(inputs.reachable[p][j]);
+      if (!inputs.peer_reachability.empty() && inputs.peer_reachability[p][j] != kNone<SignalId>) {
+        conditions.push_back(inputs.peer_reachability[p][j]);
       }
       replicas.push_back(model.all_of(
           fmt::format("{}/{} feeds {}", group.name, primary, member.name()), conditions));
-      if (!replication_plan(group).members[j].can_degrade)
+      if (!replication_config(group).members[j].can_fall_back)
         strict_replicas.push_back(replicas.back());
     }
     const std::string prefix = fmt::format("{}/{}", group.name, primary);
@@ -144,12 +146,13 @@ SignalId add_replicating_signal(const CompiledGroup& group, const PolicyInputs& 
                                 std::size_t primary, std::size_t replica, ModelBuilder& model) {
   const CompiledGroup::Member& member = group.members[replica];
   std::vector<SignalId> conditions{member.component->usable};
-  if (replication_plan(group).can_lack_data) {
-    conditions.push_back(model.nonzero_signal(replication_plan(group).members[replica].has_data));
+  if (replication_config(group).members_can_lose_data) {
+    conditions.push_back(model.nonzero_signal(replication_config(group).members[replica].has_data));
   }
   if (member.feed.stream != nullptr) conditions.push_back(member.feed.stream->usable);
-  if (!inputs.reachable.empty() && inputs.reachable[primary][replica] != kNone<SignalId>) {
-    conditions.push_back(inputs.reachable[primary][replica]);
+  if (!inputs.peer_reachability.empty() &&
+      inputs.peer_reachability[primary][replica] != kNone<SignalId>) {
+    conditions.push_back(inputs.peer_reachability[primary][replica]);
   }
   if (conditions.size() == 1) return conditions[0];
   return model.add_gate(fmt::format("{}/{} is followed by {}", group.name,
@@ -159,9 +162,9 @@ SignalId add_replicating_signal(const CompiledGroup& group, const PolicyInputs& 
 
 void add_min_replicas_reaction(const CompiledGroup& group, const PolicyInputs& inputs,
                                const Settings& replication, ModelBuilder& model) {
-  MinReplicasPlan plan;
+  MinReplicasConfig config;
   WatchList watches;
-  plan.max_lag = model.add_distribution(deterministic(replication.number("max_lag")));
+  config.max_replica_lag = model.add_distribution(deterministic(replication.number("max_lag")));
   for (std::size_t p = 0; p < group.members.size(); ++p) {
     const std::string prefix = fmt::format("{}/{}", group.name, group.members[p].name());
     std::vector<SignalId> replicas;
@@ -170,108 +173,112 @@ void add_min_replicas_reaction(const CompiledGroup& group, const PolicyInputs& i
       if (j == p || (upstream && *upstream != p)) continue;  // cascaded replicas do not count
       replicas.push_back(add_replicating_signal(group, inputs, p, j, model));
     }
-    MinReplicasPlan::Member row;
-    row.has_enough_replicas = model.add_gate(
+    MinReplicasConfig::Member member_config;
+    member_config.has_enough_replicas = model.add_gate(
         prefix + "/has followers", static_cast<int>(replication.number("min_replicas")), replicas);
-    row.accepts_writes = model.cell_of_flag(replication_plan(group).accepts_writes[p]);
-    row.max_lag_timer = model.add_timer(prefix + "/without followers");
-    watches.add_signal(row.has_enough_replicas);
-    plan.members.push_back(row);
+    member_config.accepts_writes =
+        model.variable_tested_by(replication_config(group).accepts_writes[p]);
+    member_config.max_lag_timer = model.add_timer(prefix + "/without followers");
+    watches.add_signal(member_config.has_enough_replicas);
+    config.members.push_back(member_config);
   }
-  model.add_reaction(group.name + "#min replicas", make_min_replicas(std::move(plan)),
+  model.add_reaction(group.name + "#min replicas", make_min_replicas_to_write(std::move(config)),
                      std::move(watches));
 }
 
-/// Creates the cells and fluids that track the writes of one member.
-ReplicationPlan::Member prepare_replica(const CompiledGroup& group, CompiledGroup::Member& member,
-                                        const Settings& settings, std::optional<double> lag_limit_s,
-                                        ModelBuilder& model) {
-  const StreamSettings stream(member, settings);
+/// Creates the state variables and continuous counters that track the writes of one member.
+ReplicationConfig::Member prepare_replica(const CompiledGroup& group, CompiledGroup::Member& member,
+                                          const Settings& settings,
+                                          std::optional<double> lag_limit_s, ModelBuilder& model) {
+  const ReplicationStreamSettings stream(member, settings);
   const std::string prefix = group.name + "/" + member.name();
   const int members = static_cast<int>(group.members.size());
   const bool is_primary = &member == group.members.data();
-  ReplicationPlan::Member row;
-  row.usable = member.usable;
+  ReplicationConfig::Member member_config;
+  member_config.usable = member.usable;
   const std::string& mode = stream.mode();
-  row.mode = is_synchronous(mode)     ? SyncMode::synchronous
-             : mode == "asynchronous" ? SyncMode::asynchronous
-                                      : SyncMode::periodic;
-  row.can_degrade =
-      row.mode == SyncMode::synchronous &&
+  member_config.mode = is_synchronous(mode)     ? SyncMode::synchronous
+                       : mode == "asynchronous" ? SyncMode::asynchronous
+                                                : SyncMode::periodic;
+  member_config.can_fall_back =
+      member_config.mode == SyncMode::synchronous &&
       (mode == "semi_synchronous" || settings.map("replication").has("degrade_after"));
   if (stream.has("bandwidth")) {
-    row.max_writes_per_s =
+    member_config.max_writes_per_s =
         stream.number_or("bandwidth", kInfinite) / stream.number_or("write_size", 1);
   }
-  row.sync_state = model.add_cell(
-      {prefix + "/standing", 0, ReplicationPlan::kResyncing, ReplicationPlan::kInSync});
-  row.missing_writes = model.add_cell({prefix + "/lacks", 0, members + 1, 0});
-  row.known_behind = model.add_cell({prefix + "/known to lack", 0, 1, 0});
-  row.has_diverged = model.add_cell({prefix + "/diverged", 0, 1, 0});
-  row.has_data = model.add_cell({prefix + "/whole", 0, 1, 1});
-  row.is_promotable = model.add_cell({prefix + "/fit", 0, 1, 1});
-  row.promotion_order =
-      model.add_cell({prefix + "/worth", 0, 2 * members + 1, is_primary ? 0 : members});
-  row.backlog = model.add_fluid({prefix + "/behind", 0.0, kInfinite, 0.0});
-  if (lag_limit_s) row.lag_exceeded = model.add_cell({prefix + "/too old", 0, 1, 0});
-  if (row.mode == SyncMode::asynchronous) {
+  member_config.sync_state = model.add_variable(
+      {prefix + "/standing", 0, ReplicationConfig::kResyncing, ReplicationConfig::kInSync});
+  member_config.behind_rank = model.add_variable({prefix + "/lacks", 0, members + 1, 0});
+  member_config.known_behind = model.add_variable({prefix + "/known to lack", 0, 1, 0});
+  member_config.has_diverged = model.add_variable({prefix + "/diverged", 0, 1, 0});
+  member_config.has_data = model.add_variable({prefix + "/whole", 0, 1, 1});
+  member_config.is_promotable = model.add_variable({prefix + "/fit", 0, 1, 1});
+  member_config.promotion_rank =
+      model.add_variable({prefix + "/worth", 0, 2 * members + 1, is_primary ? 0 : members});
+  member_config.backlog = model.add_fluid({prefix + "/behind", 0.0, kInfinite, 0.0});
+  if (lag_limit_s) member_config.lag_exceeded = model.add_variable({prefix + "/too old", 0, 1, 0});
+  if (member_config.mode == SyncMode::asynchronous) {
     DistributionPtr lag = stream.distribution("lag");
     if (lag_limit_s) {
-      row.excess_lag_probability = lag->survival(*lag_limit_s);
-      if (row.excess_lag_probability > 0 && row.excess_lag_probability < 1)
+      member_config.excess_lag_probability = lag->survival(*lag_limit_s);
+      if (member_config.excess_lag_probability > 0 && member_config.excess_lag_probability < 1)
         lag = truncated(lag, *lag_limit_s);
     }
     if (lag->mean() > 0) {
-      row.lag = model.add_distribution(lag);
-      row.unsent = model.add_fluid({prefix + "/unsent", 0.0, kInfinite, 0.0, row.lag});
+      member_config.lag = model.add_distribution(lag);
+      member_config.unsent =
+          model.add_fluid({prefix + "/unsent", 0.0, kInfinite, 0.0, member_config.lag});
     }
     const double delay_s = stream.number_or("delay", 0.0);
     if (delay_s > 0) {
-      row.network_delay = model.add_distribution(deterministic(delay_s));
-      row.in_flight =
-          model.add_fluid({prefix + "/on the wire", 0.0, kInfinite, 0.0, row.network_delay});
+      member_config.network_delay = model.add_distribution(deterministic(delay_s));
+      member_config.in_flight = model.add_fluid(
+          {prefix + "/on the wire", 0.0, kInfinite, 0.0, member_config.network_delay});
     }
   }
-  if (row.mode == SyncMode::periodic) {
-    row.unsent = model.add_fluid({prefix + "/since the snapshot", 0.0, kInfinite, 0.0});
-    row.snapshot_interval = model.add_distribution(stream.distribution("every"));
-    row.ship_time = model.add_distribution(stream.distribution("ship"));
+  if (member_config.mode == SyncMode::periodic) {
+    member_config.unsent = model.add_fluid({prefix + "/since the snapshot", 0.0, kInfinite, 0.0});
+    member_config.snapshot_interval = model.add_distribution(stream.distribution("every"));
+    member_config.snapshot_transfer_time = model.add_distribution(stream.distribution("ship"));
   }
-  row.upstream = member.feed.source_member;
-  member.feed.backlog = row.backlog;
-  member.feed.unsent_writes = row.unsent;
-  if (member.component == nullptr) return row;
-  for (const CompiledMode& m : member.component->modes) {
-    if (m.destroys_data) row.data_loss_modes.push_back(m.id);
-    if (m.sign == CompiledMode::FailureSign::hangs) row.hang_modes.push_back(m.id);
+  member_config.upstream = member.feed.source_member;
+  member.feed.backlog = member_config.backlog;
+  member.feed.unsent_writes = member_config.unsent;
+  if (member.component == nullptr) return member_config;
+  for (const CompiledFailureMode& m : member.component->failure_modes) {
+    if (m.destroys_data) member_config.data_loss_modes.push_back(m.id);
+    if (m.symptom == CompiledFailureMode::FailureSymptom::hangs)
+      member_config.hang_modes.push_back(m.id);
   }
-  return row;
+  return member_config;
 }
 
-/// Ranks the replicas by mean lag and fills `cascade_order`. Returns the longest mean lag.
-double rank_replicas(const CompiledGroup& group, const Settings& settings, ReplicationPlan& plan,
-                     ModelBuilder& model) {
+/// Ranks the replicas by mean lag and fills `upstream_first_order`. Returns the longest mean lag.
+double rank_replicas_by_lag(const CompiledGroup& group, const Settings& settings,
+                            ReplicationConfig& config, ModelBuilder& model) {
   std::vector<std::pair<double, std::size_t>> lags_s;
   for (std::size_t m = 0; m < group.members.size(); ++m) {
-    const StreamSettings stream(group.members[m], settings);
-    const ReplicationPlan::Member& row = plan.members[m];
+    const ReplicationStreamSettings stream(group.members[m], settings);
+    const ReplicationConfig::Member& member_config = config.members[m];
     const double lag_s =
-        row.mode == SyncMode::synchronous ? -1.0
-        : row.mode == SyncMode::asynchronous
+        member_config.mode == SyncMode::synchronous ? -1.0
+        : member_config.mode == SyncMode::asynchronous
             ? stream.distribution("lag")->mean() + stream.number_or("delay", 0)
             : 0.5 * stream.distribution("every")->mean() + stream.distribution("ship")->mean();
     lags_s.emplace_back(lag_s, m);
   }
   std::vector<bool> is_ordered(group.members.size(), false);
-  while (plan.cascade_order.size() < group.members.size()) {
+  while (config.upstream_first_order.size() < group.members.size()) {
     for (std::size_t m = 0; m < group.members.size(); ++m) {
-      const std::optional<std::size_t>& upstream = plan.members[m].upstream;
+      const std::optional<std::size_t>& upstream = config.members[m].upstream;
       if (is_ordered[m] || (upstream && !is_ordered[*upstream])) continue;
       is_ordered[m] = true;
-      plan.cascade_order.push_back(m);
+      config.upstream_first_order.push_back(m);
       if (!upstream) continue;
-      if (plan.primary_writes == kNone<FluidId>) {
-        plan.primary_writes = model.add_fluid({group.name + "/by this head", 0.0, kInfinite, 0.0});
+      if (config.writes_since_promotion == kNone<FluidId>) {
+        config.writes_since_promotion =
+            model.add_fluid({group.name + "/by this head", 0.0, kInfinite, 0.0});
       }
       lags_s[m].first = std::max(0.0, lags_s[m].first) + std::max(0.0, lags_s[*upstream].first);
     }
@@ -279,342 +286,284 @@ double rank_replicas(const CompiledGroup& group, const Settings& settings, Repli
   std::ranges::sort(lags_s);
   for (std::size_t rank = 0, i = 0; i < lags_s.size(); ++i) {
     if (i > 0 && lags_s[i].first > lags_s[i - 1].first) ++rank;
-    plan.members[lags_s[i].second].lag_rank = static_cast<int>(rank) + 1;
+    config.members[lags_s[i].second].lag_rank = static_cast<int>(rank) + 1;
   }
   return std::max(0.0, lags_s.back().first);
 }
 
 /// Applies `stale_promotion`, which decides whether a replica that misses writes may be promoted.
-void set_stale_promotion(ReplicationPlan& plan, const Settings& settings,
-                         std::optional<double> lag_limit_s, ModelBuilder& model) {
-  const std::string& choice = settings.chosen_key("stale_promotion");
-  plan.stale_promotion = choice == "never"     ? ReplicationPlan::StalePromotion::never
-                         : choice == "at_once" ? ReplicationPlan::StalePromotion::at_once
-                         : choice == "within"  ? ReplicationPlan::StalePromotion::within
-                                               : ReplicationPlan::StalePromotion::after;
-  if (lag_limit_s) plan.promotion_lag_limit = model.add_distribution(deterministic(*lag_limit_s));
+void apply_stale_promotion_setting(ReplicationConfig& config, const Settings& settings,
+                                   std::optional<double> lag_limit_s, ModelBuilder& model) {
+  const std::string& choice = settings.chosen_alternative("stale_promotion");
+  config.stale_promotion = choice == "never"     ? ReplicationConfig::StalePromotionPolicy::never
+                           : choice == "at_once" ? ReplicationConfig::StalePromotionPolicy::at_once
+                           : choice == "within"  ? ReplicationConfig::StalePromotionPolicy::within
+                                                 : ReplicationConfig::StalePromotionPolicy::after;
+  if (lag_limit_s)
+    config.max_lag_for_promotion = model.add_distribution(deterministic(*lag_limit_s));
   if (choice == "after") {
-    plan.stale_wait_time =
+    config.stale_promotion_delay =
         model.add_distribution(settings.map("stale_promotion").distribution("after"));
   }
   // Patroni 3 with synchronous_mode and SQL Server availability groups fail over automatically only
   // to synchronous replicas. If there is none, the default is to promote a streaming replica.
-  const bool is_strict =
-      settings.is_explicit("stale_promotion") ||
-      std::ranges::count(plan.members, SyncMode::synchronous, &ReplicationPlan::Member::mode) > 0;
-  if (!is_strict || !plan.promotes_standby || (choice != "never" && choice != "after")) return;
-  for (ReplicationPlan::Member& member : plan.members)
+  const bool is_strict = settings.is_explicit("stale_promotion") ||
+                         std::ranges::count(config.members, SyncMode::synchronous,
+                                            &ReplicationConfig::Member::mode) > 0;
+  if (!is_strict || !config.promotes_standby || (choice != "never" && choice != "after")) return;
+  for (ReplicationConfig::Member& member : config.members)
     member.is_always_stale = member.unsent != kNone<FluidId> || member.in_flight != kNone<FluidId>;
 }
 
-void add_cells(ReplicationPlan& plan, const std::string& group, ModelBuilder& model) {
-  const int members = static_cast<int>(plan.members.size());
-  plan.primary_index = model.add_cell({group + "/head", 0, members - 1, 0});
-  plan.primary_alive = model.add_cell({group + "/head alive", 0, 1, 1});
-  plan.handover_target = model.add_cell({group + "/handed to", 0, members, 0});
-  plan.has_second_writer = model.add_cell({group + "/old acts", 0, 1, 0});
-  plan.can_acknowledge = model.add_cell({group + "/acknowledges", 0, 1, 1});
-  plan.is_degraded = model.add_cell({group + "/alone", 0, 1, 0});
-  plan.stale_wait_over = model.add_cell({group + "/stale may", 0, 1, 0});
-  plan.data_exists = model.add_cell({group + "/data there", 0, 1, 1});
-  plan.not_blocked_by_lag = model.add_cell({group + "/newest there", 0, 1, 1});
-  plan.doomed_writes = model.add_fluid({group + "/doomed", 0.0, kInfinite, 0.0});
-  plan.lost_writes = model.add_measure(group + "/lost writes");
-  plan.data_losses = model.add_measure(group + "/data losses");
-  plan.primary_failures = model.add_measure(group + "/primary failed");
+void add_replication_variables(ReplicationConfig& config, const std::string& group,
+                               ModelBuilder& model) {
+  const int members = static_cast<int>(config.members.size());
+  config.primary_index = model.add_variable({group + "/head", 0, members - 1, 0});
+  config.primary_alive = model.add_variable({group + "/head alive", 0, 1, 1});
+  config.handover_target_number = model.add_variable({group + "/handed to", 0, members, 0});
+  config.has_rival_primary = model.add_variable({group + "/old acts", 0, 1, 0});
+  config.can_acknowledge_writes = model.add_variable({group + "/acknowledges", 0, 1, 1});
+  config.fell_back_to_async = model.add_variable({group + "/alone", 0, 1, 0});
+  config.stale_promotion_due = model.add_variable({group + "/stale may", 0, 1, 0});
+  config.any_member_has_data = model.add_variable({group + "/data there", 0, 1, 1});
+  config.lag_allows_failover = model.add_variable({group + "/newest there", 0, 1, 1});
+  config.rival_primary_writes = model.add_fluid({group + "/doomed", 0.0, kInfinite, 0.0});
+  config.lost_writes = model.add_measure(group + "/lost writes");
+  config.total_data_loss_count = model.add_measure(group + "/data losses");
+  config.primary_failure_count = model.add_measure(group + "/primary failed");
 }
 
 /// Sets up the restore after a total loss of data. Without `backup` the group restarts empty.
-void add_backup(CompiledGroup& group, ReplicationPlan& plan, const Settings& settings,
+void add_backup(CompiledGroup& group, ReplicationConfig& config, const Settings& settings,
                 ModelBuilder& model) {
-  plan.since_backup = model.add_fluid({group.name + "/since the backup", 0.0, kInfinite, 0.0});
+  config.writes_since_backup =
+      model.add_fluid({group.name + "/since the backup", 0.0, kInfinite, 0.0});
   const bool has_backup = settings.has("backup");
-  group.replication->unbounded_loss = !has_backup;
+  group.replication_measures->unbounded_loss = !has_backup;
   if (!has_backup) {
-    plan.restore_time = model.add_distribution(deterministic(0.0));
+    config.backup_restore_time = model.add_distribution(deterministic(0.0));
     return;
   }
   const Settings& backup_settings = settings.map("backup");
-  plan.backup_interval = model.add_distribution(backup_settings.distribution("every"));
-  plan.backups_working = group.backups_running;
-  plan.restore_time = model.add_distribution(backup_settings.distribution("restore"));
-  group.longest_mean_wait_s = backup_settings.distribution("restore")->mean();
+  config.backup_interval = model.add_distribution(backup_settings.distribution("every"));
+  config.backups_working = group.backups_running;
+  config.backup_restore_time = model.add_distribution(backup_settings.distribution("restore"));
+  group.longest_mean_recovery_delay_s = backup_settings.distribution("restore")->mean();
 }
 
 /// Adds the group that reads use. Reads need no acknowledgement, and with `reads: any` no primary.
-void add_read_group(CompiledGroup& group, ReplicationPlan& plan, const Settings& settings,
+void add_read_group(CompiledGroup& group, ReplicationConfig& config, const Settings& settings,
                     ModelBuilder& model) {
-  group.read_group = std::make_unique<CompiledGroup>();
-  CompiledGroup& reads = *group.read_group;
+  group.group_for_reads = std::make_unique<CompiledGroup>();
+  CompiledGroup& reads = *group.group_for_reads;
   reads.name = group.name + "/reads";
   reads.members = group.members;
   reads.roles.active_count = group.roles.active_count;
   if (settings.text("reads") != "any") {
-    reads.read_group_of = &group;
+    reads.owning_write_group = &group;
     return;
   }
   reads.roles.active_count = 0;
   const bool limits_staleness = settings.has("max_staleness");
-  if (limits_staleness)
-    plan.max_staleness = model.add_distribution(deterministic(settings.number("max_staleness")));
+  if (limits_staleness) {
+    config.max_read_staleness =
+        model.add_distribution(deterministic(settings.number("max_staleness")));
+  }
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     CompiledGroup::Member& member = reads.members[m];
-    member.active = member.failover_state = member.superseded = kNone<CellId>;
-    member.missing_writes = plan.members[m].missing_writes;
+    member.active = member.failover_state = member.superseded = kNone<VariableId>;
+    member.missing_writes = config.members[m].behind_rank;
     if (!limits_staleness) continue;
-    CellId& is_fresh = plan.members[m].is_fresh;
-    is_fresh = model.add_cell({group.name + "/" + member.name() + "/fresh", 0, 1, 1});
+    VariableId& is_fresh = config.members[m].is_fresh;
+    is_fresh = model.add_variable({group.name + "/" + member.name() + "/fresh", 0, 1, 1});
     member.conditions.push_back(model.nonzero_signal(is_fresh));
   }
 }
 
 /// Makes writes wait until enough synchronous replicas can acknowledge them.
-void add_synchronous_wait(CompiledGroup& group, const ReplicationPlan& plan,
-                          const Settings& settings, ModelBuilder& model) {
-  const SignalId can_acknowledge = model.nonzero_signal(plan.can_acknowledge);
-  group.conditions.push_back(can_acknowledge);
-  group.pause_conditions.push_back(can_acknowledge);
-  group.waits.emplace_back(can_acknowledge, "resync");
+void block_writes_without_sync_acks(CompiledGroup& group, const ReplicationConfig& config,
+                                    const Settings& settings, ModelBuilder& model) {
+  const SignalId can_acknowledge = model.nonzero_signal(config.can_acknowledge_writes);
+  group.availability_conditions.push_back(can_acknowledge);
+  group.self_recovering_conditions.push_back(can_acknowledge);
+  group.downtime_phases.emplace_back(can_acknowledge, "resync");
   group.required_acks = 1;
   for (std::size_t p = 0; p < group.members.size(); ++p) {
     group.required_acks = std::max(group.required_acks, 1 + required_acks(group, settings, p));
-    group.members[p].ack_votes = plan.members[p].mode == SyncMode::synchronous ? 1 : 0;
+    group.members[p].ack_votes = config.members[p].mode == SyncMode::synchronous ? 1 : 0;
   }
   if (!group.has_network) require_acknowledgements(group, {}, settings, model);
 }
 
 void prepare_primary_replica(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   group.min_healthy = 1;
-  group.policy_data = std::make_shared<ReplicationPlan>();
-  ReplicationPlan& plan = replication_plan(group);
+  group.policy_data = std::make_shared<ReplicationConfig>();
+  ReplicationConfig& config = replication_config(group);
   const Settings& replication = settings.map("replication");
   std::optional<double> lag_limit_s;
-  if (settings.chosen_key("stale_promotion") == "within") {
+  if (settings.chosen_alternative("stale_promotion") == "within") {
     lag_limit_s = settings.map("stale_promotion").number("within");
   }
   for (CompiledGroup::Member& member : group.members) {
-    plan.members.push_back(prepare_replica(group, member, settings, lag_limit_s, model));
-    member.is_lagging = plan.members.back().missing_writes;
+    config.members.push_back(prepare_replica(group, member, settings, lag_limit_s, model));
+    member.is_lagging = config.members.back().behind_rank;
   }
   const auto any_member = [&](const auto& predicate) {
-    return std::ranges::any_of(plan.members, predicate);
+    return std::ranges::any_of(config.members, predicate);
   };
-  using Replica = ReplicationPlan::Member;
+  using Replica = ReplicationConfig::Member;
   const bool can_lose_data =
       any_member([](const Replica& replica) { return !replica.data_loss_modes.empty(); });
   const bool resync_takes_time = replication.has("data") && replication.has("resync");
-  const double longest_lag_s = rank_replicas(group, settings, plan, model);
-  plan.can_lack_data = can_lose_data || resync_takes_time;
+  const double longest_lag_s = rank_replicas_by_lag(group, settings, config, model);
+  config.members_can_lose_data = can_lose_data || resync_takes_time;
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     CompiledGroup::Member& member = group.members[m];
-    member.has_caught_up = model.equals_signal(plan.members[m].missing_writes, 0);
-    if (!plan.can_lack_data) continue;
-    member.has_data = model.nonzero_signal(plan.members[m].has_data);
+    member.has_caught_up = model.equals_signal(config.members[m].behind_rank, 0);
+    if (!config.members_can_lose_data) continue;
+    member.has_data = model.nonzero_signal(config.members[m].has_data);
     member.conditions.push_back(member.has_data);
   }
-  plan.required_acks = configured_acks(replication);
-  plan.promotes_standby = settings.text("promotion") == "takeover";
-  plan.rewinds_diverged = replication.text("diverged") == "rewind";
-  plan.copies_empty_primary =
-      can_lose_data && plan.promotes_standby && copies_empty_primary(group, settings);
-  set_stale_promotion(plan, settings, lag_limit_s, model);
-  plan.resync_time = model.add_distribution(deterministic(
+  config.required_acks = configured_ack_count(replication);
+  config.promotes_standby = settings.text("promotion") == "takeover";
+  config.rewinds_diverged_members = replication.text("diverged") == "rewind";
+  config.empty_primary_wipes_replicas = can_lose_data && config.promotes_standby &&
+                                        replicas_resync_from_empty_primary(group, settings);
+  apply_stale_promotion_setting(config, settings, lag_limit_s, model);
+  config.resync_time = model.add_distribution(deterministic(
       resync_takes_time ? replication.number("data") / replication.number("resync") : 0.0));
-  if (any_member([](const Replica& replica) { return replica.can_degrade; })) {
-    plan.degrade_delay =
+  if (any_member([](const Replica& replica) { return replica.can_fall_back; })) {
+    config.async_fallback_delay =
         model.add_distribution(deterministic(replication.number_or("degrade_after", 10.0)));
-    plan.waits_for_hung = replication.boolean("waits_for_hung");
+    config.waits_for_hung_replica = replication.boolean("waits_for_hung");
   }
-  add_cells(plan, group.name, model);
-  group.replication = {plan.lost_writes, plan.data_losses};
-  group.replication->loses_split_writes = plan.promotes_standby;
-  group.replication->max_mean_lag_s = longest_lag_s;
-  group.in_flight = {plan.primary_failures};
-  if (can_lose_data) add_backup(group, plan, settings, model);
+  add_replication_variables(config, group.name, model);
+  group.replication_measures = {config.lost_writes, config.total_data_loss_count};
+  group.replication_measures->loses_split_writes = config.promotes_standby;
+  group.replication_measures->max_mean_lag_s = longest_lag_s;
+  group.in_flight_writes = {config.primary_failure_count};
+  if (can_lose_data) add_backup(group, config, settings, model);
   const double wait_s =
-      std::max(group.longest_mean_wait_s, model.distribution(plan.resync_time).mean());
+      std::max(group.longest_mean_recovery_delay_s, model.distribution(config.resync_time).mean());
   prepare_failover(group, settings, 1, model);
-  group.longest_mean_wait_s = std::max(group.longest_mean_wait_s, wait_s);
-  group.waits.emplace_back(model.nonzero_signal(plan.not_blocked_by_lag), "newest copy");
-  group.waits.emplace_back(model.nonzero_signal(plan.data_exists), "restore");
-  add_read_group(group, plan, settings, model);
+  group.longest_mean_recovery_delay_s = std::max(group.longest_mean_recovery_delay_s, wait_s);
+  group.downtime_phases.emplace_back(model.nonzero_signal(config.lag_allows_failover),
+                                     "newest copy");
+  group.downtime_phases.emplace_back(model.nonzero_signal(config.any_member_has_data), "restore");
+  add_read_group(group, config, settings, model);
   if (replication.has("min_replicas")) {
     for (CompiledGroup::Member& member : group.members) {
-      const CellId accepts_writes =
-          model.add_cell({group.name + "/" + member.name() + "/takes writes", 0, 1, 1});
-      plan.accepts_writes.push_back(model.nonzero_signal(accepts_writes));
-      member.conditions.push_back(plan.accepts_writes.back());
+      const VariableId accepts_writes =
+          model.add_variable({group.name + "/" + member.name() + "/takes writes", 0, 1, 1});
+      config.accepts_writes.push_back(model.nonzero_signal(accepts_writes));
+      member.conditions.push_back(config.accepts_writes.back());
     }
   }
   if (any_member([](const Replica& replica) { return replica.mode == SyncMode::synchronous; })) {
-    add_synchronous_wait(group, plan, settings, model);
+    block_writes_without_sync_acks(group, config, settings, model);
   }
 }
 
-void add_replica_conditions(CompiledGroup& group, const PolicyInputs& inputs,
-                            const Settings& settings, ModelBuilder& model) {
+void add_replica_ack_conditions(CompiledGroup& group, const PolicyInputs& inputs,
+                                const Settings& settings, ModelBuilder& model) {
   require_acknowledgements(group, inputs, settings, model);
 }
 
-void add_group_timers(CompiledGroup& group, const Settings& settings, ReplicationPlan& plan,
-                      ModelBuilder& model) {
-  plan.settle_timer = model.add_timer(group.name + "/copies settle");
-  plan.zero_delay = model.add_distribution(deterministic(0.0));
-  if (plan.degrade_delay != kNone<DistributionId>) {
-    plan.degrade_timer = model.add_timer(
+void add_replication_timers(CompiledGroup& group, const Settings& settings,
+                            ReplicationConfig& config, ModelBuilder& model) {
+  config.end_of_instant_timer = model.add_timer(group.name + "/copies settle");
+  config.zero_delay = model.add_distribution(deterministic(0.0));
+  if (config.async_fallback_delay != kNone<DistributionId>) {
+    config.async_fallback_timer = model.add_timer(
         group.name + "/degrade", group.name + " no longer waits for its synchronous copies");
   }
-  if (plan.stale_promotion == ReplicationPlan::StalePromotion::after) {
-    plan.stale_wait_timer = model.add_timer(
+  if (config.stale_promotion == ReplicationConfig::StalePromotionPolicy::after) {
+    config.stale_promotion_timer = model.add_timer(
         group.name + "/allow stale", "a copy of " + group.name + " that is behind may be promoted");
   }
-  if (plan.backup_interval != kNone<DistributionId>)
-    plan.backup_timer = model.add_timer(group.name + "/backup");
-  if (plan.restore_time != kNone<DistributionId>) {
-    plan.restore_timer =
+  if (config.backup_interval != kNone<DistributionId>)
+    config.backup_timer = model.add_timer(group.name + "/backup");
+  if (config.backup_restore_time != kNone<DistributionId>) {
+    config.restore_timer =
         model.add_timer(group.name + "/restored", group.name + " is restored from its backup");
-    const std::string crew = settings.has("backup") ? settings.map("backup").crew("restore") : "";
-    group.add_crew_task(crew, plan.restore_timer, plan.restore_time);
+    const std::string crew =
+        settings.has("backup") ? settings.map("backup").crew_name_at("restore") : "";
+    group.add_crew_task(crew, config.restore_timer, config.backup_restore_time);
   }
 }
 
 void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs,
                            const Settings& settings, ModelBuilder& model) {
-  ReplicationPlan& plan = replication_plan(group);
-  if (!plan.accepts_writes.empty()) {
+  ReplicationConfig& config = replication_config(group);
+  if (!config.accepts_writes.empty()) {
     add_min_replicas_reaction(group, inputs, settings.map("replication"), model);
   }
   WatchList watches;
   FailoverOptions options;
-  plan.write_sources = inputs.writes;
-  group.replication->writes = group.in_flight->writes = inputs.writes;
-  watch_write_rate(watches, inputs.writes);
+  config.write_sources = inputs.write_sources;
+  group.replication_measures->writes = group.in_flight_writes->writes = inputs.write_sources;
+  watch_write_rate(watches, inputs.write_sources);
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
-    ReplicationPlan::Member& row = plan.members[m];
+    ReplicationConfig::Member& member_config = config.members[m];
     const std::string prefix = group.name + "/" + member.name();
     const std::string label = member.name() + " of " + group.name;
-    row.could_serve = inputs.could_serve[m];
-    row.is_active = member.active;
-    row.failover_state = member.failover_state;
-    row.is_superseded = member.superseded;
-    if (member.feed.stream != nullptr) row.stream_usable = member.feed.stream->usable;
-    if (!inputs.reachable.empty()) row.can_reach = inputs.reachable[m];
-    for (const SignalId signal : {row.usable, row.could_serve, row.stream_usable})
+    member_config.could_serve = inputs.member_could_serve[m];
+    member_config.is_active = member.active;
+    member_config.failover_state = member.failover_state;
+    member_config.is_superseded = member.superseded;
+    if (member.feed.stream != nullptr) member_config.stream_usable = member.feed.stream->usable;
+    if (!inputs.peer_reachability.empty()) member_config.can_reach = inputs.peer_reachability[m];
+    for (const SignalId signal :
+         {member_config.usable, member_config.could_serve, member_config.stream_usable})
       watches.add_signal(signal);
-    for (const SignalId signal : row.can_reach) watches.add_signal(signal);
-    for (const CellId cell : {row.is_active, row.failover_state, row.is_superseded})
-      watches.cells.push_back(cell);
-    for (const ModeId mode : row.data_loss_modes) watches.modes.push_back(mode);
-    if (std::isfinite(row.max_writes_per_s)) {
-      row.catch_up_timer = model.add_timer(prefix + "/caught up", label + " has caught up");
+    for (const SignalId signal : member_config.can_reach) watches.add_signal(signal);
+    for (const VariableId cell :
+         {member_config.is_active, member_config.failover_state, member_config.is_superseded})
+      watches.variables.push_back(cell);
+    for (const FailureModeId mode : member_config.data_loss_modes)
+      watches.failure_modes.push_back(mode);
+    if (std::isfinite(member_config.max_writes_per_s)) {
+      member_config.catch_up_timer =
+          model.add_timer(prefix + "/caught up", label + " has caught up");
     }
-    if (row.is_fresh != kNone<CellId>) {
-      row.staleness_timer =
+    if (member_config.is_fresh != kNone<VariableId>) {
+      member_config.staleness_timer =
           model.add_timer(prefix + "/too stale", label + " is too far behind for reads");
     }
-    if (row.lag_exceeded != kNone<CellId>) {
-      row.lag_limit_timer =
+    if (member_config.lag_exceeded != kNone<VariableId>) {
+      member_config.lag_limit_timer =
           model.add_timer(prefix + "/grows old", label + " lacks too much to be promoted");
     }
-    row.resync_timer = model.add_timer(prefix + "/copied", label + " is copied anew");
-    if (row.mode == SyncMode::periodic) {
-      row.snapshot_timer = model.add_timer(prefix + "/snapshot");
-      row.ship_timer = model.add_timer(prefix + "/shipped",
-                                       "a snapshot of " + group.name + " reaches " + member.name());
+    member_config.resync_timer = model.add_timer(prefix + "/copied", label + " is copied anew");
+    if (member_config.mode == SyncMode::periodic) {
+      member_config.snapshot_timer = model.add_timer(prefix + "/snapshot");
+      member_config.transfer_timer = model.add_timer(
+          prefix + "/shipped", "a snapshot of " + group.name + " reaches " + member.name());
     }
-    options.replay_s.push_back(StreamSettings(member, settings).number_or("replay", 0.0));
-    options.is_promotable.push_back(model.nonzero_signal(row.is_promotable));
-    if (plan.can_lack_data) options.has_data.push_back(model.nonzero_signal(row.has_data));
-    options.promotion_order.push_back(row.promotion_order);
+    options.log_replay_s.push_back(
+        ReplicationStreamSettings(member, settings).number_or("replay", 0.0));
+    options.is_promotable.push_back(model.nonzero_signal(member_config.is_promotable));
+    if (config.members_can_lose_data)
+      options.has_data.push_back(model.nonzero_signal(member_config.has_data));
+    options.promotion_order.push_back(member_config.promotion_rank);
   }
-  options.empty_stays_active = plan.copies_empty_primary;
-  add_group_timers(group, settings, plan, model);
-  model.add_reaction(group.name + "#replication", make_replication(std::move(plan)),
+  options.stays_active_without_data = config.empty_primary_wipes_replicas;
+  add_replication_timers(group, settings, config, model);
+  model.add_reaction(group.name + "#replication", make_replication(std::move(config)),
                      std::move(watches));
   group.policy_data.reset();
   add_failover_reaction(group, inputs, settings, options, model);
 }
 
-Parameter replication_key() {
-  auto schema = std::make_shared<MapSchema>();
-  schema->name = "replication";
-  schema->help = "How writes reach the copies. A stream may have settings of its own.";
-  schema->parameters = stream_keys();
-  std::vector<Parameter>& keys = schema->parameters;
-  keys.push_back(count("acknowledged_by", 1000, "", "",
-                       "Number of synchronous copies that must store a write before it is "
-                       "acknowledged. Default: all of them."));
-  keys.push_back(quantity(
-      "degrade_after", Dimension::duration,
-      "Time for which the primary waits for missing synchronous copies before it goes on without "
-      "them. Default: 10s with `semi_synchronous`, as MySQL's rpl_semi_sync_source_timeout; with "
-      "`synchronous` the primary never goes on without them."));
-  keys.push_back(boolean(
-      "waits_for_hung",
-      "Whether the primary waits for a copy that hangs while it is still heard, in spite of "
-      "`degrade_after` (Galera: evs.suspect_timeout evicts only members that are not heard)."));
-  keys.push_back(count("min_replicas", 1000, "", "",
-                       "Number of copies that must follow the primary for it to take writes, "
-                       "though it waits for none of them (Redis, min-replicas-to-write)."));
-  keys.push_back(quantity("max_lag", Dimension::duration,
-                          "Time for which the primary goes on after it last heard of enough "
-                          "copies; with `min_replicas`.")
-                     .by_default("10s", "Redis 7, redis.conf: min-replicas-max-lag"));
-  for (Parameter& p : resync_keys()) keys.push_back(std::move(p));
-  keys.push_back(
-      keyword("diverged", {"full", "rewind"},
-              "What a former primary does with writes that its successor lacks. "
-              "full: it is copied anew in full. rewind: it drops them and follows.")
-          .by_default("full", "PostgreSQL 15, pg_basebackup; pg_rewind must be asked for"));
-  keys.push_back(keyword(
-      "empty_primary", {"followed", "replaced"},
-      "What the copies do with a primary that returns without its data before it is missed. "
-      "followed: they copy it and lose theirs, as Redis does without persistence; all data go "
-      "back to the `backup`. replaced: a copy is promoted as soon as it is missed (PostgreSQL, "
-      "MySQL). Default: followed if all streams are asynchronous and a member without its data is "
-      "on average back before it is missed, else replaced."));
-  return map_of("replication", schema, schema->help);
-}
-
 }  // namespace
-
-std::vector<Parameter> stream_keys() {
-  return {
-      keyword("mode", {"asynchronous", "synchronous", "semi_synchronous", "periodic"},
-              "When a write is acknowledged. asynchronous: at once. synchronous: when "
-              "the copy has it. semi_synchronous: the same, up to a time-out. periodic: "
-              "at once, and snapshots carry the writes to the copy.")
-          .by_default("asynchronous",
-                      "PostgreSQL, MySQL and Redis replicate asynchronously unless told otherwise"),
-      random_time("lag",
-                  "Age of the oldest acknowledged write that has not been sent. Unsent "
-                  "writes are lost with the primary.")
-          .by_default("0s", "sent as soon as written"),
-      quantity(
-          "delay", Dimension::duration,
-          "Time that a write travels. A write is lost if the copy is promoted before it arrives.")
-          .by_default("0s", "within a rack"),
-      quantity("write_size", Dimension::size, "Size of a write on the stream.").above_zero(),
-      quantity("bandwidth", Dimension::throughput,
-               "Rate of data that the stream can carry; needs `write_size`. Writes beyond it wait, "
-               "and are sent with spare bandwidth. Default: no limit.")
-          .above_zero(),
-      random_time("every", "Time from one snapshot to the next; with `periodic`."),
-      random_time("ship", "Time until a snapshot can be used at the copy.")
-          .by_default("0s", "a snapshot that is there at once"),
-      quantity("replay", Dimension::duration,
-               "Time that a promoted copy needs to apply what it has received but "
-               "not applied. It is added to `takeover`.")
-          .by_default("0s", "applied as soon as received")};
-}
 
 Policy primary_replica_policy() {
   Policy policy;
   policy.schema = {"primary_replica",
                    "One member takes the writes and the others copy them. When that member is lost "
                    "a copy is promoted.",
-                   group_keys()};
+                   common_group_keys()};
   std::vector<Parameter>& keys = policy.schema.parameters;
   keys.push_back(sessions_key());
   keys.push_back(replication_key().required());
@@ -628,7 +577,7 @@ Policy primary_replica_policy() {
           {schema_key("never", "The group waits for the newest copy.", {}),
            schema_key("at_once",
                       "A copy that lacks acknowledged writes is promoted like any other copy.", {}),
-           random_time(
+           random_time_key(
                "after",
                "Time after which a copy that lacks acknowledged writes is promoted if no newer "
                "copy has returned."),
@@ -663,18 +612,18 @@ Policy primary_replica_policy() {
                           "Longest time for which a copy that lacks writes answers reads; with "
                           "`reads: any`. Default: no limit."));
   keys.push_back(backup_key());
-  for (Parameter& p : role_keys()) keys.push_back(std::move(p));
+  for (Parameter& p : active_role_keys()) keys.push_back(std::move(p));
   policy.prepare = prepare_primary_replica;
-  policy.add_network_conditions = add_replica_conditions;
+  policy.add_network_conditions = add_replica_ack_conditions;
   policy.add_reactions = add_replica_reactions;
   policy.has_peer_traffic = [](const Settings&) { return true; };
-  policy.separates_reads = [](const Settings&, std::size_t) { return true; };
-  policy.primaries_vote = primaries_vote;
-  policy.stores_data = policy.has_roles = policy.uses_replication_streams = true;
-  policy.allows_maintenance = policy.needs_handover = true;
+  policy.needs_separate_read_group = [](const Settings&, std::size_t) { return true; };
+  policy.primaries_vote_on_failover = primaries_vote_on_failover;
+  policy.stores_data = policy.has_active_standby_roles = policy.uses_replication_streams = true;
+  policy.allows_maintenance = policy.needs_role_handover = true;
   policy.can_lose_writes = [](const GroupFacts&) { return true; };
   policy.validate = check_primary_replica;
-  policy.compute_structure = primary_replica_structure;
+  policy.make_cut_set_model = primary_replica_cut_set_model;
   return policy;
 }
 

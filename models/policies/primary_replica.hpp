@@ -1,15 +1,17 @@
-// Validation and cut-set structure of primary-replica groups; see primary_replica_rules.cpp.
+// Schema keys, validation and cut-set model of primary-replica groups.
 #pragma once
 
 #include "models/policies/group_validator.hpp"
 
 namespace nines {
 
+Parameter replication_key();
+
 void check_primary_replica(const GroupValidator& validator);
 /// Returns true if promoting a shard's replica needs a majority of the primaries of all shards.
 /// `members` is the total of all shards.
-bool primaries_vote(const Settings& settings, std::size_t members);
+bool primaries_vote_on_failover(const Settings& settings, std::size_t members);
 
-GroupStructure primary_replica_structure(const GroupFacts& group);
+GroupCutSetModel primary_replica_cut_set_model(const GroupFacts& group);
 
 }  // namespace nines

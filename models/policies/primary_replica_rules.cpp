@@ -1,4 +1,4 @@
-// Validation of the replication settings of primary-replica groups, and their cut-set structure.
+// Validation of the replication settings of primary-replica groups, and their cut-set model.
 #include <algorithm>
 #include <cmath>
 #include <map>
@@ -13,17 +13,19 @@ namespace nines {
 namespace {
 
 /// Checks each member's replication stream, with the group's `replication` as fallback.
-class StreamValidator {
+class ReplicationStreamValidator {
  public:
-  explicit StreamValidator(const GroupValidator& validator)
+  explicit ReplicationStreamValidator(const GroupValidator& validator)
       : validator_(validator),
         group_(validator.group()),
         replication_(validator.settings().map("replication")) {}
 
   void check() {
     for (const MemberFacts& member : group_.members) {
-      if (member.stream_settings != nullptr)
-        check_key_combinations(*member.stream_settings, mode_of(member.stream_settings), true);
+      if (member.stream_settings != nullptr) {
+        check_key_combinations(*member.stream_settings, replication_mode_of(member.stream_settings),
+                               true);
+      }
     }
     const bool any_periodic = any_stream_in_mode({"periodic"});
     if (!any_stream_in_mode({"asynchronous"})) {
@@ -49,11 +51,11 @@ class StreamValidator {
       validator_.report_no_effect(replication_, "waits_for_hung", "'degrade_after' is not given",
                                   "write degrade_after: 5s");
     }
-    check_key_combinations(replication_, mode_of(nullptr), false);
+    check_key_combinations(replication_, replication_mode_of(nullptr), false);
     if (any_periodic) check_snapshot_interval();
-    check_cascades();
-    check_without_promotion();
-    check_staleness();
+    check_cascading_replication();
+    check_streams_without_promotion();
+    check_max_staleness_setting();
     check_replica_counts();
     check_bandwidth();
     validator_.check_resync_keys(replication_);
@@ -62,13 +64,13 @@ class StreamValidator {
  private:
   bool any_stream_in_mode(const std::vector<std::string>& modes) const {
     return std::ranges::any_of(group_.members, [&](const MemberFacts& m) {
-      return std::ranges::count(modes, mode_of(m.stream_settings)) > 0;
+      return std::ranges::count(modes, replication_mode_of(m.stream_settings)) > 0;
     });
   }
-  const std::string& mode_of(const Settings* stream) const {
-    return section_with(stream, "mode").text("mode");
+  const std::string& replication_mode_of(const Settings* stream) const {
+    return settings_defining(stream, "mode").text("mode");
   }
-  const Settings& section_with(const Settings* stream, const char* key) const {
+  const Settings& settings_defining(const Settings* stream, const char* key) const {
     return stream != nullptr && stream->has(key) ? *stream : replication_;
   }
 
@@ -87,9 +89,10 @@ class StreamValidator {
       validator_.report(s.at("bandwidth"), "'bandwidth' needs 'write_size'",
                         "write write_size: 2kB");
     }
-    const bool has_bandwidth = s.has("bandwidth") || (is_stream ? replication_.has("bandwidth")
-                                                                : s.is_invalid("bandwidth") ||
-                                                                      any_stream_has("bandwidth"));
+    const bool has_bandwidth =
+        s.has("bandwidth") ||
+        (is_stream ? replication_.has("bandwidth")
+                   : s.is_invalid("bandwidth") || any_stream_has_key("bandwidth"));
     if (s.has("write_size") && !has_bandwidth) {
       validator_.report_no_effect(s, "write_size", "no stream has a bandwidth",
                                   "write bandwidth: 1Gbit/s");
@@ -98,28 +101,28 @@ class StreamValidator {
       validator_.report_no_effect(s, "bandwidth", "a snapshot takes as long as 'ship' says");
     }
   }
-  bool any_stream_has(const char* key) const {
+  bool any_stream_has_key(const char* key) const {
     return std::ranges::any_of(group_.members, [&](const MemberFacts& m) {
       return m.stream_settings != nullptr && m.stream_settings->has(key);
     });
   }
 
   /// Returns a hint to change the group's mode, or "" if the member's stream sets its own.
-  static std::string asynchronous_hint(const MemberFacts& member) {
+  static std::string switch_to_async_hint_text(const MemberFacts& member) {
     const bool has_own_mode =
         member.stream_settings != nullptr && member.stream_settings->has("mode");
     return has_own_mode ? "" : "write replication: {mode: asynchronous}";
   }
 
   /// With `promotion: none`, rejects synchronous streams and keys that only affect a promotion.
-  void check_without_promotion() {
+  void check_streams_without_promotion() {
     const Settings& s = validator_.settings();
     if (!s.has("promotion") || s.text("promotion") != "none") return;
     for (const char* key : {"replay", "empty_primary"}) {
       validator_.report_no_effect(replication_, key, "no member is promoted");
     }
     for (const MemberFacts& member : group_.members) {
-      const std::string& mode = mode_of(member.stream_settings);
+      const std::string& mode = replication_mode_of(member.stream_settings);
       if (member.stream_settings != nullptr) {
         validator_.report_no_effect(*member.stream_settings, "replay", "no member is promoted");
       }
@@ -127,30 +130,30 @@ class StreamValidator {
       validator_.report(
           s.at("promotion"),
           fmt::format("'promotion: none' with a {} stream is not supported yet", mode),
-          asynchronous_hint(member));
+          switch_to_async_hint_text(member));
       return;
     }
   }
 
   /// Checks that `max_staleness` exceeds the mean lag of every stream, and that none is periodic.
-  void check_staleness() {
+  void check_max_staleness_setting() {
     const Settings& s = validator_.settings();
     if (!s.has("max_staleness")) return;
     const double max_staleness_s = s.number("max_staleness");
     for (const MemberFacts& member : group_.members) {
-      const std::string& mode = mode_of(member.stream_settings);
+      const std::string& mode = replication_mode_of(member.stream_settings);
       if (mode == "periodic") {
         validator_.report(s.at("max_staleness"),
                           "'max_staleness' with snapshots is not supported yet",
-                          asynchronous_hint(member));
+                          switch_to_async_hint_text(member));
         return;
       }
-      const Settings& lag = section_with(member.stream_settings, "lag");
+      const Settings& lag = settings_defining(member.stream_settings, "lag");
       if (mode != "asynchronous" || !lag.has("lag") ||
           lag.distribution("lag")->mean() < max_staleness_s)
         continue;
       validator_.report(
-          s.at("max_staleness").span,
+          s.at("max_staleness").value_span,
           fmt::format("'max_staleness' is no longer than the lag of a stream, {:.10g}s on "
                       "average; expected more",
                       lag.distribution("lag")->mean()));
@@ -159,11 +162,11 @@ class StreamValidator {
   }
 
   /// Checks that each stream's `from` names another member, and that the streams form no cycle.
-  void check_cascades() {
+  void check_cascading_replication() {
     const std::vector<MemberFacts>& members = group_.members;
     std::map<std::size_t, std::size_t> upstream_of;
     for (std::size_t m = 0; m < members.size(); ++m) {
-      if (!members[m].is_cascaded) continue;
+      if (!members[m].is_cascading_replica) continue;
       const LocatedName& name = members[m].stream_settings->name("from");
       const auto found = std::ranges::find_if(members, [&](const MemberFacts& member) {
         return !member.is_group() && member.name == name.name;
@@ -178,8 +181,8 @@ class StreamValidator {
         validator_.report(name.span, fmt::format("'{}' cannot copy itself", name.name));
         continue;
       }
-      check_cascade_streams(name, {{"this stream", members[m].stream_settings},
-                                   {"the stream to it", found->stream_settings}});
+      check_cascade_is_asynchronous(name, {{"this stream", members[m].stream_settings},
+                                           {"the stream to it", found->stream_settings}});
       upstream_of[m] = source;
     }
     for (const auto& [m, source] : upstream_of) {
@@ -187,27 +190,28 @@ class StreamValidator {
       for (std::size_t step = 0; step < members.size() && upstream_of.count(current) != 0; ++step)
         current = upstream_of[current];
       if (upstream_of.count(current) == 0) continue;
-      validator_.report(members[m].stream_settings->at("from").span,
+      validator_.report(members[m].stream_settings->at("from").value_span,
                         "these streams run in a circle",
                         fmt::format("write {}; it is the primary at first", members.front().name));
       return;
     }
   }
-  void check_cascade_streams(const LocatedName& from,
-                             const std::vector<std::pair<const char*, const Settings*>>& streams) {
+  void check_cascade_is_asynchronous(
+      const LocatedName& from,
+      const std::vector<std::pair<const char*, const Settings*>>& streams) {
     for (const auto& [label, stream] : streams) {
-      if (mode_of(stream) != "asynchronous") {
+      if (replication_mode_of(stream) != "asynchronous") {
         validator_.report(
             from.span,
             fmt::format("{} is {}; copies that feed copies are asynchronous", label,
-                        mode_of(stream)),
+                        replication_mode_of(stream)),
             stream != nullptr && stream->has("mode")
                 ? ""
                 : fmt::format("write replication: {{mode: asynchronous}} in group '{}'",
                               group_.name));
         return;
       }
-      if (!section_with(stream, "bandwidth").has("bandwidth")) continue;
+      if (!settings_defining(stream, "bandwidth").has("bandwidth")) continue;
       validator_.report(from.span,
                         fmt::format("{} has a 'bandwidth': backlogs along several streams "
                                     "are not supported yet",
@@ -218,14 +222,15 @@ class StreamValidator {
 
   void check_snapshot_interval() {
     for (const MemberFacts& member : group_.members) {
-      if (mode_of(member.stream_settings) != "periodic") continue;
-      const Settings& s = section_with(member.stream_settings, "every");
+      if (replication_mode_of(member.stream_settings) != "periodic") continue;
+      const Settings& s = settings_defining(member.stream_settings, "every");
       if (s.has("every")) {
         const double mean_s = s.distribution("every")->mean();
         if (mean_s > 0 && std::isfinite(mean_s)) continue;
-        validator_.report(s.at("every").span, "'every' must be longer than nothing, and come");
+        validator_.report(s.at("every").value_span,
+                          "'every' must be longer than nothing, and come");
       } else if (!s.is_invalid("every")) {
-        validator_.report(section_with(member.stream_settings, "mode").at("mode"),
+        validator_.report(settings_defining(member.stream_settings, "mode").at("mode"),
                           "'mode: periodic' needs 'every': from one snapshot to the next",
                           "write every: 15min");
       }
@@ -236,8 +241,8 @@ class StreamValidator {
   /// Checks that `acknowledged_by` and `min_replicas` do not exceed the number of replicas.
   void check_replica_counts() {
     const auto synchronous = std::ranges::count_if(group_.members, [&](const MemberFacts& m) {
-      return mode_of(m.stream_settings) == "synchronous" ||
-             mode_of(m.stream_settings) == "semi_synchronous";
+      return replication_mode_of(m.stream_settings) == "synchronous" ||
+             replication_mode_of(m.stream_settings) == "semi_synchronous";
     });
     // One of the synchronous members may be the primary.
     const std::ptrdiff_t replicas = std::ssize(group_.members) - 1;
@@ -246,7 +251,7 @@ class StreamValidator {
     if (replication_.has("acknowledged_by") && synchronous > 0 &&
         replication_.number("acknowledged_by") > static_cast<double>(max_acks)) {
       validator_.report(
-          replication_.at("acknowledged_by").span,
+          replication_.at("acknowledged_by").value_span,
           fmt::format("'acknowledged_by' is {}; there {} {} synchronous {} beside the "
                       "primary",
                       replication_.number("acknowledged_by"), max_acks == 1 ? "is" : "are",
@@ -256,7 +261,7 @@ class StreamValidator {
       validator_.report_no_effect(replication_, "max_lag", "'min_replicas' is not given",
                                   "write min_replicas: 1");
     } else if (replication_.number("min_replicas") > static_cast<double>(replicas)) {
-      validator_.report(replication_.at("min_replicas").span,
+      validator_.report(replication_.at("min_replicas").value_span,
                         fmt::format("'min_replicas' is {}; group '{}' has {} {} beside the primary",
                                     replication_.number("min_replicas"), group_.name, replicas,
                                     copy_noun(replicas)));
@@ -266,7 +271,7 @@ class StreamValidator {
   /// Checks that every synchronous stream has the bandwidth for the peak write rate.
   void check_bandwidth() {
     double peak_writes_per_s = 0.0;
-    for (const TrafficFacts& traffic : group_.traffic) {
+    for (const ServiceTrafficFacts& traffic : group_.traffic) {
       double peak_load = 1.0;
       for (const TableEntry& level : *traffic.load_profile) {
         peak_load = std::max(peak_load, level.settings.number_or("load", 1.0));
@@ -274,11 +279,11 @@ class StreamValidator {
       if (traffic.has_writes) peak_writes_per_s += peak_load * traffic.offered_per_s;
     }
     for (const MemberFacts& member : group_.members) {
-      const std::string& mode = mode_of(member.stream_settings);
-      const Settings& s = section_with(member.stream_settings, "bandwidth");
+      const std::string& mode = replication_mode_of(member.stream_settings);
+      const Settings& s = settings_defining(member.stream_settings, "bandwidth");
       if (mode == "asynchronous" || mode == "periodic" || !s.has("bandwidth")) continue;
       const double write_size =
-          section_with(member.stream_settings, "write_size").number_or("write_size", 0.0);
+          settings_defining(member.stream_settings, "write_size").number_or("write_size", 0.0);
       if (s.number("bandwidth") >= peak_writes_per_s * write_size) continue;
       validator_.report(s.at("bandwidth"),
                         fmt::format("a {} stream carries less than the {:.10g}/s writes that are "
@@ -293,7 +298,8 @@ class StreamValidator {
   const Settings& replication_;
 };
 
-/// Checks a group whose standby takes writes unpromoted, like a load balancer's backup server.
+/// Checks `promotion: none`, where a standby takes writes without becoming the primary, like a
+/// load balancer's backup server.
 void check_promotion_none(const GroupValidator& validator, const std::string& detection) {
   const Settings& s = validator.settings();
   validator.report_no_effect("stale_promotion", "no member is promoted");
@@ -319,54 +325,59 @@ void check_promotion_none(const GroupValidator& validator, const std::string& de
   }
 }
 
-const Settings& stream_section(const GroupFacts& group, const MemberFacts& member,
-                               const char* key) {
+const Settings& stream_settings_defining(const GroupFacts& group, const MemberFacts& member,
+                                         const char* key) {
   const bool is_own = member.stream_settings != nullptr && member.stream_settings->has(key);
   return is_own ? *member.stream_settings : group.settings->map("replication");
 }
 
 const std::string& stream_mode(const GroupFacts& group, const MemberFacts& member) {
-  return stream_section(group, member, "mode").text("mode");
+  return stream_settings_defining(group, member, "mode").text("mode");
 }
 
 /// If the primary waits for synchronous replicas without a timeout, counts only those towards
 /// `min_healthy` and returns true.
-bool count_synchronous_replicas(const GroupFacts& group, GroupStructure& structure) {
+bool restrict_to_sync_replicas_if_required(const GroupFacts& group, GroupCutSetModel& structure) {
   const Settings& replication = group.settings->map("replication");
   if (replication.has("degrade_after") ||
       stream_mode(group, group.members.front()) != "synchronous")
     return false;
-  for (const MemberFacts& member : group.members)
-    structure.counts_for_writes.push_back(stream_mode(group, member) == "synchronous" ? 1 : 0);
-  const auto replicas = static_cast<double>(std::ranges::count(structure.counts_for_writes, 1) - 1);
+  for (const MemberFacts& member : group.members) {
+    structure.member_counts_for_writes.push_back(stream_mode(group, member) == "synchronous" ? 1
+                                                                                             : 0);
+  }
+  const auto replicas =
+      static_cast<double>(std::ranges::count(structure.member_counts_for_writes, 1) - 1);
   structure.min_healthy = 1 + static_cast<std::size_t>(std::min(
                                   replicas, replication.number_or("acknowledged_by", replicas)));
   return structure.min_healthy > 1;
 }
 
 /// Excludes the replicas that `stale_promotion: never` keeps from being promoted.
-void count_promotable_replicas(const GroupFacts& group, GroupStructure& structure) {
+void exclude_unpromotable_replicas(const GroupFacts& group, GroupCutSetModel& structure) {
   const Settings& s = *group.settings;
-  structure.counts_for_writes.clear();
+  structure.member_counts_for_writes.clear();
   const bool has_synchronous = std::ranges::any_of(group.members, [&](const MemberFacts& member) {
     return stream_mode(group, member) == "synchronous" ||
            stream_mode(group, member) == "semi_synchronous";
   });
-  if (s.chosen_key("stale_promotion") != "never" ||
+  if (s.chosen_alternative("stale_promotion") != "never" ||
       !(has_synchronous || s.is_explicit("stale_promotion")))
     return;
   for (const MemberFacts& member : group.members) {
     const std::string& mode = stream_mode(group, member);
-    const bool has_lag = mode == "periodic" ||
-                         (mode == "asynchronous" &&
-                          (stream_section(group, member, "lag").distribution("lag")->mean() > 0 ||
-                           stream_section(group, member, "delay").number_or("delay", 0.0) > 0));
-    structure.counts_for_writes.push_back(has_lag && &member != group.members.data() ? 0 : 1);
+    const bool has_lag =
+        mode == "periodic" ||
+        (mode == "asynchronous" &&
+         (stream_settings_defining(group, member, "lag").distribution("lag")->mean() > 0 ||
+          stream_settings_defining(group, member, "delay").number_or("delay", 0.0) > 0));
+    structure.member_counts_for_writes.push_back(has_lag && &member != group.members.data() ? 0
+                                                                                            : 1);
   }
 }
 
 /// Checks `voters`, which needs three or more shards and heartbeat detection.
-void check_voters(const GroupValidator& validator, const std::string& detection) {
+void check_shard_failover_voters(const GroupValidator& validator, const std::string& detection) {
   const Settings& s = validator.settings();
   if (!s.has("shards")) {
     validator.report_no_effect("voters", "there are no 'shards'");
@@ -389,27 +400,27 @@ void check_voters(const GroupValidator& validator, const std::string& detection)
 
 }  // namespace
 
-bool primaries_vote(const Settings& s, std::size_t members) {
+bool primaries_vote_on_failover(const Settings& s, std::size_t members) {
   if (!s.has("shards") || !s.has("detection")) return false;
   if (s.has("voters")) return s.text("voters") == "primaries";
   const bool has_other_arbiter = s.boolean("quorum") || s.boolean("fencing") || s.has("witness");
   const double shards = s.number("shards");
-  return s.chosen_key("detection") == "heartbeat" && !has_other_arbiter && shards >= 3 &&
+  return s.chosen_alternative("detection") == "heartbeat" && !has_other_arbiter && shards >= 3 &&
          shards * s.number_or("copies", static_cast<double>(members)) ==
              static_cast<double>(members);
 }
 
 void check_primary_replica(const GroupValidator& validator) {
   const Settings& s = validator.settings();
-  check_role_keys(validator);
-  if (!validator.require_replicas()) return;
+  check_active_role_keys(validator);
+  if (!validator.require_multiple_replicas()) return;
   if (s.has("replication") && !s.map("replication").is_invalid("mode")) {
-    StreamValidator(validator).check();
+    ReplicationStreamValidator(validator).check();
   }
-  const std::string detection = s.has("detection") ? s.chosen_key("detection") : "";
+  const std::string detection = s.has("detection") ? s.chosen_alternative("detection") : "";
   if (s.has("promotion") && s.text("promotion") == "none")
     check_promotion_none(validator, detection);
-  check_voters(validator, detection);
+  check_shard_failover_voters(validator, detection);
   if (s.has("reads") && s.text("reads") != "any") {
     validator.report_no_effect("max_staleness", "reads go to the primary", "write reads: any");
   }
@@ -428,19 +439,19 @@ void check_primary_replica(const GroupValidator& validator) {
   }
 }
 
-GroupStructure primary_replica_structure(const GroupFacts& group) {
-  GroupStructure structure = failover_structure(group);
+GroupCutSetModel primary_replica_cut_set_model(const GroupFacts& group) {
+  GroupCutSetModel structure = failover_cut_set_model(group);
   const Settings& replication = group.settings->map("replication");
-  if (!count_synchronous_replicas(group, structure) && !replication.has("min_replicas"))
-    count_promotable_replicas(group, structure);
+  if (!restrict_to_sync_replicas_if_required(group, structure) && !replication.has("min_replicas"))
+    exclude_unpromotable_replicas(group, structure);
   const auto with_min_replicas =
       1 + static_cast<std::size_t>(replication.number_or("min_replicas", 0.0));
   if (with_min_replicas > structure.min_healthy) {
     structure.min_healthy = with_min_replicas;
-    structure.counts_for_writes.clear();
+    structure.member_counts_for_writes.clear();
   }
   structure.member_must_reach_peers = structure.min_healthy > 1;
-  structure.timing_effects.emplace_back("a replica that returns must catch up");
+  structure.independence_violations.emplace_back("a replica that returns must catch up");
   return structure;
 }
 

@@ -22,118 +22,122 @@ constexpr double kResumeFreeShare = 0.01;
 /// Tracks the backlog, which grows with acknowledged writes and drains into the downstream groups.
 ///
 /// Every usable member holds the backlog. A member that was down is missing it until it syncs with
-/// a holder or the queue empties. The backlog is lost when its last holder's data is destroyed.
+/// a member that has it, or the queue empties. The backlog is lost when the last member that
+/// holds it loses its data.
 class WriteQueue final : public Reaction {
  public:
   struct Member {
     SignalId usable{};
-    CellId has_backlog{};                 ///< the member holds every queued write
-    std::vector<ModeId> data_loss_modes;  ///< failure modes that destroy the member's data
+    VariableId holds_all_queued_writes{};        ///< the member holds every queued write
+    std::vector<FailureModeId> data_loss_modes;  ///< failure modes that destroy the member's data
   };
-  struct Plan {
+  struct Config {
     std::vector<Member> members;
     std::vector<WriteSource> incoming_writes;
     std::vector<WriteSource> outgoing_writes;
     FluidId backlog{};
     double capacity = 0.0;
-    /// Drain rate while the consumers serve all offered writes; otherwise their actual rate
-    /// applies.
+    /// Drain rate while the consumers serve all offered writes; otherwise their real rate applies.
     double drain_per_s = 0.0;
-    CellId has_space{};  ///< 0 while the queue is full
+    VariableId has_space{};  ///< 0 while the queue is full
     TimerId full_timer{}, resume_timer{};
     /// 1 while the backlog is 0; kNone if the queue has only one member.
-    CellId is_empty = kNone<CellId>;
+    VariableId is_empty = kNone<VariableId>;
     TimerId empty_timer = kNone<TimerId>;
     MeasureId lost_writes = kNone<MeasureId>;
   };
-  explicit WriteQueue(Plan plan) : plan_(std::move(plan)) {}
+  explicit WriteQueue(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
+  void wake(ReactionContext& context, WakeReason why) const override {
     apply_data_loss(context);
-    const double in_per_s = acknowledged_per_s(context, plan_.incoming_writes);
+    const double in_per_s = acknowledged_writes_per_s(context, config_.incoming_writes);
     replicate_backlog(context);
-    if (std::isfinite(plan_.capacity)) {
-      if (why.is(plan_.full_timer)) context.set(plan_.has_space, 0);
-      if (why.is(plan_.resume_timer)) context.set(plan_.has_space, 1);
+    if (std::isfinite(config_.capacity)) {
+      if (why.is(config_.full_timer)) context.set(config_.has_space, 0);
+      if (why.is(config_.resume_timer)) context.set(config_.has_space, 1);
     }
-    const bool consumers_keep_up = all_writes_served(context, plan_.outgoing_writes);
-    const double out_per_s =
-        consumers_keep_up ? plan_.drain_per_s : acknowledged_per_s(context, plan_.outgoing_writes);
-    if (context.inflow_per_s(plan_.backlog) != in_per_s - out_per_s)
-      context.set_flow(plan_.backlog, in_per_s - out_per_s);
-    update_empty(context, why, in_per_s - out_per_s);
-    if (!std::isfinite(plan_.capacity)) return;
-    const bool has_space = context.cell(plan_.has_space) != 0;
-    const TimerId next_timer = has_space ? plan_.full_timer : plan_.resume_timer;
-    const double level = has_space ? plan_.capacity : plan_.capacity * (1.0 - kResumeFreeShare);
-    if (!context.is_pending(next_timer)) context.start_at_level(plan_.backlog, level, next_timer);
+    const bool consumers_keep_up = all_writes_served(context, config_.outgoing_writes);
+    const double out_per_s = consumers_keep_up
+                                 ? config_.drain_per_s
+                                 : acknowledged_writes_per_s(context, config_.outgoing_writes);
+    if (context.inflow_per_s(config_.backlog) != in_per_s - out_per_s)
+      context.set_flow_rate(config_.backlog, in_per_s - out_per_s);
+    update_is_empty_flag(context, why, in_per_s - out_per_s);
+    if (!std::isfinite(config_.capacity)) return;
+    const bool has_space = context.variable(config_.has_space) != 0;
+    const TimerId next_timer = has_space ? config_.full_timer : config_.resume_timer;
+    const double level = has_space ? config_.capacity : config_.capacity * (1.0 - kResumeFreeShare);
+    if (!context.is_pending(next_timer))
+      context.fire_timer_at_level(config_.backlog, level, next_timer);
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    // The queue fills while the downstream groups are down, so the randomness is in their repairs
-    // and failovers.
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    // The queue draws no random numbers: it fills while the downstream groups are down, and their
+    // repairs and failovers declare their own randomness.
     sources.is_deterministic = true;
   }
 
  private:
-  void apply_data_loss(Context& context) const {
+  void apply_data_loss(ReactionContext& context) const {
     bool holder_wiped = false;
     bool holder_remains = false;
-    for (const Member& member : plan_.members) {
+    for (const Member& member : config_.members) {
       const bool destroyed =
           std::any_of(member.data_loss_modes.begin(), member.data_loss_modes.end(),
-                      [&](ModeId mode) { return context.has_failed(mode); });
-      holder_wiped = holder_wiped || (destroyed && context.cell(member.has_backlog) != 0);
-      if (destroyed) context.set(member.has_backlog, 0);
-      holder_remains = holder_remains || context.cell(member.has_backlog) != 0;
+                      [&](FailureModeId mode) { return context.has_failed(mode); });
+      holder_wiped =
+          holder_wiped || (destroyed && context.variable(member.holds_all_queued_writes) != 0);
+      if (destroyed) context.set(member.holds_all_queued_writes, 0);
+      holder_remains = holder_remains || context.variable(member.holds_all_queued_writes) != 0;
     }
     if (!holder_wiped || holder_remains) return;
-    context.add_reward(plan_.lost_writes, {1.0, kNone<DistributionId>, plan_.backlog});
-    context.set_level(plan_.backlog, 0.0);
-    if (std::isfinite(plan_.capacity)) {
-      context.cancel(plan_.full_timer);  // the timer may be due at this very instant
-      context.cancel(plan_.resume_timer);
-      context.set(plan_.has_space, 1);
+    context.add_reward(config_.lost_writes, {1.0, kNone<DistributionId>, config_.backlog});
+    context.set_level(config_.backlog, 0.0);
+    if (std::isfinite(config_.capacity)) {
+      context.cancel(config_.full_timer);  // the timer may be due at this very instant
+      context.cancel(config_.resume_timer);
+      context.set(config_.has_space, 1);
     }
-    if (plan_.is_empty != kNone<CellId>) {
-      context.cancel(plan_.empty_timer);
-      context.set(plan_.is_empty, 1);
+    if (config_.is_empty != kNone<VariableId>) {
+      context.cancel(config_.empty_timer);
+      context.set(config_.is_empty, 1);
     }
     // Every member holds the now empty backlog.
-    for (const Member& member : plan_.members) context.set(member.has_backlog, 1);
+    for (const Member& member : config_.members) context.set(member.holds_all_queued_writes, 1);
   }
   /// Updates `is_empty`. While the queue is empty, every member counts as holding the backlog.
-  void update_empty(Context& context, Wake why, double growth_per_s) const {
-    if (plan_.is_empty == kNone<CellId>) return;
-    if (why.is(plan_.empty_timer)) context.set(plan_.is_empty, 1);
+  void update_is_empty_flag(ReactionContext& context, WakeReason why, double growth_per_s) const {
+    if (config_.is_empty == kNone<VariableId>) return;
+    if (why.is(config_.empty_timer)) context.set(config_.is_empty, 1);
     if (growth_per_s > 0) {
-      context.set(plan_.is_empty, 0);
-    } else if (context.cell(plan_.is_empty) == 0 && !context.is_pending(plan_.empty_timer)) {
-      context.start_at_level(plan_.backlog, 0.0, plan_.empty_timer);
+      context.set(config_.is_empty, 0);
+    } else if (context.variable(config_.is_empty) == 0 &&
+               !context.is_pending(config_.empty_timer)) {
+      context.fire_timer_at_level(config_.backlog, 0.0, config_.empty_timer);
     }
     replicate_backlog(context);
   }
-  void replicate_backlog(Context& context) const {
-    if (plan_.is_empty == kNone<CellId>) return;
-    if (context.cell(plan_.is_empty) != 0) {
-      for (const Member& member : plan_.members) context.set(member.has_backlog, 1);
+  void replicate_backlog(ReactionContext& context) const {
+    if (config_.is_empty == kNone<VariableId>) return;
+    if (context.variable(config_.is_empty) != 0) {
+      for (const Member& member : config_.members) context.set(member.holds_all_queued_writes, 1);
       return;
     }
 
     const bool has_usable_holder =
-        std::any_of(plan_.members.begin(), plan_.members.end(), [&](const Member& m) {
-          return context.value(m.usable) && context.cell(m.has_backlog) != 0;
+        std::any_of(config_.members.begin(), config_.members.end(), [&](const Member& m) {
+          return context.value(m.usable) && context.variable(m.holds_all_queued_writes) != 0;
         });
-    for (const Member& member : plan_.members) {
+    for (const Member& member : config_.members) {
       if (context.value(member.usable)) {
-        if (has_usable_holder) context.set(member.has_backlog, 1);
+        if (has_usable_holder) context.set(member.holds_all_queued_writes, 1);
       } else if (has_usable_holder) {
-        context.set(member.has_backlog, 0);
+        context.set(member.holds_all_queued_writes, 0);
       }
     }
   }
 
-  Plan plan_;
+  Config config_;
 };
 
 void prepare_queue(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
@@ -141,84 +145,86 @@ void prepare_queue(CompiledGroup& group, const Settings& settings, ModelBuilder&
   group.min_healthy = static_cast<int>(settings.number("need"));
   bool can_lose_data = false;
   for (CompiledGroup::Member& member : group.members) {
-    member.has_data =
-        model.nonzero_signal(model.add_cell({group.name + "/" + member.name() + "/has", 0, 1, 1}));
+    member.has_data = model.nonzero_signal(
+        model.add_variable({group.name + "/" + member.name() + "/has", 0, 1, 1}));
     member.conditions.push_back(member.has_data);
-    group.waits.emplace_back(member.has_data, "newest copy");
-    for (const CompiledMode& mode : member.component->modes)
+    group.downtime_phases.emplace_back(member.has_data, "newest copy");
+    for (const CompiledFailureMode& mode : member.component->failure_modes)
       can_lose_data = can_lose_data || mode.destroys_data;
   }
   // Consumers get their own group, without the condition that the queue is not full.
-  group.read_group = std::make_unique<CompiledGroup>();
-  group.read_group->name = group.name + "/behind";
-  group.read_group->members = group.members;
-  group.read_group->min_healthy = group.min_healthy;
+  group.group_for_reads = std::make_unique<CompiledGroup>();
+  group.group_for_reads->name = group.name + "/behind";
+  group.group_for_reads->members = group.members;
+  group.group_for_reads->min_healthy = group.min_healthy;
   CompiledGroup::QueueMeasures buffer;
   buffer.capacity = settings.number_or("size", infinite);
   buffer.backlog = model.add_fluid({group.name + "/waiting", 0.0, infinite, 0.0});
-  group.queue = std::move(buffer);
-  if (std::isfinite(group.queue->capacity)) {
+  group.queue_measures = std::move(buffer);
+  if (std::isfinite(group.queue_measures->capacity)) {
     const SignalId has_space =
-        model.nonzero_signal(model.add_cell({group.name + "/room", 0, 1, 1}));
-    group.conditions.push_back(has_space);
-    group.waits.emplace_back(has_space, "full");
+        model.nonzero_signal(model.add_variable({group.name + "/room", 0, 1, 1}));
+    group.availability_conditions.push_back(has_space);
+    group.downtime_phases.emplace_back(has_space, "full");
   }
-  if (can_lose_data) group.replication = {model.add_measure(group.name + "/lost writes")};
+  if (can_lose_data) group.replication_measures = {model.add_measure(group.name + "/lost writes")};
 }
 
 void add_queue_reaction(CompiledGroup& group, const PolicyInputs& inputs, const Settings& settings,
                         ModelBuilder& model) {
-  WriteQueue::Plan plan;
+  WriteQueue::Config config;
   WatchList watches;
   for (const CompiledGroup::Member& member : group.members) {
-    WriteQueue::Member row;
-    row.usable = member.usable;
-    row.has_backlog = model.cell_of_flag(member.conditions.front());
-    for (const CompiledMode& mode : member.component->modes) {
+    WriteQueue::Member member_config;
+    member_config.usable = member.usable;
+    member_config.holds_all_queued_writes = model.variable_tested_by(member.conditions.front());
+    for (const CompiledFailureMode& mode : member.component->failure_modes) {
       if (!mode.destroys_data) continue;
-      row.data_loss_modes.push_back(mode.id);
-      watches.modes.push_back(mode.id);
+      member_config.data_loss_modes.push_back(mode.id);
+      watches.failure_modes.push_back(mode.id);
     }
-    watches.add_signal(row.usable);
-    plan.members.push_back(std::move(row));
+    watches.add_signal(member_config.usable);
+    config.members.push_back(std::move(member_config));
   }
-  plan.incoming_writes = group.queue->inflow = inputs.writes;
-  plan.outgoing_writes = group.queue->outflow = inputs.consumer_writes;
-  watch_write_rate(watches, plan.incoming_writes);
-  watch_write_rate(watches, plan.outgoing_writes);
-  for (const WriteSource& source : plan.outgoing_writes) watches.add_signal(source.available);
-  if (group.replication) group.replication->writes = inputs.writes;
-  if (group.replication) plan.lost_writes = group.replication->lost_writes;
-  plan.backlog = group.queue->backlog;
-  plan.capacity = group.queue->capacity;
-  plan.drain_per_s = settings.number("drains");
+  config.incoming_writes = group.queue_measures->inflow = inputs.write_sources;
+  config.outgoing_writes = group.queue_measures->outflow = inputs.queue_consumer_writes;
+  watch_write_rate(watches, config.incoming_writes);
+  watch_write_rate(watches, config.outgoing_writes);
+  for (const WriteSource& source : config.outgoing_writes)
+    watches.add_signal(source.service_available);
+  if (group.replication_measures) group.replication_measures->writes = inputs.write_sources;
+  if (group.replication_measures) config.lost_writes = group.replication_measures->lost_writes;
+  config.backlog = group.queue_measures->backlog;
+  config.capacity = group.queue_measures->capacity;
+  config.drain_per_s = settings.number("drains");
   if (group.members.size() > 1) {
-    plan.is_empty = model.add_cell({group.name + "/empty", 0, 1, 1});
-    plan.empty_timer = model.add_timer(group.name + "/emptied");
+    config.is_empty = model.add_variable({group.name + "/empty", 0, 1, 1});
+    config.empty_timer = model.add_timer(group.name + "/emptied");
   }
-  if (std::isfinite(plan.capacity)) {
-    plan.has_space = model.cell_of_flag(group.conditions.front());
-    plan.full_timer = model.add_timer(group.name + "/full", group.name + " is full");
-    plan.resume_timer = model.add_timer(group.name + "/freed", group.name + " takes writes again");
+  if (std::isfinite(config.capacity)) {
+    config.has_space = model.variable_tested_by(group.availability_conditions.front());
+    config.full_timer = model.add_timer(group.name + "/full", group.name + " is full");
+    config.resume_timer =
+        model.add_timer(group.name + "/freed", group.name + " takes writes again");
   }
-  model.add_reaction(group.name + "#queue", std::make_unique<WriteQueue>(std::move(plan)),
+  model.add_reaction(group.name + "#queue", std::make_unique<WriteQueue>(std::move(config)),
                      std::move(watches));
 }
 
 /// Checks that the drain rate exceeds the mean write rate and is within the consumers' capacity.
 void check_queue(const GroupValidator& validator) {
   const Settings& s = validator.settings();
-  validator.require_components();
+  validator.require_component_members();
   if (!s.has("drains")) return;
   const double drain_per_s = s.number("drains");
-  const SourceSpan location = s.at("drains").span;
+  const SourceSpan location = s.at("drains").value_span;
   double arrivals_per_s = 0.0;
-  const std::vector<TrafficFacts::DownstreamGroup>* downstream = nullptr;
-  for (const TrafficFacts& traffic : validator.group().traffic) {
-    if (!traffic.downstream) continue;
-    arrivals_per_s += mean_load(*traffic.load_profile) * traffic.offered_per_s;
-    for (const TrafficFacts::DownstreamGroup& consumer : *traffic.downstream) {
-      // Alternative consumers share the drain rate, so each one may be smaller.
+  const std::vector<ServiceTrafficFacts::DownstreamGroup>* downstream = nullptr;
+  for (const ServiceTrafficFacts& traffic : validator.group().traffic) {
+    if (!traffic.queue_consumers) continue;
+    arrivals_per_s += mean_load_factor(*traffic.load_profile) * traffic.offered_per_s;
+    for (const ServiceTrafficFacts::DownstreamGroup& consumer : *traffic.queue_consumers) {
+      // Alternative consumers split the writes, so each may have a capacity below the drain rate.
       if (!consumer.capacity_per_s || *consumer.capacity_per_s >= drain_per_s ||
           consumer.is_alternative)
         continue;
@@ -228,14 +234,14 @@ void check_queue(const GroupValidator& validator) {
                                    drain_per_s, consumer.group, *consumer.capacity_per_s),
                        fmt::format("write drains: {:.10g}/s", *consumer.capacity_per_s));
     }
-    if (downstream != nullptr && *downstream != *traffic.downstream) {
+    if (downstream != nullptr && *downstream != *traffic.queue_consumers) {
       validator.report(
           traffic.location,
           fmt::format("services pass queue '{}' to different groups behind it; expected one "
                       "group",
                       validator.group().name));
     }
-    downstream = &*traffic.downstream;
+    downstream = &*traffic.queue_consumers;
   }
   if (drain_per_s > arrivals_per_s) return;
   validator.report(location,
@@ -245,12 +251,13 @@ void check_queue(const GroupValidator& validator) {
                    fmt::format("write drains: {:.10g}/s", std::ceil(2 * arrivals_per_s)));
 }
 
-GroupStructure queue_structure(const GroupFacts& group) {
+GroupCutSetModel queue_cut_set_model(const GroupFacts& group) {
   const auto min_healthy = static_cast<std::size_t>(group.settings->number("need"));
-  GroupStructure structure{min_healthy, min_healthy};
-  if (group.settings->has("size")) structure.unmodelled_effects.emplace_back("it may be full");
+  GroupCutSetModel structure{min_healthy, min_healthy};
+  if (group.settings->has("size"))
+    structure.effects_outside_cut_sets.emplace_back("it may be full");
   if (group.members.size() > 1)
-    structure.unmodelled_effects.emplace_back("which member has what waits");
+    structure.effects_outside_cut_sets.emplace_back("which member has what waits");
   return structure;
 }
 
@@ -261,9 +268,9 @@ Policy queue_policy() {
   policy.schema = {"queue",
                    "A queue: it acknowledges writes and passes them on when the groups behind it "
                    "accept them. Reads go around it.",
-                   keys_without_detection()};
+                   common_keys_without_detection()};
   std::vector<Parameter>& keys = policy.schema.parameters;
-  keys.push_back(need_key("1"));
+  keys.push_back(min_healthy_key("1"));
   keys.push_back(
       quantity("drains", Dimension::rate,
                "Rate at which the groups behind the queue take writes from it while they serve all "
@@ -274,14 +281,14 @@ Policy queue_policy() {
                           "Number of writes that the queue holds. A full queue rejects writes "
                           "until a hundredth is free. Default: no limit.")
                      .above_zero());
-  policy.member_count_keys = {"need"};
+  policy.keys_capped_by_member_count = {"need"};
   policy.buffers_writes = policy.stores_data = true;
-  policy.separates_reads = [](const Settings&, std::size_t) { return true; };
+  policy.needs_separate_read_group = [](const Settings&, std::size_t) { return true; };
   policy.can_lose_writes = [](const GroupFacts& group) { return group.can_lose_data(); };
   policy.prepare = prepare_queue;
   policy.add_reactions = add_queue_reaction;
   policy.validate = check_queue;
-  policy.compute_structure = queue_structure;
+  policy.make_cut_set_model = queue_cut_set_model;
   return policy;
 }
 

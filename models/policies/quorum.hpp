@@ -1,4 +1,4 @@
-// Quorum sizes, validation and cut-set structure of quorum groups.
+// Quorum sizes, validation and cut-set model of quorum groups.
 #pragma once
 
 #include "models/policies/group_validator.hpp"
@@ -12,14 +12,15 @@ int majority_votes(const Settings& settings, std::size_t members);
 int write_quorum(const Settings& settings, std::size_t members);
 int read_quorum(const Settings& settings, std::size_t members);
 /// Returns true if a leader can be elected by members that are all missing an acknowledged write.
-bool can_roll_back(const Settings& settings, std::size_t members);
-/// Returns true if reads have their own quorum, or must be counted apart since writes can be lost.
-bool quorum_separates_reads(const Settings& settings, std::size_t members);
+bool election_can_lose_writes(const Settings& settings, std::size_t members);
+/// Returns true if reads have their own quorum, or if writes can be lost, since counting lost
+/// writes needs the write rate without the reads.
+bool quorum_needs_separate_read_group(const Settings& settings, std::size_t members);
 
 /// Returns true if a key's replicas may be on any members, rather than on those of one fixed shard.
-bool has_mixed_placement(const Settings& settings, std::size_t members);
+bool spreads_keys_over_all_members(const Settings& settings, std::size_t members);
 
 void check_quorum(const GroupValidator& validator);
-GroupStructure quorum_structure(const GroupFacts& group);
+GroupCutSetModel quorum_cut_set_model(const GroupFacts& group);
 
 }  // namespace nines

@@ -1,11 +1,11 @@
-// Quorum sizes, validation and cut-set structure of quorum groups.
+// Quorum sizes, validation and cut-set model of quorum groups.
 #include <algorithm>
 #include <cmath>
 
 #include <fmt/format.h>
 
 #include "models/mechanisms/missed_writes.hpp"
-#include "models/mechanisms/quorum_data.hpp"
+#include "models/mechanisms/quorum_durability.hpp"
 #include "models/policies/hints.hpp"
 #include "models/policies/policy_keys.hpp"
 #include "models/policies/quorum.hpp"
@@ -13,8 +13,8 @@
 namespace nines {
 
 bool elects_leader(const Settings& settings) {
-  // The key is absent if its value was rejected.
-  return settings.has("election") && settings.chosen_key("election") != "none";
+  // The `election` key is absent if validation rejected its value.
+  return settings.has("election") && settings.chosen_alternative("election") != "none";
 }
 
 int majority_votes(const Settings& settings, std::size_t members) {
@@ -29,12 +29,12 @@ int read_quorum(const Settings& settings, std::size_t members) {
   return static_cast<int>(settings.number_or("read_quorum", majority_votes(settings, members)));
 }
 
-bool can_roll_back(const Settings& settings, std::size_t members) {
+bool election_can_lose_writes(const Settings& settings, std::size_t members) {
   return elects_leader(settings) &&
          write_quorum(settings, members) < majority_votes(settings, members);
 }
 
-bool has_mixed_placement(const Settings& s, std::size_t members) {
+bool spreads_keys_over_all_members(const Settings& s, std::size_t members) {
   const double copies = s.number_or("copies", static_cast<double>(members));
   if (!s.has("shards") || elects_leader(s) || s.has("votes")) return false;
   if (copies >= static_cast<double>(members)) return false;
@@ -44,7 +44,7 @@ bool has_mixed_placement(const Settings& s, std::size_t members) {
 
 namespace {
 
-void check_placement(const GroupValidator& validator) {
+void check_replica_placement(const GroupValidator& validator) {
   const Settings& s = validator.settings();
   if (!s.has("shards")) {
     validator.report_no_effect("placement", "there are no 'shards'");
@@ -64,13 +64,13 @@ void check_placement(const GroupValidator& validator) {
 void check_votes(const GroupValidator& validator) {
   const Settings& s = validator.settings();
   if (!s.has("votes")) return;
-  validator.check_one_per_member(s, "votes");
+  validator.check_one_number_per_member(s, "votes");
   const std::vector<double>& votes = s.numbers("votes");
   const auto is_zero = [](double v) { return v == 0.0; };
   const bool all_valid = std::ranges::all_of(
       votes, [](double v) { return v >= 0.0 && v <= 1000.0 && v == std::floor(v); });
   if (!all_valid || std::ranges::all_of(votes, is_zero)) {
-    validator.report(s.at("votes").span,
+    validator.report(s.at("votes").value_span,
                      all_valid ? "no member has a vote" : "votes are whole numbers from 0 to 1000",
                      number_list_hint("votes", votes.size(), 1, 1));
   }
@@ -78,7 +78,7 @@ void check_votes(const GroupValidator& validator) {
 
 void check_election(const GroupValidator& validator) {
   const Settings& s = validator.settings();
-  const std::string& choice = s.chosen_key("election");
+  const std::string& choice = s.chosen_alternative("election");
   if (choice == "none") return;
   const int votes = total_votes(s, validator.group().members.size());
   if (s.has("witness") && !s.has("write_quorum") && votes / 2 + 1 > votes - 1) {
@@ -128,19 +128,20 @@ void check_quorum_network(const GroupValidator& validator) {
 }
 
 /// Checks that the members are components, and few enough to track which of them hold a write.
-void check_write_tracking(const GroupValidator& validator) {
+void check_size_for_write_tracking(const GroupValidator& validator) {
   const GroupFacts& group = validator.group();
-  if (!validator.require_components() || group.members.size() <= QuorumDataPlan::kMaxMembers)
+  if (!validator.require_component_members() ||
+      group.members.size() <= QuorumDurabilityConfig::kMaxMembers)
     return;
   validator.report(
-      validator.settings().at("members").span,
+      validator.settings().at("members").value_span,
       fmt::format("group '{}' has {} members and may lose writes; such a group has at most "
                   "{}",
-                  group.name, group.members.size(), QuorumDataPlan::kMaxMembers));
+                  group.name, group.members.size(), QuorumDurabilityConfig::kMaxMembers));
 }
 
 /// Checks `catch_up`, `hint_window` and `repair`.
-void check_catch_up(const GroupValidator& validator) {
+void check_replica_catch_up(const GroupValidator& validator) {
   const Settings& s = validator.settings();
   if (!s.has("replication")) return;
   const Settings& replication = s.map("replication");
@@ -171,12 +172,12 @@ void check_catch_up(const GroupValidator& validator) {
                                  validator.group().name));
     return;
   }
-  if (!validator.require_components()) return;
+  if (!validator.require_component_members()) return;
   const std::size_t members = validator.group().members.size();
-  if (members > MissedWritesPlan::kMaxMembers) {
+  if (members > MissedWritesConfig::kMaxMembers) {
     validator.report(setting,
                      fmt::format("group '{}' has {} members; with 'catch_up' it has at most {}",
-                                 validator.group().name, members, MissedWritesPlan::kMaxMembers));
+                                 validator.group().name, members, MissedWritesConfig::kMaxMembers));
   }
   if (s.has("votes")) {
     validator.report(setting, "'catch_up' with 'votes' is not supported yet");
@@ -192,7 +193,7 @@ void check_catch_up(const GroupValidator& validator) {
 }
 
 /// Checks the keys that apply when failures destroy data or a new leader rolls back writes.
-void check_data_loss(const GroupValidator& validator) {
+void check_data_loss_keys(const GroupValidator& validator) {
   const Settings& s = validator.settings();
   const GroupFacts& group = validator.group();
   const bool has_leader = elects_leader(s);
@@ -200,10 +201,11 @@ void check_data_loss(const GroupValidator& validator) {
     validator.report_no_effect("recovery", "without a leader there are no elections");
   }
   const bool can_lose_data = group.can_lose_data();
-  if (can_lose_data || can_roll_back(s, group.members.size())) check_write_tracking(validator);
+  if (can_lose_data || election_can_lose_writes(s, group.members.size()))
+    check_size_for_write_tracking(validator);
   if (!can_lose_data) {
     const char* const reason = "no failure of a member destroys its data";
-    // With a leader, `destroys_data` also requires `recovery`, so the hint alone would not do.
+    // Suggest `destroys_data` only if adding it is valid: with a leader, it also needs `recovery`.
     const bool hint_suffices = !has_leader || s.has("recovery");
     const std::string hint = hint_suffices ? destroys_data_hint(group) : "";
     const bool has_catch_up = s.has("replication") && s.map("replication").has("catch_up");
@@ -217,7 +219,7 @@ void check_data_loss(const GroupValidator& validator) {
   if (s.has("replication")) validator.check_resync_keys(s.map("replication"));
   if (has_leader && !s.has_or_invalid("recovery")) {
     validator.report(
-        s.at("members").span,
+        s.at("members").value_span,
         fmt::format("'{}' may lose the data of so many members that the others cannot elect "
                     "a leader; expected 'recovery', the time until a person has formed the "
                     "group anew",
@@ -226,7 +228,7 @@ void check_data_loss(const GroupValidator& validator) {
   }
   if (!has_leader && group.is_networked) {
     validator.report(
-        s.at("members").span,
+        s.at("members").value_span,
         fmt::format("'{}' has no leader, and its members may lose their data; in a network "
                     "with links that is not supported yet",
                     group.name));
@@ -242,24 +244,24 @@ void check_quorum(const GroupValidator& validator) {
     validator.report_no_effect("witness", "without a leader there are no elections");
   validator.check_witness();
   check_votes(validator);
-  check_placement(validator);
+  check_replica_placement(validator);
   check_election(validator);
   check_quorum_network(validator);
   for (const std::string& parent : validator.group().parent_groups) {
-    if (!quorum_separates_reads(s, validator.group().members.size())) break;
+    if (!quorum_needs_separate_read_group(s, validator.group().members.size())) break;
     validator.report(
         s.is_explicit("election") ? s.at("election") : s.at("members"),
         fmt::format("group '{}' has different quorums for reads and writes; as a member of "
                     "'{}' that is not supported yet",
                     validator.group().name, parent));
   }
-  check_catch_up(validator);
-  check_data_loss(validator);
+  check_replica_catch_up(validator);
+  check_data_loss_keys(validator);
 }
 
-GroupStructure quorum_structure(const GroupFacts& group) {
+GroupCutSetModel quorum_cut_set_model(const GroupFacts& group) {
   const Settings& s = *group.settings;
-  const bool has_leader = s.chosen_key("election") != "none";
+  const bool has_leader = s.chosen_alternative("election") != "none";
   const double default_quorum = std::floor(total_votes(s, group.members.size()) / 2.0) + 1.0;
   const double write_votes = s.number_or("write_quorum", default_quorum);
   // The leader answers reads, and a witness supplies one of the votes that elect it.
@@ -267,18 +269,19 @@ GroupStructure quorum_structure(const GroupFacts& group) {
       !has_leader || s.has("read_quorum")
           ? s.number_or("read_quorum", default_quorum)
           : std::min(write_votes, default_quorum - (s.has("witness") ? 1.0 : 0.0));
-  GroupStructure structure{static_cast<std::size_t>(write_votes),
-                           static_cast<std::size_t>(read_votes)};
+  GroupCutSetModel structure{static_cast<std::size_t>(write_votes),
+                             static_cast<std::size_t>(read_votes)};
   if (has_leader && (group.members.size() > 1 || group.witness))
-    structure.timing_effects.emplace_back("an election takes time");
+    structure.independence_violations.emplace_back("an election takes time");
   if (group.can_lose_data())
-    structure.timing_effects.emplace_back("lost data takes time to be copied");
-  if (has_leader)
+    structure.independence_violations.emplace_back("lost data takes time to be copied");
+  if (has_leader) {
     structure.majority_votes =
         static_cast<std::size_t>(nines::majority_votes(s, group.members.size()));
+  }
   if (group.is_networked) {
     structure.member_must_reach_peers = true;
-    structure.timing_effects.emplace_back("its members must reach one another");
+    structure.independence_violations.emplace_back("its members must reach one another");
   }
   return structure;
 }

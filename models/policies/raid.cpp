@@ -21,117 +21,119 @@ class RaidArray final : public Reaction {
  public:
   struct Disk {
     SignalId usable;
-    std::vector<ModeId> data_loss_modes;
-    CellId has_data;
+    std::vector<FailureModeId> data_loss_modes;
+    VariableId has_data;
     TimerId rebuild_timer;
   };
-  struct Plan {
+  struct Config {
     std::vector<Disk> disks;
-    int tolerated_losses = 1;
+    int tolerated_disk_losses = 1;
     bool serial_rebuilds = false;
     double read_error_probability = 0.0;  ///< per rebuild that has no redundancy left
     DistributionId rebuild_time{};
     DistributionId restore_time{};
     TimerId restore_timer{};
-    CellId is_data_lost{};
+    VariableId is_data_lost{};
     MeasureId data_losses{};
   };
 
-  explicit RaidArray(Plan plan) : plan_(std::move(plan)) {}
+  explicit RaidArray(Config config) : config_(std::move(config)) {}
 
-  void wake(Context& context, Wake why) const override {
-    if (why.is(plan_.restore_timer)) {
-      for (const Disk& disk : plan_.disks) context.set(disk.has_data, 1);
-      context.set(plan_.is_data_lost, 0);
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.is(config_.restore_timer)) {
+      for (const Disk& disk : config_.disks) context.set(disk.has_data, 1);
+      context.set(config_.is_data_lost, 0);
     }
-    for (const Disk& disk : plan_.disks) {
+    for (const Disk& disk : config_.disks) {
       if (why.is(disk.rebuild_timer)) finish_rebuild(context, disk);
     }
-    for (const Disk& disk : plan_.disks) apply_disk_loss(context, disk);
-    if (context.cell(plan_.is_data_lost) == 0 &&
-        disks_without_data(context) > plan_.tolerated_losses)
-      lose_array(context);
-    context.cell(plan_.is_data_lost) != 0 ? update_restore(context) : update_rebuilds(context);
+    for (const Disk& disk : config_.disks) apply_disk_loss(context, disk);
+    if (context.variable(config_.is_data_lost) == 0 &&
+        count_disks_without_data(context) > config_.tolerated_disk_losses)
+      mark_array_data_lost(context);
+    context.variable(config_.is_data_lost) != 0 ? update_restore(context)
+                                                : update_rebuilds(context);
   }
 
-  void declare_randomness(RandomSources& sources) const override {
-    sources.add_duration("rebuild", plan_.rebuild_time);
-    sources.add_duration("restore", plan_.restore_time);
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_duration("rebuild", config_.rebuild_time);
+    sources.add_duration("restore", config_.restore_time);
     sources.add_adverse_outcome(
-        {"unrecoverable read error", plan_.read_error_probability, {plan_.restore_time}});
+        {"unrecoverable read error", config_.read_error_probability, {config_.restore_time}});
   }
 
  private:
-  int disks_without_data(const Context& context) const {
+  int count_disks_without_data(const ReactionContext& context) const {
     int count = 0;
-    for (const Disk& disk : plan_.disks) count += context.cell(disk.has_data) == 0 ? 1 : 0;
+    for (const Disk& disk : config_.disks) count += context.variable(disk.has_data) == 0 ? 1 : 0;
     return count;
   }
 
-  void apply_disk_loss(Context& context, const Disk& disk) const {
-    for (const ModeId mode : disk.data_loss_modes) {
+  void apply_disk_loss(ReactionContext& context, const Disk& disk) const {
+    for (const FailureModeId mode : disk.data_loss_modes) {
       if (!context.has_failed(mode)) continue;
       context.set(disk.has_data, 0);
       context.cancel(disk.rebuild_timer);
     }
   }
 
-  void finish_rebuild(Context& context, const Disk& disk) const {
-    const bool without_redundancy = disks_without_data(context) == plan_.tolerated_losses;
-    if (without_redundancy && plan_.read_error_probability > 0) {
-      const double probabilities[] = {plan_.read_error_probability,
-                                      1.0 - plan_.read_error_probability};
+  void finish_rebuild(ReactionContext& context, const Disk& disk) const {
+    const bool without_redundancy =
+        count_disks_without_data(context) == config_.tolerated_disk_losses;
+    if (without_redundancy && config_.read_error_probability > 0) {
+      const double probabilities[] = {config_.read_error_probability,
+                                      1.0 - config_.read_error_probability};
       if (context.choose(probabilities) == 0) {
-        lose_array(context);
+        mark_array_data_lost(context);
         return;
       }
     }
     context.set(disk.has_data, 1);
   }
 
-  void lose_array(Context& context) const {
-    for (const Disk& disk : plan_.disks) context.cancel(disk.rebuild_timer);
-    context.set(plan_.is_data_lost, 1);
-    context.add_reward(plan_.data_losses, {});
+  void mark_array_data_lost(ReactionContext& context) const {
+    for (const Disk& disk : config_.disks) context.cancel(disk.rebuild_timer);
+    context.set(config_.is_data_lost, 1);
+    context.add_reward(config_.data_losses, {});
   }
 
   /// Starts the restore from backup once all disks are usable, and cancels it if one fails.
-  void update_restore(Context& context) const {
+  void update_restore(ReactionContext& context) const {
     bool all_usable = true;
-    for (const Disk& disk : plan_.disks) all_usable = all_usable && context.value(disk.usable);
+    for (const Disk& disk : config_.disks) all_usable = all_usable && context.value(disk.usable);
     if (!all_usable) {
-      context.cancel(plan_.restore_timer);
-    } else if (!context.is_pending(plan_.restore_timer)) {
-      context.start(plan_.restore_timer, plan_.restore_time);
+      context.cancel(config_.restore_timer);
+    } else if (!context.is_pending(config_.restore_timer)) {
+      context.start(config_.restore_timer, config_.restore_time);
     }
   }
 
   /// Starts rebuilds of replaced disks. A rebuild pauses while too few other disks are readable.
-  void update_rebuilds(Context& context) const {
+  void update_rebuilds(ReactionContext& context) const {
     int readable = 0;
     bool any_rebuilding = false;
-    for (const Disk& disk : plan_.disks) {
-      readable += context.cell(disk.has_data) != 0 && context.value(disk.usable) ? 1 : 0;
+    for (const Disk& disk : config_.disks) {
+      readable += context.variable(disk.has_data) != 0 && context.value(disk.usable) ? 1 : 0;
       any_rebuilding = any_rebuilding || context.is_pending(disk.rebuild_timer);
     }
-    const int disks_needed = static_cast<int>(plan_.disks.size()) - plan_.tolerated_losses;
-    for (const Disk& disk : plan_.disks) {
-      if (context.cell(disk.has_data) != 0) continue;
+    const int disks_needed = static_cast<int>(config_.disks.size()) - config_.tolerated_disk_losses;
+    for (const Disk& disk : config_.disks) {
+      if (context.variable(disk.has_data) != 0) continue;
       const bool is_usable = context.value(disk.usable);
       if (!context.is_pending(disk.rebuild_timer)) {
-        if (!is_usable || (plan_.serial_rebuilds && any_rebuilding)) continue;
-        context.start(disk.rebuild_timer, plan_.rebuild_time);
+        if (!is_usable || (config_.serial_rebuilds && any_rebuilding)) continue;
+        context.start(disk.rebuild_timer, config_.rebuild_time);
         any_rebuilding = true;
       }
       context.set_speed(disk.rebuild_timer, is_usable && readable >= disks_needed ? 1.0 : 0.0);
     }
   }
 
-  Plan plan_;
+  Config config_;
 };
 
 /// Returns how many disks the RAID level (Chen et al. 1994, section 3) or erasure code can lose.
-int tolerated_losses(const Settings& settings, std::size_t disks) {
+int tolerated_disk_losses(const Settings& settings, std::size_t disks) {
   if (settings.has("parity")) return static_cast<int>(settings.number("parity"));
   const auto level = static_cast<int>(settings.number("level"));
   return level == 1 ? static_cast<int>(disks) - 1 : level == 5 ? 1 : 2;
@@ -145,56 +147,58 @@ double read_error_probability(double errors_per_bit, double bytes) {
 void prepare_raid(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
   const std::size_t disks = group.members.size();
   group.min_healthy = std::max(static_cast<int>(settings.number_or("need", 1)),
-                               static_cast<int>(disks) - tolerated_losses(settings, disks));
-  group.replication = {kNone<MeasureId>, model.add_measure(group.name + "/data losses")};
+                               static_cast<int>(disks) - tolerated_disk_losses(settings, disks));
+  group.replication_measures = {kNone<MeasureId>, model.add_measure(group.name + "/data losses")};
   for (CompiledGroup::Member& member : group.members) {
-    const CellId has_data = model.add_cell({group.name + "/whole/" + member.name(), 0, 1, 1});
+    const VariableId has_data =
+        model.add_variable({group.name + "/whole/" + member.name(), 0, 1, 1});
     member.has_data = model.nonzero_signal(has_data);
     member.conditions.push_back(member.has_data);
   }
   const double restore_s = settings.distribution("restore")->mean();
-  group.longest_mean_wait_s = std::max(settings.distribution("rebuild")->mean(), restore_s);
-  const CellId is_data_lost = model.add_cell({group.name + "/lost", 0, 1, 0});
-  group.conditions.push_back(model.equals_signal(is_data_lost, 0));
-  group.waits.emplace_back(group.conditions.back(), "restore");
+  group.longest_mean_recovery_delay_s =
+      std::max(settings.distribution("rebuild")->mean(), restore_s);
+  const VariableId is_data_lost = model.add_variable({group.name + "/lost", 0, 1, 0});
+  group.availability_conditions.push_back(model.equals_signal(is_data_lost, 0));
+  group.downtime_phases.emplace_back(group.availability_conditions.back(), "restore");
   for (const CompiledGroup::Member& member : group.members) {
-    group.waits.emplace_back(member.conditions.front(), "rebuild");
+    group.downtime_phases.emplace_back(member.conditions.front(), "rebuild");
   }
 }
 
 void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const Settings& settings,
                        ModelBuilder& model) {
-  RaidArray::Plan plan;
-  plan.tolerated_losses = tolerated_losses(settings, group.members.size());
-  plan.serial_rebuilds = settings.text("rebuilds") == "one_at_a_time";
+  RaidArray::Config config;
+  config.tolerated_disk_losses = tolerated_disk_losses(settings, group.members.size());
+  config.serial_rebuilds = settings.text("rebuilds") == "one_at_a_time";
   if (settings.has("read_errors")) {
-    plan.read_error_probability =
-        read_error_probability(settings.number("read_errors"),
-                               (static_cast<int>(group.members.size()) - plan.tolerated_losses) *
-                                   settings.number("disk_size"));
+    config.read_error_probability = read_error_probability(
+        settings.number("read_errors"),
+        (static_cast<int>(group.members.size()) - config.tolerated_disk_losses) *
+            settings.number("disk_size"));
   }
-  plan.rebuild_time = model.add_distribution(settings.distribution("rebuild"));
-  plan.restore_time = model.add_distribution(settings.distribution("restore"));
-  plan.restore_timer = model.add_timer(group.name + "/restore", group.name + " is restored");
-  group.add_crew_task(settings.crew("restore"), plan.restore_timer, plan.restore_time);
-  plan.is_data_lost = model.cell_of_flag(group.conditions.front());
-  plan.data_losses = group.replication->data_losses;
+  config.rebuild_time = model.add_distribution(settings.distribution("rebuild"));
+  config.restore_time = model.add_distribution(settings.distribution("restore"));
+  config.restore_timer = model.add_timer(group.name + "/restore", group.name + " is restored");
+  group.add_crew_task(settings.crew_name_at("restore"), config.restore_timer, config.restore_time);
+  config.is_data_lost = model.variable_tested_by(group.availability_conditions.front());
+  config.data_losses = group.replication_measures->data_losses;
   WatchList watches;
   for (const CompiledGroup::Member& member : group.members) {
     RaidArray::Disk disk{member.usable,
                          {},
-                         model.cell_of_flag(member.conditions.front()),
+                         model.variable_tested_by(member.conditions.front()),
                          model.add_timer(group.name + "/rebuild/" + member.name(),
                                          "a rebuild of " + member.name() + " ends")};
-    for (const CompiledMode& mode : member.component->modes) {
+    for (const CompiledFailureMode& mode : member.component->failure_modes) {
       if (!mode.destroys_data) continue;
       disk.data_loss_modes.push_back(mode.id);
-      watches.modes.push_back(mode.id);
+      watches.failure_modes.push_back(mode.id);
     }
     watches.signals.push_back(member.usable);
-    plan.disks.push_back(std::move(disk));
+    config.disks.push_back(std::move(disk));
   }
-  model.add_reaction(group.name + "#raid", std::make_unique<RaidArray>(std::move(plan)),
+  model.add_reaction(group.name + "#raid", std::make_unique<RaidArray>(std::move(config)),
                      std::move(watches));
 }
 
@@ -205,14 +209,15 @@ void check_disk_count(const GroupValidator& validator) {
   const std::size_t disks = group.members.size();
   if (s.has("parity") && s.number("parity") >= static_cast<double>(disks)) {
     validator.report(
-        s.at("parity").span,
+        s.at("parity").value_span,
         fmt::format("'parity' is {}; group '{}' has {} members, and some must hold data",
                     s.number("parity"), group.name, disks));
   }
   const auto level = static_cast<int>(s.number_or("level", 1));
   const std::size_t min_disks = level == 6 ? 4 : level == 5 ? 3 : 2;
   if (level != 1 && level != 5 && level != 6) {
-    validator.report(s.at("level").span, fmt::format("'level' is {}; expected 1, 5 or 6", level));
+    validator.report(s.at("level").value_span,
+                     fmt::format("'level' is {}; expected 1, 5 or 6", level));
   } else if (disks < min_disks) {
     validator.report(group.location, fmt::format("RAID-{} needs {} disks; group '{}' has {}", level,
                                                  min_disks, group.name, disks));
@@ -229,33 +234,33 @@ void check_raid(const GroupValidator& validator) {
                      "'read_errors' and 'disk_size' go together",
                      "write read_errors: 1e-15 and disk_size: 4TB");
   }
-  if (s.is_explicit("detection") && s.chosen_key("detection") != "perfect") {
+  if (s.is_explicit("detection") && s.chosen_alternative("detection") != "perfect") {
     validator.report(s.at("detection"),
                      fmt::format("'detection: {}' has no effect: a RAID controller knows its disks",
-                                 s.chosen_key("detection")));
+                                 s.chosen_alternative("detection")));
   }
   for (const MemberFacts& disk : group.members) {
     if (disk.is_group()) {
       validator.report(
-          s.at("members").span,
+          s.at("members").value_span,
           fmt::format("group '{}' is a member of the RAID group '{}'; expected components",
                       disk.name, group.name));
     } else if (!disk.can_lose_data()) {
       validator.report(
-          s.at("members").span,
+          s.at("members").value_span,
           fmt::format("'{}' never loses data, so there is nothing to rebuild in group '{}'",
                       disk.name, group.name),
           destroys_data_hint(group));
       break;  // one error is enough
-    } else if (!disk.earlier_group.empty()) {
+    } else if (!disk.earlier_group_with_same_policy.empty()) {
       validator.report(group.location, fmt::format("'{}' is in the RAID group '{}' already",
-                                                   disk.name, disk.earlier_group));
+                                                   disk.name, disk.earlier_group_with_same_policy));
       break;
     }
   }
 }
 
-GroupStructure raid_structure(const GroupFacts& group) {
+GroupCutSetModel raid_cut_set_model(const GroupFacts& group) {
   const Settings& s = *group.settings;
   const double disks = static_cast<double>(group.members.size());
   const double level = s.number_or("level", 0);
@@ -263,9 +268,10 @@ GroupStructure raid_structure(const GroupFacts& group) {
                             : level == 1    ? 1.0
                                             : disks - (level == 5 ? 1.0 : 2.0);
   const auto min_healthy = static_cast<std::size_t>(std::max(s.number_or("need", 1), data_disks));
-  GroupStructure structure{min_healthy, min_healthy, {}, {"lost data takes time to be rebuilt"}};
+  GroupCutSetModel structure{min_healthy, min_healthy, {}, {"lost data takes time to be rebuilt"}};
   if (s.number_or("read_errors", 0.0) > 0) {
-    structure.unmodelled_causes.emplace_back("a rebuild may meet a read error");
+    structure.outage_causes_missed_by_single_failure_test.emplace_back(
+        "a rebuild may meet a read error");
   }
   return structure;
 }
@@ -277,7 +283,7 @@ std::vector<Parameter> raid_keys() {
       "that meets one when no redundancy is left loses the data. It needs `disk_size`.");
   read_errors.max = 1.0;
   read_errors.max_exclusive = read_errors.min_exclusive = true;
-  std::vector<Parameter> keys = group_keys();
+  std::vector<Parameter> keys = common_group_keys();
   for (const Parameter& key :
        {count("level", 6, "", "",
               "RAID level. 1: mirrors, of which all but one may be lost. 5: one disk may be lost. "
@@ -288,12 +294,12 @@ std::vector<Parameter> raid_keys() {
         count("need", 1e6, "", "",
               "Number of members that must hold their share for the data to be read or written "
               "(Ceph: `min_size`). Default: as many as hold the data."),
-        random_time("rebuild",
-                    "Time from the replacement of a disk until it holds its share again.")
+        random_time_key("rebuild",
+                        "Time from the replacement of a disk until it holds its share again.")
             .required(),
-        random_time("restore",
-                    "Duration of a restore from backup. The restore begins once all disks are "
-                    "available.")
+        random_time_key("restore",
+                        "Duration of a restore from backup. The restore begins once all disks are "
+                        "available.")
             .required()
             .allow_crew(),
         keyword("rebuilds", {"parallel", "one_at_a_time"},
@@ -318,13 +324,13 @@ Policy raid_policy() {
       "stores, and the member is rebuilt from the others once it is back. If more members are lost "
       "than the level tolerates, the data is gone until it is restored.",
       raid_keys()};
-  policy.schema.exactly_one_of = {{"level", "parity"}};
-  policy.member_count_keys = {"need"};
+  policy.schema.exactly_one_of_keys = {{"level", "parity"}};
+  policy.keys_capped_by_member_count = {"need"};
   policy.stores_data = policy.allows_maintenance = true;
   policy.prepare = prepare_raid;
   policy.add_reactions = add_raid_reaction;
   policy.validate = check_raid;
-  policy.compute_structure = raid_structure;
+  policy.make_cut_set_model = raid_cut_set_model;
   policy.has_symmetric_members = [](const CompiledGroup&, const Settings& settings) {
     return settings.text("rebuilds") == "parallel";
   };

@@ -71,7 +71,7 @@ CommandInfo describe(const CLI::App& app) {
 
 /// Returns the arguments in reverse order, as CLI11 expects. A percentage after `--check` is joined
 /// to it as its value; any other word stays separate, so that a file name may follow the flag.
-std::vector<std::string> prepare_arguments(int argc, char** argv) {
+std::vector<std::string> to_cli11_arguments(int argc, char** argv) {
   std::vector<std::string> words;
   for (int i = 1; i < argc; ++i) {
     const std::string word = argv[i];
@@ -110,52 +110,52 @@ CLI::Option* disable_octal(CLI::Option* option) {
 
 // ---- Options ---------------------------------------------------------------------------------
 
-Option& Option::required() {
+OptionHandle& OptionHandle::required() {
   option_->required();
   return *this;
 }
 
-Option& Option::in_range(int low, int high) {
+OptionHandle& OptionHandle::in_range(int low, int high) {
   option_->check(CLI::Range(low, high));
   return *this;
 }
 
-Option& Option::in_range(unsigned low, unsigned high) {
+OptionHandle& OptionHandle::in_range(unsigned low, unsigned high) {
   option_->check(CLI::Range(low, high));
   return *this;
 }
 
-Option& Option::in_range(std::uint64_t low, std::uint64_t high) {
+OptionHandle& OptionHandle::in_range(std::uint64_t low, std::uint64_t high) {
   option_->check(CLI::Range(low, high));
   return *this;
 }
 
-Option& Option::one_of(std::vector<std::string> choices) {
+OptionHandle& OptionHandle::one_of(std::vector<std::string> choices) {
   option_->check(CLI::IsMember(std::move(choices)));
   return *this;
 }
 
-Option& Option::excludes(const std::string& other_option) {
+OptionHandle& OptionHandle::excludes(const std::string& other_option) {
   option_->excludes(other_option);
   return *this;
 }
 
-Option& Option::requires_option(const std::string& other_option) {
+OptionHandle& OptionHandle::requires_option(const std::string& other_option) {
   option_->needs(other_option);
   return *this;
 }
 
-Option& Option::one_value_each() {
+OptionHandle& OptionHandle::one_value_per_occurrence() {
   option_->allow_extra_args(false);
   return *this;
 }
 
-Option& Option::allow_missing_value() {
+OptionHandle& OptionHandle::allow_missing_value() {
   option_->expected(0, 1);
   return *this;
 }
 
-bool Option::was_given() const { return option_->count() > 0; }
+bool OptionHandle::was_given() const { return option_->count() > 0; }
 
 // ---- Commands --------------------------------------------------------------------------------
 
@@ -169,44 +169,48 @@ void Command::set_footer(const std::string& text) { app_->footer(text); }
 
 CommandInfo Command::info() const { return describe(*app_); }
 
-Option Command::add_flag(const std::string& name, bool& value, const std::string& help) {
-  return Option(app_->add_flag(name, value, help));
+OptionHandle Command::add_flag(const std::string& name, bool& value, const std::string& help) {
+  return OptionHandle(app_->add_flag(name, value, help));
 }
 
-Option Command::add_flag(const std::string& name, std::string& percentage,
-                         const std::string& help) {
-  return Option(app_->add_flag(name, percentage, help)->transform([](const std::string& word) {
-    return word == "false" || word == "0" ? std::string()
-           : word == "1"                  ? kFlagWithoutValue
-                                          : word;  // false, 0 and 1 work as for boolean flags
-  }));
+OptionHandle Command::add_flag(const std::string& name, std::string& percentage,
+                               const std::string& help) {
+  return OptionHandle(
+      app_->add_flag(name, percentage, help)->transform([](const std::string& word) {
+        return word == "false" || word == "0" ? std::string()
+               : word == "1"                  ? kFlagWithoutValue
+                             : word;  // "false" and "0" unset the flag; "1" sets it
+      }));
 }
 
-Option Command::add_option(const std::string& name, std::string& value, const std::string& help) {
-  return Option(app_->add_option(name, value, help));
+OptionHandle Command::add_option(const std::string& name, std::string& value,
+                                 const std::string& help) {
+  return OptionHandle(app_->add_option(name, value, help));
 }
 
-Option Command::add_option(const std::string& name, std::vector<std::string>& values,
-                           const std::string& help) {
-  return Option(app_->add_option(name, values, help));
+OptionHandle Command::add_option(const std::string& name, std::vector<std::string>& values,
+                                 const std::string& help) {
+  return OptionHandle(app_->add_option(name, values, help));
 }
 
-Option Command::add_option(const std::string& name, int& value, const std::string& help) {
-  return Option(disable_octal(app_->add_option(name, value, help)));
+OptionHandle Command::add_option(const std::string& name, int& value, const std::string& help) {
+  return OptionHandle(disable_octal(app_->add_option(name, value, help)));
 }
 
-Option Command::add_option(const std::string& name, unsigned& value, const std::string& help) {
-  return Option(disable_octal(app_->add_option(name, value, help)));
+OptionHandle Command::add_option(const std::string& name, unsigned& value,
+                                 const std::string& help) {
+  return OptionHandle(disable_octal(app_->add_option(name, value, help)));
 }
 
-Option Command::add_option(const std::string& name, std::uint64_t& value, const std::string& help) {
-  return Option(disable_octal(app_->add_option(name, value, help)));
+OptionHandle Command::add_option(const std::string& name, std::uint64_t& value,
+                                 const std::string& help) {
+  return OptionHandle(disable_octal(app_->add_option(name, value, help)));
 }
 
-Option Command::add_option(const std::string& name,
-                           const std::function<void(const std::string&)>& on_value,
-                           const std::string& help) {
-  return Option(app_->add_option_function<std::string>(name, on_value, help));
+OptionHandle Command::add_option(const std::string& name,
+                                 const std::function<void(const std::string&)>& on_value,
+                                 const std::string& help) {
+  return OptionHandle(app_->add_option_function<std::string>(name, on_value, help));
 }
 
 void Command::set_action(std::function<int()> run) {
@@ -227,7 +231,7 @@ Command CommandLine::root_command() { return {app_.get(), &exit_code_}; }
 
 int CommandLine::run(int argc, char** argv) {
   try {
-    app_->parse(prepare_arguments(argc, argv));
+    app_->parse(to_cli11_arguments(argc, argv));
     return exit_code_;
   } catch (const CLI::ParseError& error) {
     // CLI11 also reports `--help` and `--version` by throwing.

@@ -40,19 +40,18 @@ struct CommandInfo {
 };
 
 /// Handle to a registered option, used to add constraints to it.
-class Option {
+class OptionHandle {
  public:
-  explicit Option(CLI::Option* option) : option_(option) {}
-  Option& required();
-  Option& in_range(int low, int high);
-  Option& in_range(unsigned low, unsigned high);
-  Option& in_range(std::uint64_t low, std::uint64_t high);
-  Option& one_of(std::vector<std::string> choices);
-  Option& excludes(const std::string& other_option);
-  Option& requires_option(const std::string& other_option);
-  /// Makes a repeatable option take exactly one value each time that it appears.
-  Option& one_value_each();
-  Option& allow_missing_value();
+  explicit OptionHandle(CLI::Option* option) : option_(option) {}
+  OptionHandle& required();
+  OptionHandle& in_range(int low, int high);
+  OptionHandle& in_range(unsigned low, unsigned high);
+  OptionHandle& in_range(std::uint64_t low, std::uint64_t high);
+  OptionHandle& one_of(std::vector<std::string> choices);
+  OptionHandle& excludes(const std::string& other_option);
+  OptionHandle& requires_option(const std::string& other_option);
+  OptionHandle& one_value_per_occurrence();
+  OptionHandle& allow_missing_value();
   bool was_given() const;
 
  private:
@@ -71,19 +70,19 @@ class Command {
   /// Returns a description of this command and of the subcommands added so far.
   CommandInfo info() const;
 
-  Option add_flag(const std::string& name, bool& value, const std::string& help);
+  OptionHandle add_flag(const std::string& name, bool& value, const std::string& help);
   /// Adds a flag with an optional percentage: `--check` or `--check 95%`. If the flag is given
   /// alone, `percentage` is set to `kFlagWithoutValue`.
-  Option add_flag(const std::string& name, std::string& percentage, const std::string& help);
-  Option add_option(const std::string& name, std::string& value, const std::string& help);
-  Option add_option(const std::string& name, std::vector<std::string>& values,
-                    const std::string& help);
-  Option add_option(const std::string& name, int& value, const std::string& help);
-  Option add_option(const std::string& name, unsigned& value, const std::string& help);
-  Option add_option(const std::string& name, std::uint64_t& value, const std::string& help);
-  Option add_option(const std::string& name,
-                    const std::function<void(const std::string&)>& on_value,
-                    const std::string& help);
+  OptionHandle add_flag(const std::string& name, std::string& percentage, const std::string& help);
+  OptionHandle add_option(const std::string& name, std::string& value, const std::string& help);
+  OptionHandle add_option(const std::string& name, std::vector<std::string>& values,
+                          const std::string& help);
+  OptionHandle add_option(const std::string& name, int& value, const std::string& help);
+  OptionHandle add_option(const std::string& name, unsigned& value, const std::string& help);
+  OptionHandle add_option(const std::string& name, std::uint64_t& value, const std::string& help);
+  OptionHandle add_option(const std::string& name,
+                          const std::function<void(const std::string&)>& on_value,
+                          const std::string& help);
 
   /// Sets the function to call after parsing. Its result becomes the exit code.
   void set_action(std::function<int()> run);

@@ -10,7 +10,7 @@
 #include "studies/report/pull_request.hpp"
 #include "studies/report/study_output.hpp"
 #include "studies/run/compare.hpp"
-#include "studies/study/compiled.hpp"
+#include "studies/study/design_cache.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::cli {
@@ -20,13 +20,13 @@ struct CompareOptions {
   std::vector<std::string> files;
   WhatIf what_if;
   std::uint64_t runs = 0;  ///< 0 if `--runs` was not given
-  bool plain_runs_only = false;
+  bool monte_carlo_only = false;
   std::string horizon;
   std::string seed = "1";
   std::string confidence = "95%";
   unsigned threads = 0;
-  bool markdown = false;
-  std::string check_tolerance;  ///< value of `--check`; empty if not given
+  bool print_markdown = false;
+  std::string regression_tolerance;  ///< value of `--check`; empty if not given
   report::OutputOptions output;
 };
 
@@ -35,7 +35,7 @@ struct LoadedDesigns {
   std::vector<std::string> files;
   std::vector<PreparedTopologyPtr> topologies;
   std::vector<DesignToCompare> designs;
-  std::vector<report::SkippedDesign> invalid_designs;
+  std::vector<report::SkippedInvalidDesign> invalid_designs;
 };
 
 /// Returns the name of topology `i`, or its file name if another topology has the same name. A file
@@ -60,11 +60,11 @@ LoadedDesigns load_designs(const std::vector<std::string>& given_files, const Wh
   const std::vector<std::string> files =
       is_single_file ? std::vector{given_files[0], std::string("changed")} : given_files;
   const std::optional<LoadResult> original =
-      is_single_file ? std::optional(load_and_report(given_files[0])) : std::nullopt;
+      is_single_file ? std::optional(load_topology_printing_errors(given_files[0])) : std::nullopt;
   for (std::size_t i = 0; i < files.size() && (!original || original->topology); ++i) {
-    const LoadResult loaded = !is_single_file ? load_and_report(files[i], what_if)
+    const LoadResult loaded = !is_single_file ? load_topology_printing_errors(files[i], what_if)
                               : i == 0        ? *original
-                                              : apply_and_report(*original, what_if);
+                                              : apply_what_if_printing_errors(*original, what_if);
     if (!loaded.topology) {
       inputs.invalid_designs.push_back({i, files[i], summarise_errors(loaded)});
       continue;
@@ -79,7 +79,7 @@ LoadedDesigns load_designs(const std::vector<std::string>& given_files, const Wh
   return inputs;
 }
 
-bool has_one_currency(const LoadedDesigns& inputs) {
+bool check_prices_share_currency(const LoadedDesigns& inputs) {
   std::string currency;
   for (std::size_t i = 0; i < inputs.topologies.size(); ++i) {
     const std::string& design_currency = inputs.topologies[i]->costs.currency;
@@ -94,9 +94,10 @@ bool has_one_currency(const LoadedDesigns& inputs) {
   return true;
 }
 
-void warn_of_missing_services(const LoadedDesigns& inputs) {
+void warn_of_services_missing_from_alternatives(const LoadedDesigns& inputs) {
   for (std::size_t i = 1; i < inputs.topologies.size(); ++i) {
-    for (const std::string& name : missing_services(*inputs.topologies[0], *inputs.topologies[i])) {
+    for (const std::string& name :
+         services_missing_from_alternative(*inputs.topologies[0], *inputs.topologies[i])) {
       report::print_stderr("warning: {} has no service '{}' to compare with that of {}\n",
                            inputs.designs[i].name, name, inputs.designs[0].name);
     }
@@ -107,7 +108,8 @@ Campaign make_campaign(const CompareOptions& options, const Topology& first) {
   Campaign campaign = default_campaign(first);
   campaign.measure_options = {};  // objectives differ by topology; `nines run` checks them
   if (options.runs != 0) campaign.runs = options.runs;
-  if (options.runs == 0 && !options.plain_runs_only) campaign.sampling = Sampling::with_rare_events;
+  if (options.runs == 0 && !options.monte_carlo_only)
+    campaign.sampling = Sampling::with_rare_events;
   campaign.seed = parse_seed_option(options.seed);
   campaign.threads = options.threads;
   campaign.confidence = parse_fraction_option("--confidence", options.confidence);
@@ -119,33 +121,34 @@ Campaign make_campaign(const CompareOptions& options, const Topology& first) {
 }
 
 /// Returns the fraction by which a design may be worse than the first; nullopt without `--check`.
-std::optional<double> parse_tolerance(const CompareOptions& options) {
-  if (options.check_tolerance.empty()) return std::nullopt;
-  if (options.check_tolerance == kFlagWithoutValue) return 0.1;
+std::optional<double> parse_regression_tolerance(const CompareOptions& options) {
+  if (options.regression_tolerance.empty()) return std::nullopt;
+  if (options.regression_tolerance == kFlagWithoutValue) return 0.1;
   const std::optional<double> tolerance =
-      parse_quantity(options.check_tolerance, Dimension::fraction).value;
+      parse_quantity(options.regression_tolerance, Dimension::fraction).value;
   if (tolerance) return tolerance;
   throw report::UsageError(
       fmt::format("--check is \"{}\"; expected a percentage\nhint: write --check 10%",
-                  options.check_tolerance));
+                  options.regression_tolerance));
 }
 
 int execute_compare(const CompareOptions& options) {
-  const std::optional<double> tolerance = parse_tolerance(options);
-  if (options.files.size() < 2 && options.what_if.empty())
+  const std::optional<double> tolerance = parse_regression_tolerance(options);
+  if (options.files.size() < 2 && options.what_if.empty()) {
     throw report::UsageError(
         "compare: expected two topologies or more, or one with --set or --without");
+  }
   const LoadedDesigns inputs = load_designs(options.files, options.what_if);
   if (inputs.designs.size() < 2) {
     report::print_stderr("Nothing is compared: fewer than two topologies work.\n");
     return kBadInput;
   }
-  if (!has_one_currency(inputs)) return kBadInput;
-  warn_of_missing_services(inputs);
+  if (!check_prices_share_currency(inputs)) return kBadInput;
+  warn_of_services_missing_from_alternatives(inputs);
   const Campaign campaign = make_campaign(options, *inputs.topologies[0]);
   StatusLine status(options.output);
   Comparison comparison = compare_designs(inputs.designs, campaign, [&](double fraction_done) {
-    enable_graceful_stop();
+    disable_forced_exit();
     status.show(fmt::format("{} topologies", inputs.designs.size()), fraction_done);
   });
   status.clear();
@@ -156,7 +159,7 @@ int execute_compare(const CompareOptions& options) {
   }
   report::write_output(
       "-",
-      options.markdown
+      options.print_markdown
           ? report::comparison_markdown(comparison, inputs.invalid_designs, campaign, tolerance)
       : options.output.json
           ? report::comparison_json(comparison, inputs.invalid_designs, campaign, stop_reason())
@@ -193,16 +196,16 @@ void add_compare_command(Command& program) {
   command.add_option("--horizon", options->horizon, "Length of each run (1y)");
   command.add_option("--seed", options->seed, "Seed of the random numbers (1)");
   add_threads_option(command, options->threads);
-  add_plain_flag(command, options->plain_runs_only);
+  add_no_rare_events_flag(command, options->monte_carlo_only);
   command.add_option("--confidence", options->confidence, "Confidence of the intervals (95%)");
   add_output_options(command, options->output, "the differences");
-  add_table_flag(command, options->output);
-  command.add_flag("--markdown", options->markdown, "Print a summary for a pull request")
+  add_dataframe_csv_flag(command, options->output);
+  command.add_flag("--markdown", options->print_markdown, "Print a summary for a pull request")
       .excludes("--json")
       .excludes("--csv")
       .excludes("--table");
   command.add_flag(
-      "--check", options->check_tolerance,
+      "--check", options->regression_tolerance,
       "Exit with 1 if a topology is surely more than 10% worse than the first; --check "
       "25%: more than that");
   add_time_limit_option(command);

@@ -27,20 +27,20 @@ const Argument* find_option(const CommandInfo& command, const std::string& word)
 struct CursorContext {
   const CommandInfo* command;
   std::size_t positional_index = 0;
-  const Argument* pending_option = nullptr;
+  const Argument* option_awaiting_value = nullptr;
 };
 
 CursorContext find_cursor_context(const CommandInfo& program,
                                   const std::vector<std::string>& words) {
   CursorContext cursor{&program};
   for (std::size_t i = 0; i + 1 < words.size(); ++i) {
-    if (cursor.pending_option != nullptr) {
-      cursor.pending_option = nullptr;
+    if (cursor.option_awaiting_value != nullptr) {
+      cursor.option_awaiting_value = nullptr;
       continue;
     }
     if (words[i].starts_with("-")) {
       const Argument* option = find_option(*cursor.command, words[i]);
-      if (option != nullptr && !option->value_name.empty()) cursor.pending_option = option;
+      if (option != nullptr && !option->value_name.empty()) cursor.option_awaiting_value = option;
       continue;
     }
     const auto& subcommands = cursor.command->subcommands;
@@ -56,7 +56,7 @@ CursorContext find_cursor_context(const CommandInfo& program,
 }
 
 /// Returns positional argument `n` (from 0), or null. A repeatable last argument takes the rest.
-const Argument* find_positional(const CommandInfo& command, std::size_t n) {
+const Argument* find_positional_argument(const CommandInfo& command, std::size_t n) {
   const Argument* last = nullptr;
   for (const Argument& argument : command.arguments) {
     if (!argument.is_positional) continue;
@@ -76,8 +76,8 @@ std::vector<std::string> list_completions(const CommandInfo& program,
   const auto offer = [&](const std::string& word, const std::string& help) {
     if (word.starts_with(prefix)) out.push_back(help.empty() ? word : word + "\t" + help);
   };
-  if (cursor.pending_option != nullptr) {
-    for (const std::string& word : cursor.pending_option->choices) offer(word, "");
+  if (cursor.option_awaiting_value != nullptr) {
+    for (const std::string& word : cursor.option_awaiting_value->choices) offer(word, "");
     if (out.empty()) out.emplace_back(":files");
     return out;
   }
@@ -88,13 +88,13 @@ std::vector<std::string> list_completions(const CommandInfo& program,
     return out;
   }
   for (const CommandInfo& command : cursor.command->subcommands) offer(command.name, command.help);
-  const Argument* argument = find_positional(*cursor.command, cursor.positional_index);
+  const Argument* argument = find_positional_argument(*cursor.command, cursor.positional_index);
   if (argument == nullptr) return out;
   for (const std::string& word : argument->choices) offer(word, "");
   if (!argument->choices.empty()) return out;
   const std::string& name = argument->names.front();
   if (name == "file" || name == "files") {
-    for (const std::string& topology : library_names()) offer(topology, "");
+    for (const std::string& topology : library_topology_names()) offer(topology, "");
   } else if (name == "study") {
     for (const std::string& study : study_library_names()) offer(study, "");
   }

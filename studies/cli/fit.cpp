@@ -19,7 +19,7 @@ constexpr std::string_view kTimeToRepairKey = "time_to_repair";
 
 struct FitOptions {
   std::string file;
-  TableOptions table_options;
+  LifetimeTableOptions table_options;
   std::string confidence = "95%";
   std::string svg_path;
   report::OutputOptions output;
@@ -31,28 +31,28 @@ std::string format_interval(const Estimate& estimate) {
 }
 
 /// Returns notes on the recommended fit: extrapolation beyond the data, and the role of censoring.
-std::string format_caveats(const FitRecommendation& recommendation, bool is_repair_time,
-                           std::size_t censored_count, double uncensored_mean_s,
-                           const report::AnsiStyle& style) {
+std::string format_fit_caveats(const FitRecommendation& recommendation, bool is_repair_time,
+                               std::size_t censored_count, double uncensored_mean_s,
+                               const report::AnsiStyle& style) {
   std::string out;
   const auto add_caveat = [&](const std::string& text) { out += "  " + style.faint(text) + "\n"; };
   const double mean_s = recommendation.fit->mean_s.value;
-  if (recommendation.rejected_fit != nullptr) {
+  if (recommendation.rejected_extrapolating_fit != nullptr) {
     add_caveat(
         fmt::format("{} fits better, but its mean, {}, lies far beyond what was observed: at "
                     "most {}, and a failure every {}",
-                    recommendation.rejected_fit->family,
-                    format_fitted_time(recommendation.rejected_fit->mean_s.value),
-                    format_fitted_time(recommendation.max_observed_s),
-                    format_fitted_time(recommendation.exposure_per_event_s)));
-  } else if (mean_s > 2.0 * recommendation.exposure_per_event_s) {
+                    recommendation.rejected_extrapolating_fit->family,
+                    format_fitted_time(recommendation.rejected_extrapolating_fit->mean_s.value),
+                    format_fitted_time(recommendation.longest_lifetime_s),
+                    format_fitted_time(recommendation.time_at_risk_per_failure_s)));
+  } else if (mean_s > 2.0 * recommendation.time_at_risk_per_failure_s) {
     add_caveat(fmt::format("in the time that was observed there was a failure every {}",
-                           format_fitted_time(recommendation.exposure_per_event_s)));
-  } else if (mean_s > 2.0 * recommendation.max_observed_s) {
+                           format_fitted_time(recommendation.time_at_risk_per_failure_s)));
+  } else if (mean_s > 2.0 * recommendation.longest_lifetime_s) {
     add_caveat(
         fmt::format("the mean lies beyond the longest time observed, {}: it rests on the form of "
                     "the law",
-                    format_fitted_time(recommendation.max_observed_s)));
+                    format_fitted_time(recommendation.longest_lifetime_s)));
   }
   if (censored_count > 0 && is_repair_time) {
     add_caveat(fmt::format("without the incidents that are still open, the mean would be {}",
@@ -64,7 +64,7 @@ std::string format_caveats(const FitRecommendation& recommendation, bool is_repa
   return out;
 }
 
-std::string format_fits(const std::string& title, std::string_view key,
+std::string format_fits(const std::string& title, std::string_view yaml_key,
                         const std::vector<Lifetime>& lifetimes,
                         const std::vector<DistributionFit>& fits,
                         const FitRecommendation& recommendation, const report::AnsiStyle& style) {
@@ -75,18 +75,19 @@ std::string format_fits(const std::string& title, std::string_view key,
     uncensored_sum_s += lifetime.is_uncensored ? lifetime.time_s : 0.0;
   }
   std::string out = fmt::format("\n  {}   {} times", style.bold(title), lifetimes.size());
-  if (uncensored_count < lifetimes.size())
+  if (uncensored_count < lifetimes.size()) {
     out += fmt::format(", {} ended, {} not yet", uncensored_count,
                        lifetimes.size() - uncensored_count);
-  const auto delayed_entries =
-      std::ranges::count_if(lifetimes, [](const Lifetime& l) { return l.entry_s > 0; });
+  }
+  const auto delayed_entries = std::ranges::count_if(
+      lifetimes, [](const Lifetime& l) { return l.left_truncation_age_s > 0; });
   if (delayed_entries > 0) out += fmt::format(", {} with delayed entry", delayed_entries);
   out += "\n";
   for (const DistributionFit& fit : fits) {
     std::string shape_text;
     if (fit.shape) {
-      shape_text = fmt::format("{} {:.3g} ({:.3g} … {:.3g})", fit.shape_name, fit.shape->value,
-                               fit.shape->low, fit.shape->high);
+      shape_text = fmt::format("{} {:.3g} ({:.3g} … {:.3g})", fit.shape_parameter_name,
+                               fit.shape->value, fit.shape->low, fit.shape->high);
     }
     out += fmt::format(
         "  {}  mean {} {}  {}  {}\n", report::pad_right(fit.family, 12),
@@ -95,11 +96,12 @@ std::string format_fits(const std::string& title, std::string_view key,
         style.faint(&fit == fits.data() ? "fits best"
                                         : fmt::format("AIC {:+.1f}", fit.aic - fits[0].aic)));
   }
-  out += fmt::format("\n  write  {}\n",
-                     style.good(fmt::format("{}: {}", key, recommendation.fit->expression)));
-  return out + format_caveats(recommendation, key == kTimeToRepairKey,
-                              lifetimes.size() - uncensored_count,
-                              uncensored_sum_s / static_cast<double>(uncensored_count), style);
+  out +=
+      fmt::format("\n  write  {}\n",
+                  style.good(fmt::format("{}: {}", yaml_key, recommendation.fit->yaml_expression)));
+  return out + format_fit_caveats(recommendation, yaml_key == kTimeToRepairKey,
+                                  lifetimes.size() - uncensored_count,
+                                  uncensored_sum_s / static_cast<double>(uncensored_count), style);
 }
 
 /// Fits each group of observations, and collects the text to print and the curves to plot. A group
@@ -109,7 +111,7 @@ class FitCollector {
   FitCollector(double confidence, const report::AnsiStyle& style)
       : confidence_(confidence), style_(style) {}
 
-  void add_group(const std::string& group, const char* title, std::string_view key,
+  void add_group(const std::string& group, const char* title, std::string_view yaml_key,
                  const char* default_family, const std::vector<Lifetime>& lifetimes) {
     if (lifetimes.empty()) return;
     const std::string prefix = group.empty() ? "" : group + ": ";
@@ -123,11 +125,12 @@ class FitCollector {
     }
     const std::vector<DistributionFit> fits = fit_distributions(lifetimes, confidence_);
     const FitRecommendation recommendation = recommend_fit(fits, default_family, lifetimes);
-    formatted_fits += format_fits(prefix + title, key, lifetimes, fits, recommendation, style_);
+    formatted_fits +=
+        format_fits(prefix + title, yaml_key, lifetimes, fits, recommendation, style_);
     has_fit_ = true;
     // Repair times are plotted only if no time to failure has been plotted.
-    if (key == kTimeToRepairKey && has_lifetime_curve_) return;
-    has_lifetime_curve_ = has_lifetime_curve_ || key != kTimeToRepairKey;
+    if (yaml_key == kTimeToRepairKey && has_lifetime_curve_) return;
+    has_lifetime_curve_ = has_lifetime_curve_ || yaml_key != kTimeToRepairKey;
     curves.push_back({prefix + recommendation.fit->family, kaplan_meier(lifetimes),
                       recommendation.fit->distribution});
   }
@@ -137,7 +140,7 @@ class FitCollector {
   }
 
   std::string formatted_fits;
-  std::vector<report::FittedCurve> curves;
+  std::vector<report::FittedSurvivalCurve> curves;
 
  private:
   bool has_fit_ = false;
@@ -154,13 +157,13 @@ int execute_fit(const FitOptions& options) {
   }
   report::check_output_path(options.svg_path, {options.file});
   const double confidence = parse_fraction_option("--confidence", options.confidence);
-  const ObservedTable table =
+  const ParsedLifetimeTable table =
       read_lifetimes(options.file, std::move(file.text), options.table_options);
   report::print_stderr("{}", format_diagnostics(table.diagnostics, table.source));
   if (table.groups.empty()) return kBadInput;
   const report::AnsiStyle style(options.output);
   FitCollector collector(confidence, style);
-  for (const ObservedGroup& group : table.groups) {
+  for (const LifetimeGroup& group : table.groups) {
     collector.add_group(group.name, "time to failure", "time_to_failure", "weibull",
                         group.lifetimes);
     if (group.repair_times.size() > 1 || group.lifetimes.empty()) {
@@ -171,7 +174,7 @@ int execute_fit(const FitOptions& options) {
   collector.throw_if_no_fit();
   if (!options.svg_path.empty())
     report::write_output(options.svg_path, report::render_survival_plot(collector.curves));
-  std::string header = fmt::format("{}   {}\n", options.file, table.usage_summary);
+  std::string header = fmt::format("{}   {}\n", options.file, table.column_usage_summary);
   if (!table.unused_columns.empty())
     header += fmt::format("  not used: {}\n", fmt::join(table.unused_columns, ", "));
   report::write_output("-", header + collector.formatted_fits);
@@ -192,21 +195,21 @@ void add_fit_command(Command& program) {
                      "Column with the times (found by its name)");
   command.add_option("--status", options->table_options.status_column,
                      "Column that says failed or running (found by its name)");
-  command.add_option("--entry", options->table_options.entry_column,
+  command.add_option("--entry", options->table_options.delayed_entry_column,
                      "Column with the age or date at which observation began (found by its name)");
   command
-      .add_option("--periods", options->table_options.period_kind,
+      .add_option("--periods", options->table_options.date_range_meaning,
                   "What lies between columns such as from and to (by its length)")
       .one_of({"outages", "lifetimes"});
   command.add_option("--by", options->table_options.group_column,
                      "Column with groups, each of which gets its own laws");
   command.add_option(
-      "--until", options->table_options.until_date,
+      "--until", options->table_options.observation_end_date,
       "Date on which observation ended, for rows without an end (the last of the table)");
   command.add_option("--repair", options->table_options.repair_column,
                      "Column with the times to repair (found by its name)");
   command.add_option(
-      "--failed", options->table_options.failure_words,
+      "--failed", options->table_options.failed_status_words,
       "Words of the status that mean a failure or a closed incident: scrapped,returned");
   command.add_option("--unit", options->table_options.time_unit,
                      "Unit of times that have none: h, d, min; of one column: repair=h");

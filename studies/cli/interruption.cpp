@@ -16,7 +16,7 @@ namespace {
 
 /// timeout(1) signals a process and then its group, so signals this close together count as one.
 constexpr double kDuplicateSignalWindow_s = 0.3;
-/// Just under a second, to leave the process time to exit within one second of the request.
+/// Just under a second, to leave the process time to exit within a second of a stop request.
 constexpr double kForcedExitDelay_s = 0.8;
 
 std::atomic<bool> g_interrupted = false;
@@ -27,7 +27,7 @@ timer_t g_alarm_timer{};
 
 // Signal handlers call the functions below, so they must be async-signal-safe (signal-safety(7)).
 
-double now_s() {
+double monotonic_now_s() {
   timespec now{};
   clock_gettime(CLOCK_MONOTONIC, &now);
   return static_cast<double>(now.tv_sec) + 1e-9 * static_cast<double>(now.tv_nsec);
@@ -48,7 +48,7 @@ void set_alarm(double seconds) {
 }
 
 void request_stop(int exit_code) {
-  g_stop_requested_at_s = now_s();
+  g_stop_requested_at_s = monotonic_now_s();
   g_exit_code = exit_code;
   g_interrupted = true;
   set_alarm(kForcedExitDelay_s);
@@ -57,7 +57,7 @@ void request_stop(int exit_code) {
 void on_signal(int signal) {
   if (!g_interrupted) {
     request_stop(128 + signal);
-  } else if (now_s() - g_stop_requested_at_s > kDuplicateSignalWindow_s) {
+  } else if (monotonic_now_s() - g_stop_requested_at_s > kDuplicateSignalWindow_s) {
     exit_immediately();
   }
 }
@@ -87,11 +87,11 @@ void install_signal_handlers() {
   if (std::signal(SIGHUP, on_signal) == SIG_IGN) std::signal(SIGHUP, SIG_IGN);
 }
 
-void cancel_forced_exit() {
+void cancel_pending_forced_exit() {
   if (g_interrupted) set_alarm(0.0);  // 0 disarms the timer
 }
 
-void enable_graceful_stop() { g_graceful_stop = true; }
+void disable_forced_exit() { g_graceful_stop = true; }
 
 void add_time_limit_option(Command& command) {
   command.add_option(

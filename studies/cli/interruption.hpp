@@ -18,10 +18,10 @@ std::string stop_reason();
 void install_signal_handlers();
 /// Cancels the forced exit if an interruption has already scheduled it, so that partial results can
 /// be written. A second signal still ends the process.
-void cancel_forced_exit();
+void cancel_pending_forced_exit();
 /// Disables the forced exit from now on, because there are results to write, a store to close or
 /// MPI ranks to notify. A second signal still ends the process.
-void enable_graceful_stop();
+void disable_forced_exit();
 
 /// Adds `--time-limit`, which interrupts the command and makes it exit with `kCouldNotFinish`.
 void add_time_limit_option(Command& command);

@@ -19,8 +19,8 @@ namespace nines::cli {
 namespace {
 
 struct LessonOptions {
-  std::string lesson;
-  std::vector<std::string> files;
+  std::string lesson_path_or_name;
+  std::vector<std::string> submitted_files;
   unsigned step_number = 0;  ///< 1-based; 0 if `--step` was not given
   std::string output_path;
   report::OutputOptions output;
@@ -42,20 +42,20 @@ std::string with_pass_fail_mark(const report::AnsiStyle& style, bool is_good,
   return is_good ? style.good("✓") + " " + text : style.bad("✗") + " " + text;
 }
 
-std::string format_goals(const report::LessonStepText& wording, const Grade& grade,
+std::string format_goals(const report::LessonStepFormatter& step_text, const Grade& grade,
                          const report::AnsiStyle& style) {
   std::string out;
-  for (const auto& [text, is_met] : wording.goal_lines(&grade))
+  for (const auto& [text, is_met] : step_text.goal_lines(&grade))
     out += "      " + (is_met ? with_pass_fail_mark(style, *is_met, text) : "- " + text) + "\n";
   return out;
 }
 
 /// Prints the question, solution and explanation of a step. Returns false if the step is faulty,
 /// e.g. no answer is correct or the initial design already meets all goals.
-bool dry_run_step(const LessonStep& step, report::Language language,
-                  const report::AnsiStyle& style) {
-  const report::LessonStepText wording(step, language);
-  const Grade solution_grade = grade_solution(step, interrupt_flag());
+bool self_check_lesson_step(const LessonStep& step, report::Language language,
+                            const report::AnsiStyle& style) {
+  const report::LessonStepFormatter step_text(step, language);
+  const Grade solution_grade = grade_reference_solution(step, interrupt_flag());
   bool is_good = !solution_grade.result.no_failure_injected &&
                  (solution_grade.is_correct || !step.is_scored());
   std::string out;
@@ -67,37 +67,38 @@ bool dry_run_step(const LessonStep& step, report::Language language,
   if (step.action == StepAction::design_exercise) {
     const Grade initial_grade =
         grade_attempt(step, {.design_yaml = step.design->yaml}, interrupt_flag());
-    out += "   as it is given\n" + format_goals(wording, initial_grade, style);
-    if (step.second_design)
-      out += "   the solution\n" + format_goals(wording, solution_grade, style);
-    is_good = !initial_grade.is_correct && (solution_grade.is_correct || !step.second_design);
+    out += "   as it is given\n" + format_goals(step_text, initial_grade, style);
+    if (step.comparison_or_solution_design)
+      out += "   the solution\n" + format_goals(step_text, solution_grade, style);
+    is_good = !initial_grade.is_correct &&
+              (solution_grade.is_correct || !step.comparison_or_solution_design);
     add_line("problem", initial_grade.is_correct ? "the given design meets all goals already"
                         : is_good                ? ""
                                                  : "the solution misses a goal");
-    if (!step.second_design)
+    if (!step.comparison_or_solution_design)
       add_line("note", "without a 'solution' nothing shows that the goals can be met");
   } else {
     if (step.action != StepAction::find_exercise)
-      add_line("seen", wording.result_text(solution_grade.result));
-    add_line(is_good ? "right" : "problem", is_good ? wording.solution_text(solution_grade.result)
+      add_line("seen", step_text.result_text(solution_grade.result));
+    add_line(is_good ? "right" : "problem", is_good ? step_text.solution_text(solution_grade.result)
                                             : is_exercise(step.action)
                                                 ? "the topology has nothing of the kind"
                                                 : "no answer is right");
   }
-  std::string explanation = wording.explanation_markdown(solution_grade.result);
+  std::string explanation = step_text.explanation_markdown(solution_grade.result);
   std::ranges::replace(explanation, '\n', ' ');
   add_line("explanation", explanation);
   if (!interrupt_flag()) fmt::print("{}", out);
   return is_good;
 }
 
-int dry_run_lesson(const Lesson& lesson, const report::OutputOptions& output) {
+int self_check_lesson(const Lesson& lesson, const report::OutputOptions& output) {
   const report::AnsiStyle style(output);
   fmt::print("{}\n", style.bold(lesson.title));
   std::vector<std::string> bad_steps;
   for (std::size_t i = 0; i < lesson.steps.size() && !interrupt_flag(); ++i) {
     fmt::print("\n{}. {}\n", i + 1, style.bold(lesson.steps[i].title));
-    if (!dry_run_step(lesson.steps[i], report::detect_language(lesson), style))
+    if (!self_check_lesson_step(lesson.steps[i], report::detect_language(lesson), style))
       bad_steps.push_back(std::to_string(i + 1));
   }
   if (interrupt_flag()) return interrupted_exit_code();
@@ -109,7 +110,7 @@ int dry_run_lesson(const Lesson& lesson, const report::OutputOptions& output) {
 }
 
 /// Returns the index of the design exercise that a submitted topology is graded against.
-std::size_t select_design_step(const Lesson& lesson, unsigned requested_step) {
+std::size_t design_exercise_step_index(const Lesson& lesson, unsigned requested_step) {
   std::vector<std::string> step_numbers;
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     if (lesson.steps[i].action == StepAction::design_exercise)
@@ -128,24 +129,24 @@ class HomeworkGrader {
       : lesson_(lesson),
         options_(options),
         style_(options.output),
-        previous_grades_(lesson.steps.size()) {}
+        cached_step_grades_(lesson.steps.size()) {}
 
   /// Grades a file, and prints the grades unless `--csv` is set. Returns true for a full score.
   bool grade_file(const std::string& file) {
-    Homework homework{"", std::vector<Attempt>(lesson_.steps.size())};
+    HomeworkSubmission homework{"", std::vector<StudentStepAttempt>(lesson_.steps.size())};
     std::optional<std::size_t> only_step;
     if (is_homework_file(file)) {
       homework = read_homework(lesson_, file);
     } else {
-      only_step = select_design_step(lesson_, options_.step_number);
+      only_step = design_exercise_step_index(lesson_, options_.step_number);
       homework.attempts[*only_step] = {.design_yaml = read_text_file(file, kMaxDocumentBytes).text,
-                                       .check_count = 1};
+                                       .submission_count = 1};
     }
     StepGrades grades(lesson_.steps.size());
     for (std::size_t i = 0; i < grades.size(); ++i) {
       if (!lesson_.steps[i].is_scored() || (only_step && i != only_step)) continue;
-      const std::optional<Grade>& previous = previous_grades_[i];
-      grades[i] = previous_grades_[i] =
+      const std::optional<Grade>& previous = cached_step_grades_[i];
+      grades[i] = cached_step_grades_[i] =
           grade_attempt(lesson_.steps[i], homework.attempts[i], interrupt_flag(),
                         previous ? &*previous : nullptr);
     }
@@ -156,58 +157,62 @@ class HomeworkGrader {
         "{}{}: {} of {}\n", style_.bold(file),
         homework.student_name.empty()
             ? ""
-            : " (" + report::truncate_text(blank_control_chars(homework.student_name), 60) + ")",
+            : " (" + report::truncate_text(replace_control_chars(homework.student_name), 60) + ")",
         score.points, score.max_points);
     for (std::size_t i = 0; i < grades.size(); ++i) {
       const std::optional<Grade>& grade = grades[i];
       if (!grade || !counts_towards_score(lesson_.steps[i], grade)) continue;
-      out += format_step(i, homework.attempts[i], *grade, only_step.has_value());
-      add_row(Row()
-                  .add("file", file)
-                  .add("name", homework.student_name)
-                  .add("score", score.points)
-                  .add("of", score.max_points),
-              i, homework.attempts[i], *grade);
+      out += format_step_grade(i, homework.attempts[i], *grade, only_step.has_value());
+      add_csv_row(Row()
+                      .add("file", file)
+                      .add("name", homework.student_name)
+                      .add("score", score.points)
+                      .add("of", score.max_points),
+                  i, homework.attempts[i], *grade);
     }
     if (!options_.output.csv) fmt::print("{}", out);
     return score.points == score.max_points;
   }
 
-  const std::vector<Row>& rows() const { return rows_; }
+  const std::vector<Row>& csv_rows() const { return csv_rows_; }
 
  private:
   /// Replaces control characters, so that a student's text cannot send terminal escape sequences.
-  static std::string blank_control_chars(std::string text) {
+  static std::string replace_control_chars(std::string text) {
     std::ranges::replace_if(
         text, [](unsigned char c) { return c < ' '; }, ' ');
     return text;
   }
 
-  std::string format_step(std::size_t i, const Attempt& attempt, const Grade& grade,
-                          bool is_single_step) const {
-    const LessonStep& step = lesson_.steps[i];
-    const report::LessonStepText wording(step, report::Language::english);
-    const std::string answer = wording.answer_text(attempt, grade);
-    const std::string effort = is_single_step ? "" : wording.effort_text(attempt);
-    const std::string line = fmt::format("{}. {}: {}{}", i + 1, step.title,
-                                         answer.empty() ? "not done" : blank_control_chars(answer),
-                                         effort.empty() ? "" : " (" + effort + ")");
+  std::string format_step_grade(std::size_t step_index, const StudentStepAttempt& attempt,
+                                const Grade& grade, bool is_single_step) const {
+    const LessonStep& step = lesson_.steps[step_index];
+    const report::LessonStepFormatter step_text(step, report::Language::english);
+    const std::string answer = step_text.answer_text(attempt, grade);
+    const std::string effort = is_single_step ? "" : step_text.checks_and_hints_text(attempt);
+    const std::string line =
+        fmt::format("{}. {}: {}{}", step_index + 1, step.title,
+                    answer.empty() ? "not done" : replace_control_chars(answer),
+                    effort.empty() ? "" : " (" + effort + ")");
     return "  " + with_pass_fail_mark(style_, earns_point(attempt, grade), line) + "\n" +
            (step.action == StepAction::design_exercise && !answer.empty()
-                ? format_goals(wording, grade, style_)
+                ? format_goals(step_text, grade, style_)
                 : "");
   }
 
-  void add_row(Row row, std::size_t i, const Attempt& attempt, const Grade& grade) {
-    const LessonStep& step = lesson_.steps[i];
-    const report::LessonStepText wording(step, report::Language::english);
-    const std::string answer = wording.answer_text(attempt, grade);
+  void add_csv_row(Row row, std::size_t step_index, const StudentStepAttempt& attempt,
+                   const Grade& grade) {
+    const LessonStep& step = lesson_.steps[step_index];
+    const report::LessonStepFormatter step_text(step, report::Language::english);
+    const std::string answer = step_text.answer_text(attempt, grade);
     std::vector<std::string> missed_goals;
-    for (const auto& [text, is_met] : wording.goal_lines(&grade)) {
+    for (const auto& [text, is_met] : step_text.goal_lines(&grade)) {
       if (is_met == false && !answer.empty()) missed_goals.push_back(text);
     }
-    row.add("step", i + 1).add("right", earns_point(attempt, grade) ? 1 : 0).add("answer", answer);
-    row.add("checks", attempt.check_count)
+    row.add("step", step_index + 1)
+        .add("right", earns_point(attempt, grade) ? 1 : 0)
+        .add("answer", answer);
+    row.add("checks", attempt.submission_count)
         .add("hints", attempt.hints_shown)
         .add("saw_solution", attempt.saw_solution ? 1 : 0);
     for (const char* key : {"availability", "parts", "points", "price"}) {
@@ -218,27 +223,27 @@ class HomeworkGrader {
                   : Json());
     }
     row.add("missed", join(missed_goals, "; "));
-    if (rows_.empty()) rows_.push_back(row);  // the first row supplies the CSV header
-    rows_.push_back(std::move(row));
+    if (csv_rows_.empty()) csv_rows_.push_back(row);  // the first row supplies the CSV header
+    csv_rows_.push_back(std::move(row));
   }
 
   const Lesson& lesson_;
   const LessonOptions& options_;
   report::AnsiStyle style_;
-  StepGrades previous_grades_;  ///< by step: the grade of the previous file, reused as a cache
-  std::vector<Row> rows_;
+  StepGrades cached_step_grades_;  ///< grades of the previous homework file, by lesson step
+  std::vector<Row> csv_rows_;
 };
 
 int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
-  if (options.files.empty()) {
+  if (options.submitted_files.empty()) {
     if (options.output.csv || options.step_number > 0)
       throw report::UsageError("--csv and --step need files to mark");
-    return dry_run_lesson(lesson, options.output);
+    return self_check_lesson(lesson, options.output);
   }
-  enable_graceful_stop();
+  disable_forced_exit();
   HomeworkGrader grader(lesson, options);
   int exit_code = kSuccess;
-  for (const std::string& file : options.files) {
+  for (const std::string& file : options.submitted_files) {
     try {
       if (!grader.grade_file(file)) exit_code = std::max<int>(exit_code, kCheckFailed);
     } catch (const report::UsageError&) {
@@ -252,11 +257,12 @@ int execute_lesson_check(const Lesson& lesson, const LessonOptions& options) {
       exit_code = kBadInput;
     }
   }
-  if (options.output.csv && !grader.rows().empty()) fmt::print("{}", format_csv(grader.rows()));
+  if (options.output.csv && !grader.csv_rows().empty())
+    fmt::print("{}", format_csv(grader.csv_rows()));
   return exit_code;
 }
 
-int with_lesson(const std::string& name, const std::function<int(const Lesson&)>& action) {
+int with_loaded_lesson(const std::string& name, const std::function<int(const Lesson&)>& action) {
   Lesson lesson;
   try {
     lesson = read_lesson(resolve_lesson_path(name));
@@ -270,10 +276,11 @@ int with_lesson(const std::string& name, const std::function<int(const Lesson&)>
 }  // namespace
 
 int validate_lesson(const std::string& file, bool quiet) {
-  return with_lesson(file, [&](const Lesson& lesson) {
-    if (!quiet)
+  return with_loaded_lesson(file, [&](const Lesson& lesson) {
+    if (!quiet) {
       fmt::print("{}: good: a lesson of {}\n", file,
                  report::format_count(lesson.steps.size(), "step"));
+    }
     return int{kSuccess};
   });
 }
@@ -289,10 +296,10 @@ void add_lesson_command(Command& program) {
       "Examples:\n  nines lesson check school-lesson.yaml\n"
       "  nines lesson check school-lesson.yaml homework/*.yaml --csv\n");
   check
-      .add_option("lesson", options->lesson,
+      .add_option("lesson", options->lesson_path_or_name,
                   "A file, or the number of a lesson that comes with nines")
       .required();
-  check.add_option("files", options->files, "Homework that was handed in, or topologies");
+  check.add_option("files", options->submitted_files, "Homework that was handed in, or topologies");
   check
       .add_option("--step", options->step_number,
                   "Number of the exercise that the topologies are for")
@@ -300,22 +307,22 @@ void add_lesson_command(Command& program) {
   check.add_flag("--csv", options->output.csv, "Print the marks as CSV");
   add_color_option(check, options->output);
   check.set_action([options] {
-    return with_lesson(options->lesson, [&](const Lesson& loaded) {
+    return with_loaded_lesson(options->lesson_path_or_name, [&](const Lesson& loaded) {
       return execute_lesson_check(loaded, *options);
     });
   });
   Command pack =
       lesson.add_subcommand("pack", "Write a lesson with its topologies and pictures inside");
   pack.set_footer("Example:\n  nines lesson pack school-lesson.yaml --output for-the-class.yaml\n");
-  pack.add_option("lesson", options->lesson,
+  pack.add_option("lesson", options->lesson_path_or_name,
                   "A file, or the number of a lesson that comes with nines")
       .required();
   pack.add_option("--output,-o", options->output_path,
                   "Write the lesson there, not to standard output");
   pack.set_action([options] {
-    report::check_output_path(options->output_path, {options->lesson});
-    return with_lesson(options->lesson, [&](const Lesson& loaded) {
-      report::write_output(options->output_path, pack_lesson(loaded));
+    report::check_output_path(options->output_path, {options->lesson_path_or_name});
+    return with_loaded_lesson(options->lesson_path_or_name, [&](const Lesson& loaded) {
+      report::write_output(options->output_path, to_self_contained_yaml(loaded));
       return int{kSuccess};
     });
   });

@@ -11,6 +11,6 @@ namespace nines::cli {
 
 /// Loads a study by path or library name, without validating its designs. If it has errors, prints
 /// them and returns nullopt. Throws `std::runtime_error` if the file cannot be read.
-std::optional<LoadedStudy> load_study_and_report(const std::string& path_or_name);
+std::optional<LoadedStudy> load_study_printing_errors(const std::string& path_or_name);
 
 }  // namespace nines::cli

@@ -16,7 +16,7 @@ std::string escape_roff(const std::string& text) {
 }
 
 /// Returns `text` as a roff paragraph that keeps its line breaks, for examples.
-std::string format_verbatim(const std::string& text) {
+std::string format_roff_verbatim(const std::string& text) {
   return text.empty()
              ? ""
              : ".PP\n.nf\n" + escape_roff(text) + (text.ends_with('\n') ? "" : "\n") + ".fi\n";
@@ -42,12 +42,12 @@ std::string format_arguments(const CommandInfo& command) {
   return out;
 }
 
-std::string format_section(const CommandInfo& command, const std::string& name_prefix) {
+std::string format_command_section(const CommandInfo& command, const std::string& name_prefix) {
   const std::string name = name_prefix + command.name;
   std::string out = ".SS " + escape_roff(name) + "\n" + escape_roff(command.help) + ".\n";
-  out += format_arguments(command) + format_verbatim(command.footer);
+  out += format_arguments(command) + format_roff_verbatim(command.footer);
   for (const CommandInfo& subcommand : command.subcommands)
-    out += format_section(subcommand, name + " ");
+    out += format_command_section(subcommand, name + " ");
   return out;
 }
 
@@ -90,9 +90,10 @@ std::string format_manual_page(const CommandInfo& program, const std::string& ve
   out +=
       "A \\fIfile\\fR without a path is looked up among the topologies that come with nines; "
       "\\fB\\-\\fR is standard input.\n";
-  out += format_verbatim(program.footer);
+  out += format_roff_verbatim(program.footer);
   out += ".SH COMMANDS\n";
-  for (const CommandInfo& command : program.subcommands) out += format_section(command, "nines ");
+  for (const CommandInfo& command : program.subcommands)
+    out += format_command_section(command, "nines ");
   return out + kClosingSections;
 }
 

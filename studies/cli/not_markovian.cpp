@@ -6,35 +6,37 @@
 
 #include "studies/cli/options.hpp"
 #include "studies/report/output.hpp"
-#include "topologies/document/slot_location.hpp"
+#include "topologies/document/timer_location.hpp"
 
 namespace nines::cli {
 
 int report_not_markovian(const NotMarkovian& error, const LoadResult& loaded) {
-  // Components declared at one location (by a type or a name range) share one message.
-  struct SlotProblem {
+  // Components declared at one location (by a type or a name range) share one error message.
+  struct NonMarkovianDeclaration {
     SourceSpan span;
     std::string message;
-    std::vector<std::string> slot_names;
+    std::vector<std::string> process_names;
   };
   bool has_distribution = false;
-  std::map<std::pair<std::uint32_t, std::string>, SlotProblem> by_location;
+  std::map<std::pair<std::uint32_t, std::string>, NonMarkovianDeclaration> by_location;
   for (const NotMarkovian::Reason& reason : error.reasons()) {
-    const SourceSpan span = locate_slot(*loaded.topology, reason.slot_name, reason.distribution);
+    const SourceSpan span =
+        locate_timer_distribution(*loaded.topology, reason.source_name, reason.distribution);
     has_distribution = has_distribution || !reason.distribution.empty();
-    SlotProblem& problem = by_location[{span.begin, reason.distribution}];
+    NonMarkovianDeclaration& problem = by_location[{span.begin, reason.distribution}];
     problem.span = span;
     problem.message =
         reason.distribution + (reason.distribution.empty() ? "" : " ") + reason.problem;
-    problem.slot_names.push_back(reason.slot_name);
+    problem.process_names.push_back(reason.source_name);
   }
   Diagnostics diagnostics;
   for (const auto& [key, problem] : by_location) {
-    const std::string more_text = problem.slot_names.size() == 1
-                                      ? ""
-                                      : fmt::format(" and {} more", problem.slot_names.size() - 1);
+    const std::string more_text =
+        problem.process_names.size() == 1
+            ? ""
+            : fmt::format(" and {} more", problem.process_names.size() - 1);
     diagnostics.add_error(problem.span,
-                          fmt::format("not applicable: '{}'{}: {}", problem.slot_names.front(),
+                          fmt::format("not applicable: '{}'{}: {}", problem.process_names.front(),
                                       more_text, problem.message));
   }
   report::print_stderr("{}", format_diagnostics(diagnostics.sorted(), loaded.source));

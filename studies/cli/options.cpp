@@ -21,7 +21,7 @@ double parse_positive_quantity(const std::string& name, const std::string& text,
   const ParseResult<double> value = parse_quantity(text, dimension);
   if (value.value && *value.value > 0) return *value.value;
   throw report::UsageError(fmt::format("{} is \"{}\"; expected {}{}", name, text,
-                                       value.value ? "more than 0" : value.expected,
+                                       value.value ? "more than 0" : value.expected_description,
                                        value.hint.empty() ? "" : "\nhint: " + value.hint));
 }
 
@@ -55,18 +55,18 @@ double parse_fraction_option(const std::string& name, const std::string& text) {
   throw report::UsageError(fmt::format("{} is \"{}\"; expected less than 100 %", name, text));
 }
 
-LoadResult load_and_report(const std::string& path_or_name, const WhatIf& what_if,
-                           ComputeHash compute_hash) {
+LoadResult load_topology_printing_errors(const std::string& path_or_name, const WhatIf& what_if,
+                                         ComputeHash compute_hash) {
   const std::string path = resolve_topology_path(path_or_name);
   // Heap use per byte of a document in which every component is written out individually.
   constexpr std::uintmax_t kHeapBytesPerFileByte = 80;
   std::error_code size_error;  // set if the input has no size, e.g. a pipe
   const std::uintmax_t bytes = std::filesystem::file_size(path, size_error);
   if (!size_error) reserve_heap(kHeapBytesPerFileByte * bytes);
-  return apply_and_report(load_topology_file(path, compute_hash), what_if);
+  return apply_what_if_printing_errors(load_topology_file(path, compute_hash), what_if);
 }
 
-LoadResult apply_and_report(LoadResult original, const WhatIf& what_if) {
+LoadResult apply_what_if_printing_errors(LoadResult original, const WhatIf& what_if) {
   auto [loaded, removed, has_invalid_option] = apply_what_if(std::move(original), what_if);
   if (!removed.empty()) {
     constexpr std::size_t kMaxListed = 24;
@@ -90,11 +90,11 @@ void add_what_if_options(Command& command, WhatIf& what_if) {
       .add_option(
           "--set", what_if.assignments,
           "Another value, as PATH=VALUE: \"web-*.failures.crash.mttf=30d\"; may be repeated")
-      .one_value_each();
+      .one_value_per_occurrence();
   command
       .add_option("--without", what_if.removals,
                   "Take a part away, with all that cannot be without it; may be repeated")
-      .one_value_each();
+      .one_value_per_occurrence();
 }
 
 void add_topology_options(Command& command, std::string& file, WhatIf& what_if) {
@@ -119,7 +119,7 @@ void add_threads_option(Command& command, unsigned& threads) {
   command.add_option("--threads", threads, "Number of cores (all)").in_range(1U, 1024U);
 }
 
-void add_table_flag(Command& command, report::OutputOptions& output) {
+void add_dataframe_csv_flag(Command& command, report::OutputOptions& output) {
   command
       .add_flag("--table", output.dataframe_csv,
                 "Print CSV for notebooks: numbers in SI units, the same columns in all commands")
@@ -140,8 +140,8 @@ void add_color_option(Command& command, report::OutputOptions& output) {
       .one_of({"auto", "always", "never"});
 }
 
-void add_plain_flag(Command& command, bool& plain_runs_only) {
-  command.add_flag("--plain", plain_runs_only,
+void add_no_rare_events_flag(Command& command, bool& monte_carlo_only) {
+  command.add_flag("--plain", monte_carlo_only,
                    "Estimate from plain runs alone, without rare-event sampling");
 }
 

@@ -28,9 +28,10 @@ double parse_fraction_option(const std::string& name, const std::string& text);
 /// Loads a topology by path or library name and applies `what_if`. Prints the diagnostics and the
 /// names of removed components to standard error. Throws `std::runtime_error` if the file cannot be
 /// read, and `UsageError` if a `--set` or `--without` is invalid.
-LoadResult load_and_report(const std::string& path_or_name, const WhatIf& what_if = {},
-                           ComputeHash compute_hash = ComputeHash::yes);
-LoadResult apply_and_report(LoadResult original, const WhatIf& what_if);
+LoadResult load_topology_printing_errors(const std::string& path_or_name,
+                                         const WhatIf& what_if = {},
+                                         ComputeHash compute_hash = ComputeHash::yes);
+LoadResult apply_what_if_printing_errors(LoadResult original, const WhatIf& what_if);
 
 /// Adds `--set` and `--without`.
 void add_what_if_options(Command& command, WhatIf& what_if);
@@ -46,7 +47,7 @@ void add_threads_option(Command& command, unsigned& threads);
 void add_output_options(Command& command, report::OutputOptions& output,
                         const std::string& csv_contents = "the result");
 /// Adds `--table`. Call this after `--json` and `--csv` have been added, since it excludes them.
-void add_table_flag(Command& command, report::OutputOptions& output);
+void add_dataframe_csv_flag(Command& command, report::OutputOptions& output);
 void add_color_option(Command& command, report::OutputOptions& output);
 
 /// Each of these functions registers one subcommand of `nines`.
@@ -65,6 +66,6 @@ void add_compare_command(Command& program);
 void add_sources_command(Command& program);
 
 /// Adds `--plain`, which turns off rare-event sampling.
-void add_plain_flag(Command& command, bool& plain_runs_only);
+void add_no_rare_events_flag(Command& command, bool& monte_carlo_only);
 
 }  // namespace nines::cli

@@ -20,8 +20,8 @@
 namespace nines::cli {
 namespace {
 
-struct PlanOptions {
-  std::string study;
+struct PlanCommandOptions {
+  std::string study_path_or_name;
   std::string seed;
   std::string report_path;
   std::string language = "en";
@@ -29,11 +29,11 @@ struct PlanOptions {
   std::string command_line;
   unsigned threads = 0;
   bool analyse_sensitivity = false;
-  bool plain_runs_only = false;
+  bool monte_carlo_only = false;
   report::OutputOptions output;
 };
 
-void check_report_path(const PlanOptions& options, const LoadedStudy& loaded) {
+void check_report_path(const PlanCommandOptions& options, const LoadedStudy& loaded) {
   namespace fs = std::filesystem;
   if (options.report_path.empty()) return;
   if (options.report_path == "-") throw report::UsageError("--report: expected the name of a file");
@@ -41,73 +41,75 @@ void check_report_path(const PlanOptions& options, const LoadedStudy& loaded) {
                                          fs::weakly_canonical(fs::absolute(options.store_path))) {
     throw report::UsageError("--report and --store name the same file");
   }
-  const StudyTexts& texts = loaded.texts;
-  std::vector<std::string> inputs{texts.path, texts.topology_path, texts.catalogue_path};
-  for (const auto& [name, content] : texts.files.contents) {
-    inputs.push_back((fs::path(texts.files.directory) / name).string());
+  const StudySourceTexts& texts = loaded.texts;
+  std::vector<std::string> inputs{texts.study_path, texts.topology_path, texts.catalogue_path};
+  for (const auto& [name, content] : texts.data_files.contents) {
+    inputs.push_back((fs::path(texts.data_files.directory) / name).string());
   }
   report::check_output_path(options.report_path, inputs);
 }
 
-void gather_evidence(const PlanOptions& options, const LoadedStudy& loaded,
-                     PurchaseAnalysis& purchase) {
+void add_follow_up_analyses(const PlanCommandOptions& options, const LoadedStudy& loaded,
+                            PurchaseAnalysis& purchase) {
   static constexpr std::array kStageLabels{"planning", "comparing designs", "following the years",
                                            "trying doubts"};
   StatusLine status(options.output);
-  enable_graceful_stop();
-  add_all_evidence(
-      purchase, loaded,
-      {options.threads, &interrupt_flag(), [&](PurchaseOptions::Stage stage, double fraction_done) {
-         status.show(kStageLabels.at(static_cast<std::size_t>(stage)), fraction_done);
-       }});
+  disable_forced_exit();
+  run_follow_up_analyses(purchase, loaded,
+                         {options.threads, &interrupt_flag(),
+                          [&](PurchaseAnalysisOptions::Stage stage, double fraction_done) {
+                            status.show(kStageLabels.at(static_cast<std::size_t>(stage)),
+                                        fraction_done);
+                          }});
 }
 
-void report_interruption(const PlanOptions& options, const PlanResult& result, bool is_plan_done) {
+void report_interruption(const PlanCommandOptions& options, const PlanResult& result,
+                         bool is_plan_done) {
   if (is_plan_done)
     return report::print_stderr("Stopped after the plan: not all of its doubts were tried.\n");
   report::print_stderr("Stopped after {} runs: what follows is not decided.\n",
-                       report::format_integer(result.runs));
+                       report::format_integer(result.total_runs));
   if (options.store_path.empty()) return;
   report::print_stderr("What is done is in {}. To go on, give the same command again.\n",
                        options.store_path);
 }
 
-int execute_plan(const PlanOptions& options, const BlockRunner& run_blocks) {
-  std::optional<LoadedStudy> loaded = load_study_and_report(options.study);
+int execute_plan(const PlanCommandOptions& options, const BlockRunner& run_blocks) {
+  std::optional<LoadedStudy> loaded = load_study_printing_errors(options.study_path_or_name);
   if (!loaded || !loaded->study) return kBadInput;
   Study& study = *loaded->study;
   if (!options.seed.empty()) study.campaign.seed = parse_seed_option(options.seed);
-  loaded->texts.plain_runs_only = options.plain_runs_only;
+  loaded->texts.rare_event_sampling_disabled = options.monte_carlo_only;
   loaded->texts.plan_seed = study.campaign.seed;
-  // The store and MPI ranks need the files named only by designs; validation adds them to `texts`.
+  // The store and MPI ranks need each design's input files, which validation adds to `loaded`.
   if (!options.store_path.empty() || is_mpi_job()) validate_designs(*loaded);
   check_report_path(options, *loaded);
   StatusLine status(options.output);
   DesignCache designs(*loaded);
   PlanScheduler scheduler(designs, [&](const PlanScheduler::PlanProgress& p) {
-    status.show(fmt::format("{} of {} designs in question, {} runs", p.contenders, p.total_designs,
-                            report::format_integer(p.runs)),
+    status.show(fmt::format("{} of {} designs in question, {} runs", p.remaining_designs,
+                            p.total_designs, report::format_integer(p.runs)),
                 {});
   });
   if (options.store_path.empty()) {
     run_blocks(scheduler, *loaded, designs);
   } else {
-    enable_graceful_stop();
+    disable_forced_exit();
     Store store = open_plan_store(options.store_path, *loaded);
     const auto archive = restart_unreproducible_designs(
-        store, *loaded, designs, make_replay_options(options.threads, status));
+        store, *loaded, designs, make_reproducibility_check_options(options.threads, status));
     status.clear();
-    if (archive) report_restarted(*archive);
-    ResumablePlan resumable(scheduler, designs, store);
+    if (archive) print_resimulated_designs_notice(*archive);
+    ResumablePlanScheduler resumable(scheduler, designs, store);
     run_blocks(resumable, *loaded, designs);
   }
-  cancel_forced_exit();
+  cancel_pending_forced_exit();
   status.clear();
   const double elapsed_s = status.elapsed_s();
   const PlanResult result = scheduler.result();
-  PurchaseAnalysis purchase = purchase_from_plan(designs, result);
+  PurchaseAnalysis purchase = make_analysis_from_plan(designs, result);
   if (options.analyse_sensitivity || !options.report_path.empty())
-    gather_evidence(options, *loaded, purchase);
+    add_follow_up_analyses(options, *loaded, purchase);
   if (interrupted_exit_code() != 0) report_interruption(options, result, scheduler.is_done());
   fmt::print("{}", options.output.json ? report::plan_json(*loaded, result, purchase)
                    : options.output.csv
@@ -127,13 +129,13 @@ int execute_plan(const PlanOptions& options, const BlockRunner& run_blocks) {
     if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
   }
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
-  return result.chosen ? kSuccess : kCheckFailed;
+  return result.chosen_index ? kSuccess : kCheckFailed;
 }
 
 }  // namespace
 
 void add_plan_command(Command& program) {
-  auto options = std::make_shared<PlanOptions>();
+  auto options = std::make_shared<PlanCommandOptions>();
   Command command = program.add_subcommand(
       "plan", "Find the cheapest design of a study that meets the objectives");
   command.set_footer(
@@ -143,7 +145,9 @@ void add_plan_command(Command& program) {
       "  nines plan mine.yaml --report mine.html    a page to sign, and what defends it\n"
       "  nines plan mine.yaml --store mine.db       the same command goes on after a stop\n"
       "  mpirun -n 4 nines plan mine.yaml\n");
-  command.add_option("study", options->study, "Study: a file, or a name of the library").required();
+  command
+      .add_option("study", options->study_path_or_name, "Study: a file, or a name of the library")
+      .required();
   command.add_option("--seed", options->seed, "Seed, in place of the one in the study");
   command.add_option("--report", options->report_path,
                      "Write a report as one HTML file; implies --doubts");
@@ -155,12 +159,12 @@ void add_plan_command(Command& program) {
   command.add_option("--store", options->store_path,
                      "Keep the runs in this file, and go on from it");
   add_threads_option(command, options->threads);
-  add_plain_flag(command, options->plain_runs_only);
+  add_no_rare_events_flag(command, options->monte_carlo_only);
   add_output_options(command, options->output, "all designs");
   add_time_limit_option(command);
   command.set_action([options] {
     options->command_line = command_line_text();
-    return with_block_runner(options->threads, [&](const BlockRunner& run_blocks) {
+    return run_with_threads_or_mpi(options->threads, [&](const BlockRunner& run_blocks) {
       return execute_plan(*options, run_blocks);
     });
   });

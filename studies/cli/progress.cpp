@@ -29,12 +29,11 @@ void StatusLine::show(const Campaign& campaign, const Progress& progress) {
   std::string bar;
   for (int i = 0; i < kBarWidth; ++i) bar += i < filled ? "━" : "╌";
   const std::string remaining_text =
-      progress.runs_with_branches
-          ? fmt::format("and {} of rare-event sampling",
-                        report::format_integer(*progress.runs_with_branches))
-      : campaign.precision ? "until precise"
-                           : report::format_duration(seconds_elapsed * (1.0 - fraction_done) /
-                                                     std::max(fraction_done, 1e-9)) +
+      progress.rare_event_runs ? fmt::format("and {} of rare-event sampling",
+                                             report::format_integer(*progress.rare_event_runs))
+      : campaign.precision     ? "until precise"
+                               : report::format_duration(seconds_elapsed * (1.0 - fraction_done) /
+                                                         std::max(fraction_done, 1e-9)) +
                                  " left";
   show(fmt::format("{} {} runs  {}", style_.good(bar), report::format_integer(progress.runs_done),
                    style_.faint(remaining_text)),

@@ -16,15 +16,15 @@ namespace nines::cli {
 namespace {
 
 std::string serialize_study(const LoadedStudy& loaded) {
-  const StudyTexts& texts = loaded.texts;
+  const StudySourceTexts& texts = loaded.texts;
   ByteWriter out;
   out.write_string(version());
   for (const auto& [key, member] : kStudyTextKeys) out.write_string(texts.*member);
-  out.write_varint(texts.uses_legacy_stopping ? 1 : 0);
-  out.write_varint(texts.plain_runs_only ? 1 : 0);
+  out.write_varint(texts.stops_despite_sampling_warnings ? 1 : 0);
+  out.write_varint(texts.rare_event_sampling_disabled ? 1 : 0);
   out.write_string(texts.plan_seed ? std::to_string(*texts.plan_seed) : "");
-  out.write_varint(texts.files.contents.size());
-  for (const auto& [name, content] : texts.files.contents) {
+  out.write_varint(texts.data_files.contents.size());
+  for (const auto& [name, content] : texts.data_files.contents) {
     out.write_string(name);
     out.write_string(*content);
   }
@@ -37,14 +37,14 @@ LoadedStudy deserialize_study(const std::string& bytes) {
     throw std::runtime_error(fmt::format("nines {} is installed here, and {} on rank 0", version(),
                                          coordinator_version));
   }
-  StudyTexts texts;
+  StudySourceTexts texts;
   for (const auto& [key, member] : kStudyTextKeys) texts.*member = in.read_string();
-  texts.uses_legacy_stopping = in.read_varint() != 0;
-  texts.plain_runs_only = in.read_varint() != 0;
+  texts.stops_despite_sampling_warnings = in.read_varint() != 0;
+  texts.rare_event_sampling_disabled = in.read_varint() != 0;
   if (const std::string seed = in.read_string(); !seed.empty()) texts.plan_seed = std::stoull(seed);
-  for (std::size_t files_left = in.read_length(); files_left > 0; --files_left) {
+  for (std::size_t files_left = in.read_item_count(); files_left > 0; --files_left) {
     const std::string name = in.read_string();
-    texts.files.contents[name] = std::make_shared<const std::string>(in.read_string());
+    texts.data_files.contents[name] = std::make_shared<const std::string>(in.read_string());
   }
   in.expect_end();
   LoadedStudy loaded = load_study(std::move(texts));
@@ -61,17 +61,17 @@ LoadedStudy deserialize_study(const std::string& bytes) {
   mpi.abort(kCouldNotFinish);
 }
 
-RankComparison compare_ranks(const MpiSession& mpi, DesignCache& designs) {
-  return compare_ranks(
+MpiRankConsistencyResult check_rank_results_agree(const MpiSession& mpi, DesignCache& designs) {
+  return check_mpi_ranks_agree(
       designs, [&](std::uint64_t value) { return mpi.all_gather(value); }, interrupt_flag());
 }
 
-/// Sends the study to the other ranks, checks that all give identical results, and assigns blocks.
-bool run_coordinator_rank(const MpiSession& mpi, BlockScheduler& scheduler,
+/// Sends the study to all MPI ranks, checks that their results agree, and hands out blocks of runs.
+bool run_coordinator_rank(const MpiSession& mpi, RunBlockScheduler& scheduler,
                           const LoadedStudy& study, DesignCache& designs) {
   try {
     mpi.broadcast(serialize_study(study));
-    const RankComparison comparison = compare_ranks(mpi, designs);
+    const MpiRankConsistencyResult comparison = check_rank_results_agree(mpi, designs);
     if (!comparison.mismatch_message.empty()) abort_all_ranks(mpi, comparison.mismatch_message);
     const std::atomic<bool> stop_now = true;
     return mpi.run_coordinator(scheduler, comparison.was_interrupted ? stop_now : interrupt_flag());
@@ -86,8 +86,8 @@ void run_worker_rank(const MpiSession& mpi) {
     if (bytes.empty()) return;
     const LoadedStudy study = deserialize_study(bytes);
     DesignCache designs(study);
-    if (study.texts.plan_seed) designs.enable_plan_mode();
-    compare_ranks(mpi, designs);  // only rank 0 acts on the result
+    if (study.texts.plan_seed) designs.configure_for_design_selection();
+    check_rank_results_agree(mpi, designs);  // only rank 0 acts on the result
     mpi.run_worker(designs, interrupt_flag());
   } catch (const std::exception& error) {
     abort_all_ranks(mpi, fmt::format("rank {}: {}", mpi.rank(), error.what()));
@@ -96,8 +96,9 @@ void run_worker_rank(const MpiSession& mpi) {
 
 }  // namespace
 
-int with_block_runner(unsigned threads, const std::function<int(const BlockRunner&)>& command) {
-  const BlockRunner thread_runner = [&](BlockScheduler& scheduler, const LoadedStudy&,
+int run_with_threads_or_mpi(unsigned threads,
+                            const std::function<int(const BlockRunner&)>& command) {
+  const BlockRunner thread_runner = [&](RunBlockScheduler& scheduler, const LoadedStudy&,
                                         DesignCache& designs) {
     return run_on_threads(scheduler, designs, threads, interrupt_flag());
   };
@@ -109,7 +110,7 @@ int with_block_runner(unsigned threads, const std::function<int(const BlockRunne
   const MpiSession mpi;
   if (mpi.size() == 1) return command(thread_runner);
   if (threads != 0) throw report::UsageError("--threads: every rank is one thread");
-  enable_graceful_stop();
+  disable_forced_exit();
   if (mpi.rank() != 0) {
     run_worker_rank(mpi);
     return kSuccess;
@@ -120,7 +121,7 @@ int with_block_runner(unsigned threads, const std::function<int(const BlockRunne
   };
   try {
     const int exit_code =
-        command([&](BlockScheduler& scheduler, const LoadedStudy& study, DesignCache& designs) {
+        command([&](RunBlockScheduler& scheduler, const LoadedStudy& study, DesignCache& designs) {
           has_sent_study = true;
           return run_coordinator_rank(mpi, scheduler, study, designs);
         });

@@ -1,4 +1,4 @@
-// Runs a study or a plan on threads, or on MPI ranks if nines was started by mpirun or srun.
+// Runs `nines study` or `nines plan` on threads, or on MPI ranks if started by mpirun or srun.
 #pragma once
 
 #include <functional>
@@ -7,11 +7,12 @@
 
 namespace nines::cli {
 
-/// Simulates the blocks that a scheduler requests. Returns false if interrupted.
-using BlockRunner = std::function<bool(BlockScheduler&, const LoadedStudy&, DesignCache&)>;
+/// Simulates the blocks of runs that a scheduler requests. Returns false if interrupted.
+using BlockRunner = std::function<bool(RunBlockScheduler&, const LoadedStudy&, DesignCache&)>;
 
-/// Calls `command`, which may use the runner once, and returns its exit code. Under MPI only rank 0
-/// calls it; the other ranks act as workers, after a check that all ranks give identical results.
-int with_block_runner(unsigned threads, const std::function<int(const BlockRunner&)>& command);
+/// Calls `command` with a `BlockRunner` that it may use once, and returns its exit code. Under MPI
+/// only rank 0 calls it; the others act as workers once all ranks are found to give equal results.
+int run_with_threads_or_mpi(unsigned threads,
+                            const std::function<int(const BlockRunner&)>& command);
 
 }  // namespace nines::cli

@@ -31,88 +31,90 @@ namespace nines::cli {
 namespace {
 
 struct RunOptions {
-  std::string file = "web-shop";
+  std::string topology_file = "web-shop";
   WhatIf what_if;
   std::uint64_t runs = 0;
   std::string horizon;
   std::string seed = "1";
   unsigned threads = 0;
-  bool steady_state = false;
-  bool memoryless = false;
-  bool failures_only = false;
-  bool plain_runs_only = false;
-  std::string experiment;
-  std::string check_share;  ///< value of `--check`; empty if not given
+  bool start_in_steady_state = false;
+  bool force_exponential = false;
+  bool random_failures_only = false;
+  bool monte_carlo_only = false;
+  std::string chaos_experiment_name;
+  std::string required_pass_fraction;  ///< value of `--check`; empty if not given
   bool show_details = false;
   std::string language = "en";
-  bool check_exact = false;
-  std::vector<std::string> time_points;
-  std::string stop_event;
-  std::string precision;
-  std::string measure;
+  bool compare_with_exact = false;
+  std::vector<std::string> point_availability_times;
+  std::string run_ending_event;
+  std::string target_precision;
+  std::string precision_metric;
   std::string confidence = "95%";
   std::string time_limit;
   std::string simd_width = "auto";
   std::string report_path;
-  std::string outcomes_path;
+  std::string per_run_csv_path;
   bool omit_charts = false;
-  std::size_t input_samples = 0;
+  std::size_t input_uncertainty_sample_count = 0;
   std::string command_line;
   report::OutputOptions output;
 };
 
-constexpr std::uint64_t kMaxOutcomeRows = 20'000'000;  // each row is about 50 bytes
+constexpr std::uint64_t kMaxPerRunCsvRows = 20'000'000;  // each row is about 50 bytes
 
-TrimOptions trim_options(const RunOptions& options) {
-  return {options.failures_only, options.experiment};
+SimulatedEventFilter topology_trim_options(const RunOptions& options) {
+  return {options.random_failures_only, options.chaos_experiment_name};
 }
 
 /// Returns the fraction of runs that must meet each objective; nullopt without `--check`.
-std::optional<double> parse_required_share(const RunOptions& options) {
-  if (options.check_share.empty()) return std::nullopt;
-  return options.check_share == kFlagWithoutValue
-             ? kDefaultRequiredShare
-             : parse_fraction_option("--check", options.check_share);
+std::optional<double> parse_required_pass_fraction(const RunOptions& options) {
+  if (options.required_pass_fraction.empty()) return std::nullopt;
+  return options.required_pass_fraction == kFlagWithoutValue
+             ? kDefaultRequiredShareOfRuns
+             : parse_fraction_option("--check", options.required_pass_fraction);
 }
 
-/// Returns true if the short summary is printed: text output, and no option that needs the details.
-bool prints_summary(const RunOptions& options) {
-  return report::is_text(options.output) && !options.show_details && !options.check_exact &&
-         options.time_points.empty() && options.stop_event.empty();
+/// Returns true to print the short summary: the output is text, and no option needs the full one.
+bool should_print_short_summary(const RunOptions& options) {
+  return report::wants_text_output(options.output) && !options.show_details &&
+         !options.compare_with_exact && options.point_availability_times.empty() &&
+         options.run_ending_event.empty();
 }
 
 report::SummaryOptions summary_options(const RunOptions& options) {
   std::vector<std::string> changes;
   for (const std::string& text : options.what_if.assignments) changes.push_back("--set " + text);
   for (const std::string& name : options.what_if.removals) changes.push_back("--without " + name);
-  if (options.failures_only) changes.emplace_back("--untouched");
-  const bool has_share = options.check_share != kFlagWithoutValue;
+  if (options.random_failures_only) changes.emplace_back("--untouched");
+  const bool has_share = options.required_pass_fraction != kFlagWithoutValue;
   return {options.language == "ko" ? report::Language::korean : report::Language::english,
-          options.file, join(changes, " "),
-          has_share ? parse_required_share(options) : std::nullopt};
+          options.topology_file, join(changes, " "),
+          has_share ? parse_required_pass_fraction(options) : std::nullopt};
 }
 
 void set_horizon(const RunOptions& options, const Topology& topology, Campaign& campaign) {
-  if (!options.experiment.empty()) {
-    campaign.horizon_s = experiment_horizon_s(topology, options.experiment);
+  if (!options.chaos_experiment_name.empty()) {
+    campaign.horizon_s = experiment_horizon_s(topology, options.chaos_experiment_name);
   }
   if (options.horizon.empty()) return;
-  if (!options.experiment.empty()) {
+  if (!options.chaos_experiment_name.empty()) {
     throw report::UsageError("--experiment says itself how long a run is: leave --horizon out");
   }
   campaign.horizon_s = parse_duration_option("--horizon", options.horizon);
 }
 
-void set_runs(const RunOptions& options, Campaign& campaign) {
+void set_run_count_and_sampling(const RunOptions& options, Campaign& campaign) {
   // Without `--runs`, a stopping rule (`--precision`, `--time-limit`) decides the number of runs.
   campaign.runs = options.runs != 0                             ? options.runs
                   : campaign.precision || campaign.time_limit_s ? kMaxRuns
                                                                 : campaign.runs;
-  const bool may_choose_sampling = options.runs == 0 && options.stop_event.empty() &&
-                                   options.experiment.empty() && options.outcomes_path.empty();
+  const bool may_choose_sampling = options.runs == 0 && options.run_ending_event.empty() &&
+                                   options.chaos_experiment_name.empty() &&
+                                   options.per_run_csv_path.empty();
   const bool is_adaptive = may_choose_sampling && !campaign.precision && !campaign.time_limit_s &&
-                           options.input_samples == 0;
-  if (may_choose_sampling && !options.plain_runs_only) {
+                           options.input_uncertainty_sample_count == 0;
+  if (may_choose_sampling && !options.monte_carlo_only) {
     campaign.sampling = is_adaptive ? Sampling::as_needed : Sampling::with_rare_events;
   } else if (is_adaptive) {
     campaign.sampling = Sampling::plain_as_needed;
@@ -123,48 +125,48 @@ void set_runs(const RunOptions& options, Campaign& campaign) {
 
 void check_option_combinations(const RunOptions& options, const Topology& topology,
                                const Campaign& campaign) {
-  if (options.input_samples > 0) {
-    if (topology.input_ranges.empty()) {
+  if (options.input_uncertainty_sample_count > 0) {
+    if (topology.uncertainty_ranges.empty()) {
       throw report::UsageError(
           "--input-uncertainty: no input has a range of doubt\nhint: write one behind its value: "
           "mttf: 90d (60d..150d)");
     }
-    if (options.memoryless || campaign.measure_options.until_first_outage ||
-        !options.precision.empty() || !options.time_limit.empty()) {
+    if (options.force_exponential || campaign.measure_options.until_first_outage ||
+        !options.target_precision.empty() || !options.time_limit.empty()) {
       throw report::UsageError(
           "--input-uncertainty shares --runs out among the draws: leave out --memoryless, --until, "
           "--precision and --time-limit");
     }
   }
-  if (parse_required_share(options) && !topology.has_objectives()) {
+  if (parse_required_pass_fraction(options) && !topology.has_objectives()) {
     throw report::UsageError("--check: the topology states no objectives");
   }
-  if (parse_required_share(options) && campaign.measure_options.until_first_outage) {
+  if (parse_required_pass_fraction(options) && campaign.measure_options.until_first_outage) {
     throw report::UsageError("--check: objectives are not judged with --until first-outage");
   }
-  if (!options.measure.empty() && options.precision.empty()) {
+  if (!options.precision_metric.empty() && options.target_precision.empty()) {
     throw report::UsageError("--measure says what --precision is about: add --precision 5%");
   }
 }
 
 Campaign make_campaign(const RunOptions& options, const Topology& topology) {
   Campaign campaign = default_campaign(topology);
-  campaign.measure_options.record_each_run = !options.outcomes_path.empty();
+  campaign.measure_options.record_each_run = !options.per_run_csv_path.empty();
   campaign.seed = parse_seed_option(options.seed);
   campaign.threads = options.threads;
-  campaign.steady_state = options.steady_state;
-  campaign.distribution_form = distribution_form_for(options.memoryless);
-  campaign.charted_services = options.report_path.empty() ? 0 : 1;
+  campaign.steady_state = options.start_in_steady_state;
+  campaign.distribution_form = distribution_form_for(options.force_exponential);
+  campaign.charted_service_count = options.report_path.empty() ? 0 : 1;
   campaign.confidence = parse_fraction_option("--confidence", options.confidence);
   campaign.interrupted = &interrupt_flag();
-  if (!options.stop_event.empty()) {
-    if (options.stop_event != "first-outage") {
+  if (!options.run_ending_event.empty()) {
+    if (options.run_ending_event != "first-outage") {
       throw report::UsageError(
-          fmt::format("--until is \"{}\"; expected first-outage", options.stop_event));
+          fmt::format("--until is \"{}\"; expected first-outage", options.run_ending_event));
     }
     campaign.measure_options.until_first_outage = true;
     campaign.horizon_s = std::numeric_limits<double>::infinity();
-    if (!options.time_points.empty() || !options.precision.empty()) {
+    if (!options.point_availability_times.empty() || !options.target_precision.empty()) {
       throw report::UsageError(
           "--until first-outage gives the time to the first outage only: leave --at "
           "and --precision out");
@@ -172,27 +174,28 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
   }
   check_option_combinations(options, topology, campaign);
   set_horizon(options, topology, campaign);
-  for (const std::string& at : options.time_points) {
+  for (const std::string& at : options.point_availability_times) {
     const ParseResult<double> parsed = parse_quantity(at, Dimension::duration);
     if (!parsed.value || *parsed.value < 0 || *parsed.value >= campaign.horizon_s) {
       throw report::UsageError(
           fmt::format("--at is \"{}\"; expected a duration within the horizon", at));
     }
-    campaign.measure_options.sample_times_s.push_back(*parsed.value);
+    campaign.measure_options.point_availability_times_s.push_back(*parsed.value);
   }
-  if (!options.precision.empty()) {
-    campaign.precision = parse_fraction_option("--precision", options.precision);
-    if (!options.measure.empty()) campaign.precision_measure = resolve_measure_key(options.measure);
+  if (!options.target_precision.empty()) {
+    campaign.precision = parse_fraction_option("--precision", options.target_precision);
+    if (!options.precision_metric.empty())
+      campaign.precision_measure = resolve_measure_key(options.precision_metric);
     if (campaign.precision_measure.empty()) {
-      throw report::UsageError(fmt::format("--measure is \"{}\": there is no such measure; {}",
-                                           options.measure,
-                                           suggestion_for(options.measure, known_measure_keys())));
+      throw report::UsageError(
+          fmt::format("--measure is \"{}\": there is no such measure; {}", options.precision_metric,
+                      suggestion_for(options.precision_metric, known_measure_keys())));
     }
   }
   if (!options.time_limit.empty()) {
     campaign.time_limit_s = parse_duration_option("--time-limit", options.time_limit);
   }
-  set_runs(options, campaign);
+  set_run_count_and_sampling(options, campaign);
   campaign.simd_width = options.simd_width == "scalar"   ? SimdWidth::scalar
                         : options.simd_width == "avx2"   ? SimdWidth::avx2
                         : options.simd_width == "avx512" ? SimdWidth::avx512
@@ -204,16 +207,17 @@ Campaign make_campaign(const RunOptions& options, const Topology& topology) {
 /// start with all components new, also the horizon.
 ExactSolution solve_for_exact_check(const Topology& topology, const System& system,
                                     const Campaign& campaign, const RunOptions& options) {
-  if (system.has_scripted_events || campaign.measure_options.until_first_outage) {
+  if (system.has_scripted_faults_growth_or_one_offs ||
+      campaign.measure_options.until_first_outage) {
     throw report::UsageError(
         "--check-exact goes with neither scripted faults nor --until first-outage");
   }
   StatusLine status(options.output);
-  ExactRequest request;
+  ExactSolverOptions request;
   request.interrupted = &interrupt_flag();
   request.on_progress = status.progress_callback();
   if (!campaign.steady_state) request.horizon_s = campaign.horizon_s;
-  request.interchangeable_sets = find_interchangeable(topology, system);
+  request.interchangeable_sets = find_interchangeable_components(topology, system);
   try {
     return solve_exact(system, request);
   } catch (const TooManyStates& error) {
@@ -221,24 +225,26 @@ ExactSolution solve_for_exact_check(const Topology& topology, const System& syst
   }
 }
 
-LoadedStudy make_report_study(const RunOptions& options, const LoadResult& loaded,
-                              const Campaign& campaign) {
-  if (options.memoryless || campaign.measure_options.until_first_outage || options.check_exact ||
-      !options.time_points.empty() || !options.time_limit.empty() ||
-      campaign.seed > (std::uint64_t{1} << 53U)) {
+LoadedStudy make_study_for_html_report(const RunOptions& options, const LoadResult& loaded,
+                                       const Campaign& campaign) {
+  if (options.force_exponential || campaign.measure_options.until_first_outage ||
+      options.compare_with_exact || !options.point_availability_times.empty() ||
+      !options.time_limit.empty() || campaign.seed > (std::uint64_t{1} << 53U)) {
     throw report::UsageError(
         "--report goes with plain runs: leave out --memoryless, --until, --at, --check-exact and "
         "--time-limit, and take a seed below 2^53");
   }
-  std::string text =
-      options.what_if.empty() ? loaded.source.text() : write_yaml(*loaded.topology, loaded.files);
-  return report::run_as_study(loaded, std::move(text), campaign,
-                              {options.failures_only, options.experiment}, options.measure);
+  std::string text = options.what_if.empty()
+                         ? loaded.source.text()
+                         : to_expanded_yaml_text(*loaded.topology, loaded.data_files);
+  return report::make_single_design_study(
+      loaded, std::move(text), campaign,
+      {options.random_failures_only, options.chaos_experiment_name}, options.precision_metric);
 }
 
-void write_report(const RunOptions& options, const LoadedStudy& study,
-                  const report::RunReport& report, const report::RunSummary& summary,
-                  report::ChartRenderer* chart_renderer) {
+void write_html_report(const RunOptions& options, const LoadedStudy& study,
+                       const report::RunReportData& report, const report::RunSummaryText& summary,
+                       report::ChartRendererProcess* chart_renderer) {
   report::write_output(
       options.report_path,
       report::run_report_html(study, report, summary, summary_options(options).language,
@@ -246,85 +252,99 @@ void write_report(const RunOptions& options, const LoadedStudy& study,
   if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
 }
 
-std::optional<InputUncertainty> estimate_uncertainty(const RunOptions& options,
-                                                     const LoadResult& loaded,
-                                                     const Campaign& campaign,
-                                                     const CampaignOutcome& outcome) {
+std::optional<InputUncertainty> estimate_input_uncertainty(const RunOptions& options,
+                                                           const LoadResult& loaded,
+                                                           const Campaign& campaign,
+                                                           const CampaignOutcome& outcome) {
   if (interrupted_exit_code() != 0) return std::nullopt;
   StatusLine status(options.output);
-  if (options.input_samples == 0) {
-    const bool is_reported = !options.report_path.empty() || prints_summary(options);
-    if (!is_reported || options.memoryless || campaign.time_limit_s) return std::nullopt;
-    return propagate_uncertainty_quickly(
+  if (options.input_uncertainty_sample_count == 0) {
+    const bool is_reported = !options.report_path.empty() || should_print_short_summary(options);
+    if (!is_reported || options.force_exponential || campaign.time_limit_s) return std::nullopt;
+    return propagate_uncertainty_within_cpu_budget(
         loaded, campaign, outcome,
         [&](double fraction_done) { status.show("drawing inputs", fraction_done); },
-        trim_options(options));
+        topology_trim_options(options));
   }
   Campaign draw_campaign = campaign;
-  draw_campaign.branch_blocks =
-      scaled_down_campaign(loaded.topology->system(), campaign, outcome, 1.0 / 20).branch_blocks;
-  const auto samples = static_cast<double>(options.input_samples);
+  draw_campaign.rare_event_blocks =
+      scaled_down_campaign(loaded.topology->system(), campaign, outcome, 1.0 / 20)
+          .rare_event_blocks;
+  const auto samples = static_cast<double>(options.input_uncertainty_sample_count);
   const auto show_progress = [&](std::size_t i) {
     status.show("drawing inputs", static_cast<double>(i) / samples);
   };
-  InputUncertainty uncertainty = propagate_uncertainty(loaded, draw_campaign, options.input_samples,
-                                                       show_progress, trim_options(options));
+  InputUncertainty uncertainty =
+      propagate_uncertainty(loaded, draw_campaign, options.input_uncertainty_sample_count,
+                            show_progress, topology_trim_options(options));
   if (interrupted_exit_code() == 0) return uncertainty;
   report::print_stderr("Stopped while inputs were drawn: their effect is not known.\n");
   return std::nullopt;
 }
 
 /// Writes a CSV row for each run and service, to show the variation that the means hide.
-void write_outcomes(const std::string& path, const System& system, const RunsSummary& summary) {
-  std::vector<RunOutcome> outcomes = summary.outcomes;
-  std::ranges::sort(outcomes, {}, [](const RunOutcome& o) { return std::pair(o.run, o.service); });
+void write_per_run_csv(const std::string& path, const System& system, const RunsSummary& summary) {
+  std::vector<ServiceRunTotals> outcomes = summary.outcomes;
+  std::ranges::sort(outcomes, {}, [](const ServiceRunTotals& o) {
+    return std::pair(o.run_index, o.service_index);
+  });
   std::string out = format_csv_line(
       {"run", "subject", "downtime_s", "outages", "longest_outage_s", "failed_requests"});
-  for (const RunOutcome& outcome : outcomes) {
-    out += format_csv_line({outcome.run, system.services[outcome.service].name, outcome.downtime_s,
-                            outcome.outages, outcome.longest_outage_s, outcome.failed_requests});
+  for (const ServiceRunTotals& outcome : outcomes) {
+    out += format_csv_line({outcome.run_index, system.services[outcome.service_index].name,
+                            outcome.downtime_s, outcome.outage_count, outcome.longest_outage_s,
+                            outcome.failed_requests});
   }
   report::write_output(path, out);
 }
 
-void check_outcomes_option(const RunOptions& options, const Campaign& campaign,
-                           const LoadResult& loaded) {
-  report::check_output_path(options.outcomes_path, {loaded.source.path()});
-  if (campaign.runs * loaded.topology->services.size() > kMaxOutcomeRows) {
+void check_per_run_csv_option(const RunOptions& options, const Campaign& campaign,
+                              const LoadResult& loaded) {
+  report::check_output_path(options.per_run_csv_path, {loaded.source.path()});
+  if (campaign.runs * loaded.topology->services.size() > kMaxPerRunCsvRows) {
     throw report::UsageError(fmt::format("--outcomes: at most {} runs of all services together",
-                                         report::format_integer(kMaxOutcomeRows)));
+                                         report::format_integer(kMaxPerRunCsvRows)));
   }
 }
 
 /// Returns the paths of the topology file and of the files that it refers to.
 std::vector<std::string> input_paths(const LoadResult& loaded) {
   std::vector<std::string> inputs{loaded.source.path()};
-  for (const auto& [name, content] : loaded.files.contents) {
-    inputs.push_back((std::filesystem::path(loaded.files.directory) / name).string());
+  for (const auto& [name, content] : loaded.data_files.contents) {
+    inputs.push_back((std::filesystem::path(loaded.data_files.directory) / name).string());
   }
   return inputs;
 }
 
-std::string format_result(const RunOptions& options, report::RunReport report, double elapsed_s) {
+std::string format_result(const RunOptions& options, report::RunReportData report,
+                          double elapsed_s) {
   const report::OutputOptions& output = options.output;
-  if (options.input_samples == 0) report.uncertainty = nullptr;  // estimated only for `--report`
+  if (options.input_uncertainty_sample_count == 0)
+    report.input_uncertainty = nullptr;  // unless requested, only summary and HTML show it
   return output.json ? report::report_json(report)
-         : report::is_text(output)
+         : report::wants_text_output(output)
              ? report::report_text(report, report::AnsiStyle(output), elapsed_s)
              : report::report_csv(report, output.dataframe_csv);
 }
 
+int objectives_exit_code(const Estimates& estimates, double required_pass_fraction) {
+  const auto is_missed = [&](const auto& o) {
+    return is_failing_status(objective_status(o, required_pass_fraction));
+  };
+  return std::ranges::any_of(estimates.objectives, is_missed) ? kCheckFailed : kSuccess;
+}
+
 int execute_run(const RunOptions& options) {
-  LoadResult loaded = load_and_report(options.file, options.what_if);
+  LoadResult loaded = load_topology_printing_errors(options.topology_file, options.what_if);
   if (!loaded.topology) return kBadInput;
-  loaded.topology = trim_topology(loaded.topology, trim_options(options));
+  loaded.topology = filter_topology_events(loaded.topology, topology_trim_options(options));
   const PreparedTopologyPtr& topology = loaded.topology;
   const Campaign campaign = make_campaign(options, *topology);
-  if (!options.outcomes_path.empty()) check_outcomes_option(options, campaign, loaded);
+  if (!options.per_run_csv_path.empty()) check_per_run_csv_option(options, campaign, loaded);
   const System& system = topology->system(campaign.distribution_form);
 
   std::optional<ExactSolution> exact;
-  if (options.check_exact) {
+  if (options.compare_with_exact) {
     // Solve first, so that a non-Markovian topology is rejected before any simulation.
     try {
       exact = solve_for_exact_check(*topology, system, campaign, options);
@@ -336,50 +356,51 @@ int execute_run(const RunOptions& options) {
   std::optional<LoadedStudy> study;
   if (!options.report_path.empty()) {
     report::check_output_path(options.report_path, input_paths(loaded));
-    if (!options.omit_charts) report::find_chart_program();  // throws now, not after the runs
-    study = make_report_study(options, loaded, campaign);
+    if (!options.omit_charts) report::find_chart_program();  // throws now if it is missing
+    study = make_study_for_html_report(options, loaded, campaign);
   }
   StatusLine status(options.output);
-  RunResult result = simulate(*topology, campaign, [&](const Progress& progress, const auto&) {
-    enable_graceful_stop();
+  CampaignResult result = simulate(*topology, campaign, [&](const Progress& progress, const auto&) {
+    disable_forced_exit();
     status.show(campaign, progress);
   });
   const double elapsed_s = status.elapsed_s();
   status.clear();
 
-  if (report::is_text(options.output))
+  if (report::wants_text_output(options.output))
     average_symmetric_shares(*topology, system, result.estimates);
   const CampaignOutcome& outcome = result.outcome;
   const Estimates& estimates = result.estimates;
   const std::optional<InputUncertainty> uncertainty =
-      estimate_uncertainty(options, loaded, campaign, outcome);
-  report::RunReport report{*topology, campaign, outcome, estimates, options.memoryless};
-  report.required_share = parse_required_share(options).value_or(kDefaultRequiredShare);
-  if (exact) report.exact = &*exact;
-  if (uncertainty) report.uncertainty = &*uncertainty;
+      estimate_input_uncertainty(options, loaded, campaign, outcome);
+  report::RunReportData report{*topology, campaign, outcome, estimates, options.force_exponential};
+  report.required_pass_fraction =
+      parse_required_pass_fraction(options).value_or(kDefaultRequiredShareOfRuns);
+  if (exact) report.exact_solution = &*exact;
+  if (uncertainty) report.input_uncertainty = &*uncertainty;
   const bool has_report = study && outcome.summary.runs > 0;
-  std::optional<report::ChartRenderer> chart_renderer;
+  std::optional<report::ChartRendererProcess> chart_renderer;
   if (has_report && !options.omit_charts) {
-    chart_renderer.emplace(std::vector<std::string>{"--run", study->study->label(0)},
+    chart_renderer.emplace(std::vector<std::string>{"--run", study->study->design_label(0)},
                            serialize_chart_data(result));
   }
-  const report::RunSummary summary = has_report || prints_summary(options)
-                                         ? report::make_summary(report, summary_options(options))
-                                         : report::RunSummary{};
-  report::write_output("-", prints_summary(options)
+  const report::RunSummaryText summary =
+      has_report || should_print_short_summary(options)
+          ? report::make_summary(report, summary_options(options))
+          : report::RunSummaryText{};
+  report::write_output("-", should_print_short_summary(options)
                                 ? report::summary_text(summary, report::AnsiStyle(options.output))
                                 : format_result(options, report, elapsed_s));
-  if (has_report)
-    write_report(options, *study, report, summary, chart_renderer ? &*chart_renderer : nullptr);
-  if (!options.outcomes_path.empty())
-    write_outcomes(options.outcomes_path, system, outcome.summary);
+  if (has_report) {
+    write_html_report(options, *study, report, summary,
+                      chart_renderer ? &*chart_renderer : nullptr);
+  }
+  if (!options.per_run_csv_path.empty())
+    write_per_run_csv(options.per_run_csv_path, system, outcome.summary);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
   if (outcome.summary.runs == 0) throw std::runtime_error("no run has ended within --time-limit");
-  if (!parse_required_share(options)) return kSuccess;
-  const auto is_missed = [&](const auto& o) {
-    return fails_check(objective_status(o, report.required_share));
-  };
-  return std::ranges::any_of(estimates.objectives, is_missed) ? kCheckFailed : kSuccess;
+  if (!parse_required_pass_fraction(options)) return kSuccess;
+  return objectives_exit_code(estimates, report.required_pass_fraction);
 }
 
 }  // namespace
@@ -390,7 +411,7 @@ void add_run_command(Command& program) {
   command.set_footer(
       "Example:\n  nines run web-shop --runs 20000 --horizon 1y\n"
       "  nines run shop.yaml --precision 5% --json\n");
-  add_topology_options(command, options->file, options->what_if);
+  add_topology_options(command, options->topology_file, options->what_if);
   command
       .add_option("--runs", options->runs,
                   "Number of simulated runs (default: as needed, often about 10000)")
@@ -398,27 +419,28 @@ void add_run_command(Command& program) {
   command.add_option("--horizon", options->horizon, "Length of each run (1y)");
   command.add_option("--seed", options->seed, "Seed of the random numbers (1)");
   add_threads_option(command, options->threads);
-  command.add_flag("--steady-state", options->steady_state,
+  command.add_flag("--steady-state", options->start_in_steady_state,
                    "Start in the long-run state, not with all components new");
-  add_memoryless_flag(command, options->memoryless);
-  command.add_flag("--untouched", options->failures_only,
+  add_memoryless_flag(command, options->force_exponential);
+  command.add_flag("--untouched", options->random_failures_only,
                    "Leave out planned work, mistakes, surges and growth: failures alone");
-  add_plain_flag(command, options->plain_runs_only);
-  command.add_option("--experiment", options->experiment,
+  add_no_rare_events_flag(command, options->monte_carlo_only);
+  command.add_option("--experiment", options->chaos_experiment_name,
                      "Simulate this experiment of the topology alone, once a run: does it hold?");
-  command.add_flag("--check-exact", options->check_exact,
+  command.add_flag("--check-exact", options->compare_with_exact,
                    "Print the exact result of the Markov chain next to each figure");
-  command.add_option("--at", options->time_points,
+  command.add_option("--at", options->point_availability_times,
                      "Print the availability at this time; may be repeated");
-  command.add_option("--until", options->stop_event, "Event that ends each run: first-outage");
-  command.add_option("--precision", options->precision,
+  command.add_option("--until", options->run_ending_event,
+                     "Event that ends each run: first-outage");
+  command.add_option("--precision", options->target_precision,
                      "Relative half-width of the interval at which to stop, such as 5%");
-  command.add_option("--measure", options->measure,
+  command.add_option("--measure", options->precision_metric,
                      "Measure that --precision applies to, as JSON names it (unavailability)");
   command.add_option("--confidence", options->confidence, "Confidence of the intervals (95%)");
   command.add_option("--time-limit", options->time_limit, "Stop after this time");
   command.add_flag(
-      "--check", options->check_share,
+      "--check", options->required_pass_fraction,
       "Exit with 1 if an objective is missed in most runs; --check 95%: unless each is "
       "met in that share of them");
   command
@@ -426,13 +448,13 @@ void add_run_command(Command& program) {
                   "Width of the vector arithmetic; results stay the same")
       .one_of({"auto", "scalar", "avx2", "avx512"});
   command
-      .add_option("--input-uncertainty", options->input_samples,
+      .add_option("--input-uncertainty", options->input_uncertainty_sample_count,
                   "Number of draws of the inputs that have a range of doubt")
       .in_range(std::size_t{20}, std::size_t{100'000});
   command.add_option("--report", options->report_path,
                      "Write a report to this file, as one HTML page");
   command
-      .add_option("--outcomes", options->outcomes_path,
+      .add_option("--outcomes", options->per_run_csv_path,
                   "Write the downtime, outages and failed requests of each run to this CSV file")
       .excludes("--until");
   command.add_flag("--no-figures", options->omit_charts, "Write the report without figures")
@@ -441,7 +463,7 @@ void add_run_command(Command& program) {
   command.add_option("--language", options->language, "Language of the summary (en)")
       .one_of({"en", "ko"});
   add_output_options(command, options->output);
-  add_table_flag(command, options->output);
+  add_dataframe_csv_flag(command, options->output);
   command.set_action([options] {
     options->command_line = command_line_text();
     return execute_run(*options);

@@ -31,37 +31,37 @@ constexpr std::size_t kMaxCutSetRows = 8;
 struct SolveOptions {
   std::string file;
   WhatIf what_if;
-  bool memoryless = false;
-  int max_phases = 0;
+  bool force_exponential = false;
+  int phase_type_max_phases = 0;
   std::string horizon;
-  std::vector<std::string> time_points;
+  std::vector<std::string> point_availability_times;
   std::size_t max_states = 5'000'000;
-  std::string lump_mode = "auto";
-  bool check_objective = false;
+  std::string state_lumping_mode = "auto";
+  bool fail_on_missed_objective = false;
   report::OutputOptions output;
 };
 
 /// An exact solution with the inputs that produced it, for formatting.
-struct SolveResult {
+struct SolutionWithInputs {
   const Topology& topology;
   const SolveOptions& options;
-  const ExactRequest& request;
+  const ExactSolverOptions& request;
   const ExactSolution& exact;
   /// With `--phase-type`: the solution with twice as many phases, to estimate the approximation
-  /// error. Null without that option, or if it needed too many states or was interrupted.
-  const ExactSolution* refined = nullptr;
+  /// error. Null without that option, or if that solve had too many states or was interrupted.
+  const ExactSolution* with_doubled_phases = nullptr;
 };
 
 /// Whether the steady-state availability meets an objective of the topology or of one service.
-struct AvailabilityVerdict {
+struct AvailabilityObjectiveVerdict {
   std::string service;  ///< empty: all services, each against its own target if it has one
   double target = 0.0;
   bool is_met = true;
 };
 
-std::vector<AvailabilityVerdict> check_objectives(const SolveResult& result) {
+std::vector<AvailabilityObjectiveVerdict> check_objectives(const SolutionWithInputs& result) {
   const MeasureOptions measure_options = default_campaign(result.topology).measure_options;
-  std::vector<AvailabilityVerdict> verdicts;
+  std::vector<AvailabilityObjectiveVerdict> verdicts;
   // The steady-state solution cannot restrict an objective to service hours.
   if (measure_options.service_hours) return verdicts;
   bool all_met = true;
@@ -72,9 +72,10 @@ std::vector<AvailabilityVerdict> check_objectives(const SolveResult& result) {
     const bool counts_requests = s.load && s.load->degraded_fraction > 0 &&
                                  !std::ranges::find(services, s.name, &TopologyService::name)
                                       ->settings.is_explicit("serves_at_least");
-    const bool is_met = s.unavailability <= 1.0 - *target &&
-                        !(counts_requests && is_missed_by_requests(*target, s.unavailability,
-                                                                   s.load->unserved_fraction));
+    const bool is_met =
+        s.unavailability <= 1.0 - *target &&
+        !(counts_requests &&
+          is_missed_due_to_failed_requests(*target, s.unavailability, s.load->unserved_fraction));
     all_met = all_met && is_met;
     if (measure_options.service_objectives.contains(s.name))
       verdicts.push_back({s.name, *target, is_met});
@@ -84,16 +85,16 @@ std::vector<AvailabilityVerdict> check_objectives(const SolveResult& result) {
   return verdicts;
 }
 
-/// Returns a message for each result that could not be computed, with the reason.
-std::vector<std::string> list_omissions(const SolveResult& result) {
-  std::vector<std::string> omissions = result.exact.omissions;
+/// Returns a message for each metric or objective that the solver could not compute, and why.
+std::vector<std::string> describe_uncomputed_results(const SolutionWithInputs& result) {
+  std::vector<std::string> omissions = result.exact.omitted_metric_notes;
   for (const ExactGroup& g : result.exact.groups) {
-    if (!g.has_unbounded_loss) continue;
+    if (!g.has_time_dependent_write_loss) continue;
     omissions.push_back(fmt::format(
         "lost writes of {}: without a backup a loss of all data takes all that was ever written",
         g.name));
   }
-  if (result.exact.max_phases > 0 && result.refined == nullptr) {
+  if (result.exact.max_fitted_phases > 0 && result.with_doubled_phases == nullptr) {
     omissions.push_back(
         interrupted_exit_code() != 0
             ? "the error of the phases: the solution was stopped"
@@ -105,7 +106,7 @@ std::vector<std::string> list_omissions(const SolveResult& result) {
       ServiceObjectives::from_settings(result.topology.objectives.settings);
   for (const TopologyService& service : result.topology.services)
     objectives = objectives.with_defaults(service.objectives());
-  if (objectives.served_share)
+  if (objectives.min_served_share)
     omissions.emplace_back("the objective requests: only `nines run` judges it");
   if (objectives.rto_s)
     omissions.emplace_back("the objective rto: only `nines run` follows single outages");
@@ -120,13 +121,13 @@ std::vector<std::string> list_omissions(const SolveResult& result) {
 Json value_json(double x) { return {{"value", Json::finite_or_null(x)}}; }
 
 template <class MeasureType, class ExactType>
-void add_measure(Json& json, const MeasureType& measure, const ExactType& exact) {
+void add_exact_measure_json(Json& json, const MeasureType& measure, const ExactType& exact) {
   if (measure.get_exact == nullptr) return;
   if (const ExactValue x = measure.get_exact(exact))
     json[measure.key] = *x ? value_json(**x) : Json();
 }
 
-void add_metrics(Json& json, const std::vector<MeasureEstimate>& metrics) {
+void add_metrics_json(Json& json, const std::vector<MeasureEstimate>& metrics) {
   for (const MeasureEstimate& metric : metrics) {
     Json& out = json[metric.measure->key] = value_json(metric.estimate.value);
     if (!metric.by_component.empty()) out["by"] = Json::array();
@@ -149,15 +150,15 @@ Json horizon_json(const ExactService::HorizonMetrics& metrics) {
           {{"outages", n}, {"probability", value_json(metrics.outage_count_distribution[n])}});
     }
   }
-  if (metrics.objective_probability)
-    horizon["objective_met_probability"] = value_json(*metrics.objective_probability);
+  if (metrics.objective_met_probability)
+    horizon["objective_met_probability"] = value_json(*metrics.objective_met_probability);
   return horizon;
 }
 
-Json service_json(const ExactService& s, const ExactRequest& request) {
+Json service_json(const ExactService& s, const ExactSolverOptions& request) {
   Json json;
   for (const ServiceMeasure& measure : service_measures()) {
-    add_measure(json, measure, s);
+    add_exact_measure_json(json, measure, s);
     if (measure.key != "time_to_first_outage_s") continue;
     for (std::size_t k = 0; k < s.point_unavailability.size(); ++k) {
       json["point_availability"].push_back(
@@ -167,7 +168,7 @@ Json service_json(const ExactService& s, const ExactRequest& request) {
     }
     if (s.horizon) json["horizon"] = horizon_json(*s.horizon);
   }
-  add_metrics(json, s.metrics);
+  add_metrics_json(json, s.extra_measures);
   Json& sets = json["blame_by_set"] = Json::array();
   for (const ExactService::CutSetShare& share : s.downtime_by_cut_set) {
     sets.push_back({{"set", share.names}, {"downtime_share", value_json(share.downtime_fraction)}});
@@ -177,32 +178,32 @@ Json service_json(const ExactService& s, const ExactRequest& request) {
 
 Json group_json(const ExactGroup& g) {
   Json json;
-  for (const GroupMeasure& measure : group_measures()) add_measure(json, measure, g);
-  add_metrics(json, g.metrics);
+  for (const GroupMeasure& measure : group_measures()) add_exact_measure_json(json, measure, g);
+  add_metrics_json(json, g.extra_measures);
   return json;
 }
 
-std::string format_solution_json(const SolveResult& result) {
+std::string format_solution_json(const SolutionWithInputs& result) {
   const ExactSolution& exact = result.exact;
   Json json = report::json_header("solve", result.topology);
   if (interrupted_exit_code() != 0) json["stopped_by"] = stop_reason();
-  if (result.options.memoryless) json["memoryless"] = true;
-  if (exact.max_phases > 0) json["phases"] = exact.max_phases;
+  if (result.options.force_exponential) json["memoryless"] = true;
+  if (exact.max_fitted_phases > 0) json["phases"] = exact.max_fitted_phases;
   if (result.request.horizon_s) json["horizon_s"] = *result.request.horizon_s;
   json["chain"] = {{"states", exact.state_count},
                    {"transitions", exact.transition_count},
                    {"independent_parts", exact.module_count},
                    {"solved_as_one", exact.is_single_chain},
                    {"lumped", exact.is_lumped},
-                   {"method", exact.method},
+                   {"method", exact.solver_name},
                    {"residual", exact.residual}};
   json["services"] = Json::object();
   for (const ExactService& s : exact.services) {
     Json service = service_json(s, result.request);
-    if (result.refined != nullptr) {
+    if (result.with_doubled_phases != nullptr) {
       const auto service_index = static_cast<std::size_t>(&s - exact.services.data());
       service["with_twice_the_phases"] =
-          service_json(result.refined->services[service_index], result.request);
+          service_json(result.with_doubled_phases->services[service_index], result.request);
     }
     if (!s.parent_service) {
       json["services"][s.name] = std::move(service);
@@ -220,7 +221,7 @@ std::string format_solution_json(const SolveResult& result) {
   }
   json["groups"] = Json::object();
   for (const ExactGroup& g : exact.groups) json["groups"][g.name] = group_json(g);
-  json["left_out"] = list_omissions(result);
+  json["left_out"] = describe_uncomputed_results(result);
   return json.dump(2) + "\n";
 }
 
@@ -252,18 +253,18 @@ void flatten_metrics(const Json& json, const std::string& subject, const std::st
   }
 }
 
-std::string format_solution_csv(const SolveResult& result, bool as_table) {
+std::string format_solution_csv(const SolutionWithInputs& result, bool as_dataframe) {
   std::vector<NamedEstimate> metrics{{}};
   for (std::size_t s = 0; s < result.exact.services.size(); ++s) {
     const std::string& name = result.exact.services[s].name;
     flatten_metrics(service_json(result.exact.services[s], result.request), name, "", metrics);
-    if (result.refined == nullptr) continue;
-    flatten_metrics(service_json(result.refined->services[s], result.request), name,
+    if (result.with_doubled_phases == nullptr) continue;
+    flatten_metrics(service_json(result.with_doubled_phases->services[s], result.request), name,
                     "with_twice_the_phases_", metrics);
   }
   for (const ExactGroup& g : result.exact.groups)
     flatten_metrics(group_json(g), g.name, "", metrics);
-  for (const AvailabilityVerdict& verdict : check_objectives(result)) {
+  for (const AvailabilityObjectiveVerdict& verdict : check_objectives(result)) {
     const double indicator = verdict.is_met ? 1.0 : 0.0;
     metrics.push_back({verdict.service,
                        "availability_objective_met_in_the_long_run",
@@ -271,8 +272,8 @@ std::string format_solution_csv(const SolveResult& result, bool as_table) {
   }
   std::vector<Row> rows;
   for (const NamedEstimate& metric : metrics) {
-    rows.push_back(report::csv_row(metric, as_table, "of"));
-    if (!as_table) rows.back().cells.resize(3);  // drop the confidence interval columns
+    rows.push_back(report::csv_row(metric, as_dataframe, "of"));
+    if (!as_dataframe) rows.back().cells.resize(3);  // drop the confidence interval columns
   }
   return format_csv(rows);
 }
@@ -281,44 +282,47 @@ std::string format_solution_csv(const SolveResult& result, bool as_table) {
 
 /// Formats 1 - `unavailability` in per cent, to four significant digits of the unavailability.
 std::string format_availability(double unavailability) {
-  return report::format_percent(1.0 - unavailability, 5e-4 * unavailability);
+  return report::format_percent_digits(1.0 - unavailability, 5e-4 * unavailability);
 }
 
-std::string format_horizon(const ExactService::HorizonMetrics& h, double horizon_s) {
+std::string format_horizon_metrics(const ExactService::HorizonMetrics& h, double horizon_s) {
   const std::string within = "within " + report::format_period(horizon_s);
-  std::string out = report::row(
+  std::string out = report::labelled_line(
       within, fmt::format("available {} % of the time", format_availability(h.unavailability)));
-  out += report::row("", fmt::format("{} outages", report::format_number(h.expected_outages)));
-  out += report::row(
+  out += report::labelled_line(
+      "", fmt::format("{} outages", report::format_number(h.expected_outages)));
+  out += report::labelled_line(
       "", h.outage_probability < 1e-12 || h.no_outage_probability < 1e-6
               ? fmt::format("none with probability {}, some with {}",
                             report::format_decimal(h.no_outage_probability, 4),
                             report::format_decimal(h.outage_probability, 4))
               : fmt::format("none with {} %", format_availability(h.outage_probability)));
-  if (h.objective_probability) {
-    out += report::row("", fmt::format("the availability objective is met with {} %",
-                                       format_availability(1.0 - *h.objective_probability)));
+  if (h.objective_met_probability) {
+    out += report::labelled_line(
+        "", fmt::format("the availability objective is met with {} %",
+                        format_availability(1.0 - *h.objective_met_probability)));
   }
   return out;
 }
 
 /// Formats a rate per second as a row with the yearly amount. Returns "" if the rate is 0.
-std::string format_yearly_row(const char* label, double per_s,
-                              std::string (*format)(double) = report::format_number) {
-  return per_s > 0 ? report::row(label, format(per_s * kYear_s) + " a year") : "";
+std::string format_per_year_row(const char* label, double per_s,
+                                std::string (*format)(double) = report::format_number) {
+  return per_s > 0 ? report::labelled_line(label, format(per_s * kYear_s) + " a year") : "";
 }
 
-std::string format_load(const ExactService::LoadMetrics& load) {
+std::string format_load_metrics(const ExactService::LoadMetrics& load) {
   const bool has_response_time = load.mean_response_s && *load.mean_response_s > 0;
-  return report::row("requests", format_availability(load.unserved_fraction) + " % served") +
-         format_yearly_row("failed", load.failed_requests_per_s) +
-         format_yearly_row("stale reads", load.stale_reads_per_s) +
-         format_yearly_row("degraded", load.degraded_fraction, report::format_duration) +
+  return report::labelled_line("requests",
+                               format_availability(load.unserved_fraction) + " % served") +
+         format_per_year_row("failed", load.failed_requests_per_s) +
+         format_per_year_row("stale reads", load.stale_reads_per_s) +
+         format_per_year_row("degraded", load.degraded_fraction, report::format_duration) +
          (has_response_time
-              ? report::row("response",
-                            report::format_duration(*load.mean_response_s) + " on average")
+              ? report::labelled_line(
+                    "response", report::format_duration(*load.mean_response_s) + " on average")
               : "") +
-         format_yearly_row("overload", load.saturated_fraction, report::format_duration);
+         format_per_year_row("overload", load.saturated_fraction, report::format_duration);
 }
 
 std::string format_cut_sets(const std::vector<ExactService::CutSetShare>& sets,
@@ -327,7 +331,7 @@ std::string format_cut_sets(const std::vector<ExactService::CutSetShare>& sets,
   std::vector<std::string> names;
   std::size_t width = report::kLabelWidth - 2;
   for (const ExactService::CutSetShare& share : sets) {
-    names.push_back(report::without_domain_prefix(join(share.names, " + ")));
+    names.push_back(report::strip_failure_domain_prefix(join(share.names, " + ")));
     if (names.size() <= kMaxCutSetRows)
       width = std::max(width, report::display_width(names.back()));
   }
@@ -342,81 +346,85 @@ std::string format_cut_sets(const std::vector<ExactService::CutSetShare>& sets,
   return out;
 }
 
-std::string format_service(const SolveResult& result, std::size_t service_index,
+std::string format_service(const SolutionWithInputs& result, std::size_t service_index,
                            const report::AnsiStyle& style, bool show_name) {
   const ExactService& s = result.exact.services[service_index];
   std::string out;
   if (show_name) out += "\n" + style.bold(s.name) + "\n";
   if (s.unavailability == 0.0) {
-    out += report::row("availability", "never down: no failure takes the service down");
+    out += report::labelled_line("availability", "never down: no failure takes the service down");
   } else {
-    out += report::row(
+    out += report::labelled_line(
         "availability",
         style.bold(format_availability(s.unavailability) + " %") + "   " +
             style.bold(report::format_nines(-std::log10(s.unavailability), 4) + " nines"));
-    out += report::row("unavailability", report::format_decimal(s.unavailability, 10));
-    if (is_negligible(s.unavailability)) out += report::row("", report::kNegligibleNote);
+    out += report::labelled_line("unavailability", report::format_decimal(s.unavailability, 10));
+    if (is_negligible_unavailability(s.unavailability))
+      out += report::labelled_line("", report::kNegligibleDowntimeNote);
   }
-  if (s.unavailability > 0 && result.refined != nullptr) {
-    const double refined_value = result.refined->services[service_index].unavailability;
+  if (s.unavailability > 0 && result.with_doubled_phases != nullptr) {
+    const double refined_value = result.with_doubled_phases->services[service_index].unavailability;
     const double relative_gap = std::abs(refined_value / s.unavailability - 1.0);
     if (relative_gap < 1e-9) {
-      out += report::row("", "twice as many phases make no difference");
+      out += report::labelled_line("", "twice as many phases make no difference");
     } else {
-      out += report::row("", fmt::format("{} with twice as many phases, {} % apart;",
-                                         report::format_decimal(refined_value, 10),
-                                         report::format_decimal(100.0 * relative_gap, 2)));
-      out += report::row("", "an indication, not a bound: the exact value may be further away");
+      out +=
+          report::labelled_line("", fmt::format("{} with twice as many phases, {} % apart;",
+                                                report::format_decimal(refined_value, 10),
+                                                report::format_decimal(100.0 * relative_gap, 2)));
+      out += report::labelled_line(
+          "", "an indication, not a bound: the exact value may be further away");
     }
   }
-  out += format_yearly_row("downtime", s.unavailability, report::format_duration) +
-         format_yearly_row("outages", s.outages_per_s);
+  out += format_per_year_row("downtime", s.unavailability, report::format_duration) +
+         format_per_year_row("outages", s.outages_per_s);
   if (s.outages_per_s > 0) {
-    out += report::row("", report::format_duration(s.mean_outage_s()) + " long on average");
-    out += report::row("", report::format_duration(s.mean_uptime_s()) + " between two");
+    out +=
+        report::labelled_line("", report::format_duration(s.mean_outage_s()) + " long on average");
+    out += report::labelled_line("", report::format_duration(s.mean_uptime_s()) + " between two");
   }
-  if (s.mean_time_to_outage_s && s.unavailability > 0) {
-    out += report::row(
+  if (s.mean_time_to_first_outage_s && s.unavailability > 0) {
+    out += report::labelled_line(
         "first outage",
-        std::isfinite(*s.mean_time_to_outage_s)
-            ? "after " + report::format_duration(*s.mean_time_to_outage_s) + " on average"
+        std::isfinite(*s.mean_time_to_first_outage_s)
+            ? "after " + report::format_duration(*s.mean_time_to_first_outage_s) + " on average"
             : "there may be none");
   }
   for (std::size_t k = 0; k < s.point_unavailability.size(); ++k) {
-    out += report::row(
+    out += report::labelled_line(
         "at " + report::format_period(result.request.time_points_s[k]),
         fmt::format("available with {} %", format_availability(s.point_unavailability[k])));
   }
-  if (s.horizon) out += format_horizon(*s.horizon, *result.request.horizon_s);
-  if (s.load) out += format_load(*s.load);
+  if (s.horizon) out += format_horizon_metrics(*s.horizon, *result.request.horizon_s);
+  if (s.load) out += format_load_metrics(*s.load);
   if (s.lost_sessions_per_s) {
-    out += report::row("lost sessions",
-                       report::format_number(*s.lost_sessions_per_s * kYear_s) + " a year");
+    out += report::labelled_line(
+        "lost sessions", report::format_number(*s.lost_sessions_per_s * kYear_s) + " a year");
   }
-  out += report::extra_measures_text(s.metrics, "a year", style);
+  out += report::extra_measures_text(s.extra_measures, "a year", style);
   return out + format_cut_sets(s.downtime_by_cut_set, style);
 }
 
 std::string format_group(const ExactGroup& g, const report::AnsiStyle& style) {
   const bool shows_failover = g.has_failover || g.false_alarms_per_s > 0;
-  if (!shows_failover && !g.data_losses_per_s && g.metrics.empty()) return {};
-  const char* const topic = g.has_failover       ? "failovers"
-                            : !g.metrics.empty() ? "members"
-                            : shows_failover     ? "checks"
-                                                 : "data";
+  if (!shows_failover && !g.data_losses_per_s && g.extra_measures.empty()) return {};
+  const char* const topic = g.has_failover              ? "failovers"
+                            : !g.extra_measures.empty() ? "members"
+                            : shows_failover            ? "checks"
+                                                        : "data";
   std::string out = style.heading(fmt::format("{} of {}", topic, g.name));
-  out += format_yearly_row("tried", g.failovers_per_s) +
-         format_yearly_row("failed", g.failed_failovers_per_s);
-  out += format_yearly_row(g.has_failover ? "unfounded" : "false alarms", g.false_alarms_per_s);
-  out += format_yearly_row("failbacks", g.failbacks_per_s) +
-         report::extra_measures_text(g.metrics, "a year", style);
-  out += format_yearly_row("split brain", g.split_brain_fraction, report::format_duration);
+  out += format_per_year_row("tried", g.failovers_per_s) +
+         format_per_year_row("failed", g.failed_failovers_per_s);
+  out += format_per_year_row(g.has_failover ? "unfounded" : "false alarms", g.false_alarms_per_s);
+  out += format_per_year_row("failbacks", g.failbacks_per_s) +
+         report::extra_measures_text(g.extra_measures, "a year", style);
+  out += format_per_year_row("split brain", g.split_brain_fraction, report::format_duration);
   if (g.lost_writes_per_s) {
-    out += report::row("lost writes",
-                       report::format_number(*g.lost_writes_per_s * kYear_s) + " a year");
+    out += report::labelled_line("lost writes",
+                                 report::format_number(*g.lost_writes_per_s * kYear_s) + " a year");
   }
   if (g.data_losses_per_s && *g.data_losses_per_s > 0) {
-    out += report::row(
+    out += report::labelled_line(
         "data losses",
         fmt::format("{} a year, one in {}", report::format_number(*g.data_losses_per_s * kYear_s),
                     report::format_duration(1.0 / *g.data_losses_per_s)));
@@ -424,7 +432,7 @@ std::string format_group(const ExactGroup& g, const report::AnsiStyle& style) {
   return out;
 }
 
-std::string format_solution_text(const SolveResult& result, const report::AnsiStyle& style,
+std::string format_solution_text(const SolutionWithInputs& result, const report::AnsiStyle& style,
                                  double elapsed_s) {
   const ExactSolution& exact = result.exact;
   std::string out = fmt::format(
@@ -439,37 +447,39 @@ std::string format_solution_text(const SolveResult& result, const report::AnsiSt
       style.faint(fmt::format("{:.1f} s", elapsed_s)));
   if (!result.topology.title.empty()) out += style.faint(result.topology.title) + "\n";
   if (interrupted_exit_code() != 0) out += style.bad("interrupted: partial result") + "\n";
-  if (result.options.memoryless) {
+  if (result.options.force_exponential) {
     out += style.warning("all times exponential, with the same means\n");
   }
-  if (exact.max_phases > 0) {
-    out += style.warning(
-        fmt::format("distributions with a memory made of up to {} phases\n", exact.max_phases));
+  if (exact.max_fitted_phases > 0) {
+    out += style.warning(fmt::format("distributions with a memory made of up to {} phases\n",
+                                     exact.max_fitted_phases));
   }
   out += exact.services.size() == 1 ? "\n" : "";
   for (std::size_t s = 0; s < exact.services.size(); ++s) {
     out += format_service(result, s, style, exact.services.size() > 1);
   }
   for (const ExactGroup& g : exact.groups) out += format_group(g, style);
-  const std::vector<AvailabilityVerdict> verdicts = check_objectives(result);
+  const std::vector<AvailabilityObjectiveVerdict> verdicts = check_objectives(result);
   if (!verdicts.empty()) out += "\n";
   for (const auto& [service, target, is_met] : verdicts) {
-    out += report::row("objective", fmt::format("availability {:.10g} %{}: ", target * 100.0,
-                                                service.empty() ? "" : " of " + service) +
-                                        (is_met ? style.good("met in the long run")
-                                                : style.bad("missed in the long run")));
+    out += report::labelled_line(
+        "objective",
+        fmt::format("availability {:.10g} %{}: ", target * 100.0,
+                    service.empty() ? "" : " of " + service) +
+            (is_met ? style.good("met in the long run") : style.bad("missed in the long run")));
   }
   out += "\n" + style.faint("long-run means, without simulation");
-  out += style.faint(exact.residual > 0     ? fmt::format("; {}, residual of down states {:.1g}\n",
-                                                          exact.method, exact.residual)
-                     : exact.method.empty() ? "\n"
-                                            : fmt::format("; by {}\n", exact.method));
+  out += style.faint(exact.residual > 0 ? fmt::format("; {}, residual of down states {:.1g}\n",
+                                                      exact.solver_name, exact.residual)
+                     : exact.solver_name.empty() ? "\n"
+                                                 : fmt::format("; by {}\n", exact.solver_name));
   constexpr std::size_t kWidth = 78;
-  for (const std::string& omission : list_omissions(result)) {
+  for (const std::string& omission : describe_uncomputed_results(result)) {
     out += style.faint(report::wrap_text("left out: " + omission, kWidth, "  ")) + "\n";
   }
-  const bool has_probability = std::ranges::any_of(
-      exact.services, [](const auto& s) { return s.horizon && s.horizon->objective_probability; });
+  const bool has_probability = std::ranges::any_of(exact.services, [](const auto& s) {
+    return s.horizon && s.horizon->objective_met_probability;
+  });
   const bool has_objective = result.request.horizon_s && (result.topology.objectives.availability ||
                                                           result.request.availability_objective);
   out += style.faint(report::wrap_text(
@@ -483,16 +493,16 @@ std::string format_solution_text(const SolveResult& result, const report::AnsiSt
 
 // ---- The command -----------------------------------------------------------------------------
 
-ExactRequest make_request(const SolveOptions& options, const Topology& topology) {
-  ExactRequest request;
+ExactSolverOptions make_request(const SolveOptions& options, const Topology& topology) {
+  ExactSolverOptions request;
   request.max_states = options.max_states;
-  request.max_phases = options.max_phases;
+  request.max_fitted_phases = options.phase_type_max_phases;
   request.interrupted = &interrupt_flag();
-  request.on_steady_state = enable_graceful_stop;
+  request.on_steady_state = disable_forced_exit;
   if (!options.horizon.empty()) {
     request.horizon_s = parse_duration_option("--horizon", options.horizon);
   }
-  for (const std::string& at : options.time_points) {
+  for (const std::string& at : options.point_availability_times) {
     const ParseResult<double> parsed = parse_quantity(at, Dimension::duration);
     if (!parsed.value || *parsed.value < 0) {
       throw report::UsageError(fmt::format("--at is \"{}\"; expected a duration", at));
@@ -511,15 +521,15 @@ ExactRequest make_request(const SolveOptions& options, const Topology& topology)
 
 /// Throws if the model depends on the calendar or on the time since the start (no steady state).
 void check_time_homogeneous(const Topology& topology, const System& system) {
-  if (system.has_scripted_events) {
+  if (system.has_scripted_faults_growth_or_one_offs) {
     throw std::invalid_argument(
         fmt::format("solve: not applicable: {} once, and this solution is for the long run. Use: "
                     "nines run",
-                    topology.faults.empty() ? "growth, and what has a stated time, come"
-                                            : "scripted faults happen"));
+                    topology.scripted_faults.empty() ? "growth, and what has a stated time, come"
+                                                     : "scripted faults happen"));
   }
   for (const DistributionPtr& distribution : system.model->distributions) {
-    if (!distribution->follows_calendar()) continue;
+    if (!distribution->depends_on_start_time()) continue;
     if (!topology.alerts.empty()) {
       throw std::invalid_argument(
           fmt::format("solve: not applicable: alert '{}' looks at its samples at fixed moments. "
@@ -534,33 +544,34 @@ void check_time_homogeneous(const Topology& topology, const System& system) {
 }
 
 int execute_solve(const SolveOptions& options) {
-  const LoadResult loaded = load_and_report(options.file, options.what_if);
+  const LoadResult loaded = load_topology_printing_errors(options.file, options.what_if);
   if (!loaded.topology) return kBadInput;
-  const PreparedTopology& topology = *loaded.topology;
-  const System& system = topology.system(distribution_form_for(options.memoryless));
+  const LazilyCompiledTopology& topology = *loaded.topology;
+  const System& system = topology.system(distribution_form_for(options.force_exponential));
   check_time_homogeneous(topology, system);
-  ExactRequest request = make_request(options, topology);
+  ExactSolverOptions request = make_request(options, topology);
   try {
     StatusLine status(options.output);
     request.on_progress = status.progress_callback();
-    if (options.lump_mode != "never")
-      request.interchangeable_sets = find_interchangeable(topology, system);
-    request.avoid_lumping_if_small = options.lump_mode == "auto";
+    if (options.state_lumping_mode != "never")
+      request.interchangeable_sets = find_interchangeable_components(topology, system);
+    request.avoid_lumping_if_small = options.state_lumping_mode == "auto";
     const ExactSolution exact = solve_exact(system, request);
-    enable_graceful_stop();  // there is now a result to write
+    disable_forced_exit();  // from here on, an interruption must let the solution be printed
     std::optional<ExactSolution> refined;
-    if (options.max_phases > 0) {
-      ExactRequest refined_request = request;
-      refined_request.max_phases = 2 * options.max_phases;
+    if (options.phase_type_max_phases > 0) {
+      ExactSolverOptions refined_request = request;
+      refined_request.max_fitted_phases = 2 * options.phase_type_max_phases;
       try {
         refined = solve_exact(system, refined_request);
-      } catch (const TooManyStates&) {  // keep the result, without an error estimate
+      } catch (const TooManyStates&) {  // report `exact` with no error estimate
       } catch (const Interrupted&) {
       }
     }
     const double elapsed_s = status.elapsed_s();
     status.clear();
-    const SolveResult result{topology, options, request, exact, refined ? &*refined : nullptr};
+    const SolutionWithInputs result{topology, options, request, exact,
+                                    refined ? &*refined : nullptr};
     const std::string out =
         options.output.json ? format_solution_json(result)
         : options.output.csv || options.output.dataframe_csv
@@ -568,8 +579,9 @@ int execute_solve(const SolveOptions& options) {
             : format_solution_text(result, report::AnsiStyle(options.output), elapsed_s);
     report::write_output("-", out);
     if (interrupted_exit_code() != 0) return interrupted_exit_code();
-    return options.check_objective &&
-                   !std::ranges::all_of(check_objectives(result), &AvailabilityVerdict::is_met)
+    return options.fail_on_missed_objective &&
+                   !std::ranges::all_of(check_objectives(result),
+                                        &AvailabilityObjectiveVerdict::is_met)
                ? kCheckFailed
                : kSuccess;
   } catch (const NotMarkovian& error) {
@@ -596,27 +608,27 @@ void add_solve_command(Command& program) {
       "Example:\n  nines solve cold-spare --memoryless\n"
       "  nines solve shop.yaml --memoryless --at 10h --horizon 1y --json\n");
   add_topology_options(command, options->file, options->what_if);
-  add_memoryless_flag(command, options->memoryless);
+  add_memoryless_flag(command, options->force_exponential);
   command
-      .add_option("--phase-type", options->max_phases,
+      .add_option("--phase-type", options->phase_type_max_phases,
                   "Number of phases for distributions with a memory; twice as many show the error")
       .in_range(2, 60)
       .excludes("--memoryless");
   command.add_option(
       "--horizon", options->horizon,
       "Time from the start for which to print availability and outages, too, such as 1y");
-  command.add_option("--at", options->time_points,
+  command.add_option("--at", options->point_availability_times,
                      "Print the availability at this time; may be repeated");
   command.add_option("--most-states", options->max_states, "Largest number of states (5000000)")
       .in_range(std::size_t{1}, std::size_t{100'000'000});
   command
-      .add_option("--lump", options->lump_mode,
+      .add_option("--lump", options->state_lumping_mode,
                   "Whether to join the states of equal components (auto: where there are too many)")
       .one_of({"auto", "always", "never"});
-  command.add_flag("--check", options->check_objective,
+  command.add_flag("--check", options->fail_on_missed_objective,
                    "Exit with 1 if the availability objective is missed");
   add_output_options(command, options->output);
-  add_table_flag(command, options->output);
+  add_dataframe_csv_flag(command, options->output);
   add_time_limit_option(command);
   command.set_action([options] { return execute_solve(*options); });
 }

@@ -19,43 +19,46 @@ namespace {
 
 constexpr std::size_t kSourcesTextWidth = 100;
 
-struct SourcesOptions {
+struct SourcesCommandOptions {
   std::string file;
   WhatIf what_if;
-  bool list_catalogue = false;
-  bool list_only = false;
+  bool list_parts_catalogue = false;
+  bool skip_sensitivity_analysis = false;
   unsigned threads = 0;
   report::OutputOptions output;
 };
 
-Row effect_row(const InputEffect& effect, const SourceText& file) {
-  const InputValue& input = effect.input;
-  const bool is_in_file = !is_in_catalogue(input.span) && !file.is_in_option(input.span);
+Row input_sensitivity_row(const InputSensitivity& effect, const SourceText& file) {
+  const NumericModelInput& input = effect.input;
+  const bool is_in_file =
+      !is_span_in_parts_catalogue(input.span) && !file.is_in_cli_option(input.span);
   const auto ratio_json = [&](std::size_t range_end) {
-    return effect.downtime_ratios.at(range_end)
-               ? Json(effect.downtime_ratios.at(range_end).value_or(0.0))
+    return effect.low_and_high_downtime_ratios.at(range_end)
+               ? Json(effect.low_and_high_downtime_ratios.at(range_end).value_or(0.0))
                : Json();
   };
-  return {{{"path", input.path},
+  return {{{"path", input.key_path},
            {"line", is_in_file ? Json(file.position(input.span.begin).line) : Json()},
-           {"text", input.text},
-           {"origin", input.has_real_source() ? "source"
-                      : input.is_guess()      ? "round"
-                                              : "none"},
+           {"text", input.text_as_written},
+           {"origin", input.cites_evidence() ? "source"
+                      : input.is_guess()     ? "round"
+                                             : "none"},
            {"source", input.citation},
-           {"has_range", effect.has_range},
+           {"has_range", effect.has_uncertainty_range},
            {"downtime_times_if_smaller", ratio_json(0)},
            {"downtime_times_if_larger", ratio_json(1)}}};
 }
 
-std::string format_ratio(const std::optional<double>& ratio) {
-  return !ratio ? "·" : *ratio == 1.0 ? "same" : "× " + report::format_rough(*ratio);
+std::string format_downtime_ratio(const std::optional<double>& ratio) {
+  return !ratio          ? "·"
+         : *ratio == 1.0 ? "same"
+                         : "× " + report::format_two_significant_digits(*ratio);
 }
 
-/// Numbers the distinct citations of the table, and prints each once as a footnote.
-class SourceFootnotes {
+/// Assigns a number to each distinct source that the inputs cite, and lists them as footnotes.
+class CitationFootnotes {
  public:
-  std::string cite(const InputValue& input) {
+  std::string cite(const NumericModelInput& input) {
     if (input.citation.empty()) return "none given";
     if (input.citation == "round" || input.citation == "guess") return "round number";
     add_unique(citations_, input.citation);
@@ -76,25 +79,27 @@ class SourceFootnotes {
   std::vector<std::string> citations_;
 };
 
-std::string format_sources_header(const Topology& topology, const InputEffects& analysis,
+std::string format_sources_header(const Topology& topology, const InputSensitivityResults& analysis,
                                   const report::AnsiStyle& style) {
   const auto count_inputs = [&](auto predicate) {
-    return std::ranges::count_if(analysis.effects, predicate, &InputEffect::input);
+    return std::ranges::count_if(analysis.effects, predicate, &InputSensitivity::input);
   };
-  const auto sourced_count = count_inputs(&InputValue::has_real_source);
-  const auto guessed_count = count_inputs(&InputValue::is_guess);
+  const auto sourced_count = count_inputs(&NumericModelInput::cites_evidence);
+  const auto guessed_count = count_inputs(&NumericModelInput::is_guess);
   std::string out = fmt::format(
       "{} rests on {}: {} with a source, {} guessed (round numbers), {} without a source\n",
       style.bold(topology.name), report::format_count(analysis.effects.size(), "input"),
       sourced_count, guessed_count, std::ssize(analysis.effects) - sourced_count - guessed_count);
   if (analysis.baseline.services.empty()) return out;
   double downtime_s = 0.0;
-  for (const ServiceEstimates& s : analysis.baseline.services)
-    downtime_s +=
-        s.parent ? 0.0 : s.downtime_per_year_s.value * analysis.baseline.rate_basis.period_years();
+  for (const ServiceEstimates& s : analysis.baseline.services) {
+    downtime_s += s.parent_service_index
+                      ? 0.0
+                      : s.downtime_per_year_s.value * analysis.baseline.rate_basis.period_years();
+  }
   if (!(downtime_s > 0)) return out + "No downtime was seen, so that no input shows an effect.\n";
   std::vector<std::string> top_inputs;
-  for (const InputEffect& effect : first_n(analysis.effects, 3)) {
+  for (const InputSensitivity& effect : first_n(analysis.effects, 3)) {
     if (effect.magnitude() > 0) top_inputs.push_back(effect.input.display_name());
   }
   return out +
@@ -109,27 +114,29 @@ std::string format_sources_header(const Topology& topology, const InputEffects& 
          "\n";
 }
 
-std::string format_sources(const Topology& topology, const InputEffects& analysis,
-                           const report::AnsiStyle& style) {
+std::string format_input_sources(const Topology& topology, const InputSensitivityResults& analysis,
+                                 const report::AnsiStyle& style) {
   constexpr std::size_t kMaxRows = 100;
   constexpr std::size_t kMaxValueWidth = 40;
   const bool has_effects = !analysis.baseline.services.empty();
-  SourceFootnotes footnotes;
+  CitationFootnotes footnotes;
   std::vector<std::string> headings{"input", "value", "source"};
   if (has_effects) append(headings, std::array{"if smaller", "if larger"});
   report::TextTable table(headings);
-  for (const InputEffect& effect : first_n(analysis.effects, kMaxRows)) {
-    std::vector<std::string> cells{effect.input.display_name(),
-                                   report::truncate_text(effect.input.text, kMaxValueWidth),
-                                   footnotes.cite(effect.input)};
-    if (has_effects)
-      append(cells, std::array{format_ratio(effect.downtime_ratios[0]),
-                               format_ratio(effect.downtime_ratios[1])});
+  for (const InputSensitivity& effect : first_n(analysis.effects, kMaxRows)) {
+    std::vector<std::string> cells{
+        effect.input.display_name(),
+        report::truncate_text(effect.input.text_as_written, kMaxValueWidth),
+        footnotes.cite(effect.input)};
+    if (has_effects) {
+      append(cells, std::array{format_downtime_ratio(effect.low_and_high_downtime_ratios[0]),
+                               format_downtime_ratio(effect.low_and_high_downtime_ratios[1])});
+    }
     table.add_row(std::move(cells));
   }
   std::string out =
       format_sources_header(topology, analysis, style) + "\n" + table.render(style, 3) +
-      style.omitted_line(analysis.effects.size(), kMaxRows, "; --csv has them all") + "\n";
+      style.and_n_more_line(analysis.effects.size(), kMaxRows, "; --csv has them all") + "\n";
   if (has_effects) {
     out += style.faint(report::wrap_text(
                "× 2: twice the downtime, with that one input at the low or the high "
@@ -141,15 +148,15 @@ std::string format_sources(const Topology& topology, const InputEffects& analysi
   return out + footnotes.format_footnotes();
 }
 
-/// Formats the built-in catalogue with its input values and sources. The manual has the same text.
+/// Formats the built-in parts catalogue with its values and sources. The manual has the same text.
 std::string format_catalogue(const report::AnsiStyle& style) {
   std::string out;
-  for (const CatalogueEntry& entry : catalogue_entries()) {
+  for (const PartsCatalogueEntry& entry : catalogue_entries()) {
     out += fmt::format("{}{}: {}\n", out.empty() ? "" : "\n", style.bold(entry.name),
                        entry.description);
-    for (const InputValue& input : entry.inputs) {
-      out +=
-          fmt::format("  {}: {}\n", input.display_name().substr(entry.name.size() + 1), input.text);
+    for (const NumericModelInput& input : entry.inputs) {
+      out += fmt::format("  {}: {}\n", input.display_name().substr(entry.name.size() + 1),
+                         input.text_as_written);
       out += "    " +
              style.faint(report::wrap_text(input.citation, kSourcesTextWidth - 4, "    ")) + "\n";
     }
@@ -157,33 +164,33 @@ std::string format_catalogue(const report::AnsiStyle& style) {
   return out;
 }
 
-std::string format_json_or_csv(Json json, const InputEffects& analysis, const SourceText& file,
-                               const report::OutputOptions& output) {
-  std::vector<Row> rows{effect_row({}, file)};
+std::string format_json_or_csv(Json json, const InputSensitivityResults& analysis,
+                               const SourceText& file, const report::OutputOptions& output) {
+  std::vector<Row> rows{input_sensitivity_row({}, file)};
   json["inputs"] = Json::array();
-  for (const InputEffect& effect : analysis.effects) {
-    rows.push_back(effect_row(effect, file));
+  for (const InputSensitivity& effect : analysis.effects) {
+    rows.push_back(input_sensitivity_row(effect, file));
     json["inputs"].push_back(rows.back().to_json());
   }
   return output.json ? json.dump(2) + "\n" : format_csv(rows);
 }
 
 int print_catalogue(const report::OutputOptions& output) {
-  InputEffects analysis;
-  for (const CatalogueEntry& entry : catalogue_entries()) {
-    for (const InputValue& input : entry.inputs) analysis.effects.push_back({input, true});
+  InputSensitivityResults analysis;
+  for (const PartsCatalogueEntry& entry : catalogue_entries()) {
+    for (const NumericModelInput& input : entry.inputs) analysis.effects.push_back({input, true});
   }
   const Json header = {{"schema_version", 1}, {"command", "sources"}, {"version", version()}};
-  report::write_output("-", report::is_text(output)
+  report::write_output("-", report::wants_text_output(output)
                                 ? format_catalogue(report::AnsiStyle(output))
                                 : format_json_or_csv(header, analysis, SourceText("", ""), output));
   return kSuccess;
 }
 
-int execute_sources(const SourcesOptions& options) {
-  if (options.list_catalogue) return print_catalogue(options.output);
+int execute_sources(const SourcesCommandOptions& options) {
+  if (options.list_parts_catalogue) return print_catalogue(options.output);
   if (options.file.empty()) throw report::UsageError("sources: expected a topology, or --parts");
-  const LoadResult loaded = load_and_report(options.file, options.what_if);
+  const LoadResult loaded = load_topology_printing_errors(options.file, options.what_if);
   if (!loaded.topology) return kBadInput;
   const Topology& topology = *loaded.topology;
   Campaign campaign;
@@ -192,33 +199,33 @@ int execute_sources(const SourcesOptions& options) {
   campaign.interrupted = &interrupt_flag();
   StatusLine status(options.output);
   const auto show_progress = [&](double fraction_done) {
-    enable_graceful_stop();
+    disable_forced_exit();
     status.show("trying each input", fraction_done);
   };
-  const InputEffects analysis = options.list_only
-                                    ? list_input_effects(topology)
-                                    : measure_input_effects(loaded, campaign, show_progress);
+  const InputSensitivityResults analysis =
+      options.skip_sensitivity_analysis ? list_inputs_to_vary(topology)
+                                        : measure_input_effects(loaded, campaign, show_progress);
   status.clear();
-  report::write_output("-",
-                       report::is_text(options.output)
-                           ? format_sources(topology, analysis, report::AnsiStyle(options.output))
-                           : format_json_or_csv(report::json_header("sources", topology), analysis,
-                                                loaded.source, options.output));
+  report::write_output(
+      "-", report::wants_text_output(options.output)
+               ? format_input_sources(topology, analysis, report::AnsiStyle(options.output))
+               : format_json_or_csv(report::json_header("sources", topology), analysis,
+                                    loaded.source, options.output));
   return interrupted_exit_code();
 }
 
 }  // namespace
 
 void add_sources_command(Command& program) {
-  auto options = std::make_shared<SourcesOptions>();
+  auto options = std::make_shared<SourcesCommandOptions>();
   Command command = program.add_subcommand(
       "sources", "List the figures that a result rests on, their sources, and which matter most");
   command.set_footer("Example:\n  nines sources web-shop-in-use\n  nines sources --parts\n");
   command.add_option("file", options->file, "Topology: a file, or a name of the library");
   add_what_if_options(command, options->what_if);
-  command.add_flag("--list", options->list_only,
+  command.add_flag("--list", options->skip_sensitivity_analysis,
                    "List the figures without simulating what each does");
-  command.add_flag("--parts", options->list_catalogue, "List the catalogue of parts")
+  command.add_flag("--parts", options->list_parts_catalogue, "List the catalogue of parts")
       .excludes("file");
   add_threads_option(command, options->threads);
   add_output_options(command, options->output, "the list");

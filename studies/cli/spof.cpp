@@ -26,10 +26,10 @@ constexpr std::size_t kMaxRows = 15;
 struct SpofOptions {
   std::string file;
   WhatIf what_if;
-  std::string service;
+  std::string service_filter;
   std::size_t max_cut_order = 3;
   bool list_path_sets = false;
-  std::string time;
+  std::string evaluation_time;
   bool fail_on_spof = false;
   bool print_dot = false;
   std::string svg_path;
@@ -41,7 +41,7 @@ struct SpofResult {
   const SpofOptions& options;
   std::vector<StructuralAnalysis> services;
   std::vector<std::string> skipped_services;  ///< not analysed because of an interruption
-  std::map<std::string, SingleFailures> single_failures = {};  ///< by service name
+  std::map<std::string, SingleFailureEffects> single_failure_results = {};  ///< by service name
 
   bool was_interrupted() const {
     return !skipped_services.empty() || (!services.empty() && services.back().was_interrupted);
@@ -49,7 +49,7 @@ struct SpofResult {
 };
 
 const std::string& element_name(const StructuralAnalysis& s, std::uint32_t element) {
-  return s.elements[element].name;
+  return s.basic_events[element].name;
 }
 
 Json element_names_json(const StructuralAnalysis& s, const ElementSet& set) {
@@ -63,16 +63,16 @@ Json service_json(const StructuralAnalysis& s) {
   json["single_points"] = Json::array();
   for (const Spof& spof : s.spofs) {
     json["single_points"].push_back(
-        {{"component", element_name(s, spof.element)}, {"why", spof.reason}});
+        {{"component", element_name(s, spof.basic_event_index)}, {"why", spof.reason}});
   }
-  if (!s.risky_windows.empty()) json["during_work"] = Json::array();
-  for (const MaintenanceWindow& window : s.risky_windows) {
+  if (!s.risky_maintenance_windows.empty()) json["during_work"] = Json::array();
+  for (const MaintenanceImpact& window : s.risky_maintenance_windows) {
     json["during_work"].push_back({{"work", window.maintenance_name},
                                    {"away", window.out_of_service},
-                                   {"stands", window.is_available},
+                                   {"stands", window.is_service_available},
                                    {"single_points", window.new_spofs}});
   }
-  const bool has_probability = s.no_probability_reasons.empty();
+  const bool has_probability = s.why_no_probabilities.empty();
   Json& cuts = json["minimal_cuts"] = Json::array();
   for (std::size_t i = 0; i < s.cut_sets.sets.size(); ++i) {
     Json cut = {{"set", element_names_json(s, s.cut_sets.sets[i])}};
@@ -80,14 +80,14 @@ Json service_json(const StructuralAnalysis& s) {
     cuts.push_back(cut);
   }
   json["minimal_cuts_complete"] = s.cut_sets.is_complete;
-  if (s.cut_sets.was_interrupted) json["searched_order"] = s.cut_sets.searched_order;
+  if (s.cut_sets.was_interrupted) json["searched_order"] = s.cut_sets.max_size_fully_searched;
   if (s.path_sets) {
     Json& paths = json["minimal_paths"] = Json::array();
     for (const ElementSet& path : s.path_sets->sets) paths.push_back(element_names_json(s, path));
     json["minimal_paths_complete"] = s.path_sets->is_complete;
   }
-  json["not_seen"] = s.ignored_causes;
-  json["no_probability_because"] = s.no_probability_reasons;
+  json["not_seen"] = s.outage_causes_outside_analysis;
+  json["no_probability_because"] = s.why_no_probabilities;
   if (!has_probability) return json;
   if (s.is_exact()) {
     json["unavailability"] = {{"value", s.unavailability_low}};
@@ -101,8 +101,10 @@ Json service_json(const StructuralAnalysis& s) {
   json["cut_upper_bound"] = s.min_cut_upper_bound;
   json["importance"] = Json::array();
   for (std::uint32_t i = 0; i < s.importance.size(); ++i) {
-    json["importance"].push_back(
-        Row().add("component", element_name(s, i)).add(report::importance_row(s, i)).to_json());
+    json["importance"].push_back(Row()
+                                     .add("component", element_name(s, i))
+                                     .add(report::importance_measures_row(s, i))
+                                     .to_json());
   }
   return json;
 }
@@ -117,7 +119,8 @@ std::string format_spof_json(const SpofResult& result) {
   json["services"] = Json::object();
   for (const StructuralAnalysis& s : result.services) {
     json["services"][s.service] = service_json(s);
-    report::add_pauses_json(json["services"][s.service], result.single_failures.at(s.service));
+    report::add_transient_outages_json(json["services"][s.service],
+                                       result.single_failure_results.at(s.service));
   }
   return json.dump(2) + "\n";
 }
@@ -127,12 +130,12 @@ std::string format_spof_csv(const SpofResult& result) {
     return Row{
         {{"service", service}, {"component", component}, {"single_point", is_spof ? "yes" : "no"}}};
   };
-  std::vector<Row> rows{make_row("", "", false).add(report::importance_row({}, 0))};
+  std::vector<Row> rows{make_row("", "", false).add(report::importance_measures_row({}, 0))};
   for (const StructuralAnalysis& s : result.services) {
-    for (std::uint32_t i = 0; i < s.elements.size(); ++i) {
-      const bool is_spof = std::ranges::count(s.spofs, i, &Spof::element) > 0;
-      rows.push_back(
-          make_row(s.service, element_name(s, i), is_spof).add(report::importance_row(s, i)));
+    for (std::uint32_t i = 0; i < s.basic_events.size(); ++i) {
+      const bool is_spof = std::ranges::count(s.spofs, i, &Spof::basic_event_index) > 0;
+      rows.push_back(make_row(s.service, element_name(s, i), is_spof)
+                         .add(report::importance_measures_row(s, i)));
       for (auto& [column, cell] : rows.back().cells) {
         if (cell.is_number() && std::isinf(cell.as_number())) cell = "inf";
       }
@@ -143,7 +146,7 @@ std::string format_spof_csv(const SpofResult& result) {
 
 // ---- Text ------------------------------------------------------------------------------------
 
-std::string format_share(double x) {
+std::string format_as_percent(double x) {
   return x > 0 && x < 0.0005 ? "  <0.1 %" : fmt::format("{:>6.1f} %", 100.0 * x);
 }
 
@@ -157,14 +160,15 @@ std::string format_nines_gained(double nines) {
 /// Rounds to nine digits, so that rounding errors do not decide the order of equal values.
 double round_for_sorting(double x) { return std::stod(fmt::format("{:.8e}", x)); }
 
-std::string format_set(const StructuralAnalysis& s, const ElementSet& set) {
-  return join(set, " + ",
-              [&](std::uint32_t e) { return report::without_domain_prefix(element_name(s, e)); });
+std::string format_element_set(const StructuralAnalysis& s, const ElementSet& set) {
+  return join(set, " + ", [&](std::uint32_t e) {
+    return report::strip_failure_domain_prefix(element_name(s, e));
+  });
 }
 
 std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& s,
                             const report::AnsiStyle& style) {
-  const bool has_probability = s.no_probability_reasons.empty();
+  const bool has_probability = s.why_no_probabilities.empty();
   std::vector<std::size_t> order(s.cut_sets.sets.size());
   for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
   if (has_probability) {
@@ -174,19 +178,20 @@ std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& 
   }
   std::string out = style.heading(
       fmt::format("minimal cut sets of at most {}", result.options.max_cut_order),
-      s.cut_sets.was_interrupted
-          ? fmt::format("  stopped: those of at most {} are all there", s.cut_sets.searched_order)
-      : !s.ignored_causes.empty()                   ? "  of the parts that were looked at"
-      : s.elements.size() > s.failing_element_count ? "  of the components with failure modes"
-      : s.cut_sets.is_complete                      ? "  these are all"
-                                                    : "  larger ones were not searched");
+      s.cut_sets.was_interrupted ? fmt::format("  stopped: those of at most {} are all there",
+                                               s.cut_sets.max_size_fully_searched)
+      : !s.outage_causes_outside_analysis.empty() ? "  of the parts that were looked at"
+      : s.basic_events.size() > s.events_with_failure_data_count
+          ? "  of the components with failure modes"
+      : s.cut_sets.is_complete ? "  these are all"
+                               : "  larger ones were not searched");
   for (const std::size_t i : first_n(order, kMaxRows)) {
     out += "  " +
            (has_probability ? fmt::format("{:>13}  ", report::format_number(s.cut_probability[i]))
                             : std::string("  ")) +
-           format_set(s, s.cut_sets.sets[i]) + "\n";
+           format_element_set(s, s.cut_sets.sets[i]) + "\n";
   }
-  out += style.omitted_line(order.size(), kMaxRows, "; --json has them all");
+  out += style.and_n_more_line(order.size(), kMaxRows, "; --json has them all");
   if (order.empty()) out += "  none\n";
   return out;
 }
@@ -204,9 +209,9 @@ std::string format_importance(const StructuralAnalysis& s, const report::AnsiSty
   std::size_t width = 10;
   const std::size_t row_count = std::min(order.size(), kMaxRows);
   for (std::size_t k = 0; k < row_count; ++k) {
-    width =
-        std::clamp(report::display_width(report::without_domain_prefix(element_name(s, order[k]))),
-                   width, kMaxNameWidth);
+    width = std::clamp(
+        report::display_width(report::strip_failure_domain_prefix(element_name(s, order[k]))),
+        width, kMaxNameWidth);
   }
   std::string out = "\n  " + style.bold(report::pad_right("importance", width)) +
                     style.bold("  criticality  Birnbaum      begins    nines gained if") + "\n  " +
@@ -215,34 +220,35 @@ std::string format_importance(const StructuralAnalysis& s, const report::AnsiSty
                     "\n";
   for (std::size_t k = 0; k < row_count; ++k) {
     const Importance& m = s.importance[order[k]];
-    std::string name = report::without_domain_prefix(element_name(s, order[k]));
+    std::string name = report::strip_failure_domain_prefix(element_name(s, order[k]));
     if (report::display_width(name) > width) name = report::truncate_text(name, width);
     out += fmt::format("  {}  {}  {:>13}  {}  {:>9}  {:>9}\n", report::pad_right(name, width),
-                       format_share(m.criticality), report::format_number(m.birnbaum),
-                       m.barlow_proschan ? format_share(*m.barlow_proschan) : "       -",
+                       format_as_percent(m.criticality), report::format_number(m.birnbaum),
+                       m.barlow_proschan ? format_as_percent(*m.barlow_proschan) : "       -",
                        format_nines_gained(m.nines_gained_if_duplicated),
-                       format_nines_gained(m.nines_gained_half_mttr));
+                       format_nines_gained(m.nines_gained_if_mttr_halved));
   }
-  return out + style.omitted_line(order.size(), row_count, "; --json has all, and more measures");
+  return out +
+         style.and_n_more_line(order.size(), row_count, "; --json has all, and more measures");
 }
 
-std::string format_maintenance(const StructuralAnalysis& s, const report::AnsiStyle& style) {
+std::string format_maintenance_risks(const StructuralAnalysis& s, const report::AnsiStyle& style) {
   std::string out;
   std::string maintenance;
-  for (const MaintenanceWindow& window : first_n(s.risky_windows, kMaxRows)) {
+  for (const MaintenanceImpact& window : first_n(s.risky_maintenance_windows, kMaxRows)) {
     if (window.maintenance_name != maintenance) {
       maintenance = window.maintenance_name;
       out += "\n  " + style.warning("single points of failure during " + maintenance) + "\n";
     }
     const std::string out_of_service = join(window.out_of_service, " + ");
-    out += window.is_available
+    out += window.is_service_available
                ? fmt::format("    {}  {}\n", join(window.new_spofs, ", "),
                              style.faint("while " + out_of_service + " is away"))
                : fmt::format("    {}\n", style.bad("without " + out_of_service + " it is down"));
   }
-  if (s.risky_windows.size() > kMaxRows) {
-    out += style.faint(
-        fmt::format("    and {} more; --json has all\n", s.risky_windows.size() - kMaxRows));
+  if (s.risky_maintenance_windows.size() > kMaxRows) {
+    out += style.faint(fmt::format("    and {} more; --json has all\n",
+                                   s.risky_maintenance_windows.size() - kMaxRows));
   }
   return out;
 }
@@ -250,29 +256,35 @@ std::string format_maintenance(const StructuralAnalysis& s, const report::AnsiSt
 std::string format_availability(const SpofResult& result, const StructuralAnalysis& s,
                                 const report::AnsiStyle& style) {
   std::string out;
-  if (!s.no_probability_reasons.empty()) {
+  if (!s.why_no_probabilities.empty()) {
     out += "\n  " + style.warning("no probabilities, because") + "\n";
-    for (const std::string& reason : s.no_probability_reasons) out += "    " + reason + "\n";
+    for (const std::string& reason : s.why_no_probabilities) out += "    " + reason + "\n";
     out += style.faint("    `nines solve` and `nines run` take time into account\n");
   } else if (s.is_exact() && s.unavailability_low == 0.0) {
     out += s.spofs.empty() ? "\n  no failure takes the service down\n"
                            : "\n  the topology does not say how often it fails\n";
   } else if (s.is_exact()) {
     const double u = s.unavailability_low;
-    out += "\n" +
-           report::row(result.options.time.empty() ? "availability" : "at " + result.options.time,
-                       style.bold(report::format_percent(1.0 - u, 5e-4 * u) + " %") + "   " +
-                           style.bold(report::format_nines(-std::log10(u), 4) + " nines"));
-    out += report::row("unavailability", report::format_decimal(u, 10));
-    if (is_negligible(u)) out += report::row("", report::kNegligibleNote);
-    if (s.outages_per_s)
-      out += report::row("outages", report::format_number(*s.outages_per_s * kYear_s) + " a year");
+    out +=
+        "\n" + report::labelled_line(
+                   result.options.evaluation_time.empty() ? "availability"
+                                                          : "at " + result.options.evaluation_time,
+                   style.bold(report::format_percent_digits(1.0 - u, 5e-4 * u) + " %") + "   " +
+                       style.bold(report::format_nines(-std::log10(u), 4) + " nines"));
+    out += report::labelled_line("unavailability", report::format_decimal(u, 10));
+    if (is_negligible_unavailability(u))
+      out += report::labelled_line("", report::kNegligibleDowntimeNote);
+    if (s.outages_per_s) {
+      out += report::labelled_line("outages",
+                                   report::format_number(*s.outages_per_s * kYear_s) + " a year");
+    }
   } else {
-    out += "\n" + report::row("unavailability",
-                              fmt::format("between {} and {}",
-                                          report::format_decimal(s.unavailability_low, 6),
-                                          report::format_decimal(s.unavailability_high, 6)));
-    out += report::row("", style.faint("bounds: the exact value has too many states"));
+    out +=
+        "\n" + report::labelled_line(
+                   "unavailability",
+                   fmt::format("between {} and {}", report::format_decimal(s.unavailability_low, 6),
+                               report::format_decimal(s.unavailability_high, 6)));
+    out += report::labelled_line("", style.faint("bounds: the exact value has too many states"));
   }
   return out;
 }
@@ -285,45 +297,47 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
     const std::string no_spof_text = "no single point of failure";
     out += "  " +
            (s.was_interrupted ? style.warning(no_spof_text + " found before the search was stopped")
-            : !s.has_ignored_single_cause ? style.good(no_spof_text)
-                                          : style.warning(no_spof_text + " among its parts")) +
+            : !s.has_spof_outside_analysis ? style.good(no_spof_text)
+                                           : style.warning(no_spof_text + " among its parts")) +
            "\n";
   } else {
     out += "  " + style.bad(report::format_count(s.spofs.size(), "single point") + " of failure") +
            "\n";
     std::size_t width = 0;
     for (const Spof& p : s.spofs) {
-      width = std::max(
-          width, report::display_width(report::without_domain_prefix(element_name(s, p.element))));
+      width = std::max(width, report::display_width(report::strip_failure_domain_prefix(
+                                  element_name(s, p.basic_event_index))));
     }
     for (const Spof& p : s.spofs) {
-      out += fmt::format("  {}  {}\n",
-                         style.bold(report::pad_right(
-                             report::without_domain_prefix(element_name(s, p.element)), width)),
-                         style.faint("without it " + p.reason));
+      out += fmt::format(
+          "  {}  {}\n",
+          style.bold(report::pad_right(
+              report::strip_failure_domain_prefix(element_name(s, p.basic_event_index)), width)),
+          style.faint("without it " + p.reason));
     }
   }
   const report::Localiser english(report::Language::english);
-  const std::vector<ServicePause>& pauses = result.single_failures.at(s.service).pauses;
+  const std::vector<SelfRecoveringOutage>& pauses =
+      result.single_failure_results.at(s.service).self_recovering_outages;
   if (!pauses.empty()) out += "\n  " + style.warning("pauses after the failure of one part") + "\n";
-  for (const std::string& line : report::pause_phrases(english, pauses, kMaxRows))
+  for (const std::string& line : report::describe_transient_outages(english, pauses, kMaxRows))
     out += "    " + line + "\n";
-  out += format_maintenance(s, style);
-  if (!s.ignored_causes.empty()) {
+  out += format_maintenance_risks(s, style);
+  if (!s.outage_causes_outside_analysis.empty()) {
     out += "\n  " +
-           style.warning(s.has_ignored_single_cause
+           style.warning(s.has_spof_outside_analysis
                              ? "not looked at; these may take the service down, too"
                              : "not looked at for sets of two or more failures") +
            "\n";
-    for (const std::string& cause : s.ignored_causes) out += "    " + cause + "\n";
+    for (const std::string& cause : s.outage_causes_outside_analysis) out += "    " + cause + "\n";
   }
   out += format_availability(result, s, style);
   out += format_cut_sets(result, s, style);
   if (s.path_sets) {
     out += style.heading(fmt::format("minimal path sets: {}", s.path_sets->sets.size()));
     for (const ElementSet& path : first_n(s.path_sets->sets, kMaxRows))
-      out += "  " + format_set(s, path) + "\n";
-    out += style.omitted_line(s.path_sets->sets.size(), kMaxRows, "; --json has them all");
+      out += "  " + format_element_set(s, path) + "\n";
+    out += style.and_n_more_line(s.path_sets->sets.size(), kMaxRows, "; --json has them all");
   }
   if (!s.importance.empty()) out += format_importance(s, style);
   return out;
@@ -343,8 +357,8 @@ std::string format_spof_text(const SpofResult& result, const report::AnsiStyle& 
   }
   if (result.services.size() == 1) out += "\n";
   for (const StructuralAnalysis& s : result.services) out += format_service(result, s, style);
-  const std::string placement_note =
-      report::assumed_placement_text(report::Localiser(report::Language::english), result.topology);
+  const std::string placement_note = report::assumed_rack_awareness_warning(
+      report::Localiser(report::Language::english), result.topology);
   if (!placement_note.empty()) out += "\n" + style.warning(placement_note) + "\n";
   out += "\n" +
          style.faint(
@@ -354,12 +368,13 @@ std::string format_spof_text(const SpofResult& result, const report::AnsiStyle& 
 }
 
 /// Simulates each single failure. Returns results by service name; an empty map if interrupted.
-std::map<std::string, SingleFailures> single_failures_by_name(const PreparedTopology& topology,
-                                                              StatusLine& status) {
-  std::map<std::string, SingleFailures> by_name;
+std::map<std::string, SingleFailureEffects> simulate_single_failures_by_service(
+    const LazilyCompiledTopology& topology, StatusLine& status) {
+  std::map<std::string, SingleFailureEffects> by_name;
   status.show("failing each part", {});
   try {
-    std::vector<SingleFailures> by_service = simulate_single_failures(topology, &interrupt_flag());
+    std::vector<SingleFailureEffects> by_service =
+        simulate_single_failures(topology, &interrupt_flag());
     for (std::size_t s = 0; s < by_service.size(); ++s)
       by_name[topology.services[s].name] = std::move(by_service[s]);
   } catch (const Interrupted&) {  // the caller then lists all services as skipped
@@ -368,41 +383,45 @@ std::map<std::string, SingleFailures> single_failures_by_name(const PreparedTopo
 }
 
 int execute_spof(const SpofOptions& options) {
-  const PreparedTopologyPtr topology = load_and_report(options.file, options.what_if).topology;
+  const PreparedTopologyPtr topology =
+      load_topology_printing_errors(options.file, options.what_if).topology;
   if (!topology) return kBadInput;
-  StructureOptions analysis_options;
+  StructuralAnalysisOptions analysis_options;
   analysis_options.max_cut_order = options.max_cut_order;
   analysis_options.list_path_sets = options.list_path_sets;
-  if (!options.time.empty()) analysis_options.at_s = parse_duration_option("--at", options.time);
+  if (!options.evaluation_time.empty())
+    analysis_options.evaluation_time_s = parse_duration_option("--at", options.evaluation_time);
   StatusLine status(options.output);
   analysis_options.progress = status.progress_callback();
   analysis_options.interrupted = &interrupt_flag();
-  analysis_options.wiring = std::make_shared<const Wiring>(*topology);
-  SpofResult result{*topology, options, {}, {}, single_failures_by_name(*topology, status)};
+  analysis_options.wiring = std::make_shared<const TopologyStructureIndex>(*topology);
+  SpofResult result{
+      *topology, options, {}, {}, simulate_single_failures_by_service(*topology, status)};
   std::vector<std::string> names;
   for (std::size_t s = 0; s < topology->services.size(); ++s) {
     names.push_back(topology->services[s].name);
-    if (!options.service.empty() && names.back() != options.service) continue;
+    if (!options.service_filter.empty() && names.back() != options.service_filter) continue;
     if (interrupt_flag().load()) {
       result.skipped_services.push_back(names.back());
       continue;
     }
-    result.services.push_back(structure_with_spofs(*topology, s, analysis_options,
-                                                   result.single_failures.at(names.back())));
-    enable_graceful_stop();  // there is now a result to write
+    result.services.push_back(analyse_structure_with_spofs(
+        *topology, s, analysis_options, result.single_failure_results.at(names.back())));
+    disable_forced_exit();  // from here on, an interruption must let the results be printed
   }
   status.clear();
   if (result.services.empty() && result.skipped_services.empty()) {
     throw report::UsageError(fmt::format("--service: no service is called '{}'\nhint: {}",
-                                         options.service, suggestion_for(options.service, names)));
+                                         options.service_filter,
+                                         suggestion_for(options.service_filter, names)));
   }
   std::vector<std::size_t> spof_components;
   bool has_spof = false;
   for (const StructuralAnalysis& s : result.services) {
     for (const Spof& spof : s.spofs) {
-      spof_components.push_back(s.elements[spof.element].component);
+      spof_components.push_back(s.basic_events[spof.basic_event_index].component);
     }
-    has_spof = has_spof || !spof_components.empty() || s.has_ignored_single_cause;
+    has_spof = has_spof || !spof_components.empty() || s.has_spof_outside_analysis;
   }
   if (!options.svg_path.empty()) {
     report::check_output_path(options.svg_path, {options.file});
@@ -426,11 +445,11 @@ void add_spof_command(Command& program) {
   command.set_footer(
       "Example:\n  nines spof san-hidden-spof\n  nines spof shop.yaml --order 4 --svg shop.svg\n");
   add_topology_options(command, options->file, options->what_if);
-  command.add_option("--service", options->service, "Name of the only service to look at");
+  command.add_option("--service", options->service_filter, "Name of the only service to look at");
   command.add_option("--order", options->max_cut_order, "Largest size of the cut sets to list (3)")
       .in_range(std::size_t{1}, std::size_t{64});
   command.add_flag("--paths", options->list_path_sets, "Also list minimal path sets");
-  command.add_option("--at", options->time,
+  command.add_option("--at", options->evaluation_time,
                      "Time from new at which to give probabilities (the long run)");
   command.add_flag(
       "--check", options->fail_on_spof,

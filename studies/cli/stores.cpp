@@ -20,41 +20,41 @@
 namespace nines::cli {
 namespace {
 
-struct StoreOptions {
+struct StoreCommandOptions {
   std::string store_path;
   std::vector<std::string> shard_paths;
   std::string output_path;
   std::uint64_t design_number = 0;
-  unsigned archive_number = 0;  ///< 0 if `--archive` was not given
+  unsigned result_archive_number = 0;  ///< 0 if `--archive` was not given
   bool omit_charts = false;
   report::OutputOptions output;
 };
 
-/// Returns the distinct versions of nines that simulated the designs of a store or an archive.
+/// Returns the distinct versions of nines that produced the results in `store`.
 std::vector<std::string> simulator_versions(const Store& store) {
   std::vector<std::string> names;
-  for (const StoredDesign& design : store.designs()) {
-    if (!design.releases.empty() && !contains(names, design.releases)) {
-      names.push_back(design.releases);
+  for (const StoredDesignMetadata& design : store.designs()) {
+    if (!design.simulator_versions.empty() && !contains(names, design.simulator_versions)) {
+      names.push_back(design.simulator_versions);
     }
   }
   return names;
 }
 
 /// Returns a text such as "3 designs, 30 blocks, by nines 0.1.0".
-std::string describe_archive(const Store& archive) {
+std::string describe_archived_results(const Store& archive) {
   return fmt::format("{}, {}, by nines {}",
                      report::format_count(archive.designs().size(), "design"),
-                     report::format_count(archive.count_plain_blocks(), "block"),
+                     report::format_count(archive.count_monte_carlo_blocks(), "block"),
                      fmt::join(simulator_versions(archive), "; "));
 }
 
-std::string export_command_line(const Store& archive) {
+std::string format_archive_export_command(const Store& archive) {
   return fmt::format("nines study export {} --archive {}", shell_quote_path(archive.path()),
                      archive.archive_number());
 }
 
-void check_archive_option(const Store& store, unsigned number) {
+void check_archive_exists(const Store& store, unsigned number) {
   const std::vector<std::uint32_t> numbers = store.archive_numbers();
   if (contains(numbers, number)) return;
   throw report::UsageError(fmt::format(
@@ -62,26 +62,28 @@ void check_archive_option(const Store& store, unsigned number) {
       numbers.empty() ? "no archive" : fmt::format("these: {}", fmt::join(numbers, ", "))));
 }
 
-Json archives_json(const Store& store) {
+Json archived_results_json(const Store& store) {
   Json archives = Json::array();
   for (const std::uint32_t number : store.archive_numbers()) {
-    const Store archive = store.archive(number);
+    const Store archive = store.open_archive(number);
     Json designs = Json::array();
-    for (const StoredDesign& design : archive.designs()) {
-      designs.push_back(
-          {{"design", design.index + 1}, {"label", design.label}, {"simulator", design.releases}});
+    for (const StoredDesignMetadata& design : archive.designs()) {
+      designs.push_back({{"design", design.index + 1},
+                         {"label", design.label},
+                         {"simulator", design.simulator_versions}});
     }
-    archives.push_back(
-        {{"archive", number}, {"blocks", archive.count_plain_blocks()}, {"designs", designs}});
+    archives.push_back({{"archive", number},
+                        {"blocks", archive.count_monte_carlo_blocks()},
+                        {"designs", designs}});
   }
   return archives;
 }
 
-int execute_status(const StoreOptions& options) {
+int execute_status(const StoreCommandOptions& options) {
   const Store store = Store::open(options.store_path, Store::Access::read);
   const LoadedStudy loaded = load_stored_study(store);
   const Study& study = *loaded.study;
-  const std::size_t blocks_done = store.count_plain_blocks();
+  const std::size_t blocks_done = store.count_monte_carlo_blocks();
   const StoreShard shard = store.shard();
   const std::size_t designs_done = store.count_finished_designs();
   const std::vector<std::string> simulators = simulator_versions(store);
@@ -95,7 +97,7 @@ int execute_status(const StoreOptions& options) {
                  {"shard", fmt::format("{}/{}", shard.number, shard.count)}};
     json["simulators"] = Json::array();
     for (const std::string& name : simulators) json["simulators"].push_back(name);
-    json["archives"] = archives_json(store);
+    json["archives"] = archived_results_json(store);
     fmt::print("{}\n", json.dump(2));
     return kSuccess;
   }
@@ -112,24 +114,25 @@ int execute_status(const StoreOptions& options) {
     fmt::print("  to go on: nines study resume {}\n", shell_quote_path(options.store_path));
   }
   for (const std::uint32_t number : store.archive_numbers()) {
-    const Store archive = store.archive(number);
-    fmt::print("  archive {}: {}\n    {}\n", number, describe_archive(archive),
-               export_command_line(archive));
+    const Store archive = store.open_archive(number);
+    fmt::print("  archive {}: {}\n    {}\n", number, describe_archived_results(archive),
+               format_archive_export_command(archive));
   }
   return kSuccess;
 }
 
 /// Returns the paths that an export must not overwrite: the store and the files of its study.
-std::vector<std::string> input_paths(const Store& store) {
-  const StudyTexts texts = store.texts();
-  return {store.path(), texts.path, texts.topology_path, texts.catalogue_path};
+std::vector<std::string> store_and_study_paths(const Store& store) {
+  const StudySourceTexts texts = store.study_source_texts();
+  return {store.path(), texts.study_path, texts.topology_path, texts.catalogue_path};
 }
 
-int execute_export(const StoreOptions& options) {
+int execute_export(const StoreCommandOptions& options) {
   const Store current = Store::open(options.store_path, Store::Access::read);
-  if (options.archive_number != 0) check_archive_option(current, options.archive_number);
-  const Store store = current.archive(options.archive_number);
-  report::check_output_path(options.output_path, input_paths(store));
+  if (options.result_archive_number != 0)
+    check_archive_exists(current, options.result_archive_number);
+  const Store store = current.open_archive(options.result_archive_number);
+  report::check_output_path(options.output_path, store_and_study_paths(store));
   const LoadedStudy loaded = load_stored_study(store);
   if (options.design_number != 0) {
     if (options.design_number > loaded.study->designs.size()) {
@@ -137,13 +140,14 @@ int execute_export(const StoreOptions& options) {
                                            options.design_number, loaded.study->designs.size()));
     }
     const LoadResult design =
-        load_design_topology(*loaded.study, *loaded.base, options.design_number - 1);
+        load_design_topology(*loaded.study, *loaded.base_topology, options.design_number - 1);
     if (!design.topology) {
       throw StoreError(fmt::format("{}: design {} is no valid topology:\n{}", options.store_path,
                                    options.design_number,
                                    format_diagnostics(design.errors, design.source)));
     }
-    report::write_output(options.output_path, write_yaml(*design.topology, design.files));
+    report::write_output(options.output_path,
+                         to_expanded_yaml_text(*design.topology, design.data_files));
     return kSuccess;
   }
   DesignCache designs(loaded);
@@ -155,63 +159,65 @@ int execute_export(const StoreOptions& options) {
   return kSuccess;
 }
 
-int execute_report(const StoreOptions& options) {
-  StoreOptions resolved = options;
+int execute_report(const StoreCommandOptions& options) {
+  StoreCommandOptions resolved = options;
   if (resolved.output_path.empty())
     resolved.output_path = std::filesystem::path(options.store_path).stem().string() + ".html";
   const Store store = Store::open(options.store_path, Store::Access::read);
-  report::check_output_path(resolved.output_path, input_paths(store));
+  report::check_output_path(resolved.output_path, store_and_study_paths(store));
   const LoadedStudy loaded = load_stored_study(store);
   DesignCache designs(loaded);
   const StudyEstimates estimates = estimate_study(designs, store);
   std::vector<report::ReportChart> charts;
-  if (!options.omit_charts) charts = report::ChartRenderer({options.store_path}).wait_for_charts();
+  if (!options.omit_charts)
+    charts = report::ChartRendererProcess({options.store_path}).wait_for_charts();
   const std::vector<std::string> commands{
-      fmt::format("nines study run {} --store {}", shell_quote_path(loaded.texts.path),
+      fmt::format("nines study run {} --store {}", shell_quote_path(loaded.texts.study_path),
                   shell_quote_path(options.store_path)),
       fmt::format("nines study report {} -o {}", shell_quote_path(options.store_path),
                   shell_quote_path(resolved.output_path))};
   report::write_output(
       resolved.output_path,
-      report::report_html({loaded, estimates, std::move(charts), commands, store.machine()}));
+      report::report_html({loaded, estimates, std::move(charts), commands, store.creator_host()}));
   if (resolved.output_path != "-" && !options.output.quiet)
     report::print_stderr("{}\n", resolved.output_path);
   return kSuccess;
 }
 
-int execute_merge(const StoreOptions& options) {
+int execute_merge(const StoreCommandOptions& options) {
   std::vector<Store> shards;
   for (const std::string& shard_path : options.shard_paths) {
     shards.push_back(Store::open(shard_path, Store::Access::read));
   }
   StatusLine status(options.output);
-  const MergedStore merged =
-      merge_stores(options.store_path, shards, make_replay_options(0, status));
+  const StoreMergeResult merged =
+      merge_stores(options.store_path, shards, make_reproducibility_check_options(0, status));
   status.clear();
   if (!merged.restarted_designs.empty()) {
-    report_restarted(options.store_path, merged.restarted_designs);
+    print_resimulated_designs_notice(options.store_path, merged.restarted_designs);
     const Store merged_store = Store::open(options.store_path, Store::Access::read);
     for (const std::uint32_t number : merged_store.archive_numbers())
-      report_archived(merged_store.archive(number));
+      print_archived_results_notice(merged_store.open_archive(number));
   }
   if (options.output.quiet) return kSuccess;
   const StudyProgress& p = merged.progress;
   report::print_stderr("{}: {} of {}; {} of {} done\n", options.store_path,
                        report::format_count(p.blocks_done, "block"),
                        report::format_count(shards.size(), "part"), p.designs_done,
-                       report::format_count(p.designs, "design"));
-  if (p.designs_done < p.designs) {
+                       report::format_count(p.total_designs, "design"));
+  if (p.designs_done < p.total_designs) {
     report::print_stderr("What is missing: nines study resume {}\n",
                          shell_quote_path(options.store_path));
   }
   return kSuccess;
 }
 
-int execute_prune(const StoreOptions& options) {
+int execute_prune_archives(const StoreCommandOptions& options) {
   {
-    // Check read-only first: opening for writing would migrate an old store that has no archives.
+    // Open read-only first: writing would upgrade an old store's format even if nothing is pruned.
     const Store store = Store::open(options.store_path, Store::Access::read);
-    if (options.archive_number != 0) check_archive_option(store, options.archive_number);
+    if (options.result_archive_number != 0)
+      check_archive_exists(store, options.result_archive_number);
     if (store.archive_numbers().empty()) {
       report::print_stderr("{} has no archive\n", options.store_path);
       return kSuccess;
@@ -219,31 +225,32 @@ int execute_prune(const StoreOptions& options) {
   }
   Store store = Store::open(options.store_path, Store::Access::write);
   const std::vector<std::uint32_t> numbers =
-      options.archive_number != 0 ? std::vector<std::uint32_t>{options.archive_number}
-                                  : store.archive_numbers();
+      options.result_archive_number != 0 ? std::vector<std::uint32_t>{options.result_archive_number}
+                                         : store.archive_numbers();
   std::string messages;
   for (const std::uint32_t number : numbers) {
-    messages +=
-        fmt::format("Deleted archive {}: {}\n", number, describe_archive(store.archive(number)));
+    messages += fmt::format("Deleted archive {}: {}\n", number,
+                            describe_archived_results(store.open_archive(number)));
   }
   store.delete_archives(numbers);
   report::print_stderr("{}", messages);
   return kSuccess;
 }
 
-void add_archive_option(Command& command, StoreOptions& options, const std::string& help) {
-  command.add_option("--archive", options.archive_number, help).in_range(1U, 1'000'000U);
+void add_archive_option(Command& command, StoreCommandOptions& options, const std::string& help) {
+  command.add_option("--archive", options.result_archive_number, help).in_range(1U, 1'000'000U);
 }
 
 }  // namespace
 
-ReplayOptions make_replay_options(unsigned threads, StatusLine& status) {
+ReplayVerificationOptions make_reproducibility_check_options(unsigned threads, StatusLine& status) {
   return {threads, &interrupt_flag(), [&status](double fraction_done) {
             status.show("checking stored results", fraction_done);
           }};
 }
 
-void report_restarted(const std::string& store_path, const std::vector<std::uint32_t>& designs) {
+void print_resimulated_designs_notice(const std::string& store_path,
+                                      const std::vector<std::uint32_t>& designs) {
   constexpr std::size_t kMaxListed = 10;
   std::vector<std::string> names;
   for (const std::uint32_t design : first_n(designs, kMaxListed)) {
@@ -258,22 +265,22 @@ void report_restarted(const std::string& store_path, const std::vector<std::uint
       is_singular ? "starts" : "start", is_singular ? "its" : "their");
 }
 
-void report_restarted(const Store& archive) {
+void print_resimulated_designs_notice(const Store& archive) {
   std::vector<std::uint32_t> designs;
-  for (const StoredDesign& design : archive.designs()) designs.push_back(design.index);
-  report_restarted(archive.path(), designs);
-  report_archived(archive);
+  for (const StoredDesignMetadata& design : archive.designs()) designs.push_back(design.index);
+  print_resimulated_designs_notice(archive.path(), designs);
+  print_archived_results_notice(archive);
 }
 
-void report_archived(const Store& archive) {
+void print_archived_results_notice(const Store& archive) {
   report::print_stderr("Archive {} keeps the earlier results: {}.\n", archive.archive_number(),
-                       describe_archive(archive));
-  if (!archive.texts().plan_seed)
-    report::print_stderr("To see them: {}\n", export_command_line(archive));
+                       describe_archived_results(archive));
+  if (!archive.study_source_texts().plan_seed)
+    report::print_stderr("To see them: {}\n", format_archive_export_command(archive));
 }
 
 void add_store_commands(Command& study) {
-  auto options = std::make_shared<StoreOptions>();
+  auto options = std::make_shared<StoreCommandOptions>();
   Command status_command = study.add_subcommand("status", "Show how far a study is");
   status_command.set_footer("Example:\n  nines study status mine.db\n");
   status_command.add_option("store", options->store_path, "Store of a study").required();
@@ -286,7 +293,7 @@ void add_store_commands(Command& study) {
   export_command.add_option("store", options->store_path, "Store of a study").required();
   export_command.add_flag("--json", options->output.json, "Print JSON (the default)");
   export_command.add_flag("--csv", options->output.csv, "Print CSV").excludes("--json");
-  add_table_flag(export_command, options->output);
+  add_dataframe_csv_flag(export_command, options->output);
   export_command
       .add_option("--design", options->design_number, "Print the topology of this design, as YAML")
       .in_range(std::uint64_t{1}, std::uint64_t{kMaxDesigns})
@@ -322,7 +329,7 @@ void add_store_commands(Command& study) {
       "Example:\n  nines study prune mine.db --archive 1\n");
   prune_command.add_option("store", options->store_path, "Store of a study or a plan").required();
   add_archive_option(prune_command, *options, "Delete only this archive (all)");
-  prune_command.set_action([options] { return execute_prune(*options); });
+  prune_command.set_action([options] { return execute_prune_archives(*options); });
 }
 
 }  // namespace nines::cli

@@ -1,4 +1,4 @@
-// `nines study run` and `resume`: simulate many designs into a store. See stores.cpp for the rest.
+// `nines study run` and `resume`: simulate many designs and save the results in a database file.
 #include <algorithm>
 #include <chrono>
 #include <cstdio>
@@ -18,18 +18,18 @@
 #include "studies/report/output.hpp"
 #include "studies/report/study_output.hpp"
 #include "studies/study/resume.hpp"
-#include "studies/study/study_change.hpp"
+#include "studies/study/study_update.hpp"
 
 namespace nines::cli {
 namespace {
 
 struct StudyOptions {
-  std::string study;
+  std::string study_path_or_name;
   std::string store_path;
   unsigned threads = 0;
-  std::string shard;
+  std::string job_shard;
   std::string progress_format = "bar";
-  bool plain_runs_only = false;
+  bool monte_carlo_only = false;
   report::OutputOptions output;
 };
 
@@ -60,32 +60,32 @@ class StudyProgressPrinter {
                       .quiet = options.output.quiet || options.progress_format != "bar"}) {}
 
   void update(const StudyProgress& p) {
-    if (!initial_blocks_done_) initial_blocks_done_ = p.blocks_done;
+    if (!blocks_done_at_start_) blocks_done_at_start_ = p.blocks_done;
     const double elapsed_s = std::chrono::duration<double>(Clock::now() - start_time_).count();
     std::optional<double> remaining_s;
-    const auto new_blocks = static_cast<double>(p.blocks_done - *initial_blocks_done_);
-    if (p.max_blocks && new_blocks > 0) {
-      remaining_s = elapsed_s / new_blocks * static_cast<double>(*p.max_blocks - p.blocks_done);
+    const auto new_blocks = static_cast<double>(p.blocks_done - *blocks_done_at_start_);
+    if (p.total_blocks && new_blocks > 0) {
+      remaining_s = elapsed_s / new_blocks * static_cast<double>(*p.total_blocks - p.blocks_done);
     }
-    const bool is_finished = p.designs_done == p.designs;
+    const bool is_finished = p.designs_done == p.total_designs;
     if (prints_json_ &&
-        (is_finished || Clock::now() - last_json_time_ >= std::chrono::seconds(1))) {
-      last_json_time_ = Clock::now();
-      Json json = {{"designs_done", p.designs_done}, {"designs", p.designs},
+        (is_finished || Clock::now() - last_json_print_time_ >= std::chrono::seconds(1))) {
+      last_json_print_time_ = Clock::now();
+      Json json = {{"designs_done", p.designs_done}, {"designs", p.total_designs},
                    {"blocks_done", p.blocks_done},   {"blocks", nullptr},
                    {"runs_done", p.runs_done},       {"seconds", elapsed_s},
                    {"seconds_left", nullptr}};
-      if (p.max_blocks) json["blocks"] = *p.max_blocks;
+      if (p.total_blocks) json["blocks"] = *p.total_blocks;
       if (remaining_s) json["seconds_left"] = *remaining_s;
       report::print_stderr("{}\n", json.dump());
       std::fflush(stderr);
     }
-    std::string text = fmt::format("{}/{} designs  {} blocks", p.designs_done, p.designs,
+    std::string text = fmt::format("{}/{} designs  {} blocks", p.designs_done, p.total_designs,
                                    report::format_integer(p.blocks_done));
     if (remaining_s) text += "  " + report::format_duration(*remaining_s) + " left";
     const double fraction_done =
-        p.max_blocks ? static_cast<double>(p.blocks_done) / static_cast<double>(*p.max_blocks)
-                     : static_cast<double>(p.designs_done) / static_cast<double>(p.designs);
+        p.total_blocks ? static_cast<double>(p.blocks_done) / static_cast<double>(*p.total_blocks)
+                       : static_cast<double>(p.designs_done) / static_cast<double>(p.total_designs);
     status_line_.show(text, fraction_done);
   }
   void clear() { status_line_.clear(); }
@@ -94,9 +94,9 @@ class StudyProgressPrinter {
   using Clock = std::chrono::steady_clock;
   bool prints_json_;
   StatusLine status_line_;
-  std::optional<std::uint64_t> initial_blocks_done_;
+  std::optional<std::uint64_t> blocks_done_at_start_;
   Clock::time_point start_time_ = Clock::now();
-  Clock::time_point last_json_time_{};
+  Clock::time_point last_json_print_time_{};
 };
 
 /// Returns `name` if it is a path, else the path of the library study of that name, or throws.
@@ -112,14 +112,14 @@ std::string resolve_study_path(const std::string& name) {
                   suggestion_for(name, study_library_names())));
 }
 
-struct OpenedStudy {
+struct StudyWithStore {
   LoadedStudy loaded;
   std::optional<Store> store;  ///< nullopt if the study has errors (already reported)
 };
 
 /// Opens a store to resume the study that it contains. A finished store is opened read-only, so it
-/// stays exactly as the release that wrote it left it.
-OpenedStudy open_to_resume(const StudyOptions& options, const std::string& path) {
+/// is not modified, even if an older release of nines wrote it.
+StudyWithStore open_store_to_resume(const StudyOptions& options, const std::string& path) {
   std::optional<Store> store = Store::open(path, Store::Access::read);
   LoadedStudy loaded = load_stored_study(*store);
   if (DesignCache designs(loaded); is_store_finished(*store, designs)) {
@@ -127,34 +127,36 @@ OpenedStudy open_to_resume(const StudyOptions& options, const std::string& path)
   }
   store.reset();
   store = Store::open(path, Store::Access::write);
-  StudyTexts texts = with_current_rules(store->texts());
-  texts.plain_runs_only = texts.plain_runs_only || options.plain_runs_only;
+  StudySourceTexts texts = with_current_sampling_rules(store->study_source_texts());
+  texts.rare_event_sampling_disabled =
+      texts.rare_event_sampling_disabled || options.monte_carlo_only;
   loaded = load_study(std::move(texts));
   DesignCache designs(loaded);
   StatusLine status(options.output);
   const std::optional<Store> archive = restart_unreproducible_designs(
-      *store, loaded, designs, make_replay_options(options.threads, status));
+      *store, loaded, designs, make_reproducibility_check_options(options.threads, status));
   status.clear();
-  if (archive) report_restarted(*archive);
+  if (archive) print_resimulated_designs_notice(*archive);
   return {std::move(loaded), std::move(store)};
 }
 
 /// Returns true if `loaded` is a revision of the study in the store at `path`, false if it is the
 /// same. Throws `StoreError` for an unrelated study, or if `--plain` or `--shard` does not match.
-bool has_study_changed(const StudyOptions& options, const std::string& path,
-                       const LoadedStudy& loaded) {
-  const StoreShard shard = parse_shard_option(options.shard);
+bool is_revision_of_stored_study(const StudyOptions& options, const std::string& path,
+                                 const LoadedStudy& loaded) {
+  const StoreShard shard = parse_shard_option(options.job_shard);
   std::string reason;
   try {
     const Store store = Store::open(path, Store::Access::read);
     const LoadedStudy stored = load_stored_study(store);
-    if (stored.texts.text != loaded.texts.text || !have_same_inputs(stored.texts, loaded.texts)) {
-      if (shard == StoreShard{} && store.shard() == StoreShard{} && is_version_of(loaded, stored))
+    if (stored.texts.study_text != loaded.texts.study_text ||
+        !have_same_inputs(stored.texts, loaded.texts)) {
+      if (shard == StoreShard{} && store.shard() == StoreShard{} && is_revision_of(loaded, stored))
         return true;
       reason = "; it is the store of another study";
-    } else if (options.plain_runs_only && !stored.texts.plain_runs_only) {
+    } else if (options.monte_carlo_only && !stored.texts.rare_event_sampling_disabled) {
       reason = "\nit was begun without --plain";
-    } else if (!options.shard.empty() && shard != store.shard()) {
+    } else if (!options.job_shard.empty() && shard != store.shard()) {
       reason = fmt::format("; it has part {} of {}", store.shard().number, store.shard().count);
     } else {
       return false;
@@ -166,20 +168,22 @@ bool has_study_changed(const StudyOptions& options, const std::string& path,
       fmt::format("{}: exists already{}\nhint: --store names another file", path, reason));
 }
 
-OpenedStudy open_with_changed_study(const StudyOptions& options, const std::string& path,
-                                    LoadedStudy loaded) {
+StudyWithStore open_store_for_revised_study(const StudyOptions& options, const std::string& path,
+                                            LoadedStudy loaded) {
   Store store = Store::open(path, Store::Access::write);
   StatusLine status(options.output);
-  const StudyChange change =
-      change_study(store, loaded, make_replay_options(options.threads, status));
+  const StudyUpdateResult change = update_stored_study(
+      store, loaded, make_reproducibility_check_options(options.threads, status));
   status.clear();
-  if (!change.restarted_designs.empty()) report_restarted(path, change.restarted_designs);
+  if (!change.restarted_designs.empty())
+    print_resimulated_designs_notice(path, change.restarted_designs);
   if (!options.output.quiet) {
     report::print_stderr("{} has {} of this study\n", path,
                          report::format_count(change.blocks_reused, "block"));
   }
   const bool should_report_archive = !options.output.quiet || !change.restarted_designs.empty();
-  if (change.archive && should_report_archive) report_archived(*change.archive);
+  if (change.archive_of_old_results && should_report_archive)
+    print_archived_results_notice(*change.archive_of_old_results);
   return {std::move(loaded), std::move(store)};
 }
 
@@ -201,25 +205,25 @@ bool has_valid_design(LoadedStudy& loaded, const report::OutputOptions& output) 
   return invalid_count < design_count;
 }
 
-OpenedStudy open_or_create_store(const StudyOptions& options) {
-  std::optional<LoadedStudy> loaded = load_study_and_report(options.study);
+StudyWithStore open_or_create_store(const StudyOptions& options) {
+  std::optional<LoadedStudy> loaded = load_study_printing_errors(options.study_path_or_name);
   if (!loaded || !has_valid_design(*loaded, options.output)) return {};
-  if (options.plain_runs_only) {
-    loaded->texts.plain_runs_only = true;
-    loaded->study->campaign.sampling = Sampling::fixed;
+  if (options.monte_carlo_only) {
+    loaded->texts.rare_event_sampling_disabled = true;
+    loaded->study->campaign.sampling = Sampling::fixed_run_count;
   }
   const std::string path =
       options.store_path.empty() ? loaded->study->name + ".db" : options.store_path;
   if (::access(path.c_str(), F_OK) == 0) {
-    return has_study_changed(options, path, *loaded)
-               ? open_with_changed_study(options, path, std::move(*loaded))
-               : open_to_resume(options, path);
+    return is_revision_of_stored_study(options, path, *loaded)
+               ? open_store_for_revised_study(options, path, std::move(*loaded))
+               : open_store_to_resume(options, path);
   }
-  Store store = Store::create(path, *loaded, parse_shard_option(options.shard));
+  Store store = Store::create(path, *loaded, parse_shard_option(options.job_shard));
   return {std::move(*loaded), std::move(store)};
 }
 
-int report_study_result(const StudyOptions& options, const OpenedStudy& opened,
+int report_study_result(const StudyOptions& options, const StudyWithStore& opened,
                         DesignCache& designs, bool is_complete) {
   const std::string& path = opened.store->path();
   if (!is_complete) {
@@ -245,9 +249,9 @@ int report_study_result(const StudyOptions& options, const OpenedStudy& opened,
   return kSuccess;
 }
 
-int execute_study(const StudyOptions& options, const std::function<OpenedStudy()>& open_study) {
-  return with_block_runner(options.threads, [&](const BlockRunner& run_blocks) -> int {
-    OpenedStudy opened = open_study();
+int execute_study(const StudyOptions& options, const std::function<StudyWithStore()>& open_study) {
+  return run_with_threads_or_mpi(options.threads, [&](const BlockRunner& run_blocks) -> int {
+    StudyWithStore opened = open_study();
     if (!opened.store) return kBadInput;
     DesignCache designs(opened.loaded);
     StudyProgressPrinter printer(options);
@@ -259,7 +263,7 @@ int execute_study(const StudyOptions& options, const std::function<OpenedStudy()
   });
 }
 
-void add_execution_options(Command& command, StudyOptions& options) {
+void add_run_and_resume_options(Command& command, StudyOptions& options) {
   add_threads_option(command, options.threads);
   command
       .add_option("--progress", options.progress_format,
@@ -272,7 +276,7 @@ void add_execution_options(Command& command, StudyOptions& options) {
 
 }  // namespace
 
-std::optional<LoadedStudy> load_study_and_report(const std::string& path_or_name) {
+std::optional<LoadedStudy> load_study_printing_errors(const std::string& path_or_name) {
   LoadedStudy loaded = load_study_file(resolve_study_path(path_or_name));
   if (loaded.study) return loaded;
   report::print_stderr("{}", format_study_errors(loaded));
@@ -296,12 +300,13 @@ void add_study_command(Command& program) {
   run.set_footer(
       "Example:\n  nines study run mine.yaml --threads 2\n"
       "  mpirun -n 4 nines study run mine.yaml\n");
-  run.add_option("study", options->study, "Study: a file, or a name of the library").required();
+  run.add_option("study", options->study_path_or_name, "Study: a file, or a name of the library")
+      .required();
   run.add_option("--store", options->store_path, "Path of the store (the study's name, with .db)");
-  run.add_option("--shard", options->shard,
+  run.add_option("--shard", options->job_shard,
                  "i/N: do only the i-th of N parts, as one job of an array; `merge` joins them");
-  add_plain_flag(run, options->plain_runs_only);
-  add_execution_options(run, *options);
+  add_no_rare_events_flag(run, options->monte_carlo_only);
+  add_run_and_resume_options(run, *options);
   run.set_action([options] {
     return execute_study(*options, [&] { return open_or_create_store(*options); });
   });
@@ -309,9 +314,10 @@ void add_study_command(Command& program) {
   Command resume = study.add_subcommand("resume", "Continue a study that was stopped");
   resume.set_footer("Example:\n  nines study resume mine.db\n");
   resume.add_option("store", options->store_path, "Store of a study").required();
-  add_execution_options(resume, *options);
+  add_run_and_resume_options(resume, *options);
   resume.set_action([options] {
-    return execute_study(*options, [&] { return open_to_resume(*options, options->store_path); });
+    return execute_study(*options,
+                         [&] { return open_store_to_resume(*options, options->store_path); });
   });
 
   add_store_commands(study);

@@ -21,12 +21,12 @@ struct TraceOptions {
   std::string seed = "1";
   std::string horizon = "1y";
   bool memoryless = false;
-  bool find_outage = false;
+  bool skip_to_run_with_outage = false;
   report::OutputOptions output;
 };
 
 /// Formats simulated time as a day number and time of day. A run starts on day 1, Monday, 00:00.
-std::string format_clock(double t_s) {
+std::string format_simulated_time(double t_s) {
   const double day = std::floor(t_s / 86400.0);
   const double time_of_day_s = t_s - day * 86400.0;
   const int hours = static_cast<int>(time_of_day_s / 3600.0);
@@ -36,9 +36,9 @@ std::string format_clock(double t_s) {
                      std::floor(seconds * 1000.0) / 1000.0);
 }
 
-/// Fills in the English format string of `line`, and colours the text according to its tone.
-std::string format_sentence(const TraceLine& line, const report::AnsiStyle& style) {
-  std::string text = line.is_consequence ? "  " : "";
+/// Fills in the English format string of `line`, and colours the text as good or bad news.
+std::string format_trace_message(const TraceLine& line, const report::AnsiStyle& style) {
+  std::string text = line.is_effect_of_previous_event ? "  " : "";
   std::size_t next_argument = 0;
   for (std::size_t i = 0; i < line.format_string.size(); ++i) {
     if (line.format_string.compare(i, 2, "{}") != 0) {
@@ -51,7 +51,7 @@ std::string format_sentence(const TraceLine& line, const report::AnsiStyle& styl
                                 : argument.text;
     ++i;
   }
-  text = report::without_domain_prefix(text);
+  text = report::strip_failure_domain_prefix(text);
   switch (line.tone) {
     case TraceLine::Tone::good:
       return style.good(text);
@@ -67,15 +67,16 @@ std::string format_sentence(const TraceLine& line, const report::AnsiStyle& styl
 
 void print_trace_line(const TraceLine& line, bool as_json, const report::AnsiStyle& style) {
   if (as_json) {
-    Json out{{"t_s", line.t_s}, {"event", line.event}, {"name", line.subject}};
+    Json out{{"t_s", line.t_s}, {"event", line.event_type}, {"name", line.subject}};
     if (!line.detail.empty()) out["detail"] = line.detail;
     fmt::print("{}\n", out.dump());
   } else if (!line.format_string.empty()) {
-    fmt::print("{}  {}\n", style.faint(format_clock(line.t_s)), format_sentence(line, style));
+    fmt::print("{}  {}\n", style.faint(format_simulated_time(line.t_s)),
+               format_trace_message(line, style));
   }
 }
 
-/// Returns the first run from `first_run` on in which a service goes down. Tries a million runs.
+/// Returns the first run from `first_run` on in which a service goes down. Tries up to 10^6 runs.
 std::uint32_t first_run_with_outage(const System& system, std::uint64_t seed,
                                     std::uint32_t first_run, double horizon_s) {
   const auto run =
@@ -86,17 +87,19 @@ std::uint32_t first_run_with_outage(const System& system, std::uint64_t seed,
 }
 
 int execute_trace(const TraceOptions& options) {
-  const PreparedTopologyPtr topology = load_and_report(options.file, options.what_if).topology;
+  const PreparedTopologyPtr topology =
+      load_topology_printing_errors(options.file, options.what_if).topology;
   if (!topology) return kBadInput;
   const double horizon_s = parse_duration_option("--horizon", options.horizon);
   const System& system = topology->system(distribution_form_for(options.memoryless));
   const report::AnsiStyle style(options.output);
   Tracer tracer(system,
                 [&](const TraceLine& line) { print_trace_line(line, options.output.json, style); });
-  const SimulatorOptions simulator_options{parse_seed_option(options.seed), StartCondition::all_new,
-                                           SimdWidth::automatic, horizon_s};
+  const SimulatorOptions simulator_options{parse_seed_option(options.seed),
+                                           StartCondition::all_components_new, SimdWidth::automatic,
+                                           horizon_s};
   const std::uint32_t run =
-      options.find_outage
+      options.skip_to_run_with_outage
           ? first_run_with_outage(system, simulator_options.seed, options.run_index, horizon_s)
           : options.run_index;
   if (interrupt_flag().load()) return interrupted_exit_code();
@@ -106,11 +109,11 @@ int execute_trace(const TraceOptions& options) {
                report::format_period(horizon_s));
   }
   simulator.begin_run(run);
-  while (simulator.step(horizon_s)) {
+  while (simulator.process_next_instant(horizon_s)) {
     if (interrupt_flag().load()) return interrupted_exit_code();
   }
   if (!options.output.json) {
-    fmt::print("{}  end; {} event{}\n", style.faint(format_clock(horizon_s)),
+    fmt::print("{}  end; {} event{}\n", style.faint(format_simulated_time(horizon_s)),
                simulator.event_count(), simulator.event_count() == 1 ? "" : "s");
   }
   return kSuccess;
@@ -128,7 +131,7 @@ void add_trace_command(Command& program) {
   command.add_option("--seed", options->seed, "Seed of that `nines run` (1)");
   command.add_option("--horizon", options->horizon, "Length of the run (1y)");
   add_memoryless_flag(command, options->memoryless);
-  command.add_flag("--with-outage", options->find_outage,
+  command.add_flag("--with-outage", options->skip_to_run_with_outage,
                    "Take the first run, from --run on, in which a service goes down");
   command.add_flag("--json", options->output.json, "Print JSON Lines, one event per line");
   add_time_limit_option(command);

@@ -20,26 +20,26 @@ namespace {
 struct ValidateOptions {
   std::vector<std::string> files;
   WhatIf what_if;
-  bool print_resolved = false;
+  bool print_resolved_yaml = false;
   bool quiet = false;
 };
 
 int execute_validate(const ValidateOptions& options) {
   int exit_code = kSuccess;
   for (const std::string& file : options.files) {
-    if (is_lesson_file(file) && !options.print_resolved && options.what_if.empty()) {
+    if (is_lesson_file(file) && !options.print_resolved_yaml && options.what_if.empty()) {
       exit_code = std::max(exit_code, validate_lesson(file, options.quiet));
       continue;
     }
-    const LoadResult loaded = load_and_report(
-        file, options.what_if, options.print_resolved ? ComputeHash::yes : ComputeHash::no);
+    const LoadResult loaded = load_topology_printing_errors(
+        file, options.what_if, options.print_resolved_yaml ? ComputeHash::yes : ComputeHash::no);
     if (!loaded.topology) {
       exit_code = kBadInput;
       continue;
     }
     const Topology* const topology = loaded.topology.get();
-    if (options.print_resolved) {
-      fmt::print("{}", write_yaml(*topology, loaded.files));
+    if (options.print_resolved_yaml) {
+      fmt::print("{}", to_expanded_yaml_text(*topology, loaded.data_files));
     } else if (!options.quiet) {
       const auto counted = [](std::size_t n, const char* noun) {
         return fmt::format("{} {}{}", n, noun, n == 1 ? "" : "s");
@@ -72,7 +72,7 @@ void add_validate_command(Command& program) {
   command.add_option("files", options->files, "Topologies: files, or names of the library")
       .required();
   add_what_if_options(command, options->what_if);
-  command.add_flag("--write", options->print_resolved,
+  command.add_flag("--write", options->print_resolved_yaml,
                    "Print the topology with types merged and ranges resolved");
   command.add_flag("--quiet", options->quiet, "Print nothing about valid files");
   command.set_action([options] { return execute_validate(*options); });
@@ -80,28 +80,29 @@ void add_validate_command(Command& program) {
 
 namespace {
 
-struct ResultSchema {
+struct CommandOutputSchema {
   const char* command;
   std::string (*generate)();
 };
-constexpr ResultSchema kResultSchemas[] = {
-    {"run", report::result_schema},  {"solve", report::solve_schema},
-    {"spof", report::spof_schema},   {"compare", report::compare_schema},
-    {"plan", report::plan_schema},   {"study", report::export_schema},
-    {"trace", report::trace_schema}, {"sources", report::sources_schema}};
+constexpr CommandOutputSchema kResultSchemas[] = {
+    {"run", report::run_output_schema},     {"solve", report::solve_output_schema},
+    {"spof", report::spof_output_schema},   {"compare", report::compare_output_schema},
+    {"plan", report::plan_output_schema},   {"study", report::study_export_schema},
+    {"trace", report::trace_output_schema}, {"sources", report::sources_output_schema}};
 
 /// Returns the JSON Schema of the output of `command`. An empty `command` means `nines run`.
 std::string result_schema_for(const std::string& command) {
-  const auto* const it = std::find_if(std::begin(kResultSchemas), std::end(kResultSchemas),
-                                      [&](const ResultSchema& r) { return r.command == command; });
-  return it == std::end(kResultSchemas) ? report::result_schema() : it->generate();
+  const auto* const it =
+      std::find_if(std::begin(kResultSchemas), std::end(kResultSchemas),
+                   [&](const CommandOutputSchema& r) { return r.command == command; });
+  return it == std::end(kResultSchemas) ? report::run_output_schema() : it->generate();
 }
 
 }  // namespace
 
 void add_schema_command(Command& program) {
   std::vector<std::string> command_names;
-  for (const ResultSchema& entry : kResultSchemas) command_names.emplace_back(entry.command);
+  for (const CommandOutputSchema& entry : kResultSchemas) command_names.emplace_back(entry.command);
   auto wants_reference = std::make_shared<bool>(false);
   auto result_command = std::make_shared<std::string>();
   Command command = program.add_subcommand("schema", "Print the JSON Schema of a topology");
@@ -111,7 +112,7 @@ void add_schema_command(Command& program) {
   command.add_flag("--reference", *wants_reference, "Print the reference of all keys, as Markdown");
   auto wants_manual = std::make_shared<bool>(false);
   command.add_flag("--manual", *wants_manual, "Print the manual page, for man");
-  const Option result_option =
+  const OptionHandle result_option =
       command
           .add_option("--result", *result_command,
                       "Print the JSON Schema of what this command prints with --json (run)")

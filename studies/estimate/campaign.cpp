@@ -16,16 +16,16 @@
 namespace nines {
 namespace {
 
-constexpr std::uint32_t kFirstPilotRun = 0xC0000000U;
-constexpr std::size_t kPilotBins = 500;
+constexpr std::uint32_t kFirstPilotRunNumber = 0xC0000000U;
+constexpr std::size_t kPilotTimeBins = 500;
 constexpr double kMinPilotRuns = 16.0;
-constexpr double kMaxPilotRunShare = 0.4;  // one run's share of the pilot's event budget
+constexpr double kMaxBudgetSharePerPilotRun = 0.4;
 
 /// Advances to `until_s` in slices, to react quickly to cancellation. Returns false if cancelled.
-bool advance_cancellably(Simulator& simulator, double until_s, double slice_s,
+bool advance_cancellably(Simulator& simulator, double until_s, double check_interval_s,
                          const std::atomic<bool>& cancelled) {
   while (true) {
-    const double next_s = std::min(until_s, simulator.current_state().now_s + slice_s);
+    const double next_s = std::min(until_s, simulator.current_state().now_s + check_interval_s);
     const bool has_more = simulator.advance(next_s, &cancelled) && next_s < until_s;
     if (cancelled.load(std::memory_order_relaxed)) return false;
     if (!has_more) return true;
@@ -34,8 +34,8 @@ bool advance_cancellably(Simulator& simulator, double until_s, double slice_s,
 
 /// Returns the simulated time between checks for cancellation: about a million failures that
 /// trigger no reaction. The simulator itself checks at all other events.
-double slice_length_s(const Model& model) {
-  const double million_failures_s = 1e6 / std::max(1e-12, model.events_per_s());
+double cancellation_check_interval_s(const Model& model) {
+  const double million_failures_s = 1e6 / std::max(1e-12, model.expected_events_per_s());
   const bool follows_calendar =
       std::ranges::any_of(model.reactions, &Model::NamedReaction::follows_calendar);
   return follows_calendar ? std::min(million_failures_s, 1e4 * 7 * 86400.0) : million_failures_s;
@@ -53,18 +53,19 @@ class PlainRunWorker final : public BlockWorker {
         cost_meter_(*system.model, system.costs),
         model_(*system.model),
         options_{campaign.seed,
-                 campaign.steady_state ? StartCondition::equilibrium : StartCondition::all_new,
+                 campaign.steady_state ? StartCondition::equilibrium
+                                       : StartCondition::all_components_new,
                  campaign.simd_width, std::min(campaign.horizon_s, 1e12)},
         state_observer_(make_state_observer(system, campaign)),
         simulator_(model_, options_, observers()),
-        slice_s_(slice_length_s(model_)) {}
+        cancellation_check_interval_s_(cancellation_check_interval_s(model_)) {}
 
   SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
                                 const std::atomic<bool>& cancelled) override {
-    block_tallies_ = {};
-    block_tallies_.services.resize(service_count_);
-    block_tallies_.groups.resize(group_count_);
-    block_events_ = 0;
+    block_totals_ = {};
+    block_totals_.services.resize(service_count_);
+    block_totals_.groups.resize(group_count_);
+    block_event_count_ = 0;
     // A cancelled run leaves partial data in the sums, so they are checkpointed between runs: at
     // most every 50 ms, and rarely enough that copying takes under 2 % of the time.
     using Clock = std::chrono::steady_clock;
@@ -75,66 +76,72 @@ class PlainRunWorker final : public BlockWorker {
       if (!simulate_run(first_run + i, cancelled)) return checkpoint;
       const Clock::time_point now = Clock::now();
       if (now < next_checkpoint || i + 1 == count) continue;
-      checkpoint = {with_tallies(std::make_unique<RunsSummary>(outage_observer_.summary())), i + 1};
+      checkpoint = {with_block_totals(std::make_unique<RunsSummary>(outage_observer_.summary())),
+                    i + 1};
       const Clock::time_point copied = Clock::now();
       next_checkpoint = copied + std::max(kMinCheckpointInterval, 50 * (copied - now));
     }
-    return {with_tallies(outage_observer_.take_summary()), count};
+    return {with_block_totals(outage_observer_.take_summary()), count};
   }
 
  private:
   bool simulate_run(std::uint32_t run_number, const std::atomic<bool>& cancelled) {
     if (cancelled.load(std::memory_order_relaxed)) return false;
-    const bool is_sampled = state_observer_ != nullptr && is_sampled_run(run_number);
+    const bool is_sampled = state_observer_ != nullptr && run_computes_state_measures(run_number);
     const std::uint64_t events_before = simulator_.event_count();
     simulator_.begin_run(run_number);
-    if (warm_up_.length_s > 0 &&
-        !advance_cancellably(simulator_, warm_up_.length_s, slice_s_, cancelled)) {
+    if (warm_up_.length_s > 0 && !advance_cancellably(simulator_, warm_up_.length_s,
+                                                      cancellation_check_interval_s_, cancelled)) {
       return false;
     }
     outage_observer_.start_counting(simulator_.snapshot(), run_number);
     tally_observer_.start_counting(simulator_.snapshot(), run_number);
     if (is_sampled) state_observer_->start_counting(simulator_.snapshot());
-    if (!cost_meter_.is_idle()) cost_meter_.start_counting(simulator_.current_state());
-    if (!advance_cancellably(simulator_, warm_up_.length_s + campaign_.horizon_s, slice_s_,
+    if (!cost_meter_.has_nothing_to_price()) cost_meter_.start_counting(simulator_.current_state());
+    if (!advance_cancellably(simulator_, warm_up_.length_s + campaign_.horizon_s,
+                             cancellation_check_interval_s_, cancelled)) {
+      return false;
+    }
+    if (is_sampled) state_observer_->stop_counting(simulator_.snapshot(), block_totals_);
+    outage_observer_.stop_counting(simulator_.snapshot());
+    tally_observer_.stop_counting(simulator_.snapshot(), block_totals_);
+    if (!cost_meter_.has_nothing_to_price()) {
+      cost_meter_.stop_counting(simulator_.current_state(),
+                                outage_observer_.last_run_costed_downtime_s(),
+                                outage_observer_.last_run_failed_requests(),
+                                tally_observer_.last_run_lost_writes(), block_totals_.costs);
+    }
+    // Follow outages that are open at the horizon until they either end or exceed the RTO.
+    const double rto_deadline_s =
+        std::nextafter(outage_observer_.latest_open_outage_rto_deadline_s(), 1e300);
+    if (rto_deadline_s > simulator_.current_state().now_s &&
+        !advance_cancellably(simulator_, rto_deadline_s, cancellation_check_interval_s_,
                              cancelled)) {
       return false;
     }
-    if (is_sampled) state_observer_->stop_counting(simulator_.snapshot(), block_tallies_);
-    outage_observer_.stop_counting(simulator_.snapshot());
-    tally_observer_.stop_counting(simulator_.snapshot(), block_tallies_);
-    if (!cost_meter_.is_idle()) {
-      cost_meter_.stop_counting(simulator_.current_state(), outage_observer_.priced_downtime_s(),
-                                outage_observer_.failed_requests(), tally_observer_.lost_writes(),
-                                block_tallies_.costs);
-    }
-    // Follow outages that are open at the horizon until they either end or exceed the RTO.
-    const double rto_deadline_s = std::nextafter(outage_observer_.rto_deadline_s(), 1e300);
-    if (rto_deadline_s > simulator_.current_state().now_s &&
-        !advance_cancellably(simulator_, rto_deadline_s, slice_s_, cancelled)) {
-      return false;
-    }
     simulator_.end_run();
-    block_events_ += simulator_.event_count() - events_before;
+    block_event_count_ += simulator_.event_count() - events_before;
     return true;
   }
 
-  std::unique_ptr<RunsSummary> with_tallies(std::unique_ptr<RunsSummary> summary) const {
-    if (!tally_observer_.is_idle() || !cost_meter_.is_idle() || block_tallies_.sampled_runs > 0)
-      summary->merge(block_tallies_);
-    summary->events = block_events_;
+  std::unique_ptr<RunsSummary> with_block_totals(std::unique_ptr<RunsSummary> summary) const {
+    if (!tally_observer_.has_nothing_to_count() || !cost_meter_.has_nothing_to_price() ||
+        block_totals_.runs_with_state_measures > 0)
+      summary->merge(block_totals_);
+    summary->event_count = block_event_count_;
     return summary;
   }
 
-  static std::unique_ptr<StateObserver> make_state_observer(const System& system,
-                                                            const Campaign& campaign) {
-    if (campaign.measure_options.until_first_outage || !can_sample_states(system.services))
+  static std::unique_ptr<StateMeasureObserver> make_state_observer(const System& system,
+                                                                   const Campaign& campaign) {
+    if (campaign.measure_options.until_first_outage ||
+        !state_measures_are_affordable(system.services))
       return {};
-    return std::make_unique<StateObserver>(*system.model, system.services);
+    return std::make_unique<StateMeasureObserver>(*system.model, system.services);
   }
   std::vector<Observer*> observers() {
     std::vector<Observer*> all{&outage_observer_};
-    if (!tally_observer_.is_idle()) all.push_back(&tally_observer_);
+    if (!tally_observer_.has_nothing_to_count()) all.push_back(&tally_observer_);
     if (state_observer_ != nullptr) all.push_back(state_observer_.get());
     return all;
   }
@@ -144,39 +151,39 @@ class PlainRunWorker final : public BlockWorker {
   std::size_t group_count_;
   std::size_t service_count_;
   OutageObserver outage_observer_;
-  TallyObserver tally_observer_;
-  CostMeter cost_meter_;
+  GroupAndSessionObserver tally_observer_;
+  VariableCostMeter cost_meter_;
   const Model& model_;
   SimulatorOptions options_;
-  std::unique_ptr<StateObserver> state_observer_;  ///< null: state measures are not sampled
+  std::unique_ptr<StateMeasureObserver> state_observer_;  ///< null: state measures are not sampled
   Simulator simulator_;
-  double slice_s_;
-  // Totals of the block in progress.
-  RunsSummary block_tallies_;
-  std::uint64_t block_events_ = 0;
+  double cancellation_check_interval_s_;
+  // Totals of the block of runs in progress.
+  RunsSummary block_totals_;
+  std::uint64_t block_event_count_ = 0;
 };
 
 /// Integrates the number of down components over time, in time bins, across finished pilot runs.
-class DownComponentCounter final : public Observer {
+class DownComponentTimeIntegrator final : public Observer {
  public:
-  DownComponentCounter(const Model& model, double span_s, std::size_t bin_count)
+  DownComponentTimeIntegrator(const Model& model, double span_s, std::size_t bin_count)
       : model_(model),
         bin_width_s_(span_s / static_cast<double>(bin_count)),
         down_s_by_bin_(bin_count),
         run_down_s_by_bin_(bin_count) {}
 
-  void on_run_begin(const Snapshot& snapshot) override {
-    ++snapshot.control.instant_subscribers;
+  void on_run_begin(const ObserverRunView& snapshot) override {
+    ++snapshot.control.instant_end_subscriber_count;
     std::ranges::fill(run_down_s_by_bin_, 0.0);
-    since_s_ = 0.0;
+    accumulated_until_s_ = 0.0;
     current_bin_ = 0;
-    down_count_ = count_down(snapshot.state);
+    down_count_ = count_down_components(snapshot.state);
   }
-  void on_instant(const Snapshot& snapshot) override {
+  void on_instant_end(const ObserverRunView& snapshot) override {
     accumulate_until(snapshot.time_s);
-    down_count_ = count_down(snapshot.state);
+    down_count_ = count_down_components(snapshot.state);
   }
-  void on_run_end(const Snapshot& snapshot) override {
+  void on_run_end(const ObserverRunView& snapshot) override {
     accumulate_until(snapshot.time_s);
     for (std::size_t i = 0; i < down_s_by_bin_.size(); ++i)
       down_s_by_bin_[i] += run_down_s_by_bin_[i];
@@ -187,7 +194,7 @@ class DownComponentCounter final : public Observer {
   int finished_runs() const { return finished_runs_; }
 
  private:
-  double count_down(const StateView& state) const {
+  double count_down_components(const StateView& state) const {
     int down = 0;
     for (std::size_t c = 0; c < model_.components.size(); ++c) {
       down += state.is_up(ComponentId(static_cast<std::uint32_t>(c))) ? 0 : 1;
@@ -195,15 +202,15 @@ class DownComponentCounter final : public Observer {
     return down;
   }
   void accumulate_until(double until_s) {
-    while (since_s_ < until_s) {
+    while (accumulated_until_s_ < until_s) {
       while (current_bin_ + 1 < down_s_by_bin_.size() &&
-             since_s_ >= static_cast<double>(current_bin_ + 1) * bin_width_s_)
+             accumulated_until_s_ >= static_cast<double>(current_bin_ + 1) * bin_width_s_)
         ++current_bin_;
       const double bin_end_s = static_cast<double>(current_bin_ + 1) * bin_width_s_;
       const double end_s =
           current_bin_ + 1 < down_s_by_bin_.size() ? std::min(until_s, bin_end_s) : until_s;
-      run_down_s_by_bin_[current_bin_] += down_count_ * (end_s - since_s_);
-      since_s_ = end_s;
+      run_down_s_by_bin_[current_bin_] += down_count_ * (end_s - accumulated_until_s_);
+      accumulated_until_s_ = end_s;
     }
   }
 
@@ -212,7 +219,7 @@ class DownComponentCounter final : public Observer {
   std::vector<double> down_s_by_bin_;
   std::vector<double> run_down_s_by_bin_;  ///< `down_s_by_bin_` of the run in progress
   int finished_runs_ = 0;
-  double since_s_ = 0.0;
+  double accumulated_until_s_ = 0.0;
   std::size_t current_bin_ = 0;
   double down_count_ = 0.0;
 };
@@ -226,9 +233,10 @@ void reject_deterministic_cycles(const Model& model) {
     bool can_fail = false;
     for (std::uint32_t m = component.first_mode; m < component.first_mode + component.mode_count;
          ++m) {
-      const Distribution& lifetime = model.distribution(model.modes[m].lifetime);
-      const Distribution& repair = model.distribution(model.modes[m].repair_time);
-      if (!std::isfinite(lifetime.mean()) || model.modes[m].effect != FailureEffect::down) continue;
+      const Distribution& lifetime = model.distribution(model.failure_modes[m].lifetime);
+      const Distribution& repair = model.distribution(model.failure_modes[m].repair_time);
+      if (!std::isfinite(lifetime.mean()) || model.failure_modes[m].effect != FailureEffect::down)
+        continue;
       can_fail = true;
       is_deterministic = is_deterministic && lifetime.cv() == 0.0 && repair.cv() == 0.0;
     }
@@ -245,17 +253,19 @@ void reject_deterministic_cycles(const Model& model) {
   }
 }
 
-/// Returns the pilot's budget in events. A time limit caps the pilot at about a fifth of that time.
+/// Returns how many events the warm-up pilot may simulate: at most about a fifth of a time limit.
 double pilot_event_limit(const Model& model, const Campaign& campaign) {
   if (!campaign.time_limit_s) return campaign.pilot_event_budget;
   constexpr double kSpeedProbeShare = 0.02;  // share of the time limit spent measuring speed
-  const Deadline deadline(campaign.interrupted, kSpeedProbeShare * *campaign.time_limit_s);
+  const CancellationWatchdog deadline(campaign.interrupted,
+                                      kSpeedProbeShare * *campaign.time_limit_s);
   Simulator simulator(model, {campaign.seed, StartCondition::equilibrium, campaign.simd_width});
-  simulator.begin_run(kFirstPilotRun);
-  advance_cancellably(simulator, std::numeric_limits<double>::max(), slice_length_s(model),
-                      deadline.cancelled());
-  const double events = simulator.current_state().now_s * model.events_per_s();
-  return std::min(campaign.pilot_event_budget, 10.0 * events / (kMinPilotRuns * kMaxPilotRunShare));
+  simulator.begin_run(kFirstPilotRunNumber);
+  advance_cancellably(simulator, std::numeric_limits<double>::max(),
+                      cancellation_check_interval_s(model), deadline.cancelled());
+  const double events = simulator.current_state().now_s * model.expected_events_per_s();
+  return std::min(campaign.pilot_event_budget,
+                  10.0 * events / (kMinPilotRuns * kMaxBudgetSharePerPilotRun));
 }
 
 /// Returns the events per simulated second that the pilot's budget assumes: the rate of failures
@@ -264,12 +274,13 @@ double pilot_event_rate(const Model& model, const Campaign& campaign, double spa
   constexpr std::uint64_t kProbeEvents = 20'000;
   constexpr double kEventsPerFailure = 5.0;  // events per failure that the budget allows for
   Simulator simulator(model, {campaign.seed, StartCondition::equilibrium, campaign.simd_width});
-  simulator.begin_run(kFirstPilotRun);
+  simulator.begin_run(kFirstPilotRunNumber);
   bool has_more = true;
-  while (has_more && simulator.event_count() < kProbeEvents) has_more = simulator.step(span_s);
+  while (has_more && simulator.event_count() < kProbeEvents)
+    has_more = simulator.process_next_instant(span_s);
   const double measured = static_cast<double>(simulator.event_count()) /
                           (has_more ? simulator.current_state().now_s : span_s);
-  return std::max({1e-300, model.events_per_s(), measured / kEventsPerFailure});
+  return std::max({1e-300, model.expected_events_per_s(), measured / kEventsPerFailure});
 }
 
 /// Sets the length of `warm_up` by applying MSER-5 to dedicated pilot runs.
@@ -277,41 +288,45 @@ void find_end_of_transient(const System& system, const Campaign& campaign, doubl
                            WarmUp& warm_up) {
   const Model& model = *system.model;
   const double events = pilot_event_limit(model, campaign);
-  // Simulate ten of the longest cycles. If the budget allows less, the end counts as not found.
+  // Simulate ten of the longest failure-and-repair cycles. If the event budget allows less, the end
+  // of the transient counts as not found.
   const double wanted_s = 10.0 * longest_cycle_s;
   const double events_per_s = pilot_event_rate(model, campaign, wanted_s);
-  const double span_s = std::min(wanted_s, kMaxPilotRunShare * events / events_per_s);
+  const double span_s = std::min(wanted_s, kMaxBudgetSharePerPilotRun * events / events_per_s);
   const auto runs = static_cast<std::uint32_t>(
       std::clamp(events / (span_s * events_per_s + 1.0), kMinPilotRuns, 512.0));
-  DownComponentCounter counter(model, span_s, kPilotBins);
+  DownComponentTimeIntegrator counter(model, span_s, kPilotTimeBins);
   Simulator simulator(
       model, {campaign.seed, StartCondition::equilibrium, campaign.simd_width, span_s}, {&counter});
   std::optional<double> limit_s = campaign.time_limit_s;
   if (limit_s) *limit_s *= 0.5;  // a safety limit, in case the speed probe was optimistic
-  const Deadline deadline(campaign.interrupted, limit_s);
+  const CancellationWatchdog deadline(campaign.interrupted, limit_s);
   for (std::uint32_t r = 0; r < runs; ++r) {
-    simulator.begin_run(kFirstPilotRun + r);
-    if (!advance_cancellably(simulator, span_s, slice_length_s(model), deadline.cancelled())) break;
+    simulator.begin_run(kFirstPilotRunNumber + r);
+    if (!advance_cancellably(simulator, span_s, cancellation_check_interval_s(model),
+                             deadline.cancelled()))
+      break;
     simulator.end_run();
   }
   const std::optional<std::size_t> truncation_point =
       counter.finished_runs() > 0 ? mser5_truncation_point(counter.down_s_by_bin()) : std::nullopt;
   warm_up.transient_end_found = truncation_point.has_value() && span_s == wanted_s;
   // The pilot cannot see a transient shorter than one bin, so always allow five mean repair times.
-  warm_up.length_s = std::max(
-      span_s *
-          static_cast<double>((warm_up.transient_end_found ? *truncation_point : kPilotBins / 2)) /
-          static_cast<double>(kPilotBins),
-      5.0 * system.longest_mean_repair_s);
+  warm_up.length_s =
+      std::max(span_s *
+                   static_cast<double>(
+                       (warm_up.transient_end_found ? *truncation_point : kPilotTimeBins / 2)) /
+                   static_cast<double>(kPilotTimeBins),
+               5.0 * system.longest_mean_recovery_s);
 }
 
 /// Returns the longest failure-and-repair cycle that must reach equilibrium. The rarest modes
 /// barely affect the state and, if memoryless, have no age, so only their repair time counts.
-double longest_cycle_to_settle_s(const Model& model) {
-  constexpr double kRareFailureShare = 0.02;  // share of all failures
-  std::vector<std::pair<double, const Mode*>> cycles_s;
+double longest_failure_cycle_to_settle_s(const Model& model) {
+  constexpr double kRareFailureShare = 0.02;  // the rarest modes cause this share of all failures
+  std::vector<std::pair<double, const FailureMode*>> cycles_s;
   double failures_per_s = 0.0;
-  for (const Mode& mode : model.modes) {
+  for (const FailureMode& mode : model.failure_modes) {
     const double cycle_s =
         model.distribution(mode.lifetime).mean() + model.distribution(mode.repair_time).mean();
     if (!std::isfinite(cycle_s)) continue;
@@ -335,7 +350,7 @@ double longest_cycle_to_settle_s(const Model& model) {
 WarmUp find_warm_up(const System& system, const Campaign& campaign) {
   const Model& model = *system.model;
   WarmUp warm_up;
-  for (const Mode& mode : model.modes) {
+  for (const FailureMode& mode : model.failure_modes) {
     if (std::isinf(model.distribution(mode.repair_time).mean()) &&
         std::isfinite(model.distribution(mode.lifetime).mean())) {
       throw std::invalid_argument(fmt::format(
@@ -343,7 +358,7 @@ WarmUp find_warm_up(const System& system, const Campaign& campaign) {
     }
   }
   for (const CompiledGroup& group : system.groups) {
-    if (std::isfinite(group.longest_mean_wait_s)) continue;
+    if (std::isfinite(group.longest_mean_recovery_delay_s)) continue;
     throw std::invalid_argument(fmt::format(
         "--steady-state: group '{}' never ends its rebuild or restore, so there is no steady state",
         group.name));
@@ -356,15 +371,15 @@ WarmUp find_warm_up(const System& system, const Campaign& campaign) {
       });
   if (warm_up.starts_in_equilibrium) return warm_up;
 
-  const double longest_cycle_s = longest_cycle_to_settle_s(model);
+  const double longest_cycle_s = longest_failure_cycle_to_settle_s(model);
   if (longest_cycle_s > 0) find_end_of_transient(system, campaign, longest_cycle_s, warm_up);
   constexpr double kWeek_s = 7 * 86400.0;
   const bool follows_calendar =
       std::ranges::any_of(model.reactions, &Model::NamedReaction::follows_calendar);
   if (system.distribution_form == DistributionForm::memoryless &&
-      (follows_calendar || system.has_planned_events)) {
-    // Planned events first occur within a week, however rare. With that as an exponential mean,
-    // they are more frequent than in the long run until each has occurred once.
+      (follows_calendar || system.has_maintenance_or_experiments)) {
+    // A planned event, however rare, first occurs within a week. With exponential times that week
+    // is only a mean, so such events stay too frequent for several weeks: warm up for five.
     warm_up.length_s = std::max(warm_up.length_s, 5.0 * kWeek_s);
   }
   if (follows_calendar) {
@@ -375,80 +390,80 @@ WarmUp find_warm_up(const System& system, const Campaign& campaign) {
 }
 
 /// Decides, with caching, whether a signal is false once everything that can fail has failed.
-class CanGoDownAnalysis {
+class SignalFallibilityCache {
  public:
-  explicit CanGoDownAnalysis(const Model& model)
-      : model_(model), cache_(model.signals.size(), kNotComputed) {}
+  explicit SignalFallibilityCache(const Model& model)
+      : model_(model), can_go_down_by_signal_(model.signals.size(), kNotComputed) {}
   bool operator()(SignalId id) {
-    std::int8_t& cached = cache_[index(id)];
-    if (cached == kNotComputed) cached = compute(id) ? 1 : 0;
-    return cache_[index(id)] != 0;
+    std::int8_t& cached = can_go_down_by_signal_[index(id)];
+    if (cached == kNotComputed) cached = compute_can_go_down(id) ? 1 : 0;
+    return can_go_down_by_signal_[index(id)] != 0;
   }
 
  private:
   static constexpr std::int8_t kNotComputed = -1;
-  bool compute(SignalId id) {
+  bool compute_can_go_down(SignalId id) {
     const Signal& signal = model_.signals[index(id)];
     if (signal.kind == Signal::Kind::component) {
-      const Component& component = model_.components[signal.source_index];
+      const Component& component = model_.components[signal.producer_index];
       for (std::uint32_t m = component.first_mode; m < component.first_mode + component.mode_count;
            ++m) {
-        if (model_.modes[m].effect == FailureEffect::down &&
-            std::isfinite(model_.distribution(model_.modes[m].lifetime).mean())) {
+        if (model_.failure_modes[m].effect == FailureEffect::down &&
+            std::isfinite(model_.distribution(model_.failure_modes[m].lifetime).mean())) {
           return true;
         }
       }
       return false;
     }
     if (signal.kind == Signal::Kind::flag || signal.kind == Signal::Kind::mode) return true;
-    if (signal.kind == Signal::Kind::evaluation) {
-      const Evaluation& evaluation = model_.evaluations[signal.source_index];
+    if (signal.kind == Signal::Kind::signal_function) {
+      const SignalFunction& evaluation = model_.signal_functions[signal.producer_index];
       std::vector<std::uint8_t> outputs(evaluation.outputs.size());
-      std::vector<double> numbers(evaluation.number_count);
-      const auto pattern =
-          input_pattern(evaluation, [&](SignalId input) { return !(*this)(input); });
-      evaluation.function(pattern.data(), outputs.data(), numbers.data());
-      if (outputs[signal.sub_index] == 0) return true;
-      // Try each value of a cell such as the calendar hour. Assume other flags can be false.
+      std::vector<double> numbers(evaluation.numeric_output_count);
+      const auto input_values =
+          pack_input_bits(evaluation, [&](SignalId input) { return !(*this)(input); });
+      evaluation.compute(input_values.data(), outputs.data(), numbers.data());
+      if (outputs[signal.output_index] == 0) return true;
+      // Try each value of a state variable such as the hour. Assume other flags can be false.
       for (const SignalId input : evaluation.inputs) {
         const Signal& flag = model_.signals[index(input)];
         if (flag.kind != Signal::Kind::flag) continue;
-        const Cell& cell = model_.cells[flag.source_index];
-        if (!cell.flags[flag.sub_index].required_value) return true;
-        for (int value = cell.min; value <= cell.max; ++value) {
-          const auto pattern_at_value = input_pattern(evaluation, [&](SignalId other) {
+        const StateVariable& variable = model_.variables[flag.producer_index];
+        if (!variable.flag_signals[flag.output_index].required_value) return true;
+        for (int value = variable.min; value <= variable.max; ++value) {
+          const auto inputs_at_value = pack_input_bits(evaluation, [&](SignalId other) {
             const Signal& o = model_.signals[index(other)];
-            if (o.kind == Signal::Kind::flag && o.source_index == flag.source_index) {
-              return cell.flags[o.sub_index].is_true_for(value);
+            if (o.kind == Signal::Kind::flag && o.producer_index == flag.producer_index) {
+              return variable.flag_signals[o.output_index].is_true_for(value);
             }
             return !(*this)(other);
           });
-          evaluation.function(pattern_at_value.data(), outputs.data(), numbers.data());
-          if (outputs[signal.sub_index] == 0) return true;
+          evaluation.compute(inputs_at_value.data(), outputs.data(), numbers.data());
+          if (outputs[signal.output_index] == 0) return true;
         }
       }
       return false;
     }
     std::int32_t sum = 0;
-    for (const Gate::Input& input : model_.gates[signal.source_index].inputs) {
+    for (const Gate::Input& input : model_.gates[signal.producer_index].inputs) {
       if (!(*this)(input.signal)) sum += input.weight;
     }
-    return sum < model_.gates[signal.source_index].threshold;
+    return sum < model_.gates[signal.producer_index].threshold;
   }
 
   const Model& model_;
-  std::vector<std::int8_t> cache_;
+  std::vector<std::int8_t> can_go_down_by_signal_;
 };
 
 }  // namespace
 
 std::optional<std::size_t> mser5_truncation_point(const std::vector<double>& series) {
-  constexpr std::size_t kBatch = 5;
+  constexpr std::size_t kValuesPerBatch = 5;
   std::vector<double> means;
-  for (std::size_t i = 0; i + kBatch <= series.size(); i += kBatch) {
+  for (std::size_t i = 0; i + kValuesPerBatch <= series.size(); i += kValuesPerBatch) {
     double sum = 0.0;
-    for (std::size_t k = 0; k < kBatch; ++k) sum += series[i + k];
-    means.push_back(sum / kBatch);
+    for (std::size_t k = 0; k < kValuesPerBatch; ++k) sum += series[i + k];
+    means.push_back(sum / kValuesPerBatch);
   }
   double sum = 0.0;
   double squares = 0.0;
@@ -468,7 +483,7 @@ std::optional<std::size_t> mser5_truncation_point(const std::vector<double>& ser
     }
   }
   if (means.empty() || best == means.size() / 2) return std::nullopt;
-  return best * kBatch;
+  return best * kValuesPerBatch;
 }
 
 Campaign default_campaign(const Topology& topology) {
@@ -479,24 +494,24 @@ Campaign default_campaign(const Topology& topology) {
   campaign.measure_options.rto_s = topology.objectives.rto_s;
   campaign.measure_options.rpo_writes = topology.objectives.rpo_writes;
   campaign.measure_options.rpo_s = topology.objectives.rpo_s;
-  campaign.measure_options.requests_objective = topology.objectives.served_fraction;
+  campaign.measure_options.served_share_objective = topology.objectives.min_served_request_fraction;
   for (const TopologyService& service : topology.services) {
-    if (service.objectives().any())
+    if (service.objectives().any_set())
       campaign.measure_options.service_objectives[service.name] = service.objectives();
   }
   return campaign;
 }
 
-bool is_never_down(const System& system, std::size_t service) {
-  return !system.has_scripted_events && !system.has_planned_events &&
-         !CanGoDownAnalysis(*system.model)(system.services[service].available);
+bool can_never_go_down(const System& system, std::size_t service) {
+  return !system.has_scripted_faults_growth_or_one_offs && !system.has_maintenance_or_experiments &&
+         !SignalFallibilityCache(*system.model)(system.services[service].available);
 }
 
-WarmUp prepare_campaign(const System& system, const Campaign& campaign) {
+WarmUp check_campaign_and_find_warm_up(const System& system, const Campaign& campaign) {
   if (campaign.measure_options.until_first_outage && std::isinf(campaign.horizon_s)) {
-    CanGoDownAnalysis can_go_down(*system.model);
+    SignalFallibilityCache can_go_down(*system.model);
     for (const CompiledService& service : system.services) {
-      if (service.parent) continue;
+      if (service.parent_service_index) continue;
       if (!can_go_down(service.available)) {
         throw std::invalid_argument(fmt::format(
             "service '{}' can never go down, so there is no first outage to wait for; add "
@@ -506,14 +521,14 @@ WarmUp prepare_campaign(const System& system, const Campaign& campaign) {
     }
   }
   // All runs start at the same hour of the week, so a partial week would bias the priced downtime.
-  const auto is_priced_in_hours = [](const auto& s) { return s.priced_hours != nullptr; };
+  const auto is_priced_in_hours = [](const auto& s) { return s.downtime_cost_hours != nullptr; };
   if (campaign.steady_state && std::ranges::any_of(system.services, is_priced_in_hours) &&
       campaign.horizon_s < kYear_s && std::fmod(campaign.horizon_s, 7 * 86400.0) != 0) {
     throw std::invalid_argument(
         "--steady-state: downtime has a price in the service hours alone, so a run must last whole "
         "weeks or a year at least: write --horizon 4week");
   }
-  if (campaign.steady_state && system.has_scripted_events) {
+  if (campaign.steady_state && system.has_scripted_faults_growth_or_one_offs) {
     throw std::invalid_argument(
         "--steady-state: the topology has faults or other events at stated times from the start, "
         "or "
@@ -522,8 +537,8 @@ WarmUp prepare_campaign(const System& system, const Campaign& campaign) {
   return campaign.steady_state ? find_warm_up(system, campaign) : WarmUp{};
 }
 
-std::unique_ptr<BlockWorker> make_worker(const System& system, const Campaign& campaign,
-                                         const WarmUp& warm_up) {
+std::unique_ptr<BlockWorker> make_plain_run_worker(const System& system, const Campaign& campaign,
+                                                   const WarmUp& warm_up) {
   return std::make_unique<PlainRunWorker>(system, campaign, warm_up);
 }
 

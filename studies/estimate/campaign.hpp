@@ -17,12 +17,13 @@
 
 namespace nines {
 
-inline constexpr std::uint64_t kMaxRuns = 0xC0000000ULL;  ///< higher numbers are for pilot runs
+/// Higher run numbers are reserved for pilot runs.
+inline constexpr std::uint64_t kMaxRuns = 0xC0000000ULL;
 
 /// Selects the number of plain Monte Carlo runs, and whether rare-event sampling follows them. If
 /// the campaign has a precision or a time limit, that decides the number of runs instead.
 enum class Sampling : unsigned char {
-  fixed,             ///< exactly `Campaign::runs` plain runs
+  fixed_run_count,   ///< exactly `Campaign::runs` plain runs
   plain_as_needed,   ///< plain runs until downtime reaches `kDefaultPrecision`, for seconds at most
   with_rare_events,  ///< `Campaign::runs` plain runs, then rare-event sampling
   as_needed,         ///< up to `Campaign::runs` plain runs, then rare-event sampling
@@ -32,41 +33,49 @@ inline bool samples_rare_events(Sampling sampling) {
 }
 
 struct Campaign {
-  Sampling sampling = Sampling::fixed;
+  Sampling sampling = Sampling::fixed_run_count;
   std::uint64_t runs = 10'000;
   double horizon_s = kYear_s;
   std::uint64_t seed = 1;
   unsigned threads = 0;  ///< 0: all usable cores
   bool steady_state = false;
-  double pilot_event_budget = 5e6;  ///< approximate cost of finding the warm-up length
+  /// Approximate number of events that pilot runs may simulate to find the warm-up length.
+  double pilot_event_budget = 5e6;
   MeasureOptions measure_options;
-  std::optional<double> precision;                   ///< target relative half-width
-  std::string precision_measure = "unavailability";  ///< key of the measure to check
-  /// For stores of older releases: stop at `precision` even if a cause is undersampled.
-  bool uses_legacy_stopping = false;
-  std::uint64_t branch_blocks = 0;  ///< blocks of rare-event sampling; 0: as many as needed
+  /// Stop once the confidence interval's half-width is at most this fraction of the estimate.
+  std::optional<double> precision;
+  /// Key of the measure to which `precision` applies.
+  std::string precision_measure = "unavailability";
+  /// Stop at the precision even if a cause is undersampled. Only to resume an older release's
+  /// study.
+  bool stops_despite_undersampling = false;
+  /// Blocks of runs of rare-event sampling; 0: as many as needed.
+  std::uint64_t rare_event_blocks = 0;
   double confidence = 0.95;
   std::optional<double> time_limit_s;
   SimdWidth simd_width = SimdWidth::automatic;
-  /// Selects the compiled system that `simulate` runs.
+  /// Whether `simulate` uses the distributions as written, or exponential ones of the same means.
   DistributionForm distribution_form = DistributionForm::as_written;
-  std::size_t charted_services = 0;  ///< `simulate` records convergence for the first N services
+  /// `simulate` records convergence for the first N services.
+  std::size_t charted_service_count = 0;
   const std::atomic<bool>* interrupted = nullptr;
 };
 
 /// The warm-up period, which keeps the initial transient out of a steady-state estimate.
 struct WarmUp {
-  bool starts_in_equilibrium = true;  ///< all components do, so no warm-up is needed
-  double length_s = 0.0;              ///< discarded from the start of every run
-  bool transient_end_found = true;  ///< false: the pilot was too short, so half its length is used
+  /// True if all components start in steady state, so no warm-up is needed.
+  bool starts_in_equilibrium = true;
+  double length_s = 0.0;  ///< discarded from the start of every run
+  /// False if the pilot runs ended before the transient did; the warm-up is then half their length.
+  bool transient_end_found = true;
 };
 
 struct CampaignOutcome {
   RunsSummary summary;
-  std::optional<RunsSummary> branches;  ///< sums of rare-event sampling, if any
-  std::uint64_t branch_blocks = 0;
-  /// If set, `estimate` raises the upper confidence limits by the possible harm of each rare cause
-  /// that rare-event sampling has not checked.
+  std::optional<RunsSummary> rare_event_summary;  ///< sums of rare-event sampling, if any
+  std::uint64_t rare_event_blocks = 0;
+  /// If set, `estimate` raises the upper confidence limits by the worst-case downtime or loss of
+  /// each rare cause that rare-event sampling has not covered.
   bool needs_rare_cause_check = false;
   StopReason stop_reason = StopReason::run_limit;
   WarmUp warm_up;
@@ -76,9 +85,9 @@ struct Progress {
   std::uint64_t runs_done = 0;
   std::uint64_t max_runs = 0;
   const RunsSummary* summary_so_far = nullptr;
-  const RunsSummary* last_block = nullptr;
+  const RunsSummary* last_block_summary = nullptr;
   /// Runs of rare-event sampling so far. nullopt during plain runs; 0 if no failure can be forced.
-  std::optional<std::uint64_t> runs_with_branches = {};
+  std::optional<std::uint64_t> rare_event_runs = {};
 };
 
 /// Returns the default campaign of `nines run`, with the objectives of `topology`.
@@ -86,17 +95,18 @@ Campaign default_campaign(const Topology& topology);
 
 /// Checks that `campaign` suits `system`, and returns its warm-up. Throws std::invalid_argument if
 /// runs must last until an outage that cannot happen, or if there is no steady state to sample.
-WarmUp prepare_campaign(const System& system, const Campaign& campaign);
+WarmUp check_campaign_and_find_warm_up(const System& system, const Campaign& campaign);
 
 /// True if no failure and no planned or scripted event can take the service down.
-bool is_never_down(const System& system, std::size_t service);
+bool can_never_go_down(const System& system, std::size_t service);
 
-inline constexpr double kDefaultPrecision = 0.1;  ///< target relative half-width
+/// Target half-width of a confidence interval, relative to the estimate.
+inline constexpr double kDefaultPrecision = 0.1;
 
 /// Returns a worker that simulates blocks of plain runs, each into a `RunsSummary`. `system` and
 /// `campaign` must outlive the worker.
-std::unique_ptr<BlockWorker> make_worker(const System& system, const Campaign& campaign,
-                                         const WarmUp& warm_up);
+std::unique_ptr<BlockWorker> make_plain_run_worker(const System& system, const Campaign& campaign,
+                                                   const WarmUp& warm_up);
 
 /// Returns how many leading values of `series` belong to the initial transient: a multiple of 5, or
 /// nullopt if the transient fills half of the series. Uses MSER-5 (White, Cobb, Spratt, "A

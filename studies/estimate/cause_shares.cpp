@@ -10,26 +10,26 @@ namespace {
 constexpr std::size_t kMaxListedShares = 50;
 constexpr std::size_t kMaxMinorShares = 10'000;
 
-/// Returns the largest `parts` as shares of `total`; `describe` names each key. Smaller parts go to
-/// `minor_shares` unless it is null.
+/// Returns the largest of `sums_by_cause` as shares of `total`; `describe` names each key. Smaller
+/// ones go to `minor_shares` unless it is null.
 template <class Key, class Describe>
-std::vector<CauseShare> largest_shares(const std::map<Key, PairSums>& parts, const PairSums& total,
-                                       std::uint64_t nonzero_runs, double confidence,
-                                       Describe describe,
+std::vector<CauseShare> largest_shares(const std::map<Key, BivariateRunSums>& sums_by_cause,
+                                       const BivariateRunSums& total, std::uint64_t nonzero_runs,
+                                       double confidence, Describe describe,
                                        std::vector<CauseShare>* minor_shares = nullptr) {
-  std::vector<const std::pair<const Key, PairSums>*> sorted;
-  for (const auto& part : parts) sorted.push_back(&part);
+  std::vector<const std::pair<const Key, BivariateRunSums>*> sorted;
+  for (const auto& cause : sums_by_cause) sorted.push_back(&cause);
   std::ranges::stable_sort(sorted, std::greater<>(),
-                           [](const auto* part) { return part->second.x; });
+                           [](const auto* cause) { return cause->second.x; });
   sorted.resize(
       std::min(sorted.size(), kMaxListedShares + (minor_shares != nullptr ? kMaxMinorShares : 0)));
   std::vector<CauseShare> shares;
-  for (const auto* const part : sorted) {
-    CauseShare entry = describe(part->first);
+  for (const auto* const cause : sorted) {
+    CauseShare entry = describe(cause->first);
     const bool is_listed = shares.size() < kMaxListedShares;
-    const double share = part->second.x / total.x;
-    entry.share = is_listed ? estimate_share_of_total(part->second, total.x, total.xx, nonzero_runs,
-                                                      confidence)
+    const double share = cause->second.x / total.x;
+    entry.share = is_listed ? estimate_share_of_total(cause->second, total.x, total.xx,
+                                                      nonzero_runs, confidence)
                             : Estimate{share, share, share};
     (is_listed ? shares : *minor_shares).push_back(std::move(entry));
   }
@@ -40,24 +40,24 @@ std::vector<CauseShare> largest_shares(const std::map<Key, PairSums>& parts, con
 
 /// Returns the downtime by cause category. Blocks from earlier releases hold only sums by cause;
 /// adding those ignores their covariance within a run, so the interval is slightly too narrow.
-std::map<std::uint32_t, PairSums> sum_by_category(const Model& model,
-                                                  const ServiceSummary& service) {
-  std::map<std::uint32_t, PairSums> by_category;
+std::map<std::uint32_t, BivariateRunSums> sum_by_category(const Model& model,
+                                                          const ServiceSummary& service) {
+  std::map<std::uint32_t, BivariateRunSums> by_category;
   double categorised_s = 0.0;
-  if (const auto found = service.keyed_sums.find(kDowntimeByCategory);
-      found != service.keyed_sums.end()) {
+  if (const auto found = service.extra_measure_sums.find(kDowntimeByCategory);
+      found != service.extra_measure_sums.end()) {
     by_category = found->second;
   }
   for (const auto& [category, sums] : by_category) categorised_s += sums.x;
-  if (categorised_s >= (1.0 - 1e-9) * service.downtime.x) return by_category;
+  if (categorised_s >= (1.0 - 1e-9) * service.downtime_and_outage_sums.x) return by_category;
   by_category.clear();
-  for (const auto& [slot, sums] : service.downtime_by_cause) {
-    by_category[model.cause_category_of(SlotId(slot))].merge(sums);
+  for (const auto& [cause_id, sums] : service.downtime_by_cause) {
+    by_category[model.cause_category_of(EventSourceId(cause_id))].merge(sums);
   }
   return by_category;
 }
 
-int crew_phase_rank(const std::string& name) {
+int incident_phase_order(const std::string& name) {
   int phase = static_cast<int>(IncidentPhase::unnoticed);
   while (phase_name(IncidentPhase(phase)) != name) ++phase;
   return phase;
@@ -68,40 +68,42 @@ int crew_phase_rank(const std::string& name) {
 void add_cause_shares(const System& system, const CompiledService& compiled,
                       const ServiceSummary& service, double confidence, ServiceEstimates& out) {
   const Model& model = *system.model;
-  const auto describe_cause = [&](std::uint32_t slot) {
-    const auto id = SlotId(slot);
-    return CauseShare{{id == kNone<SlotId> ? "before the start" : model.slot_name(id)},
-                      {},
-                      model.cause_categories[model.cause_category_of(id)]};
+  const auto describe_cause = [&](std::uint32_t cause_id) {
+    const auto id = EventSourceId(cause_id);
+    return CauseShare{
+        {id == kNone<EventSourceId> ? "before the start" : model.event_source_name(id)},
+        {},
+        model.cause_categories[model.cause_category_of(id)]};
   };
   const std::uint64_t nonzero_runs = service.runs_with_downtime;
   out.downtime_by_cause =
-      largest_shares(service.downtime_by_cause, service.downtime, nonzero_runs, confidence,
-                     describe_cause, &out.minor_shares.downtime_by_cause);
+      largest_shares(service.downtime_by_cause, service.downtime_and_outage_sums, nonzero_runs,
+                     confidence, describe_cause, &out.minor_shares.downtime_by_cause);
   out.downtime_by_category =
-      largest_shares(sum_by_category(model, service), service.downtime, nonzero_runs, confidence,
-                     [&](std::uint32_t category) {
+      largest_shares(sum_by_category(model, service), service.downtime_and_outage_sums,
+                     nonzero_runs, confidence, [&](std::uint32_t category) {
                        return CauseShare{{model.cause_categories[category]}, {}};
                      });
-  if (const auto by_phase = service.keyed_sums.find(kDowntimeByCrewPhase);
-      by_phase != service.keyed_sums.end()) {
-    out.downtime_by_crew_phase = largest_shares(
-        by_phase->second, service.downtime, nonzero_runs, confidence, [](std::uint32_t phase) {
-          return CauseShare{{std::string(phase_name(IncidentPhase(phase)))}, {}};
-        });
+  if (const auto by_phase = service.extra_measure_sums.find(kDowntimeByCrewPhase);
+      by_phase != service.extra_measure_sums.end()) {
+    out.downtime_by_crew_phase =
+        largest_shares(by_phase->second, service.downtime_and_outage_sums, nonzero_runs, confidence,
+                       [](std::uint32_t phase) {
+                         return CauseShare{{std::string(phase_name(IncidentPhase(phase)))}, {}};
+                       });
     // Sort the phases in the order in which they occur in an incident.
     std::ranges::sort(out.downtime_by_crew_phase, [](const CauseShare& a, const CauseShare& b) {
-      return crew_phase_rank(a.names.front()) < crew_phase_rank(b.names.front());
+      return incident_phase_order(a.names.front()) < incident_phase_order(b.names.front());
     });
   }
   const auto describe_cut_set = [&](const CutSet& set) {
     return CauseShare{cut_set_labels(model, compiled, set), {}};
   };
   out.downtime_by_cut_set =
-      largest_shares(service.downtime_by_cut_set, service.downtime, nonzero_runs, confidence,
-                     describe_cut_set, &out.minor_shares.downtime_by_cut_set);
-  if (const auto failed = service.keyed_sums.find(kFailedRequestsByCause);
-      failed != service.keyed_sums.end()) {
+      largest_shares(service.downtime_by_cut_set, service.downtime_and_outage_sums, nonzero_runs,
+                     confidence, describe_cut_set, &out.minor_shares.downtime_by_cut_set);
+  if (const auto failed = service.extra_measure_sums.find(kFailedRequestsByCause);
+      failed != service.extra_measure_sums.end()) {
     out.failed_requests_by_cause =
         largest_shares(failed->second, service.failed_requests, service.failed_requests.runs_added,
                        confidence, describe_cause, &out.minor_shares.failed_requests_by_cause);

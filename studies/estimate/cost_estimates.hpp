@@ -11,6 +11,7 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary, d
                              double assumed_outage_s);
 
 /// Recomputes the costs of downtime, failed requests and lost writes from `estimates`.
-void update_harm_costs(const System& system, const Estimates& estimates, CostEstimates& costs);
+void update_downtime_and_loss_costs(const System& system, const Estimates& estimates,
+                                    CostEstimates& costs);
 
 }  // namespace nines

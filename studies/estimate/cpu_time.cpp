@@ -7,9 +7,10 @@ namespace nines {
 double cpu_per_event_us(const System& system) {
   const Model& model = *system.model;
   double number_count = 0.0;
-  for (const Evaluation& evaluation : model.evaluations) number_count += evaluation.number_count;
+  for (const SignalFunction& evaluation : model.signal_functions)
+    number_count += evaluation.numeric_output_count;
   return 0.15 +
-         std::min(1.2, 0.008 * static_cast<double>(model.cells.size() + model.timers.size())) +
+         std::min(1.2, 0.008 * static_cast<double>(model.variables.size() + model.timers.size())) +
          std::min(3.0, 0.0125 * number_count);
 }
 
@@ -18,7 +19,7 @@ double estimated_cpu_s(const System& system, const RunsSummary& summary) {
   auto runs_and_outages = static_cast<double>(summary.runs);
   for (const ServiceSummary& service : summary.services)
     runs_and_outages += service.outage_counts.x;
-  return 1e-6 * (cpu_per_event_us(system) * static_cast<double>(summary.events) +
+  return 1e-6 * (cpu_per_event_us(system) * static_cast<double>(summary.event_count) +
                  kCpuPerRunOrOutage_us * runs_and_outages);
 }
 

@@ -7,9 +7,8 @@
 
 namespace nines {
 
-/// Returns the CPU time of one event. The fit is within a factor of 2 for most library topologies.
+/// Estimates the CPU time of one event, within a factor of 2 for most library topologies.
 double cpu_per_event_us(const System& system);
-/// Returns the approximate CPU time of the plain runs in `summary`.
 double estimated_cpu_s(const System& system, const RunsSummary& summary);
 
 }  // namespace nines

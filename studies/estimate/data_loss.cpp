@@ -18,7 +18,8 @@ std::optional<Estimate> sum_over_groups(const Estimates& estimates, const Servic
   std::optional<Estimate> sum;
   if (!is_additive_group_measure(measure)) return sum;
   Estimates service_groups;
-  for (const std::size_t g : service.groups) service_groups.groups.push_back(estimates.groups[g]);
+  for (const std::size_t g : service.group_indices)
+    service_groups.groups.push_back(estimates.groups[g]);
   for (const std::optional<Estimate>& term : estimates_for_measure(service_groups, measure)) {
     if (!term) continue;
     const Estimate before = sum.value_or(Estimate{0.0, 0.0, 0.0});
@@ -29,17 +30,17 @@ std::optional<Estimate> sum_over_groups(const Estimates& estimates, const Servic
 
 ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstimates& service) {
   ServiceDataLoss loss;
-  for (const std::size_t g : service.groups) {
+  for (const std::size_t g : service.group_indices) {
     const GroupEstimates& group = estimates.groups[g];
     if (!group.losses) continue;
-    loss.data_groups.push_back(group.name);
-    if (group.losses->write_losses_per_year.value > 0 ||
+    loss.storage_group_names.push_back(group.name);
+    if (group.losses->write_loss_events_per_year.value > 0 ||
         group.losses->data_losses_per_year.value > 0)
-      loss.groups_with_losses.push_back(group.name);
+      loss.names_of_groups_with_losses.push_back(group.name);
   }
-  if (loss.data_groups.empty()) return loss;
+  if (loss.storage_group_names.empty()) return loss;
   loss.lost_writes_per_year = sum_over_groups(estimates, service, "lost_writes_per_year");
-  loss.write_losses_per_year = sum_over_groups(estimates, service, "losses_per_year");
+  loss.write_loss_events_per_year = sum_over_groups(estimates, service, "losses_per_year");
   loss.data_losses_per_year = sum_over_groups(estimates, service, "data_losses_per_year");
   return loss;
 }

@@ -13,14 +13,16 @@ std::optional<Estimate> sum_over_groups(const Estimates& estimates, const Servic
 bool is_additive_group_measure(std::string_view measure);
 
 struct ServiceDataLoss {
-  std::vector<std::string> data_groups;           ///< groups that store the service's data
-  std::vector<std::string> groups_with_losses;    ///< the `data_groups` that lost data in some run
-  std::optional<Estimate> lost_writes_per_year;   ///< nullopt: no write rate is given
-  std::optional<Estimate> write_losses_per_year;  ///< nullopt: no group tracks write losses
-  std::optional<Estimate> data_losses_per_year;   ///< all replicas lost; nullopt: impossible
+  std::vector<std::string> storage_group_names;
+  /// Storage groups that lost data in some run.
+  std::vector<std::string> names_of_groups_with_losses;
+  std::optional<Estimate> lost_writes_per_year;        ///< nullopt: no write rate is given
+  std::optional<Estimate> write_loss_events_per_year;  ///< nullopt: no group tracks write losses
+  /// Losses of all replicas; nullopt if that cannot happen.
+  std::optional<Estimate> data_losses_per_year;
 
   /// True if the service has replication but no write rate, so lost writes cannot be counted.
-  bool lacks_write_rate() const { return write_losses_per_year && !lost_writes_per_year; }
+  bool lacks_write_rate() const { return write_loss_events_per_year && !lost_writes_per_year; }
 };
 ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstimates& service);
 

@@ -13,7 +13,8 @@
 namespace nines {
 namespace {
 
-constexpr double kWarningSafetyFactor = 3.0;  // a warning gives only the order of magnitude
+// A warning gives only the order of magnitude of the missed downtime or loss.
+constexpr double kWarningSafetyFactor = 3.0;
 
 }  // namespace
 
@@ -22,16 +23,16 @@ const char* name_of(SamplingWarning::Reason reason) {
   return kNames.at(static_cast<std::size_t>(reason));
 }
 
-const std::vector<SamplingWarning>& warnings_of(const GroupEstimates& group) {
+const std::vector<SamplingWarning>& sampling_warnings_of(const GroupEstimates& group) {
   static const std::vector<SamplingWarning> no_warnings;
   return group.losses ? group.losses->warnings : no_warnings;
 }
 
-bool uses_branches(const Estimates& estimates) {
+bool uses_rare_event_sampling(const Estimates& estimates) {
   return std::ranges::any_of(estimates.services,
-                             [](const auto& s) { return s.runs_with_branches > 0; }) ||
+                             [](const auto& s) { return s.rare_event_runs > 0; }) ||
          std::ranges::any_of(estimates.groups,
-                             [](const auto& g) { return g.losses && g.losses->from_branches; });
+                             [](const auto& g) { return g.losses && g.losses->from_rare_events; });
 }
 
 std::optional<Estimate> total_lost_writes(const Estimates& estimates) {
@@ -51,68 +52,70 @@ std::optional<double> runs_per_outage(const ServiceEstimates& s) {
   return std::round(1.0 / s.outage_probability / rounding_unit) * rounding_unit;
 }
 
-double warning_margin(const std::vector<SamplingWarning>& warnings, const Estimate& value) {
+double undersampling_margin(const std::vector<SamplingWarning>& warnings, const Estimate& value) {
   double margin = 0.0;
   for (const SamplingWarning& warning : warnings) {
-    // Unless the reason is `undersampled`, the upper limit already includes the harm.
+    // Unless the reason is `undersampled`, the upper limit already includes the missed impact.
     const bool is_in_limit = warning.reason != SamplingWarning::Reason::undersampled;
-    const double harm = value.value * warning.share / std::max(1e-9, 1.0 - warning.share);
-    margin = std::max(margin, is_in_limit ? value.high - value.value : kWarningSafetyFactor * harm);
+    const double missed_impact = value.value * warning.cause_share_of_estimate /
+                                 std::max(1e-9, 1.0 - warning.cause_share_of_estimate);
+    margin = std::max(
+        margin, is_in_limit ? value.high - value.value : kWarningSafetyFactor * missed_impact);
   }
   return margin;
 }
 
-double warning_margin(const ServiceEstimates& s, const Estimate& value) {
-  const bool has_unnamed_risk = is_dominated_by_few_runs(s) || has_unlisted_sets(s);
-  return std::max(warning_margin(s.warnings, value),
+double undersampling_margin(const ServiceEstimates& s, const Estimate& value) {
+  const bool has_unnamed_risk = is_dominated_by_few_runs(s) || has_unforeseen_cut_sets(s);
+  return std::max(undersampling_margin(s.warnings, value),
                   has_unnamed_risk ? kWarningSafetyFactor * value.value : 0.0);
 }
 
 std::vector<std::string> spof_names(const ServiceEstimates& s) {
   std::vector<std::string> names;
   if (!s.single_failures) return names;
-  for (const SimulatedSpof& point : s.single_failures->spofs) names.push_back(point.name);
+  for (const SimulatedSpof& spof : s.single_failures->spofs) names.push_back(spof.name);
   return names;
 }
 
-void add_single_failures(const PreparedTopology& topology, Estimates& estimates,
-                         const std::atomic<bool>* interrupted) {
+void add_single_failure_analysis(const LazilyCompiledTopology& topology, Estimates& estimates,
+                                 const std::atomic<bool>* interrupted) {
   if (estimates.services.empty()) return;
   try {
-    std::vector<SingleFailures> all = simulate_single_failures(topology, interrupted);
+    std::vector<SingleFailureEffects> all = simulate_single_failures(topology, interrupted);
     auto next = all.begin();
     for (ServiceEstimates& service : estimates.services) {
-      if (!service.parent) service.single_failures = std::move(*next++);
+      if (!service.parent_service_index) service.single_failures = std::move(*next++);
     }
-  } catch (const Interrupted&) {  // keep the estimates, without the single failures
+  } catch (const Interrupted&) {  // keep the estimates, without the SPOF analysis
   }
 }
 
 double runs_to_clear_warnings(const ServiceEstimates& s, double horizon_s) {
   double rarest_s = 0.0;
   for (const SamplingWarning& warning : s.warnings)
-    rarest_s = std::max(rarest_s, warning.mean_interval_s);
+    rarest_s = std::max(rarest_s, warning.mean_time_between_occurrences_s);
   if (rarest_s > 0) return 100.0 * rarest_s / horizon_s;
-  return is_dominated_by_few_runs(s) ? 200.0 * s.runs / std::max(1.0, s.effective_runs) : 0.0;
+  return is_dominated_by_few_runs(s) ? 200.0 * s.plain_runs / std::max(1.0, s.effective_runs) : 0.0;
 }
 
 Estimate estimate_precision_measure(const System& system, const Campaign& campaign,
                                     const RunsSummary& summary, const ServiceSummary& service) {
   if (campaign.precision_measure == "outages_per_year") {
-    return mean_outages(summary, service, campaign.confidence);
+    return mean_outages_per_run(summary, service, campaign.confidence);
   }
   if (campaign.precision_measure == "outage_duration_s") {
-    return estimate_ratio(service.downtime, campaign.confidence);
+    return estimate_ratio(service.downtime_and_outage_sums, campaign.confidence);
   }
-  return mean_downtime(system, summary, service, campaign.confidence);
+  return mean_downtime_per_run_s(system, summary, service, campaign.confidence);
 }
 
 Estimates estimate(const System& system, const Campaign& campaign, const RunsSummary& summary,
-                   Detail detail) {
+                   EstimateDetail detail) {
   Estimates estimates;
   estimates.rate_basis = choose_rate_basis(system, campaign.horizon_s);
   if (summary.runs == 0) return estimates;
-  estimates.assumed_outage_s = assumed_outage_length_s(system, summary);
+  estimates.assumed_unobserved_outage_length_s = assumed_outage_length_s(system, summary);
   for (std::size_t i = 0; i < system.services.size(); ++i) {
     estimates.services.push_back(estimate_service(system, campaign, summary, i, detail));
   }
@@ -120,18 +123,19 @@ Estimates estimate(const System& system, const Campaign& campaign, const RunsSum
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
     if (!system.groups[g].has_measures() || campaign.measure_options.until_first_outage) continue;
     group_positions[g] = estimates.groups.size();
-    estimates.groups.push_back(estimate_group(system.groups[g], summary.groups[g], summary,
-                                              campaign.confidence, estimates.assumed_outage_s,
-                                              detail));
+    estimates.groups.push_back(
+        estimate_group(system.groups[g], summary.groups[g], summary, campaign.confidence,
+                       estimates.assumed_unobserved_outage_length_s, detail));
   }
   for (std::size_t i = 0; i < system.services.size(); ++i) {
-    for (const std::size_t g : system.services[i].groups) {
-      if (group_positions.contains(g)) estimates.services[i].groups.push_back(group_positions[g]);
+    for (const std::size_t g : system.services[i].group_indices) {
+      if (group_positions.contains(g))
+        estimates.services[i].group_indices.push_back(group_positions[g]);
     }
   }
   if (system.costs.has_prices() && !campaign.measure_options.until_first_outage) {
-    estimates.costs =
-        estimate_costs(system, summary, campaign.confidence, estimates.assumed_outage_s);
+    estimates.costs = estimate_costs(system, summary, campaign.confidence,
+                                     estimates.assumed_unobserved_outage_length_s);
   }
   if (!campaign.measure_options.until_first_outage) {
     estimates.objectives = evaluate_objectives(system, campaign, summary, estimates.services);

@@ -21,9 +21,9 @@ struct Quantiles {
 struct DurationEstimate {
   Estimate mean_s;
   Quantiles quantiles_s;
-  /// Set if `has_long_tail`: the share of durations above the mean, and the mean of those.
-  double tail_share = 0.0;
-  double tail_mean_s = 0.0;
+  /// The share of durations above the mean, and their own mean. Set only if `has_long_tail`.
+  double share_above_mean = 0.0;
+  double mean_of_tail_s = 0.0;
 };
 
 /// True if a few long durations dominate the mean.
@@ -36,17 +36,17 @@ inline bool has_long_tail(const DurationEstimate& duration) {
 struct SamplingWarning {
   enum class Reason : unsigned char {
     undersampled,  ///< plain runs saw too few such events; the confidence interval is too narrow
-    not_sampled,   ///< neither estimator sampled the cause well; the upper limit includes its harm
+    /// No sampling method covered the cause well; the upper limit includes its worst case.
+    not_sampled,
     disagreement,  ///< plain runs and rare-event sampling disagree; the interval spans both
   };
   std::vector<std::string> cause_names;  ///< one cause ("web-1/hardware") or overlapping failures
-  double mean_interval_s = 0.0;          ///< mean time between occurrences of the cause
-  double share = 0.0;                    ///< the cause's approximate share of the estimate
+  double mean_time_between_occurrences_s = 0.0;
+  double cause_share_of_estimate = 0.0;  ///< the cause's approximate share of the estimate
   Reason reason = Reason::undersampled;
-  std::string measure_key = "unavailability";  ///< the measure that is affected
+  std::string measure_key = "unavailability";  ///< key of the measure whose estimate is unreliable
 };
 
-/// Returns "undersampled", "not_sampled" or "disagreement".
 const char* name_of(SamplingWarning::Reason reason);
 
 /// Losses of acknowledged writes in a group. Without a write rate, only their frequency and their
@@ -55,23 +55,24 @@ struct LossEstimates {
   bool tracks_write_losses = true;  ///< false: only losses of all data are tracked
   bool has_write_rate = false;      ///< if false, lost writes cannot be counted
   Estimate lost_writes_per_year;
-  Quantiles lost_writes_quantiles;  ///< over runs, scaled to a year
+  Quantiles lost_writes_quantiles;  ///< quantiles of a run's lost writes, scaled to a year
   double max_writes_per_loss = 0.0;
   double max_recovery_point_s = 0.0;
-  Estimate write_losses_per_year;
-  /// Counts writes, although its fields end in `_s`.
+  Estimate write_loss_events_per_year;
+  /// Distribution of the writes lost per loss event. The unit is writes, despite the `_s` fields.
   std::optional<DurationEstimate> writes_per_loss;
   std::optional<DurationEstimate> recovery_point_s;  ///< age of the oldest write in a loss
   bool can_lose_all_data = false;
-  Estimate data_losses_per_year;           ///< events that destroy all replicas
-  bool from_branches = false;              ///< the estimates come from rare-event sampling
-  double unsampled_writes_per_year = 0.0;  ///< lost writes that the plain runs probably missed
+  Estimate data_losses_per_year;  ///< events that destroy all replicas
+  bool from_rare_events = false;
+  /// Lost writes that plain Monte Carlo probably missed.
+  double unsampled_lost_writes_per_year = 0.0;
   std::vector<SamplingWarning> warnings;
 };
 
 struct QueueEstimates {
   Estimate mean_backlog;  ///< queued writes, averaged over time
-  Estimate mean_wait_s;   ///< time that a write spends in the queue
+  Estimate mean_wait_s;
   double max_backlog = 0.0;
 };
 
@@ -102,25 +103,26 @@ struct CauseShare {
 
 struct ServiceEstimates {
   std::string name;
-  std::optional<std::size_t> parent;  ///< set for a request class with its own path: its service
-  bool until_first_outage = false;    ///< runs end at the first outage, so most fields are unset
-  bool no_downtime_seen = false;      ///< if true, the downtime has only an upper limit
+  /// Set only if this is a request class with its own path, within a service.
+  std::optional<std::size_t> parent_service_index;
+  bool until_first_outage = false;  ///< runs end at the first outage, so most fields are unset
+  bool no_downtime_seen = false;    ///< if true, the downtime has only an upper limit
   /// The `effective_sample_size` of the downtime. If it is small, a few long outages dominate the
   /// estimate, and longer ones may have been missed.
   double effective_runs = 0.0;
-  double runs = 0.0;  ///< number of plain runs
-  /// Runs of rare-event sampling if the downtime, outages and causes come from them; otherwise 0.
-  std::uint64_t runs_with_branches = 0;
-  /// Share of the downtime from cut sets that rare-event sampling did not plan to force.
-  Estimate unlisted_downtime_share{0.0, 0.0, 0.0};
+  double plain_runs = 0.0;
+  /// Number of rare-event runs behind the downtime, outages and causes; 0 if plain runs gave them.
+  std::uint64_t rare_event_runs = 0;
+  /// Share of the downtime from cut sets that the search before rare-event sampling did not find.
+  Estimate unforeseen_cut_set_downtime_share{0.0, 0.0, 0.0};
   Estimate unavailability;
   Estimate availability;
   Estimate nines;  ///< infinite if no downtime was observed
   Estimate downtime_per_year_s;
   /// Downtime in the hours that have a price; nullopt if all hours cost the same.
   std::optional<Estimate> priced_downtime_per_year_s = {};
-  Quantiles downtime_quantiles_s;  ///< over runs, scaled to a year
-  double max_downtime_per_year_s = 0.0;
+  Quantiles downtime_quantiles_s;  ///< quantiles of a run's downtime, scaled to a year
+  double worst_run_downtime_per_year_s = 0.0;
   Estimate outages_per_year;
   std::optional<Estimate> outage_duration_s;
   std::optional<Quantiles> outage_duration_quantiles_s;
@@ -131,7 +133,7 @@ struct ServiceEstimates {
   /// 1 - `no_outage_probability`, accurate even if tiny. Set only by rare-event sampling.
   double outage_probability = 0.0;
   std::vector<std::pair<std::uint64_t, Estimate>> outage_count_distribution;  ///< n, P(n outages)
-  std::optional<Estimate> first_outage_s;  ///< mean; nullopt unless every run had an outage
+  std::optional<Estimate> time_to_first_outage_s;  ///< mean; nullopt unless every run had an outage
   std::optional<Quantiles> first_outage_quantiles_s;
   std::vector<std::pair<double, Estimate>> point_availability;  ///< time, probability of being up
   std::optional<Estimate> degraded_per_year_s;  ///< time up but failing some requests
@@ -143,30 +145,30 @@ struct ServiceEstimates {
   std::optional<Estimate> stale_reads_per_year;  ///< reads from replicas with missing writes
   std::optional<Estimate> lost_sessions_per_year;
   std::optional<Estimate> session_loss_probability;  ///< nullopt without a session length
-  double max_session_loss = 0.0;
+  double max_sessions_lost_at_once = 0.0;
   std::vector<MeasureEstimate> extra_measures;
-  std::vector<CauseShare> downtime_by_cause;       ///< largest share first
-  std::vector<CauseShare> downtime_by_category;    ///< such as "hardware" or "releases"
-  std::vector<CauseShare> downtime_by_crew_phase;  ///< in the order of an incident
+  std::vector<CauseShare> downtime_by_cause;  ///< largest share first
+  std::vector<CauseShare> downtime_by_category;
+  /// By phase of incident response, in chronological order.
+  std::vector<CauseShare> downtime_by_crew_phase;
   std::vector<CauseShare> failed_requests_by_cause;
   std::vector<CauseShare> downtime_by_cut_set;
-  /// Shares too small for the lists above, without confidence intervals. Reports may add them up.
-  struct MinorShares {
+  /// Causes too small to be listed one by one, without confidence intervals. Reports may sum them.
+  struct MinorCauseShares {
     std::vector<CauseShare> downtime_by_cause, failed_requests_by_cause, downtime_by_cut_set;
   } minor_shares;
-  /// Set by `add_single_failures`, for top-level services only.
-  std::optional<SingleFailures> single_failures;
+  /// The SPOFs and self-recovering outages. Set for top-level services only.
+  std::optional<SingleFailureEffects> single_failures;
   /// Groups that the service uses, as indices in `Estimates::groups`.
-  std::vector<std::size_t> groups;
-  /// True if failed requests count against the availability objective.
-  bool counts_failed_requests = false;
+  std::vector<std::size_t> group_indices;
+  bool failed_requests_count_against_slo = false;
   std::vector<SamplingWarning> warnings;
   /// True if cut sets or rare-event sampling show that the runs missed no cause.
-  bool all_causes_checked = false;
-  /// Harm from events that the plain runs probably missed, as measured by rare-event sampling. Zero
-  /// unless the estimate comes from the plain runs.
+  bool are_all_causes_sampled = false;
+  /// Unavailability and failed requests that plain Monte Carlo probably missed, as measured by
+  /// rare-event sampling. Zero unless the estimate comes from the plain runs.
   double unsampled_unavailability = 0.0;
-  double unsampled_requests_per_year = 0.0;
+  double unsampled_failed_requests_per_year = 0.0;
 };
 
 /// Returns the yearly downtime to which `downtime_cost` applies.
@@ -175,21 +177,21 @@ inline Estimate priced_downtime_s(const ServiceEstimates& service) {
 }
 
 /// True if the effective sample size of the downtime is below both 100 and half the runs, so that
-/// rarer, longer outages may be missing and the confidence interval too narrow. Plain runs count
-/// only if most have an outage; otherwise the interval already allows for another long one.
+/// rarer, longer outages may be missing and the confidence interval too narrow. For plain runs,
+/// true only if most have an outage; otherwise the interval already allows for another long one.
 inline bool is_dominated_by_few_runs(const ServiceEstimates& s) {
   constexpr double kFewRuns = 100.0;
-  if (s.runs_with_branches > 0) {
-    return s.effective_runs < std::min(kFewRuns, 0.5 * static_cast<double>(s.runs_with_branches));
+  if (s.rare_event_runs > 0) {
+    return s.effective_runs < std::min(kFewRuns, 0.5 * static_cast<double>(s.rare_event_runs));
   }
-  const double threshold = s.runs < 2.0 ? kFewRuns : std::min(kFewRuns, 0.5 * s.runs);
-  return !s.no_downtime_seen && !s.all_causes_checked && s.warnings.empty() &&
+  const double threshold = s.plain_runs < 2.0 ? kFewRuns : std::min(kFewRuns, 0.5 * s.plain_runs);
+  return !s.no_downtime_seen && !s.are_all_causes_sampled && s.warnings.empty() &&
          s.no_outage_probability.value < 0.5 && s.effective_runs < threshold;
 }
 
 /// True if over 1 % of the downtime came from cut sets that the search missed; more may exist.
-inline bool has_unlisted_sets(const ServiceEstimates& s) {
-  return s.unlisted_downtime_share.value > 0.01;
+inline bool has_unforeseen_cut_sets(const ServiceEstimates& s) {
+  return s.unforeseen_cut_set_downtime_share.value > 0.01;
 }
 
 /// Returns N, to three digits, such that one run in N has an outage. Returns nullopt if N < 100, or
@@ -198,13 +200,12 @@ std::optional<double> runs_per_outage(const ServiceEstimates& s);
 
 /// True if the confidence interval of the downtime may be too narrow for its confidence level.
 inline bool may_underestimate_downtime(const ServiceEstimates& s) {
-  return !s.warnings.empty() || is_dominated_by_few_runs(s) || has_unlisted_sets(s);
+  return !s.warnings.empty() || is_dominated_by_few_runs(s) || has_unforeseen_cut_sets(s);
 }
 /// Returns how far the true value may lie above an estimate, given the warnings of its service or
 /// group; 0 without warnings. A comparison or verdict must hold by more than this margin.
-double warning_margin(const std::vector<SamplingWarning>& warnings, const Estimate& value);
-double warning_margin(const ServiceEstimates& s, const Estimate& value);
-/// Returns the names of the service's single points of failure.
+double undersampling_margin(const std::vector<SamplingWarning>& warnings, const Estimate& value);
+double undersampling_margin(const ServiceEstimates& s, const Estimate& value);
 std::vector<std::string> spof_names(const ServiceEstimates& s);
 /// Returns the share of requests that fail, or nullopt if the service has no workload.
 inline std::optional<Estimate> failed_request_share(const ServiceEstimates& s) {
@@ -215,14 +216,14 @@ inline std::optional<Estimate> failed_request_share(const ServiceEstimates& s) {
 inline bool fails_requests_while_up(const ServiceEstimates& s) {
   return s.request_availability && s.degraded_per_year_s && s.degraded_per_year_s->value > 0;
 }
-/// True if the share of failed requests is over twice the unavailability, so reports lead with it.
+/// True if the share of failed requests is over twice the unavailability. Reports show it first.
 inline bool failed_requests_dominate(const ServiceEstimates& s) {
   return fails_requests_while_up(s) &&
          failed_request_share(s).value_or(Estimate{}).value > 2.0 * s.unavailability.value;
 }
 /// Reports show at most nine nines: a higher estimate says nothing about a real system.
 inline constexpr double kMaxNines = 9.0;
-inline bool is_negligible(double unavailability) { return unavailability < 1e-9; }
+inline bool is_negligible_unavailability(double unavailability) { return unavailability < 1e-9; }
 /// Returns roughly how many runs the service needs for a reliable interval; 0 if it has one now.
 double runs_to_clear_warnings(const ServiceEstimates& s, double horizon_s);
 
@@ -236,17 +237,17 @@ struct ObjectiveEstimate {
   std::optional<bool> is_met_on_average = {};
   /// For an availability objective: the probability that both uptime and the share of successful
   /// requests meet the target. nullopt if failed requests made no difference in any run.
-  std::optional<Estimate> met_with_requests_probability = {};
+  std::optional<Estimate> met_probability_counting_failed_requests = {};
   /// For an availability objective: the mean share of failed requests exceeds the error budget, and
   /// downtime alone does not explain that.
-  bool requests_miss_on_average = false;
+  bool failed_requests_exceed_error_budget = false;
 };
 
 /// Costs per year, in `currency`.
 struct CostEstimates {
   std::string currency;
   double capital = 0.0;  ///< purchase prices, spread over the lifetime of the equipment
-  double running = 0.0;
+  double operating = 0.0;
   Estimate repairs;
   Estimate repair_visits_per_year;  ///< counts only repairs that have a price
   Estimate downtime;
@@ -255,37 +256,38 @@ struct CostEstimates {
 };
 
 struct Estimates {
-  RateBasis rate_basis;  ///< how reports show rates; the estimates here are always per year
+  RateReportingPeriod
+      rate_basis;  ///< how reports show rates; the estimates here are always per year
   std::vector<ServiceEstimates> services;
   std::vector<GroupEstimates> groups;  ///< only groups that have measures, such as failovers
   std::vector<ObjectiveEstimate> objectives;
   std::optional<CostEstimates> costs;
   /// Outage duration that upper limits assume if no outage was observed: the longest mean repair
   /// time in the topology, capped at the horizon.
-  double assumed_outage_s = 0.0;
+  double assumed_unobserved_outage_length_s = 0.0;
 };
 
 /// Makes all designs report per run if any of them does, so that they can be shown side by side.
 template <class Designs>
-void unify_rate_basis(Designs& designs) {
+void use_same_rate_basis(Designs& designs) {
   for (const auto& candidate : designs) {
     if (!candidate.estimates.rate_basis.is_per_run) continue;
-    const RateBasis rate_basis = candidate.estimates.rate_basis;
+    const RateReportingPeriod rate_basis = candidate.estimates.rate_basis;
     for (auto& design : designs) design.estimates.rate_basis = rate_basis;
     return;
   }
 }
 
 /// How much `estimate` computes. Each level includes the previous one and takes longer.
-enum class Detail : unsigned char {
+enum class EstimateDetail : unsigned char {
   means,        ///< means and probabilities
-  with_causes,  ///< adds the breakdown by cause and by cut set
+  with_causes,  ///< adds the breakdown of downtime by cause and by cut set
   all,          ///< adds quantiles
 };
 
 /// Computes estimates from plain runs only. rare_events/combine.hpp adds rare-event sampling.
 Estimates estimate(const System& system, const Campaign& campaign, const RunsSummary& summary,
-                   Detail detail = Detail::all);
+                   EstimateDetail detail = EstimateDetail::all);
 
 /// Returns the half-width of the confidence interval divided by the value; infinite if value is 0.
 inline double relative_half_width(const Estimate& e) {
@@ -293,20 +295,19 @@ inline double relative_half_width(const Estimate& e) {
 }
 /// Returns sum² / sum of squares: the number of equal runs that would carry as much information
 /// (Kish, "Survey Sampling", 1965).
-inline double effective_sample_size(const PairSums& sums) {
+inline double effective_sample_size(const BivariateRunSums& sums) {
   return sums.xx > 0 ? sums.x * sums.x / sums.xx : 0.0;
 }
 
 /// Returns the sampling warnings about the group's data loss.
-const std::vector<SamplingWarning>& warnings_of(const GroupEstimates& group);
+const std::vector<SamplingWarning>& sampling_warnings_of(const GroupEstimates& group);
 
-/// True if any estimate comes from rare-event sampling.
-bool uses_branches(const Estimates& estimates);
+bool uses_rare_event_sampling(const Estimates& estimates);
 
-/// Simulates each single failure and sets `single_failures` of every top-level service. Leaves them
-/// unset if interrupted.
-void add_single_failures(const PreparedTopology& topology, Estimates& estimates,
-                         const std::atomic<bool>* interrupted = nullptr);
+/// Finds the SPOFs and self-recovering outages of every top-level service, by simulating each
+/// single failure. Leaves `single_failures` unset if interrupted.
+void add_single_failure_analysis(const LazilyCompiledTopology& topology, Estimates& estimates,
+                                 const std::atomic<bool>* interrupted = nullptr);
 
 /// Returns the lost writes per year of all groups, or nullopt if no group has a write rate.
 std::optional<Estimate> total_lost_writes(const Estimates& estimates);

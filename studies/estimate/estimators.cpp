@@ -6,26 +6,27 @@
 namespace nines {
 
 double assumed_outage_length_s(const System& system, const RunsSummary& summary) {
-  return std::min(system.longest_mean_repair_s,
-                  summary.observed_s / static_cast<double>(summary.runs));
+  return std::min(system.longest_mean_recovery_s,
+                  summary.total_simulated_s / static_cast<double>(summary.runs));
 }
 
-Estimate mean_downtime(const System& system, const RunsSummary& summary,
-                       const ServiceSummary& service, double confidence) {
+Estimate mean_downtime_per_run_s(const System& system, const RunsSummary& summary,
+                                 const ServiceSummary& service, double confidence) {
   const double unobserved_s =
-      service.unobserved_outage_s.value_or(assumed_outage_length_s(system, summary));
-  if (!(service.downtime.x > 0)) {
+      service.assumed_unobserved_outage_s.value_or(assumed_outage_length_s(system, summary));
+  if (!(service.downtime_and_outage_sums.x > 0)) {
     return {0.0, 0.0, zero_event_upper_bound(summary.runs, confidence) * unobserved_s};
   }
-  // Allow for one more outage as long as the largest observed or the assumed one. This joins the
-  // zero-outage limit without a jump, and does not rule out long outages after only short ones.
-  return estimate_mean(service.downtime.x, service.downtime.xx,
-                       std::max(service.downtime.max_x, unobserved_s), service.runs_with_downtime,
-                       summary.runs, confidence);
+  // Widen the confidence interval to allow for one more outage, of the largest observed or the
+  // assumed length. It then matches the upper limit used when no outage was seen, and allows for
+  // long outages even if the runs saw only short ones.
+  return estimate_mean(service.downtime_and_outage_sums.x, service.downtime_and_outage_sums.xx,
+                       std::max(service.downtime_and_outage_sums.max_x, unobserved_s),
+                       service.runs_with_downtime, summary.runs, confidence);
 }
 
-Estimate mean_outages(const RunsSummary& summary, const ServiceSummary& service,
-                      double confidence) {
+Estimate mean_outages_per_run(const RunsSummary& summary, const ServiceSummary& service,
+                              double confidence) {
   if (!(service.outage_counts.x > 0))
     return {0.0, 0.0, zero_event_upper_bound(summary.runs, confidence)};
   return estimate_mean(service.outage_counts.x, service.outage_counts.xx,
@@ -33,7 +34,7 @@ Estimate mean_outages(const RunsSummary& summary, const ServiceSummary& service,
                        confidence);
 }
 
-Quantiles estimate_quantiles(const CensoredTimes& times, double confidence) {
+Quantiles estimate_quantiles(const DurationsWithCensoring& times, double confidence) {
   const std::vector<Estimate> all = times.quantiles({0.50, 0.95, 0.99}, confidence);
   return {all[0], all[1], all[2]};
 }
@@ -44,7 +45,7 @@ Estimate quantile_over_runs(const QuantileSketch& nonzero_values, std::uint64_t 
   const auto value_at_rank = [&](std::uint64_t rank) {
     return rank <= zero_runs ? 0.0 : nonzero_values.value_at_rank(rank - zero_runs);
   };
-  const RankInterval ranks = quantile_ranks(runs, p, confidence);
+  const RankInterval ranks = quantile_interval_ranks(runs, p, confidence);
   const auto point_rank = std::clamp<std::uint64_t>(
       static_cast<std::uint64_t>(std::ceil(p * static_cast<double>(runs))), 1, runs);
   return {value_at_rank(point_rank), ranks.low ? value_at_rank(*ranks.low) : 0.0,

@@ -9,21 +9,21 @@ namespace nines {
 namespace {
 
 constexpr double kInfiniteDelay_s = std::numeric_limits<double>::infinity();
-constexpr double kProfileWeek_s = 7 * 86400.0;
-// A trial that has not settled within these limits is classified in its current state.
+constexpr double kLoadProfileWeek_s = 7 * 86400.0;
+// A failure trial that is still recovering at these limits is classified in its current state.
 constexpr double kMaxTrialLength_s = 10 * 365 * 86400.0;
 constexpr int kMaxTrialSteps = 20'000;
 constexpr SimulatorOptions kWithoutFailures{.failure_acceleration = 1e-200};
 
-bool is_profile_timer(const Timer& timer) { return timer.name.ends_with("/load profile"); }
+bool is_load_profile_timer(const Timer& timer) { return timer.name.ends_with("/load profile"); }
 
-void begin_healthy_run(const Model& model, TypicalDraws& draws, Simulator& run) {
-  run.set_hook(&draws);
+void begin_healthy_run(const Model& model, DeterministicDrawHook& draws, Simulator& run) {
+  run.set_draw_hook(&draws);
   run.begin_run(0);
-  // `kWithoutFailures` does not stretch the first lifetime of an aged component, so suppress it.
-  for (std::uint32_t m = 0; m < model.modes.size(); ++m) {
-    if (model.modes[m].initial_age_s > 0 && !run.has_failed(ModeId(m)))
-      run.set_remaining(SlotId(m), kInfiniteDelay_s);
+  // A component with an initial age could still fail under `kWithoutFailures`; cancel that failure.
+  for (std::uint32_t m = 0; m < model.failure_modes.size(); ++m) {
+    if (model.failure_modes[m].initial_age_s > 0 && !run.has_failed(FailureModeId(m)))
+      run.set_remaining_time(EventSourceId(m), kInfiniteDelay_s);
   }
 }
 
@@ -33,41 +33,46 @@ std::string current_wait_reason(const CompiledService& service, const StateView&
     return description.substr(description.rfind(": ") + 2);
   };
   std::string found;
-  for (const CompiledService::Wait& wait : service.waits) {
+  for (const CompiledService::DowntimePhase& wait : service.downtime_phases) {
     if (state.value(wait.signal) || !(found.empty() || found == "detection")) continue;
     found = reason(wait.label);
     // In a group with roles, detection is the first step of a failover.
     const std::string failover_wait = wait.label.substr(0, wait.label.rfind(": ")) + ": takeover";
-    if (found == "detection" &&
-        std::ranges::count(service.waits, failover_wait, &CompiledService::Wait::label) > 0)
+    if (found == "detection" && std::ranges::count(service.downtime_phases, failover_wait,
+                                                   &CompiledService::DowntimePhase::label) > 0)
       found = "failover";
   }
   return found;
 }
 
-bool has_evicted_component(const CompiledService& service, const StateView& state) {
-  return std::ranges::any_of(*service.movable_components, [&](const CompiledComponent* component) {
-    const auto is_true = [&](SignalId signal) { return state.value(signal); };
-    return !component->placed_on.empty() && std::ranges::none_of(component->placed_on, is_true) &&
-           (component->is_present == kNone<SignalId> || state.value(component->is_present));
-  });
+bool has_unplaced_component(const CompiledService& service, const StateView& state) {
+  return std::ranges::any_of(
+      *service.hosted_or_scaled_components, [&](const CompiledComponent* component) {
+        const auto is_true = [&](SignalId signal) { return state.value(signal); };
+        return !component->placed_on_host_signals.empty() &&
+               std::ranges::none_of(component->placed_on_host_signals, is_true) &&
+               (component->is_provisioned == kNone<SignalId> ||
+                state.value(component->is_provisioned));
+      });
 }
 
 }  // namespace
 
 std::vector<double> trial_start_times(const System& system) {
   const Model& model = *system.model;
-  if (std::ranges::none_of(model.timers, is_profile_timer)) return {0.0};
-  TypicalDraws draws(model);
+  if (std::ranges::none_of(model.timers, is_load_profile_timer)) return {0.0};
+  DeterministicDrawHook draws(model);
   Simulator run(model, kWithoutFailures);
   begin_healthy_run(model, draws, run);
   std::vector<std::pair<double, double>> peaks(system.services.size());  // requests/s, time
-  for (int steps = 0; steps == 0 || (steps < 10 * kMaxTrialSteps && run.step(kProfileWeek_s));
+  for (int steps = 0;
+       steps == 0 || (steps < 10 * kMaxTrialSteps && run.process_next_instant(kLoadProfileWeek_s));
        ++steps) {
     for (std::size_t s = 0; s < peaks.size(); ++s) {
       const CompiledService& service = system.services[s];
-      if (!service.has_load || service.parent) continue;
-      const double offered_per_s = run.number(service.evaluation, service.first_number);
+      if (!service.has_load || service.parent_service_index) continue;
+      const double offered_per_s =
+          run.numeric_output(service.metrics_source, service.metrics_offset);
       if (offered_per_s > peaks[s].first) peaks[s] = {offered_per_s, run.current_state().now_s};
     }
   }
@@ -76,123 +81,137 @@ std::vector<double> trial_start_times(const System& system) {
   return {times.begin(), times.end()};
 }
 
-TypicalDraws::TypicalDraws(const Model& model) : model_(model), is_suppressed_(model.slot_count()) {
+DeterministicDrawHook::DeterministicDrawHook(const Model& model)
+    : model_(model), is_event_suppressed_(model.event_source_count()) {
   for (const Model::NamedReaction& named : model.reactions) {
-    RandomSources sources;
+    DeclaredRandomness sources;
     named.reaction->declare_randomness(sources);
-    for (const RandomSources::Trigger& trigger : sources.triggers)
-      set_suppressed(model.slot(trigger.timer), true);
+    for (const DeclaredRandomness::DisruptionTimer& disruption : sources.disruption_timers)
+      set_event_suppressed(model.event_source(disruption.timer), true);
   }
 }
 
-double TypicalDraws::override_duration_s(const DrawSite& site, DistributionId distribution,
-                                         double drawn_s) {
-  const bool is_suppressed = site.slot != kNone<SlotId> && is_suppressed_[index(site.slot)];
+double DeterministicDrawHook::override_duration_s(const DrawContext& site,
+                                                  DistributionId distribution, double drawn_s) {
+  const bool is_suppressed =
+      site.event_source != kNone<EventSourceId> && is_event_suppressed_[index(site.event_source)];
   return is_suppressed        ? kInfiniteDelay_s
          : has_random_delays_ ? drawn_s
                               : model_.distribution(distribution).mean();
 }
 
-std::size_t TypicalDraws::override_choice(const DrawSite&, ReactionId,
-                                          std::span<const double> weights, std::size_t) {
+std::size_t DeterministicDrawHook::override_choice(const DrawContext&, ReactionId,
+                                                   std::span<const double> weights, std::size_t) {
   return static_cast<std::size_t>(std::ranges::max_element(weights) - weights.begin());
 }
 
-bool FailureTrial::has_work_pending(const Simulator& run) const {
-  const std::vector<Slot>& slots = run.current_state().slots;
-  for (std::size_t i = model_.modes.size(); i < slots.size(); ++i) {
-    if (!slots[i].is_pending() || is_background_[i]) continue;
-    const Slot& slot = slots[i];
-    if (std::isfinite(slot.distribution == kLevelCrossing ? slot.since_s : slot.remaining_s))
+bool FailureInjectionTrial::has_recovery_timer_pending(const Simulator& run) const {
+  const std::vector<ScheduledEvent>& events = run.current_state().scheduled_events;
+  for (std::size_t i = model_.failure_modes.size(); i < events.size(); ++i) {
+    if (!events[i].is_pending() || is_background_timer_[i]) continue;
+    const ScheduledEvent& event = events[i];
+    if (std::isfinite(event.distribution == kLevelCrossing ? event.updated_at_s
+                                                           : event.remaining_s))
       return true;
   }
   return false;
 }
 
 template <class BeforeStep>
-void FailureTrial::run_until_settled(Simulator& run, const BeforeStep& before_step) {
+void FailureInjectionTrial::run_until_settled(Simulator& run, const BeforeStep& before_step) {
   const double end_s = run.current_state().now_s + kMaxTrialLength_s;
-  bool may_be_idle = false;  // skip the scan of all timers until a background event has fired
-  for (int steps = 0; steps < kMaxTrialSteps && run.next_event_s() < end_s; ++steps) {
-    if (may_be_idle && !has_work_pending(run)) return;
-    before_step(run.next_event_s());
-    run.step(end_s);
-    may_be_idle = may_be_idle || is_background_[index(draws_.last_event())];
+  // Skip the check for pending recovery timers until a background timer has fired.
+  bool may_be_idle = false;
+  for (int steps = 0; steps < kMaxTrialSteps && run.next_event_time_s() < end_s; ++steps) {
+    if (may_be_idle && !has_recovery_timer_pending(run)) return;
+    before_step(run.next_event_time_s());
+    run.process_next_instant(end_s);
+    may_be_idle = may_be_idle || is_background_timer_[index(draws_.most_recent_event())];
   }
 }
 
-FailureTrial::FailureTrial(const System& system, double start_s)
+FailureInjectionTrial::FailureInjectionTrial(const System& system, double start_s)
     : model_(*system.model),
       draws_(model_),
       healthy_run_(model_, kWithoutFailures),
-      failed_run_(model_, kWithoutFailures),
-      is_background_(model_.slot_count()) {
+      run_with_failure_(model_, kWithoutFailures),
+      is_background_timer_(model_.event_source_count()) {
   for (const CompiledService& service : system.services) {
-    if (!service.parent) services_.push_back(&service);
+    if (!service.parent_service_index) services_.push_back(&service);
   }
   begin_healthy_run(model_, draws_, healthy_run_);
-  begin_healthy_run(model_, draws_, failed_run_);
-  while (healthy_run_.next_event_s() <= start_s) healthy_run_.step(kInfiniteDelay_s);
+  begin_healthy_run(model_, draws_, run_with_failure_);
+  while (healthy_run_.next_event_time_s() <= start_s)
+    healthy_run_.process_next_instant(kInfiniteDelay_s);
   for (std::uint32_t t = 0; t < model_.timers.size(); ++t) {
     const bool is_load =
-        is_profile_timer(model_.timers[t]) || model_.timers[t].name.ends_with("/growth");
+        is_load_profile_timer(model_.timers[t]) || model_.timers[t].name.ends_with("/growth");
     if (is_load && healthy_run_.is_pending(TimerId(t)))
-      healthy_run_.set_remaining(model_.slot(TimerId(t)), kInfiniteDelay_s);
+      healthy_run_.set_remaining_time(model_.event_source(TimerId(t)), kInfiniteDelay_s);
   }
-  // Give autoscaling a day to adjust to the load. Timers still pending then count as background.
+  // Give autoscaling a day to adjust. Timers still pending then are unrelated to any failure.
   const double settled_s = start_s + 86400.0;
-  for (int steps = 0; steps < kMaxTrialSteps && healthy_run_.step(settled_s); ++steps) {
+  for (int steps = 0; steps < kMaxTrialSteps && healthy_run_.process_next_instant(settled_s);
+       ++steps) {
   }
-  for (std::size_t i = model_.modes.size(); i < is_background_.size(); ++i)
-    is_background_[i] = healthy_run_.current_state().slots[i].is_pending();
+  for (std::size_t i = model_.failure_modes.size(); i < is_background_timer_.size(); ++i)
+    is_background_timer_[i] = healthy_run_.current_state().scheduled_events[i].is_pending();
 }
 
-void FailureTrial::add_downtime(double until_s) {
+void FailureInjectionTrial::add_downtime(double until_s) {
   for (std::size_t s = 0; s < services_.size(); ++s) {
-    if (failed_run_.value(services_[s]->available) ||
-        !(until_s > failed_run_.current_state().now_s))
+    if (run_with_failure_.value(services_[s]->available) ||
+        !(until_s > run_with_failure_.current_state().now_s))
       continue;
-    outcomes_[s].downtime_s += until_s - failed_run_.current_state().now_s;
-    std::string wait = current_wait_reason(*services_[s], failed_run_);
-    std::string& recorded = outcomes_[s].wait_reason;
+    outcomes_[s].downtime_s += until_s - run_with_failure_.current_state().now_s;
+    std::string wait = current_wait_reason(*services_[s], run_with_failure_);
+    std::string& recorded = outcomes_[s].awaited_recovery_step;
     if (!wait.empty() && (recorded.empty() || recorded == "detection")) recorded = std::move(wait);
   }
 }
 
-void FailureTrial::classify_outcome(const CompiledService& service, TrialOutcome& outcome) const {
+void FailureInjectionTrial::classify_outcome(const CompiledService& service,
+                                             FailureTrialOutcome& outcome) const {
   const auto serves_some = [&](const Simulator& run) {
     return service.has_load &&
-           run.number(service.evaluation, service.first_number + ServiceNumbers::kServed) > 0;
+           run.numeric_output(service.metrics_source,
+                              service.metrics_offset + ServiceStateMetrics::kServedRateOffset) > 0;
   };
   if (!healthy_run_.value(service.available)) {
     // The service is overloaded even when healthy, so only the loss of all requests counts.
-    outcome = {.stays_down = serves_some(healthy_run_) && !serves_some(failed_run_)};
-  } else if (!failed_run_.value(service.available)) {
+    outcome = {.stays_down = serves_some(healthy_run_) && !serves_some(run_with_failure_)};
+  } else if (!run_with_failure_.value(service.available)) {
     outcome.stays_down = true;
-    outcome.lacks_host = has_evicted_component(service, failed_run_);
-    outcome.is_overloaded = !service.counts_failed_requests && serves_some(failed_run_);
+    outcome.has_evicted_component_without_host = has_unplaced_component(service, run_with_failure_);
+    outcome.is_overloaded =
+        !service.failed_requests_count_against_slo && serves_some(run_with_failure_);
   }
 }
 
-const std::vector<TrialOutcome>& FailureTrial::fail_permanently(const std::vector<ModeId>& modes,
-                                                                std::uint64_t attempt) {
-  if (must_reset_ || attempt > 0) failed_run_.copy_from(healthy_run_, attempt);
+const std::vector<FailureTrialOutcome>& FailureInjectionTrial::fail_permanently(
+    const std::vector<FailureModeId>& modes, std::uint64_t attempt) {
+  if (must_reset_run_with_failure_ || attempt > 0)
+    run_with_failure_.fork_from(healthy_run_, attempt);
   draws_.set_random_delays(attempt > 0);
   outcomes_.assign(services_.size(), {});
-  const std::uint64_t work_before = failed_run_.work_count();
-  for (const ModeId mode : modes) draws_.set_suppressed(model_.slot(mode), true);
-  for (const ModeId mode : modes) failed_run_.inject_failure(mode);
-  has_reacted_ = failed_run_.work_count() != work_before;
-  if (has_reacted_) run_until_settled(failed_run_, [&](double next_s) { add_downtime(next_s); });
+  const std::uint64_t work_before = run_with_failure_.event_and_wake_count();
+  for (const FailureModeId mode : modes)
+    draws_.set_event_suppressed(model_.event_source(mode), true);
+  for (const FailureModeId mode : modes) run_with_failure_.inject_failure(mode);
+  has_reacted_to_failure_ = run_with_failure_.event_and_wake_count() != work_before;
+  if (has_reacted_to_failure_)
+    run_until_settled(run_with_failure_, [&](double next_s) { add_downtime(next_s); });
   for (std::size_t s = 0; s < services_.size(); ++s) classify_outcome(*services_[s], outcomes_[s]);
-  for (const ModeId mode : modes) draws_.set_suppressed(model_.slot(mode), false);
-  // If nothing reacted, a repair restores the healthy state more cheaply than copying it.
-  for (const ModeId mode : has_reacted_ ? std::vector<ModeId>{} : modes)
-    failed_run_.finish_repair(mode);
-  must_reset_ =
-      failed_run_.work_count() != work_before || std::ranges::any_of(modes, [&](ModeId mode) {
-        return failed_run_.has_failed(mode) ||
-               !failed_run_.is_up(model_.modes[index(mode)].component);
+  for (const FailureModeId mode : modes)
+    draws_.set_event_suppressed(model_.event_source(mode), false);
+  // If no mechanism reacted, a repair restores the healthy state more cheaply than a copy.
+  for (const FailureModeId mode : has_reacted_to_failure_ ? std::vector<FailureModeId>{} : modes)
+    run_with_failure_.finish_repair(mode);
+  must_reset_run_with_failure_ =
+      run_with_failure_.event_and_wake_count() != work_before ||
+      std::ranges::any_of(modes, [&](FailureModeId mode) {
+        return run_with_failure_.has_failed(mode) ||
+               !run_with_failure_.is_up(model_.failure_modes[index(mode)].component);
       });
   return outcomes_;
 }

@@ -27,40 +27,46 @@ template <class T>
 T* pointer_or_null(std::optional<T>& field) {
   return field ? &*field : nullptr;
 }
-/// Returns a slot for these fields, or an empty slot in `state_if_null` if `mean` is null.
-MeasureSlot make_slot(MeasureSlot::State state_if_null, Estimate* mean,
-                      Quantiles* quantiles = nullptr, double* max = nullptr) {
-  return mean != nullptr ? MeasureSlot{MeasureSlot::State::estimated, mean, quantiles, max}
-                         : MeasureSlot{state_if_null};
+/// Bundles the pointers to a measure's fields. If `mean` is null, the state is `state_if_null`.
+MeasureFieldPointers make_measure_fields(MeasureFieldPointers::State state_if_null, Estimate* mean,
+                                         Quantiles* quantiles = nullptr, double* max = nullptr) {
+  return mean != nullptr
+             ? MeasureFieldPointers{MeasureFieldPointers::State::estimated, mean, quantiles, max}
+             : MeasureFieldPointers{state_if_null};
 }
-MeasureSlot make_slot(std::optional<DurationEstimate>& d, double* max = nullptr) {
-  return d ? MeasureSlot{MeasureSlot::State::estimated, &d->mean_s, &d->quantiles_s, max}
-           : MeasureSlot{MeasureSlot::State::no_data};
+MeasureFieldPointers make_measure_fields(std::optional<DurationEstimate>& d,
+                                         double* max = nullptr) {
+  return d ? MeasureFieldPointers{MeasureFieldPointers::State::estimated, &d->mean_s,
+                                  &d->quantiles_s, max}
+           : MeasureFieldPointers{MeasureFieldPointers::State::no_data};
 }
-MeasureSlot applicable_if(bool applies, MeasureSlot slot) {
-  if (!applies) slot.state = MeasureSlot::State::not_applicable;
-  return slot;
+MeasureFieldPointers applicable_if(bool applies, MeasureFieldPointers fields) {
+  if (!applies) fields.state = MeasureFieldPointers::State::not_applicable;
+  return fields;
 }
 
-// Builds a slot from member pointers: the mean, then optionally the quantiles and the maximum.
-template <auto... kFields>
-constexpr auto kSlotOf = [](auto& subject) {
-  return make_slot(MeasureSlot::State::not_applicable, pointer_or_null(subject.*kFields)...);
+// Builds `MeasureFieldPointers` from member pointers: the mean, then optionally quantiles and
+// maximum.
+template <auto... kMembers>
+constexpr auto kFieldsOf = [](auto& subject) {
+  return make_measure_fields(MeasureFieldPointers::State::not_applicable,
+                             pointer_or_null(subject.*kMembers)...);
 };
-/// Returns the slot of a measure that does not apply if runs end at the first outage.
-template <auto... kFields>
-MeasureSlot full_run_slot(S& s) {
-  return applicable_if(!s.until_first_outage,
-                       make_slot(MeasureSlot::State::no_data, pointer_or_null(s.*kFields)...));
+/// Returns the fields of a measure that does not apply if runs end at the first outage.
+template <auto... kMembers>
+MeasureFieldPointers full_horizon_measure_fields(S& s) {
+  return applicable_if(
+      !s.until_first_outage,
+      make_measure_fields(MeasureFieldPointers::State::no_data, pointer_or_null(s.*kMembers)...));
 }
-template <auto kField>
-MeasureSlot failover_slot(G& g) {
-  return applicable_if(g.has_failover, kSlotOf<kField>(g));
+template <auto kMember>
+MeasureFieldPointers failover_measure_fields(G& g) {
+  return applicable_if(g.has_failover, kFieldsOf<kMember>(g));
 }
-template <bool L::*kApplies, auto... kFields>
-MeasureSlot loss_slot(G& g) {
-  return g.losses ? applicable_if(*g.losses.*kApplies, kSlotOf<kFields...>(*g.losses))
-                  : MeasureSlot{};
+template <bool L::*kApplies, auto... kMembers>
+MeasureFieldPointers loss_measure_fields(G& g) {
+  return g.losses ? applicable_if(*g.losses.*kApplies, kFieldsOf<kMembers...>(*g.losses))
+                  : MeasureFieldPointers{};
 }
 
 ExactValue exact_per_year(double per_s) { return per_s * kYear_s; }
@@ -70,22 +76,23 @@ ExactValue exact_per_year(const std::optional<double>& per_s) {
 template <auto kRate>
 constexpr auto kExactPerYear = [](const auto& x) { return exact_per_year(x.*kRate); };
 template <auto kRate>
-ExactValue exact_load_rate(const ExactService& x) {
+ExactValue exact_request_metric_per_year(const ExactService& x) {
   return x.load ? kExactPerYear<kRate>(*x.load) : std::nullopt;
 }
 template <auto kRate>
-ExactValue exact_failover_rate(const ExactGroup& x) {
+ExactValue exact_failover_metric_per_year(const ExactGroup& x) {
   return x.has_failover ? kExactPerYear<kRate>(x) : std::nullopt;
 }
 template <auto kMean>
-ExactValue exact_outage_mean(const ExactService& x) {
+ExactValue exact_mean_if_outages_occur(const ExactService& x) {
   return x.outages_per_s > 0 ? std::optional<double>((x.*kMean)()) : std::nullopt;
 }
 
 }  // namespace
 
-std::optional<Estimate> MeasureSlot::estimate() const {
-  if (state == State::deterministic) return Estimate{*scalar, *scalar, *scalar};
+std::optional<Estimate> MeasureFieldPointers::estimate() const {
+  if (state == State::deterministic)
+    return Estimate{*max_or_fixed_value, *max_or_fixed_value, *max_or_fixed_value};
   return state == State::estimated && mean != nullptr ? std::optional(*mean) : std::nullopt;
 }
 
@@ -93,77 +100,81 @@ const std::vector<ServiceMeasure>& service_measures() {
   using X = ExactService;
   static const std::vector<ServiceMeasure> measures{
       {{"unavailability", "Share of the time in which the service is down.", MeasureKind::share},
-       full_run_slot<&S::unavailability>,
+       full_horizon_measure_fields<&S::unavailability>,
        [](const X& x) { return ExactValue(x.unavailability); }},
       {{"availability", "Share of the time in which the service is available.", MeasureKind::share,
         true},
-       full_run_slot<&S::availability>,
+       full_horizon_measure_fields<&S::availability>,
        [](const X& x) { return ExactValue(1.0 - x.unavailability); }},
       {{"nines", "Availability as a number of nines: 99.9 % is 3.", MeasureKind::amount, true},
-       full_run_slot<&S::nines>,
+       full_horizon_measure_fields<&S::nines>,
        [](const X& x) { return ExactValue(-std::log10(x.unavailability)); }},
       {{"downtime_per_year_s", "Downtime a year; its quantiles are those of a run.",
         MeasureKind::time_per_year},
-       full_run_slot<&S::downtime_per_year_s, &S::downtime_quantiles_s,
-                     &S::max_downtime_per_year_s>,
+       full_horizon_measure_fields<&S::downtime_per_year_s, &S::downtime_quantiles_s,
+                                   &S::worst_run_downtime_per_year_s>,
        kExactPerYear<&X::unavailability>,
        {nullptr, true, "largest"}},
       {{"outages_per_year", "Number of outages a year.", MeasureKind::count_per_year},
-       full_run_slot<&S::outages_per_year>,
+       full_horizon_measure_fields<&S::outages_per_year>,
        kExactPerYear<&X::outages_per_s>},
       {{"outage_duration_s", "Length of an outage.", MeasureKind::time},
-       full_run_slot<&S::outage_duration_s, &S::outage_duration_quantiles_s, &S::longest_outage_s>,
-       exact_outage_mean<&X::mean_outage_s>,
+       full_horizon_measure_fields<&S::outage_duration_s, &S::outage_duration_quantiles_s,
+                                   &S::longest_outage_s>,
+       exact_mean_if_outages_occur<&X::mean_outage_s>,
        {nullptr, true, "largest"}},
       {{"time_between_outages_s", "Time from the end of an outage to the next one.",
         MeasureKind::time, true},
-       full_run_slot<&S::time_between_outages_s, &S::between_outages_quantiles_s>,
-       exact_outage_mean<&X::mean_uptime_s>,
+       full_horizon_measure_fields<&S::time_between_outages_s, &S::between_outages_quantiles_s>,
+       exact_mean_if_outages_occur<&X::mean_uptime_s>,
        {nullptr, true}},
       {{"no_outage_probability", "Probability that a run has no outage.", MeasureKind::share, true},
-       kSlotOf<&S::no_outage_probability>},
+       kFieldsOf<&S::no_outage_probability>},
       {{"time_to_first_outage_s", "Time from the start to the first outage.", MeasureKind::time,
         true},
        [](S& s) {
-         if (!s.first_outage_quantiles_s) return MeasureSlot{MeasureSlot::State::no_data};
-         return MeasureSlot{MeasureSlot::State::estimated, pointer_or_null(s.first_outage_s),
-                            &*s.first_outage_quantiles_s};
+         if (!s.first_outage_quantiles_s)
+           return MeasureFieldPointers{MeasureFieldPointers::State::no_data};
+         return MeasureFieldPointers{MeasureFieldPointers::State::estimated,
+                                     pointer_or_null(s.time_to_first_outage_s),
+                                     &*s.first_outage_quantiles_s};
        },
        [](const X& x) {
-         return x.mean_time_to_outage_s ? ExactValue(x.mean_time_to_outage_s) : std::nullopt;
+         return x.mean_time_to_first_outage_s ? ExactValue(x.mean_time_to_first_outage_s)
+                                              : std::nullopt;
        },
        {nullptr, true}},
       {{"degraded_per_year_s",
         "Time a year in which the service is up but serves less than it is offered.",
         MeasureKind::time_per_year},
-       kSlotOf<&S::degraded_per_year_s>,
-       exact_load_rate<&LoadMetrics::degraded_fraction>,
+       kFieldsOf<&S::degraded_per_year_s>,
+       exact_request_metric_per_year<&LoadMetrics::degraded_fraction>,
        {&ServiceSummary::degraded_time}},
       {{"request_availability", "Share of the requests that are served.", MeasureKind::share, true},
-       kSlotOf<&S::request_availability>,
+       kFieldsOf<&S::request_availability>,
        [](const X& x) {
          return x.load ? ExactValue(1.0 - x.load->unserved_fraction) : std::nullopt;
        }},
       {{"saturated_per_year_s", "Time a year in which a queue grows without limit.",
         MeasureKind::time_per_year},
-       kSlotOf<&S::saturated_per_year_s>,
-       exact_load_rate<&LoadMetrics::saturated_fraction>,
+       kFieldsOf<&S::saturated_per_year_s>,
+       exact_request_metric_per_year<&LoadMetrics::saturated_fraction>,
        {&ServiceSummary::saturated_time}},
       {{"response_time_s", "Response time of a request.", MeasureKind::time},
        [](S& s) {
-         return applicable_if(
-             s.degraded_per_year_s.has_value(),
-             make_slot(MeasureSlot::State::no_data, pointer_or_null(s.response_time_s),
-                       pointer_or_null(s.response_quantiles_s)));
+         return applicable_if(s.degraded_per_year_s.has_value(),
+                              make_measure_fields(MeasureFieldPointers::State::no_data,
+                                                  pointer_or_null(s.response_time_s),
+                                                  pointer_or_null(s.response_quantiles_s)));
        },
        [](const X& x) { return x.load ? ExactValue(x.load->mean_response_s) : std::nullopt; },
        {nullptr, true}},
       {{"failed_requests_per_year", "Number of requests a year that are not served."},
-       kSlotOf<&S::failed_requests_per_year>,
-       exact_load_rate<&LoadMetrics::failed_requests_per_s>,
+       kFieldsOf<&S::failed_requests_per_year>,
+       exact_request_metric_per_year<&LoadMetrics::failed_requests_per_s>,
        {&ServiceSummary::failed_requests}},
       {{"stale_reads_per_year", "Number of answers a year from copies that lack writes."},
-       kSlotOf<&S::stale_reads_per_year>,
+       kFieldsOf<&S::stale_reads_per_year>,
        [](const X& x) {
          return x.load && x.load->stale_reads_per_s > 0 ? exact_per_year(x.load->stale_reads_per_s)
                                                         : std::nullopt;
@@ -171,13 +182,13 @@ const std::vector<ServiceMeasure>& service_measures() {
        {&ServiceSummary::stale_responses}},
       {{"lost_sessions_per_year", "Number of sessions a year that are lost with their members."},
        [](S& s) {
-         return make_slot({}, pointer_or_null(s.lost_sessions_per_year), nullptr,
-                          &s.max_session_loss);
+         return make_measure_fields({}, pointer_or_null(s.lost_sessions_per_year), nullptr,
+                                    &s.max_sessions_lost_at_once);
        },
        kExactPerYear<&X::lost_sessions_per_s>,
        {nullptr, false, "largest_loss"}},
       {{"session_lost_probability", "Probability that a session is lost.", MeasureKind::share},
-       kSlotOf<&S::session_loss_probability>,
+       kFieldsOf<&S::session_loss_probability>,
        [](const X& x) {
          return x.session_loss_probability ? ExactValue(x.session_loss_probability) : std::nullopt;
        }}};
@@ -188,110 +199,117 @@ const std::vector<GroupMeasure>& group_measures() {
   using X = ExactGroup;
   static const std::vector<GroupMeasure> measures{
       {{"failovers_per_year", "Number of takeovers or elections a year, whatever became of them."},
-       failover_slot<&G::failovers_per_year>,
-       exact_failover_rate<&X::failovers_per_s>,
-       {&GroupSummary::started}},
+       failover_measure_fields<&G::failovers_per_year>,
+       exact_failover_metric_per_year<&X::failovers_per_s>,
+       {&GroupSummary::failovers_started}},
       {{"failed_failovers_per_year", "Number of those that did not come to their end."},
-       failover_slot<&G::failed_failovers_per_year>,
-       exact_failover_rate<&X::failed_failovers_per_s>,
-       {&GroupSummary::failed}},
+       failover_measure_fields<&G::failed_failovers_per_year>,
+       exact_failover_metric_per_year<&X::failed_failovers_per_s>,
+       {&GroupSummary::failovers_failed}},
       {{"failbacks_per_year", "Number of roles a year that go back to the member that had them."},
-       failover_slot<&G::failbacks_per_year>,
-       exact_failover_rate<&X::failbacks_per_s>,
+       failover_measure_fields<&G::failbacks_per_year>,
+       exact_failover_metric_per_year<&X::failbacks_per_s>,
        {&GroupSummary::failbacks}},
       {{"split_brain_per_year_s", "Time a year in which more members are active than should be.",
         MeasureKind::time_per_year},
-       failover_slot<&G::split_brain_per_year_s>,
-       exact_failover_rate<&X::split_brain_fraction>,
+       failover_measure_fields<&G::split_brain_per_year_s>,
+       exact_failover_metric_per_year<&X::split_brain_fraction>,
        {&GroupSummary::split_brain_s}},
       {{"unfounded_failovers_per_year", "Number of takeovers a year though nothing had failed."},
-       failover_slot<&G::false_alarms_per_year>,
-       exact_failover_rate<&X::false_alarms_per_s>,
+       failover_measure_fields<&G::false_alarms_per_year>,
+       exact_failover_metric_per_year<&X::false_alarms_per_s>,
        {&GroupSummary::false_alarms}},
       {{"false_alarms_per_year", "Number of times a year that a member that is well is left out."},
-       [](G& g) { return applicable_if(!g.has_failover, kSlotOf<&G::false_alarms_per_year>(g)); },
+       [](G& g) { return applicable_if(!g.has_failover, kFieldsOf<&G::false_alarms_per_year>(g)); },
        [](const X& x) {
          return x.has_failover ? std::nullopt : exact_per_year(x.false_alarms_per_s);
        }},
       {{"detection_s", "Time from a failure until it is noticed.", MeasureKind::time},
-       [](G& g) { return make_slot(g.detection_time); },
+       [](G& g) { return make_measure_fields(g.detection_time); },
        nullptr,
        {nullptr, true}},
       {{"takeover_s", "Time from the notice until another member serves.", MeasureKind::time},
-       [](G& g) { return applicable_if(g.has_failover, make_slot(g.failover_time)); },
+       [](G& g) { return applicable_if(g.has_failover, make_measure_fields(g.failover_time)); },
        nullptr,
        {nullptr, true}},
       {{"recovery_s", "Time from the failure until another member serves.", MeasureKind::time},
-       [](G& g) { return applicable_if(g.has_failover, make_slot(g.recovery_time)); },
+       [](G& g) { return applicable_if(g.has_failover, make_measure_fields(g.recovery_time)); },
        nullptr,
        {nullptr, true}},
       {{"unknown_commits_per_year",
         "Number of writes a year that were under way when a primary or leader failed: they may be "
         "done or not."},
-       kSlotOf<&G::unknown_commits_per_year>,
+       kFieldsOf<&G::unknown_commits_per_year>,
        nullptr,
-       {&GroupSummary::unknown_commits}},
+       {&GroupSummary::in_doubt_commits}},
       {{"waiting_writes", "Number of writes that wait in a queue, on average.",
         MeasureKind::amount},
        [](G& g) {
-         return g.queue ? make_slot({}, &g.queue->mean_backlog, nullptr, &g.queue->max_backlog)
-                        : MeasureSlot{};
+         return g.queue ? make_measure_fields({}, &g.queue->mean_backlog, nullptr,
+                                              &g.queue->max_backlog)
+                        : MeasureFieldPointers{};
        },
        nullptr,
        {nullptr, false, "largest"}},
       {{"wait_s", "Time that a write waits in a queue.", MeasureKind::time},
-       [](G& g) { return g.queue ? make_slot({}, &g.queue->mean_wait_s) : MeasureSlot{}; }},
+       [](G& g) {
+         return g.queue ? make_measure_fields({}, &g.queue->mean_wait_s) : MeasureFieldPointers{};
+       }},
       {{"lost_writes_per_year",
         "Number of acknowledged writes a year that are lost; its quantiles are those of a run."},
-       loss_slot<&L::has_write_rate, &L::lost_writes_per_year, &L::lost_writes_quantiles,
-                 &L::max_writes_per_loss>,
+       loss_measure_fields<&L::has_write_rate, &L::lost_writes_per_year, &L::lost_writes_quantiles,
+                           &L::max_writes_per_loss>,
        kExactPerYear<&X::lost_writes_per_s>,
        {&GroupSummary::lost_writes, true, "largest_loss"}},
       {{"lost_writes_of_a_loss", "Number of acknowledged writes that are lost at a time.",
         MeasureKind::amount},
        [](G& g) {
-         return g.losses && g.losses->has_write_rate ? make_slot(g.losses->writes_per_loss)
-                                                     : MeasureSlot{};
+         return g.losses && g.losses->has_write_rate
+                    ? make_measure_fields(g.losses->writes_per_loss)
+                    : MeasureFieldPointers{};
        },
        nullptr,
        {nullptr, true}},
       {{"losses_per_year", "Number of times a year that acknowledged writes are lost."},
-       loss_slot<&L::tracks_write_losses, &L::write_losses_per_year>,
+       loss_measure_fields<&L::tracks_write_losses, &L::write_loss_events_per_year>,
        nullptr,
        {&GroupSummary::write_loss_events}},
       {{"recovery_point_s", "Time that a loss of writes reaches back.", MeasureKind::time},
        [](G& g) {
          return g.losses && g.losses->tracks_write_losses
-                    ? make_slot(g.losses->recovery_point_s, &g.losses->max_recovery_point_s)
-                    : MeasureSlot{};
+                    ? make_measure_fields(g.losses->recovery_point_s,
+                                          &g.losses->max_recovery_point_s)
+                    : MeasureFieldPointers{};
        },
        nullptr,
        {nullptr, true, "largest"}},
       {{"data_losses_per_year", "Number of times a year that all copies are lost."},
-       loss_slot<&L::can_lose_all_data, &L::data_losses_per_year>,
+       loss_measure_fields<&L::can_lose_all_data, &L::data_losses_per_year>,
        kExactPerYear<&X::data_losses_per_s>,
-       {&GroupSummary::data_losses}}};
+       {&GroupSummary::total_data_losses}}};
   return measures;
 }
 
 const std::vector<CostMeasure>& cost_measures() {
   constexpr MeasureKind kMoney = MeasureKind::money_per_year;
   static const std::vector<CostMeasure> measures{
-      {{"cost_per_year", "Cost a year, in all.", kMoney}, kSlotOf<&C::total>},
+      {{"cost_per_year", "Cost a year, in all.", kMoney}, kFieldsOf<&C::total>},
       {{"capital_cost_per_year", "Purchases, over their lifetime.", kMoney},
        [](C& c) {
-         return MeasureSlot{.state = MeasureSlot::State::deterministic, .scalar = &c.capital};
+         return MeasureFieldPointers{.state = MeasureFieldPointers::State::deterministic,
+                                     .max_or_fixed_value = &c.capital};
        }},
       {{"running_cost_per_year", "Cost of running what is bought.", kMoney},
        [](C& c) {
-         return MeasureSlot{.state = MeasureSlot::State::deterministic, .scalar = &c.running};
+         return MeasureFieldPointers{.state = MeasureFieldPointers::State::deterministic,
+                                     .max_or_fixed_value = &c.operating};
        }},
-      {{"repair_cost_per_year", "Cost of repairs.", kMoney}, kSlotOf<&C::repairs>},
+      {{"repair_cost_per_year", "Cost of repairs.", kMoney}, kFieldsOf<&C::repairs>},
       {{"repair_visits_per_year", "Number of repairs a year that have a price."},
-       kSlotOf<&C::repair_visits_per_year>},
-      {{"downtime_cost_per_year", "Cost of downtime.", kMoney}, kSlotOf<&C::downtime>},
+       kFieldsOf<&C::repair_visits_per_year>},
+      {{"downtime_cost_per_year", "Cost of downtime.", kMoney}, kFieldsOf<&C::downtime>},
       {{"lost_writes_cost_per_year", "Cost of acknowledged writes that are lost.", kMoney},
-       kSlotOf<&C::lost_writes>}};
+       kFieldsOf<&C::lost_writes>}};
   return measures;
 }
 
@@ -305,7 +323,7 @@ std::vector<const Measure*> extra_service_measures() {
 std::vector<const Measure*> extra_group_measures() {
   std::vector<const Measure*> all;
   const auto add = [&](const auto& extras) { all.insert(all.end(), extras.begin(), extras.end()); };
-  for (const Policy& policy : all_policies()) add(policy.measures);
+  for (const Policy& policy : all_policies()) add(policy.extra_measures);
   add(maintenance_measures());
   add(experiment_measures());
   return all;
@@ -330,8 +348,9 @@ std::vector<std::optional<Estimate>> estimates_for_measure(const Estimates& esti
   const auto add = [&](const auto& measures, const auto& subject) {
     for (const auto& measure : measures) {
       if (measure.key != key) continue;
-      const MeasureSlot slot = measure.read_slot(subject);
-      if (slot.state != MeasureSlot::State::not_applicable) found.push_back(slot.estimate());
+      const MeasureFieldPointers fields = measure.read_fields(subject);
+      if (fields.state != MeasureFieldPointers::State::not_applicable)
+        found.push_back(fields.estimate());
     }
   };
   const auto add_extras = [&](const std::vector<MeasureEstimate>& extras) {
@@ -340,7 +359,7 @@ std::vector<std::optional<Estimate>> estimates_for_measure(const Estimates& esti
     }
   };
   for (const ServiceEstimates& service : estimates.services) {
-    if (service.parent) continue;
+    if (service.parent_service_index) continue;
     add(service_measures(), service);
     add_extras(service.extra_measures);
   }

@@ -11,8 +11,8 @@
 
 namespace nines {
 
-/// Points to the fields in which one result stores one measure.
-struct MeasureSlot {
+/// Pointers to the mean, quantiles and maximum of one measure within a result struct.
+struct MeasureFieldPointers {
   enum class State : unsigned char {
     not_applicable,
     no_data,  ///< the measure applies, but no run observed it
@@ -22,7 +22,7 @@ struct MeasureSlot {
   State state = State::not_applicable;
   Estimate* mean = nullptr;  ///< null if deterministic, or if only quantiles are known
   Quantiles* quantiles = nullptr;
-  double* scalar = nullptr;  ///< the observed maximum, or the deterministic value
+  double* max_or_fixed_value = nullptr;
   std::optional<Estimate> estimate() const;
 };
 
@@ -31,22 +31,22 @@ using ExactValue = std::optional<std::optional<double>>;
 
 template <class Subject, class Exact, class Summary>
 struct MeasureAccessor : Measure {
-  MeasureSlot (*get_slot)(Subject&) = nullptr;
+  MeasureFieldPointers (*get_fields)(Subject&) = nullptr;
   ExactValue (*get_exact)(const Exact&) = nullptr;  ///< null: only simulation gives the measure
   struct {
-    /// The sums whose yearly mean is the measure; null if estimates.cpp has a special formula.
-    PairSums Summary::*run_sums = nullptr;
+    /// The per-run sums whose yearly mean is the measure; null if it needs a formula of its own.
+    BivariateRunSums Summary::*run_sums = nullptr;
     bool has_quantiles = false;
-    std::string_view max_key = {};  ///< JSON key of the observed maximum; empty: not reported
+    std::string_view max_json_key = {};  ///< JSON key of the observed maximum; empty: not reported
   } simulation = {};
-  /// Returns the slot of a const result. Do not write through its pointers.
-  MeasureSlot read_slot(const Subject& subject) const {
-    return get_slot(const_cast<Subject&>(subject));
+  /// Returns the measure's fields in a const result. Do not write through the pointers.
+  MeasureFieldPointers read_fields(const Subject& subject) const {
+    return get_fields(const_cast<Subject&>(subject));
   }
 };
 using ServiceMeasure = MeasureAccessor<ServiceEstimates, ExactService, ServiceSummary>;
 using GroupMeasure = MeasureAccessor<GroupEstimates, ExactGroup, GroupSummary>;
-using CostMeasure = MeasureAccessor<CostEstimates, ExactSolution, CostSummary>;
+using CostMeasure = MeasureAccessor<CostEstimates, ExactSolution, VariableCostSummary>;
 
 /// Returns the measures of a service, in output order.
 const std::vector<ServiceMeasure>& service_measures();
@@ -57,9 +57,7 @@ const std::vector<CostMeasure>& cost_measures();
 /// Returns the measures that have no field of their own, and are stored in `extra_measures`.
 std::vector<const Measure*> extra_service_measures();
 std::vector<const Measure*> extra_group_measures();
-/// Returns every measure of services, groups and costs.
 const std::vector<const Measure*>& all_measures();
-/// Returns the measure with this key, or null.
 const Measure* find_measure(std::string_view key);
 /// Returns the key for a name that a user typed ("outages" means "outages_per_year"), or "".
 std::string resolve_measure_key(const std::string& name);

@@ -19,14 +19,14 @@ bool omits_quantiles(const Measure& measure) {
 }
 
 void append_estimates(std::vector<NamedEstimate>& out, const std::string& subject,
-                      const Measure& measure, const MeasureSlot& slot) {
-  if (!slot.estimate()) return;
+                      const Measure& measure, const MeasureFieldPointers& fields) {
+  if (!fields.estimate()) return;
   const std::string key(measure.key);
-  out.push_back({subject, key, *slot.estimate()});
-  if (slot.quantiles == nullptr || omits_quantiles(measure)) return;
-  out.push_back({subject, key + "_p50", slot.quantiles->p50});
-  out.push_back({subject, key + "_p95", slot.quantiles->p95});
-  out.push_back({subject, key + "_p99", slot.quantiles->p99});
+  out.push_back({subject, key, *fields.estimate()});
+  if (fields.quantiles == nullptr || omits_quantiles(measure)) return;
+  out.push_back({subject, key + "_p50", fields.quantiles->p50});
+  out.push_back({subject, key + "_p95", fields.quantiles->p95});
+  out.push_back({subject, key + "_p99", fields.quantiles->p99});
 }
 
 void append_estimates(std::vector<NamedEstimate>& out, const std::string& subject,
@@ -45,17 +45,17 @@ void append_estimates(std::vector<NamedEstimate>& out, const std::string& subjec
   for (const SamplingWarning& warning : warnings) {
     out.push_back({subject,
                    fmt::format("{}:{}", kSamplingWarningKey, fmt::join(warning.cause_names, " + ")),
-                   {warning.share, -kUnbounded, kUnbounded}});
+                   {warning.cause_share_of_estimate, -kUnbounded, kUnbounded}});
   }
 }
 
-std::vector<NamedEstimate> flatten_yearly(const Estimates& estimates) {
+std::vector<NamedEstimate> flatten_yearly_estimates(const Estimates& estimates) {
   std::vector<NamedEstimate> out;
   for (const ServiceEstimates& s : estimates.services) {
     std::vector<NamedEstimate> response;  // response times come after the other measures
     for (const ServiceMeasure& measure : service_measures()) {
       append_estimates(measure.key == "response_time_s" ? response : out, s.name, measure,
-                       measure.read_slot(s));
+                       measure.read_fields(s));
       if (measure.key != "time_to_first_outage_s") continue;
       for (const auto& [t_s, available] : s.point_availability) {
         out.push_back({s.name, fmt::format("available_at_{}s", t_s), available});
@@ -70,14 +70,14 @@ std::vector<NamedEstimate> flatten_yearly(const Estimates& estimates) {
   }
   for (const GroupEstimates& g : estimates.groups) {
     for (const GroupMeasure& measure : group_measures()) {
-      append_estimates(out, g.name, measure, measure.read_slot(g));
+      append_estimates(out, g.name, measure, measure.read_fields(g));
     }
     append_estimates(out, g.name, g.extra_measures);
-    append_estimates(out, g.name, warnings_of(g));
+    append_estimates(out, g.name, sampling_warnings_of(g));
   }
   if (estimates.costs) {
     for (const auto& measure : cost_measures()) {
-      append_estimates(out, "", measure, measure.read_slot(*estimates.costs));
+      append_estimates(out, "", measure, measure.read_fields(*estimates.costs));
     }
   }
   for (const ObjectiveEstimate& o : estimates.objectives) {
@@ -93,27 +93,27 @@ Row to_row(const Estimate& e) { return {{{"value", e.value}, {"low", e.low}, {"h
 
 Row to_row(const NamedEstimate& named, const char* subject_column) {
   return Row()
-      .add(subject_column, named.subject)
+      .add(subject_column, named.service_or_group)
       .add("measure", named.measure)
       .add(to_row(named.estimate));
 }
 
 Row to_dataframe_row(NamedEstimate named) {
-  if (named.subject.empty()) named.subject = "topology";
+  if (named.service_or_group.empty()) named.service_or_group = "topology";
   return to_row(named);
 }
 
 std::vector<NamedEstimate> flatten_estimates(const Estimates& estimates) {
-  std::vector<NamedEstimate> yearly = flatten_yearly(estimates);
+  std::vector<NamedEstimate> yearly = flatten_yearly_estimates(estimates);
   if (!estimates.rate_basis.is_per_run) return yearly;
-  const std::vector<NamedEstimate> per_run =
-      flatten_yearly(nines::scale_to_period(estimates, estimates.rate_basis.run_length_years));
+  const std::vector<NamedEstimate> per_run = flatten_yearly_estimates(
+      nines::scale_to_period(estimates, estimates.rate_basis.run_length_years));
   std::vector<NamedEstimate> out;
   for (std::size_t i = 0; i < yearly.size(); ++i) {
     out.push_back(std::move(yearly[i]));
     const NamedEstimate& yearly_entry = out.back();
     if (auto measure = per_run_key(yearly_entry.measure)) {
-      out.push_back({yearly_entry.subject, std::move(*measure), per_run[i].estimate});
+      out.push_back({yearly_entry.service_or_group, std::move(*measure), per_run[i].estimate});
     }
   }
   return out;

@@ -14,8 +14,8 @@ namespace nines {
 inline constexpr const char* kSamplingWarningKey = "seldom_seen";
 
 struct NamedEstimate {
-  std::string subject;  ///< name of the service or group; empty: the whole topology
-  std::string measure;  ///< key, such as "downtime_per_year_s_p95" or "blame:db-1/disk"
+  std::string service_or_group;  ///< empty if the estimate covers the whole topology
+  std::string measure;           ///< key, such as "downtime_per_year_s_p95" or "blame:db-1/disk"
   Estimate estimate;
 };
 

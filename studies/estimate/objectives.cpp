@@ -17,16 +17,17 @@ double availability_for_objective(const ServiceEstimates& s) {
                                               : s.availability.value;
 }
 
-std::uint64_t keyed_run_count(const KeyedSums& keyed_sums, const std::string& key,
-                              std::uint32_t subkey) {
+std::uint64_t runs_recorded_under_key(const KeyedSums& keyed_sums, const std::string& key,
+                                      std::uint32_t subkey) {
   const auto by_subkey = keyed_sums.find(key);
   if (by_subkey == keyed_sums.end()) return 0;
   const auto sums = by_subkey->second.find(subkey);
   return sums == by_subkey->second.end() ? 0 : sums->second.runs_added;
 }
 
-std::uint64_t runs_with_violation(Violation violation, const ServiceSummary& service) {
-  return keyed_run_count(service.keyed_sums, kViolatingRuns, static_cast<std::uint32_t>(violation));
+std::uint64_t runs_with_violation(ViolationKind violation, const ServiceSummary& service) {
+  return runs_recorded_under_key(service.extra_measure_sums, kViolatingRuns,
+                                 static_cast<std::uint32_t>(violation));
 }
 
 std::optional<bool> mean_meets_objective(const ObjectiveEstimate& objective,
@@ -35,17 +36,18 @@ std::optional<bool> mean_meets_objective(const ObjectiveEstimate& objective,
   const bool is_availability = objective.name == "availability";
   if (!is_availability && objective.name != "requests") return std::nullopt;
   return std::ranges::all_of(services, [&](const ServiceEstimates& s) {
-    if (s.parent || (!objective.subject.empty() && s.name != objective.subject)) return true;
+    if (s.parent_service_index || (!objective.subject.empty() && s.name != objective.subject))
+      return true;
     const ServiceObjectives targets = measure_options.objectives_for(s.name);
     if (is_availability) return availability_for_objective(s) >= targets.availability.value_or(0.0);
     return !s.request_availability ||
-           s.request_availability->value >= targets.served_share.value_or(0.0);
+           s.request_availability->value >= targets.min_served_share.value_or(0.0);
   });
 }
 
 }  // namespace
 
-bool is_missed_by_requests(double target, double unavailability, double failed_share) {
+bool is_missed_due_to_failed_requests(double target, double unavailability, double failed_share) {
   const double error_budget = 1.0 - target;
   return failed_share > error_budget &&
          (unavailability <= error_budget || failed_share - unavailability > error_budget);
@@ -57,13 +59,13 @@ void evaluate_objective_means(const MeasureOptions& measure_options,
   objective.is_met_on_average = mean_meets_objective(objective, measure_options, services);
   // The share of failed requests covers all hours, so it cannot be used with service hours.
   if (objective.name != "availability" || measure_options.service_hours) return;
-  objective.requests_miss_on_average =
+  objective.failed_requests_exceed_error_budget =
       std::ranges::any_of(services, [&](const ServiceEstimates& s) {
         const std::optional<double> target = measure_options.objectives_for(s.name).availability;
         const std::optional<Estimate> failed = failed_request_share(s);
         return (objective.subject.empty() || objective.subject == s.name) && target && failed &&
-               s.counts_failed_requests && fails_requests_while_up(s) &&
-               is_missed_by_requests(*target, s.unavailability.value, failed->value);
+               s.failed_requests_count_against_slo && fails_requests_while_up(s) &&
+               is_missed_due_to_failed_requests(*target, s.unavailability.value, failed->value);
       });
 }
 
@@ -74,8 +76,8 @@ const char* name_of(ObjectiveStatus status) {
 
 ObjectiveStatus objective_status(const ObjectiveEstimate& objective, double required_share) {
   if (objective.met_probability.value < required_share) return ObjectiveStatus::missed;
-  if (objective.requests_miss_on_average ||
-      objective.met_with_requests_probability.value_or(objective.met_probability).value <
+  if (objective.failed_requests_exceed_error_budget ||
+      objective.met_probability_counting_failed_requests.value_or(objective.met_probability).value <
           required_share)
     return ObjectiveStatus::missed_by_requests;
   return objective.is_met_on_average.value_or(true) ? ObjectiveStatus::met
@@ -97,41 +99,45 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
          subject});
     evaluate_objective_means(measure_options, services, objectives.back());
     if (missed_only_by_requests == 0) return;
-    objectives.back().met_with_requests_probability = estimate_proportion(
+    objectives.back().met_probability_counting_failed_requests = estimate_proportion(
         runs - static_cast<double>(missed + missed_only_by_requests), runs, campaign.confidence);
   };
   const ServiceSummary& first = summary.services.front();
-  add("availability", measure_options.availability_objective, summary.missed_availability, "",
-      runs_with_violation(Violation::availability_by_requests_any, first));
-  add("requests", measure_options.requests_objective,
-      runs_with_violation(Violation::requests_any_service, first), "");
-  add("rto_s", measure_options.rto_s, summary.missed_rto, "");
-  add("rpo_writes", measure_options.rpo_writes, summary.missed_rpo_writes, "");
-  add("rpo_s", measure_options.rpo_s, summary.missed_rpo_s, "");
+  add("availability", measure_options.availability_objective, summary.runs_missing_availability_slo,
+      "", runs_with_violation(ViolationKind::availability_by_requests_any, first));
+  add("requests", measure_options.served_share_objective,
+      runs_with_violation(ViolationKind::requests_any_service, first), "");
+  add("rto_s", measure_options.rto_s, summary.runs_missing_rto, "");
+  add("rpo_writes", measure_options.rpo_writes, summary.runs_missing_rpo_writes, "");
+  add("rpo_s", measure_options.rpo_s, summary.runs_missing_rpo_time, "");
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
     const bool has_experiments =
-        std::ranges::any_of(system.groups[g].extra_measures,
+        std::ranges::any_of(system.groups[g].policy_measures,
                             [](const auto& extra) { return extra.first == &kExperimentsFailed; });
     if (!has_experiments) continue;
     add("experiments", 1.0,
-        keyed_run_count(summary.groups[g].keyed_sums, std::string(kExperimentsFailed.key), 0),
+        runs_recorded_under_key(summary.groups[g].extra_measure_sums,
+                                std::string(kExperimentsFailed.key), 0),
         system.groups[g].name);
   }
   const auto top_level_count =
-      std::ranges::count_if(services, [](const auto& s) { return !s.parent; });
-  if (runs_with_violation(Violation::runs_checked, first) != summary.runs ||
+      std::ranges::count_if(services, [](const auto& s) { return !s.parent_service_index; });
+  if (runs_with_violation(ViolationKind::runs_checked, first) != summary.runs ||
       (top_level_count == 1 && measure_options.service_objectives.empty()))
     return objectives;
   for (std::size_t s = 0; s < services.size(); ++s) {
-    if (services[s].parent) continue;
+    if (services[s].parent_service_index) continue;
     const std::string& name = services[s].name;
     const ServiceObjectives targets = measure_options.objectives_for(name);
     const ServiceSummary& sums = summary.services[s];
-    add("availability", targets.availability, runs_with_violation(Violation::availability, sums),
-        name, runs_with_violation(Violation::availability_by_requests, sums));
-    if (system.services[s].has_load)
-      add("requests", targets.served_share, runs_with_violation(Violation::requests, sums), name);
-    add("rto_s", targets.rto_s, runs_with_violation(Violation::rto, sums), name);
+    add("availability", targets.availability,
+        runs_with_violation(ViolationKind::availability, sums), name,
+        runs_with_violation(ViolationKind::availability_by_requests, sums));
+    if (system.services[s].has_load) {
+      add("requests", targets.min_served_share, runs_with_violation(ViolationKind::requests, sums),
+          name);
+    }
+    add("rto_s", targets.rto_s, runs_with_violation(ViolationKind::rto, sums), name);
   }
   return objectives;
 }

@@ -11,14 +11,15 @@ std::vector<ObjectiveEstimate> evaluate_objectives(const System& system, const C
                                                    const RunsSummary& summary,
                                                    const std::vector<ServiceEstimates>& services);
 
-/// Sets `is_met_on_average` and `requests_miss_on_average` in `objective`.
+/// Sets `is_met_on_average` and `failed_requests_exceed_error_budget` in `objective`.
 void evaluate_objective_means(const MeasureOptions& measure_options,
                               const std::vector<ServiceEstimates>& services,
                               ObjectiveEstimate& objective);
 
 /// True if an availability target is missed on average because of requests that fail while the
 /// service is up: either the downtime meets the target, or those requests alone miss it.
-bool is_missed_by_requests(double target, double unavailability, double failed_share);
+bool is_missed_due_to_failed_requests(double target, double unavailability,
+                                      double failed_request_fraction);
 
 /// The verdict on an objective. The summary, `--details`, JSON, `--check` and the GUI all use it.
 enum class ObjectiveStatus : unsigned char {
@@ -27,17 +28,16 @@ enum class ObjectiveStatus : unsigned char {
   missed,              ///< too few runs meet the objective
   missed_by_requests,  ///< availability is met only if failed requests are ignored
 };
-/// Returns "met", "missed_on_average", "missed" or "missed_by_requests".
 const char* name_of(ObjectiveStatus status);
 
-inline constexpr double kDefaultRequiredShare = 0.5;
-/// Returns the verdict, given that `required_share` of the runs must meet the objective.
+inline constexpr double kDefaultRequiredShareOfRuns = 0.5;
+/// Returns the verdict, given the share of the runs that must meet the objective.
 ObjectiveStatus objective_status(const ObjectiveEstimate& objective,
-                                 double required_share = kDefaultRequiredShare);
-inline bool fails_check(ObjectiveStatus status) { return status >= ObjectiveStatus::missed; }
+                                 double required_share_of_runs = kDefaultRequiredShareOfRuns);
+inline bool is_failing_status(ObjectiveStatus status) { return status >= ObjectiveStatus::missed; }
 
 /// True for an RTO or an RPO, which limits each single outage or loss.
-inline bool is_recovery_objective(const std::string& name) {
+inline bool is_rto_or_rpo(const std::string& name) {
   return name == "rto_s" || name.starts_with("rpo");
 }
 

@@ -7,17 +7,16 @@
 namespace nines {
 namespace {
 
-/// Multiplies every yearly rate in `subject` by `years`.
 template <class Measures, class Subject>
 void scale_yearly_rates(const Measures& measures, Subject& subject, double years) {
   std::set<Estimate*> yearly;  // a set, because two measures may share one estimate
   for (const auto& measure : measures) {
     if (!per_run_key(std::string(measure.key))) continue;
-    const MeasureSlot slot = measure.get_slot(subject);
-    yearly.insert(slot.mean);
-    if (Quantiles* const q = slot.quantiles) yearly.insert({&q->p50, &q->p95, &q->p99});
-    if (slot.scalar != nullptr && measure.simulation.max_key != "largest_loss")
-      *slot.scalar *= years;
+    const MeasureFieldPointers fields = measure.get_fields(subject);
+    yearly.insert(fields.mean);
+    if (Quantiles* const q = fields.quantiles) yearly.insert({&q->p50, &q->p95, &q->p99});
+    if (fields.max_or_fixed_value != nullptr && measure.simulation.max_json_key != "largest_loss")
+      *fields.max_or_fixed_value *= years;
   }
   if constexpr (requires { subject.extra_measures; }) {
     for (MeasureEstimate& extra : subject.extra_measures) {
@@ -30,8 +29,8 @@ void scale_yearly_rates(const Measures& measures, Subject& subject, double years
 
 }  // namespace
 
-RateBasis choose_rate_basis(const System& system, double horizon_s) {
-  return {horizon_s < system.longest_period_s, horizon_s / kYear_s};
+RateReportingPeriod choose_rate_basis(const System& system, double horizon_s) {
+  return {horizon_s < system.longest_schedule_period_s, horizon_s / kYear_s};
 }
 
 std::optional<std::string> per_run_key(const std::string& measure_key) {

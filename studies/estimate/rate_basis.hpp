@@ -11,8 +11,8 @@ namespace nines {
 struct Estimates;
 
 /// The period for which reports show counts, durations and costs: a year or a run.
-struct RateBasis {
-  bool is_per_run = false;  ///< false: per year
+struct RateReportingPeriod {
+  bool is_per_run = false;
   double run_length_years = 1.0;
   /// Returns the factor that converts a yearly rate to this basis.
   double period_years() const { return is_per_run ? run_length_years : 1.0; }
@@ -21,7 +21,7 @@ struct RateBasis {
 
 /// Chooses per-run reporting if some event happens only once, or repeats less often than the
 /// horizon: the run is then not typical of other years.
-RateBasis choose_rate_basis(const System& system, double horizon_s);
+RateReportingPeriod choose_rate_basis(const System& system, double horizon_s);
 
 /// Turns "outages_per_year" into "outages_per_run". Returns nullopt if it is not a yearly rate.
 std::optional<std::string> per_run_key(const std::string& measure_key);

@@ -1,8 +1,8 @@
-// Finds single points of failure (SPOFs) and pauses, for all outputs.
+// Finds single points of failure (SPOFs), and outages that end without a repair.
 //
-// A SPOF is a component whose failure alone keeps a service down until it is repaired. If the
-// service recovers without the repair, the failure causes a pause. Both are found by simulation:
-// each component fails permanently in each of its modes, while nothing else fails.
+// A SPOF is a component whose failure alone keeps a service down until it is repaired. An outage
+// that ends earlier, as by a failover, is self-recovering. Both are found by simulation: each
+// component fails permanently in each of its modes, while nothing else fails.
 #pragma once
 
 #include <atomic>
@@ -14,29 +14,28 @@
 
 namespace nines {
 
-struct ServicePause {
+struct SelfRecoveringOutage {
   enum class EndedBy : unsigned char { failover, election, restart, timeout, detection, recovery };
   std::string component_name;
-  /// For the worst failure mode, with mean delays and the most likely outcome of each choice.
+  /// Outage length for the worst failure mode, with mean delays and the likeliest random outcomes.
   double duration_s = 0.0;
   EndedBy ended_by = EndedBy::recovery;
 };
-/// Returns "failover", "election", "restart", "timeout", "detection" or "recovery".
-const char* name_of(ServicePause::EndedBy ended_by);
+const char* name_of(SelfRecoveringOutage::EndedBy ended_by);
 
-/// The effects of single failures on one service.
-struct SingleFailures {
-  std::vector<SimulatedSpof> spofs;  ///< sorted by name
-  std::vector<ServicePause> pauses;  ///< longest first
+struct SingleFailureEffects {
+  std::vector<SimulatedSpof> spofs;                           ///< sorted by name
+  std::vector<SelfRecoveringOutage> self_recovering_outages;  ///< longest first
 };
 
 /// Returns one entry for each service of the topology. Failures are injected with the initial
 /// roles, both at the start of a week and at each service's peak load. Throws `Interrupted`.
-std::vector<SingleFailures> simulate_single_failures(
-    const PreparedTopology& topology, const std::atomic<bool>* interrupted = nullptr);
+std::vector<SingleFailureEffects> simulate_single_failures(
+    const LazilyCompiledTopology& topology, const std::atomic<bool>* interrupted = nullptr);
 
 /// Runs the structural analysis of a service, using the SPOFs in `simulated`.
-StructuralAnalysis structure_with_spofs(const Topology& topology, std::size_t service,
-                                        StructureOptions options, const SingleFailures& simulated);
+StructuralAnalysis analyse_structure_with_spofs(const Topology& topology, std::size_t service,
+                                                StructuralAnalysisOptions options,
+                                                const SingleFailureEffects& simulated);
 
 }  // namespace nines

@@ -8,17 +8,18 @@
 namespace nines {
 namespace {
 
-/// In larger topologies, the share of a single component is too small to matter.
-constexpr std::size_t kMaxSymmetryComponents = 2'000;
+/// In larger topologies, one component's share of the downtime is too small to matter.
+constexpr std::size_t kMaxComponentsForAveraging = 2'000;
 
-class SymmetricShareAverager {
+class SymmetricCauseShareAverager {
  public:
-  SymmetricShareAverager(const Topology& topology, const System& system) {
-    for (const InterchangeableSet& set : find_interchangeable(topology, system)) {
-      for (const InterchangeableSet::SymmetricUnit& unit : set.units)
-        set_by_component_[system.model->components[index(unit.components.front())].name] =
-            set_sizes_.size();
-      set_sizes_.push_back(set.units.size());
+  SymmetricCauseShareAverager(const Topology& topology, const System& system) {
+    for (const InterchangeableUnitSet& set : find_interchangeable_components(topology, system)) {
+      for (const InterchangeableUnitSet::SymmetricUnit& unit : set.units) {
+        interchangeable_set_by_component_[system.model->components[index(unit.components.front())]
+                                              .name] = interchangeable_set_sizes_.size();
+      }
+      interchangeable_set_sizes_.push_back(set.units.size());
     }
     for (const TopologyComponent& c : topology.components) {
       if (c.has_network_role(NetworkRole::link)) link_names_.insert(c.name);
@@ -26,14 +27,14 @@ class SymmetricShareAverager {
   }
 
   void average(std::vector<CauseShare>& shares) const {
-    std::map<SymmetryPattern, std::vector<Estimate*>> by_pattern;
+    std::map<SymmetrySignature, std::vector<Estimate*>> by_signature;
     for (CauseShare& entry : shares) {
-      if (const auto pattern = pattern_of(entry.names))
-        by_pattern[*pattern].push_back(&entry.share);
+      if (const auto signature = symmetry_signature_of(entry.names))
+        by_signature[*signature].push_back(&entry.share);
     }
-    for (const auto& [pattern, equivalent] : by_pattern) {
+    for (const auto& [signature, equivalent] : by_signature) {
       const auto count = static_cast<double>(equivalent.size());
-      if (equivalent.size() < 2 || std::abs(count_combinations(pattern) - count) > 0.5) continue;
+      if (equivalent.size() < 2 || std::abs(count_combinations(signature) - count) > 0.5) continue;
       Estimate mean{0.0, 0.0, 0.0};
       for (const Estimate* e : equivalent) {
         mean = {mean.value + e->value / count, mean.low + e->low / count,
@@ -51,38 +52,40 @@ class SymmetricShareAverager {
 
  private:
   static constexpr std::size_t kNotInterchangeable = SIZE_MAX;
-  /// The count of each name in a cause or cut set, with components replaced by their symmetry set.
-  using SymmetryPattern = std::map<std::pair<std::size_t, std::string>, std::size_t>;
+  /// Describes a cut set up to symmetry: how many of its names come from each interchangeable set.
+  using SymmetrySignature = std::map<std::pair<std::size_t, std::string>, std::size_t>;
 
   /// Returns nullopt if `names` includes a link, which is tied to the components at its ends.
-  std::optional<SymmetryPattern> pattern_of(const std::vector<std::string>& names) const {
-    SymmetryPattern pattern;
+  std::optional<SymmetrySignature> symmetry_signature_of(
+      const std::vector<std::string>& names) const {
+    SymmetrySignature signature;
     for (const std::string& name : names) {
       const std::string component = name.substr(0, std::min(name.find('/'), name.find(": ")));
       if (link_names_.contains(component)) return std::nullopt;
-      const auto set = set_by_component_.find(component);
-      ++pattern[set == set_by_component_.end()
-                    ? std::pair(kNotInterchangeable, name)
-                    : std::pair(set->second, name.substr(component.size()))];
+      const auto set = interchangeable_set_by_component_.find(component);
+      ++signature[set == interchangeable_set_by_component_.end()
+                      ? std::pair(kNotInterchangeable, name)
+                      : std::pair(set->second, name.substr(component.size()))];
     }
-    return pattern;
+    return signature;
   }
 
-  /// Returns the number of ways to fill `pattern` with distinct components.
-  double count_combinations(const SymmetryPattern& pattern) const {
+  /// Returns the number of distinct combinations of components that have this signature.
+  double count_combinations(const SymmetrySignature& signature) const {
     std::map<std::size_t, std::size_t> used;
     double combinations = 1.0;
-    for (const auto& [key, multiplicity] : pattern) {
+    for (const auto& [key, multiplicity] : signature) {
       for (std::size_t i = 1; i <= multiplicity && key.first != kNotInterchangeable; ++i) {
         combinations *=
-            static_cast<double>(set_sizes_[key.first] - used[key.first]++) / static_cast<double>(i);
+            static_cast<double>(interchangeable_set_sizes_[key.first] - used[key.first]++) /
+            static_cast<double>(i);
       }
     }
     return combinations;
   }
 
-  std::map<std::string, std::size_t> set_by_component_;
-  std::vector<std::size_t> set_sizes_;
+  std::map<std::string, std::size_t> interchangeable_set_by_component_;
+  std::vector<std::size_t> interchangeable_set_sizes_;
   std::set<std::string> link_names_;
 };
 
@@ -91,11 +94,11 @@ class SymmetricShareAverager {
 void average_symmetric_shares(const Topology& topology, const System& system,
                               Estimates& estimates) {
   // Hosts and guests are not really symmetric, because each guest starts on a particular host.
-  const auto is_guest = [](const TopologyComponent& c) { return !c.hosts.empty(); };
-  if (topology.components.size() > kMaxSymmetryComponents ||
+  const auto is_guest = [](const TopologyComponent& c) { return !c.candidate_hosts.empty(); };
+  if (topology.components.size() > kMaxComponentsForAveraging ||
       std::ranges::any_of(topology.components, is_guest))
     return;
-  const SymmetricShareAverager averager(topology, system);
+  const SymmetricCauseShareAverager averager(topology, system);
   for (ServiceEstimates& service : estimates.services) {
     averager.average(service.downtime_by_cause);
     averager.average(service.downtime_by_cut_set);

@@ -16,19 +16,19 @@ constexpr std::size_t kMaxComponentsForTriples = 60;
 constexpr std::size_t kMaxSmallCutSets = 2000;
 constexpr std::size_t kMaxCutSetWarnings = 2;
 /// With this many events in all runs, the sample variance is reliable for any distribution.
-constexpr double kWellSampledCount = 100.0;
+constexpr double kWellSampledEventCount = 100.0;
 /// A confidence interval may be too narrow by this factor without a warning. The standard error of
 /// a mean of 50 outages is itself about that uncertain.
-constexpr double kToleratedWidthRatio = 1.2;
-constexpr double kMinExplainedShare = 0.99;
+constexpr double kToleratedIntervalWidthRatio = 1.2;
+constexpr double kMinExplainedDowntimeShare = 0.99;
 
 /// The expected failures and downtime of one failure mode in one run.
-struct ModeExpectation {
+struct FailureModeExpectation {
   std::string name;  ///< such as "web-1/software"
-  ModeId id{};
-  double expected_count = 0.0;
-  double mean_down_s = 0.0;  ///< per failure
-  double variance_s2 = 0.0;  ///< variance of the mode's total downtime in a run
+  FailureModeId id{};
+  double expected_failure_count = 0.0;
+  double mean_down_s = 0.0;           ///< mean downtime per failure
+  double downtime_variance_s2 = 0.0;  ///< variance of the mode's total downtime in a run
 };
 
 /// Returns the factor by which the end of the run reduces the mean square of an exponential repair
@@ -50,17 +50,19 @@ double expected_failures(const Distribution& lifetime, double age_s, double cycl
   return std::min(cumulative_hazard, long_run + std::max(0.0, 0.5 * (cv * cv - 1.0)));
 }
 
-std::vector<ModeExpectation> mode_expectations(const System& system, std::size_t component_index,
-                                               double horizon_s, StartCondition start) {
+std::vector<FailureModeExpectation> expected_failures_by_mode(const System& system,
+                                                              std::size_t component_index,
+                                                              double horizon_s,
+                                                              StartCondition start) {
   const CompiledComponent& component = system.components[component_index];
   const Model& model = *system.model;
-  std::vector<ModeExpectation> modes;
+  std::vector<FailureModeExpectation> modes;
   if (component.id == kNone<ComponentId>) return modes;
   const DistributionId restart = model.components[index(component.id)].restart_time;
   const double restart_s =
       restart == kNone<DistributionId> ? 0.0 : model.distribution(restart).mean();
-  for (const CompiledMode& compiled : component.modes) {
-    const Mode& mode = model.modes[index(compiled.id)];
+  for (const CompiledFailureMode& compiled : component.failure_modes) {
+    const FailureMode& mode = model.failure_modes[index(compiled.id)];
     const Distribution& lifetime = model.distribution(mode.lifetime);
     const Distribution& repair = model.distribution(mode.repair_time);
     const double down_s = repair.mean() + restart_s;
@@ -69,18 +71,18 @@ std::vector<ModeExpectation> mode_expectations(const System& system, std::size_t
       continue;
     }
     const double cycle_s = lifetime.mean() + down_s;
-    ModeExpectation expectation{mode.name, compiled.id, 0.0, down_s, 0.0};
-    expectation.expected_count =
+    FailureModeExpectation expectation{mode.name, compiled.id, 0.0, down_s, 0.0};
+    expectation.expected_failure_count =
         expected_failures(lifetime, mode.initial_age_s, cycle_s, horizon_s, start);
     // Long-run variance of an alternating renewal process; with few failures the count is Poisson.
     const auto square = [](double cv) { return std::isfinite(cv) ? cv * cv : 1.0; };
     const double lifetime_cv2 = square(lifetime.cv());
     const double count_dispersion =
-        lifetime_cv2 + (1.0 - lifetime_cv2) * std::exp(-expectation.expected_count);
+        lifetime_cv2 + (1.0 - lifetime_cv2) * std::exp(-expectation.expected_failure_count);
     const double up_fraction = lifetime.mean() / cycle_s;
-    expectation.variance_s2 = expectation.expected_count * up_fraction * up_fraction * down_s *
-                              down_s * (square(repair.cv()) + count_dispersion) *
-                              horizon_truncation_factor(down_s, horizon_s);
+    expectation.downtime_variance_s2 =
+        expectation.expected_failure_count * up_fraction * up_fraction * down_s * down_s *
+        (square(repair.cv()) + count_dispersion) * horizon_truncation_factor(down_s, horizon_s);
     modes.push_back(std::move(expectation));
   }
   return modes;
@@ -91,15 +93,15 @@ struct FailureOverlap {
   std::vector<std::string> names;
   double expected_count = 0.0;
   double total_down_s = 0.0;
-  double variance_s2 = 0.0;
-  bool is_rare() const { return expected_count < kWellSampledCount; }
+  double downtime_variance_s2 = 0.0;
+  bool is_rare() const { return expected_count < kWellSampledEventCount; }
 };
 
 /// Returns every combination of one failure mode per component of a cut set. Modes are kept apart
 /// because a machine may have both short crashes and long repairs.
 std::vector<FailureOverlap> enumerate_overlaps(
-    const std::vector<std::vector<ModeExpectation>>& modes_by_component, double dormancy_factor,
-    double horizon_s, double runs) {
+    const std::vector<std::vector<FailureModeExpectation>>& modes_by_component,
+    double standby_dormancy_factor, double horizon_s, double runs) {
   std::vector<FailureOverlap> overlaps;
   std::vector<std::size_t> mode_indices(modes_by_component.size(), 0);
   if (std::ranges::any_of(modes_by_component, [](const auto& modes) { return modes.empty(); })) {
@@ -107,20 +109,21 @@ std::vector<FailureOverlap> enumerate_overlaps(
   }
   for (;;) {
     FailureOverlap overlap;
-    double share = dormancy_factor;  // fraction of the time in which all the modes are down
+    double share = standby_dormancy_factor;  // fraction of the time in which all the modes are down
     double ends_per_s = 0.0;
     for (std::size_t i = 0; i < modes_by_component.size(); ++i) {
-      const ModeExpectation& mode = modes_by_component[i][mode_indices[i]];
+      const FailureModeExpectation& mode = modes_by_component[i][mode_indices[i]];
       overlap.names.push_back(mode.name);
-      share *= std::min(1.0, mode.expected_count * mode.mean_down_s / horizon_s);
+      share *= std::min(1.0, mode.expected_failure_count * mode.mean_down_s / horizon_s);
       ends_per_s += 1.0 / mode.mean_down_s;
     }
     overlap.total_down_s = share * horizon_s * runs;
     overlap.expected_count = overlap.total_down_s * ends_per_s;
     // The time until the first of several repairs ends is roughly exponential.
-    overlap.variance_s2 = modes_by_component.size() == 1
-                              ? runs * modes_by_component[0][mode_indices[0]].variance_s2
-                              : 2.0 * overlap.expected_count / (ends_per_s * ends_per_s);
+    overlap.downtime_variance_s2 =
+        modes_by_component.size() == 1
+            ? runs * modes_by_component[0][mode_indices[0]].downtime_variance_s2
+            : 2.0 * overlap.expected_count / (ends_per_s * ends_per_s);
     overlaps.push_back(std::move(overlap));
     std::size_t i = 0;
     while (i < modes_by_component.size() && ++mode_indices[i] == modes_by_component[i].size())
@@ -129,30 +132,32 @@ std::vector<FailureOverlap> enumerate_overlaps(
   }
 }
 
-double sum_of_squared_deviations(const PairSums& sums, double runs) {
+double sum_of_squared_deviations(const BivariateRunSums& sums, double runs) {
   return sums.xx - sums.x * sums.x / runs;
 }
 
 /// Predicts the downtime of a service from its cut sets, and compares it with the runs.
-class DowntimePredictor {
+class CutSetDowntimePredictor {
  public:
-  DowntimePredictor(const Topology& topology, const System& system, const Campaign& campaign,
-                    const RunsSummary& summary)
+  CutSetDowntimePredictor(const Topology& topology, const System& system, const Campaign& campaign,
+                          const RunsSummary& summary)
       : topology_(topology),
         system_(system),
-        start_(campaign.steady_state ? StartCondition::equilibrium : StartCondition::all_new),
+        start_(campaign.steady_state ? StartCondition::equilibrium
+                                     : StartCondition::all_components_new),
         runs_(static_cast<double>(summary.runs)),
-        horizon_s_(summary.observed_s / runs_) {}
+        horizon_s_(summary.total_simulated_s / runs_) {}
 
-  struct PredictionGap {
+  struct PredictedVsObservedDowntime {
     std::vector<FailureOverlap> rare_overlaps;
-    double missing_variance_s2 = 0.0;  ///< predicted variance that the runs have not shown
-    bool is_explained = false;         ///< the cut sets account for nearly all observed downtime
+    /// Predicted variance of the downtime that the runs have not shown.
+    double missing_variance_s2 = 0.0;
+    bool is_downtime_explained = false;  ///< the cut sets account for nearly all observed downtime
   };
-  PredictionGap compare_with_runs(const StructuralAnalysis& structure,
-                                  const ServiceSummary& observed) const {
-    PredictionGap gap;
-    std::map<CutSet, PairSums> observed_by_set;  // keys are sorted by component id
+  PredictedVsObservedDowntime compare_with_runs(const StructuralAnalysis& structure,
+                                                const ServiceSummary& observed) const {
+    PredictedVsObservedDowntime gap;
+    std::map<CutSet, BivariateRunSums> observed_by_set;  // each cut set is sorted by component id
     for (const auto& [set, sums] : observed.downtime_by_cut_set) {
       CutSet components = set;
       std::ranges::sort(components);
@@ -160,24 +165,24 @@ class DowntimePredictor {
     }
     double explained_s = 0.0;
     for (const ElementSet& cut : structure.cut_sets.sets) {
-      std::vector<std::vector<ModeExpectation>> modes_by_component;
+      std::vector<std::vector<FailureModeExpectation>> modes_by_component;
       CutSet components;
       for (const std::uint32_t e : cut) {
-        const StructureElement& element = structure.elements[e];
+        const BasicEvent& element = structure.basic_events[e];
         modes_by_component.push_back(
-            element.struck_members.empty()
-                ? mode_expectations(system_, element.component, horizon_s_, start_)
-                : std::vector<ModeExpectation>());
+            element.common_cause_victims.empty()
+                ? expected_failures_by_mode(system_, element.component, horizon_s_, start_)
+                : std::vector<FailureModeExpectation>());
         components.push_back(static_cast<std::uint32_t>(system_.components[element.component].id));
       }
       std::ranges::sort(components);
-      const PairSums& found = observed_by_set[components];
+      const BivariateRunSums& found = observed_by_set[components];
       explained_s += found.x;
       double frequent_s2 = 0.0;
       double rare_s2 = 0.0;
       for (FailureOverlap& overlap : enumerate_overlaps(
-               modes_by_component, dormancy_factor(structure, cut), horizon_s_, runs_)) {
-        (overlap.is_rare() ? rare_s2 : frequent_s2) += overlap.variance_s2;
+               modes_by_component, standby_dormancy_factor(structure, cut), horizon_s_, runs_)) {
+        (overlap.is_rare() ? rare_s2 : frequent_s2) += overlap.downtime_variance_s2;
         if (overlap.is_rare()) gap.rare_overlaps.push_back(std::move(overlap));
       }
       const double observed_s2 = sum_of_squared_deviations(found, runs_);
@@ -185,25 +190,26 @@ class DowntimePredictor {
         gap.missing_variance_s2 += std::min(frequent_s2, observed_s2) + rare_s2 - observed_s2;
     }
     // Subtract the variance of the outages that could not be attributed to one cut set.
-    const auto unidentified = observed_by_set.find({kOneOfManySets});
+    const auto unidentified = observed_by_set.find({kOtherCutSets});
     if (unidentified != observed_by_set.end())
       gap.missing_variance_s2 -= sum_of_squared_deviations(unidentified->second, runs_);
-    gap.is_explained =
-        structure.cut_sets.is_complete && explained_s >= kMinExplainedShare * observed.downtime.x;
+    gap.is_downtime_explained =
+        structure.cut_sets.is_complete &&
+        explained_s >= kMinExplainedDowntimeShare * observed.downtime_and_outage_sums.x;
     return gap;
   }
 
  private:
-  /// Returns the factor by which dormancy makes the cut set rarer. At each successive failure one
-  /// member of a group is serving, and the standbys age more slowly.
-  double dormancy_factor(const StructuralAnalysis& structure, const ElementSet& cut) const {
+  /// Returns the factor by which slower ageing of standbys (dormancy) makes the cut set rarer. At
+  /// each successive failure, one member of a group is serving and the others are standbys.
+  double standby_dormancy_factor(const StructuralAnalysis& structure, const ElementSet& cut) const {
     double factor = 1.0;
     for (const TopologyGroup& group : topology_.groups) {
       const double dormancy = group.settings.number_or("dormancy", 1.0);
       if (dormancy == 1.0) continue;
       const auto in_cut = std::ranges::count_if(cut, [&](std::uint32_t e) {
         return std::ranges::find(group.members,
-                                 EntityRef{false, structure.elements[e].component}) !=
+                                 ComponentOrGroupRef{false, structure.basic_events[e].component}) !=
                group.members.end();
       });
       for (auto remaining = static_cast<double>(in_cut); remaining > 1; --remaining) {
@@ -228,13 +234,14 @@ std::size_t count_fallible_components(const Topology& topology) {
 /// Returns nullopt if the topology is too large, or if `service` is not a top-level service.
 std::optional<StructuralAnalysis> analyse_small_cut_sets(const Topology& topology,
                                                          const CompiledService& service,
-                                                         std::size_t fallible) {
+                                                         std::size_t fallible_component_count) {
   const auto declared = std::ranges::find(topology.services, service.name, &TopologyService::name);
-  if (fallible > kMaxFallibleComponents || service.parent || declared == topology.services.end())
+  if (fallible_component_count > kMaxFallibleComponents || service.parent_service_index ||
+      declared == topology.services.end())
     return std::nullopt;
-  StructureOptions options;
-  options.max_cut_order = fallible > kMaxComponentsForTriples ? 2 : 3;
-  options.max_sets = kMaxSmallCutSets;
+  StructuralAnalysisOptions options;
+  options.max_cut_order = fallible_component_count > kMaxComponentsForTriples ? 2 : 3;
+  options.max_cut_or_path_sets = kMaxSmallCutSets;
   options.compute_probabilities = false;
   return analyse_structure(topology, static_cast<std::size_t>(declared - topology.services.begin()),
                            options);
@@ -252,7 +259,7 @@ std::vector<CutSet> small_cut_sets(const Topology& topology, const System& syste
     std::set<std::uint32_t> cut;
     for (const std::uint32_t e : elements) {
       cut.insert(
-          static_cast<std::uint32_t>(system.components[structure->elements[e].component].id));
+          static_cast<std::uint32_t>(system.components[structure->basic_events[e].component].id));
     }
     if (cut.contains(static_cast<std::uint32_t>(kNone<ComponentId>))) continue;
     cuts.emplace_back(cut.begin(), cut.end());
@@ -260,50 +267,54 @@ std::vector<CutSet> small_cut_sets(const Topology& topology, const System& syste
   return cuts;
 }
 
-void warn_from_cut_sets(const Topology& topology, const System& system, const Campaign& campaign,
-                        const RunsSummary& summary, Estimates& estimates) {
-  if (summary.runs == 0 || !topology.faults.empty()) return;
+void warn_of_undersampled_cut_sets(const Topology& topology, const System& system,
+                                   const Campaign& campaign, const RunsSummary& summary,
+                                   Estimates& estimates) {
+  if (summary.runs == 0 || !topology.scripted_faults.empty()) return;
   const auto runs = static_cast<double>(summary.runs);
-  const std::size_t fallible = count_fallible_components(topology);
-  if (fallible > kMaxFallibleComponents) return;
-  const DowntimePredictor predictor(topology, system, campaign, summary);
+  const std::size_t fallible_component_count = count_fallible_components(topology);
+  if (fallible_component_count > kMaxFallibleComponents) return;
+  const CutSetDowntimePredictor predictor(topology, system, campaign, summary);
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     ServiceEstimates& service = estimates.services[s];
-    if (service.no_downtime_seen || service.runs_with_branches > 0 || service.all_causes_checked ||
+    if (service.no_downtime_seen || service.rare_event_runs > 0 || service.are_all_causes_sampled ||
         !service.warnings.empty())
       continue;
     const std::optional<StructuralAnalysis> structure =
-        analyse_small_cut_sets(topology, system.services[s], fallible);
+        analyse_small_cut_sets(topology, system.services[s], fallible_component_count);
     if (!structure) continue;
     const ServiceSummary& observed = summary.services[s];
-    DowntimePredictor::PredictionGap gap = predictor.compare_with_runs(*structure, observed);
-    service.all_causes_checked = gap.is_explained;
-    const double variance_s2 = sum_of_squared_deviations(observed.downtime, runs);
+    CutSetDowntimePredictor::PredictedVsObservedDowntime gap =
+        predictor.compare_with_runs(*structure, observed);
+    service.are_all_causes_sampled = gap.is_downtime_explained;
+    const double downtime_variance_s2 =
+        sum_of_squared_deviations(observed.downtime_and_outage_sums, runs);
     if (!(gap.missing_variance_s2 > 0)) continue;
     // If most runs have no outage, the interval allows for one more and may be wide enough already.
     const Estimate& u = service.unavailability;
-    const double upper_margin_s = (u.high - u.value) * summary.observed_s;
-    const double error_s = std::sqrt(variance_s2 + gap.missing_variance_s2);
+    const double upper_margin_s = (u.high - u.value) * summary.total_simulated_s;
+    const double error_s = std::sqrt(downtime_variance_s2 + gap.missing_variance_s2);
     if (t_critical_value(campaign.confidence, runs) * error_s <
-        kToleratedWidthRatio * upper_margin_s)
+        kToleratedIntervalWidthRatio * upper_margin_s)
       continue;
     std::ranges::stable_sort(gap.rare_overlaps, [](const auto& a, const auto& b) {
-      return a.variance_s2 > b.variance_s2;
+      return a.downtime_variance_s2 > b.downtime_variance_s2;
     });
     for (std::size_t i = 0; i < std::min(gap.rare_overlaps.size(), kMaxCutSetWarnings); ++i) {
       const FailureOverlap& overlap = gap.rare_overlaps[i];
-      if (overlap.variance_s2 < 0.1 * (variance_s2 + gap.missing_variance_s2)) break;
+      if (overlap.downtime_variance_s2 < 0.1 * (downtime_variance_s2 + gap.missing_variance_s2))
+        break;
       service.warnings.push_back(
-          {overlap.names, summary.observed_s / overlap.expected_count,
-           overlap.total_down_s / (overlap.total_down_s + observed.downtime.x)});
+          {overlap.names, summary.total_simulated_s / overlap.expected_count,
+           overlap.total_down_s / (overlap.total_down_s + observed.downtime_and_outage_sums.x)});
     }
   }
 }
 
 double runs_to_clear_warnings(const Topology& topology, const System& system,
                               const Campaign& campaign, const RunsSummary& summary) {
-  Estimates estimates = estimate(system, campaign, summary, Detail::means);
-  warn_from_cut_sets(topology, system, campaign, summary, estimates);
+  Estimates estimates = estimate(system, campaign, summary, EstimateDetail::means);
+  warn_of_undersampled_cut_sets(topology, system, campaign, summary, estimates);
   double runs = 0.0;
   for (const ServiceEstimates& s : estimates.services) {
     runs = std::max(runs, runs_to_clear_warnings(s, campaign.horizon_s));

@@ -16,8 +16,9 @@ std::vector<CutSet> small_cut_sets(const Topology& topology, const System& syste
 /// rare-event sampling has checked it. Adds to `ServiceEstimates::warnings` the failures that are
 /// expected only a few times in all runs and whose missing variance makes the confidence interval
 /// too narrow. Takes milliseconds.
-void warn_from_cut_sets(const Topology& topology, const System& system, const Campaign& campaign,
-                        const RunsSummary& summary, Estimates& estimates);
+void warn_of_undersampled_cut_sets(const Topology& topology, const System& system,
+                                   const Campaign& campaign, const RunsSummary& summary,
+                                   Estimates& estimates);
 
 /// Returns roughly how many runs are needed until no service has a confidence interval that is too
 /// narrow; 0 if none has now.

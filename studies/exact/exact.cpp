@@ -12,11 +12,11 @@
 
 namespace nines {
 
-ExploreOptions make_explore_options(const ExactRequest& request,
+ExploreOptions make_explore_options(const ExactSolverOptions& request,
                                     const std::string* progress_suffix) {
   ExploreOptions options;
   options.max_states = request.max_states;
-  options.max_phases = request.max_phases;
+  options.max_fitted_phases = request.max_fitted_phases;
   options.interchangeable_sets = request.interchangeable_sets;
   options.interrupted = request.interrupted;
   options.on_progress = [&request, progress_suffix](std::size_t found, std::size_t explored) {
@@ -29,7 +29,8 @@ ExploreOptions make_explore_options(const ExactRequest& request,
   return options;
 }
 
-void LoadAccumulator::add(const ServiceNumbers& numbers, double probability, bool with_responses) {
+void RequestMetricsAccumulator::add(const ServiceStateMetrics& numbers, double probability,
+                                    bool with_responses) {
   offered_per_s_ += probability * numbers.offered_per_s;
   sums_.stale_reads_per_s += probability * numbers.stale_per_s;
   const double unserved_per_s = numbers.offered_per_s - numbers.served_per_s;
@@ -37,27 +38,28 @@ void LoadAccumulator::add(const ServiceNumbers& numbers, double probability, boo
     sums_.failed_requests_per_s += probability * unserved_per_s;
     if (numbers.available > 0) sums_.degraded_fraction += probability;
   }
-  if (std::isinf(numbers.response_s)) {
+  if (std::isinf(numbers.mean_response_s)) {
     sums_.saturated_fraction += probability;
   } else if (with_responses && numbers.served_per_s > 0) {
-    timed_requests_per_s_ += probability * numbers.served_per_s;
-    weighted_response_time_ += probability * numbers.served_per_s * numbers.response_s;
+    finite_response_requests_per_s_ += probability * numbers.served_per_s;
+    rate_weighted_response_time_sum_ +=
+        probability * numbers.served_per_s * numbers.mean_response_s;
   }
 }
 
-ExactService::LoadMetrics LoadAccumulator::metrics() const {
+ExactService::LoadMetrics RequestMetricsAccumulator::metrics() const {
   ExactService::LoadMetrics result = sums_;
   result.unserved_fraction =
       offered_per_s_ > 0 ? result.failed_requests_per_s / offered_per_s_ : 0.0;
-  if (timed_requests_per_s_ > 0)
-    result.mean_response_s = weighted_response_time_ / timed_requests_per_s_;
+  if (finite_response_requests_per_s_ > 0)
+    result.mean_response_s = rate_weighted_response_time_sum_ / finite_response_requests_per_s_;
   return result;
 }
 
 ExactGroup make_exact_group(const CompiledGroup& group,
                             const std::function<double(MeasureId)>& reward_rate,
                             double split_brain_fraction) {
-  const CompiledGroup::FailoverMeasures& failovers = group.failovers;
+  const CompiledGroup::FailoverMeasures& failovers = group.failover_measures;
   const auto rate_of = [&](MeasureId measure) {
     return measure == kNone<MeasureId> ? 0.0 : reward_rate(measure);
   };
@@ -69,25 +71,26 @@ ExactGroup make_exact_group(const CompiledGroup& group,
   out.false_alarms_per_s = rate_of(failovers.false_alarms);
   out.failbacks_per_s = rate_of(failovers.failbacks);
   out.split_brain_fraction = split_brain_fraction;
-  for (const auto& [measure, id] : group.extra_measures) {
-    out.metrics.push_back({measure, exact_estimate(rate_of(id) * kYear_s), {}});
+  for (const auto& [measure, id] : group.policy_measures) {
+    out.extra_measures.push_back({measure, zero_width_estimate(rate_of(id) * kYear_s), {}});
   }
-  if (group.replication) {
-    out.has_unbounded_loss = group.replication->unbounded_loss && group.replication->has_workload();
-    if (group.replication->has_workload() && !out.has_unbounded_loss) {
-      out.lost_writes_per_s = rate_of(group.replication->lost_writes);
+  if (group.replication_measures) {
+    out.has_time_dependent_write_loss =
+        group.replication_measures->unbounded_loss && group.replication_measures->has_workload();
+    if (group.replication_measures->has_workload() && !out.has_time_dependent_write_loss) {
+      out.lost_writes_per_s = rate_of(group.replication_measures->lost_writes);
     }
-    if (group.replication->data_losses != kNone<MeasureId>) {
-      out.data_losses_per_s = rate_of(group.replication->data_losses);
+    if (group.replication_measures->data_losses != kNone<MeasureId>) {
+      out.data_losses_per_s = rate_of(group.replication_measures->data_losses);
     }
   }
   return out;
 }
 
-void set_session_metrics(const CompiledSessions& sessions, double lost_per_s, double open_fraction,
-                         ExactService& out) {
+void set_session_metrics(const SessionMeasures& sessions, double lost_per_s,
+                         double can_start_fraction, ExactService& out) {
   out.lost_sessions_per_s = lost_per_s;
-  const double started_per_s = sessions.starts_per_s * open_fraction;
+  const double started_per_s = sessions.starts_per_s * can_start_fraction;
   if (started_per_s > 0) out.session_loss_probability = lost_per_s / started_per_s;
 }
 
@@ -111,7 +114,7 @@ std::vector<double> compute_reward_rates(const Model& model, const StateSpace& s
 namespace {
 
 /// Solves the system as one CTMC, or returns nullopt if that has more than `state_limit` states.
-std::optional<ExactSolution> try_single_chain(const System& system, ExactRequest request,
+std::optional<ExactSolution> try_single_chain(const System& system, ExactSolverOptions request,
                                               std::size_t state_limit) {
   request.max_states = std::min(request.max_states, state_limit);
   try {
@@ -123,7 +126,7 @@ std::optional<ExactSolution> try_single_chain(const System& system, ExactRequest
 
 /// Returns the number of states of the product of all modules, after lumping. For n interchangeable
 /// modules of s states each, only the number of modules in each state counts.
-double count_product_states(const System& system, const ExactRequest& request,
+double count_product_states(const System& system, const ExactSolverOptions& request,
                             const std::vector<SolvedModule>& modules) {
   std::vector<std::size_t> module_of(system.model->components.size(), modules.size());
   for (std::size_t m = 0; m < modules.size(); ++m) {
@@ -131,16 +134,16 @@ double count_product_states(const System& system, const ExactRequest& request,
   }
   std::vector<bool> counted(modules.size(), false);
   double states = 1.0;
-  for (const InterchangeableSet& set : request.interchangeable_sets) {
+  for (const InterchangeableUnitSet& set : request.interchangeable_sets) {
     std::vector<std::size_t> unit_modules;
-    for (const InterchangeableSet::SymmetricUnit& unit : set.units) {
+    for (const InterchangeableUnitSet::SymmetricUnit& unit : set.units) {
       if (unit.components.empty()) continue;
       const std::size_t module_index = module_of[index(unit.components.front())];
       const bool is_own_module = module_index < modules.size() && !counted[module_index] &&
                                  modules[module_index].components.size() == unit.components.size();
       if (is_own_module) unit_modules.push_back(module_index);
     }
-    // Skip units that share a module: its state count is already lumped.
+    // Skip interchangeable units that share a module: its state count is already lumped.
     if (unit_modules.size() != set.units.size()) continue;
     const auto s = static_cast<double>(modules[unit_modules.front()].state_count);
     for (std::size_t k = 0; k < unit_modules.size(); ++k) {  // C(n + s - 1, n)
@@ -154,15 +157,15 @@ double count_product_states(const System& system, const ExactRequest& request,
   return states;
 }
 
-ExactSolution solve_once(const System& system, const ExactRequest& request) {
+ExactSolution solve_assuming_symmetry(const System& system, const ExactSolverOptions& request) {
   std::vector<NotMarkovian::Reason> reasons = find_non_markovian(*system.model);
-  // Phase-type fitting resolves the reasons that name a distribution; the others remain.
-  if (request.max_phases > 0)
+  // Non-exponential times do not rule out a Markov chain if phase-type fitting replaces them.
+  if (request.max_fitted_phases > 0)
     std::erase_if(reasons, [](const auto& r) { return !r.distribution.empty(); });
   if (!reasons.empty()) throw NotMarkovian(std::move(reasons));
   std::optional<ExactSolution> solution;
   const bool is_lumped = !request.interchangeable_sets.empty();
-  std::size_t module_count = ModulePartition(*system.model).active_modules().size();
+  std::size_t module_count = ModulePartition(*system.model).modules_with_events().size();
   if (module_count != 1) {
     const std::vector<SolvedModule> modules = solve_modules(system, request);
     module_count = modules.size();
@@ -177,48 +180,49 @@ ExactSolution solve_once(const System& system, const ExactRequest& request) {
   }
   if (!solution) solution = solve_single_chain(system, request);
   solution->module_count = module_count;
-  solution->max_phases = request.max_phases;
+  solution->max_fitted_phases = request.max_fitted_phases;
   if (is_lumped) {
     solution->is_lumped = true;
     for (ExactService& service : solution->services) {
       service.downtime_by_cut_set.clear();
-      for (MeasureEstimate& metric : service.metrics) metric.by_component.clear();
+      for (MeasureEstimate& metric : service.extra_measures) metric.by_component.clear();
     }
     if (solution->is_single_chain) {
-      solution->omissions.push_back(
+      solution->omitted_metric_notes.push_back(
           "what took it down, by set: components that are alike are not told apart");
     }
   }
   return std::move(*solution);
 }
 
-/// Solves with lumping, and retries without any set that turns out not to be symmetric.
-ExactSolution solve_with_lumping(const System& system, ExactRequest request) {
+/// Solves with symmetric states merged. Retries without any set that proves not to be symmetric.
+ExactSolution solve_with_lumping(const System& system, ExactSolverOptions request) {
   for (;;) {
     try {
-      return solve_once(system, request);
+      return solve_assuming_symmetry(system, request);
     } catch (const NotInterchangeable& error) {
-      request.interchangeable_sets.erase(request.interchangeable_sets.begin() +
-                                         static_cast<std::ptrdiff_t>(error.set_index));
+      request.interchangeable_sets.erase(
+          request.interchangeable_sets.begin() +
+          static_cast<std::ptrdiff_t>(error.interchangeable_set_index));
     }
   }
 }
 
 }  // namespace
 
-ExactSolution solve_exact(const System& system, const ExactRequest& request) {
+ExactSolution solve_exact(const System& system, const ExactSolverOptions& request) {
   if (request.interchangeable_sets.empty() || !request.avoid_lumping_if_small) {
     return solve_with_lumping(system, request);
   }
-  // Transient analysis costs the most per state, so it gets a lower limit.
+  // Transient analysis costs the most per state, so it gets a lower limit on unlumped states.
   const bool needs_transient = !request.time_points_s.empty() || request.horizon_s;
-  ExactRequest unlumped = request;
+  ExactSolverOptions unlumped = request;
   unlumped.interchangeable_sets.clear();
   unlumped.max_states =
       std::min<std::size_t>(request.max_states, needs_transient ? 20'000 : 300'000);
   std::optional<ExactSolution> unlumped_solution;
   try {
-    ExactSolution solution = solve_once(system, unlumped);
+    ExactSolution solution = solve_assuming_symmetry(system, unlumped);
     const auto is_complete = [&](const ExactService& s) {
       return s.point_unavailability.size() == request.time_points_s.size() &&
              s.horizon.has_value() == request.horizon_s.has_value();

@@ -14,13 +14,14 @@
 
 namespace nines {
 
-struct ExactRequest {
-  std::size_t max_states = 5'000'000;  ///< limit for each chain
+struct ExactSolverOptions {
+  std::size_t max_states = 5'000'000;  ///< limit for each Markov chain
   /// Independent modules are solved as one chain, which gives more metrics, up to this many states.
   std::size_t max_single_chain_states = 200'000;
-  int max_phases = 0;  ///< phases for fitting non-exponential times; 0: no fitting
-  /// Symmetric units to lump; empty: no lumping. Lumping omits the downtime by cut set.
-  std::vector<InterchangeableSet> interchangeable_sets = {};
+  int max_fitted_phases = 0;  ///< phases for fitting non-exponential times; 0: no fitting
+  /// Sets of symmetric components whose states are merged (lumped). With lumping, the solution has
+  /// no downtime by cut set.
+  std::vector<InterchangeableUnitSet> interchangeable_sets = {};
   /// Try without lumping first, and use that result if the chain is small.
   bool avoid_lumping_if_small = false;
   std::optional<double> horizon_s;  ///< if set, also compute metrics from time 0 to this time
@@ -41,17 +42,17 @@ struct ExactService {
   std::optional<std::size_t> parent_service;
   double unavailability = 0.0;
   double outages_per_s = 0.0;
-  std::optional<double> mean_time_to_outage_s;  ///< infinite if an outage may never occur
-  std::vector<double> point_unavailability;     ///< at each of `ExactRequest::time_points_s`
-  struct HorizonMetrics {                       ///< metrics from time 0 to the horizon
+  std::optional<double> mean_time_to_first_outage_s;  ///< infinite if an outage may never occur
+  std::vector<double> point_unavailability;  ///< at each of `ExactSolverOptions::time_points_s`
+  struct HorizonMetrics {                    ///< metrics from time 0 to the horizon
     double unavailability = 0.0;
     double expected_outages = 0.0;
-    double outage_probability = 0.0;     ///< P(at least one outage)
+    double outage_probability = 0.0;
     double no_outage_probability = 0.0;  ///< computed separately, to stay accurate when tiny
     /// P(n outages), n = 0..20; empty if not computed.
     std::vector<double> outage_count_distribution;
     /// P(the availability objective is met), if computed.
-    std::optional<double> objective_probability;
+    std::optional<double> objective_met_probability;
   };
   std::optional<HorizonMetrics> horizon;
   struct LoadMetrics {
@@ -69,7 +70,8 @@ struct ExactService {
     std::vector<std::string> names;
     double downtime_fraction = 0.0;
   };
-  std::vector<MeasureEstimate> metrics;  ///< exact, so both bounds equal the value
+  /// Exact, so both confidence limits equal the value.
+  std::vector<MeasureEstimate> extra_measures;
   /// Largest first. Empty unless the system was solved as a single chain without lumping.
   std::vector<CutSetShare> downtime_by_cut_set;
 
@@ -80,7 +82,8 @@ struct ExactService {
 struct ExactGroup {
   std::string name;
   bool has_failover = false;
-  bool has_unbounded_loss = false;  ///< lost writes grow with elapsed time, so no rate is given
+  /// The size of a write loss grows with elapsed time, so no rate of lost writes is computed.
+  bool has_time_dependent_write_loss = false;
   double failovers_per_s = 0.0;
   double failed_failovers_per_s = 0.0;
   double false_alarms_per_s = 0.0;
@@ -88,26 +91,27 @@ struct ExactGroup {
   double split_brain_fraction = 0.0;
   std::optional<double> lost_writes_per_s;  ///< acknowledged writes; set only with a write workload
   std::optional<double> data_losses_per_s;
-  std::vector<MeasureEstimate> metrics;
+  std::vector<MeasureEstimate> extra_measures;
 };
 
 struct ExactSolution {
   std::size_t state_count = 0;  ///< summed over all chains
   std::size_t transition_count = 0;
-  std::size_t module_count = 0;  ///< number of independent modules
-  bool is_single_chain = false;  ///< the whole system was solved as one CTMC
-  bool is_lumped = false;        ///< states that differ only by symmetry were merged
-  std::string method;
+  std::size_t module_count = 0;
+  bool is_single_chain = false;
+  bool is_lumped = false;  ///< states that differ only by symmetry were merged
+  std::string solver_name;
   double residual = 0.0;  ///< relative residual of the steady-state solution
-  int max_phases = 0;
-  bool was_interrupted = false;        ///< stopped before all requested metrics were computed
-  std::vector<std::string> omissions;  ///< messages on which metrics are missing, and why
+  int max_fitted_phases = 0;
+  bool was_interrupted = false;  ///< stopped before all requested metrics were computed
+  std::vector<std::string> omitted_metric_notes;  ///< which metrics are missing, and why
   std::vector<ExactService> services;
   std::vector<ExactGroup> groups;
 };
 
-/// Solves `system`. Throws `NotMarkovian`, `TooManyStates`, `TooManyCombinations` or `EndlessLoop`,
-/// and `Interrupted` if it is stopped before the steady state of any service is known.
-ExactSolution solve_exact(const System& system, const ExactRequest& request);
+/// Solves `system`. Throws `NotMarkovian`, `TooManyStates`, `TooManyCombinations` or
+/// `EndlessEventLoop`, and `Interrupted` if it is stopped before the steady state of any service is
+/// known.
+ExactSolution solve_exact(const System& system, const ExactSolverOptions& request);
 
 }  // namespace nines

@@ -11,37 +11,37 @@
 namespace nines {
 
 /// If `progress_suffix` is not null, its current text is appended to each progress message.
-ExploreOptions make_explore_options(const ExactRequest& request,
+ExploreOptions make_explore_options(const ExactSolverOptions& request,
                                     const std::string* progress_suffix = nullptr);
 
-/// Solves the whole system as one CTMC.
-ExactSolution solve_single_chain(const System& system, const ExactRequest& request);
+ExactSolution solve_single_chain(const System& system, const ExactSolverOptions& request);
 
 /// Averages a service's request metrics over states, weighted by their probabilities.
-class LoadAccumulator {
+class RequestMetricsAccumulator {
  public:
-  void add(const ServiceNumbers& numbers, double probability, bool with_responses);
+  void add(const ServiceStateMetrics& numbers, double probability, bool with_response_times);
   ExactService::LoadMetrics metrics() const;
 
  private:
   ExactService::LoadMetrics sums_;
   double offered_per_s_ = 0.0;
-  double timed_requests_per_s_ = 0.0;  ///< served requests that have a finite response time
-  double weighted_response_time_ = 0.0;
+  /// Served requests that have a finite response time.
+  double finite_response_requests_per_s_ = 0.0;
+  double rate_weighted_response_time_sum_ = 0.0;
 };
 
-inline Estimate exact_estimate(double value) { return {value, value, value}; }
+inline Estimate zero_width_estimate(double value) { return {value, value, value}; }
 
 /// Returns the failover and data-loss metrics of `group`. `reward_rate` gives a measure per second.
 ExactGroup make_exact_group(const CompiledGroup& group,
                             const std::function<double(MeasureId)>& reward_rate,
                             double split_brain_fraction);
 
-/// Sets the session metrics of `out`. Sessions can start for `open_fraction` of the time.
-void set_session_metrics(const CompiledSessions& sessions, double lost_per_s, double open_fraction,
-                         ExactService& out);
+/// Sets the session metrics of `out`. Sessions can start for `can_start_fraction` of the time.
+void set_session_metrics(const SessionMeasures& sessions, double lost_per_s,
+                         double can_start_fraction, ExactService& out);
 
-/// Returns the steady-state reward per second of each measure.
+/// Returns the steady-state rate per second at which each measure, such as failovers, accrues.
 std::vector<double> compute_reward_rates(const Model& model, const StateSpace& space,
                                          const Vector& probability);
 
@@ -49,19 +49,20 @@ struct SolvedModule {
   std::vector<ComponentId> components;
   std::size_t state_count = 0;
   std::size_t transition_count = 0;
-  std::string method;
+  std::string solver_name;
   double residual = 0.0;
   ModuleMarginal steady_marginal;
-  std::vector<ModuleMarginal> transient_marginals;  ///< at each of `ExactRequest::time_points_s`
+  std::vector<ModuleMarginal>
+      transient_marginals;            ///< at each of `ExactSolverOptions::time_points_s`
   std::string transient_error;        ///< why `transient_marginals` is incomplete; else empty
   std::vector<double> rewards_per_s;  ///< by measure, in steady state
 };
 
 /// Partitions the system into independent modules, and solves each as its own CTMC.
-std::vector<SolvedModule> solve_modules(const System& system, const ExactRequest& request);
+std::vector<SolvedModule> solve_modules(const System& system, const ExactSolverOptions& request);
 
 /// Combines independently solved modules into the metrics of the whole system.
-ExactSolution combine_modules(const System& system, const ExactRequest& request,
+ExactSolution combine_modules(const System& system, const ExactSolverOptions& request,
                               const std::vector<SolvedModule>& modules);
 
 }  // namespace nines

@@ -12,22 +12,23 @@
 namespace nines {
 namespace {
 
-/// Returns the leaf signals on which any reported metric depends.
-std::vector<SignalId> find_relevant_leaves(const System& system) {
+/// Returns the primary signals (components, modes, flags) on which any reported metric depends.
+std::vector<SignalId> find_relevant_leaf_signals(const System& system) {
   const Model& model = *system.model;
   std::vector<std::uint8_t> marked(model.signals.size(), 0);
   const auto mark = [&](SignalId signal) {
     if (signal == kNone<SignalId>) return;
-    for (const SignalId leaf : leaves_of(model, signal)) marked[index(leaf)] = 1;
+    for (const SignalId leaf : leaf_signals_of(model, signal)) marked[index(leaf)] = 1;
   };
   for (const CompiledService& service : system.services) {
     mark(service.available);
     if (service.has_load) {
-      for (const SignalId input : model.evaluations[index(service.evaluation)].inputs) mark(input);
+      for (const SignalId input : model.signal_functions[index(service.metrics_source)].inputs)
+        mark(input);
     }
-    if (service.sessions) mark(service.sessions->can_start);
+    if (service.sessions) mark(service.sessions->can_start_sessions);
   }
-  for (const CompiledGroup& group : system.groups) mark(group.failovers.no_split_brain);
+  for (const CompiledGroup& group : system.groups) mark(group.failover_measures.no_split_brain);
   std::vector<SignalId> leaves;
   for (std::uint32_t i = 0; i < marked.size(); ++i) {
     if (marked[i] != 0) leaves.push_back(SignalId(i));
@@ -35,37 +36,38 @@ std::vector<SignalId> find_relevant_leaves(const System& system) {
   return leaves;
 }
 
-/// Records the values of a module's leaves in each explored state.
-class PatternRecorder final : public StateVisitor {
+/// Records the values of a module's primary (leaf) signals in each explored state.
+class LeafSignalValueRecorder final : public StateVisitor {
  public:
-  explicit PatternRecorder(std::vector<SignalId> leaves) : leaves_(std::move(leaves)) {}
+  explicit LeafSignalValueRecorder(std::vector<SignalId> leaves)
+      : leaf_signals_(std::move(leaves)) {}
 
   void visit(StateId, const StateView& view,
-             const std::function<std::span<const double>(EvaluationId)>&) override {
+             const std::function<std::span<const double>(SignalFunctionId)>&) override {
     std::string values;
-    for (const SignalId leaf : leaves_) values.push_back(view.value(leaf) ? 1 : 0);
-    const auto [it, inserted] =
-        index_by_values_.emplace(values, static_cast<std::uint32_t>(index_by_values_.size()));
-    if (inserted) patterns_.emplace_back(values.begin(), values.end());
-    pattern_of_state_.push_back(it->second);
+    for (const SignalId leaf : leaf_signals_) values.push_back(view.value(leaf) ? 1 : 0);
+    const auto [it, inserted] = index_by_leaf_values_.emplace(
+        values, static_cast<std::uint32_t>(index_by_leaf_values_.size()));
+    if (inserted) distinct_leaf_values_.emplace_back(values.begin(), values.end());
+    leaf_values_index_by_state_.push_back(it->second);
   }
 
-  /// Sums state probabilities by pattern. If `rates` is not null, also sums transition frequencies.
+  /// Sums the probabilities of states with equal leaf values; with `rates`, also their transitions.
   ModuleMarginal make_marginal(const Vector& probability, const RateMatrix* rates) const {
     ModuleMarginal marginal;
-    marginal.leaves = leaves_;
-    for (const std::vector<std::uint8_t>& values : patterns_) {
-      marginal.patterns.push_back({values, 0.0});
+    marginal.leaf_signals = leaf_signals_;
+    for (const std::vector<std::uint8_t>& values : distinct_leaf_values_) {
+      marginal.assignments.push_back({values, 0.0});
     }
     std::map<std::pair<std::uint32_t, std::uint32_t>, double> transitions;
-    for (std::size_t i = 0; i < pattern_of_state_.size(); ++i) {
-      marginal.patterns[pattern_of_state_[i]].probability += probability[i];
+    for (std::size_t i = 0; i < leaf_values_index_by_state_.size(); ++i) {
+      marginal.assignments[leaf_values_index_by_state_[i]].probability += probability[i];
       if (rates == nullptr) continue;
       const RateMatrix::Row row = (*rates)[i];
       for (std::size_t e = 0; e < row.size(); ++e) {
-        const std::uint32_t to = pattern_of_state_[row.column[e]];
-        if (to != pattern_of_state_[i])
-          transitions[{pattern_of_state_[i], to}] += probability[i] * row.rate[e];
+        const std::uint32_t to = leaf_values_index_by_state_[row.column[e]];
+        if (to != leaf_values_index_by_state_[i])
+          transitions[{leaf_values_index_by_state_[i], to}] += probability[i] * row.rate[e];
       }
     }
     for (const auto& [endpoints, per_s] : transitions) {
@@ -75,37 +77,38 @@ class PatternRecorder final : public StateVisitor {
   }
 
  private:
-  std::vector<SignalId> leaves_;
-  std::map<std::string, std::uint32_t> index_by_values_;
-  std::vector<std::vector<std::uint8_t>> patterns_;
-  std::vector<std::uint32_t> pattern_of_state_;
+  std::vector<SignalId> leaf_signals_;
+  std::map<std::string, std::uint32_t> index_by_leaf_values_;
+  std::vector<std::vector<std::uint8_t>> distinct_leaf_values_;
+  std::vector<std::uint32_t> leaf_values_index_by_state_;
 };
 
-std::size_t atom_of_leaf(const Model& model, const ModulePartition& modules, SignalId leaf) {
+std::size_t module_element_of_leaf(const Model& model, const ModulePartition& modules,
+                                   SignalId leaf) {
   const Signal& signal = model.signals[index(leaf)];
   switch (signal.kind) {
     case Signal::Kind::component:
-      return modules.atom_of(ComponentId(signal.source_index));
+      return modules.element_of(ComponentId(signal.producer_index));
     case Signal::Kind::mode:
-      return modules.atom_of(model.modes[signal.source_index].component);
+      return modules.element_of(model.failure_modes[signal.producer_index].component);
     default:
-      return modules.atom_of(CellId(signal.source_index));
+      return modules.element_of(VariableId(signal.producer_index));
   }
 }
 
-SolvedModule solve_module(const Model& model, const ExactRequest& request, const StateSpace& space,
-                          const PatternRecorder& recorder) {
+SolvedModule solve_module(const Model& model, const ExactSolverOptions& request,
+                          const StateSpace& space, const LeafSignalValueRecorder& recorder) {
   const MarkovChain& chain = space.chain;
   SolvedModule module;
   module.state_count = chain.size();
-  module.transition_count = chain.outgoing.column.size();
+  module.transition_count = chain.outgoing_rates.column.size();
   SteadyStateOptions options;
   options.interrupted = request.interrupted;
   const SteadyState steady =
       solve_steady_state(chain, std::vector<std::uint8_t>(chain.size(), 1), options);
-  module.method = steady.method;
+  module.solver_name = steady.method;
   module.residual = steady.residual;
-  module.steady_marginal = recorder.make_marginal(steady.probability, &chain.outgoing);
+  module.steady_marginal = recorder.make_marginal(steady.probability, &chain.outgoing_rates);
   try {
     for (const double t_s : request.time_points_s) {
       TransientOptions transient_options;
@@ -122,9 +125,9 @@ SolvedModule solve_module(const Model& model, const ExactRequest& request, const
 
 }  // namespace
 
-std::vector<SolvedModule> solve_modules(const System& system, const ExactRequest& request) {
+std::vector<SolvedModule> solve_modules(const System& system, const ExactSolverOptions& request) {
   const Model& model = *system.model;
-  const std::vector<SignalId> leaves = find_relevant_leaves(system);
+  const std::vector<SignalId> leaves = find_relevant_leaf_signals(system);
   ModulePartition modules(model);
   std::map<std::vector<std::size_t>, SolvedModule> solved_by_atoms;
   std::vector<NotMarkovian::Reason> reasons;
@@ -133,14 +136,16 @@ std::vector<SolvedModule> solve_modules(const System& system, const ExactRequest
   ModuleExplorer explorer(model, modules, options);
   for (;;) {
     bool was_merged = false;
-    const std::vector<std::vector<std::size_t>> module_atoms = modules.active_modules();
+    const std::vector<std::vector<std::size_t>> module_atoms = modules.modules_with_events();
     std::map<std::size_t, std::vector<SignalId>> leaves_of_module;
     for (const SignalId leaf : leaves) {
-      leaves_of_module[modules.module_of(atom_of_leaf(model, modules, leaf))].push_back(leaf);
+      leaves_of_module[modules.module_of(module_element_of_leaf(model, modules, leaf))].push_back(
+          leaf);
     }
     for (std::size_t k = 0; k < module_atoms.size() && !was_merged; ++k) {
       if (solved_by_atoms.count(module_atoms[k]) > 0) continue;
-      PatternRecorder recorder(leaves_of_module[modules.module_of(module_atoms[k].front())]);
+      LeafSignalValueRecorder recorder(
+          leaves_of_module[modules.module_of(module_atoms[k].front())]);
       progress_suffix = module_atoms.size() == 1
                             ? ""
                             : fmt::format(" in part {} of {}", k + 1, module_atoms.size());
@@ -150,7 +155,7 @@ std::vector<SolvedModule> solve_modules(const System& system, const ExactRequest
         if (space) {
           SolvedModule& module = solved_by_atoms[module_atoms[k]] =
               solve_module(model, request, *space, recorder);
-          // the lowest atom indices are the components
+          // In a `ModulePartition`, the lowest element indices are the components.
           for (const std::size_t atom : module_atoms[k]) {
             if (atom < model.components.size()) {
               module.components.push_back(ComponentId(static_cast<std::uint32_t>(atom)));
@@ -178,35 +183,37 @@ std::string describe_modular_solution(const std::vector<SolvedModule>& modules) 
                      states < 1e6 ? fmt::format("{:.0f}", states) : fmt::format("{:.2g}", states));
 }
 
-ExactService combine_service(const Model& model, const CompiledService& service,
-                             const MarginalIndex& steady,
-                             const std::vector<MarginalIndex>& transient_marginals,
-                             const std::vector<double>& rewards) {
+ExactService combine_modules_for_service(
+    const Model& model, const CompiledService& service, const MarginalsByLeafSignal& steady,
+    const std::vector<MarginalsByLeafSignal>& transient_marginals,
+    const std::vector<double>& rewards) {
   ExactService out;
   out.name = service.name;
-  out.parent_service = service.parent;
-  const SignalMetrics availability = combine_marginals(model, steady, service.available);
+  out.parent_service = service.parent_service_index;
+  const SignalUnavailability availability = combine_marginals(model, steady, service.available);
   out.unavailability = availability.p_false;
   out.outages_per_s = availability.failures_per_s;
-  for (const MarginalIndex& m : transient_marginals)
+  for (const MarginalsByLeafSignal& m : transient_marginals)
     out.point_unavailability.push_back(combine_marginals(model, m, service.available).p_false);
   if (service.has_load) {
-    LoadAccumulator sums;
-    for_each_outcome(model, steady, service.evaluation, [&](double p, std::span<const double> v) {
-      sums.add(ServiceNumbers::read(v.data() + service.first_number), p,
-               service.has_response_times);
-    });
+    RequestMetricsAccumulator sums;
+    for_each_function_outcome(
+        model, steady, service.metrics_source, [&](double p, std::span<const double> v) {
+          sums.add(ServiceStateMetrics::read(v.data() + service.metrics_offset), p,
+                   service.has_response_times);
+        });
     out.load = sums.metrics();
   }
   if (service.sessions) {
-    const double open = 1.0 - combine_marginals(model, steady, service.sessions->can_start).p_false;
+    const double open =
+        1.0 - combine_marginals(model, steady, service.sessions->can_start_sessions).p_false;
     set_session_metrics(*service.sessions, rewards[index(service.sessions->lost_sessions)], open,
                         out);
   }
   return out;
 }
 
-ExactSolution combine_modules(const System& system, const ExactRequest& request,
+ExactSolution combine_modules(const System& system, const ExactSolverOptions& request,
                               const std::vector<SolvedModule>& modules) {
   const Model& model = *system.model;
   ExactSolution result;
@@ -218,12 +225,12 @@ ExactSolution combine_modules(const System& system, const ExactRequest& request,
     result.state_count += module.state_count;
     result.transition_count += module.transition_count;
     result.residual = std::max(result.residual, module.residual);
-    if (result.method.empty() || module.residual > 0) result.method = module.method;
+    if (result.solver_name.empty() || module.residual > 0) result.solver_name = module.solver_name;
     marginals.push_back(&module.steady_marginal);
     for (std::size_t m = 0; m < rewards.size(); ++m) rewards[m] += module.rewards_per_s[m];
   }
-  const MarginalIndex steady(marginals);
-  std::vector<MarginalIndex> transient_marginals;
+  const MarginalsByLeafSignal steady(marginals);
+  std::vector<MarginalsByLeafSignal> transient_marginals;
   for (std::size_t k = 0; transient_error.empty() && k < request.time_points_s.size(); ++k) {
     marginals.clear();
     for (const SolvedModule& module : modules) marginals.push_back(&module.transient_marginals[k]);
@@ -231,30 +238,33 @@ ExactSolution combine_modules(const System& system, const ExactRequest& request,
   }
   for (const CompiledService& service : system.services) {
     const bool must_stop = request.interrupted != nullptr && request.interrupted->load();
-    if (must_stop && !service.parent) {  // never stop between a service and its classes
+    if (must_stop &&
+        !service.parent_service_index) {  // never stop between a service and its request classes
       if (result.services.empty()) throw Interrupted();
       result.was_interrupted = true;
-      result.omissions.push_back(
+      result.omitted_metric_notes.push_back(
           fmt::format("'{}' and what comes after it: the solution was stopped", service.name));
       break;
     }
     if (request.on_progress) request.on_progress("what the parts say together", std::nullopt);
     result.services.push_back(
-        combine_service(model, service, steady, transient_marginals, rewards));
+        combine_modules_for_service(model, service, steady, transient_marginals, rewards));
   }
   for (const CompiledGroup& group : system.groups) {
     if (!group.has_measures()) continue;
-    const SignalId split = group.failovers.no_split_brain;
+    const SignalId split = group.failover_measures.no_split_brain;
     result.groups.push_back(make_exact_group(
         group, [&](MeasureId measure) { return rewards[index(measure)]; },
         split == kNone<SignalId> ? 0.0 : combine_marginals(model, steady, split).p_false));
   }
   if (modules.empty()) return result;
-  if (!transient_error.empty()) result.omissions.push_back("what is at a time: " + transient_error);
+  if (!transient_error.empty())
+    result.omitted_metric_notes.push_back("what is at a time: " + transient_error);
   const std::string reason = describe_modular_solution(modules);
-  result.omissions.push_back("the time to the first outage: " + reason);
-  result.omissions.push_back("what took it down, by set: " + reason);
-  if (request.horizon_s) result.omissions.push_back("what happens until the horizon: " + reason);
+  result.omitted_metric_notes.push_back("the time to the first outage: " + reason);
+  result.omitted_metric_notes.push_back("what took it down, by set: " + reason);
+  if (request.horizon_s)
+    result.omitted_metric_notes.push_back("what happens until the horizon: " + reason);
   return result;
 }
 

@@ -20,22 +20,24 @@
 namespace nines {
 namespace {
 
-constexpr StateId kMaxMeasuredStates = 200'000;  // larger chains skip the slow state measures
+// Larger chains skip the state measures, which are slow.
+constexpr StateId kMaxStatesForStateMeasures = 200'000;
 
 using StateMask = std::vector<std::uint8_t>;  ///< 1 for each state in the set, else 0
 
 /// The values of a state that the metrics depend on. Many states share the same summary.
 struct StateSummary {
-  std::vector<std::uint8_t> available;          ///< 0 or 1 for each service
-  std::vector<ServiceNumbers> request_metrics;  ///< by service; zeros for a service without load
-  /// Split brain of each group, then whether each service accepts sessions.
-  std::vector<std::uint8_t> flags;
+  std::vector<std::uint8_t> is_service_available;
+  std::vector<ServiceStateMetrics>
+      request_metrics;  ///< by service; zeros for a service without load
+  /// One flag per group (in split brain), followed by one per service (accepts new sessions).
+  std::vector<std::uint8_t> split_brain_and_session_flags;
   std::vector<std::vector<CutSet>> cut_sets;  ///< by service; empty while it is available
 };
 
 /// Assigns a value to each state, and stores equal values only once.
 template <class Value>
-class StateValueTable {
+class DeduplicatedStateValues {
  public:
   /// Records the value of the next state. Equal values must have equal keys.
   void add_state(const std::string& key, Value value) {
@@ -61,25 +63,26 @@ class StateValueTable {
 };
 
 /// Records the `StateSummary` and the state measures of each explored state.
-class SummaryRecorder final : public StateVisitor {
+class StateSummaryRecorder final : public StateVisitor {
  public:
-  explicit SummaryRecorder(const System& system)
+  explicit StateSummaryRecorder(const System& system)
       : system_(system),
         cut_finder_(*system.model, system.services),
         state_measures_(*system.model, system.services) {}
 
-  void visit(StateId state, const StateView& view,
-             const std::function<std::span<const double>(EvaluationId)>& numeric_outputs) override {
+  void visit(
+      StateId state, const StateView& view,
+      const std::function<std::span<const double>(SignalFunctionId)>& numeric_outputs) override {
     StateSummary summary;
-    key_.clear();
+    deduplication_key_.clear();
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
       const CompiledService& service = system_.services[s];
       const bool available = view.value(service.available);
-      summary.available.push_back(available ? 1 : 0);
+      summary.is_service_available.push_back(available ? 1 : 0);
       summary.request_metrics.emplace_back();
       if (service.has_load) {
-        summary.request_metrics.back() =
-            ServiceNumbers::read(numeric_outputs(service.evaluation).data() + service.first_number);
+        summary.request_metrics.back() = ServiceStateMetrics::read(
+            numeric_outputs(service.metrics_source).data() + service.metrics_offset);
       }
       summary.cut_sets.emplace_back();
       if (!available) {
@@ -88,17 +91,19 @@ class SummaryRecorder final : public StateVisitor {
       }
     }
     for (const CompiledGroup& group : system_.groups) {
-      const SignalId split_signal = group.failovers.no_split_brain;
-      summary.flags.push_back(split_signal != kNone<SignalId> && !view.value(split_signal) ? 1 : 0);
+      const SignalId split_signal = group.failover_measures.no_split_brain;
+      summary.split_brain_and_session_flags.push_back(
+          split_signal != kNone<SignalId> && !view.value(split_signal) ? 1 : 0);
     }
     for (const CompiledService& service : system_.services) {
-      summary.flags.push_back(service.sessions && view.value(service.sessions->can_start) ? 1 : 0);
+      summary.split_brain_and_session_flags.push_back(
+          service.sessions && view.value(service.sessions->can_start_sessions) ? 1 : 0);
     }
     CHECK(state == summaries_.index_by_state().size(), "state {} comes after {}", state,
           summaries_.index_by_state().size());
     record(std::move(summary));
-    if (state < kMaxMeasuredStates) {
-      std::vector<ComponentValues> values(state_measures_.count());
+    if (state < kMaxStatesForStateMeasures) {
+      std::vector<ComponentValues> values(state_measures_.service_measure_pair_count());
       state_measures_.evaluate(view, [&](std::size_t i, const ComponentValues& component_values) {
         values[i] = component_values;
       });
@@ -110,15 +115,16 @@ class SummaryRecorder final : public StateVisitor {
   Vector summary_probabilities(const Vector& state_probability) const {
     return summaries_.value_probabilities(state_probability);
   }
-  /// Returns the state measures by service and measure. Covers only the first `kMaxMeasuredStates`.
-  const StateValueTable<std::vector<ComponentValues>>& measure_values() const {
+  /// Returns the state measures by service, for the first `kMaxStatesForStateMeasures` states.
+  const DeduplicatedStateValues<std::vector<ComponentValues>>& measure_values() const {
     return measure_values_;
   }
 
   StateMask down_states(std::size_t service) const {
     StateMask mask;
     for (const std::uint32_t summary_index : summaries_.index_by_state()) {
-      mask.push_back(summaries_.distinct_values()[summary_index].available[service] == 0 ? 1 : 0);
+      mask.push_back(
+          summaries_.distinct_values()[summary_index].is_service_available[service] == 0 ? 1 : 0);
     }
     return mask;
   }
@@ -126,13 +132,13 @@ class SummaryRecorder final : public StateVisitor {
  private:
   template <class T>
   void append_to_key(const T& value) {
-    key_.append(reinterpret_cast<const char*>(&value), sizeof value);
+    deduplication_key_.append(reinterpret_cast<const char*>(&value), sizeof value);
   }
 
   void record(StateSummary summary) {
-    for (const std::uint8_t value : summary.available) append_to_key(value);
-    for (const std::uint8_t value : summary.flags) append_to_key(value);
-    for (const ServiceNumbers& n : summary.request_metrics) append_to_key(n);
+    for (const std::uint8_t value : summary.is_service_available) append_to_key(value);
+    for (const std::uint8_t value : summary.split_brain_and_session_flags) append_to_key(value);
+    for (const ServiceStateMetrics& n : summary.request_metrics) append_to_key(n);
     for (const std::vector<CutSet>& cut_sets : summary.cut_sets) {
       append_to_key(cut_sets.size());
       for (const CutSet& cut : cut_sets) {
@@ -140,10 +146,10 @@ class SummaryRecorder final : public StateVisitor {
         for (const std::uint32_t c : cut) append_to_key(c);
       }
     }
-    summaries_.add_state(key_, std::move(summary));
+    summaries_.add_state(deduplication_key_, std::move(summary));
   }
   void record(std::vector<ComponentValues> values) {
-    key_.clear();
+    deduplication_key_.clear();
     for (const ComponentValues& component_values : values) {
       append_to_key(component_values.size());
       for (const auto& [component, value] : component_values) {
@@ -151,15 +157,15 @@ class SummaryRecorder final : public StateVisitor {
         append_to_key(value);
       }
     }
-    measure_values_.add_state(key_, std::move(values));
+    measure_values_.add_state(deduplication_key_, std::move(values));
   }
 
   const System& system_;
   CutFinder cut_finder_;
-  StateProbeSet state_measures_;
-  std::string key_;
-  StateValueTable<StateSummary> summaries_;
-  StateValueTable<std::vector<ComponentValues>> measure_values_;
+  StateMeasureProbeSet state_measures_;
+  std::string deduplication_key_;
+  DeduplicatedStateValues<StateSummary> summaries_;
+  DeduplicatedStateValues<std::vector<ComponentValues>> measure_values_;
 };
 
 StateMask complement_mask(const StateMask& mask) {
@@ -178,15 +184,15 @@ double masked_sum(const Vector& values, const StateMask& mask) {
 
 class SingleChainSolver {
  public:
-  SingleChainSolver(const System& system, const ExactRequest& request, const StateSpace& space,
-                    const SummaryRecorder& recorder)
+  SingleChainSolver(const System& system, const ExactSolverOptions& request,
+                    const StateSpace& space, const StateSummaryRecorder& recorder)
       : system_(system), request_(request), space_(space), recorder_(recorder) {}
 
   ExactSolution solve() {
     ExactSolution solution;
     solution.is_single_chain = true;
     solution.state_count = chain().size();
-    solution.transition_count = chain().outgoing.column.size();
+    solution.transition_count = chain().outgoing_rates.column.size();
     StateMask monitored(chain().size(), 0);
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
       const StateMask down = recorder_.down_states(s);
@@ -194,27 +200,28 @@ class SingleChainSolver {
     }
     report_stage("the long run");
     const SteadyState steady = solve_steady_state(chain(), monitored, steady_options_);
-    solution.method = steady.method;
+    solution.solver_name = steady.method;
     solution.residual = steady.residual;
-    probability_ = steady.probability;
-    summary_probability_ = recorder_.summary_probabilities(probability_);
-    rewards_per_s_ = compute_reward_rates(*system_.model, space_, probability_);
+    steady_probability_by_state_ = steady.probability;
+    steady_probability_by_summary_ = recorder_.summary_probabilities(steady_probability_by_state_);
+    rewards_per_s_ = compute_reward_rates(*system_.model, space_, steady_probability_by_state_);
     for (std::size_t s = 0; s < system_.services.size(); ++s) {
       solution.services.push_back(solve_service(s));
     }
     if (request_.on_steady_state) request_.on_steady_state();
     try {
-      compute_first_outages(solution);
+      compute_times_to_first_outage(solution);
       compute_transient_metrics(solution);
     } catch (const Interrupted&) {  // still return the steady-state metrics
       solution.was_interrupted = true;
-      solution.omissions.emplace_back("what comes after the long run: the solution was stopped");
+      solution.omitted_metric_notes.emplace_back(
+          "what comes after the long run: the solution was stopped");
     }
     for (std::size_t g = 0; g < system_.groups.size(); ++g) {
       if (!system_.groups[g].has_measures()) continue;
       solution.groups.push_back(make_exact_group(
           system_.groups[g], [&](MeasureId measure) { return rewards_per_s_[index(measure)]; },
-          flag_probability(g)));
+          summary_flag_probability(g)));
     }
     return solution;
   }
@@ -228,24 +235,25 @@ class SingleChainSolver {
     const CompiledService& compiled = system_.services[s];
     ExactService out;
     out.name = compiled.name;
-    out.parent_service = compiled.parent;
+    out.parent_service = compiled.parent_service_index;
     const StateMask down = recorder_.down_states(s);
     const StateMask up = complement_mask(down);
-    out.unavailability = masked_sum(probability_, down);
-    out.outages_per_s = probability_flux(chain(), probability_, up, down);
-    if (compiled.has_load) out.load = compute_load(s);
+    out.unavailability = masked_sum(steady_probability_by_state_, down);
+    out.outages_per_s = probability_flux(chain(), steady_probability_by_state_, up, down);
+    if (compiled.has_load) out.load = compute_request_metrics(s);
     if (compiled.sessions) {
       set_session_metrics(*compiled.sessions,
                           rewards_per_s_[index(compiled.sessions->lost_sessions)],
-                          flag_probability(system_.groups.size() + s), out);
+                          summary_flag_probability(system_.groups.size() + s), out);
     }
-    if (chain().size() <= kMaxMeasuredStates) add_state_measures(s, out);
+    if (chain().size() <= kMaxStatesForStateMeasures) add_state_measures(s, out);
     std::map<CutSet, double> downtime_by_cut;
     for (std::size_t f = 0; f < recorder_.summaries().size(); ++f) {
-      if (recorder_.summaries()[f].available[s] != 0) continue;
+      if (recorder_.summaries()[f].is_service_available[s] != 0) continue;
       const std::vector<CutSet>& cut_sets = recorder_.summaries()[f].cut_sets[s];
       for (const CutSet& cut : cut_sets) {
-        downtime_by_cut[cut] += summary_probability_[f] / static_cast<double>(cut_sets.size());
+        downtime_by_cut[cut] +=
+            steady_probability_by_summary_[f] / static_cast<double>(cut_sets.size());
       }
     }
     for (const auto& [cut, probability] : downtime_by_cut) {
@@ -260,20 +268,21 @@ class SingleChainSolver {
     return out;
   }
 
-  void compute_first_outages(ExactSolution& solution) const {
+  void compute_times_to_first_outage(ExactSolution& solution) const {
     for (std::size_t s = 0; s < solution.services.size(); ++s) {
       report_stage("the time to the first outage of " + solution.services[s].name);
-      solution.services[s].mean_time_to_outage_s =
+      solution.services[s].mean_time_to_first_outage_s =
           mean_first_passage_s(chain(), recorder_.down_states(s), steady_options_);
     }
   }
 
-  /// Adds the steady-state mean of each state measure of service `s` to `out.metrics`.
+  /// Adds the steady-state mean of each state measure of service `s` to `out.extra_measures`.
   void add_state_measures(std::size_t s, ExactService& out) const {
     const std::vector<StateMeasure>& measures = state_measures();
     const std::vector<std::vector<ComponentValues>>& values =
         recorder_.measure_values().distinct_values();
-    const Vector probabilities = recorder_.measure_values().value_probabilities(probability_);
+    const Vector probabilities =
+        recorder_.measure_values().value_probabilities(steady_probability_by_state_);
     for (std::size_t m = 0; m < measures.size(); ++m) {
       std::map<std::uint32_t, double> sums;
       double defined_fraction = 0.0;  // fraction of time in which the measure is defined
@@ -287,33 +296,35 @@ class SingleChainSolver {
       if (measures[m].averaging == StateMeasure::Averaging::defined_time) {
         for (auto& [component, sum] : sums) sum /= defined_fraction;
       }
-      MeasureEstimate metric{&measures[m], exact_estimate(sums[kWholeService]), {}};
+      MeasureEstimate metric{&measures[m], zero_width_estimate(sums[kWholeService]), {}};
       sums.erase(kWholeService);
       for (const auto& [component, sum] : sums) {
         metric.by_component.emplace_back(system_.model->components[component].name,
-                                         exact_estimate(sum));
+                                         zero_width_estimate(sum));
       }
       std::stable_sort(
           metric.by_component.begin(), metric.by_component.end(),
           [](const auto& a, const auto& b) { return a.second.value > b.second.value; });
-      out.metrics.push_back(std::move(metric));
+      out.extra_measures.push_back(std::move(metric));
     }
   }
 
-  ExactService::LoadMetrics compute_load(std::size_t s) const {
-    LoadAccumulator sums;
+  ExactService::LoadMetrics compute_request_metrics(std::size_t s) const {
+    RequestMetricsAccumulator sums;
     for (std::size_t f = 0; f < recorder_.summaries().size(); ++f) {
-      sums.add(recorder_.summaries()[f].request_metrics[s], summary_probability_[f],
+      sums.add(recorder_.summaries()[f].request_metrics[s], steady_probability_by_summary_[f],
                system_.services[s].has_response_times);
     }
     return sums.metrics();
   }
 
-  /// Returns the steady-state probability that `StateSummary::flags[flag]` is set.
-  double flag_probability(std::size_t flag) const {
+  /// Returns the steady-state probability that entry `flag` of `split_brain_and_session_flags` is
+  /// 1.
+  double summary_flag_probability(std::size_t flag) const {
     double probability = 0.0;
     for (std::size_t f = 0; f < recorder_.summaries().size(); ++f) {
-      if (recorder_.summaries()[f].flags[flag] != 0) probability += summary_probability_[f];
+      if (recorder_.summaries()[f].split_brain_and_session_flags[flag] != 0)
+        probability += steady_probability_by_summary_[f];
     }
     return probability;
   }
@@ -345,7 +356,7 @@ class SingleChainSolver {
         horizon.unavailability = masked_sum(at_time.occupation_time_s, down) / horizon_s;
         horizon.expected_outages =
             probability_flux(chain(), at_time.occupation_time_s, complement_mask(down), down);
-        for (const auto& [state, probability] : chain().initial) {
+        for (const auto& [state, probability] : chain().initial_probabilities) {
           // Starting in a down state, as with maintenance at time 0, counts as an outage.
           if (down[state] != 0) horizon.expected_outages += probability;
         }
@@ -356,15 +367,16 @@ class SingleChainSolver {
             masked_sum(first_passage.probability, complement_mask(down));
         solution.services[s].horizon = horizon;
       }
-      compute_distributions(solution);
+      compute_horizon_distributions(solution);
     } catch (const TransientTooExpensive& error) {
-      solution.omissions.push_back(fmt::format("what happens until a time: {}", error.what()));
+      solution.omitted_metric_notes.push_back(
+          fmt::format("what happens until a time: {}", error.what()));
     }
   }
 
   /// Computes the distribution of the number of outages within the horizon, and the probability of
   /// meeting the availability objective. Both cost much more than the means.
-  void compute_distributions(ExactSolution& solution) const {
+  void compute_horizon_distributions(ExactSolution& solution) const {
     constexpr std::size_t kMaxOutageCount = 20;
     const double horizon_s = *request_.horizon_s;
     const bool has_one_service =
@@ -379,11 +391,11 @@ class SingleChainSolver {
             chain(), down, horizon_s, kMaxOutageCount, request_.interrupted);
         if (!request_.availability_objective || !has_one_service) continue;
         const double allowed_s = (1.0 - *request_.availability_objective) * horizon_s;
-        horizon.objective_probability =
+        horizon.objective_met_probability =
             occupation_time_cdf(chain(), down, horizon_s, {allowed_s}, request_.interrupted)
                 .front();
       } catch (const TransientTooExpensive& error) {
-        solution.omissions.push_back(
+        solution.omitted_metric_notes.push_back(
             fmt::format("{} within the horizon: {}; `nines run` tells them",
                         horizon.outage_count_distribution.empty()
                             ? "the number of outages, and the odds of the "
@@ -395,22 +407,22 @@ class SingleChainSolver {
   }
 
   const System& system_;
-  const ExactRequest& request_;
+  const ExactSolverOptions& request_;
   const StateSpace& space_;
-  const SummaryRecorder& recorder_;
+  const StateSummaryRecorder& recorder_;
   SteadyStateOptions steady_options_{.interrupted = request_.interrupted};
-  Vector probability_;
-  Vector summary_probability_;
+  Vector steady_probability_by_state_;
+  Vector steady_probability_by_summary_;
   Vector rewards_per_s_;
 };
 
 }  // namespace
 
-ExactSolution solve_single_chain(const System& system, const ExactRequest& request) {
+ExactSolution solve_single_chain(const System& system, const ExactSolverOptions& request) {
   ModulePartition modules(*system.model);
   modules.merge_all();
-  SummaryRecorder recorder(system);
-  const std::vector<std::vector<std::size_t>> module_atoms = modules.active_modules();
+  StateSummaryRecorder recorder(system);
+  const std::vector<std::vector<std::size_t>> module_atoms = modules.modules_with_events();
   std::optional<StateSpace> space;
   if (!module_atoms.empty()) {
     space = explore_module(*system.model, modules, module_atoms.front(),

@@ -12,8 +12,8 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kMaxTitleRows = 100;  // the header is searched for in this many rows
-constexpr std::size_t kSampleRows = 1000;   // approximate size of the sample of a long table
+constexpr std::size_t kHeaderSearchRows = 100;  // the header is searched for in this many rows
+constexpr std::size_t kSampleRows = 1000;       // approximate size of the sample of a long table
 
 bool is_duration(std::string_view text) {
   return parse_cell_duration(text, DecimalMark::point, 0.0) ||
@@ -23,19 +23,19 @@ bool is_duration_or_date(std::string_view text) {
   return is_duration(text) || parse_date(text).is_valid();
 }
 
-bool is_named_in_options(std::string_view name, const TableOptions& options) {
+bool is_named_in_options(std::string_view name, const LifetimeTableOptions& options) {
   const std::string folded = fold_text(name);
   if (folded.empty()) return false;
   for (const std::string& column_name :
        {options.time_column, options.status_column, options.group_column, options.repair_column,
-        options.entry_column}) {
+        options.delayed_entry_column}) {
     if (fold_text(column_name) == folded) return true;
   }
   return false;
 }
 
 /// Scores how likely `row` is to be the header. Returns 0 if nothing suggests that it is.
-int header_score(const CsvTable& table, std::size_t row, const TableOptions& options) {
+int header_score(const CsvTable& table, std::size_t row, const LifetimeTableOptions& options) {
   constexpr std::size_t kMaxNameWords = 8;  // a longer cell is a title, not a column name
   int score = 0;
   std::size_t filled = 0;
@@ -50,12 +50,12 @@ int header_score(const CsvTable& table, std::size_t row, const TableOptions& opt
     }
     const std::vector<std::string> words = split_folded_words(name);
     if (words.size() > kMaxNameWords) continue;
-    const bool names_time = role_rank(ColumnRole::lifetime, words) > 0 ||
-                            role_rank(ColumnRole::repair_time, words) > 0 ||
-                            role_rank(ColumnRole::start_date, words) > 0;
+    const bool names_time = name_match_rank(ColumnRole::lifetime, words) > 0 ||
+                            name_match_rank(ColumnRole::repair_time, words) > 0 ||
+                            name_match_rank(ColumnRole::start_date, words) > 0;
     if (!names_time) continue;
     for (std::size_t r = row + 1; r < std::min(row + 6, table.row_count()); ++r) {
-      // R writes a row name before the first column.
+      // Tables exported from the R language start each data row with an extra cell, the row name.
       const bool has_row_name = table.column_count(r) == table.column_count(row) + 1;
       if (!is_duration_or_date(table.cell(r, c).text) &&
           !(has_row_name && is_duration_or_date(table.cell(r, c + 1).text))) {
@@ -87,33 +87,33 @@ std::size_t count_row_name_columns(const CsvTable& table, std::size_t header_row
   }
   for (std::size_t c = 0; c < width; ++c) {
     const std::vector<std::string> words = split_folded_words(table.cell(header_row, c).text);
-    if (is_split_decimal[c] && (role_rank(ColumnRole::lifetime, words) > 0 ||
-                                role_rank(ColumnRole::repair_time, words) > 0))
+    if (is_split_decimal[c] && (name_match_rank(ColumnRole::lifetime, words) > 0 ||
+                                name_match_rank(ColumnRole::repair_time, words) > 0))
       return 0;
   }
   return sample_rows.empty() ? 0 : 1;
 }
 
 /// Returns true if a number must not be read as a date (a spreadsheet serial or a Unix timestamp):
-/// the column name implies a duration ("age"), or has a finer unit than such a date would have.
-bool is_duration_not_date(const TableColumn& column, std::string_view text) {
+/// the column name implies a duration ("age"), or a unit finer than that date's resolution.
+bool is_duration_not_date(const CsvColumnProfile& column, std::string_view text) {
   auto number = parse_cell_number(text, DecimalMark::point);
   if (!number) number = parse_cell_number(text, DecimalMark::comma);
   if (!number) return false;
-  if (is_duration_name(column.name_words)) return true;
+  if (is_duration_column_name(column.name_words)) return true;
   const double resolution_s = *number < 1e5 ? 86400.0 : *number < 1e11 ? 1.0 : 1e-3;
   return parse_header_unit(column.name).unit_s.value_or(resolution_s) < resolution_s;
 }
 
 /// Fills in the counts and samples of `column` from the cells in `sample_rows`.
 void profile_column(const CsvTable& table, const std::vector<std::size_t>& sample_rows,
-                    TableColumn& column) {
+                    CsvColumnProfile& column) {
   bool has_yes = false;
   bool has_no = false;
   std::set<std::string_view> distinct;
   column.is_row_number = true;
   for (const std::size_t r : sample_rows) {
-    const std::string_view text = table.cell(r, column.cell_index).text;
+    const std::string_view text = table.cell(r, column.csv_column_index).text;
     const auto number = parse_cell_number(text, DecimalMark::point);
     column.sample_numbers.push_back(number.value_or(0.0));
     column.is_row_number =
@@ -121,36 +121,38 @@ void profile_column(const CsvTable& table, const std::vector<std::size_t>& sampl
         *number - column.sample_numbers[0] == static_cast<double>(r - sample_rows[0]);
     ParsedDate& parsed_date = column.sample_dates.emplace_back();
     if (is_missing_value(text)) continue;
-    ++column.filled_count;
+    ++column.non_empty_count;
     distinct.insert(text);
     if (!is_duration_not_date(column, text)) parsed_date = parse_date(text);
-    if (column.maintenance_text.empty() && mentions_maintenance(text))
-      column.maintenance_text = text;
-    const CellMeaning meaning = classify_cell(text);
-    column.duration_count += is_duration(text) ? 1 : 0;
-    column.date_count += parsed_date.is_valid() ? 1 : 0;
+    if (column.first_maintenance_mention.empty() && mentions_maintenance(text))
+      column.first_maintenance_mention = text;
+    const StatusCellMeaning meaning = classify_status_cell(text);
+    column.duration_cell_count += is_duration(text) ? 1 : 0;
+    column.date_cell_count += parsed_date.is_valid() ? 1 : 0;
     column.datetime_count += parsed_date.is_valid() && parsed_date.has_time_of_day ? 1 : 0;
     column.time_of_day_count += parse_time_of_day(text) ? 1 : 0;
-    column.boolean_count += meaning == CellMeaning::yes || meaning == CellMeaning::no ? 1 : 0;
+    column.boolean_cell_count +=
+        meaning == StatusCellMeaning::yes || meaning == StatusCellMeaning::no ? 1 : 0;
     column.status_word_count +=
-        meaning == CellMeaning::failed || meaning == CellMeaning::running ? 1 : 0;
-    has_yes = has_yes || meaning == CellMeaning::yes;
-    has_no = has_no || meaning == CellMeaning::no;
-    if (meaning == CellMeaning::unknown && column.first_unknown_word.empty())
-      column.first_unknown_word = text;
+        meaning == StatusCellMeaning::failed || meaning == StatusCellMeaning::running ? 1 : 0;
+    has_yes = has_yes || meaning == StatusCellMeaning::yes;
+    has_no = has_no || meaning == StatusCellMeaning::no;
+    if (meaning == StatusCellMeaning::unknown && column.first_non_status_cell_text.empty())
+      column.first_non_status_cell_text = text;
   }
   column.is_row_number = column.is_row_number && sample_rows.size() > 2 &&
                          (column.sample_numbers[0] == 0 || column.sample_numbers[0] == 1);
   column.has_yes_and_no = has_yes && has_no;
-  column.distinct_count = distinct.size();
+  column.distinct_value_count = distinct.size();
 }
 
 }  // namespace
 
-std::optional<std::size_t> find_header_row(const CsvTable& table, const TableOptions& options) {
+std::optional<std::size_t> find_header_row(const CsvTable& table,
+                                           const LifetimeTableOptions& options) {
   std::optional<std::size_t> best_row;
   int best_score = 0;
-  const std::size_t end = std::min(table.row_count(), kMaxTitleRows);
+  const std::size_t end = std::min(table.row_count(), kHeaderSearchRows);
   for (std::size_t r = 0; r < end; ++r) {
     const int score = header_score(table, r, options);
     if (score <= best_score) continue;
@@ -202,22 +204,23 @@ std::size_t find_table_end(const CsvTable& table, std::size_t header_row) {
   return table.row_count();
 }
 
-std::vector<TableColumn> profile_columns(const CsvTable& table, std::size_t header_row,
-                                         std::size_t end_row) {
-  std::vector<TableColumn> columns;
+std::vector<CsvColumnProfile> profile_columns(const CsvTable& table, std::size_t header_row,
+                                              std::size_t end_row) {
+  std::vector<CsvColumnProfile> columns;
   std::vector<std::size_t> sample_rows;
   const std::size_t step = std::max<std::size_t>(1, (end_row - header_row - 1) / kSampleRows);
   for (std::size_t r = header_row + 1; r < end_row; r += step) {
     const std::string_view first_cell = table.cell(r, 0).text;
-    if (repeats_header(table, header_row, r) || is_total_label(first_cell) || is_remark(first_cell))
+    if (repeats_header(table, header_row, r) || is_totals_row_label(first_cell) ||
+        is_comment_or_footnote(first_cell))
       continue;
-    if (is_statistic_label(first_cell) && end_row - r < 10) continue;
+    if (is_summary_row_label(first_cell) && end_row - r < 10) continue;
     sample_rows.push_back(r);
   }
   const std::size_t row_name_columns = count_row_name_columns(table, header_row, sample_rows);
   for (std::size_t c = 0; c < table.column_count(header_row); ++c) {
-    TableColumn column;
-    column.cell_index = c + row_name_columns;
+    CsvColumnProfile column;
+    column.csv_column_index = c + row_name_columns;
     column.header_cell = table.cell(header_row, c);
     column.name = column.header_cell.text;
     column.name_words = split_folded_words(column.name);

@@ -47,8 +47,7 @@ int month_from_name(const std::string& word) {
   return 0;
 }
 
-/// Looks up a time zone abbreviation. Offsets matter because a table may mix summer and winter
-/// time.
+/// Returns the UTC offset of a time zone abbreviation. A table may mix summer and winter time.
 std::optional<double> utc_offset_hours(const std::string& word) {
   constexpr std::array<std::pair<const char*, double>, 22> kZones{
       {{"z", 0},    {"utc", 0},  {"gmt", 0},  {"wet", 0},  {"bst", 1},  {"cet", 1},
@@ -77,21 +76,26 @@ class DateParser {
   explicit DateParser(std::string_view text) : text_(text) {}
 
   std::optional<double> parse_time_only() {
-    if (!scan_text() || field_count_ > 0 || !has_time_of_day_ || timestamp_s_ || month_ > 0)
+    if (!scan_fields() || field_count_ > 0 || !has_time_of_day_ || numeric_timestamp_s_ ||
+        month_ > 0)
       return std::nullopt;
     return time_of_day_s();
   }
 
   ParsedDate parse() {
     ParsedDate date;
-    if (!scan_text() || field_count_ > 3 || (field_count_ == 0 && !timestamp_s_)) return date;
+    if (!scan_fields() || field_count_ > 3 || (field_count_ == 0 && !numeric_timestamp_s_))
+      return date;
     const double since_midnight_s = time_of_day_s();
     date.has_time_of_day = has_time_of_day_;
     for (std::size_t i = 0; i < kDateOrderCount; ++i) {
-      const auto days = timestamp_s_ ? std::nullopt : days_in_order(static_cast<DateOrder>(i));
-      if (days)
-        date.unix_time_s[i] = *days * kCalendarDay_s + since_midnight_s - 3600.0 * utc_offset_h_;
-      if (timestamp_s_) date.unix_time_s[i] = timestamp_s_;
+      const auto days =
+          numeric_timestamp_s_ ? std::nullopt : epoch_days_assuming(static_cast<DateOrder>(i));
+      if (days) {
+        date.unix_time_by_order_s[i] =
+            *days * kCalendarDay_s + since_midnight_s - 3600.0 * utc_offset_h_;
+      }
+      if (numeric_timestamp_s_) date.unix_time_by_order_s[i] = numeric_timestamp_s_;
     }
     return date;
   }
@@ -113,7 +117,7 @@ class DateParser {
     return pos < text_.size() && text_[pos] >= '0' && text_[pos] <= '9';
   }
 
-  bool scan_text() {
+  bool scan_fields() {
     while (pos_ < text_.size()) {
       const char c = text_[pos_];
       if (is_digit_at(pos_)) {
@@ -147,14 +151,15 @@ class DateParser {
       field_count_ = 3;
       return true;
     }
-    if (digit_count > 4 && field_count_ == 0) return consume_timestamp(value, digit_count);
+    if (digit_count > 4 && field_count_ == 0)
+      return consume_serial_date_or_unix_time(value, digit_count);
     if (field_count_ == fields_.size() || digit_count > 4) return false;
     fields_[field_count_++] = {static_cast<int>(value), static_cast<int>(digit_count)};
     return true;
   }
 
   /// Reads a spreadsheet serial date (days since 1899-12-30), or a Unix timestamp in s or ms.
-  bool consume_timestamp(double value, std::size_t digit_count) {
+  bool consume_serial_date_or_unix_time(double value, std::size_t digit_count) {
     if (pos_ < text_.size() && (text_[pos_] == '.' || text_[pos_] == ',')) {
       double place_value = 0.1;
       for (++pos_; is_digit_at(pos_); ++pos_, place_value /= 10)
@@ -163,15 +168,15 @@ class DateParser {
     }
     if (pos_ < text_.size()) return false;
     if (digit_count == 5 && value >= 20000 && value < 80000) {
-      timestamp_s_ = std::round((value - 25569.0) * kCalendarDay_s);
+      numeric_timestamp_s_ = std::round((value - 25569.0) * kCalendarDay_s);
     } else if (digit_count == 10 && value < 4.2e9) {
-      timestamp_s_ = value;
+      numeric_timestamp_s_ = value;
       has_time_of_day_ = true;
     } else if (digit_count == 13 && value < 4.2e12) {
-      timestamp_s_ = value / 1000.0;
+      numeric_timestamp_s_ = value / 1000.0;
       has_time_of_day_ = true;
     }
-    return timestamp_s_.has_value();
+    return numeric_timestamp_s_.has_value();
   }
 
   int consume_two_digits() {
@@ -254,7 +259,7 @@ class DateParser {
     return year.digit_count > 2 ? year.value : year.value + (year.value < 70 ? 2000 : 1900);
   }
 
-  std::optional<double> days_in_order(DateOrder order) const {
+  std::optional<double> epoch_days_assuming(DateOrder order) const {
     if (month_ > 0) {
       if (field_count_ != 2) return std::nullopt;
       const bool is_year_first = fields_[0].digit_count == 4;
@@ -294,7 +299,7 @@ class DateParser {
   bool has_time_of_day_ = false;
   Meridiem meridiem_ = Meridiem::none;
   bool has_dot_separator_ = false;
-  std::optional<double> timestamp_s_;
+  std::optional<double> numeric_timestamp_s_;
 };
 
 }  // namespace

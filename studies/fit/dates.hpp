@@ -14,13 +14,15 @@ constexpr std::size_t kDateOrderCount = 3;
 
 /// A date as Unix time under each `DateOrder`; nullopt where that order gives no valid date.
 struct ParsedDate {
-  std::array<std::optional<double>, kDateOrderCount> unix_time_s;
+  std::array<std::optional<double>, kDateOrderCount> unix_time_by_order_s;
   bool has_time_of_day = false;
 
-  std::optional<double> in_order(DateOrder order) const {
-    return unix_time_s[static_cast<std::size_t>(order)];
+  std::optional<double> unix_time_assuming(DateOrder order) const {
+    return unix_time_by_order_s[static_cast<std::size_t>(order)];
   }
-  bool is_valid() const { return unix_time_s[0] || unix_time_s[1] || unix_time_s[2]; }
+  bool is_valid() const {
+    return unix_time_by_order_s[0] || unix_time_by_order_s[1] || unix_time_by_order_s[2];
+  }
 };
 
 /// Parses formats such as 2024-03-01, 1.3.2024 23:30, 3/1/24 11:30 PM, 1 March 2024, 2024년 3월 1일

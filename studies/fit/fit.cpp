@@ -21,32 +21,33 @@ namespace {
 constexpr double kLogZero = -1e300;  // finite stand-in for log(0)
 
 /// The sums and binned times from which the log-likelihood of every family is computed.
-struct LifetimeSummary {
+struct LifetimeLikelihoodStatistics {
   struct TimeBin {
     double time_s = 0.0;
     double log_time = 0.0;
     double count = 0.0;
   };
-  double event_count = 0.0;
+  double uncensored_count = 0.0;
   double total_time_s = 0.0;  ///< sum of all lifetimes, censored or not
-  double event_time_sum_s = 0.0;
-  double event_log_sum = 0.0;
-  double event_log_square_sum = 0.0;
-  std::vector<TimeBin> all_bins;
-  std::vector<TimeBin> censored_bins;
-  std::vector<TimeBin> entry_bins;  ///< ages at entry of the left-truncated lifetimes
-  double entry_sum_s = 0.0;
+  double uncensored_time_sum_s = 0.0;
+  double uncensored_log_time_sum = 0.0;
+  double uncensored_squared_log_time_sum = 0.0;
+  std::vector<TimeBin> all_time_bins;
+  std::vector<TimeBin> censored_time_bins;
+  std::vector<TimeBin> entry_age_bins;  ///< ages at entry of the left-truncated lifetimes
+  double entry_age_sum_s = 0.0;
 };
 
 /// Merges equal times into bins. In a large sample, also merges times that are so close that the
 /// log-likelihood changes by less than 0.01.
-std::vector<LifetimeSummary::TimeBin> bin_times(std::vector<double> times_s) {
+std::vector<LifetimeLikelihoodStatistics::TimeBin> merge_times_into_bins(
+    std::vector<double> times_s) {
   constexpr std::size_t kMaxUnbinned = 2000;
   std::sort(times_s.begin(), times_s.end());
   const double max_ratio = times_s.size() <= kMaxUnbinned
                                ? 1.0
                                : 1.0 + std::sqrt(0.24 / static_cast<double>(times_s.size()));
-  std::vector<LifetimeSummary::TimeBin> bins;
+  std::vector<LifetimeLikelihoodStatistics::TimeBin> bins;
   double bin_start_s = -1.0;
   for (const double time_s : times_s) {
     if (time_s > bin_start_s * max_ratio || bins.empty()) {
@@ -56,42 +57,42 @@ std::vector<LifetimeSummary::TimeBin> bin_times(std::vector<double> times_s) {
     bins.back().time_s += time_s;
     bins.back().count += 1.0;
   }
-  for (LifetimeSummary::TimeBin& bin : bins) {
+  for (LifetimeLikelihoodStatistics::TimeBin& bin : bins) {
     bin.time_s /= bin.count;
     bin.log_time = std::log(bin.time_s);
   }
   return bins;
 }
 
-LifetimeSummary summarize_lifetimes(const std::vector<Lifetime>& lifetimes) {
-  LifetimeSummary summary;
+LifetimeLikelihoodStatistics summarize_lifetimes(const std::vector<Lifetime>& lifetimes) {
+  LifetimeLikelihoodStatistics summary;
   std::vector<double> times_s, censored_s, entries_s;
   for (const Lifetime& lifetime : lifetimes) {
     summary.total_time_s += lifetime.time_s;
     times_s.push_back(lifetime.time_s);
-    summary.entry_sum_s += lifetime.entry_s;
-    if (lifetime.entry_s > 0) entries_s.push_back(lifetime.entry_s);
+    summary.entry_age_sum_s += lifetime.left_truncation_age_s;
+    if (lifetime.left_truncation_age_s > 0) entries_s.push_back(lifetime.left_truncation_age_s);
     if (!lifetime.is_uncensored) {
       censored_s.push_back(lifetime.time_s);
       continue;
     }
     const double log_time = std::log(lifetime.time_s);
-    summary.event_count += 1.0;
-    summary.event_time_sum_s += lifetime.time_s;
-    summary.event_log_sum += log_time;
-    summary.event_log_square_sum += log_time * log_time;
+    summary.uncensored_count += 1.0;
+    summary.uncensored_time_sum_s += lifetime.time_s;
+    summary.uncensored_log_time_sum += log_time;
+    summary.uncensored_squared_log_time_sum += log_time * log_time;
   }
-  summary.all_bins = bin_times(std::move(times_s));
-  summary.censored_bins = bin_times(std::move(censored_s));
-  summary.entry_bins = bin_times(std::move(entries_s));
+  summary.all_time_bins = merge_times_into_bins(std::move(times_s));
+  summary.censored_time_bins = merge_times_into_bins(std::move(censored_s));
+  summary.entry_age_bins = merge_times_into_bins(std::move(entries_s));
   return summary;
 }
 
 /// A family of distributions with a mean and an optional shape. Both are optimised on a log scale.
 struct DistributionFamily {
   const char* name;
-  const char* shape_name;  ///< null: the mean is the only parameter
-  double (*log_likelihood)(const LifetimeSummary& summary, double mean, double shape);
+  const char* shape_parameter_name;  ///< null: the mean is the only parameter
+  double (*log_likelihood)(const LifetimeLikelihoodStatistics& summary, double mean, double shape);
   DistributionPtr (*make_distribution)(double mean, double shape);
 };
 
@@ -116,9 +117,11 @@ double log_gamma_tail(double shape, double x) {
 }
 
 /// Returns the sum of `log_survival` over the bins, weighted by their counts.
-double sum_over_bins(const std::vector<LifetimeSummary::TimeBin>& bins, const auto& log_survival) {
+double sum_log_survival_over_bins(const std::vector<LifetimeLikelihoodStatistics::TimeBin>& bins,
+                                  const auto& log_survival) {
   double sum = 0.0;
-  for (const LifetimeSummary::TimeBin& bin : bins) sum += bin.count * log_survival(bin);
+  for (const LifetimeLikelihoodStatistics::TimeBin& bin : bins)
+    sum += bin.count * log_survival(bin);
   return sum;
 }
 
@@ -127,48 +130,49 @@ double lognormal_median(double mean, double sigma) { return mean * std::exp(-0.5
 
 const DistributionFamily kFamilies[] = {
     {"exponential", nullptr,
-     [](const LifetimeSummary& summary, double mean, double) {
-       return -summary.event_count * std::log(mean) -
-              (summary.total_time_s - summary.entry_sum_s) / mean;
+     [](const LifetimeLikelihoodStatistics& summary, double mean, double) {
+       return -summary.uncensored_count * std::log(mean) -
+              (summary.total_time_s - summary.entry_age_sum_s) / mean;
      },
      [](double mean, double) { return exponential(mean); }},
     {"weibull", "shape",
-     [](const LifetimeSummary& summary, double mean, double shape) {
+     [](const LifetimeLikelihoodStatistics& summary, double mean, double shape) {
        const double log_scale = std::log(weibull_scale(mean, shape));
-       const auto log_survival = [&](const LifetimeSummary::TimeBin& bin) {
+       const auto log_survival = [&](const LifetimeLikelihoodStatistics::TimeBin& bin) {
          return -std::exp(shape * (bin.log_time - log_scale));
        };
-       return summary.event_count * (std::log(shape) - shape * log_scale) +
-              (shape - 1.0) * summary.event_log_sum +
-              sum_over_bins(summary.all_bins, log_survival) -
-              sum_over_bins(summary.entry_bins, log_survival);
+       return summary.uncensored_count * (std::log(shape) - shape * log_scale) +
+              (shape - 1.0) * summary.uncensored_log_time_sum +
+              sum_log_survival_over_bins(summary.all_time_bins, log_survival) -
+              sum_log_survival_over_bins(summary.entry_age_bins, log_survival);
      },
      [](double mean, double shape) { return weibull(shape, weibull_scale(mean, shape)); }},
     {"gamma", "shape",
-     [](const LifetimeSummary& summary, double mean, double shape) {
+     [](const LifetimeLikelihoodStatistics& summary, double mean, double shape) {
        const double scale = mean / shape;
-       const auto log_survival = [&](const LifetimeSummary::TimeBin& bin) {
+       const auto log_survival = [&](const LifetimeLikelihoodStatistics::TimeBin& bin) {
          return log_gamma_tail(shape, bin.time_s / scale);
        };
-       return (shape - 1.0) * summary.event_log_sum - summary.event_time_sum_s / scale -
-              summary.event_count * (shape * std::log(scale) + std::lgamma(shape)) +
-              sum_over_bins(summary.censored_bins, log_survival) -
-              sum_over_bins(summary.entry_bins, log_survival);
+       return (shape - 1.0) * summary.uncensored_log_time_sum -
+              summary.uncensored_time_sum_s / scale -
+              summary.uncensored_count * (shape * std::log(scale) + std::lgamma(shape)) +
+              sum_log_survival_over_bins(summary.censored_time_bins, log_survival) -
+              sum_log_survival_over_bins(summary.entry_age_bins, log_survival);
      },
      [](double mean, double shape) { return gamma_distribution(shape, mean / shape); }},
     {"lognormal", "sigma",
-     [](const LifetimeSummary& summary, double mean, double sigma) {
+     [](const LifetimeLikelihoodStatistics& summary, double mean, double sigma) {
        const double mu = std::log(lognormal_median(mean, sigma));
-       const double squared_deviations = summary.event_log_square_sum -
-                                         2.0 * mu * summary.event_log_sum +
-                                         mu * mu * summary.event_count;
-       const auto log_survival = [&](const LifetimeSummary::TimeBin& bin) {
+       const double squared_deviations = summary.uncensored_squared_log_time_sum -
+                                         2.0 * mu * summary.uncensored_log_time_sum +
+                                         mu * mu * summary.uncensored_count;
+       const auto log_survival = [&](const LifetimeLikelihoodStatistics::TimeBin& bin) {
          return log_standard_normal_tail((bin.log_time - mu) / sigma);
        };
-       return -0.5 * squared_deviations / (sigma * sigma) - summary.event_log_sum -
-              summary.event_count * std::log(sigma * std::sqrt(2.0 * M_PI)) +
-              sum_over_bins(summary.censored_bins, log_survival) -
-              sum_over_bins(summary.entry_bins, log_survival);
+       return -0.5 * squared_deviations / (sigma * sigma) - summary.uncensored_log_time_sum -
+              summary.uncensored_count * std::log(sigma * std::sqrt(2.0 * M_PI)) +
+              sum_log_survival_over_bins(summary.censored_time_bins, log_survival) -
+              sum_log_survival_over_bins(summary.entry_age_bins, log_survival);
      },
      [](double mean, double sigma) { return lognormal(lognormal_median(mean, sigma), sigma); }}};
 
@@ -178,12 +182,12 @@ constexpr int kBrentPrecisionBits = 24;
 
 class LikelihoodFitter {
  public:
-  LikelihoodFitter(const DistributionFamily& family, const LifetimeSummary& summary)
+  LikelihoodFitter(const DistributionFamily& family, const LifetimeLikelihoodStatistics& summary)
       : family_(family), summary_(summary) {
     // Search a wide range around the exponential estimate of the mean, exposure / events.
     min_log_mean_ =
-        std::log((summary.total_time_s - summary.entry_sum_s) / summary.event_count) - 5.0;
-    max_log_mean_ = std::log(summary.total_time_s / summary.event_count) + 12.0;
+        std::log((summary.total_time_s - summary.entry_age_sum_s) / summary.uncensored_count) - 5.0;
+    max_log_mean_ = std::log(summary.total_time_s / summary.uncensored_count) + 12.0;
   }
 
   DistributionFit estimate(double confidence) const {
@@ -191,30 +195,31 @@ class LikelihoodFitter {
     fit.family = family_.name;
     const auto [log_mean, log_shape, max_log_likelihood] = maximize_jointly();
     fit.log_likelihood = max_log_likelihood;
-    fit.parameter_count = family_.shape_name == nullptr ? 1.0 : 2.0;
+    fit.parameter_count = family_.shape_parameter_name == nullptr ? 1.0 : 2.0;
     fit.aic = 2.0 * fit.parameter_count - 2.0 * max_log_likelihood;
     // Interval cut-off: Wilks, "The large-sample distribution of the likelihood ratio", 1938.
     const double z = std::sqrt(2.0) * inverse_erf(confidence);
     const double threshold = max_log_likelihood - 0.5 * z * z;
     const auto mean_profile = [&](double x) { return maximize_over_shape(x).second; };
-    fit.mean_s = {
-        std::exp(log_mean),
-        std::exp(find_confidence_limit(mean_profile, log_mean, min_log_mean_, threshold)),
-        exp_or_infinity(find_confidence_limit(mean_profile, log_mean, max_log_mean_, threshold),
-                        max_log_mean_)};
-    if (family_.shape_name != nullptr) {
+    fit.mean_s = {std::exp(log_mean),
+                  std::exp(find_confidence_limit(mean_profile, log_mean, min_log_mean_, threshold)),
+                  exp_or_infinity_at_limit(
+                      find_confidence_limit(mean_profile, log_mean, max_log_mean_, threshold),
+                      max_log_mean_)};
+    if (family_.shape_parameter_name != nullptr) {
       const double min_log_shape = std::log(kMinShape);
       const double max_log_shape = std::log(kMaxShape);
       const auto shape_profile = [&](double x) { return maximize_over_mean(x).second; };
-      fit.shape_name = family_.shape_name;
+      fit.shape_parameter_name = family_.shape_parameter_name;
       fit.shape = {
           std::exp(log_shape),
           std::exp(find_confidence_limit(shape_profile, log_shape, min_log_shape, threshold)),
-          exp_or_infinity(find_confidence_limit(shape_profile, log_shape, max_log_shape, threshold),
-                          max_log_shape)};
+          exp_or_infinity_at_limit(
+              find_confidence_limit(shape_profile, log_shape, max_log_shape, threshold),
+              max_log_shape)};
     }
     fit.distribution = family_.make_distribution(std::exp(log_mean), std::exp(log_shape));
-    fit.expression = format_fit(fit);
+    fit.yaml_expression = format_fit(fit);
     return fit;
   }
 
@@ -222,7 +227,7 @@ class LikelihoodFitter {
   using ProfileMaximum = std::pair<double, double>;  ///< (log of the parameter, log-likelihood)
 
   static double inverse_erf(double p) { return boost::math::erf_inv(p); }
-  static double exp_or_infinity(double log_value, double log_limit) {
+  static double exp_or_infinity_at_limit(double log_value, double log_limit) {
     return log_value >= log_limit ? std::numeric_limits<double>::infinity() : std::exp(log_value);
   }
 
@@ -239,7 +244,7 @@ class LikelihoodFitter {
   }
 
   ProfileMaximum maximize_over_shape(double log_mean) const {
-    if (family_.shape_name == nullptr) return {0.0, log_likelihood_at(log_mean, 0.0)};
+    if (family_.shape_parameter_name == nullptr) return {0.0, log_likelihood_at(log_mean, 0.0)};
     return maximize([&](double log_shape) { return log_likelihood_at(log_mean, log_shape); },
                     std::log(kMinShape), std::log(kMaxShape));
   }
@@ -252,7 +257,7 @@ class LikelihoodFitter {
     double log_mean, log_shape, log_likelihood;
   };
   JointMaximum maximize_jointly() const {
-    if (family_.shape_name == nullptr) {
+    if (family_.shape_parameter_name == nullptr) {
       const ProfileMaximum best_mean = maximize_over_mean(0.0);
       return {best_mean.first, 0.0, best_mean.second};
     }
@@ -277,7 +282,7 @@ class LikelihoodFitter {
   }
 
   const DistributionFamily& family_;
-  const LifetimeSummary& summary_;
+  const LifetimeLikelihoodStatistics& summary_;
   double min_log_mean_ = 0.0;
   double max_log_mean_ = 0.0;
 };
@@ -296,7 +301,7 @@ void check_lifetimes(const std::vector<Lifetime>& lifetimes) {
   }
   for (const Lifetime& lifetime : lifetimes) {
     if (!(lifetime.time_s > 0)) throw std::invalid_argument("a time is not above 0");
-    if (!(lifetime.entry_s < lifetime.time_s))
+    if (!(lifetime.left_truncation_age_s < lifetime.time_s))
       throw std::invalid_argument("a time is not after its entry");
   }
 }
@@ -317,7 +322,7 @@ std::vector<DistributionFit> fit_distributions(const std::vector<Lifetime>& life
                                                double confidence) {
   check_lifetimes(lifetimes);
   std::vector<DistributionFit> fits;
-  const LifetimeSummary summary = summarize_lifetimes(lifetimes);
+  const LifetimeLikelihoodStatistics summary = summarize_lifetimes(lifetimes);
   for (const DistributionFamily& family : kFamilies)
     fits.push_back(LikelihoodFitter(family, summary).estimate(confidence));
   std::stable_sort(
@@ -352,31 +357,31 @@ FitRecommendation recommend_fit(const std::vector<DistributionFit>& fits,
   double exposure_s = 0.0;
   double event_count = 0.0;
   for (const Lifetime& lifetime : lifetimes) {
-    exposure_s += lifetime.time_s - lifetime.entry_s;
+    exposure_s += lifetime.time_s - lifetime.left_truncation_age_s;
     event_count += lifetime.is_uncensored ? 1.0 : 0.0;
-    result.max_observed_s = std::max(result.max_observed_s, lifetime.time_s);
+    result.longest_lifetime_s = std::max(result.longest_lifetime_s, lifetime.time_s);
   }
-  result.exposure_per_event_s = exposure_s / event_count;
+  result.time_at_risk_per_failure_s = exposure_s / event_count;
   const auto is_extrapolated = [&](const DistributionFit& fit) {
-    return fit.mean_s.value > result.max_observed_s &&
-           fit.mean_s.value > 3.0 * result.exposure_per_event_s;
+    return fit.mean_s.value > result.longest_lifetime_s &&
+           fit.mean_s.value > 3.0 * result.time_at_risk_per_failure_s;
   };
   result.fit = &select_by_aicc(fits, preferred_family, event_count);
   if (!is_extrapolated(*result.fit)) return result;
-  result.rejected_fit = result.fit;
-  // The search always succeeds: the mean of the exponential fit is the exposure per event.
+  result.rejected_extrapolating_fit = result.fit;
+  // The exponential fit is never extrapolated: its mean is the time at risk per failure.
   result.fit = &*std::find_if_not(fits.begin(), fits.end(), is_extrapolated);
   return result;
 }
 
 std::vector<std::pair<double, double>> kaplan_meier(std::vector<Lifetime> lifetimes) {
-  // At equal times, events come first: a lifetime censored at time t is still at risk at t.
+  // At equal times, failures sort first: a lifetime censored at time t is still at risk at t.
   std::sort(lifetimes.begin(), lifetimes.end(), [](const Lifetime& a, const Lifetime& b) {
     return a.time_s != b.time_s ? a.time_s < b.time_s : a.is_uncensored > b.is_uncensored;
   });
   std::vector<std::pair<double, double>> curve;
   std::vector<double> entries_s;
-  for (const Lifetime& lifetime : lifetimes) entries_s.push_back(lifetime.entry_s);
+  for (const Lifetime& lifetime : lifetimes) entries_s.push_back(lifetime.left_truncation_age_s);
   std::ranges::sort(entries_s);
   std::size_t entered = 0;
   double survival = 1.0;

@@ -33,7 +33,7 @@ std::string format_fit(const DistributionFit& fit) {
   }
   if (fit.family == "gamma")
     return fmt::format("gamma(cv={:.3g} mean={})", 1.0 / std::sqrt(shape), mean);
-  return fmt::format("{}({}={:.3g} mean={})", fit.family, fit.shape_name, shape, mean);
+  return fmt::format("{}({}={:.3g} mean={})", fit.family, fit.shape_parameter_name, shape, mean);
 }
 
 }  // namespace nines

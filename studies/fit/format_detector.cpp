@@ -20,7 +20,8 @@ std::string format_plain_number(double number) { return fmt::format("{:.10g}", n
 
 }  // namespace
 
-DecimalMark FormatDetector::detect_decimal_mark(const std::vector<const ColumnCells*>& columns) {
+DecimalMark CellFormatDetector::detect_decimal_mark(
+    const std::vector<const ColumnCells*>& columns) {
   if (!options_.decimal_mark.empty()) {
     return options_.decimal_mark == "," ? DecimalMark::comma : DecimalMark::point;
   }
@@ -38,8 +39,9 @@ DecimalMark FormatDetector::detect_decimal_mark(const std::vector<const ColumnCe
     for (const CsvCell& cell : column->cells) {
       if (cell.text != ambiguous) continue;
       const auto format_as = [&](DecimalMark mark) {
-        return format_plain_number(
-            parse_cell_duration(ambiguous, mark, 0.0).value_or(CellDuration{}).amount);
+        return format_plain_number(parse_cell_duration(ambiguous, mark, 0.0)
+                                       .value_or(CellDuration{})
+                                       .seconds_or_bare_number);
       };
       const std::string comma = format_as(DecimalMark::comma);
       const std::string point = format_as(DecimalMark::point);
@@ -52,8 +54,8 @@ DecimalMark FormatDetector::detect_decimal_mark(const std::vector<const ColumnCe
   return DecimalMark::point;
 }
 
-/// Reports an error if "m" is the column's only unit: without "2h" nearby, "45m" may be months.
-void FormatDetector::report_ambiguous_m_suffix(const ColumnCells& column) {
+/// Reports an error if "m" is the column's only unit, since it may then mean minutes or months.
+void CellFormatDetector::report_minutes_or_months_ambiguity(const ColumnCells& column) {
   const CsvCell* first = nullptr;
   for (const CsvCell& cell : column.cells) {
     if (cell.text.empty()) continue;
@@ -69,7 +71,7 @@ void FormatDetector::report_ambiguous_m_suffix(const ColumnCells& column) {
 }
 
 /// Returns the unit that `--unit` ("h", or "age=d,repair=h") gives the column, or nullopt.
-std::optional<double> FormatDetector::unit_from_options_s(const std::string& column_name) {
+std::optional<double> CellFormatDetector::unit_from_options_s(const std::string& column_name) {
   std::optional<double> unit;
   std::string_view rest = options_.time_unit;
   while (!rest.empty()) {
@@ -89,15 +91,16 @@ std::optional<double> FormatDetector::unit_from_options_s(const std::string& col
   return unit;
 }
 
-double FormatDetector::detect_unit_s(const ColumnCells& column, TimeKind kind, DecimalMark mark,
-                                     std::string_view unit_row_text) {
+double CellFormatDetector::detect_unit_s(const ColumnCells& column, TimeKind kind, DecimalMark mark,
+                                         std::string_view unit_row_text) {
   double max_unitless = -1.0;  // -1 if every cell has its own unit
   for (const CsvCell& cell : column.cells) {
     const auto time = parse_cell_duration(cell.text, mark, 0.0);
-    if (time && !time->has_unit) max_unitless = std::max(max_unitless, time->amount);
+    if (time && !time->has_unit)
+      max_unitless = std::max(max_unitless, time->seconds_or_bare_number);
   }
-  report_ambiguous_m_suffix(column);
-  const HeaderUnit header_unit =
+  report_minutes_or_months_ambiguity(column);
+  const ColumnHeaderTimeUnit header_unit =
       parse_header_unit(unit_row_text.empty() ? std::string_view(column.name) : unit_row_text);
   if (header_unit.unit_s) return *header_unit.unit_s;
   if (max_unitless < 0) return kDayLength_s;
@@ -131,9 +134,9 @@ double FormatDetector::detect_unit_s(const ColumnCells& column, TimeKind kind, D
   return kDayLength_s;
 }
 
-double FormatDetector::detect_entry_unit_s(const ColumnCells& column, DecimalMark mark,
-                                           std::string_view unit_row_text,
-                                           std::optional<double> lifetime_unit_s) {
+double CellFormatDetector::detect_entry_age_unit_s(const ColumnCells& column, DecimalMark mark,
+                                                   std::string_view unit_row_text,
+                                                   std::optional<double> lifetime_unit_s) {
   const bool has_own_unit =
       parse_header_unit(unit_row_text.empty() ? std::string_view(column.name) : unit_row_text)
           .unit_s ||
@@ -143,7 +146,7 @@ double FormatDetector::detect_entry_unit_s(const ColumnCells& column, DecimalMar
              : detect_unit_s(column, TimeKind::lifetime, mark, unit_row_text);
 }
 
-DateOrder FormatDetector::detect_date_order(const std::vector<const ColumnCells*>& columns) {
+DateOrder CellFormatDetector::detect_date_order(const std::vector<const ColumnCells*>& columns) {
   for (std::size_t i = 0; i < kDateOrderCount; ++i) {
     if (options_.date_order == kDateOrderNames[i]) return static_cast<DateOrder>(i);
   }
@@ -158,11 +161,12 @@ DateOrder FormatDetector::detect_date_order(const std::vector<const ColumnCells*
       if (!date.is_valid()) continue;
       bool differs = false;
       for (std::size_t i = 0; i < kDateOrderCount; ++i) {
-        const auto& time_s = date.unix_time_s[i];
+        const auto& time_s = date.unix_time_by_order_s[i];
         parsed_count[i] += time_s ? 1 : 0;
         reversed_count[i] += time_s && previous_s[i] && *time_s < *previous_s[i] ? 1 : 0;
         if (time_s) previous_s[i] = time_s;
-        differs = differs || time_s != date.unix_time_s[0] || time_s != date.unix_time_s[1];
+        differs = differs || time_s != date.unix_time_by_order_s[0] ||
+                  time_s != date.unix_time_by_order_s[1];
       }
       if (differs && order_dependent_cells.size() < 1000) order_dependent_cells.push_back(&cell);
     }
@@ -179,8 +183,8 @@ DateOrder FormatDetector::detect_date_order(const std::vector<const ColumnCells*
   }
   for (const CsvCell* cell : order_dependent_cells) {
     const ParsedDate date = parse_date(cell->text);
-    const auto& a = date.unix_time_s[best_orders.front()];
-    const auto& b = date.unix_time_s[best_orders.back()];
+    const auto& a = date.unix_time_by_order_s[best_orders.front()];
+    const auto& b = date.unix_time_by_order_s[best_orders.back()];
     if (!a || !b || *a == *b) continue;
     diagnostics_.add_error(
         cell->span,
@@ -193,15 +197,16 @@ DateOrder FormatDetector::detect_date_order(const std::vector<const ColumnCells*
   return static_cast<DateOrder>(best_orders.front());
 }
 
-FormatDetector::EventByStatus FormatDetector::classify_by_options(const ColumnCells& column) {
+CellFormatDetector::IsFailureByStatus CellFormatDetector::classify_by_failed_status_words(
+    const ColumnCells& column) {
   std::set<std::string> words;
-  std::string_view rest = options_.failure_words;
+  std::string_view rest = options_.failed_status_words;
   while (!rest.empty()) {
     const std::string_view item = rest.substr(0, rest.find(','));
     rest.remove_prefix(std::min(item.size() + 1, rest.size()));
     words.insert(normalize_status(item));
   }
-  EventByStatus event_by_status;
+  IsFailureByStatus event_by_status;
   bool has_event = false;
   for (const CsvCell& cell : column.cells) {
     if (event_by_status.count(cell.text) > 0) continue;
@@ -215,14 +220,15 @@ FormatDetector::EventByStatus FormatDetector::classify_by_options(const ColumnCe
     std::sort(statuses.begin(), statuses.end());
     diagnostics_.add_error(
         column.header_span,
-        fmt::format("no cell of '{}' is '{}'", column.name, options_.failure_words),
-        suggestion_for(options_.failure_words, statuses));
+        fmt::format("no cell of '{}' is '{}'", column.name, options_.failed_status_words),
+        suggestion_for(options_.failed_status_words, statuses));
   }
   return event_by_status;
 }
 
-FormatDetector::EventByStatus FormatDetector::classify_statuses(const ColumnCells& column) {
-  if (!options_.failure_words.empty()) return classify_by_options(column);
+CellFormatDetector::IsFailureByStatus CellFormatDetector::classify_statuses(
+    const ColumnCells& column) {
+  if (!options_.failed_status_words.empty()) return classify_by_failed_status_words(column);
   CellByText cell_by_text;
   std::set<std::string> words;
   for (const CsvCell& cell : column.cells) {
@@ -231,35 +237,36 @@ FormatDetector::EventByStatus FormatDetector::classify_statuses(const ColumnCell
   const bool yes_means_censored = is_censoring_flag_name(split_folded_words(column.name));
   const auto meaning_of = [&](const CsvCell& cell) {
     const std::string word = fold_text(cell.text);
-    if (word == "f" && words.count("t") > 0) return CellMeaning::no;  // R writes T and F
-    if (word == "x" && words.count("o") > 0) return CellMeaning::no;  // Korean tables write O and X
-    return classify_cell(cell.text);
+    if (word == "f" && words.count("t") > 0) return StatusCellMeaning::no;  // R's T/F booleans
+    if (word == "x" && words.count("o") > 0)
+      return StatusCellMeaning::no;  // Korean tables write O for yes and X for no
+    return classify_status_cell(cell.text);
   };
-  EventByStatus event_by_status;
+  IsFailureByStatus event_by_status;
   std::vector<CsvCell> failed;
   std::vector<CsvCell> unknown;
   std::vector<CsvCell> empty;
   bool has_censored = false;
   for (const auto& [text, cell] : cell_by_text) {
-    const CellMeaning meaning = meaning_of(cell);
-    if (meaning == CellMeaning::missing) {
+    const StatusCellMeaning meaning = meaning_of(cell);
+    if (meaning == StatusCellMeaning::missing) {
       empty.push_back(cell);
       continue;
     }
-    if (meaning == CellMeaning::unknown) unknown.push_back(cell);
-    const bool is_event = meaning == CellMeaning::failed ||
-                          (meaning == CellMeaning::yes && !yes_means_censored) ||
-                          (meaning == CellMeaning::no && yes_means_censored);
+    if (meaning == StatusCellMeaning::unknown) unknown.push_back(cell);
+    const bool is_event = meaning == StatusCellMeaning::failed ||
+                          (meaning == StatusCellMeaning::yes && !yes_means_censored) ||
+                          (meaning == StatusCellMeaning::no && yes_means_censored);
     event_by_status.emplace(text, is_event);
     if (is_event) failed.push_back(cell);
-    has_censored = has_censored || (!is_event && meaning != CellMeaning::unknown);
+    has_censored = has_censored || (!is_event && meaning != StatusCellMeaning::unknown);
   }
-  // If only events or only censored rows are labelled, an empty cell means the opposite.
+  // If only failures or only censored rows are labelled, an empty status means the opposite.
   for (const CsvCell& cell : empty) {
     event_by_status.emplace(cell.text, failed.empty());
     if (has_censored && !failed.empty()) unknown.push_back(cell);
   }
-  // Codes 1 and 2 are ambiguous: the event is 2 in R (`Surv`, package survival), and 1 elsewhere.
+  // Codes 1 and 2 are ambiguous: a failure is 2 in R (`Surv`, package survival), and 1 elsewhere.
   if (words.count("2") > 0 && words.count("0") == 0) {
     unknown = std::move(failed);
     failed.clear();
@@ -269,15 +276,15 @@ FormatDetector::EventByStatus FormatDetector::classify_statuses(const ColumnCell
   }
   if (!unknown.empty()) {
     report_unknown_statuses(column, failed, unknown);
-  } else if (is_ambiguous_flag_name(split_folded_words(column.name)) && !failed.empty() &&
+  } else if (is_ambiguous_censoring_name(split_folded_words(column.name)) && !failed.empty() &&
              has_censored) {
     report_ambiguous_censoring(column, cell_by_text);
   }
   return event_by_status;
 }
 
-void FormatDetector::report_ambiguous_censoring(const ColumnCells& column,
-                                                const CellByText& cell_by_text) {
+void CellFormatDetector::report_ambiguous_censoring(const ColumnCells& column,
+                                                    const CellByText& cell_by_text) {
   std::set<std::string> words;
   for (const auto& [text, cell] : cell_by_text) {
     if (!is_missing_value(text)) words.emplace(text);
@@ -290,9 +297,9 @@ void FormatDetector::report_ambiguous_censoring(const ColumnCells& column,
 }
 
 /// Reports the first unrecognised status, with a `--failed` option for each interpretation.
-void FormatDetector::report_unknown_statuses(const ColumnCells& column,
-                                             const std::vector<CsvCell>& failed,
-                                             const std::vector<CsvCell>& unknown) {
+void CellFormatDetector::report_unknown_statuses(const ColumnCells& column,
+                                                 const std::vector<CsvCell>& failed,
+                                                 const std::vector<CsvCell>& unknown) {
   const CsvCell& first = *std::min_element(
       unknown.begin(), unknown.end(),
       [](const CsvCell& a, const CsvCell& b) { return a.span.begin < b.span.begin; });
@@ -332,7 +339,7 @@ void FormatDetector::report_unknown_statuses(const ColumnCells& column,
       fmt::format("'{}' says neither failed nor running in '{}'", first.text, column.name), hint);
 }
 
-bool is_open_end(std::string_view text) {
+bool is_end_date_placeholder(std::string_view text) {
   if (is_missing_value(text) || text.starts_with("9999") || text.starts_with("2999") ||
       text.starts_with("0000") || text.starts_with("31.12.9999") ||
       text.starts_with("31/12/9999") || text.starts_with("12/31/9999")) {
@@ -343,7 +350,7 @@ bool is_open_end(std::string_view text) {
                                      "jetzt", "offen", "open",    "ongoing", "noch",
                                      "현재",  "지금",  "미정"};
   const std::string word = fold_text(text);
-  return classify_cell(text) == CellMeaning::running ||
+  return classify_status_cell(text) == StatusCellMeaning::running ||
          std::find(kOpenEndWords.begin(), kOpenEndWords.end(), word) != kOpenEndWords.end();
 }
 

@@ -22,9 +22,10 @@ struct ColumnCells {
   std::vector<CsvCell> cells;
 };
 
-class FormatDetector {
+class CellFormatDetector {
  public:
-  FormatDetector(const TableOptions& options, char separator, TableDiagnostics& diagnostics)
+  CellFormatDetector(const LifetimeTableOptions& options, char separator,
+                     TableDiagnostics& diagnostics)
       : options_(options), separator_(separator), diagnostics_(diagnostics) {}
 
   /// Returns one decimal mark for all of `columns`, since a table is written in a single locale.
@@ -35,33 +36,34 @@ class FormatDetector {
   double detect_unit_s(const ColumnCells& column, TimeKind kind, DecimalMark mark,
                        std::string_view unit_row_text);
 
-  /// Returns the unit of the ages at entry: their own if stated, else `lifetime_unit_s` if set.
-  double detect_entry_unit_s(const ColumnCells& column, DecimalMark mark,
-                             std::string_view unit_row_text, std::optional<double> lifetime_unit_s);
+  /// Returns the unit of a column of ages at entry, or `lifetime_unit_s` if none is stated.
+  double detect_entry_age_unit_s(const ColumnCells& column, DecimalMark mark,
+                                 std::string_view unit_row_text,
+                                 std::optional<double> lifetime_unit_s);
 
-  /// Returns the order that parses the most dates. Ties go to the one with fewest reversed periods.
+  /// Returns the field order that parses the most dates. Ties go to the fewest negative periods.
   DateOrder detect_date_order(const std::vector<const ColumnCells*>& columns);
 
-  /// Maps each text of a status column to true for an event, or to false for a censored time.
-  using EventByStatus = std::unordered_map<std::string_view, bool>;
-  EventByStatus classify_statuses(const ColumnCells& column);
+  /// Maps each text of a status column to true for a failure, or to false for a censored time.
+  using IsFailureByStatus = std::unordered_map<std::string_view, bool>;
+  IsFailureByStatus classify_statuses(const ColumnCells& column);
 
  private:
   std::optional<double> unit_from_options_s(const std::string& column_name);
-  void report_ambiguous_m_suffix(const ColumnCells& column);
+  void report_minutes_or_months_ambiguity(const ColumnCells& column);
   using CellByText = std::unordered_map<std::string_view, CsvCell>;
   void report_ambiguous_censoring(const ColumnCells& column, const CellByText& cell_by_text);
   void report_unknown_statuses(const ColumnCells& column, const std::vector<CsvCell>& failed,
                                const std::vector<CsvCell>& unknown);
-  EventByStatus classify_by_options(const ColumnCells& column);
+  IsFailureByStatus classify_by_failed_status_words(const ColumnCells& column);
 
-  const TableOptions& options_;
+  const LifetimeTableOptions& options_;
   char separator_;
   TableDiagnostics& diagnostics_;
   bool has_reported_missing_unit_ = false;
 };
 
 /// Returns true for a placeholder instead of an end date: empty, "running", "today", 9999-12-31.
-bool is_open_end(std::string_view text);
+bool is_end_date_placeholder(std::string_view text);
 
 }  // namespace nines

@@ -5,10 +5,11 @@
 
 namespace nines {
 
-void FlaggedCells::add(SourceSpan span, const SourceText& source) {
+void ProblemCellTally::add(SourceSpan span, const SourceText& source) {
   constexpr std::size_t kMaxListedLines = 3;
   if (count++ == 0) first_span = span;
-  if (lines.size() < kMaxListedLines) lines.push_back(source.position(span.begin).line);
+  if (first_line_numbers.size() < kMaxListedLines)
+    first_line_numbers.push_back(source.position(span.begin).line);
 }
 
 void TableDiagnostics::add_error(SourceSpan span, std::string message, std::string hint) {
@@ -19,18 +20,18 @@ void TableDiagnostics::add_warning(SourceSpan span, std::string message, std::st
   warnings_.add_warning(span, std::move(message), std::move(hint));
 }
 
-void TableDiagnostics::add_warning(const FlaggedCells& cells, const std::string& message,
+void TableDiagnostics::add_warning(const ProblemCellTally& cells, const std::string& message,
                                    const std::string& hint) {
   if (cells.count == 0) return;
-  std::string line_list =
-      fmt::format("line{} {}", cells.count == 1 ? "" : "s", fmt::join(cells.lines, ", "));
-  if (cells.count > cells.lines.size()) {
-    line_list += fmt::format(" and {} more", cells.count - cells.lines.size());
+  std::string line_list = fmt::format("line{} {}", cells.count == 1 ? "" : "s",
+                                      fmt::join(cells.first_line_numbers, ", "));
+  if (cells.count > cells.first_line_numbers.size()) {
+    line_list += fmt::format(" and {} more", cells.count - cells.first_line_numbers.size());
   }
   add_warning(cells.first_span, fmt::format("{}: {}", message, line_list), hint);
 }
 
-void TableDiagnostics::add_error(const FlaggedCells& cells, const std::string& message,
+void TableDiagnostics::add_error(const ProblemCellTally& cells, const std::string& message,
                                  const std::string& hint) {
   if (cells.count == 0) return;
   const std::string suffix = cells.count > 1 ? fmt::format(", and {} more", cells.count - 1) : "";

@@ -10,16 +10,16 @@
 namespace nines {
 
 /// The cells that have one kind of problem, to be reported in a single message.
-struct FlaggedCells {
+struct ProblemCellTally {
   std::size_t count = 0;
   SourceSpan first_span;
-  std::vector<std::size_t> lines;  ///< line numbers of the first three cells
+  std::vector<std::size_t> first_line_numbers;  ///< line numbers of the first three cells
 
   void add(SourceSpan span, const SourceText& source);
 };
 
-struct CellProblems {
-  FlaggedCells missing_times, zero_times, invalid_times, wrong_decimal_marks, invalid_dates,
+struct ProblemCellsByKind {
+  ProblemCellTally missing_times, zero_times, invalid_times, wrong_decimal_marks, invalid_dates,
       reversed_dates;
 };
 
@@ -30,10 +30,11 @@ class TableDiagnostics {
   void add_error(SourceSpan span, std::string message, std::string hint = {});
   void add_warning(SourceSpan span, std::string message, std::string hint = {});
   /// Adds the warning "<message>: lines 3, 4, 5 and 7 more", unless `cells` is empty.
-  void add_warning(const FlaggedCells& cells, const std::string& message,
+  void add_warning(const ProblemCellTally& cells, const std::string& message,
                    const std::string& hint = {});
   /// Adds the error "'<first cell>' <message>, and 3 more", unless `cells` is empty.
-  void add_error(const FlaggedCells& cells, const std::string& message, const std::string& hint);
+  void add_error(const ProblemCellTally& cells, const std::string& message,
+                 const std::string& hint);
   void add_all(const Diagnostics& others);
 
   bool has_errors() const { return !errors_.empty(); }

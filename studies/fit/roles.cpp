@@ -15,18 +15,18 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kMaxStatusWords = 20;
-constexpr std::size_t kMaxStatusCodes = 3;
+constexpr std::size_t kMaxDistinctStatusWords = 20;
+constexpr std::size_t kMaxDistinctStatusCodes = 3;
 
 /// Returns true if every word of a column name is a time word or a unit: "time", "duration_min".
 bool is_generic_time_name(const std::vector<std::string>& words) {
   return std::all_of(words.begin(), words.end(), [](const std::string& word) {
-    return seconds_per_unit(word) || role_rank(ColumnRole::lifetime, {word}) > 0;
+    return seconds_per_unit(word) || name_match_rank(ColumnRole::lifetime, {word}) > 0;
   });
 }
 
-/// Returns true if two columns have a constant ratio, within 2 %, like one time in two units.
-bool are_proportional(const TableColumn& a, const TableColumn& b) {
+/// Returns true if two columns have a constant ratio, within 2 %, e.g. an age in days and hours.
+bool are_proportional(const CsvColumnProfile& a, const CsvColumnProfile& b) {
   double ratio = 0.0;
   for (std::size_t i = 0; i < std::min(a.sample_numbers.size(), b.sample_numbers.size()); ++i) {
     if (a.sample_numbers[i] == 0 || b.sample_numbers[i] == 0) continue;
@@ -53,25 +53,28 @@ std::vector<std::string> strip_date_time_words(const std::vector<std::string>& w
   return subject;
 }
 
-bool has_times_of_day(const TableColumn& c) { return 2 * c.time_of_day_count > c.filled_count; }
+bool has_times_of_day(const CsvColumnProfile& c) {
+  return 2 * c.time_of_day_count > c.non_empty_count;
+}
 
 /// Returns true for a column name such as "start time" or "failed at".
 bool is_point_in_time_name(const std::vector<std::string>& words) {
-  return role_rank(ColumnRole::start_date, words) > 0 ||
-         role_rank(ColumnRole::failure_date, words) > 0 ||
-         role_rank(ColumnRole::removal_date, words) > 0 ||
-         role_rank(ColumnRole::restore_date, words) > 0;
+  return name_match_rank(ColumnRole::start_date, words) > 0 ||
+         name_match_rank(ColumnRole::failure_date, words) > 0 ||
+         name_match_rank(ColumnRole::removal_date, words) > 0 ||
+         name_match_rank(ColumnRole::restore_date, words) > 0;
 }
 
 /// Returns the median of the sampled periods between two date columns. Each period uses the date
 /// order that makes it shortest.
-std::optional<double> median_period_s(const TableColumn& begin, const TableColumn& end) {
+std::optional<double> median_time_between_dates_s(const CsvColumnProfile& begin,
+                                                  const CsvColumnProfile& end) {
   std::vector<double> periods_s;
   for (std::size_t row = 0; row < begin.sample_dates.size(); ++row) {
     std::optional<double> shortest_s;
     for (std::size_t order = 0; order < kDateOrderCount; ++order) {
-      const auto& begin_s = begin.sample_dates[row].unix_time_s[order];
-      const auto& end_s = end.sample_dates[row].unix_time_s[order];
+      const auto& begin_s = begin.sample_dates[row].unix_time_by_order_s[order];
+      const auto& end_s = end.sample_dates[row].unix_time_by_order_s[order];
       if (begin_s && end_s && *end_s >= *begin_s)
         shortest_s = std::min(*end_s - *begin_s, shortest_s.value_or(*end_s - *begin_s));
     }
@@ -82,39 +85,39 @@ std::optional<double> median_period_s(const TableColumn& begin, const TableColum
   return periods_s[periods_s.size() / 2];
 }
 
-/// Returns an option for a hint: "--time age_days", plus "--unit d" if the name has no unit.
-std::string format_time_option(const TableColumn& c) {
+/// Returns the options that select `c`: "--time age_days", plus "--unit d" if its name has no unit.
+std::string format_time_option_hint(const CsvColumnProfile& c) {
   return fmt::format("--time {}{}", shell_quote(c.name),
                      parse_header_unit(c.name).unit_s ? "" : " --unit d");
 }
 
-class RoleFinder {
+class ColumnRoleFinder {
  public:
-  RoleFinder(const std::vector<TableColumn>& columns, const TableOptions& options,
-             Diagnostics& diagnostics)
+  ColumnRoleFinder(const std::vector<CsvColumnProfile>& columns,
+                   const LifetimeTableOptions& options, Diagnostics& diagnostics)
       : columns_(columns), options_(options), diagnostics_(diagnostics) {}
 
-  ColumnRoles find() {
+  ColumnIndicesByRole assign_all_roles() {
     roles_.lifetime = find_by_name(options_.time_column);
     roles_.repair_time = find_by_name(options_.repair_column);
     roles_.group = find_by_name(options_.group_column);
-    find_entry();
+    find_delayed_entry_column();
     if (!diagnostics_.empty()) return roles_;
-    find_dates(suggests_outages());
+    find_date_columns(looks_like_outage_log());
     pair_time_of_day_columns();
-    find_repair_time();
+    find_repair_time_column();
     if (!roles_.lifetime) {
-      find_lifetime(suggests_outages());
-      if (reject_numeric_periods()) return roles_;
+      find_lifetime_column(looks_like_outage_log());
+      if (reject_numeric_start_stop_columns()) return roles_;
     }
-    check_entry();
+    check_delayed_entry_column();
     if (roles_.has_lifetimes()) {
-      const auto counts =
-          best_matches(ColumnRole::count, [](const TableColumn& c) { return c.has_durations(); });
+      const auto counts = best_matching_columns(
+          ColumnRole::count, [](const CsvColumnProfile& c) { return c.is_mostly_durations(); });
       if (!counts.empty()) roles_.count = counts[0];
     }
-    if (roles_.has_lifetimes()) find_status();
-    find_incident_state();
+    if (roles_.has_lifetimes()) find_status_column();
+    find_incident_state_column();
     if (!roles_.lifetime && !roles_.repair_time && !roles_.start_date &&
         !(roles_.failure_date && roles_.restore_date)) {
       report_no_time_column();
@@ -125,11 +128,11 @@ class RoleFinder {
  private:
   using ColumnIndex = std::optional<std::size_t>;
 
-  /// Returns true if `--periods`, or a column name other than the repair time's, implies outages.
-  bool suggests_outages() const {
-    if (!options_.period_kind.empty()) return options_.period_kind == "outages";
+  /// Returns true if `--periods` or a column name implies outages. Ignores the repair column.
+  bool looks_like_outage_log() const {
+    if (!options_.date_range_meaning.empty()) return options_.date_range_meaning == "outages";
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      if (i != roles_.repair_time && is_outage_log_name(columns_[i].name_words)) return true;
+      if (i != roles_.repair_time && is_outage_log_column_name(columns_[i].name_words)) return true;
     }
     return false;
   }
@@ -148,24 +151,25 @@ class RoleFinder {
   }
 
   bool is_paired_time_of_day(std::size_t i) const {
-    return std::any_of(roles_.time_column_by_date.begin(), roles_.time_column_by_date.end(),
+    return std::any_of(roles_.time_of_day_column_by_date_column.begin(),
+                       roles_.time_of_day_column_by_date_column.end(),
                        [&](const auto& pair) { return pair.second == i; });
   }
 
-  bool is_assigned(std::size_t i) const {
+  bool has_assigned_role(std::size_t i) const {
     return i == roles_.lifetime || i == roles_.repair_time || i == roles_.group ||
-           i == roles_.count || i == roles_.entry || is_paired_time_of_day(i);
+           i == roles_.count || i == roles_.delayed_entry || is_paired_time_of_day(i);
   }
 
-  /// Returns the unassigned columns that `accepts` allows and whose names match `role` best.
+  /// Returns the columns without a role that `accepts` allows and whose names match `role` best.
   template <class Predicate>
-  std::vector<std::size_t> best_matches(ColumnRole role, Predicate accepts,
-                                        int max_rank = 99) const {
+  std::vector<std::size_t> best_matching_columns(ColumnRole role, Predicate accepts,
+                                                 int max_rank = 99) const {
     std::vector<std::size_t> found;
     int best_rank = max_rank;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const int rank = role_rank(role, columns_[i].name_words);
-      if (rank == 0 || rank > best_rank || is_assigned(i) || !accepts(columns_[i])) continue;
+      const int rank = name_match_rank(role, columns_[i].name_words);
+      if (rank == 0 || rank > best_rank || has_assigned_role(i) || !accepts(columns_[i])) continue;
       if (rank < best_rank) found.clear();
       best_rank = rank;
       found.push_back(i);
@@ -175,14 +179,14 @@ class RoleFinder {
 
   // ---- Date columns ----
 
-  void find_dates(bool is_outage_log) {
-    const auto has_dates = [](const TableColumn& c) { return c.has_dates(); };
+  void find_date_columns(bool is_outage_log) {
+    const auto has_dates = [](const CsvColumnProfile& c) { return c.is_mostly_dates(); };
     const auto best_date_column = [&](ColumnRole role, int max_rank = 99) -> ColumnIndex {
-      const auto found = best_matches(role, has_dates, max_rank);
+      const auto found = best_matching_columns(role, has_dates, max_rank);
       return found.empty() ? std::nullopt : ColumnIndex(found[0]);
     };
     const auto specific_date_column = [&](ColumnRole role) {
-      return best_date_column(role, kVagueRank - 1);
+      return best_date_column(role, kGenericNameRank - 1);
     };
     roles_.start_date = specific_date_column(ColumnRole::start_date);
     roles_.failure_date = specific_date_column(ColumnRole::failure_date);
@@ -190,22 +194,23 @@ class RoleFinder {
     roles_.restore_date = specific_date_column(ColumnRole::restore_date);
     if (roles_.restore_date && roles_.restore_date == roles_.failure_date)
       roles_.failure_date.reset();
-    if (options_.period_kind == "outages") {
+    if (options_.date_range_meaning == "outages") {
       if (!roles_.failure_date) roles_.failure_date = roles_.start_date;
       roles_.start_date.reset();
-    } else if (options_.period_kind.empty() && !is_outage_log && !has_lifetime_column() &&
+    } else if (options_.date_range_meaning.empty() && !is_outage_log && !has_lifetime_column() &&
                !roles_.repair_time && !roles_.start_date && !roles_.removal_date &&
                !roles_.restore_date) {
-      // "failed" and "end" enclose an outage, whereas "from" and "to" may enclose any period.
-      is_outage_log = roles_.failure_date
-                          ? !best_date_column(ColumnRole::start_date) ||
-                                best_date_column(ColumnRole::start_date) == roles_.failure_date
-                          : guess_if_outages(best_date_column(ColumnRole::start_date),
+      // Columns "failed" and "end" imply outages; "from" and "to" may mean outages or lifetimes.
+      is_outage_log =
+          roles_.failure_date
+              ? !best_date_column(ColumnRole::start_date) ||
+                    best_date_column(ColumnRole::start_date) == roles_.failure_date
+              : guess_if_periods_are_outages(best_date_column(ColumnRole::start_date),
                                              best_date_column(ColumnRole::removal_date));
     }
     if (!roles_.start_date && (is_outage_log || roles_.restore_date) &&
-        options_.period_kind != "lifetimes") {
-      // In an outage log, a generic start is the failure and a generic end is the restoration.
+        options_.date_range_meaning != "lifetimes") {
+      // In an outage log, a "start" column is the failure date and "end" the restore date.
       if (!roles_.failure_date) roles_.failure_date = best_date_column(ColumnRole::start_date);
       if (!roles_.failure_date && roles_.restore_date)
         roles_.failure_date = find_generic_date_column();
@@ -224,13 +229,14 @@ class RoleFinder {
 
   bool has_lifetime_column() const {
     return roles_.lifetime ||
-           !best_matches(ColumnRole::lifetime, may_be_durations, kVagueRank - 1).empty();
+           !best_matching_columns(ColumnRole::lifetime, may_be_durations, kGenericNameRank - 1)
+                .empty();
   }
 
   /// Returns a date column with a name like "Time", which Zabbix exports next to "Recovery time".
   ColumnIndex find_generic_date_column() const {
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      if (columns_[i].has_dates() && strip_date_time_words(columns_[i].name_words).empty())
+      if (columns_[i].is_mostly_dates() && strip_date_time_words(columns_[i].name_words).empty())
         return i;
     }
     return std::nullopt;
@@ -238,18 +244,19 @@ class RoleFinder {
 
   /// Guesses from their median length whether generically named periods are outages. Warns of the
   /// guess unless the periods are long enough to be lifetimes for certain.
-  bool guess_if_outages(ColumnIndex begin, ColumnIndex end) {
+  bool guess_if_periods_are_outages(ColumnIndex begin, ColumnIndex end) {
     constexpr double kMaxOutageMedian_s = 2 * 86400.0;
     constexpr double kCertainLifetimeMedian_s = 30 * 86400.0;
     if (!begin || !end || begin == end) return false;
-    const auto is_censoring_status = [](const TableColumn& c) {
-      return c.distinct_count > 1 && c.status_word_count + c.boolean_count == c.filled_count &&
-             role_rank(ColumnRole::status, c.name_words) > 0 &&
+    const auto is_censoring_status = [](const CsvColumnProfile& c) {
+      return c.distinct_value_count > 1 &&
+             c.status_word_count + c.boolean_cell_count == c.non_empty_count &&
+             name_match_rank(ColumnRole::status, c.name_words) > 0 &&
              !parse_incident_closed({}, c.name_words.back());
     };
-    const auto median_s = median_period_s(columns_[*begin], columns_[*end]);
+    const auto median_s = median_time_between_dates_s(columns_[*begin], columns_[*end]);
     if (!median_s || *median_s >= kCertainLifetimeMedian_s) return false;
-    const bool are_outages = *median_s < kMaxOutageMedian_s && !roles_.entry &&
+    const bool are_outages = *median_s < kMaxOutageMedian_s && !roles_.delayed_entry &&
                              std::ranges::none_of(columns_, is_censoring_status);
     diagnostics_.add_warning(
         columns_[*begin].header_cell.span,
@@ -266,18 +273,19 @@ class RoleFinder {
   /// are not mistaken for durations.
   void pair_time_of_day_columns() {
     const auto may_be_time_of_day = [&](std::size_t i) {
-      return i < columns_.size() && has_times_of_day(columns_[i]) && !is_assigned(i);
+      return i < columns_.size() && has_times_of_day(columns_[i]) && !has_assigned_role(i);
     };
     std::vector<std::size_t> dates;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const TableColumn& c = columns_[i];
-      if (c.has_dates() && 2 * c.datetime_count <= c.filled_count) dates.push_back(i);
+      const CsvColumnProfile& c = columns_[i];
+      if (c.is_mostly_dates() && 2 * c.datetime_count <= c.non_empty_count) dates.push_back(i);
     }
     for (const std::size_t date : dates) {
       for (std::size_t i = 0; i < columns_.size(); ++i) {
         const bool has_same_subject = strip_date_time_words(columns_[i].name_words) ==
                                       strip_date_time_words(columns_[date].name_words);
-        if (has_same_subject && may_be_time_of_day(i)) roles_.time_column_by_date.emplace(date, i);
+        if (has_same_subject && may_be_time_of_day(i))
+          roles_.time_of_day_column_by_date_column.emplace(date, i);
       }
     }
     for (const std::size_t date : dates) {
@@ -285,65 +293,72 @@ class RoleFinder {
       if (!may_be_time_of_day(next)) continue;
       const std::vector<std::string>& words = columns_[next].name_words;
       const bool is_duration =
-          is_duration_name(words) || role_rank(ColumnRole::repair_time, words) > 0;
+          is_duration_column_name(words) || name_match_rank(ColumnRole::repair_time, words) > 0;
       // In "date, start time, end time", both times share the date, so neither is paired with it.
       const bool has_shared_date =
           is_point_in_time_name(words) && !is_point_in_time_name(columns_[date].name_words);
-      if (!is_duration && !has_shared_date) roles_.time_column_by_date.emplace(date, next);
+      if (!is_duration && !has_shared_date)
+        roles_.time_of_day_column_by_date_column.emplace(date, next);
     }
   }
 
   // ---- Delayed entry (left truncation) ----
 
   /// Returns true if `option` is "none" and the table has no column of that name.
-  bool is_none_option(const std::string& option) const {
+  bool is_option_set_to_none(const std::string& option) const {
     return fold_text(option) == "none" && std::ranges::none_of(columns_, [](const auto& c) {
              return fold_text(c.name) == "none";
            });
   }
 
-  void find_entry() {
-    if (is_none_option(options_.entry_column)) return;
-    const auto found = best_matches(ColumnRole::entry, [](const TableColumn& c) {
-      return (may_be_durations(c) && !c.is_row_number) || c.has_dates();
-    });
-    roles_.entry = !options_.entry_column.empty() ? find_by_name(options_.entry_column)
-                   : found.empty()                ? ColumnIndex()
-                                                  : found[0];
-    if (!roles_.entry) return;
-    const TableColumn& entry = columns_[*roles_.entry];
+  void find_delayed_entry_column() {
+    if (is_option_set_to_none(options_.delayed_entry_column)) return;
+    const auto found =
+        best_matching_columns(ColumnRole::delayed_entry, [](const CsvColumnProfile& c) {
+          return (may_be_durations(c) && !c.is_row_number) || c.is_mostly_dates();
+        });
+    roles_.delayed_entry = !options_.delayed_entry_column.empty()
+                               ? find_by_name(options_.delayed_entry_column)
+                           : found.empty() ? ColumnIndex()
+                                           : found[0];
+    if (!roles_.delayed_entry) return;
+    const CsvColumnProfile& entry = columns_[*roles_.delayed_entry];
     const bool has_start_date =
-        !best_matches(ColumnRole::start_date, std::mem_fn(&TableColumn::has_dates)).empty();
-    // 45000 may be a spreadsheet date, but without an installation date it can only be an age.
-    roles_.entry_is_date =
-        entry.has_dates() && (has_start_date || entry.duration_count < entry.date_count);
-    // If no other column holds a start date, the entry date is the start, not a truncation.
-    if (roles_.entry_is_date && !has_start_date && options_.entry_column.empty())
-      roles_.entry.reset();
+        !best_matching_columns(ColumnRole::start_date,
+                               std::mem_fn(&CsvColumnProfile::is_mostly_dates))
+             .empty();
+    // A number like 45000 may be a spreadsheet date, but with no start dates it must be an age.
+    roles_.delayed_entry_is_date =
+        entry.is_mostly_dates() &&
+        (has_start_date || entry.duration_cell_count < entry.date_cell_count);
+    // Without another start date column, an "entry" date starts the lifetime: no left truncation.
+    if (roles_.delayed_entry_is_date && !has_start_date && options_.delayed_entry_column.empty())
+      roles_.delayed_entry.reset();
   }
 
-  /// Drops an entry column that cannot be used, and warns of unused columns that may be entry ages.
-  void check_entry() {
-    if (roles_.entry) {
-      const TableColumn& c = columns_[*roles_.entry];
-      if (roles_.has_lifetimes() && (!roles_.entry_is_date || roles_.start_date)) return;
-      roles_.entry.reset();
-      if (options_.entry_column.empty()) return;
+  /// Drops an unusable left-truncation column, and warns of unused columns that look like one.
+  void check_delayed_entry_column() {
+    if (roles_.delayed_entry) {
+      const CsvColumnProfile& c = columns_[*roles_.delayed_entry];
+      if (roles_.has_lifetimes() && (!roles_.delayed_entry_is_date || roles_.start_date)) return;
+      roles_.delayed_entry.reset();
+      if (options_.delayed_entry_column.empty()) return;
       diagnostics_.add_error(
           c.header_cell.span,
           fmt::format("'{}' cannot be used as the begin of observation", c.name),
           "the table needs lifetimes and, for a date of entry, a date of installation");
       return;
     }
-    if (!roles_.lifetime || is_none_option(options_.entry_column)) return;
+    if (!roles_.lifetime || is_option_set_to_none(options_.delayed_entry_column)) return;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const TableColumn& c = columns_[i];
+      const CsvColumnProfile& c = columns_[i];
       const bool is_number = may_be_durations(c) && !c.is_row_number && !has_times_of_day(c);
       const bool may_be_entry =
-          role_rank(ColumnRole::entry, c.name_words) > 0
+          name_match_rank(ColumnRole::delayed_entry, c.name_words) > 0
               ? !c.is_row_number
-              : is_number && role_rank(ColumnRole::start_date, c.name_words) >= kVagueRank;
-      if (is_assigned(i) || !may_be_entry) continue;
+              : is_number &&
+                    name_match_rank(ColumnRole::start_date, c.name_words) >= kGenericNameRank;
+      if (has_assigned_role(i) || !may_be_entry) continue;
       diagnostics_.add_warning(
           c.header_cell.span,
           fmt::format("'{}' may say when observation began, and is not used", c.name),
@@ -355,56 +370,59 @@ class RoleFinder {
 
   // ---- Duration columns ----
 
-  static bool may_be_durations(const TableColumn& c) {
-    return c.has_durations() && !(c.is_boolean() && c.has_yes_and_no);
+  static bool may_be_durations(const CsvColumnProfile& c) {
+    return c.is_mostly_durations() && !(c.is_boolean() && c.has_yes_and_no);
   }
 
-  void find_repair_time() {
+  void find_repair_time_column() {
     if (roles_.repair_time) return;
     // Skip names that clearly mean a lifetime, such as "age since repair".
-    const auto repairs = best_matches(ColumnRole::repair_time, [](const TableColumn& c) {
-      const int lifetime_rank = role_rank(ColumnRole::lifetime, c.name_words);
-      return may_be_durations(c) && !c.is_row_number && (lifetime_rank == 0 || lifetime_rank >= 3);
-    });
+    const auto repairs =
+        best_matching_columns(ColumnRole::repair_time, [](const CsvColumnProfile& c) {
+          const int lifetime_rank = name_match_rank(ColumnRole::lifetime, c.name_words);
+          return may_be_durations(c) && !c.is_row_number &&
+                 (lifetime_rank == 0 || lifetime_rank >= 3);
+        });
     if (repairs.empty()) return;
     // In an outage log with dates, a column such as "outage" without a unit holds incident numbers.
     if (roles_.is_outage_log && !parse_header_unit(columns_[repairs[0]].name).unit_s) return;
     roles_.repair_time = repairs[0];
   }
 
-  void find_lifetime(bool is_outage_log) {
+  void find_lifetime_column(bool is_outage_log) {
     std::vector<std::size_t> candidates;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const TableColumn& c = columns_[i];
-      const int rank = role_rank(ColumnRole::lifetime, c.name_words);
-      if (rank > 0 && !is_assigned(i) && may_be_durations(c) && !c.is_row_number &&
-          (rank < kVagueRank || is_generic_time_name(c.name_words)) &&
-          (rank <= kVagueRank || !has_times_of_day(c))) {  // "time" may hold times of day
+      const CsvColumnProfile& c = columns_[i];
+      const int rank = name_match_rank(ColumnRole::lifetime, c.name_words);
+      if (rank > 0 && !has_assigned_role(i) && may_be_durations(c) && !c.is_row_number &&
+          (rank < kGenericNameRank || is_generic_time_name(c.name_words)) &&
+          (rank <= kGenericNameRank || !has_times_of_day(c))) {  // "time" may hold times of day
         candidates.push_back(i);
       }
     }
     if (candidates.empty()) {
-      candidates = best_matches(ColumnRole::lifetime, [](const TableColumn& c) {
+      candidates = best_matching_columns(ColumnRole::lifetime, [](const CsvColumnProfile& c) {
         const bool is_time_of_day =
-            has_times_of_day(c) && role_rank(ColumnRole::lifetime, c.name_words) > kVagueRank;
+            has_times_of_day(c) &&
+            name_match_rank(ColumnRole::lifetime, c.name_words) > kGenericNameRank;
         return may_be_durations(c) && !(is_time_of_day && is_point_in_time_name(c.name_words));
       });
     }
     if (candidates.empty() && !roles_.repair_time && !roles_.start_date && !roles_.is_outage_log) {
-      // Fall back on the name alone, because no candidate has readable durations.
-      candidates = best_matches(
+      // No column has readable durations, so pick the lifetime column by its name alone.
+      candidates = best_matching_columns(
           ColumnRole::lifetime,
-          [](const TableColumn& c) { return c.filled_count > 0 && !c.has_dates(); },
-          kVagueRank - 1);
+          [](const CsvColumnProfile& c) { return c.non_empty_count > 0 && !c.is_mostly_dates(); },
+          kGenericNameRank - 1);
     }
     if (candidates.empty()) return;
     const auto rank = [&](std::size_t i) {
-      return role_rank(ColumnRole::lifetime, columns_[i].name_words);
+      return name_match_rank(ColumnRole::lifetime, columns_[i].name_words);
     };
     std::stable_sort(candidates.begin(), candidates.end(),
                      [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
     const std::size_t best = candidates[0];
-    const bool is_vague = rank(best) >= kVagueRank;
+    const bool is_vague = rank(best) >= kGenericNameRank;
     if (is_vague && (is_outage_log || roles_.is_outage_log)) {
       const bool dates_are_exact =
           roles_.is_outage_log && columns_[*roles_.restore_date].datetime_count > 0;
@@ -414,45 +432,47 @@ class RoleFinder {
     }
     const bool has_specific_dates =
         roles_.start_date && (roles_.failure_date || roles_.removal_date) &&
-        role_rank(ColumnRole::start_date, columns_[*roles_.start_date].name_words) < kVagueRank;
+        name_match_rank(ColumnRole::start_date, columns_[*roles_.start_date].name_words) <
+            kGenericNameRank;
     if (has_specific_dates && (is_vague || !parse_header_unit(columns_[best].name).unit_s)) return;
     roles_.lifetime = best;
-    report_ambiguous_lifetime(candidates);
+    report_ambiguous_lifetime_column(candidates);
   }
 
   /// Reports an error and returns true if the table has "start" and "stop" columns that are not
   /// dates. The lifetime is then their difference, so a column without a unit must not be used.
-  bool reject_numeric_periods() {
+  bool reject_numeric_start_stop_columns() {
     if (roles_.start_date ||
         (roles_.lifetime && parse_header_unit(columns_[*roles_.lifetime].name).unit_s)) {
       return false;
     }
-    const auto is_numeric = [](const TableColumn& c) {
-      return may_be_durations(c) && !c.has_dates();
+    const auto is_numeric = [](const CsvColumnProfile& c) {
+      return may_be_durations(c) && !c.is_mostly_dates();
     };
-    const auto start_columns = best_matches(ColumnRole::start_date, is_numeric);
-    const auto end_columns = best_matches(ColumnRole::removal_date, is_numeric);
+    const auto start_columns = best_matching_columns(ColumnRole::start_date, is_numeric);
+    const auto end_columns = best_matching_columns(ColumnRole::removal_date, is_numeric);
     if (start_columns.empty() || end_columns.empty() || start_columns[0] == end_columns[0])
       return false;
-    const TableColumn& begin_s = columns_[start_columns[0]];
-    const TableColumn& to = columns_[end_columns[0]];
-    const bool is_time_of_day = has_times_of_day(begin_s) && has_times_of_day(to);
+    const CsvColumnProfile& start_column = columns_[start_columns[0]];
+    const CsvColumnProfile& end_column = columns_[end_columns[0]];
+    const bool is_time_of_day = has_times_of_day(start_column) && has_times_of_day(end_column);
     diagnostics_.add_error(
-        begin_s.header_cell.span,
-        fmt::format("'{}' and '{}' {}", begin_s.name, to.name,
+        start_column.header_cell.span,
+        fmt::format("'{}' and '{}' {}", start_column.name, end_column.name,
                     is_time_of_day ? "have no dates of their own" : "are numbers, no dates"),
-        is_time_of_day ? "write each with its date, such as 2024-03-01 23:30"
-                       : fmt::format("add --entry {} {} if they are ages; else write a column "
-                                     "with their difference, such as age_days",
-                                     shell_quote(begin_s.name), format_time_option(to)));
+        is_time_of_day
+            ? "write each with its date, such as 2024-03-01 23:30"
+            : fmt::format("add --entry {} {} if they are ages; else write a column "
+                          "with their difference, such as age_days",
+                          shell_quote(start_column.name), format_time_option_hint(end_column)));
     return true;
   }
 
-  /// Reports an error if another candidate differs from the best one by more than its unit.
-  void report_ambiguous_lifetime(const std::vector<std::size_t>& candidates) {
-    const TableColumn& a = columns_[candidates[0]];
+  /// Reports an error if two columns may hold the lifetimes, unless they differ only in unit.
+  void report_ambiguous_lifetime_column(const std::vector<std::size_t>& candidates) {
+    const CsvColumnProfile& a = columns_[candidates[0]];
     for (std::size_t i = 1; i < candidates.size(); ++i) {
-      const TableColumn& b = columns_[candidates[i]];
+      const CsvColumnProfile& b = columns_[candidates[i]];
       if (are_proportional(a, b)) continue;
       if (fold_text(a.name) == fold_text(b.name)) {
         diagnostics_.add_error(b.header_cell.span,
@@ -461,20 +481,20 @@ class RoleFinder {
       } else {
         diagnostics_.add_error(
             b.header_cell.span, fmt::format("'{}' and '{}' may both be the times", a.name, b.name),
-            fmt::format("add {} or {}", format_time_option(a), format_time_option(b)));
+            fmt::format("add {} or {}", format_time_option_hint(a), format_time_option_hint(b)));
       }
       return;
     }
   }
 
   void report_no_time_column() {
-    std::vector<const TableColumn*> candidates;
-    for (const TableColumn& c : columns_) {
-      const bool is_period_bound = role_rank(ColumnRole::start_date, c.name_words) > 0 ||
-                                   role_rank(ColumnRole::removal_date, c.name_words) > 0;
+    std::vector<const CsvColumnProfile*> candidates;
+    for (const CsvColumnProfile& c : columns_) {
+      const bool is_period_bound = name_match_rank(ColumnRole::start_date, c.name_words) > 0 ||
+                                   name_match_rank(ColumnRole::removal_date, c.name_words) > 0;
       if (may_be_durations(c) && !c.is_row_number && !c.name.empty() && !is_period_bound &&
-          (role_rank(ColumnRole::lifetime, c.name_words) > 0 ||
-           !is_other_quantity_name(c.name_words))) {
+          (name_match_rank(ColumnRole::lifetime, c.name_words) > 0 ||
+           !is_non_time_column_name(c.name_words))) {
         candidates.push_back(&c);
       }
     }
@@ -484,7 +504,7 @@ class RoleFinder {
     });
     std::string hint;
     for (std::size_t i = 0; i < std::min<std::size_t>(candidates.size(), 3); ++i) {
-      hint += fmt::format("{} {}", i == 0 ? "add" : " or", format_time_option(*candidates[i]));
+      hint += fmt::format("{} {}", i == 0 ? "add" : " or", format_time_option_hint(*candidates[i]));
     }
     diagnostics_.add_error(columns_[0].header_cell.span, "no column has times",
                            hint.empty()
@@ -495,65 +515,72 @@ class RoleFinder {
 
   // ---- Status columns ----
 
-  static bool may_be_status(const TableColumn& c) {
-    const int rank = role_rank(ColumnRole::status, c.name_words);
-    if (c.has_dates() || c.filled_count == 0) return false;
-    if (c.boolean_count + c.status_word_count == c.filled_count || c.status_word_count > 0)
+  static bool may_be_status(const CsvColumnProfile& c) {
+    const int rank = name_match_rank(ColumnRole::status, c.name_words);
+    if (c.is_mostly_dates() || c.non_empty_count == 0) return false;
+    if (c.boolean_cell_count + c.status_word_count == c.non_empty_count || c.status_word_count > 0)
       return true;
-    // Accept a few unknown words, except under "state" (rank 3), which may name a region.
-    const std::size_t max_distinct = c.has_durations() ? kMaxStatusCodes : kMaxStatusWords;
-    return c.distinct_count <= max_distinct && rank != 3 && rank < kVagueRank &&
-           role_rank(ColumnRole::lifetime, c.name_words) == 0 && !c.is_row_number;
+    // Accept a column of a few unknown words, unless it is named "state" (rank 3): e.g. US states.
+    const std::size_t max_distinct =
+        c.is_mostly_durations() ? kMaxDistinctStatusCodes : kMaxDistinctStatusWords;
+    return c.distinct_value_count <= max_distinct && rank != 3 && rank < kGenericNameRank &&
+           name_match_rank(ColumnRole::lifetime, c.name_words) == 0 && !c.is_row_number;
   }
 
-  void find_status() {
-    if (is_none_option(options_.status_column)) return;
+  void find_status_column() {
+    if (is_option_set_to_none(options_.status_column)) return;
     if (!options_.status_column.empty()) {
       roles_.status = find_by_name(options_.status_column);
       return;
     }
-    const auto named = best_matches(ColumnRole::status, may_be_status);
+    const auto named = best_matching_columns(ColumnRole::status, may_be_status);
     if (!named.empty()) roles_.status = named[0];
     for (std::size_t i = 0; i < columns_.size() && !roles_.status; ++i) {
-      const TableColumn& c = columns_[i];
-      if (!is_assigned(i) && c.status_word_count > 0 &&
-          c.status_word_count + c.boolean_count == c.filled_count)
+      const CsvColumnProfile& c = columns_[i];
+      if (!has_assigned_role(i) && c.status_word_count > 0 &&
+          c.status_word_count + c.boolean_cell_count == c.non_empty_count)
         roles_.status = i;
     }
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const TableColumn& c = columns_[i];
-      if (is_assigned(i) || i == roles_.status || c.filled_count == 0 || c.has_dates()) continue;
-      if (roles_.status ? warn_of_second_status(c) : report_possible_status(c)) return;
+      const CsvColumnProfile& c = columns_[i];
+      if (has_assigned_role(i) || i == roles_.status || c.non_empty_count == 0 ||
+          c.is_mostly_dates())
+        continue;
+      if (roles_.status ? warn_if_second_status_column(c) : report_if_possible_status_column(c))
+        return;
     }
   }
 
   /// Finds the column that says whether incidents are closed. In a table with lifetimes, "status"
   /// refers to failures, so only a name such as "repaired" qualifies.
-  void find_incident_state() {
+  void find_incident_state_column() {
     if (!roles_.repair_time && !(roles_.failure_date && roles_.restore_date)) return;
     if (!roles_.has_lifetimes() && !options_.status_column.empty()) {
-      if (!is_none_option(options_.status_column))
+      if (!is_option_set_to_none(options_.status_column))
         roles_.incident_state = find_by_name(options_.status_column);
       return;
     }
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const TableColumn& c = columns_[i];
-      if (is_assigned(i) || i == roles_.status || c.filled_count == 0 || c.has_dates()) continue;
-      if (!is_incident_state_name(c.name_words) || c.distinct_count > kMaxStatusWords) continue;
-      if (roles_.has_lifetimes() && role_rank(ColumnRole::restore_date, c.name_words) == 0)
+      const CsvColumnProfile& c = columns_[i];
+      if (has_assigned_role(i) || i == roles_.status || c.non_empty_count == 0 ||
+          c.is_mostly_dates())
+        continue;
+      if (!is_incident_state_name(c.name_words) || c.distinct_value_count > kMaxDistinctStatusWords)
+        continue;
+      if (roles_.has_lifetimes() && name_match_rank(ColumnRole::restore_date, c.name_words) == 0)
         continue;
       // A column called "event" (rank 2) may hold descriptions, so it must be boolean to qualify.
-      if (!c.is_boolean() && role_rank(ColumnRole::status, c.name_words) == 2) continue;
+      if (!c.is_boolean() && name_match_rank(ColumnRole::status, c.name_words) == 2) continue;
       roles_.incident_state = i;
       return;
     }
   }
 
   /// Warns if `c` looks like a second status column. Always returns false, so the scan continues.
-  bool warn_of_second_status(const TableColumn& c) {
-    const int rank = role_rank(ColumnRole::status, c.name_words);
-    if ((c.status_word_count > 0 || (rank > 0 && rank < kVagueRank)) &&
-        c.status_word_count + c.boolean_count == c.filled_count) {
+  bool warn_if_second_status_column(const CsvColumnProfile& c) {
+    const int rank = name_match_rank(ColumnRole::status, c.name_words);
+    if ((c.status_word_count > 0 || (rank > 0 && rank < kGenericNameRank)) &&
+        c.status_word_count + c.boolean_cell_count == c.non_empty_count) {
       const std::string& used = columns_[*roles_.status].name;
       diagnostics_.add_warning(
           c.header_cell.span, fmt::format("'{}' looks like a status, too, and is not used", c.name),
@@ -564,12 +591,12 @@ class RoleFinder {
   }
 
   /// Reports `c` if it may be a status column. Returns true after an error, which ends the scan.
-  bool report_possible_status(const TableColumn& c) {
+  bool report_if_possible_status_column(const CsvColumnProfile& c) {
     const bool has_end_date = roles_.failure_date || roles_.removal_date;
-    const int rank = role_rank(ColumnRole::status, c.name_words);
+    const int rank = name_match_rank(ColumnRole::status, c.name_words);
     const std::string name = shell_quote(c.name);
-    if (rank > 0 && rank < kVagueRank && c.has_durations() && !c.is_boolean() && !c.is_row_number &&
-        role_rank(ColumnRole::lifetime, c.name_words) == 0) {
+    if (rank > 0 && rank < kGenericNameRank && c.is_mostly_durations() && !c.is_boolean() &&
+        !c.is_row_number && name_match_rank(ColumnRole::lifetime, c.name_words) == 0) {
       diagnostics_.add_error(
           c.header_cell.span, fmt::format("'{}' has numbers: is each row one lifetime?", c.name),
           "add --status none if each row is a lifetime that ended; else write a row for "
@@ -577,25 +604,26 @@ class RoleFinder {
       return true;
     }
     if (!has_end_date && c.is_boolean() && c.has_yes_and_no) {
-      report_boolean_columns();
+      report_ambiguous_status_columns();
       return true;
     }
-    if (rank >= kVagueRank && !c.has_durations() && c.distinct_count <= kMaxStatusWords) {
+    if (rank >= kGenericNameRank && !c.is_mostly_durations() &&
+        c.distinct_value_count <= kMaxDistinctStatusWords) {
       diagnostics_.add_warning(c.header_cell.span,
                                fmt::format("'{}' may say what has failed, and is not used", c.name),
                                fmt::format("add --status {} --failed {} if only that is a failure",
-                                           name, shell_quote(c.first_unknown_word)));
+                                           name, shell_quote(c.first_non_status_cell_text)));
     }
     return false;
   }
 
   /// Reports an error that asks which boolean column, if any, is the status.
-  void report_boolean_columns() {
+  void report_ambiguous_status_columns() {
     constexpr std::size_t kMaxSuggestions = 4;
-    std::vector<const TableColumn*> candidates;
+    std::vector<const CsvColumnProfile*> candidates;
     for (std::size_t i = 0; i < columns_.size(); ++i) {
-      const TableColumn& c = columns_[i];
-      if (!is_assigned(i) && c.is_boolean() && c.has_yes_and_no) candidates.push_back(&c);
+      const CsvColumnProfile& c = columns_[i];
+      if (!has_assigned_role(i) && c.is_boolean() && c.has_yes_and_no) candidates.push_back(&c);
     }
     std::string hint;
     for (std::size_t i = 0; i < std::min(candidates.size(), kMaxSuggestions); ++i) {
@@ -609,17 +637,17 @@ class RoleFinder {
                            hint + " if that does, or --status none if all have failed");
   }
 
-  const std::vector<TableColumn>& columns_;
-  const TableOptions& options_;
+  const std::vector<CsvColumnProfile>& columns_;
+  const LifetimeTableOptions& options_;
   Diagnostics& diagnostics_;
-  ColumnRoles roles_;
+  ColumnIndicesByRole roles_;
 };
 
 }  // namespace
 
-ColumnRoles assign_roles(const std::vector<TableColumn>& columns, const TableOptions& options,
-                         Diagnostics& diagnostics) {
-  return RoleFinder(columns, options, diagnostics).find();
+ColumnIndicesByRole assign_roles(const std::vector<CsvColumnProfile>& columns,
+                                 const LifetimeTableOptions& options, Diagnostics& diagnostics) {
+  return ColumnRoleFinder(columns, options, diagnostics).assign_all_roles();
 }
 
 }  // namespace nines

@@ -10,15 +10,16 @@ namespace {
 
 constexpr std::size_t kMaxSummaryRows = 12;
 
-class RowFilter {
+class DataRowSelector {
  public:
-  RowFilter(const CsvTable& csv, const std::vector<TableColumn>& columns, const TableBounds& bounds)
+  DataRowSelector(const CsvTable& csv, const std::vector<CsvColumnProfile>& columns,
+                  const TableBounds& bounds)
       : csv_(csv),
         columns_(columns),
         header_row_(bounds.header_row),
         first_data_row_(bounds.first_data_row),
         end_row_(bounds.end_row),
-        time_cell_index_(bounds.time_cell_index) {}
+        time_column_index_(bounds.time_column_index) {}
 
   std::vector<std::size_t> select_rows(const SourceText& source, TableDiagnostics& diagnostics) {
     const std::size_t first_summary_row = find_first_summary_row();
@@ -27,20 +28,20 @@ class RowFilter {
       const CsvCell first_cell = csv_.cell(r, 0);
       const CsvCell label = first_cell.text.empty() ? csv_.cell(r, 1) : first_cell;
       if (repeats_header(csv_, header_row_, r)) continue;
-      if (is_total_label(label.text) ||
-          (r >= first_summary_row && is_statistic_label(label.text)) ||
-          r == unlabelled_total_row()) {
+      if (is_totals_row_label(label.text) ||
+          (r >= first_summary_row && is_summary_row_label(label.text)) ||
+          r == find_unlabelled_total_row()) {
         summary_rows_.add(label.span, source);
-      } else if (is_remark_row(r)) {
-        remark_rows_.add(label.span, source);
-      } else if (const std::optional<SourceSpan> extra = find_extra_cell(r)) {
+      } else if (is_comment_row(r)) {
+        comment_rows_.add(label.span, source);
+      } else if (const std::optional<SourceSpan> extra = find_cell_beyond_header(r)) {
         extra_cells_.add(*extra, source);
       } else {
         rows.push_back(r);
       }
     }
     diagnostics.add_warning(summary_rows_, "a sum or average is no lifetime and is left out");
-    diagnostics.add_warning(remark_rows_, "a remark is left out");
+    diagnostics.add_warning(comment_rows_, "a remark is left out");
     diagnostics.add_error(extra_cells_,
                           "has no column: the row has more cells than there are names",
                           "put cells that have a comma in quotes");
@@ -48,40 +49,40 @@ class RowFilter {
   }
 
  private:
-  bool has_time(std::size_t row) const {
-    const std::string_view text = csv_.cell(row, time_cell_index_).text;
+  bool has_duration_or_date(std::size_t row) const {
+    const std::string_view text = csv_.cell(row, time_column_index_).text;
     return parse_cell_duration(text, DecimalMark::point, 0.0) ||
            parse_cell_duration(text, DecimalMark::comma, 0.0) || parse_date(text).is_valid();
   }
 
-  bool is_remark_row(std::size_t row) const {
+  bool is_comment_row(std::size_t row) const {
     const std::string_view first_text = csv_.cell(row, 0).text;
     std::size_t filled = 0;
     for (std::size_t c = 0; c < csv_.column_count(row) && filled < 2; ++c) {
       filled += csv_.cell(row, c).text.empty() ? 0 : 1;
     }
-    if (columns_.size() > 1 && filled == 1 && !has_time(row)) return true;
-    if (!is_remark(first_text)) return false;
+    if (columns_.size() > 1 && filled == 1 && !has_duration_or_date(row)) return true;
+    if (!is_comment_or_footnote(first_text)) return false;
     const bool starts_with_marker = first_text[0] == '#' || first_text[0] == '*';
-    return !starts_with_marker || !has_time(row);
+    return !starts_with_marker || !has_duration_or_date(row);
   }
 
-  std::optional<SourceSpan> find_extra_cell(std::size_t row) const {
-    for (std::size_t c = columns_.back().cell_index + 1; c < csv_.column_count(row); ++c) {
+  std::optional<SourceSpan> find_cell_beyond_header(std::size_t row) const {
+    for (std::size_t c = columns_.back().csv_column_index + 1; c < csv_.column_count(row); ++c) {
       if (!csv_.cell(row, c).text.empty()) return csv_.cell(row, c).span;
     }
     return std::nullopt;
   }
 
   /// Returns the first of the trailing rows labelled "Mean", "Max" and the like, or `end_row_`.
-  /// Only trailing rows count, because a host may have such a name.
+  /// Only trailing rows count, because a data row may describe a host that is named "max".
   std::size_t find_first_summary_row() const {
     std::size_t first = end_row_;
     for (std::size_t r = end_row_; r-- > first_data_row_ && end_row_ - r <= kMaxSummaryRows;) {
       const std::string_view text = csv_.cell(r, 0).text;
-      if (is_statistic_label(text)) {
+      if (is_summary_row_label(text)) {
         first = r;
-      } else if (!is_total_label(text) && !is_remark_row(r)) {
+      } else if (!is_totals_row_label(text) && !is_comment_row(r)) {
         break;
       }
     }
@@ -89,11 +90,11 @@ class RowFilter {
   }
 
   /// Returns the last row if it lacks a label and holds the column's sum or mean; else `end_row_`.
-  std::size_t unlabelled_total_row() {
+  std::size_t find_unlabelled_total_row() {
     if (unlabelled_total_row_) return *unlabelled_total_row_;
     unlabelled_total_row_ = end_row_;
     const std::size_t last = end_row_ - 1;
-    if (time_cell_index_ == 0 || last < first_data_row_ + 2 || !csv_.cell(last, 0).text.empty() ||
+    if (time_column_index_ == 0 || last < first_data_row_ + 2 || !csv_.cell(last, 0).text.empty() ||
         csv_.cell(last - 1, 0).text.empty()) {
       return end_row_;
     }
@@ -101,8 +102,8 @@ class RowFilter {
       double sum = 0.0;
       double count = 0.0;
       const auto number = [&](std::size_t row) {
-        const auto time = parse_cell_duration(csv_.cell(row, time_cell_index_).text, mark, 0.0);
-        return time ? time->amount : 0.0;
+        const auto time = parse_cell_duration(csv_.cell(row, time_column_index_).text, mark, 0.0);
+        return time ? time->seconds_or_bare_number : 0.0;
       };
       for (std::size_t r = first_data_row_; r < last; ++r) {
         sum += number(r);
@@ -118,22 +119,22 @@ class RowFilter {
   }
 
   const CsvTable& csv_;
-  const std::vector<TableColumn>& columns_;
+  const std::vector<CsvColumnProfile>& columns_;
   std::size_t header_row_;
   std::size_t first_data_row_;
   std::size_t end_row_;
-  std::size_t time_cell_index_;
+  std::size_t time_column_index_;
   std::optional<std::size_t> unlabelled_total_row_;
-  FlaggedCells summary_rows_, remark_rows_, extra_cells_;
+  ProblemCellTally summary_rows_, comment_rows_, extra_cells_;
 };
 
 }  // namespace
 
 std::vector<std::size_t> select_data_rows(const CsvTable& csv,
-                                          const std::vector<TableColumn>& columns,
+                                          const std::vector<CsvColumnProfile>& columns,
                                           const TableBounds& bounds, const SourceText& source,
                                           TableDiagnostics& diagnostics) {
-  return RowFilter(csv, columns, bounds).select_rows(source, diagnostics);
+  return DataRowSelector(csv, columns, bounds).select_rows(source, diagnostics);
 }
 
 }  // namespace nines

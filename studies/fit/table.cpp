@@ -7,8 +7,8 @@
 #include <fmt/format.h>
 
 #include "engine/base/text.hpp"
+#include "studies/fit/date_ranges.hpp"
 #include "studies/fit/messages.hpp"
-#include "studies/fit/periods.hpp"
 #include "studies/fit/rows.hpp"
 #include "studies/fit/usage.hpp"
 #include "topologies/language/text_folding.hpp"
@@ -26,17 +26,17 @@ CommaRole comma_role_for(const std::string& decimal) {
 
 class LifetimeReader {
  public:
-  LifetimeReader(const std::string& path, std::string text, const TableOptions& options)
-      : non_csv_format_(detect_other_format(text)),
+  LifetimeReader(const std::string& path, std::string text, const LifetimeTableOptions& options)
+      : non_csv_format_name_(detect_non_csv_format(text)),
         result_{SourceText(path, convert_to_utf8(std::move(text))), {}, {}, {}, {}},
         options_(options),
         csv_(result_.source.text(), comma_role_for(options.decimal_mark)),
         diagnostics_(result_.source),
         detector_(options, csv_.separator(), diagnostics_) {}
 
-  ObservedTable read() {
-    if (!non_csv_format_.empty()) {
-      diagnostics_.add_error(SourceSpan{0, 0}, fmt::format("the file is {}", non_csv_format_),
+  ParsedLifetimeTable read() {
+    if (!non_csv_format_name_.empty()) {
+      diagnostics_.add_error(SourceSpan{0, 0}, fmt::format("the file is {}", non_csv_format_name_),
                              "save the table as CSV");
     } else if (csv_.unclosed_quote()) {
       diagnostics_.add_error(*csv_.unclosed_quote(), "the quote of this cell is not closed",
@@ -44,8 +44,8 @@ class LifetimeReader {
     } else if (csv_.row_count() == 0) {
       diagnostics_.add_error(SourceSpan{0, 0}, "there is no row",
                              "write a time in each line, or a table with a header");
-    } else if (is_plain_list()) {
-      read_plain_list();
+    } else if (is_headerless_list()) {
+      read_headerless_list();
     } else {
       read_table();
     }
@@ -58,8 +58,8 @@ class LifetimeReader {
  private:
   using ColumnIndex = std::optional<std::size_t>;
 
-  /// Warns of bad cells in up to 2 % of the rows. More are an error: the table may be misread.
-  void report_bad_cells(const FlaggedCells& cells, const std::string& message,
+  /// Reports bad cells: a warning for up to 2 % of rows, else an error (the table may be misread).
+  void report_bad_cells(const ProblemCellTally& cells, const std::string& message,
                         const std::string& hint) {
     constexpr std::size_t kMinRowsPerBadCell = 50;
     if (cells.count * kMinRowsPerBadCell > data_rows_.size()) {
@@ -85,8 +85,8 @@ class LifetimeReader {
                              "what ended before its observation began is left out");
     report_incident_warnings();
     if (problems_.zero_times.count == 0 || diagnostics_.has_errors()) return;
-    const bool replaced = replace_zero_times(&ObservedGroup::lifetimes) &&
-                          replace_zero_times(&ObservedGroup::repair_times);
+    const bool replaced = replace_zero_times_with_half_shortest(&LifetimeGroup::lifetimes) &&
+                          replace_zero_times_with_half_shortest(&LifetimeGroup::repair_times);
     if (replaced) {
       diagnostics_.add_warning(problems_.zero_times,
                                "a time of 0 is read as half of the shortest other");
@@ -96,16 +96,16 @@ class LifetimeReader {
   }
 
   void report_incident_warnings() {
-    if (open_incidents_.count > 0 && options_.until_date.empty() &&
-        period_reader_.end_of_observation_s()) {
+    if (open_incidents_.count > 0 && options_.observation_end_date.empty() &&
+        date_range_reader_.end_of_observation_s()) {
       diagnostics_.add_warning(
           open_incidents_,
           fmt::format(
               "an incident without an end counts as still open on {}, the last date of the table",
-              format_long_date(*period_reader_.end_of_observation_s())),
+              format_long_date(*date_range_reader_.end_of_observation_s())),
           "add --until with the date and time of the export");
     }
-    diagnostics_.add_warning(opened_at_end_,
+    diagnostics_.add_warning(opened_at_observation_end_,
                              "an incident that is open since the last date is left out",
                              "add --until with the date and time of the export");
     if (unknown_states_.count == 0) return;
@@ -117,16 +117,16 @@ class LifetimeReader {
 
   /// Replaces each time of 0, which is below the data's resolution, by half the shortest positive
   /// time. Returns false if there are zeros but no positive time.
-  bool replace_zero_times(std::vector<Lifetime> ObservedGroup::*series) {
+  bool replace_zero_times_with_half_shortest(std::vector<Lifetime> LifetimeGroup::*series) {
     bool has_zero = false;
     double shortest_s = 1e300;
-    for (const ObservedGroup& group : result_.groups) {
+    for (const LifetimeGroup& group : result_.groups) {
       for (const Lifetime& lifetime : group.*series) {
         has_zero = has_zero || lifetime.time_s == 0;
         if (lifetime.time_s > 0) shortest_s = std::min(shortest_s, lifetime.time_s);
       }
     }
-    for (ObservedGroup& group : result_.groups) {
+    for (LifetimeGroup& group : result_.groups) {
       for (Lifetime& lifetime : group.*series) {
         if (lifetime.time_s == 0) lifetime.time_s = 0.5 * shortest_s;
       }
@@ -139,15 +139,16 @@ class LifetimeReader {
   /// Returns true for a comment, such as "# hours" or "# days to failure", that acts as a header.
   static bool is_unit_comment(std::string_view comment) {
     const std::vector<std::string> words = split_folded_words(comment);
-    const bool mentions_duration =
-        role_rank(ColumnRole::lifetime, words) > 0 || role_rank(ColumnRole::repair_time, words) > 0;
+    const bool mentions_duration = name_match_rank(ColumnRole::lifetime, words) > 0 ||
+                                   name_match_rank(ColumnRole::repair_time, words) > 0;
     return (mentions_duration && parse_header_unit(comment).unit_s) ||
            (!words.empty() && seconds_per_unit(words.back()));
   }
 
-  bool is_plain_list() const {
+  bool is_headerless_list() const {
     std::size_t first = 0;
-    for (; first + 1 < csv_.row_count() && is_remark(csv_.cell(first, 0).text); ++first) {
+    for (; first + 1 < csv_.row_count() && is_comment_or_footnote(csv_.cell(first, 0).text);
+         ++first) {
       for (std::size_t c = 0; c < csv_.column_count(first); ++c) {
         if (is_unit_comment(csv_.cell(first, c).text)) return false;
       }
@@ -164,13 +165,13 @@ class LifetimeReader {
     return csv_.column_count(first) == 1 || (csv_.row_count() == first + 1 && !follows_header);
   }
 
-  void read_plain_list() {
+  void read_headerless_list() {
     ColumnCells list;
-    FlaggedCells remarks;
+    ProblemCellTally remarks;
     for (std::size_t r = 0; r < csv_.row_count(); ++r) {
       for (std::size_t c = 0; c < csv_.column_count(r); ++c) {
         const CsvCell cell = csv_.cell(r, c);
-        if (is_remark(cell.text)) {
+        if (is_comment_or_footnote(cell.text)) {
           remarks.add(cell.span, result_.source);
           break;  // the remaining cells belong to the comment
         }
@@ -187,7 +188,7 @@ class LifetimeReader {
     diagnostics_.add_warning(remarks, "a remark is left out");
     decimal_mark_ = detector_.detect_decimal_mark({&list});
     const double unit_s =
-        detector_.detect_unit_s(list, FormatDetector::TimeKind::lifetime, decimal_mark_, {});
+        detector_.detect_unit_s(list, CellFormatDetector::TimeKind::lifetime, decimal_mark_, {});
     for (const CsvCell& cell : list.cells) {
       if (is_missing_value(cell.text)) {
         problems_.missing_times.add(cell.span, result_.source);
@@ -195,8 +196,8 @@ class LifetimeReader {
         find_or_add_group("").lifetimes.push_back(*lifetime);
       }
     }
-    warn_if_last_is_total(list);
-    result_.usage_summary = "one column of times that ended";
+    warn_if_last_value_is_total(list);
+    result_.column_usage_summary = "one column of times that ended";
   }
 
   // ---- Tables with a header ----
@@ -231,9 +232,10 @@ class LifetimeReader {
                                     : roles_.start_date ? roles_.start_date
                                                         : roles_.failure_date;
     std::size_t first_data_row = *header_row + 1;
-    if (is_unit_row(first_data_row)) unit_row_ = first_data_row++;
+    if (is_units_row(first_data_row)) units_row_index_ = first_data_row++;
     data_rows_ = select_data_rows(
-        csv_, columns_, {*header_row, first_data_row, end_row, columns_[*time_column].cell_index},
+        csv_, columns_,
+        {*header_row, first_data_row, end_row, columns_[*time_column].csv_column_index},
         result_.source, diagnostics_);
     warn_of_rows_above_header(*header_row);
     if (!diagnostics_.has_errors()) read_rows();
@@ -241,7 +243,7 @@ class LifetimeReader {
 
   /// Warns if the skipped rows above the header look like data rather than titles.
   void warn_of_rows_above_header(std::size_t header_row) {
-    FlaggedCells above;
+    ProblemCellTally above;
     for (std::size_t r = 0; r < header_row; ++r) {
       const CsvCell last = csv_.cell(r, csv_.column_count(r) - 1);
       if (csv_.column_count(r) > 1 && parse_cell_number(last.text, decimal_mark_)) {
@@ -253,11 +255,11 @@ class LifetimeReader {
   }
 
   CsvCell cell(std::size_t row, std::size_t column) const {
-    return csv_.cell(row, columns_[column].cell_index);
+    return csv_.cell(row, columns_[column].csv_column_index);
   }
 
   /// Returns true if `row` is a second header row that holds units, such as "days" under "age".
-  bool is_unit_row(std::size_t row) const {
+  bool is_units_row(std::size_t row) const {
     for (const ColumnIndex column : {roles_.lifetime, roles_.repair_time}) {
       if (!column) continue;
       const auto words = split_folded_words(cell(row, *column).text);
@@ -283,32 +285,32 @@ class LifetimeReader {
     prepare_duration_columns();
     prepare_date_columns();
     if (roles_.status) prepare_status_column();
-    if (roles_.incident_state && !options_.failure_words.empty() && !roles_.has_lifetimes()) {
-      event_by_status_ = detector_.classify_statuses(column_cells(*roles_.incident_state));
+    if (roles_.incident_state && !options_.failed_status_words.empty() && !roles_.has_lifetimes()) {
+      is_failure_by_status_ = detector_.classify_statuses(column_cells(*roles_.incident_state));
     }
     if (diagnostics_.has_errors()) return;
-    drop_implausible_entry();
+    drop_implausible_entry_age_column();
     for (std::size_t i = 0; i < data_rows_.size(); ++i) read_row(i);
     report_column_usage();
-    if (columns_.size() == 1) warn_if_last_is_total(lifetime_column_.column_data);
+    if (columns_.size() == 1) warn_if_last_value_is_total(lifetime_column_.column_data);
   }
 
   /// Loads the lifetime, repair and entry columns, and detects their decimal mark and units.
   void prepare_duration_columns() {
-    const ColumnIndex entry = roles_.entry_is_date ? ColumnIndex() : roles_.entry;
+    const ColumnIndex entry = roles_.delayed_entry_is_date ? ColumnIndex() : roles_.delayed_entry;
     std::vector<const ColumnCells*> numeric_columns;
     for (const auto& [column_index, durations] : {std::pair(roles_.lifetime, &lifetime_column_),
                                                   {roles_.repair_time, &repair_column_},
-                                                  {entry, &entry_column_}}) {
+                                                  {entry, &entry_age_column_}}) {
       if (!column_index) continue;
       durations->column_data = column_cells(*column_index);
       numeric_columns.push_back(&durations->column_data);
     }
     if (!numeric_columns.empty()) decimal_mark_ = detector_.detect_decimal_mark(numeric_columns);
     const auto unit_row_text = [&](std::size_t column) {
-      return unit_row_ ? cell(*unit_row_, column).text : std::string_view();
+      return units_row_index_ ? cell(*units_row_index_, column).text : std::string_view();
     };
-    using TimeKind = FormatDetector::TimeKind;
+    using TimeKind = CellFormatDetector::TimeKind;
     if (roles_.lifetime) {
       lifetime_column_.unit_s =
           detector_.detect_unit_s(lifetime_column_.column_data, TimeKind::lifetime, decimal_mark_,
@@ -326,58 +328,61 @@ class LifetimeReader {
     };
     const bool uses_column_unit =
         std::ranges::any_of(lifetime_column_.column_data.cells, has_no_unit);
-    entry_column_.unit_s = detector_.detect_entry_unit_s(
-        entry_column_.column_data, decimal_mark_, unit_row_text(*entry),
+    entry_age_column_.unit_s = detector_.detect_entry_age_unit_s(
+        entry_age_column_.column_data, decimal_mark_, unit_row_text(*entry),
         uses_column_unit ? std::optional(lifetime_column_.unit_s) : std::nullopt);
   }
 
-  /// Drops an inferred entry column that often exceeds the lifetime; it may be a serial number.
-  void drop_implausible_entry() {
+  /// Drops a guessed entry-age column whose values often exceed the lifetimes, e.g. serial numbers.
+  void drop_implausible_entry_age_column() {
     constexpr std::size_t kMinRowsPerLateEntry = 10;
-    if (!options_.entry_column.empty() || entry_column_.column_data.cells.empty() ||
+    if (!options_.delayed_entry_column.empty() || entry_age_column_.column_data.cells.empty() ||
         !roles_.lifetime)
       return;
     const auto seconds = [&](const DurationColumn& durations, std::size_t i) {
       const auto time =
           parse_cell_duration(durations.column_data.cells[i].text, decimal_mark_, durations.unit_s);
-      return time ? time->amount * (time->has_unit ? 1.0 : durations.unit_s) : std::nan("");
+      return time ? time->seconds_or_bare_number * (time->has_unit ? 1.0 : durations.unit_s)
+                  : std::nan("");
     };
     std::size_t late_entries = 0;
     for (std::size_t i = 0; i < data_rows_.size(); ++i)
-      late_entries += seconds(entry_column_, i) > seconds(lifetime_column_, i) ? 1 : 0;
+      late_entries += seconds(entry_age_column_, i) > seconds(lifetime_column_, i) ? 1 : 0;
     if (late_entries < 2 || late_entries * kMinRowsPerLateEntry <= data_rows_.size()) return;
     diagnostics_.add_warning(
-        entry_column_.column_data.header_span,
+        entry_age_column_.column_data.header_span,
         fmt::format("'{}' is not used as the age at which observation began: it exceeds "
                     "'{}' in {} rows",
-                    entry_column_.column_data.name, lifetime_column_.column_data.name,
+                    entry_age_column_.column_data.name, lifetime_column_.column_data.name,
                     late_entries),
         "if the times count from that age, add it to them; else add --entry none");
-    roles_.entry.reset();
+    roles_.delayed_entry.reset();
   }
 
   void report_column_usage() {
     const ColumnUsage usage = describe_column_usage(columns_, roles_);
-    result_.usage_summary = usage.summary;
+    result_.column_usage_summary = usage.summary;
     for (const std::size_t i : usage.unused_columns) {
-      const TableColumn& c = columns_[i];
+      const CsvColumnProfile& c = columns_[i];
       result_.unused_columns.push_back(c.name);
-      if (c.maintenance_text.empty() || roles_.group) continue;
+      if (c.first_maintenance_mention.empty() || roles_.group) continue;
       diagnostics_.add_warning(
           c.header_cell.span,
           fmt::format("'{}' has '{}', which is fitted together with the failures", c.name,
-                      c.maintenance_text),
+                      c.first_maintenance_mention),
           fmt::format("remove the rows of planned work, or add --by {}", shell_quote(c.name)));
     }
   }
 
   /// Warns if the last value equals the sum of the others, and so may be an unlabelled total.
-  void warn_if_last_is_total(const ColumnCells& column) {
+  void warn_if_last_value_is_total(const ColumnCells& column) {
     double sum = 0.0;
     double last = 0.0;
     for (const CsvCell& cell : column.cells) {
       sum += last;
-      last = parse_cell_duration(cell.text, decimal_mark_, 0.0).value_or(CellDuration{}).amount;
+      last = parse_cell_duration(cell.text, decimal_mark_, 0.0)
+                 .value_or(CellDuration{})
+                 .seconds_or_bare_number;
     }
     if (column.cells.size() > 3 && std::fabs(last - sum) < 1e-9 * sum) {
       diagnostics_.add_warning(column.cells.back().span, "the last time is the sum of the others",
@@ -396,8 +401,8 @@ class LifetimeReader {
     for (const std::size_t column : dates) columns.push_back(column_cells(column));
     std::vector<const ColumnCells*> pointers;
     for (const ColumnCells& column : columns) pointers.push_back(&column);
-    period_reader_.set_observation_end(detector_.detect_date_order(pointers), options_.until_date,
-                                       data_rows_, dates);
+    date_range_reader_.set_observation_end(detector_.detect_date_order(pointers),
+                                           options_.observation_end_date, data_rows_, dates);
   }
 
   void prepare_status_column() {
@@ -410,12 +415,12 @@ class LifetimeReader {
       }
       status.cells.resize(kept);
     }
-    event_by_status_ = detector_.classify_statuses(status);
+    is_failure_by_status_ = detector_.classify_statuses(status);
   }
 
   void read_row(std::size_t i) {
     const std::size_t row = data_rows_[i];
-    ObservedGroup& row_group =
+    LifetimeGroup& row_group =
         find_or_add_group(roles_.group ? cell(row, *roles_.group).text : std::string_view());
     std::optional<Lifetime> lifetime;
     if (roles_.lifetime) {
@@ -424,12 +429,13 @@ class LifetimeReader {
         problems_.missing_times.add(time.span, result_.source);
       } else {
         lifetime = read_duration(time, decimal_mark_, lifetime_column_.unit_s);
-        if (lifetime && lifetime->is_uncensored) lifetime->is_uncensored = has_event(row);
+        if (lifetime && lifetime->is_uncensored) lifetime->is_uncensored = ends_in_failure(row);
       }
-    } else if (roles_.has_dated_lifetimes()) {
-      lifetime = read_dated_lifetime(row);
+    } else if (roles_.has_lifetimes_from_dates()) {
+      lifetime = read_lifetime_from_dates(row);
     }
-    if (lifetime && read_entry(row, *lifetime)) add_repeated(row_group.lifetimes, *lifetime, row);
+    if (lifetime && read_entry_age(row, *lifetime))
+      append_copies_per_count_column(row_group.lifetimes, *lifetime, row);
     // A repair time of 0 beside a censored lifetime means that there was no repair.
     const bool has_no_repair = roles_.repair_time && lifetime && !lifetime->is_uncensored &&
                                cell(row, *roles_.repair_time).text == "0";
@@ -437,33 +443,35 @@ class LifetimeReader {
     if (const auto repair = read_repair_time(row)) row_group.repair_times.push_back(*repair);
   }
 
-  /// Sets `lifetime.entry_s`, the left-truncation age. Returns false if the row must be left out.
-  bool read_entry(std::size_t row, Lifetime& lifetime) {
-    if (!roles_.entry) return true;
-    const CsvCell entry = cell(row, *roles_.entry);
-    if (is_missing_value(entry.text)) return true;  // no entry: observed from age 0
-    if (roles_.entry_is_date) {
-      const auto start_s = period_reader_.read_timestamp_s(row, *roles_.start_date);
-      const auto entry_date_s = period_reader_.read_timestamp_s(row, *roles_.entry);
+  /// Sets the age at which observation of `lifetime` began. Returns false to leave the row out.
+  bool read_entry_age(std::size_t row, Lifetime& lifetime) {
+    if (!roles_.delayed_entry) return true;
+    const CsvCell entry = cell(row, *roles_.delayed_entry);
+    if (is_missing_value(entry.text)) return true;  // empty cell: observed from age 0
+    if (roles_.delayed_entry_is_date) {
+      const auto start_s = date_range_reader_.read_timestamp_s(row, *roles_.start_date);
+      const auto entry_date_s = date_range_reader_.read_timestamp_s(row, *roles_.delayed_entry);
       if (!start_s || !entry_date_s) return false;
-      lifetime.entry_s = std::max(0.0, *entry_date_s - *start_s);
+      lifetime.left_truncation_age_s = std::max(0.0, *entry_date_s - *start_s);
     } else {
-      const auto age = parse_cell_duration(entry.text, decimal_mark_, entry_column_.unit_s);
-      if (!age || !(age->amount >= 0)) {
+      const auto age = parse_cell_duration(entry.text, decimal_mark_, entry_age_column_.unit_s);
+      if (!age || !(age->seconds_or_bare_number >= 0)) {
         invalid_entry_ages_.add(entry.span, result_.source);
         return false;
       }
-      lifetime.entry_s = age->amount * (age->has_unit ? 1.0 : entry_column_.unit_s);
+      lifetime.left_truncation_age_s =
+          age->seconds_or_bare_number * (age->has_unit ? 1.0 : entry_age_column_.unit_s);
     }
-    if (lifetime.entry_s == 0 || lifetime.entry_s < lifetime.time_s) return true;
+    if (lifetime.left_truncation_age_s == 0 || lifetime.left_truncation_age_s < lifetime.time_s)
+      return true;
     ended_before_entry_.add(entry.span, result_.source);
     return false;
   }
 
   /// Returns the row's repair time, if any. The time of an open incident is right-censored.
   std::optional<Lifetime> read_repair_time(std::size_t row) {
-    const bool has_begin = period_reader_.has_date(row, roles_.failure_date);
-    const bool has_end = period_reader_.has_date(row, roles_.restore_date);
+    const bool has_begin = date_range_reader_.has_date(row, roles_.failure_date);
+    const bool has_end = date_range_reader_.has_date(row, roles_.restore_date);
     const std::optional<bool> is_closed = has_end ? true : is_incident_closed(row);
     if (roles_.repair_time && !is_missing_value(cell(row, *roles_.repair_time).text)) {
       const CsvCell time = cell(row, *roles_.repair_time);
@@ -475,12 +483,12 @@ class LifetimeReader {
         return repair;
       }
     } else if (!roles_.repair_time && has_begin && has_end) {
-      const auto repair_s =
-          period_reader_.read_period_s(row, *roles_.failure_date, *roles_.restore_date);
+      const auto repair_s = date_range_reader_.read_time_between_dates_s(row, *roles_.failure_date,
+                                                                         *roles_.restore_date);
       return repair_s ? std::optional(Lifetime{*repair_s}) : std::nullopt;
     }
     if (has_begin && roles_.restore_date && !is_closed.value_or(false))
-      return read_open_incident(row);
+      return read_unresolved_repair_time(row);
     if (!roles_.has_lifetimes()) {
       const std::size_t column = roles_.repair_time ? *roles_.repair_time : *roles_.failure_date;
       problems_.missing_times.add(cell(row, column).span, result_.source);
@@ -489,13 +497,14 @@ class LifetimeReader {
   }
 
   /// Returns a repair time censored at the component's removal, or else at the end of observation.
-  std::optional<Lifetime> read_open_incident(std::size_t row) {
+  std::optional<Lifetime> read_unresolved_repair_time(std::size_t row) {
     const bool was_removed = roles_.removal_date != roles_.restore_date &&
-                             period_reader_.has_date(row, roles_.removal_date);
-    const auto time_s =
-        was_removed ? period_reader_.read_period_s(row, *roles_.failure_date, *roles_.removal_date)
-                    : period_reader_.read_open_period_s(row, *roles_.failure_date);
-    FlaggedCells& flagged = time_s ? open_incidents_ : opened_at_end_;
+                             date_range_reader_.has_date(row, roles_.removal_date);
+    const auto time_s = was_removed ? date_range_reader_.read_time_between_dates_s(
+                                          row, *roles_.failure_date, *roles_.removal_date)
+                                    : date_range_reader_.read_time_until_observation_end_s(
+                                          row, *roles_.failure_date);
+    ProblemCellTally& flagged = time_s ? open_incidents_ : opened_at_observation_end_;
     if (!was_removed) flagged.add(cell(row, *roles_.failure_date).span, result_.source);
     return time_s ? std::optional(Lifetime{*time_s, false}) : std::nullopt;
   }
@@ -504,8 +513,8 @@ class LifetimeReader {
   std::optional<bool> is_incident_closed(std::size_t row) {
     if (!roles_.incident_state) return std::nullopt;
     const CsvCell state = cell(row, *roles_.incident_state);
-    if (!roles_.has_lifetimes() && !event_by_status_.empty())
-      return event_by_status_.at(state.text);
+    if (!roles_.has_lifetimes() && !is_failure_by_status_.empty())
+      return is_failure_by_status_.at(state.text);
     const auto is_closed =
         parse_incident_closed(columns_[*roles_.incident_state].name_words, state.text);
     if (!is_closed && !is_missing_value(state.text) && !roles_.has_lifetimes()) {
@@ -514,7 +523,8 @@ class LifetimeReader {
     return is_closed;
   }
 
-  void add_repeated(std::vector<Lifetime>& lifetimes, const Lifetime& lifetime, std::size_t row) {
+  void append_copies_per_count_column(std::vector<Lifetime>& lifetimes, const Lifetime& lifetime,
+                                      std::size_t row) {
     double count = 1.0;
     if (roles_.count) {
       const CsvCell count_cell = cell(row, *roles_.count);
@@ -529,42 +539,43 @@ class LifetimeReader {
     lifetimes.insert(lifetimes.end(), static_cast<std::size_t>(count), lifetime);
   }
 
-  bool has_event(std::size_t row) const {
+  bool ends_in_failure(std::size_t row) const {
     if (roles_.status) {
-      const auto it = event_by_status_.find(cell(row, *roles_.status).text);
-      return it == event_by_status_.end() || it->second;
+      const auto it = is_failure_by_status_.find(cell(row, *roles_.status).text);
+      return it == is_failure_by_status_.end() || it->second;
     }
     const ColumnIndex end = roles_.failure_date ? roles_.failure_date : roles_.removal_date;
-    return !end || !is_open_end(cell(row, *end).text);
+    return !end || !is_end_date_placeholder(cell(row, *end).text);
   }
 
   /// Returns the lifetime from the start date to the failure, removal or end of observation.
-  std::optional<Lifetime> read_dated_lifetime(std::size_t row) {
+  std::optional<Lifetime> read_lifetime_from_dates(std::size_t row) {
     const CsvCell start_cell = cell(row, *roles_.start_date);
     if (is_missing_value(start_cell.text)) {
       problems_.missing_times.add(start_cell.span, result_.source);
       return std::nullopt;
     }
     const ColumnIndex failure_column =
-        period_reader_.has_date(row, roles_.failure_date) ? roles_.failure_date : ColumnIndex();
-    const ColumnIndex end = failure_column || !period_reader_.has_date(row, roles_.removal_date)
+        date_range_reader_.has_date(row, roles_.failure_date) ? roles_.failure_date : ColumnIndex();
+    const ColumnIndex end = failure_column || !date_range_reader_.has_date(row, roles_.removal_date)
                                 ? failure_column
                                 : roles_.removal_date;
     // If the table has a column of failure dates, a removal without a failure is censored.
-    const bool is_event = roles_.status ? event_by_status_.at(cell(row, *roles_.status).text)
+    const bool is_event = roles_.status ? is_failure_by_status_.at(cell(row, *roles_.status).text)
                                         : end && (failure_column || !roles_.failure_date);
     if (is_event && !end) {  // a failure without a date
       problems_.missing_times.add(start_cell.span, result_.source);
       return std::nullopt;
     }
-    const auto time_s = end ? period_reader_.read_period_s(row, *roles_.start_date, *end)
-                            : period_reader_.read_open_period_s(row, *roles_.start_date);
+    const auto time_s =
+        end ? date_range_reader_.read_time_between_dates_s(row, *roles_.start_date, *end)
+            : date_range_reader_.read_time_until_observation_end_s(row, *roles_.start_date);
     return time_s ? std::optional(Lifetime{*time_s, is_event}) : std::nullopt;
   }
 
   std::optional<Lifetime> read_duration(const CsvCell& cell, DecimalMark mark, double unit_s) {
     const auto time = parse_cell_duration(cell.text, mark, unit_s);
-    if (!time || !(time->amount >= 0) || time->amount > 1e15) {
+    if (!time || !(time->seconds_or_bare_number >= 0) || time->seconds_or_bare_number > 1e15) {
       const DecimalMark other =
           mark == DecimalMark::comma ? DecimalMark::point : DecimalMark::comma;
       (parse_cell_duration(cell.text, other, unit_s) && !time ? problems_.wrong_decimal_marks
@@ -572,40 +583,42 @@ class LifetimeReader {
           .add(cell.span, result_.source);
       return std::nullopt;
     }
-    if (time->amount == 0) problems_.zero_times.add(cell.span, result_.source);
-    return Lifetime{time->amount * (time->has_unit ? 1.0 : unit_s), !time->is_censored};
+    if (time->seconds_or_bare_number == 0) problems_.zero_times.add(cell.span, result_.source);
+    return Lifetime{time->seconds_or_bare_number * (time->has_unit ? 1.0 : unit_s),
+                    !time->is_censored};
   }
 
-  ObservedGroup& find_or_add_group(std::string_view name) {
+  LifetimeGroup& find_or_add_group(std::string_view name) {
     const auto [it, inserted] = group_index_by_name_.emplace(name, result_.groups.size());
     if (inserted) result_.groups.push_back({std::string(name), {}, {}});
     return result_.groups[it->second];
   }
 
-  std::string non_csv_format_;  ///< description of the file's format; empty if it may be CSV
-  ObservedTable result_;
-  const TableOptions& options_;
+  std::string non_csv_format_name_;  ///< description of the file's format; empty if it may be CSV
+  ParsedLifetimeTable result_;
+  const LifetimeTableOptions& options_;
   CsvTable csv_;
   TableDiagnostics diagnostics_;
-  FormatDetector detector_;
-  std::vector<TableColumn> columns_;
-  ColumnRoles roles_;
+  CellFormatDetector detector_;
+  std::vector<CsvColumnProfile> columns_;
+  ColumnIndicesByRole roles_;
   std::vector<std::size_t> data_rows_;  ///< indices of the rows of `csv_` that hold observations
-  ColumnIndex unit_row_;
+  ColumnIndex units_row_index_;
   std::unordered_map<std::string_view, std::size_t> group_index_by_name_;
-  FormatDetector::EventByStatus event_by_status_;
+  CellFormatDetector::IsFailureByStatus is_failure_by_status_;
   DecimalMark decimal_mark_ = DecimalMark::point;
-  DurationColumn lifetime_column_, repair_column_, entry_column_;
-  CellProblems problems_;
-  FlaggedCells invalid_entry_ages_, ended_before_entry_, open_incidents_, opened_at_end_,
-      unknown_states_;
-  PeriodReader period_reader_{{csv_, columns_, roles_, result_.source}, problems_, diagnostics_};
+  DurationColumn lifetime_column_, repair_column_, entry_age_column_;
+  ProblemCellsByKind problems_;
+  ProblemCellTally invalid_entry_ages_, ended_before_entry_, open_incidents_,
+      opened_at_observation_end_, unknown_states_;
+  DateRangeReader date_range_reader_{
+      {csv_, columns_, roles_, result_.source}, problems_, diagnostics_};
 };
 
 }  // namespace
 
-ObservedTable read_lifetimes(const std::string& path, std::string text,
-                             const TableOptions& options) {
+ParsedLifetimeTable read_lifetimes(const std::string& path, std::string text,
+                                   const LifetimeTableOptions& options) {
   return LifetimeReader(path, normalize_text(std::move(text)), options).read();
 }
 

@@ -10,22 +10,22 @@
 
 namespace nines {
 
-struct ObservedGroup {
+struct LifetimeGroup {
   std::string name;
   std::vector<Lifetime> lifetimes;
   std::vector<Lifetime> repair_times;
 };
 
-struct ObservedTable {
+struct ParsedLifetimeTable {
   SourceText source;
-  std::vector<ObservedGroup> groups;  ///< empty if there are errors
-  std::string usage_summary;          ///< tells the user how each column was used
+  std::vector<LifetimeGroup> groups;  ///< empty if there are errors
+  std::string column_usage_summary;   ///< tells the user how each column was used
   std::vector<std::string> unused_columns;
   std::vector<Diagnostic> diagnostics;  ///< the errors, or the warnings if there are no errors
 };
 
 /// Parses `text` as a table with a header, or as a plain list of times. `path` is for messages.
-ObservedTable read_lifetimes(const std::string& path, std::string text,
-                             const TableOptions& options);
+ParsedLifetimeTable read_lifetimes(const std::string& path, std::string text,
+                                   const LifetimeTableOptions& options);
 
 }  // namespace nines

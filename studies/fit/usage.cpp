@@ -6,14 +6,14 @@
 
 namespace nines {
 
-ColumnUsage describe_column_usage(const std::vector<TableColumn>& columns,
-                                  const ColumnRoles& roles) {
+ColumnUsage describe_column_usage(const std::vector<CsvColumnProfile>& columns,
+                                  const ColumnIndicesByRole& roles) {
   using ColumnIndex = std::optional<std::size_t>;
   std::set<std::size_t> used;
   const auto use_column = [&](const ColumnIndex& column) {
     used.insert(*column);
-    const auto time_column = roles.time_column_by_date.find(*column);
-    if (time_column == roles.time_column_by_date.end()) return columns[*column].name;
+    const auto time_column = roles.time_of_day_column_by_date_column.find(*column);
+    if (time_column == roles.time_of_day_column_by_date_column.end()) return columns[*column].name;
     used.insert(time_column->second);
     return columns[*column].name + " and " + columns[time_column->second].name;
   };
@@ -24,7 +24,7 @@ ColumnUsage describe_column_usage(const std::vector<TableColumn>& columns,
   const ColumnIndex end_column = roles.failure_date ? roles.failure_date : roles.removal_date;
   if (roles.lifetime) {
     add_phrase("times: ", roles.lifetime);
-  } else if (roles.has_dated_lifetimes()) {
+  } else if (roles.has_lifetimes_from_dates()) {
     const std::string other_end =
         roles.failure_date && roles.removal_date ? " or " + use_column(roles.removal_date) : "";
     phrases.push_back(fmt::format("times: from {} to {}{}", use_column(roles.start_date),
@@ -35,14 +35,14 @@ ColumnUsage describe_column_usage(const std::vector<TableColumn>& columns,
   } else if (roles.lifetime) {
     phrases.push_back(end_column ? "ended: what has a date in " + use_column(end_column)
                                  : "all ended");
-  } else if (roles.has_dated_lifetimes()) {
+  } else if (roles.has_lifetimes_from_dates()) {
     phrases.emplace_back("without a date it still runs");
   }
-  if (roles.entry && roles.entry_is_date) {
+  if (roles.delayed_entry && roles.delayed_entry_is_date) {
     phrases.push_back(fmt::format("age at entry: from {} to {}", use_column(roles.start_date),
-                                  use_column(roles.entry)));
+                                  use_column(roles.delayed_entry)));
   } else {
-    add_phrase("age at entry: ", roles.entry);
+    add_phrase("age at entry: ", roles.delayed_entry);
   }
   add_phrase("how many: ", roles.count);
   if (roles.repair_time) {
@@ -62,7 +62,7 @@ ColumnUsage describe_column_usage(const std::vector<TableColumn>& columns,
   add_phrase("groups: ", roles.group);
   ColumnUsage usage{fmt::format("{}", fmt::join(phrases, "; ")), {}};
   for (std::size_t i = 0; i < columns.size(); ++i) {
-    if (!used.contains(i) && !columns[i].name.empty() && columns[i].filled_count > 0) {
+    if (!used.contains(i) && !columns[i].name.empty() && columns[i].non_empty_count > 0) {
       usage.unused_columns.push_back(i);
     }
   }

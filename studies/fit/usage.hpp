@@ -13,7 +13,7 @@ struct ColumnUsage {
   std::vector<std::size_t> unused_columns;  ///< indices; omits unnamed and empty columns
 };
 
-ColumnUsage describe_column_usage(const std::vector<TableColumn>& columns,
-                                  const ColumnRoles& roles);
+ColumnUsage describe_column_usage(const std::vector<CsvColumnProfile>& columns,
+                                  const ColumnIndicesByRole& roles);
 
 }  // namespace nines

@@ -13,27 +13,28 @@
 namespace nines {
 namespace {
 
-struct RolePhrases {
+struct ColumnNamePhrases {
   ColumnRole role;
-  int rank;
+  int match_rank;
   std::string_view phrases;  ///< space-separated; "time to failure" is written timetofailure
 };
 
-// Phrases are folded (ä is ae). A name also matches after `strip_date_suffix`: 설치일자 as 설치.
-constexpr std::array kRolePhrases{
-    RolePhrases{ColumnRole::lifetime, 1, "age ages alter 연령 나이 경과 사용연수 사용년수"},
-    RolePhrases{ColumnRole::lifetime, 2,
-                "lifetime lifetimes lifespan lebensdauer lebenszeit survivaltime survivaldays 수명 "
-                "생존시간 생존기간 생존일수"},
-    RolePhrases{ColumnRole::lifetime, 3, "life survival standzeit"},
-    RolePhrases{
+// Column names, in lower case with ä as ae. A date suffix is optional: 설치일자 matches 설치.
+constexpr std::array kColumnNamePhrases{
+    ColumnNamePhrases{ColumnRole::lifetime, 1, "age ages alter 연령 나이 경과 사용연수 사용년수"},
+    ColumnNamePhrases{
+        ColumnRole::lifetime, 2,
+        "lifetime lifetimes lifespan lebensdauer lebenszeit survivaltime survivaldays 수명 "
+        "생존시간 생존기간 생존일수"},
+    ColumnNamePhrases{ColumnRole::lifetime, 3, "life survival standzeit"},
+    ColumnNamePhrases{
         ColumnRole::lifetime, 4,
         "ttf tbf timetofailure timetofail timetoevent timetodeath timebetweenfailures "
         "failuretime failureage failurehours hourstofailure daystofailure timeatfailure "
         "hoursatfailure zeitbisausfall zeitbiszumausfall laufzeitbisausfall "
         "laufzeitbiszumausfall stundenbisausfall tagebisausfall 고장까지시간 고장까지의시간 "
         "고장까지걸린시간 고장간격 futime followup exit exittime tstop austritt"},
-    RolePhrases{
+    ColumnNamePhrases{
         ColumnRole::lifetime, 5,
         "uptime runtime runhours hoursrun operatingtime operatinghours operationtime "
         "operationhours operationalhours hoursofoperation hoursoperated servicetime "
@@ -42,15 +43,17 @@ constexpr std::array kRolePhrases{
         "betriebsdauer betriebsstunden betriebstage betriebsjahre laufzeit einsatzzeit "
         "einsatzdauer nutzungsdauer 가동시간 가동기간 가동일수 사용시간 사용기간 사용일수 "
         "운전시간 운영시간 운영기간 운영일수 작동시간 동작시간 운용시간 운용기간"},
-    RolePhrases{ColumnRole::lifetime, kVagueRank, "duration dauer tenure elapsed 기간 지속시간"},
-    RolePhrases{ColumnRole::lifetime, kVagueRank + 1, "time times zeit zeiten 시간"},
-    RolePhrases{ColumnRole::repair_time, 1,
-                "repair repairs repairtime timetorepair ttr mttr restore restoration timetorestore "
-                "reparatur reparaturzeit reparaturdauer reparaturstunden instandsetzung "
-                "instandsetzungszeit instandsetzungsdauer wiederherstellung wiederherstellungszeit "
-                "wiederherstellungsdauer entstoerzeit entstoerung entstoerungsdauer behebung "
-                "behebungszeit behebungsdauer 수리 복구 정비 조치 보수"},
-    RolePhrases{
+    ColumnNamePhrases{ColumnRole::lifetime, kGenericNameRank,
+                      "duration dauer tenure elapsed 기간 지속시간"},
+    ColumnNamePhrases{ColumnRole::lifetime, kGenericNameRank + 1, "time times zeit zeiten 시간"},
+    ColumnNamePhrases{
+        ColumnRole::repair_time, 1,
+        "repair repairs repairtime timetorepair ttr mttr restore restoration timetorestore "
+        "reparatur reparaturzeit reparaturdauer reparaturstunden instandsetzung "
+        "instandsetzungszeit instandsetzungsdauer wiederherstellung wiederherstellungszeit "
+        "wiederherstellungsdauer entstoerzeit entstoerung entstoerungsdauer behebung "
+        "behebungszeit behebungsdauer 수리 복구 정비 조치 보수"},
+    ColumnNamePhrases{
         ColumnRole::repair_time, 2,
         "downtime downtimes outage outagetime outageduration recovery recoverytime "
         "timetorecover timetorecovery timetoresolve timetoresolution resolutiontime fixtime "
@@ -58,15 +61,15 @@ constexpr std::array kRolePhrases{
         "stillstandszeit stillstandsdauer stillstandzeit stoerungsdauer stoerdauer stoerzeit "
         "unterbrechung unterbrechungsdauer 다운타임 중단 중단시간 장애 장애시간 정지 정지시간 "
         "비가동 비가동시간"},
-    RolePhrases{
-        ColumnRole::entry, 1,
+    ColumnNamePhrases{
+        ColumnRole::delayed_entry, 1,
         "entry entered truncation truncated trunc ltrunc tstart startage startingage ageatstart "
         "initialage ageatbegin ageatinstall ageatinstallation ageatpurchase hoursatstart "
         "hoursatinstall observedfrom observedsince observationstart startofobservation "
         "observationbegin firstobserved monitoredfrom monitoredsince monitoringstart "
         "trackedsince eintritt eintrittsalter startalter anfangsalter beobachtungsbeginn "
         "beobachtetab beobachtetseit 관측시작 관찰시작 관측개시 진입 진입연령 시작연령"},
-    RolePhrases{
+    ColumnNamePhrases{
         ColumnRole::start_date, 1,
         "installed install insert inserted installation installationdate commissioned "
         "commissioning deployed "
@@ -75,30 +78,31 @@ constexpr std::array kRolePhrases{
         "inbetriebnahmedatum inbetriebgenommen inbetriebseit angeschafft anschaffung gekauft "
         "kauf kaufdatum lieferung 설치 도입 투입 구입 구매 납품 가동개시 운영개시 가동시작 "
         "운영시작 사용개시 사용시작 개통"},
-    RolePhrases{ColumnRole::start_date, kVagueRank,
-                "started start starts startdate starttime begin began begun beginning from since "
-                "created opened open firstseen born birth beginn startzeit startdatum von ab seit "
-                "angelegt 시작 개시 부터 발생 최초"},
-    RolePhrases{
+    ColumnNamePhrases{
+        ColumnRole::start_date, kGenericNameRank,
+        "started start starts startdate starttime begin began begun beginning from since "
+        "created opened open firstseen born birth beginn startzeit startdatum von ab seit "
+        "angelegt 시작 개시 부터 발생 최초"},
+    ColumnNamePhrases{
         ColumnRole::failure_date, 1,
         "failed failure fail failedat failedon failuredate died death dead broke broken "
         "crashed ausgefallen ausfall ausfalldatum defekt stoerung stoerungsbeginn "
         "ausfallbeginn kaputt 고장 고장발생 장애발생 장애시작 파손 사망 불량 down downat "
         "downsince outagestart outagestarted outagebegin startofoutage downtimestart detected "
         "occurred reported"},
-    RolePhrases{
+    ColumnNamePhrases{
         ColumnRole::removal_date, 1,
         "removed remove removal retired retirement decommissioned decommissioning replaced "
         "replacement swapped uninstalled disposed withdrawn outofservice ausgebaut ausbau "
         "ausbaudatum entfernt ersetzt ausgetauscht austausch tausch demontiert demontage "
         "stillgelegt stilllegung ausserbetrieb ausserbetriebnahme ausgemustert 제거 철거 폐기 "
         "교체 해지 퇴역 탈거"},
-    RolePhrases{
-        ColumnRole::removal_date, kVagueRank,
+    ColumnNamePhrases{
+        ColumnRole::removal_date, kGenericNameRank,
         "ended end ends enddate endtime until to stopped stop stopdate finished finish closed "
         "close lastseen last ende enddatum endzeit bis beendet geschlossen 종료 까지 끝 완료 "
         "마감"},
-    RolePhrases{
+    ColumnNamePhrases{
         ColumnRole::restore_date, 1,
         "restored restoration repaired fixed resolved recovered restoredat repairedat "
         "resolvedat recovery up upat "
@@ -107,14 +111,14 @@ constexpr std::array kRolePhrases{
         "wiederhergestellt "
         "instandgesetzt stoerungsende ausfallende entstoert 복구 수리 해결 복구완료 수리완료 "
         "조치완료 수리종료 장애종료 장애해소 해소"},
-    RolePhrases{ColumnRole::status, 1, "status zustand 상태"},
-    RolePhrases{ColumnRole::status, 2, "event events ereignis 사건 이벤트"},
-    RolePhrases{ColumnRole::status, 3, "state"},
-    RolePhrases{
+    ColumnNamePhrases{ColumnRole::status, 1, "status zustand 상태"},
+    ColumnNamePhrases{ColumnRole::status, 2, "event events ereignis 사건 이벤트"},
+    ColumnNamePhrases{ColumnRole::status, 3, "state"},
+    ColumnNamePhrases{
         ColumnRole::status, 4,
         "censored censoring cens censor rightcensored uncensored zensiert zensierung 중도절단 "
         "절단 관측중단"},
-    RolePhrases{
+    ColumnNamePhrases{
         ColumnRole::status, 5,
         "failed failure fail fails died death dead deceased broken broke defect defective "
         "faulty crashed observed eventobserved running runs alive active working survived "
@@ -123,30 +127,31 @@ constexpr std::array kRolePhrases{
         "inbetrieb lebt intakt 고장 고장여부 불량 불량여부 파손 "
         "사망 사망여부 가동 가동여부 가동중 작동 작동여부 운영여부 운영중 생존 생존여부 "
         "정상여부 장애여부 사용중 관측"},
-    RolePhrases{ColumnRole::status, kVagueRank,
-                "condition outcome result fate reason cause ergebnis befund grund endreason "
-                "removalreason 결과 사유 원인 구분"},
-    RolePhrases{ColumnRole::count, 1,
-                "count counts freq frequency frequencies quantity qty numberofunits "
-                "units anzahl stueck stueckzahl haeufigkeit menge 수량 개수 건수 대수 빈도 도수"}};
+    ColumnNamePhrases{ColumnRole::status, kGenericNameRank,
+                      "condition outcome result fate reason cause ergebnis befund grund endreason "
+                      "removalreason 결과 사유 원인 구분"},
+    ColumnNamePhrases{
+        ColumnRole::count, 1,
+        "count counts freq frequency frequencies quantity qty numberofunits "
+        "units anzahl stueck stueckzahl haeufigkeit menge 수량 개수 건수 대수 빈도 도수"}};
 
 struct StatusWords {
-  CellMeaning meaning;
+  StatusCellMeaning meaning;
   std::string_view words;  ///< separated by '|'
 };
 
 constexpr std::array kStatusWords{
-    StatusWords{CellMeaning::yes, "1|true|t|yes|y|x|wahr|ja|j|예|네|참|o|유|✓|✔|있음"},
-    StatusWords{CellMeaning::no, "0|false|no|n|falsch|nein|아니오|아니요|거짓|무|없음"},
+    StatusWords{StatusCellMeaning::yes, "1|true|t|yes|y|x|wahr|ja|j|예|네|참|o|유|✓|✔|있음"},
+    StatusWords{StatusCellMeaning::no, "0|false|no|n|falsch|nein|아니오|아니요|거짓|무|없음"},
     StatusWords{
-        CellMeaning::failed,
+        StatusCellMeaning::failed,
         "f|failed|failure|failures|fail|dead|died|death|deceased|event|ended|removed|broken|"
         "broke|defect|defective|faulty|crashed|down|not working|not running|out of order|"
         "uncensored|observed|ausgefallen|ausfall|defekt|kaputt|gestoert|tot|fehler|"
         "unzensiert|고장|고장남|고장발생|고장 발생|실패|장애|불량|파손|"
         "사망|다운|작동불능|고장중|고장 중"},
     StatusWords{
-        CellMeaning::running,
+        StatusCellMeaning::running,
         "s|running|runs|censored|right censored|right-censored|suspended|suspension|alive|"
         "active|up|ok|okay|good|healthy|right|in service|in use|in operation|operational|"
         "operating|working|works|online|survived|survivor|intact|still running|still in use|"
@@ -158,7 +163,7 @@ constexpr std::array kStatusWords{
         "이상없음|이상 없음"}};
 
 // Returns the words that mark a column as something other than an observed time.
-const std::unordered_set<std::string_view>& other_quantity_words() {
+const std::unordered_set<std::string_view>& non_time_column_words() {
   static const std::unordered_set<std::string_view> words{
       "cost",     "costs",     "price",      "eur",     "usd",    "krw",          "kosten",
       "preis",    "id",        "serial",     "gb",      "tb",     "mb",           "kb",
@@ -177,11 +182,12 @@ using RanksByPhrase = std::unordered_map<std::string, std::vector<std::pair<Colu
 const RanksByPhrase& ranks_by_phrase() {
   static const RanksByPhrase ranks = [] {
     RanksByPhrase all;
-    for (const RolePhrases& phrases : kRolePhrases) {
+    for (const ColumnNamePhrases& phrases : kColumnNamePhrases) {
       std::string_view rest = phrases.phrases;
       while (!rest.empty()) {
         const std::size_t end = std::min(rest.find(' '), rest.size());
-        if (end > 0) all[std::string(rest.substr(0, end))].emplace_back(phrases.role, phrases.rank);
+        if (end > 0)
+          all[std::string(rest.substr(0, end))].emplace_back(phrases.role, phrases.match_rank);
         rest.remove_prefix(std::min(end + 1, rest.size()));
       }
     }
@@ -217,7 +223,7 @@ bool has_any_word(const std::vector<std::string>& words,
   });
 }
 
-bool are_time_qualifiers(std::span<const std::string> words) {
+bool are_all_time_related_words(std::span<const std::string> words) {
   return std::ranges::all_of(words, [](const std::string& word) {
     return seconds_per_unit(word) ||
            has_any_word({word}, {"age", "time", "date", "at", "of", "on", "in", "left", "late",
@@ -234,17 +240,17 @@ bool is_bare_unit(const std::vector<std::string>& words) {
 
 }  // namespace
 
-bool is_other_quantity_name(const std::vector<std::string>& name_words) {
+bool is_non_time_column_name(const std::vector<std::string>& name_words) {
   return std::any_of(name_words.begin(), name_words.end(), [](const std::string& word) {
-    return other_quantity_words().count(word) > 0;
+    return non_time_column_words().count(word) > 0;
   });
 }
 
-int role_rank(ColumnRole role, const std::vector<std::string>& name_words) {
-  const bool is_time =
-      role == ColumnRole::lifetime || role == ColumnRole::repair_time || role == ColumnRole::entry;
-  if (is_time && is_other_quantity_name(name_words)) return 0;
-  if (role == ColumnRole::count) {  // match the whole name, to exclude "cpu count"
+int name_match_rank(ColumnRole role, const std::vector<std::string>& name_words) {
+  const bool is_time = role == ColumnRole::lifetime || role == ColumnRole::repair_time ||
+                       role == ColumnRole::delayed_entry;
+  if (is_time && is_non_time_column_name(name_words)) return 0;
+  if (role == ColumnRole::count) {  // the whole name must match: "cpu count" does not
     std::string joined;
     for (const std::string& word : name_words) joined += word;
     return phrase_rank(role, joined);
@@ -259,9 +265,9 @@ int role_rank(ColumnRole role, const std::vector<std::string>& name_words) {
     for (std::size_t j = i; j < std::min(i + 5, name_words.size()); ++j) {
       phrase += name_words[j];
       // "exit" and "entry" are common words: accept "exit age", but not "exit code" or "log entry".
-      const bool is_common_word = role == ColumnRole::entry || phrase == "exit";
-      if (is_common_word && !(are_time_qualifiers(all_words.first(i)) &&
-                              are_time_qualifiers(all_words.subspan(j + 1)))) {
+      const bool is_common_word = role == ColumnRole::delayed_entry || phrase == "exit";
+      if (is_common_word && !(are_all_time_related_words(all_words.first(i)) &&
+                              are_all_time_related_words(all_words.subspan(j + 1)))) {
         continue;
       }
       keep_best(phrase_rank(role, phrase));
@@ -270,13 +276,14 @@ int role_rank(ColumnRole role, const std::vector<std::string>& name_words) {
       }
     }
   }
-  if (best == 0 && role == ColumnRole::lifetime && is_bare_unit(name_words)) best = kVagueRank + 2;
+  if (best == 0 && role == ColumnRole::lifetime && is_bare_unit(name_words))
+    best = kGenericNameRank + 2;
   return best;
 }
 
-bool is_duration_name(const std::vector<std::string>& name_words) {
-  const int rank = role_rank(ColumnRole::lifetime, name_words);
-  if (rank == 0 || rank == kVagueRank + 1) return false;
+bool is_duration_column_name(const std::vector<std::string>& name_words) {
+  const int rank = name_match_rank(ColumnRole::lifetime, name_words);
+  if (rank == 0 || rank == kGenericNameRank + 1) return false;
   std::string joined;
   for (const std::string& word : name_words) joined += word;
   return joined != "failuretime" && joined != "timeatfailure" && joined != "followup" &&
@@ -285,7 +292,7 @@ bool is_duration_name(const std::vector<std::string>& name_words) {
                                     "since", "seit", "from", "von", "last", "날짜", "일자"});
 }
 
-bool is_outage_log_name(const std::vector<std::string>& name_words) {
+bool is_outage_log_column_name(const std::vector<std::string>& name_words) {
   return has_any_word(
       name_words,
       {"incident", "incidents",  "outage",   "outages",         "ticket",     "tickets",
@@ -307,13 +314,13 @@ bool is_censoring_flag_name(const std::vector<std::string>& name_words) {
   return means_running && !is_negated;
 }
 
-bool is_ambiguous_flag_name(const std::vector<std::string>& name_words) {
+bool is_ambiguous_censoring_name(const std::vector<std::string>& name_words) {
   return has_any_word(name_words, {"cens", "censor", "censoring", "zensierung", "delta"});
 }
 
-CellMeaning classify_cell(std::string_view cell) {
-  static const std::unordered_map<std::string_view, CellMeaning> meaning_by_word = [] {
-    std::unordered_map<std::string_view, CellMeaning> all;
+StatusCellMeaning classify_status_cell(std::string_view cell) {
+  static const std::unordered_map<std::string_view, StatusCellMeaning> meaning_by_word = [] {
+    std::unordered_map<std::string_view, StatusCellMeaning> all;
     for (const StatusWords& row : kStatusWords) {
       std::string_view rest = row.words;
       while (!rest.empty()) {
@@ -324,9 +331,9 @@ CellMeaning classify_cell(std::string_view cell) {
     }
     return all;
   }();
-  if (is_missing_value(cell) && cell != "없음") return CellMeaning::missing;
+  if (is_missing_value(cell) && cell != "없음") return StatusCellMeaning::missing;
   const auto found = meaning_by_word.find(normalize_status(cell));
-  return found == meaning_by_word.end() ? CellMeaning::unknown : found->second;
+  return found == meaning_by_word.end() ? StatusCellMeaning::unknown : found->second;
 }
 
 std::string normalize_status(std::string_view cell) {
@@ -337,7 +344,7 @@ std::string normalize_status(std::string_view cell) {
 }
 
 bool is_incident_state_name(const std::vector<std::string>& name_words) {
-  const int rank = role_rank(ColumnRole::status, name_words);
+  const int rank = name_match_rank(ColumnRole::status, name_words);
   return (rank > 0 && rank <= 3) || parse_incident_closed(name_words, "yes").has_value();
 }
 
@@ -365,12 +372,12 @@ std::optional<bool> parse_incident_closed(const std::vector<std::string>& name_w
     }
     return std::nullopt;
   };
-  const CellMeaning meaning = classify_cell(cell);
-  if (meaning != CellMeaning::yes && meaning != CellMeaning::no)
+  const StatusCellMeaning meaning = classify_status_cell(cell);
+  if (meaning != StatusCellMeaning::yes && meaning != StatusCellMeaning::no)
     return means_closed(split_folded_words(cell));
   const std::optional<bool> yes_means_closed = means_closed(name_words);
   if (!yes_means_closed) return std::nullopt;
-  return *yes_means_closed == (meaning == CellMeaning::yes);
+  return *yes_means_closed == (meaning == StatusCellMeaning::yes);
 }
 
 bool mentions_maintenance(std::string_view cell) {
@@ -380,7 +387,7 @@ bool mentions_maintenance(std::string_view cell) {
          !has_any_word(words, {"not", "non", "no", "unplanned", "unscheduled", "nicht"});
 }
 
-bool is_remark(std::string_view text) {
+bool is_comment_or_footnote(std::string_view text) {
   if (text.starts_with('*') || text.starts_with("†") || text.starts_with("#") ||
       text.starts_with("※")) {
     return true;
@@ -403,7 +410,7 @@ bool is_remark(std::string_view text) {
                        "출처",    "비고",     "기준",    "작성일",    "data"});
 }
 
-bool is_statistic_label(std::string_view text) {
+bool is_summary_row_label(std::string_view text) {
   if (text.empty() || text.size() > 40) return false;
   const std::vector<std::string> words = split_folded_words(text);
   return !words.empty() &&

@@ -9,9 +9,9 @@
 namespace nines {
 
 enum class ColumnRole : unsigned char {
-  lifetime,     ///< time to failure, or to censoring
-  repair_time,  ///< duration of a repair or an outage
-  entry,        ///< age or date at which observation began (left truncation)
+  lifetime,       ///< time to failure, or to censoring
+  repair_time,    ///< duration of a repair or an outage
+  delayed_entry,  ///< age or date at which observation began (left truncation)
   start_date,
   failure_date,
   removal_date,  ///< withdrawal from service, or the end of a period
@@ -21,26 +21,26 @@ enum class ColumnRole : unsigned char {
 };
 
 /// Returns how well a column name matches `role`: 1 is best, higher is weaker, 0 is no match.
-int role_rank(ColumnRole role, const std::vector<std::string>& name_words);
-/// Ranks from this one up are generic names, such as "time" or "start", that could mean anything.
-constexpr int kVagueRank = 6;
+int name_match_rank(ColumnRole role, const std::vector<std::string>& name_words);
+/// A `name_match_rank` of this or more means a generic column name, such as "time" or "start".
+constexpr int kGenericNameRank = 6;
 
 /// Returns true for a name that must be a duration ("age"); "failure time" could be a date.
-bool is_duration_name(const std::vector<std::string>& name_words);
+bool is_duration_column_name(const std::vector<std::string>& name_words);
 
 /// Returns true for a column name, such as "cost" or "serial", that rules out an observed time.
-bool is_other_quantity_name(const std::vector<std::string>& name_words);
+bool is_non_time_column_name(const std::vector<std::string>& name_words);
 /// Returns true for a column name, such as "incident" or "severity", that implies an outage log.
-bool is_outage_log_name(const std::vector<std::string>& name_words);
-/// Returns true for a column name, such as "running" or "censored", under which yes means censored.
+bool is_outage_log_column_name(const std::vector<std::string>& name_words);
+/// Returns true for a column name, such as "running" or "censored", whose "yes" cells are censored.
 bool is_censoring_flag_name(const std::vector<std::string>& name_words);
 
-/// Returns true for a column name, such as "cens", under which 1 may mean censored or failed.
-bool is_ambiguous_flag_name(const std::vector<std::string>& name_words);
+/// Returns true for a column name, such as "cens", whose 1s may mean either censored or failed.
+bool is_ambiguous_censoring_name(const std::vector<std::string>& name_words);
 
 /// The meaning of a cell in a status column.
-enum class CellMeaning : unsigned char { missing, failed, running, yes, no, unknown };
-CellMeaning classify_cell(std::string_view cell);
+enum class StatusCellMeaning : unsigned char { missing, failed, running, yes, no, unknown };
+StatusCellMeaning classify_status_cell(std::string_view cell);
 /// Returns the form in which status cells are compared: case-folded, and "1.00" as "1".
 std::string normalize_status(std::string_view cell);
 
@@ -53,8 +53,8 @@ std::optional<bool> parse_incident_closed(const std::vector<std::string>& name_w
 bool mentions_maintenance(std::string_view cell);
 
 /// Returns true for a comment or footnote, such as "Source: …" or "* estimated".
-bool is_remark(std::string_view text);
+bool is_comment_or_footnote(std::string_view text);
 /// Returns true for the label of a summary row, such as "average" or "max".
-bool is_statistic_label(std::string_view text);
+bool is_summary_row_label(std::string_view text);
 
 }  // namespace nines

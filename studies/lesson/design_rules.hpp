@@ -8,23 +8,23 @@
 
 namespace nines {
 
-struct RuleViolation {
+struct DesignExerciseViolation {
   enum class Kind : std::uint8_t {
-    unlike_given_component,  ///< no given component has the same kind, failures and prices
+    unlike_given_component,  ///< the exercise has no component with these settings
     different_groups,        ///< the component's groups differ from the original's
     different_dependencies,  ///< the component's dependencies differ from the original's
     fewer_domains,           ///< the component is in fewer failure domains than the original
     missing_link,            ///< the component has no link, but the original has one
-    unlike_given_link,       ///< no given link has the same settings and kinds of endpoint
+    unlike_given_link,       ///< the exercise has no link with these settings and endpoint kinds
     changed_entry,           ///< a group, service or other entry was added, removed or changed
     value_out_of_range,      ///< an editable key has a value outside its range
   };
   Kind kind = Kind::unlike_given_component;
-  std::string offender_name;
+  std::string offending_item_name;
 };
 
 /// Returns the first rule that `design` breaks, or nullopt. Only `editable_keys` may change value.
-std::optional<RuleViolation> find_rule_violation(const Topology& design, const Topology& given,
-                                                 const std::vector<EditableKey>& editable_keys);
+std::optional<DesignExerciseViolation> find_rule_violation(
+    const Topology& design, const Topology& given, const std::vector<EditableKey>& editable_keys);
 
 }  // namespace nines

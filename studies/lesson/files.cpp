@@ -21,7 +21,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::size_t kHeaderCommentBytes = 8192;  ///< reserved for a comment above a packed lesson
+constexpr std::size_t kHeaderCommentBytes = 8192;  ///< room for a packed lesson's top comment
 constexpr std::uintmax_t kMaxImageBytes = 8U << 20U;
 
 bool is_existing_file(const fs::path& path) {
@@ -59,8 +59,8 @@ std::vector<std::string> find_image_names(const std::string& markdown) {
 
 }  // namespace
 
-LessonFiles::LessonFiles(const SourceText& source, const YamlValue* embedded_files,
-                         Diagnostics& diagnostics)
+LessonAssetLoader::LessonAssetLoader(const SourceText& source, const YamlValue* embedded_files,
+                                     Diagnostics& diagnostics)
     : source_(source),
       embedded_files_(embedded_files),
       diagnostics_(diagnostics),
@@ -79,34 +79,34 @@ LessonFiles::LessonFiles(const SourceText& source, const YamlValue* embedded_fil
   }
 }
 
-const YamlValue* LessonFiles::find_embedded(const std::string& name) const {
+const YamlValue* LessonAssetLoader::find_embedded_file(const std::string& name) const {
   return embedded_files_ == nullptr ? nullptr : embedded_files_->find(name);
 }
 
-std::vector<std::string> LessonFiles::known_names() const {
-  std::vector<std::string> names = list_yaml_names(folder_);
+std::vector<std::string> LessonAssetLoader::available_topology_names() const {
+  std::vector<std::string> names = list_yaml_file_stems(folder_);
   std::erase(names, fs::path(source_.path()).stem().string());
   if (embedded_files_ != nullptr) {
     for (const auto& [name, value] : embedded_files_->entries) names.push_back(name.text);
   }
-  append(names, library_names());
+  append(names, library_topology_names());
   return names;
 }
 
-LessonDesignPtr LessonFiles::load_design(const LocatedName& name) {
+LessonTopologyPtr LessonAssetLoader::load_design(const LocatedName& name) {
   if (const auto cached = designs_.find(name.name); cached != designs_.end()) return cached->second;
   const YamlValue* embedded = nullptr;
-  fs::path path = library_path(name.name);
+  fs::path path = library_topology_path(name.name);
   const bool is_in_library = !path.empty() && name.name.find('/') == std::string::npos;
   if (!is_in_library) path.clear();
   for (const char* extension : {"", ".yaml", ".yml", ".json"}) {
-    if (embedded == nullptr) embedded = find_embedded(name.name + extension);
+    if (embedded == nullptr) embedded = find_embedded_file(name.name + extension);
     if (path.empty() && is_existing_file(folder_ / (name.name + extension)))
       path = folder_ / (name.name + extension);
   }
   const std::string stem = fs::path(name.name).stem().string();
   if (embedded == nullptr && path.empty()) {
-    const std::string suggestion = closest_name(stem, known_names());
+    const std::string suggestion = closest_name(stem, available_topology_names());
     diagnostics_.add_error(
         name.span, fmt::format("'{}' is neither in the library nor beside the lesson", name.name),
         suggestion.empty() ? "" : fmt::format("did you mean '{}'?", suggestion));
@@ -118,26 +118,27 @@ LessonDesignPtr LessonFiles::load_design(const LocatedName& name) {
           ? load_topology(stem + ".yaml",
                           embedded->text + (embedded->text.ends_with('\n') ? "" : "\n"), {})
           : load_topology_file(path.string());
-  const bool refers_to_files = loaded.topology && !loaded.files.contents.empty();
-  auto design = std::make_shared<const LessonDesign>(LessonDesign{
-      stem + ".yaml",
-      refers_to_files ? write_yaml(*loaded.topology, loaded.files) : loaded.source.text(),
-      loaded.topology});
-  if (embedded != nullptr || !is_in_library) files_[name.name] = design->yaml;
+  const bool refers_to_files = loaded.topology && !loaded.data_files.contents.empty();
+  auto design = std::make_shared<const LessonTopology>(
+      LessonTopology{stem + ".yaml",
+                     refers_to_files ? to_expanded_yaml_text(*loaded.topology, loaded.data_files)
+                                     : loaded.source.text(),
+                     loaded.topology});
+  if (embedded != nullptr || !is_in_library) file_contents_by_name_[name.name] = design->yaml;
   if (!loaded.topology) {
     // Pad an embedded topology with empty lines, so that its errors have the lesson's line numbers.
     const std::string padding(embedded == nullptr ? 0 : source_.position(embedded->span.begin).line,
                               '\n');
     const LoadResult reloaded =
         embedded == nullptr ? loaded : load_topology(source_.path(), padding + embedded->text, {});
-    unreported_errors_[design.get()] = format_diagnostics(reloaded.errors, reloaded.source);
+    unreported_design_errors_[design.get()] = format_diagnostics(reloaded.errors, reloaded.source);
   }
   return designs_[name.name] = design;
 }
 
-bool LessonFiles::check_design(const LessonDesignPtr& design, SourceSpan reference_span) {
+bool LessonAssetLoader::check_design(const LessonTopologyPtr& design, SourceSpan reference_span) {
   if (!design || design->topology) return design != nullptr;
-  if (const auto unreported = unreported_errors_.extract(design.get())) {
+  if (const auto unreported = unreported_design_errors_.extract(design.get())) {
     diagnostics_.add_error(reference_span,
                            fmt::format("the topology '{}' has errors", design->file_name));
     design_errors_ += unreported.mapped();
@@ -145,14 +146,14 @@ bool LessonFiles::check_design(const LessonDesignPtr& design, SourceSpan referen
   return false;
 }
 
-std::optional<std::string> LessonFiles::load_image(const std::string& name, SourceSpan span) {
+std::optional<std::string> LessonAssetLoader::load_image(const std::string& name, SourceSpan span) {
   static const std::map<std::string, std::string> kImageSubtypes{
       {".png", "png"}, {".jpg", "jpeg"}, {".jpeg", "jpeg"}, {".gif", "gif"}, {".svg", "svg+xml"}};
   const auto reject = [&](const std::string& reason) {
     diagnostics_.add_error(span, fmt::format("the picture '{}' {}", name, reason));
     return std::nullopt;
   };
-  if (const YamlValue* const embedded = find_embedded(name)) {
+  if (const YamlValue* const embedded = find_embedded_file(name)) {
     if (!embedded->text.starts_with("data:image/")) return reject("is no data URL under 'files'");
     return embedded->text;
   }
@@ -167,18 +168,19 @@ std::optional<std::string> LessonFiles::load_image(const std::string& name, Sour
   return make_data_url(kImageSubtypes.at(extension), {std::istreambuf_iterator<char>(file), {}});
 }
 
-void LessonFiles::load_images(const std::string& markdown, SourceSpan span) {
+void LessonAssetLoader::load_images(const std::string& markdown, SourceSpan span) {
   for (const std::string& name : find_image_names(markdown)) {
     if (name.starts_with("data:") || name.find("://") != std::string::npos ||
-        images_.contains(name))
+        image_data_urls_.contains(name))
       continue;
-    if (const auto url = load_image(name, span)) files_[name] = images_[name] = *url;
+    if (const auto url = load_image(name, span))
+      file_contents_by_name_[name] = image_data_urls_[name] = *url;
   }
 }
 
-void LessonFiles::copy_files_to(Lesson& lesson) const {
-  lesson.images = images_;
-  lesson.files = files_;
+void LessonAssetLoader::copy_loaded_files_to(Lesson& lesson) const {
+  lesson.image_data_urls = image_data_urls_;
+  lesson.file_contents_by_name = file_contents_by_name_;
 }
 
 SourceText read_source_file(const std::string& path) {
@@ -222,8 +224,8 @@ std::string format_yaml_block(const std::string& text, std::size_t indent) {
   return block;
 }
 
-std::string pack_lesson(const Lesson& lesson) {
-  if (lesson.files.empty()) return lesson.source_text;
+std::string to_self_contained_yaml(const Lesson& lesson) {
+  if (lesson.file_contents_by_name.empty()) return lesson.source_text;
   const SourceText source(lesson.path, lesson.source_text);
   Diagnostics ignored;
   const YamlValue root = parse_yaml(source, ignored);
@@ -248,12 +250,13 @@ std::string pack_lesson(const Lesson& lesson) {
       return double_quoted(f.first) + ": " + double_quoted(f.second);
     };
     const char last = text[text.find_last_not_of(" \n")];
-    text += fmt::format(R"({}"files": {{{}}}{})", last == ',' || last == '{' ? "" : ", ",
-                        join(lesson.files, ", ", format_entry), is_last ? "" : ", ");
+    text +=
+        fmt::format(R"({}"files": {{{}}}{})", last == ',' || last == '{' ? "" : ", ",
+                    join(lesson.file_contents_by_name, ", ", format_entry), is_last ? "" : ", ");
   } else {
     text += fmt::format("{}{:{}}files:\n", text.empty() || text.ends_with('\n') ? "" : "\n", "",
                         indent);
-    for (const auto& [name, content] : lesson.files) {
+    for (const auto& [name, content] : lesson.file_contents_by_name) {
       text += fmt::format("{:{}}{}: {}", "", indent + 2, double_quoted(name),
                           format_yaml_block(content, indent + 2));
     }

@@ -18,7 +18,7 @@ const MapSchema& homework_schema() {
   static const MapSchema schema{
       "homework",
       "What a pupil has done in a lesson.",
-      {language_version("nines-homework", "Version of the language of homework: 1."),
+      {language_version_key("nines-homework", "Version of the language of homework: 1."),
        parameter("lesson", ValueType::text, "Title of the lesson.").required(),
        parameter("tasks", ValueType::text, "Hash of the tasks of the lesson.").required(),
        parameter("name", ValueType::text, "Name of the pupil."),
@@ -38,7 +38,7 @@ const MapSchema& homework_schema() {
   return schema;
 }
 
-/// Returns a hash of the lesson's tasks. Translating it or editing texts or goals keeps the hash.
+/// Returns a hash of the lesson's tasks. Translations and edits to texts or goals do not change it.
 std::string hash_tasks(const Lesson& lesson) {
   const auto format_answer = [](const LessonStep::Answer& a) {
     return fmt::format("{} {} {} {}", a.is_declared_correct, a.spof_name, a.lower_bound,
@@ -46,21 +46,21 @@ std::string hash_tasks(const Lesson& lesson) {
   };
   const auto format_task = [&](const LessonStep& step) {
     return fmt::format("{} {} {} {}", static_cast<int>(step.action),
-                       step.design ? step.design->file_name : "", step.deciding_metric,
+                       step.design ? step.design->file_name : "", step.grading_metric,
                        join(step.answers, ",", format_answer));
   };
   return fmt::format("{:016x}", stable_hash(join(lesson.steps, ";", format_task)));
 }
 
-Attempt read_attempt(const Settings& s) {
+StudentStepAttempt read_attempt(const Settings& s) {
   const auto count_at = [&](const char* key) {
     return static_cast<std::size_t>(s.number_or(key, 0));
   };
-  Attempt attempt{.design_yaml = s.has("design") ? s.text("design") : "",
-                  .typed_text = s.has("typed") ? s.text("typed") : "",
-                  .check_count = count_at("checks"),
-                  .hints_shown = count_at("hints"),
-                  .saw_solution = s.boolean("saw_solution")};
+  StudentStepAttempt attempt{.design_yaml = s.has("design") ? s.text("design") : "",
+                             .entered_answer_text = s.has("typed") ? s.text("typed") : "",
+                             .submission_count = count_at("checks"),
+                             .hints_shown = count_at("hints"),
+                             .saw_solution = s.boolean("saw_solution")};
   if (s.has("answer")) attempt.answer_index = count_at("answer") - 1;
   for (const LocatedName& selected : s.names("found"))
     attempt.selected_names.push_back(selected.name);
@@ -69,20 +69,21 @@ Attempt read_attempt(const Settings& s) {
 
 }  // namespace
 
-std::string format_homework(const Lesson& lesson, const Homework& homework) {
+std::string format_homework(const Lesson& lesson, const HomeworkSubmission& homework) {
   std::string text = fmt::format("nines-homework: 1\nlesson: {}\ntasks: \"{}\"\nname: {}\n",
                                  double_quoted(lesson.title), hash_tasks(lesson),
                                  double_quoted(homework.student_name));
   std::string steps;
   for (std::size_t i = 0; i < homework.attempts.size(); ++i) {
-    const Attempt& a = homework.attempts[i];
+    const StudentStepAttempt& a = homework.attempts[i];
     if (a.is_empty()) continue;
     steps += fmt::format("  - step: {}\n", i + 1);
     if (a.answer_index) steps += fmt::format("    answer: {}\n", *a.answer_index + 1);
     if (!a.answer_index)
-      steps += fmt::format("    checks: {}\n    hints: {}\n", a.check_count, a.hints_shown);
+      steps += fmt::format("    checks: {}\n    hints: {}\n", a.submission_count, a.hints_shown);
     if (a.saw_solution) steps += "    saw_solution: true\n";
-    if (!a.typed_text.empty()) steps += fmt::format("    typed: {}\n", double_quoted(a.typed_text));
+    if (!a.entered_answer_text.empty())
+      steps += fmt::format("    typed: {}\n", double_quoted(a.entered_answer_text));
     if (!a.selected_names.empty())
       steps += fmt::format("    found: [{}]\n", join(a.selected_names, ", ", double_quoted));
     if (!a.design_yaml.empty()) steps += "    design: " + format_yaml_block(a.design_yaml, 4);
@@ -92,7 +93,7 @@ std::string format_homework(const Lesson& lesson, const Homework& homework) {
 
 bool is_homework_file(const std::string& path) { return has_top_level_key(path, "nines-homework"); }
 
-Homework read_homework(const Lesson& lesson, const std::string& path) {
+HomeworkSubmission read_homework(const Lesson& lesson, const std::string& path) {
   const SourceText source = read_source_file(path);
   Diagnostics diagnostics;
   const YamlValue root = parse_yaml(source, diagnostics);
@@ -101,20 +102,21 @@ Homework read_homework(const Lesson& lesson, const std::string& path) {
     s = SchemaChecker(diagnostics, {}).check_map(root, homework_schema(), "homework");
   if (diagnostics.empty() && s.text("tasks") != hash_tasks(lesson)) {
     diagnostics.add_error(
-        s.at("lesson").span,
+        s.at("lesson").value_span,
         fmt::format("this is homework for a lesson with other steps or answers than '{}'",
                     lesson.title));
   }
-  Homework homework{s.has("name") ? s.text("name") : "", std::vector<Attempt>(lesson.steps.size())};
+  HomeworkSubmission homework{s.has("name") ? s.text("name") : "",
+                              std::vector<StudentStepAttempt>(lesson.steps.size())};
   for (const TableEntry& entry : s.table("steps")) {
     if (!diagnostics.empty()) break;
     const auto step = static_cast<std::size_t>(entry.settings.number("step")) - 1;
-    const Attempt attempt = read_attempt(entry.settings);
+    const StudentStepAttempt attempt = read_attempt(entry.settings);
     if (step < lesson.steps.size() &&
         (!attempt.answer_index || *attempt.answer_index < lesson.steps[step].answers.size())) {
       homework.attempts[step] = attempt;
     } else {
-      diagnostics.add_error(entry.settings.at("step").span,
+      diagnostics.add_error(entry.settings.at("step").value_span,
                             "the lesson has no such step or answer");
     }
   }

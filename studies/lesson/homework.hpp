@@ -6,30 +6,30 @@
 namespace nines {
 
 /// A student's work on one lesson step.
-struct Attempt {
+struct StudentStepAttempt {
   std::optional<std::size_t> answer_index = {};
   std::string design_yaml = {};  ///< the topology submitted for a design exercise
-  /// The components or groups selected in a find exercise.
+  /// The components or groups that the student selected as weak points.
   std::vector<std::string> selected_names = {};
-  std::string typed_text = {};  ///< the value entered in a calculation exercise
-  std::size_t check_count = 0;
+  std::string entered_answer_text = {};  ///< the value entered in a calculation exercise
+  std::size_t submission_count = 0;
   std::size_t hints_shown = 0;
   bool saw_solution = false;
 
   bool is_empty() const {
-    return !answer_index && check_count == 0 && hints_shown == 0 && !saw_solution;
+    return !answer_index && submission_count == 0 && hints_shown == 0 && !saw_solution;
   }
 };
 
-struct Homework {
+struct HomeworkSubmission {
   std::string student_name;
-  std::vector<Attempt> attempts;  ///< one per lesson step
+  std::vector<StudentStepAttempt> attempts;  ///< one per lesson step
 };
 
 /// Returns the YAML to hand in. It contains no grades: `nines lesson check` recomputes them.
-std::string format_homework(const Lesson& lesson, const Homework& homework);
+std::string format_homework(const Lesson& lesson, const HomeworkSubmission& homework);
 bool is_homework_file(const std::string& path);
 /// Throws std::invalid_argument if the file is malformed or does not match the steps of `lesson`.
-Homework read_homework(const Lesson& lesson, const std::string& path);
+HomeworkSubmission read_homework(const Lesson& lesson, const std::string& path);
 
 }  // namespace nines

@@ -21,21 +21,21 @@ enum class StepAction : std::uint8_t {
   none,
   simulate,
   show_spofs,            ///< highlight the single points of failure (SPOFs)
-  inject_failures,       ///< play back a run in which `target_names` fail
-  compare,               ///< simulate the design and `second_design` side by side
+  inject_failures,       ///< play back a run in which the listed components fail
+  compare,               ///< simulate two designs side by side
   design_exercise,       ///< the student edits the topology until it meets `goals`
   find_exercise,         ///< the student selects the weak points of the topology
   calculation_exercise,  ///< the student calculates a metric and types it in
 };
 inline bool is_exercise(StepAction action) { return action >= StepAction::design_exercise; }
 
-struct LessonDesign {
+struct LessonTopology {
   std::string file_name;
   std::string yaml;  ///< self-contained: refers to no other file
   /// Null if the YAML has errors; it can then only be displayed.
   PreparedTopologyPtr topology = {};
 };
-using LessonDesignPtr = std::shared_ptr<const LessonDesign>;
+using LessonTopologyPtr = std::shared_ptr<const LessonTopology>;
 
 /// A topology key whose value the student may change in a design exercise.
 struct EditableKey {
@@ -59,9 +59,9 @@ inline constexpr const char* kFindLargestCause = "largest_cause";
 struct LessonStep {
   struct Answer {
     std::string text;
-    bool is_declared_correct = false;  ///< unless the result matches an earlier answer
+    bool is_declared_correct = false;  ///< `right: true`; ignored if an earlier answer is correct
     std::string spof_name = {};        ///< correct if this component is a single point of failure
-    // The answer is correct if lower_bound <= the step's `deciding_metric` < upper_bound.
+    // The answer is correct if lower_bound <= the step's `grading_metric` < upper_bound.
     double lower_bound = -std::numeric_limits<double>::infinity();
     double upper_bound = std::numeric_limits<double>::infinity();
   };
@@ -70,17 +70,18 @@ struct LessonStep {
   std::string question;
   std::vector<Answer> answers;
   /// The metric that decides the correct answer or that the student calculates, or `kFindSpofs` or
-  /// `kFindLargestCause`. Empty if the answers or `target_names` define what is correct.
-  std::string deciding_metric;
+  /// `kFindLargestCause`. Empty if the answers or the listed components define what is correct.
+  std::string grading_metric;
   StepAction action = StepAction::none;
-  LessonDesignPtr design;         ///< the topology on the canvas; null if no step has named one yet
-  LessonDesignPtr second_design;  ///< the design to compare with, or a design exercise's solution
+  LessonTopologyPtr design;  ///< the topology on the canvas; null if no step has named one yet
+  LessonTopologyPtr
+      comparison_or_solution_design;  ///< null unless the step compares or has a solution
   /// Components to fail, in order, or for the student to find.
-  std::vector<std::string> target_names;
-  double failure_interval_s = 0.0;  ///< time between consecutive injected failures
+  std::vector<std::string> components_to_fail_or_find;
+  double injected_failure_interval_s = 0.0;  ///< time between consecutive failures
   DesignGoals goals;
   std::vector<std::string> hints;
-  std::string explanation;  ///< shown after the action
+  std::string explanation;  ///< shown after the demonstration or exercise
 
   bool is_scored() const { return !answers.empty() || is_exercise(action); }
 };
@@ -92,9 +93,9 @@ struct Lesson {
   std::string description;
   std::string author;
   std::vector<LessonStep> steps;
-  std::map<std::string, std::string> images;  ///< data URLs, by their name in the Markdown
+  std::map<std::string, std::string> image_data_urls;  ///< data URLs, by their name in the Markdown
   /// Contents, by name, of the topologies and images that are embedded or in the lesson's folder.
-  std::map<std::string, std::string> files;
+  std::map<std::string, std::string> file_contents_by_name;
 };
 
 /// Reads and validates a lesson. Throws std::invalid_argument with all errors and their lines, or
@@ -109,6 +110,6 @@ std::vector<std::string> bundled_lesson_paths(const std::string& language);
 
 /// Returns the lesson's YAML with its topologies and images embedded under `files`. Throws
 /// std::invalid_argument if the result would be too large to read back.
-std::string pack_lesson(const Lesson& lesson);
+std::string to_self_contained_yaml(const Lesson& lesson);
 
 }  // namespace nines

@@ -13,12 +13,12 @@ namespace {
 
 using NameList = std::vector<std::string>;
 
-/// Returns the indices of the matching components. A component hides a domain of the same name.
+/// Returns the indices of the matching components. Of equal names, a component wins over a domain.
 std::vector<std::size_t> match_components(const Topology& topology, const std::string& name) {
   std::vector<std::size_t> found;
   for (const std::string& pattern : {name, "domain:" + name, name + ".*"}) {
     for (std::size_t c = 0; c < topology.components.size(); ++c) {
-      if (matches_pattern(pattern, topology.components[c].name)) found.push_back(c);
+      if (matches_glob(pattern, topology.components[c].name)) found.push_back(c);
     }
     if (!found.empty()) break;
   }
@@ -28,16 +28,16 @@ std::vector<std::size_t> match_components(const Topology& topology, const std::s
 void report_unknown_name(const Topology& topology, const LocatedName& name, NameList suggestions,
                          Diagnostics& diagnostics) {
   for (const TopologyComponent& c : topology.components) {
-    if (!c.has_network_role(NetworkRole::client)) add_unique(suggestions, c.short_name());
+    if (!c.has_network_role(NetworkRole::client)) add_unique(suggestions, c.declared_name());
   }
   diagnostics.add_error(name.span,
                         fmt::format("nothing in '{}' is called '{}'", topology.name, name.name),
                         suggestion_for(name.name, suggestions));
 }
 
-std::vector<EntityRef> resolve_refs(const Topology& topology, const LocatedName& name,
-                                    NameList suggestions, Diagnostics& diagnostics) {
-  std::vector<EntityRef> refs;
+std::vector<ComponentOrGroupRef> resolve_refs(const Topology& topology, const LocatedName& name,
+                                              NameList suggestions, Diagnostics& diagnostics) {
+  std::vector<ComponentOrGroupRef> refs;
   std::string range_error;
   const NameList expanded = expand_name_range(name.name, range_error);
   if (expanded.empty()) diagnostics.add_error(name.span, range_error);
@@ -77,9 +77,9 @@ NameList resolve_failure_targets(const Topology& topology, const std::vector<Loc
                                  Diagnostics& diagnostics) {
   NameList targets;
   for (const LocatedName& name : names) {
-    const std::vector<EntityRef> refs = resolve_refs(topology, name, {}, diagnostics);
+    const std::vector<ComponentOrGroupRef> refs = resolve_refs(topology, name, {}, diagnostics);
     bool is_handled = refs.empty();
-    for (const EntityRef ref : refs) {
+    for (const ComponentOrGroupRef ref : refs) {
       for (const std::size_t c : topology.leaf_components(ref)) {
         if (topology.components[c].has_network_role(NetworkRole::client)) continue;
         add_unique(targets, topology.components[c].name);
@@ -92,14 +92,16 @@ NameList resolve_failure_targets(const Topology& topology, const std::vector<Loc
   return targets;
 }
 
-NameList resolve_find_targets(const Topology& topology, const std::vector<LocatedName>& names,
-                              Diagnostics& diagnostics) {
+NameList resolve_find_exercise_targets(const Topology& topology,
+                                       const std::vector<LocatedName>& names,
+                                       Diagnostics& diagnostics) {
   NameList targets;
   for (const LocatedName& name : names) {
-    for (const EntityRef ref :
-         resolve_refs(topology, name, {kFindSpofs, kFindLargestCause}, diagnostics))
+    for (const ComponentOrGroupRef ref :
+         resolve_refs(topology, name, {kFindSpofs, kFindLargestCause}, diagnostics)) {
       add_unique(targets,
                  ref.is_group ? topology.groups[ref.index].declared_name() : topology.name_of(ref));
+    }
   }
   return targets;
 }

@@ -1,5 +1,5 @@
 // Resolves the names in a lesson to components of its topology, and reports unknown names. A domain
-// is "rack-a" or "domain:rack-a". A link declared once for several cables matches them all.
+// is "rack-a" or "domain:rack-a". The name of a multi-cable link matches each of its cables.
 #pragma once
 
 #include "topologies/document/topology.hpp"
@@ -15,8 +15,8 @@ std::vector<std::string> resolve_failure_targets(const Topology& topology,
                                                  const std::vector<LocatedName>& names,
                                                  Diagnostics& diagnostics);
 /// Expands names, ranges and patterns to the names of components. A group keeps its own name.
-std::vector<std::string> resolve_find_targets(const Topology& topology,
-                                              const std::vector<LocatedName>& names,
-                                              Diagnostics& diagnostics);
+std::vector<std::string> resolve_find_exercise_targets(const Topology& topology,
+                                                       const std::vector<LocatedName>& names,
+                                                       Diagnostics& diagnostics);
 
 }  // namespace nines

@@ -1,4 +1,4 @@
-// Reads a lesson file and validates its keys and names, so that errors surface before the class.
+// Reads a lesson file and validates its keys and names, so that errors show before it is taught.
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
@@ -26,21 +26,20 @@ std::string text_or_empty(const Settings& s, const char* key) {
 }
 
 LocatedName located_text(const Settings& s, const char* key) {
-  return {s.text(key), s.at(key).span};
+  return {s.text(key), s.at(key).value_span};
 }
 
 /// Reports unquoted texts that a comma cuts short inside {…}, and removes the remaining fragments,
 /// which YAML parses as keys without values.
-void report_texts_cut_by_comma(YamlValue& node, const SourceText& source,
-                               Diagnostics& diagnostics) {
-  for (YamlValue& item : node.items) report_texts_cut_by_comma(item, source, diagnostics);
+void report_unquoted_commas(YamlValue& node, const SourceText& source, Diagnostics& diagnostics) {
+  for (YamlValue& item : node.items) report_unquoted_commas(item, source, diagnostics);
   const auto is_text_fragment = [&](const MapEntry& entry) {
     const std::size_t next = source.text().find_first_not_of(" \n", entry.key.span.end);
     return entry.value.kind == YamlValue::Kind::null && next != std::string::npos &&
            source.text()[next] != ':';
   };
   for (auto entry = node.entries.begin(); entry != node.entries.end(); ++entry) {
-    report_texts_cut_by_comma(entry->value, source, diagnostics);
+    report_unquoted_commas(entry->value, source, diagnostics);
     const auto end = std::find_if_not(entry + 1, node.entries.end(), is_text_fragment);
     if (end == entry + 1 || entry->value.kind != YamlValue::Kind::scalar || entry->value.is_quoted)
       continue;
@@ -54,7 +53,7 @@ void report_texts_cut_by_comma(YamlValue& node, const SourceText& source,
 void collect_schema_keys(const MapSchema& schema, std::vector<std::string>& keys) {
   for (const Parameter& p : schema.parameters) {
     add_unique(keys, p.key);
-    if (p.schema) collect_schema_keys(*p.schema, keys);
+    if (p.nested_schema) collect_schema_keys(*p.nested_schema, keys);
   }
 }
 
@@ -78,44 +77,47 @@ std::vector<std::string> find_placeholders(const std::string& text) {
   return words;
 }
 
-class StepReader {
+class LessonStepReader {
  public:
-  StepReader(const Settings& settings, LessonFiles& files, Diagnostics& diagnostics)
+  LessonStepReader(const Settings& settings, LessonAssetLoader& files, Diagnostics& diagnostics)
       : settings_(settings), files_(files), diagnostics_(diagnostics) {}
 
   /// `has_topology` is true if an earlier step has named a topology, even an invalid one.
-  LessonStep read(const YamlValue& node, LessonDesignPtr previous_design, bool has_topology) {
+  LessonStep read(const YamlValue& node, LessonTopologyPtr previous_design, bool has_topology) {
     step_.title = text_or_empty(settings_, "title");
     step_.text = text_or_empty(settings_, "text");
     step_.question = text_or_empty(settings_, "question");
     step_.explanation = text_or_empty(settings_, "explanation");
-    step_.deciding_metric = text_or_empty(settings_, "judged_by");
+    step_.grading_metric = text_or_empty(settings_, "judged_by");
     step_.design = settings_.has("topology")
                        ? files_.load_design(located_text(settings_, "topology"))
                        : std::move(previous_design);
     read_action();
-    if (step_.action != StepAction::none && !has_topology && !settings_.has_or_invalid("topology"))
+    if (step_.action != StepAction::none && !has_topology &&
+        !settings_.has_or_invalid("topology")) {
       diagnostics_.add_error(settings_.span, "nothing is on the canvas yet",
                              "write topology: one-server");
+    }
     const SourceSpan reference_span =
-        settings_.has("topology") ? settings_.at("topology").span : settings_.span;
+        settings_.has("topology") ? settings_.at("topology").value_span : settings_.span;
     if (step_.action != StepAction::none && files_.check_design(step_.design, reference_span))
       topology_ = step_.design->topology.get();
-    if (step_.action == StepAction::inject_failures) read_failures();
+    if (step_.action == StepAction::inject_failures) read_injected_failures();
     if (step_.action == StepAction::compare) read_comparison();
     if (step_.action == StepAction::design_exercise)
       read_goals(settings_.map("design"), *node.find("design"));
-    if (step_.action == StepAction::find_exercise) read_find_targets();
+    if (step_.action == StepAction::find_exercise) read_find_exercise_targets();
     if (step_.action == StepAction::calculation_exercise)
-      step_.deciding_metric = settings_.text("calculate");
-    if (step_.target_names.size() < 2 &&
-        (step_.action != StepAction::inject_failures || topology_ != nullptr))
-      diagnostics_.add_no_effect(settings_, "apart", "'fail' does not name several parts",
-                                 "leave it out");
+      step_.grading_metric = settings_.text("calculate");
+    if (step_.components_to_fail_or_find.size() < 2 &&
+        (step_.action != StepAction::inject_failures || topology_ != nullptr)) {
+      diagnostics_.add_ineffective_key_error(settings_, "apart",
+                                             "'fail' does not name several parts", "leave it out");
+    }
     read_answers();
     if (settings_.has("hints")) read_hints(*node.find("hints"));
     for (const char* key : {"text", "question", "explanation"}) {
-      if (settings_.has(key)) check_text(key, located_text(settings_, key));
+      if (settings_.has(key)) check_images_and_placeholders(key, located_text(settings_, key));
     }
     return step_;
   }
@@ -126,7 +128,7 @@ class StepReader {
          {StepAction::simulate, StepAction::show_spofs, StepAction::inject_failures,
           StepAction::compare, StepAction::design_exercise, StepAction::find_exercise,
           StepAction::calculation_exercise}) {
-      const char* const key = action_key(action);
+      const char* const key = action_yaml_key(action);
       if (!settings_.has(key) ||
           ((action == StepAction::simulate || action == StepAction::show_spofs) &&
            !settings_.boolean(key)))
@@ -134,38 +136,43 @@ class StepReader {
       if (step_.action != StepAction::none) {
         diagnostics_.add_error(settings_.at(key).key_span,
                                fmt::format("a step does one thing; expected '{}' or '{}'",
-                                           action_key(step_.action), key),
+                                           action_yaml_key(step_.action), key),
                                "write two steps");
       }
       step_.action = action;
     }
   }
 
-  void read_failures() {
-    step_.failure_interval_s = settings_.number_or("apart", 0.0);
-    if (topology_ != nullptr)
-      step_.target_names =
+  void read_injected_failures() {
+    step_.injected_failure_interval_s = settings_.number_or("apart", 0.0);
+    if (topology_ != nullptr) {
+      step_.components_to_fail_or_find =
           resolve_failure_targets(*topology_, settings_.names("fail"), diagnostics_);
+    }
   }
 
   void read_comparison() {
     const LocatedName name = located_text(settings_, "compare_with");
-    step_.second_design = files_.load_design(name);
-    if (!files_.check_design(step_.second_design, name.span) || topology_ == nullptr) return;
-    if (missing_services(*topology_, *step_.second_design->topology).size() <
-        topology_->services.size())
+    step_.comparison_or_solution_design = files_.load_design(name);
+    if (!files_.check_design(step_.comparison_or_solution_design, name.span) ||
+        topology_ == nullptr)
+      return;
+    if (services_missing_from_alternative(*topology_,
+                                          *step_.comparison_or_solution_design->topology)
+            .size() < topology_->services.size())
       return;
     diagnostics_.add_error(
         name.span, fmt::format("'{}' has no service '{}', so nothing can be compared", name.name,
                                topology_->services.front().name));
   }
 
-  void read_find_targets() {
+  void read_find_exercise_targets() {
     const std::vector<LocatedName>& names = settings_.names("find");
     if (names.size() == 1 && (names[0].name == kFindSpofs || names[0].name == kFindLargestCause)) {
-      step_.deciding_metric = names[0].name;
+      step_.grading_metric = names[0].name;
     } else if (topology_ != nullptr) {
-      step_.target_names = resolve_find_targets(*topology_, names, diagnostics_);
+      step_.components_to_fail_or_find =
+          resolve_find_exercise_targets(*topology_, names, diagnostics_);
     }
   }
 
@@ -210,21 +217,23 @@ class StepReader {
     if (s.has("budget") && topology_ != nullptr) {
       const std::string& currency = topology_->costs.currency;
       if (currency.empty()) {
-        diagnostics_.add_no_effect(s, "budget", "the topology has no prices", "leave it out");
-      } else if (s.at("budget").text.find(currency) == std::string::npos) {
-        diagnostics_.add_error(s.at("budget").span, "the prices of the topology are in " + currency,
+        diagnostics_.add_ineffective_key_error(s, "budget", "the topology has no prices",
+                                               "leave it out");
+      } else if (s.at("budget").source_text.find(currency) == std::string::npos) {
+        diagnostics_.add_error(s.at("budget").value_span,
+                               "the prices of the topology are in " + currency,
                                fmt::format("write {:.0f} {}", s.number("budget"), currency));
       }
     }
     if (s.has("may_change")) read_editable_keys(*node.find("may_change"));
     if (!s.has("solution")) return;
-    step_.second_design = files_.load_design(located_text(s, "solution"));
-    files_.check_design(step_.second_design, s.at("solution").span);
+    step_.comparison_or_solution_design = files_.load_design(located_text(s, "solution"));
+    files_.check_design(step_.comparison_or_solution_design, s.at("solution").value_span);
   }
 
-  void read_bound(const Settings& answer, const char* key, double& value) {
+  void read_answer_bound(const Settings& answer, const char* key, double& value) {
     if (!answer.has(key)) return;
-    const LessonMetric* const metric = find_lesson_metric(step_.deciding_metric);
+    const LessonMetric* const metric = find_lesson_metric(step_.grading_metric);
     if (metric == nullptr) {
       if (settings_.has_or_invalid("judged_by")) return;
       diagnostics_.add_error(answer.at(key).key_span,
@@ -239,37 +248,40 @@ class StepReader {
                                                        : parse_quantity(text, Dimension::fraction);
     value = parsed.value.value_or(value);
     if (parsed.value) return;
-    diagnostics_.add_error(answer.at(key).span,
-                           fmt::format("'{}' is \"{}\"; expected {}", key, text, parsed.expected),
-                           parsed.hint);
+    diagnostics_.add_error(
+        answer.at(key).value_span,
+        fmt::format("'{}' is \"{}\"; expected {}", key, text, parsed.expected_description),
+        parsed.hint);
   }
 
   void read_answers() {
     if (is_exercise(step_.action)) {
-      for (const char* key : {"answers", "judged_by"})
-        diagnostics_.add_no_effect(settings_, key, "the step is an exercise", "leave it out");
+      for (const char* key : {"answers", "judged_by"}) {
+        diagnostics_.add_ineffective_key_error(settings_, key, "the step is an exercise",
+                                               "leave it out");
+      }
       return;
     }
-    const LessonMetric* const metric = find_lesson_metric(step_.deciding_metric);
-    if (metric != nullptr && !contains(metric->actions, step_.action) &&
-        !may_have_invalid_action()) {
+    const LessonMetric* const metric = find_lesson_metric(step_.grading_metric);
+    if (metric != nullptr && !contains(metric->producing_actions, step_.action) &&
+        !may_have_invalid_action_key()) {
       diagnostics_.add_error(
-          settings_.at("judged_by").span,
+          settings_.at("judged_by").value_span,
           fmt::format("'{}' is known after '{}', which the step does not have",
-                      step_.deciding_metric, action_key(metric->actions.front())));
+                      step_.grading_metric, action_yaml_key(metric->producing_actions.front())));
     }
     bool has_correct_answer = false;
     for (const TableEntry& entry : settings_.table("answers")) {
       const Settings& a = entry.settings;
       LessonStep::Answer answer{text_or_empty(a, "text"), a.boolean("right")};
       if (step_.action != StepAction::show_spofs) {
-        diagnostics_.add_no_effect(a, "point", "the step does not have 'points: true'");
+        diagnostics_.add_ineffective_key_error(a, "point", "the step does not have 'points: true'");
       } else if (a.has("point") && topology_ != nullptr) {
         answer.spof_name =
             resolve_single_component(*topology_, located_text(a, "point"), diagnostics_);
       }
-      read_bound(a, "from", answer.lower_bound);
-      read_bound(a, "below", answer.upper_bound);
+      read_answer_bound(a, "from", answer.lower_bound);
+      read_answer_bound(a, "below", answer.upper_bound);
       has_correct_answer = has_correct_answer || answer.is_declared_correct || a.has("point") ||
                            a.has("from") || a.has("below");
       step_.answers.push_back(std::move(answer));
@@ -277,23 +289,25 @@ class StepReader {
     if (step_.question.empty() != step_.answers.empty()) {
       diagnostics_.add_error(settings_.span, "a question and its answers go together");
     } else if (!step_.answers.empty() && !has_correct_answer) {
-      diagnostics_.add_error(settings_.at("answers").span, "no answer is ever right",
+      diagnostics_.add_error(settings_.at("answers").value_span, "no answer is ever right",
                              "write right: true at one of them");
     }
   }
 
-  bool may_have_invalid_action() const {
-    return step_.action == StepAction::none && !settings_.invalid.empty();
+  bool may_have_invalid_action_key() const {
+    return step_.action == StepAction::none && !settings_.invalid_values.empty();
   }
 
   void read_hints(const YamlValue& hints) {
-    if (!is_exercise(step_.action) && !may_have_invalid_action())
-      diagnostics_.add_no_effect(settings_, "hints", "the step is no exercise", "leave it out");
+    if (!is_exercise(step_.action) && !may_have_invalid_action_key()) {
+      diagnostics_.add_ineffective_key_error(settings_, "hints", "the step is no exercise",
+                                             "leave it out");
+    }
     for (const YamlValue& hint :
          hints.kind == YamlValue::Kind::sequence ? hints.items : std::vector{hints}) {
       if (hint.kind == YamlValue::Kind::scalar) {
         step_.hints.push_back(hint.text);
-        check_text("hints", {hint.text, hint.span});
+        check_images_and_placeholders("hints", {hint.text, hint.span});
       } else {
         diagnostics_.add_error(hint.span,
                                fmt::format("a hint is {}; expected a text", hint.describe()),
@@ -302,11 +316,12 @@ class StepReader {
     }
   }
 
-  void check_text(const std::string& key, const LocatedName& text) {
+  void check_images_and_placeholders(const std::string& key, const LocatedName& text) {
     files_.load_images(text.name, text.span);
     std::vector<std::string> available_metrics;
     for (const LessonMetric& metric : lesson_metrics()) {
-      if (contains(metric.actions, step_.action)) available_metrics.emplace_back(metric.name);
+      if (contains(metric.producing_actions, step_.action))
+        available_metrics.emplace_back(metric.name);
     }
     for (const std::string& word : find_placeholders(text.name)) {
       const LessonMetric* const metric = find_lesson_metric(word);
@@ -315,20 +330,20 @@ class StepReader {
         diagnostics_.add_error(text.span,
                                fmt::format("{{{}}} is not known before the step is done", word),
                                "write it in the explanation");
-      } else if (!contains(available_metrics, word) && !may_have_invalid_action()) {
+      } else if (!contains(available_metrics, word) && !may_have_invalid_action_key()) {
         diagnostics_.add_error(
             text.span,
             metric == nullptr
                 ? fmt::format("{{{}}} is no figure", word)
                 : fmt::format("{{{}}} is known after '{}', which the step does not have", word,
-                              action_key(metric->actions.front())),
+                              action_yaml_key(metric->producing_actions.front())),
             available_metrics.empty() ? "" : suggestion_for(word, available_metrics));
       }
     }
   }
 
   const Settings& settings_;
-  LessonFiles& files_;
+  LessonAssetLoader& files_;
   Diagnostics& diagnostics_;
   LessonStep step_;
   const Topology* topology_ = nullptr;  ///< null if the step has no action or no valid topology
@@ -348,30 +363,33 @@ Lesson read_lesson(const std::string& path) {
   const SourceText source = read_source_file(path);
   Diagnostics diagnostics;
   YamlValue root = parse_yaml(source, diagnostics);
-  if (diagnostics.empty() && root.find("nines") != nullptr)
+  if (diagnostics.empty() && root.find("nines") != nullptr) {
     diagnostics.add_error(root.entries.front().key.span,
                           "the file is a topology; expected a lesson");
+  }
   if (!diagnostics.empty())
     throw std::invalid_argument(format_diagnostics(diagnostics.sorted(), source));
-  report_texts_cut_by_comma(root, source, diagnostics);
+  report_unquoted_commas(root, source, diagnostics);
   SchemaChecker checker(diagnostics, {});
   const Settings settings = checker.check_map(root, lesson_schema(), "a lesson");
   Lesson lesson = read_metadata(source, root);
-  LessonFiles files(source, settings.has("files") ? root.find("files") : nullptr, diagnostics);
+  LessonAssetLoader files(source, settings.has("files") ? root.find("files") : nullptr,
+                          diagnostics);
   bool has_topology = false;
   for (const TableEntry& entry : settings.table("steps")) {
     const YamlValue& node = root.find("steps")->items[lesson.steps.size()];
     lesson.steps.push_back(
-        StepReader(entry.settings, files, diagnostics)
+        LessonStepReader(entry.settings, files, diagnostics)
             .read(node, lesson.steps.empty() ? nullptr : lesson.steps.back().design, has_topology));
     has_topology = has_topology || entry.settings.has_or_invalid("topology");
   }
   if (lesson.steps.empty() && diagnostics.empty())
     diagnostics.add_error(root.span, "a lesson without steps", "write steps: [{title: …}]");
-  if (!diagnostics.empty())
+  if (!diagnostics.empty()) {
     throw std::invalid_argument(format_diagnostics(diagnostics.sorted(), source) +
                                 files.design_errors());
-  files.copy_files_to(lesson);
+  }
+  files.copy_loaded_files_to(lesson);
   return lesson;
 }
 
@@ -386,7 +404,7 @@ bool is_lesson_file(const std::string& path) { return has_top_level_key(path, "n
 std::vector<std::string> bundled_lesson_paths(const std::string& language) {
   const std::filesystem::path folder =
       find_data_folder("NINES_LESSONS", "studies/lessons") / language;
-  std::vector<std::string> names = list_yaml_names(folder);
+  std::vector<std::string> names = list_yaml_file_stems(folder);
   // Sort by leading number, so that lesson 10 follows lesson 9.
   std::ranges::stable_sort(
       names, {}, [](const std::string& name) { return std::strtol(name.c_str(), nullptr, 10); });

@@ -40,7 +40,7 @@ Parameter design_goals_parameter() {
 std::shared_ptr<const MapSchema> step_schema() {
   std::vector<std::string> deciding_metrics;
   for (const LessonMetric& metric : lesson_metrics()) {
-    if (metric.unit != LessonMetric::Unit::text && !is_exercise(metric.actions.front()))
+    if (metric.unit != LessonMetric::Unit::text && !is_exercise(metric.producing_actions.front()))
       deciding_metrics.emplace_back(metric.name);
   }
   Parameter apart = quantity("apart", Dimension::duration, "Time between two failures of `fail`.");
@@ -81,7 +81,7 @@ const MapSchema& lesson_schema() {
   static const MapSchema schema{
       "lesson",
       "A lesson for a class.",
-      {language_version("nines-lesson", "Version of the language of lessons: 1."),
+      {language_version_key("nines-lesson", "Version of the language of lessons: 1."),
        parameter("title", ValueType::text, "Title.").required(),
        parameter("about", ValueType::text, "What the lesson teaches, in one sentence."),
        parameter("author", ValueType::text, "Name of the author."),
@@ -91,7 +91,7 @@ const MapSchema& lesson_schema() {
   return schema;
 }
 
-const char* action_key(StepAction action) {
+const char* action_yaml_key(StepAction action) {
   constexpr std::array kKeys{"",       "run",  "points",   "fail", "compare_with",
                              "design", "find", "calculate"};
   return kKeys.at(static_cast<std::size_t>(action));

@@ -10,15 +10,15 @@ namespace nines {
 
 const MapSchema& lesson_schema();
 /// Returns the YAML key that selects `action` in a step.
-const char* action_key(StepAction action);
+const char* action_yaml_key(StepAction action);
 
 /// A result of a step, which an explanation can insert as {name}.
 struct LessonMetric {
-  /// Text cannot decide an answer.
+  /// A `text` metric is only displayed: it cannot be used to grade an answer.
   enum class Unit : std::uint8_t { number, duration, fraction, text };
   const char* name;
   Unit unit;
-  std::vector<StepAction> actions;  ///< the step actions that produce this metric
+  std::vector<StepAction> producing_actions;  ///< the step actions that produce this metric
 };
 std::span<const LessonMetric> lesson_metrics();
 /// Returns null if no metric has this name.

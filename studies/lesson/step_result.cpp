@@ -14,7 +14,7 @@ namespace {
 
 constexpr double kForever_s = std::numeric_limits<double>::infinity();
 
-StepResult make_service_result(double unavailability, double outages_per_s) {
+LessonStepResult make_service_result(double unavailability, double outages_per_s) {
   const bool has_outages = outages_per_s > 0;
   return {{{"availability", 1.0 - unavailability},
            {"downtime", unavailability * kYear_s},
@@ -24,20 +24,21 @@ StepResult make_service_result(double unavailability, double outages_per_s) {
            {"mttr", has_outages ? unavailability / outages_per_s : 0.0}}};
 }
 
-StepResult make_service_result(const ServiceEstimates& s) {
+LessonStepResult make_service_result(const ServiceEstimates& s) {
   return make_service_result(s.unavailability.value, s.outages_per_year.value / kYear_s);
 }
 
 /// Returns the components whose share of the downtime is at least 95 % of the largest share. A
 /// component's share is the sum over all cut sets that contain it.
 template <class Sets, class Share>
-std::vector<std::string> largest_causes(const Sets& sets, Share share_of) {
+std::vector<std::string> largest_downtime_causes(const Sets& sets, Share share_of) {
   std::map<std::string, double> share_by_component;
   double max_share = 0.0;
   for (const auto& set : sets) {
-    for (const std::string& name : set.names)
+    for (const std::string& name : set.names) {
       max_share =
           std::max(max_share, share_by_component[name.substr(0, name.find(": "))] += share_of(set));
+    }
   }
   std::vector<std::string> names;
   for (const auto& [name, share] : share_by_component) {
@@ -47,27 +48,27 @@ std::vector<std::string> largest_causes(const Sets& sets, Share share_of) {
 }
 
 /// Returns nullopt if the topology is not Markovian, or if its chain has too many states.
-std::optional<StepResult> try_exact_result(const PreparedTopology& topology,
-                                           const std::atomic<bool>& cancelled) {
+std::optional<LessonStepResult> try_exact_result(const LazilyCompiledTopology& topology,
+                                                 const std::atomic<bool>& cancelled) {
   const System& system = topology.system();
   const auto follows_calendar = [](const DistributionPtr& distribution) {
-    return distribution->follows_calendar();
+    return distribution->depends_on_start_time();
   };
-  if (system.has_scripted_events ||
+  if (system.has_scripted_faults_growth_or_one_offs ||
       std::ranges::any_of(system.model->distributions, follows_calendar))
     return std::nullopt;
-  ExactRequest request;
+  ExactSolverOptions request;
   request.max_states = request.max_single_chain_states;
-  request.interchangeable_sets = find_interchangeable(topology, system);
+  request.interchangeable_sets = find_interchangeable_components(topology, system);
   request.avoid_lumping_if_small = true;
   request.interrupted = &cancelled;
   try {
     const ExactSolution exact = solve_exact(system, request);
     const ExactService& s =
         *std::ranges::max_element(exact.services, {}, &ExactService::unavailability);
-    StepResult result = make_service_result(s.unavailability, s.outages_per_s);
-    result.culprit_names = largest_causes(s.downtime_by_cut_set,
-                                          [](const auto& set) { return set.downtime_fraction; });
+    LessonStepResult result = make_service_result(s.unavailability, s.outages_per_s);
+    result.weak_point_names = largest_downtime_causes(
+        s.downtime_by_cut_set, [](const auto& set) { return set.downtime_fraction; });
     return result;
   } catch (const NotMarkovian&) {
     return std::nullopt;
@@ -85,11 +86,12 @@ Campaign lesson_campaign(const Topology& topology, const std::atomic<bool>& canc
   return campaign;
 }
 
-StepResult make_playback_result(const Playback& playback) {
+LessonStepResult make_playback_result(const Playback& playback) {
   double outage_s = 0.0;
   double down_since_s = kForever_s;  // kForever_s while the service is up
-  for (const Playback::StatusChange& change : playback.changes()) {
-    if (!change.is_service || change.index != 0 || change.t_s < kFirstFailureTime_s) continue;
+  for (const Playback::StatusChange& change : playback.status_changes()) {
+    if (!change.is_service || change.component_or_service != 0 || change.t_s < kFirstFailureTime_s)
+      continue;
     if (change.new_status == ComponentStatus::up)
       outage_s += std::max(0.0, change.t_s - down_since_s);
     down_since_s = change.new_status == ComponentStatus::up ? kForever_s : change.t_s;
@@ -108,27 +110,29 @@ StepResult make_playback_result(const Playback& playback) {
 
 }  // namespace
 
-StepResult to_step_result(const Estimates& estimates) {
-  StepResult result = make_service_result(estimates.services.front());
+LessonStepResult to_step_result(const Estimates& estimates) {
+  LessonStepResult result = make_service_result(estimates.services.front());
   result.metrics["lost_a_year"] =
       total_lost_writes(estimates).value_or(Estimate{0.0, 0.0, 0.0}).value;
   return result;
 }
 
-StepResult to_step_result(const Topology& topology,
-                          std::span<const StructuralAnalysis> structures) {
-  StepResult result;
+LessonStepResult to_step_result(const Topology& topology,
+                                std::span<const StructuralAnalysis> structures) {
+  LessonStepResult result;
   for (const StructuralAnalysis& structure : structures) {
-    for (const Spof& spof : structure.spofs)
-      add_unique(result.culprit_names,
-                 topology.components[structure.elements[spof.element].component].name);
+    for (const Spof& spof : structure.spofs) {
+      add_unique(
+          result.weak_point_names,
+          topology.components[structure.basic_events[spof.basic_event_index].component].name);
+    }
   }
-  result.metrics["points"] = static_cast<double>(result.culprit_names.size());
+  result.metrics["points"] = static_cast<double>(result.weak_point_names.size());
   return result;
 }
 
-StepResult to_step_result(const Comparison& comparison) {
-  StepResult result{{{"lost_change", 0.0}}};  // default for designs that never lose writes
+LessonStepResult to_step_result(const Comparison& comparison) {
+  LessonStepResult result{{{"lost_change", 0.0}}};  // stays 0 if the designs never lose writes
   for (const DesignDifference& d : comparison.designs.back().differences) {
     const double ratio =
         d.alternative.value == d.baseline.value ? 1.0 : d.alternative.value / d.baseline.value;
@@ -150,12 +154,13 @@ bool inject_step_failures(const LessonStep& step, Playback& playback) {
   playback.seek(kFirstFailureTime_s);
   const std::vector<ComponentStatus> initial_status = playback.view().components;
   bool has_injected = false;
-  for (std::size_t i = 0; i < step.target_names.size(); ++i) {
-    const auto c = static_cast<std::size_t>(
-        std::ranges::find(components, step.target_names[i], &TopologyComponent::name) -
-        components.begin());
-    playback.seek(kFirstFailureTime_s + static_cast<double>(i) * step.failure_interval_s);
-    if (c < components.size() && initial_status[c] != ComponentStatus::absent &&
+  for (std::size_t i = 0; i < step.components_to_fail_or_find.size(); ++i) {
+    const auto c =
+        static_cast<std::size_t>(std::ranges::find(components, step.components_to_fail_or_find[i],
+                                                   &TopologyComponent::name) -
+                                 components.begin());
+    playback.seek(kFirstFailureTime_s + static_cast<double>(i) * step.injected_failure_interval_s);
+    if (c < components.size() && initial_status[c] != ComponentStatus::not_provisioned &&
         playback.fail_component(c))
       has_injected = true;
   }
@@ -163,63 +168,67 @@ bool inject_step_failures(const LessonStep& step, Playback& playback) {
   return has_injected;
 }
 
-StepResult play_step_failures(const LessonStep& step, std::uint32_t run) {
+LessonStepResult simulate_injected_failures(const LessonStep& step, std::uint32_t run) {
   Playback playback(*step.design->topology, 1, run, kYear_s);
   if (!inject_step_failures(step, playback)) return {.no_failure_injected = true};
-  while (const auto next_s = playback.next_notable_s(playback.now_s() + Playback::kQuietPeriod_s))
+  while (const auto next_s =
+             playback.next_notable_event_s(playback.now_s() + Playback::kQuietPeriodAfterFailure_s))
     playback.seek(*next_s);
   return make_playback_result(playback);
 }
 
-StepResult compute_spof_result(const PreparedTopology& topology, const std::atomic<bool>& cancelled,
-                               std::size_t max_services) {
-  StructureOptions options;
+LessonStepResult compute_spof_result(const LazilyCompiledTopology& topology,
+                                     const std::atomic<bool>& cancelled, std::size_t max_services) {
+  StructuralAnalysisOptions options;
   options.max_cut_order = 1;
   options.compute_probabilities = false;
   options.interrupted = &cancelled;
-  const std::vector<SingleFailures> simulated = simulate_single_failures(topology, &cancelled);
+  const std::vector<SingleFailureEffects> simulated =
+      simulate_single_failures(topology, &cancelled);
   std::vector<StructuralAnalysis> structures;
   for (std::size_t s = 0; s < std::min(max_services, topology.services.size()); ++s)
-    structures.push_back(structure_with_spofs(topology, s, options, simulated[s]));
+    structures.push_back(analyse_structure_with_spofs(topology, s, options, simulated[s]));
   return to_step_result(topology, structures);
 }
 
-StepResult compute_steady_state_result(const PreparedTopology& topology,
-                                       const std::atomic<bool>& cancelled) {
-  std::optional<StepResult> exact = try_exact_result(topology, cancelled);
-  if (exact && (!exact->culprit_names.empty() || exact->metrics.at("downtime") == 0)) return *exact;
+LessonStepResult compute_least_available_service_result(const LazilyCompiledTopology& topology,
+                                                        const std::atomic<bool>& cancelled) {
+  std::optional<LessonStepResult> exact = try_exact_result(topology, cancelled);
+  if (exact && (!exact->weak_point_names.empty() || exact->metrics.at("downtime") == 0))
+    return *exact;
   Campaign campaign = lesson_campaign(topology, cancelled);
   campaign.sampling = Sampling::as_needed;
   const Estimates estimates = simulate(topology, campaign).estimates;
   const ServiceEstimates& s = *std::ranges::max_element(
       estimates.services, {},
       [](const ServiceEstimates& service) { return service.unavailability.value; });
-  StepResult result = exact.value_or(make_service_result(s));
+  LessonStepResult result = exact.value_or(make_service_result(s));
   if (!exact) result.simulated_availability = s.availability;
-  result.culprit_names =
-      largest_causes(s.downtime_by_cut_set, [](const CauseShare& set) { return set.share.value; });
+  result.weak_point_names = largest_downtime_causes(
+      s.downtime_by_cut_set, [](const CauseShare& set) { return set.share.value; });
   return result;
 }
 
-StepResult compute_step_result(const LessonStep& step, const std::atomic<bool>& cancelled) {
+LessonStepResult compute_step_result(const LessonStep& step, const std::atomic<bool>& cancelled) {
   if (step.action == StepAction::none) return {};
-  if (step.action == StepAction::inject_failures) return play_step_failures(step, 0);
-  const PreparedTopology& first = *step.design->topology;
+  if (step.action == StepAction::inject_failures) return simulate_injected_failures(step, 0);
+  const LazilyCompiledTopology& first = *step.design->topology;
   if (step.action == StepAction::show_spofs) return compute_spof_result(first, cancelled, 1);
   Campaign campaign = lesson_campaign(first, cancelled);
   if (step.action == StepAction::simulate)
     return to_step_result(simulate(first, campaign).estimates);
-  const PreparedTopology& other = *step.second_design->topology;
+  const LazilyCompiledTopology& other = *step.comparison_or_solution_design->topology;
   campaign.sampling = Sampling::with_rare_events;
   return to_step_result(compare_designs(
       {{"first", &first.system(), &first}, {"other", &other.system(), &other}}, campaign));
 }
 
-bool is_correct_answer(const LessonStep& step, std::size_t answer_index, const StepResult& result) {
-  const auto metric = result.metrics.find(step.deciding_metric);
+bool is_correct_answer(const LessonStep& step, std::size_t answer_index,
+                       const LessonStepResult& result) {
+  const auto metric = result.metrics.find(step.grading_metric);
   const auto matches_result = [&](const LessonStep::Answer& answer) {
     const bool has_bounds = std::isfinite(answer.lower_bound) || std::isfinite(answer.upper_bound);
-    return contains(result.culprit_names, answer.spof_name) ||
+    return contains(result.weak_point_names, answer.spof_name) ||
            (has_bounds && metric != result.metrics.end() && metric->second >= answer.lower_bound &&
             (metric->second < answer.upper_bound || std::isinf(answer.upper_bound)));
   };
@@ -231,7 +240,8 @@ bool is_correct_answer(const LessonStep& step, std::size_t answer_index, const S
          (is_correct_by_default || matches_result(step.answers[answer_index]));
 }
 
-std::optional<std::size_t> first_correct_answer(const LessonStep& step, const StepResult& result) {
+std::optional<std::size_t> first_correct_answer(const LessonStep& step,
+                                                const LessonStepResult& result) {
   for (std::size_t i = 0; i < step.answers.size(); ++i) {
     if (is_correct_answer(step, i, result)) return i;
   }

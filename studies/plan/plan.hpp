@@ -17,7 +17,7 @@
 namespace nines {
 
 enum class DesignVerdict : unsigned char {
-  undecided,   ///< the runs ended before a decision
+  undecided,   ///< too few runs to tell whether the design meets the objectives
   feasible,    ///< meets all objectives
   infeasible,  ///< misses an objective, or is invalid
   costs_more,  ///< eliminated because a feasible design is cheaper
@@ -30,9 +30,9 @@ struct ObjectiveResult {
   bool is_minimum = false;       ///< true: `limit` is a lower limit; false: an upper limit
   std::optional<Estimate> mean;  ///< the worst service's mean; nullopt for an RTO or RPO
   std::optional<Estimate> share_of_years_met;
-  /// Probability that the asset lifetime has no violation. Set only for an RTO or RPO in a plan.
+  /// Probability of no RTO or RPO violation in the asset lifetime. Nullopt for other objectives.
   std::optional<Estimate> share_of_lifetimes_met = {};
-  double required_share = kDefaultRequiredShare;  ///< the minimum `share_met()` that passes
+  double required_share = kDefaultRequiredShareOfRuns;  ///< `share_met()` must be at least this
 
   std::optional<Estimate> share_met() const {
     return share_of_lifetimes_met ? share_of_lifetimes_met : share_of_years_met;
@@ -41,23 +41,23 @@ struct ObjectiveResult {
 
 struct OverloadCause {
   std::optional<Bottleneck> bottleneck;  ///< the overloaded group with all components up, if known
-  std::size_t components_down = 0;       ///< number of failed components that it takes to overload
+  std::size_t failures_to_overload = 0;  ///< how many components must fail to cause the overload
 };
 
 struct DesignAssessment {
-  std::size_t index = 0;
+  std::size_t design_index = 0;
   std::string invalid_reason;  ///< empty if the design is valid
   std::uint64_t runs = 0;
   DesignVerdict verdict = DesignVerdict::undecided;
   Estimates estimates;
   double cost_per_year = 0.0;
   double unavailability = 0.0;  ///< the worst service's value; overload counts as downtime
-  std::vector<ObjectiveResult> objectives;  ///< in the study's order, then RTO and RPO
-  /// Share of runs that meet the availability objective. It can be high though the mean misses.
-  std::optional<double> share_of_runs_met;
+  std::vector<ObjectiveResult> objectives;  ///< in the study file's order, then RTO and RPO
+  /// Share of runs that meet the availability objective. May be high even if the mean misses it.
+  std::optional<double> share_of_runs_meeting_availability;
   /// For a `costs_more` design: the paired cost difference from the chosen design, over their
   /// common blocks. `cost_per_year` is then the chosen design's cost plus this difference.
-  std::optional<double> extra_cost_per_year;
+  std::optional<double> yearly_cost_above_chosen_design;
   std::optional<OverloadCause> overload_cause;  ///< set if overload causes most of the downtime
   std::string missed_objective;                 ///< a key such as "rto_s"; empty if none is known
   bool is_pareto_optimal = false;  ///< no other design is estimated cheaper and more available
@@ -65,12 +65,12 @@ struct DesignAssessment {
 
 struct PlanResult {
   std::vector<DesignAssessment> designs;
-  std::optional<std::size_t> chosen;  ///< index into `designs`; nullopt if none is feasible
-  bool is_conclusive = false;         ///< the choice holds at the requested confidence level
-  std::uint64_t runs = 0;
-  double effort_s = 0.0;  ///< estimated CPU time of all runs; see cpu_time.hpp
+  std::optional<std::size_t> chosen_index;  ///< index into `designs`; nullopt if none is feasible
+  bool is_conclusive = false;  ///< the chosen design is the best, at the requested confidence
+  std::uint64_t total_runs = 0;
+  double cpu_time_s = 0.0;  ///< estimated CPU time of all runs; see cpu_time.hpp
   PlanHorizon horizon;
-  double cost_tolerance = 0.0;  ///< yearly costs that differ by less count as equal
+  double cost_tolerance_per_year = 0.0;  ///< yearly costs that differ by less count as equal
 };
 
 /// Selects the cheapest feasible design in two stages. Screening gives every design a few blocks,
@@ -97,11 +97,11 @@ struct PlanResult {
 ///     simulation", ACM TOMACS 11, 2001.
 /// [4] Goldsman, Kim, Marshall and Nelson, "Ranking and selection for steady-state simulation",
 ///     INFORMS Journal on Computing 14, 2002.
-class PlanScheduler final : public BlockScheduler {
+class PlanScheduler final : public RunBlockScheduler {
  public:
   struct PlanProgress {
     std::uint64_t runs = 0;
-    std::size_t contenders = 0;  ///< designs that have not been eliminated
+    std::size_t remaining_designs = 0;  ///< designs that have not been eliminated
     std::size_t total_designs = 0;
   };
   /// Throws std::invalid_argument if no design is valid, nothing has a price, or there is neither
@@ -109,8 +109,8 @@ class PlanScheduler final : public BlockScheduler {
   PlanScheduler(DesignCache& designs, std::function<void(const PlanProgress&)> on_progress);
   ~PlanScheduler() override;
 
-  std::optional<Assignment> next_assignment(std::uint32_t max_blocks) override;
-  void add_blocks(std::vector<StoredBlock> blocks) override;
+  std::optional<BlockAssignment> next_assignment(std::uint32_t max_blocks) override;
+  void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override;
   bool is_done() const override { return is_done_; }
 
   PlanResult result() const;
@@ -119,17 +119,17 @@ class PlanScheduler final : public BlockScheduler {
 
  private:
   struct DesignState;
-  double count_constraints(const DesignResult& result) const;
+  double count_feasibility_tests(const DesignResultAccumulator& result) const;
   /// Adds the state of design `d`, and returns its number of constraints (0 if it is invalid).
   double add_design(std::size_t d, std::string& currency);
-  void evaluate_round();
-  bool start_rare_cause_check(DesignState& design);
-  bool switch_to_branches_if_needed(DesignState& design);
-  void test_feasibility(DesignState& design);
-  bool test_recovery_objectives(DesignState& design) const;
-  void eliminate_by_cost();
+  void process_completed_round();
+  bool start_rare_event_check(DesignState& design);
+  bool use_rare_event_sampling_if_needed(DesignState& design);
+  void decide_feasibility(DesignState& design);
+  bool decide_rto_and_rpo_feasibility(DesignState& design) const;
+  void eliminate_costlier_designs();
   void schedule_next_round();
-  std::optional<std::size_t> best_guess() const;
+  std::optional<std::size_t> best_design_so_far() const;
   bool may_be_cheaper(DesignState& a, DesignState& b);
   double yearly_cost_difference(const DesignState& a, const DesignState& b) const;
   DesignAssessment assess_design(const DesignState& design) const;
@@ -138,17 +138,18 @@ class PlanScheduler final : public BlockScheduler {
   DesignCache& designs_;
   std::function<void(const PlanProgress&)> on_progress_;
   PlanSettings settings_;
-  std::vector<std::unique_ptr<DesignState>> states_;
+  std::vector<std::unique_ptr<DesignState>> design_states_;
   std::string first_invalid_reason_;  ///< full error message of the first invalid design
-  std::uint32_t screening_blocks_ = 0;
-  double screening_error_rate_ = 0.0;  ///< this and the next two apply to a single test
-  double feasibility_error_rate_ = 0.0;
-  double comparison_error_rate_ = 0.0;
+  std::uint32_t screening_block_count_ = 0;
+  double screening_error_probability_ =
+      0.0;  ///< the allowed chance of a wrong decision in one hypothesis test
+  double feasibility_error_probability_ = 0.0;
+  double cost_test_error_probability_ = 0.0;
   bool has_random_costs_ = false;
-  double cost_tolerance_ = 0.0;  ///< the indifference zone of yearly costs
+  double cost_tolerance_per_year_ = 0.0;  ///< yearly costs that differ by less count as equal
   bool is_done_ = false;
   bool hit_run_limit_ = false;
-  std::optional<std::size_t> chosen_;
+  std::optional<std::size_t> chosen_index_;
 };
 
 }  // namespace nines

@@ -5,7 +5,7 @@
 
 namespace nines {
 
-std::optional<ComparedMeasure> find_block_measure(const std::string& name) {
+std::optional<ComparedMeasure> find_per_block_measure(const std::string& name) {
   for (std::size_t m = 0; m < kComparedMeasureCount; ++m) {
     if (name == name_of(static_cast<ComparedMeasure>(m))) return static_cast<ComparedMeasure>(m);
   }
@@ -18,7 +18,7 @@ bool has_measure(const System& system, const CompiledService& service, ComparedM
       return service.has_load;
     case ComparedMeasure::lost_writes_per_year:
       return std::ranges::any_of(system.groups, [](const CompiledGroup& group) {
-        return group.replication && group.replication->has_workload();
+        return group.replication_measures && group.replication_measures->has_workload();
       });
     default:
       return true;
@@ -27,7 +27,7 @@ bool has_measure(const System& system, const CompiledService& service, ComparedM
 
 std::vector<RecoveryObjective> recovery_objectives(const MeasureOptions& options) {
   std::vector<RecoveryObjective> objectives;
-  // for display only; each service is tested on its own RTO
+  // Pick one RTO for reports to display. Feasibility tests use each service's own RTO.
   std::optional<double> rto_s = options.rto_s;
   for (const auto& [service, overrides] : options.service_objectives)
     rto_s = rto_s ? rto_s : overrides.rto_s;
@@ -39,14 +39,17 @@ std::vector<RecoveryObjective> recovery_objectives(const MeasureOptions& options
   return objectives;
 }
 
-Estimate estimate_violation_free_share(const CompiledDesign& design, const RunsSummary& summary,
-                                       Objective objective, double confidence) {
-  const std::uint64_t violated = objective == Objective::rto          ? summary.missed_rto
-                                 : objective == Objective::rpo_writes ? summary.missed_rpo_writes
-                                                                      : summary.missed_rpo_s;
+Estimate estimate_lifetime_rto_or_rpo_met_probability(const CompiledDesign& design,
+                                                      const RunsSummary& summary,
+                                                      Objective objective, double confidence) {
+  const std::uint64_t violated = objective == Objective::rto ? summary.runs_missing_rto
+                                 : objective == Objective::rpo_writes
+                                     ? summary.runs_missing_rpo_writes
+                                     : summary.runs_missing_rpo_time;
   const Topology& topology = *design.topology;
-  // A run of an experiment is a single trial, so it is not scaled to the lifetime.
-  const bool is_experiment = std::ranges::any_of(topology.experiments, &PlannedWork::is_selected);
+  // A chaos experiment is one trial per run, so its result is not scaled to the asset lifetime.
+  const bool is_experiment =
+      std::ranges::any_of(topology.chaos_experiments, &PlannedWork::is_selected_experiment);
   const double runs_per_lifetime =
       is_experiment ? 1.0 : topology.costs.asset_lifetime_s / design.campaign.horizon_s;
   return map_increasing(estimate_proportion(static_cast<double>(summary.runs - violated),
@@ -54,30 +57,31 @@ Estimate estimate_violation_free_share(const CompiledDesign& design, const RunsS
                         [&](double p) { return std::pow(p, runs_per_lifetime); });
 }
 
-std::optional<MeasureBound> bound_on_failed_requests(const DesignResult& design,
+std::optional<MeasureBound> bound_on_failed_requests(const DesignResultAccumulator& design,
                                                      std::size_t service,
                                                      const MeasureBound& bound) {
   const CampaignOutcome& outcome = design.outcome();
   const ServiceSummary& summary = outcome.summary.services[service];
-  const bool fails_while_up =
-      summary.degraded_time.x > 0 ||
-      (design.series().has_branches() && outcome.branches->services[service].degraded_time.x > 0);
+  const bool fails_while_up = summary.degraded_time.x > 0 ||
+                              (design.per_block_means().uses_rare_event_blocks() &&
+                               outcome.rare_event_summary->services[service].degraded_time.x > 0);
   if (bound.measure != "unavailability" || !fails_while_up ||
-      !design.compiled().system->services[service].counts_failed_requests)
+      !design.compiled_design().system->services[service].failed_requests_count_against_slo)
     return std::nullopt;
-  const double offered_per_year = summary.offered_requests * kYear_s / outcome.summary.observed_s;
+  const double offered_per_year =
+      summary.offered_requests * kYear_s / outcome.summary.total_simulated_s;
   return MeasureBound{kRequestAvailabilityKey, bound.limit * offered_per_year,
                       bound.tolerance * offered_per_year};
 }
 
 double count_violating_runs(const Campaign& campaign, const RunsSummary& summary,
                             Objective objective) {
-  const KeyedSums& keyed_sums = summary.services.front().keyed_sums;
+  const KeyedSums& keyed_sums = summary.services.front().extra_measure_sums;
   const auto missed = keyed_sums.find(kViolatedPeriods);
   if (missed == keyed_sums.end()) return 0.0;
   const auto sums = missed->second.find(static_cast<std::uint32_t>(objective));
   if (sums == missed->second.end()) return 0.0;
-  return sums->second.x * campaign.measure_options.period_s / campaign.horizon_s;
+  return sums->second.x * campaign.measure_options.slo_period_s / campaign.horizon_s;
 }
 
 }  // namespace nines

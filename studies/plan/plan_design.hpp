@@ -1,4 +1,4 @@
-// The state that a plan keeps for each design, and helpers that evaluate its objectives.
+// The state that `PlanScheduler` keeps for each design, and helpers that evaluate its objectives.
 #pragma once
 
 #include <array>
@@ -13,17 +13,17 @@
 namespace nines {
 
 struct PlanScheduler::DesignState {
-  std::size_t index = 0;
-  std::unique_ptr<DesignResult> result;  ///< null if the design is invalid
-  std::string invalid_reason;            ///< empty if the design is valid
+  std::size_t design_index = 0;
+  std::unique_ptr<DesignResultAccumulator> result;  ///< null if the design is invalid
+  std::string invalid_reason;                       ///< empty if the design is valid
   DesignVerdict verdict = DesignVerdict::undecided;
-  double fixed_cost = 0.0;         ///< the yearly cost that is not random
-  double fully_scaled_cost = 0.0;  ///< `fixed_cost` plus all members that scaling may buy
-  double cost = 0.0;               ///< `estimated_cost()` at the last round
-  std::optional<Estimate> cached_cost_interval;  ///< at the confidence level of one comparison
-  double unavailability = 0.0;      ///< the worst service's mean over the blocks so far
-  std::string missed_objective;     ///< key of the objective that made the design infeasible
-  bool plain_runs_suffice = false;  ///< the design needs no rare-event sampling
+  double fixed_cost_per_year = 0.0;            ///< the yearly cost that is not random
+  double yearly_fixed_cost_at_max_size = 0.0;  ///< yearly, if autoscaling buys every member it may
+  double mean_cost_per_year = 0.0;  ///< fixed plus mean random cost, as of the last round
+  std::optional<Estimate> cached_cost_interval;  ///< confidence interval of the yearly cost
+  double unavailability = 0.0;   ///< the worst service's mean over the blocks so far
+  std::string missed_objective;  ///< key of the objective that made the design infeasible
+  bool plain_monte_carlo_suffices = false;  ///< the design needs no rare-event sampling
 
   bool is_valid() const { return result != nullptr; }
   void mark_infeasible(const std::string& measure) {
@@ -32,21 +32,22 @@ struct PlanScheduler::DesignState {
   bool is_contender() const {
     return verdict == DesignVerdict::undecided || verdict == DesignVerdict::feasible;
   }
-  bool is_below_run_limit() const { return result->merged_blocks() < result->max_blocks(); }
-  /// Returns the random part of the yearly cost, by block. All services have the same series.
-  const std::vector<double>& random_costs() const {
-    return result->series().preferred_means(0, ComparedMeasure::cost_per_year);
+  bool is_below_run_limit() const { return result->merged_block_count() < result->max_blocks(); }
+  /// Returns each block's mean random cost per year, which is recorded under service 0.
+  const std::vector<double>& random_costs_by_block() const {
+    return result->per_block_means().rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
   }
   /// Returns the yearly fixed cost plus the mean random cost of the blocks so far.
-  double estimated_cost() const {
-    const std::vector<double>& block_costs = random_costs();
+  double estimate_cost_per_year() const {
+    const std::vector<double>& block_costs = random_costs_by_block();
     const auto blocks = static_cast<double>(std::max<std::size_t>(1, block_costs.size()));
-    return fixed_cost + compute_partial_sum(block_costs, block_costs.size(), 0.0).sum / blocks;
+    return fixed_cost_per_year +
+           compute_sequential_test_statistic(block_costs, block_costs.size(), 0.0).sum / blocks;
   }
 };
 
 /// Returns the measure called `name` if its values are recorded for each block, else nullopt.
-std::optional<ComparedMeasure> find_block_measure(const std::string& name);
+std::optional<ComparedMeasure> find_per_block_measure(const std::string& name);
 
 bool has_measure(const System& system, const CompiledService& service, ComparedMeasure measure);
 
@@ -60,18 +61,19 @@ std::vector<RecoveryObjective> recovery_objectives(const MeasureOptions& options
 
 /// Returns the probability that the asset lifetime passes with no violation of an RTO or RPO. Runs
 /// of another length are scaled to the lifetime, assuming that violations are independent.
-Estimate estimate_violation_free_share(const CompiledDesign& design, const RunsSummary& summary,
-                                       Objective objective, double confidence);
+Estimate estimate_lifetime_rto_or_rpo_met_probability(const CompiledDesign& design,
+                                                      const RunsSummary& summary,
+                                                      Objective objective, double confidence);
 
 /// Converts a service's bound on unavailability into a bound on its failed requests per year.
 /// Returns nullopt if failed requests do not count, or if none failed while the service was up.
-std::optional<MeasureBound> bound_on_failed_requests(const DesignResult& design,
+std::optional<MeasureBound> bound_on_failed_requests(const DesignResultAccumulator& design,
                                                      std::size_t service,
                                                      const MeasureBound& bound);
-/// The objective to report when a design exceeds `bound_on_failed_requests`.
+/// The key reported as the missed objective if failed requests break the availability objective.
 inline constexpr const char* kRequestAvailabilityKey = "request_availability";
 
-/// Returns how many runs violated `objective`. A multi-year run counts by its share of bad years.
+/// Returns how many runs violated `objective`. Violating it in 1 of a run's 5 years counts as 0.2.
 double count_violating_runs(const Campaign& campaign, const RunsSummary& summary,
                             Objective objective);
 

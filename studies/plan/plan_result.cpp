@@ -9,15 +9,17 @@
 namespace nines {
 namespace {
 
-/// Returns the mean that is furthest beyond its limit or, if all comply, closest to it. For a
-/// measure with per-block values only top-level services count, as in the feasibility test.
-ObjectiveResult worst_result(const MeasureBound& bound, const System& system,
-                             const Estimates& estimates) {
-  const std::optional<ComparedMeasure> measure = find_block_measure(bound.measure);
-  std::vector<BoundEstimate> bound_estimates =
-      measure ? std::vector<BoundEstimate>{} : estimates_for_bound(bound, estimates);
+/// Returns the result of the service whose mean is furthest beyond the bound, or else closest to
+/// it. For a measure recorded per block, only top-level services count, as in the feasibility test.
+ObjectiveResult worst_objective_result(const MeasureBound& bound, const System& system,
+                                       const Estimates& estimates) {
+  const std::optional<ComparedMeasure> measure = find_per_block_measure(bound.measure);
+  std::vector<EstimateWithBound> bound_estimates =
+      measure ? std::vector<EstimateWithBound>{} : estimates_for_bound(bound, estimates);
   for (std::size_t s = 0; measure && s < system.services.size(); ++s) {
-    if (system.services[s].parent || !has_measure(system, system.services[s], *measure)) continue;
+    if (system.services[s].parent_service_index ||
+        !has_measure(system, system.services[s], *measure))
+      continue;
     bound_estimates.push_back(
         {&bound.for_service(system.services[s].name), compared_estimate(estimates, s, *measure)});
   }
@@ -43,7 +45,8 @@ std::optional<OverloadCause> find_overload_cause(const CompiledDesign& design,
   const ServiceEstimates* worst = nullptr;
   for (const ServiceEstimates& s : estimates.services) {
     const bool is_worse =
-        !s.parent && (worst == nullptr || s.unavailability.value > worst->unavailability.value);
+        !s.parent_service_index &&
+        (worst == nullptr || s.unavailability.value > worst->unavailability.value);
     if (is_worse) worst = &s;
   }
   if (worst == nullptr || !worst->saturated_per_year_s ||
@@ -58,8 +61,8 @@ std::optional<OverloadCause> find_overload_cause(const CompiledDesign& design,
   const auto largest = std::ranges::max_element(
       share_by_set_size, [](const auto& a, const auto& b) { return a.second < b.second; });
   OverloadCause cause;
-  if (largest != share_by_set_size.end()) cause.components_down = largest->first;
-  if (cause.components_down > 0) return cause;
+  if (largest != share_by_set_size.end()) cause.failures_to_overload = largest->first;
+  if (cause.failures_to_overload > 0) return cause;
   cause.bottleneck = find_bottleneck(*design.topology, design.campaign.horizon_s);
   if (cause.bottleneck && cause.bottleneck->load_per_s < cause.bottleneck->capacity_per_s) {
     cause.bottleneck.reset();
@@ -67,38 +70,40 @@ std::optional<OverloadCause> find_overload_cause(const CompiledDesign& design,
   return cause;
 }
 
-/// Returns the unavailability of `design` for a comparison with `other`. No observed downtime ties
-/// with a downtime so small that only rare-event sampling could observe it.
+/// Returns the unavailability of `design`, for ranking it against `other`. An estimate of 0 is
+/// replaced by `other`'s, making a tie, if only rare-event sampling could observe so small a value.
 double comparable_unavailability(const DesignAssessment& design, const DesignAssessment& other) {
   const auto& design_services = design.estimates.services;
   const auto& other_services = other.estimates.services;
   const bool other_uses_branches =
-      std::ranges::any_of(other_services, [](const auto& s) { return s.runs_with_branches > 0; });
+      std::ranges::any_of(other_services, [](const auto& s) { return s.rare_event_runs > 0; });
   const bool too_rare = other.unavailability < 0.1 * design_services.front().unavailability.high;
   return design.unavailability == 0 && other_uses_branches && too_rare ? other.unavailability
                                                                        : design.unavailability;
 }
 
-/// True if harm from undersampled cut sets could push an estimate beyond its bound and tolerance.
-bool may_miss_if_undersampled(const PlanSettings& settings, const Estimates& estimates) {
+/// True if failures that the runs undersampled could push an estimate beyond bound plus tolerance.
+bool undersampling_may_hide_violation(const PlanSettings& settings, const Estimates& estimates) {
   const auto may_exceed = [](const Estimate& e, double unobserved, const MeasureBound& bound) {
     return unobserved > 0 && e.value + unobserved > bound.limit + bound.tolerance;
   };
   double unobserved_writes = 0.0;
   for (const GroupEstimates& group : estimates.groups) {
-    if (group.losses && group.losses->has_write_rate)
+    if (group.losses && group.losses->has_write_rate) {
       unobserved_writes +=
-          warning_margin(group.losses->warnings, group.losses->lost_writes_per_year);
+          undersampling_margin(group.losses->warnings, group.losses->lost_writes_per_year);
+    }
   }
   for (const MeasureBound& bound : settings.bounds) {
-    const std::optional<ComparedMeasure> measure = find_block_measure(bound.measure);
+    const std::optional<ComparedMeasure> measure = find_per_block_measure(bound.measure);
     for (std::size_t s = 0; measure && s < estimates.services.size(); ++s) {
       const ServiceEstimates& service = estimates.services[s];
       const std::optional<Estimate> e = compared_estimate(estimates, s, *measure);
-      if (!e || service.parent || *measure == ComparedMeasure::outages_per_year) continue;
+      if (!e || service.parent_service_index || *measure == ComparedMeasure::outages_per_year)
+        continue;
       const double unobserved = *measure == ComparedMeasure::lost_writes_per_year
                                     ? unobserved_writes
-                                    : warning_margin(service, *e);
+                                    : undersampling_margin(service, *e);
       if (may_exceed(*e, unobserved, bound.for_service(service.name))) return true;
     }
   }
@@ -114,7 +119,7 @@ void mark_pareto_front(std::vector<DesignAssessment>& designs) {
               comparable_unavailability(b, a) - comparable_unavailability(a, b);
           const bool no_worse = b.cost_per_year <= a.cost_per_year && extra_unavailability <= 0;
           const bool better = b.cost_per_year < a.cost_per_year || extra_unavailability < 0;
-          return no_worse && (better || b.index < a.index);
+          return no_worse && (better || b.design_index < a.design_index);
         });
   }
 }
@@ -132,74 +137,76 @@ std::vector<ObjectiveResult> evaluate_objectives(const PlanSettings& settings,
   };
   std::vector<ObjectiveResult> results;
   for (const MeasureBound& bound : settings.bounds) {
-    results.push_back(worst_result(bound, *design.system, estimates));
+    results.push_back(worst_objective_result(bound, *design.system, estimates));
     if (is_availability_bound(bound))
       results.back().share_of_years_met = share_of_years_met(Objective::availability);
   }
   for (const RecoveryObjective& recovery : recovery_objectives(design.campaign.measure_options)) {
-    results.push_back(
-        {recovery.name,
-         recovery.limit,
-         false,
-         {},
-         share_of_years_met(recovery.kind),
-         estimate_violation_free_share(design, summary, recovery.kind, design.campaign.confidence),
-         settings.min_violation_free_share});
+    results.push_back({recovery.name,
+                       recovery.limit,
+                       false,
+                       {},
+                       share_of_years_met(recovery.kind),
+                       estimate_lifetime_rto_or_rpo_met_probability(design, summary, recovery.kind,
+                                                                    design.campaign.confidence),
+                       settings.min_lifetime_rto_and_rpo_met_probability});
   }
   return results;
 }
 
 DesignAssessment PlanScheduler::assess_design(const DesignState& design) const {
   DesignAssessment assessment;
-  assessment.index = design.index;
+  assessment.design_index = design.design_index;
   assessment.invalid_reason = design.invalid_reason;
   assessment.verdict = design.verdict;
   assessment.missed_objective = design.missed_objective;
   if (!design.is_valid() || design.result->summary().runs == 0) return assessment;
-  const DesignResult& result = *design.result;
-  const CompiledDesign& compiled = result.compiled();
+  const DesignResultAccumulator& result = *design.result;
+  const CompiledDesign& compiled = result.compiled_design();
   assessment.runs = result.summary().runs;
-  assessment.estimates = result.estimates(Detail::with_causes);
+  assessment.estimates = result.estimates(EstimateDetail::with_causes);
   if (design.is_contender()) {
-    warn_from_cut_sets(*compiled.topology, *compiled.system, compiled.campaign, result.summary(),
-                       assessment.estimates);
+    warn_of_undersampled_cut_sets(*compiled.topology, *compiled.system, compiled.campaign,
+                                  result.summary(), assessment.estimates);
   }
-  assessment.cost_per_year = design.estimated_cost();
+  assessment.cost_per_year = design.estimate_cost_per_year();
   for (const ServiceEstimates& s : assessment.estimates.services) {
-    if (s.parent) continue;
+    if (s.parent_service_index) continue;
     assessment.unavailability = std::max(assessment.unavailability, s.unavailability.value);
   }
   assessment.overload_cause = find_overload_cause(compiled, assessment.estimates);
   assessment.objectives =
       evaluate_objectives(settings_, compiled, result.summary(), assessment.estimates);
   if (std::ranges::any_of(settings_.bounds, is_availability_bound)) {
-    assessment.share_of_runs_met = 1.0 - static_cast<double>(result.summary().missed_availability) /
-                                             static_cast<double>(assessment.runs);
+    assessment.share_of_runs_meeting_availability =
+        1.0 - static_cast<double>(result.summary().runs_missing_availability_slo) /
+                  static_cast<double>(assessment.runs);
   }
   return assessment;
 }
 
 PlanResult PlanScheduler::result() const {
   PlanResult result;
-  for (const auto& design : states_) {
+  for (const auto& design : design_states_) {
     result.designs.push_back(assess_design(*design));
-    result.runs += result.designs.back().runs;
+    result.total_runs += result.designs.back().runs;
     if (result.designs.back().runs == 0) continue;
-    result.effort_s +=
-        estimated_cpu_s(*design->result->compiled().system, design->result->outcome());
+    result.cpu_time_s +=
+        estimated_cpu_s(*design->result->compiled_design().system, design->result->outcome());
   }
-  result.chosen = is_done_ ? chosen_ : best_guess();
+  result.chosen_index = is_done_ ? chosen_index_ : best_design_so_far();
   result.is_conclusive =
       is_done_ && !hit_run_limit_ &&
-      !(chosen_ && may_miss_if_undersampled(settings_, result.designs[*chosen_].estimates));
+      !(chosen_index_ &&
+        undersampling_may_hide_violation(settings_, result.designs[*chosen_index_].estimates));
   result.horizon = designs_.plan_horizon();
-  result.cost_tolerance = cost_tolerance_;
+  result.cost_tolerance_per_year = cost_tolerance_per_year_;
   for (DesignAssessment& assessment : result.designs) {
-    if (!result.chosen || assessment.verdict != DesignVerdict::costs_more) continue;
-    assessment.extra_cost_per_year =
-        yearly_cost_difference(*states_[assessment.index], *states_[*result.chosen]);
-    assessment.cost_per_year =
-        states_[*result.chosen]->estimated_cost() + *assessment.extra_cost_per_year;
+    if (!result.chosen_index || assessment.verdict != DesignVerdict::costs_more) continue;
+    assessment.yearly_cost_above_chosen_design = yearly_cost_difference(
+        *design_states_[assessment.design_index], *design_states_[*result.chosen_index]);
+    assessment.cost_per_year = design_states_[*result.chosen_index]->estimate_cost_per_year() +
+                               *assessment.yearly_cost_above_chosen_design;
   }
   mark_pareto_front(result.designs);
   return result;

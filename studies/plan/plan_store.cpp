@@ -4,36 +4,37 @@
 
 #include <fmt/format.h>
 
-#include "studies/study/study_change.hpp"
+#include "studies/study/study_update.hpp"
 
 namespace nines {
 
-ResumablePlan::ResumablePlan(PlanScheduler& plan, DesignCache& designs, Store& store)
-    : plan_(plan), store_(store) {
+ResumablePlanScheduler::ResumablePlanScheduler(PlanScheduler& plan, DesignCache& designs,
+                                               Store& store)
+    : inner_scheduler_(plan), store_(store) {
   for (std::uint32_t d = 0; d < designs.size(); ++d) {
-    store.for_each_distribution(d, [&](const std::string& encoded) {
-      decode_responses(encoded, designs.get(d)->system->services);
+    store.for_each_response_time_distribution(d, [&](const std::string& encoded) {
+      decode_response_distributions(encoded, designs.get(d)->system->services);
     });
-    store.for_each_block(d, [&](const StoredBlock& block) {
-      stored_blocks_[{d, block.index}] = block;
+    store.for_each_block(d, [&](const SerializedBlockResult& block) {
+      stored_blocks_[{d, block.block_index}] = block;
     });
   }
 }
 
-std::optional<Assignment> ResumablePlan::next_assignment(std::uint32_t max_blocks) {
+std::optional<BlockAssignment> ResumablePlanScheduler::next_assignment(std::uint32_t max_blocks) {
   while (!stored_blocks_.empty()) {
-    const std::optional<Assignment> next = plan_.next_assignment(1);
+    const std::optional<BlockAssignment> next = inner_scheduler_.next_assignment(1);
     if (!next) return next;
-    auto stored = stored_blocks_.extract({next->design, next->first_block});
+    auto stored = stored_blocks_.extract({next->design_index, next->first_block});
     if (!stored) return next;
-    plan_.add_blocks({std::move(stored.mapped())});
+    inner_scheduler_.accept_simulated_blocks({std::move(stored.mapped())});
   }
-  return plan_.next_assignment(max_blocks);
+  return inner_scheduler_.next_assignment(max_blocks);
 }
 
-void ResumablePlan::add_blocks(std::vector<StoredBlock> blocks) {
+void ResumablePlanScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) {
   if (!blocks.empty()) store_.add_blocks(blocks);
-  plan_.add_blocks(std::move(blocks));
+  inner_scheduler_.accept_simulated_blocks(std::move(blocks));
 }
 
 Store open_plan_store(const std::string& path, const LoadedStudy& loaded) {
@@ -44,14 +45,15 @@ Store open_plan_store(const std::string& path, const LoadedStudy& loaded) {
   };
   {
     const Store existing = Store::open(path, Store::Access::read);
-    const StudyTexts stored_texts = existing.texts();
-    const StudyTexts& current_texts = loaded.texts;
+    const StudySourceTexts stored_texts = existing.study_source_texts();
+    const StudySourceTexts& current_texts = loaded.texts;
     if (!stored_texts.plan_seed) refuse("it is the store of a study");
-    if (stored_texts.text != current_texts.text || !have_same_inputs(stored_texts, current_texts)) {
+    if (stored_texts.study_text != current_texts.study_text ||
+        !have_same_inputs(stored_texts, current_texts)) {
       refuse("it is the store of another plan");
     }
     if (stored_texts.plan_seed != current_texts.plan_seed) refuse("its plan has another seed");
-    if (stored_texts.plain_runs_only != current_texts.plain_runs_only)
+    if (stored_texts.rare_event_sampling_disabled != current_texts.rare_event_sampling_disabled)
       refuse("its plan differs in --plain");
   }
   return Store::open(path, Store::Access::write);

@@ -1,4 +1,4 @@
-// Saves the blocks of a plan in a store, so that an interrupted plan can resume.
+// Saves the runs that `nines plan` simulates in a store, so that it can resume if interrupted.
 #pragma once
 
 #include <map>
@@ -8,22 +8,22 @@
 namespace nines {
 
 /// Wraps a `PlanScheduler`: saves its new blocks, and serves its requests from the store where
-/// possible. Its decisions depend only on the blocks, so it resumes exactly where it stopped.
-class ResumablePlan final : public BlockScheduler {
+/// possible. A plan's decisions depend only on the blocks, so it resumes exactly where it stopped.
+class ResumablePlanScheduler final : public RunBlockScheduler {
  public:
   /// `plan` and `store` must outlive this object. `plan` must be for `designs`, and this build must
   /// reproduce the stored blocks; see `restart_unreproducible_designs`.
-  ResumablePlan(PlanScheduler& plan, DesignCache& designs, Store& store);
+  ResumablePlanScheduler(PlanScheduler& plan, DesignCache& designs, Store& store);
 
-  std::optional<Assignment> next_assignment(std::uint32_t max_blocks) override;
-  void add_blocks(std::vector<StoredBlock> blocks) override;
-  bool is_done() const override { return plan_.is_done(); }
+  std::optional<BlockAssignment> next_assignment(std::uint32_t max_blocks) override;
+  void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override;
+  bool is_done() const override { return inner_scheduler_.is_done(); }
 
  private:
-  PlanScheduler& plan_;
+  PlanScheduler& inner_scheduler_;
   Store& store_;
   /// Stored blocks that the plan has not requested yet, by (design, block) index.
-  std::map<std::pair<std::uint32_t, std::uint32_t>, StoredBlock> stored_blocks_;
+  std::map<std::pair<std::uint32_t, std::uint32_t>, SerializedBlockResult> stored_blocks_;
 };
 
 /// Opens the store of a plan, or creates it. `loaded.texts.plan_seed` must be set. Throws

@@ -6,17 +6,18 @@
 
 namespace nines {
 
-struct PartialSum {
+struct SequentialTestStatistic {
   double sum = 0.0;
-  double variance = 0.0;  ///< sample variance of one term
-  double count = 0.0;
+  double term_variance = 0.0;  ///< sample variance of one term
+  double term_count = 0.0;
 };
 /// Returns the sum of `values[i] - offset` over the first `count` values.
-PartialSum compute_partial_sum(const std::vector<double>& values, std::size_t count, double offset);
+SequentialTestStatistic compute_sequential_test_statistic(const std::vector<double>& values,
+                                                          std::size_t count, double offset);
 
-/// Returns the half-width of the triangular continuation region after `partial.count` terms (Kim
+/// Returns the half-width of the triangular continuation region after the terms of `partial` (Kim
 /// and Nelson 2001, with c = 1). The test ends when |`partial.sum`| reaches it.
-double continuation_half_width(const PartialSum& partial, double indifference_zone,
+double continuation_half_width(const SequentialTestStatistic& partial, double indifference_zone,
                                double error_rate);
 
 }  // namespace nines

@@ -13,12 +13,13 @@ namespace {
 constexpr std::size_t kActionsPerCheckpoint = 32;
 
 /// Stops the run as soon as any service goes down.
-class OutageDetector final : public Observer {
+class StopAtOutageObserver final : public Observer {
  public:
-  explicit OutageDetector(const System& system) : system_(system) {}
+  explicit StopAtOutageObserver(const System& system) : system_(system) {}
   bool has_outage = false;
-  void on_run_begin(const Snapshot&) override { has_outage = false; }
-  void on_signal_change(const Snapshot& snapshot, SignalId signal, bool up, SlotId) override {
+  void on_run_begin(const ObserverRunView&) override { has_outage = false; }
+  void on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool up,
+                        EventSourceId) override {
     const auto matches = [&](const CompiledService& s) { return s.available == signal; };
     if (up || std::ranges::none_of(system_.services, matches)) return;
     has_outage = true;
@@ -35,9 +36,10 @@ std::optional<std::uint32_t> find_run_with_outage(const System& system, std::uin
                                                   std::uint32_t first_run, double horizon_s,
                                                   std::uint32_t max_runs,
                                                   const std::atomic<bool>& interrupted) {
-  OutageDetector detector(system);
-  Simulator simulator(
-      *system.model, {seed, StartCondition::all_new, SimdWidth::automatic, horizon_s}, {&detector});
+  StopAtOutageObserver detector(system);
+  Simulator simulator(*system.model,
+                      {seed, StartCondition::all_components_new, SimdWidth::automatic, horizon_s},
+                      {&detector});
   for (std::uint32_t run = first_run; run - first_run < max_runs && !interrupted.load(); ++run) {
     simulator.begin_run(run);
     simulator.advance(horizon_s);
@@ -46,43 +48,44 @@ std::optional<std::uint32_t> find_run_with_outage(const System& system, std::uin
   return std::nullopt;
 }
 
-/// Adds up the acknowledged writes that each group has lost.
 class Playback::LostWritesObserver final : public Observer {
  public:
   LostWritesObserver(const System& system, std::vector<double>& lost_writes)
-      : system_(system), lost_writes_(lost_writes) {}
-  void on_reward(const Snapshot&, MeasureId measure, double amount) override {
+      : system_(system), lost_writes_by_group_(lost_writes) {}
+  void on_reward(const ObserverRunView&, MeasureId measure, double amount) override {
     for (std::size_t g = 0; g < system_.groups.size(); ++g) {
-      const auto& replication = system_.groups[g].replication;
+      const auto& replication = system_.groups[g].replication_measures;
       if (replication && replication->has_workload() && replication->lost_writes == measure)
-        lost_writes_[g] += amount;
+        lost_writes_by_group_[g] += amount;
     }
   }
 
  private:
   const System& system_;
-  std::vector<double>& lost_writes_;
+  std::vector<double>& lost_writes_by_group_;
 };
 
 Playback::Playback(const Topology& topology, std::uint64_t seed, std::uint32_t run,
                    double horizon_s)
     : topology_(topology),
-      system_(compile(topology_, DistributionForm::as_written, ManualFaults::yes)),
+      system_(compile(topology_, DistributionForm::as_written, AddManualFaultMode::yes)),
       seed_(seed),
       run_number_(run),
       horizon_s_(horizon_s) {
   tracer_ =
       std::make_unique<Tracer>(*system_, [this](const TraceLine& line) { trace_.push_back(line); });
-  loss_observer_ = std::make_unique<LostWritesObserver>(*system_, lost_writes_);
-  const SimulatorOptions options{seed_, StartCondition::all_new, SimdWidth::automatic, horizon_s_};
+  loss_observer_ = std::make_unique<LostWritesObserver>(*system_, lost_writes_by_group_);
+  const SimulatorOptions options{seed_, StartCondition::all_components_new, SimdWidth::automatic,
+                                 horizon_s_};
   simulator_ = std::make_unique<Simulator>(
       *system_->model, options, std::vector<Observer*>{tracer_.get(), loss_observer_.get()},
       tracer_.get());
-  lost_writes_.assign(system_->groups.size(), 0.0);
+  lost_writes_by_group_.assign(system_->groups.size(), 0.0);
   simulator_->begin_run(run_number_);
   for (std::size_t c = 0; c < system_->components.size(); ++c) {
-    statuses_.push_back(compute_status(c));
-    if (statuses_[c] != ComponentStatus::up) changes_.push_back({0.0, false, c, statuses_[c]});
+    component_statuses_.push_back(compute_status(c));
+    if (component_statuses_[c] != ComponentStatus::up)
+      status_changes_.push_back({0.0, false, c, component_statuses_[c]});
   }
   for (const CompiledService& service : system_->services) {
     service_up_.push_back(simulator_->value(service.available));
@@ -93,14 +96,15 @@ Playback::Playback(const Topology& topology, std::uint64_t seed, std::uint32_t r
 Playback::~Playback() = default;
 
 double Playback::next_event_s() const {
-  const double next_s =
-      position_ < actions_.size() ? actions_[position_].t_s : simulator_->next_event_s();
+  const double next_s = performed_action_count_ < actions_.size()
+                            ? actions_[performed_action_count_].t_s
+                            : simulator_->next_event_time_s();
   return std::min(next_s, horizon_s_);
 }
 
 bool Playback::step() {
-  if (position_ == actions_.size()) {
-    const double next_s = simulator_->next_event_s();
+  if (performed_action_count_ == actions_.size()) {
+    const double next_s = simulator_->next_event_time_s();
     if (!(next_s < horizon_s_)) {
       now_s_ = horizon_s_;
       return false;
@@ -108,35 +112,38 @@ bool Playback::step() {
     actions_.push_back({Action::Kind::event, next_s, {}});
   }
   perform_next_action();
-  now_s_ = actions_[position_ - 1].t_s;
+  now_s_ = actions_[performed_action_count_ - 1].t_s;
   return true;
 }
 
-bool Playback::step_to_notable() {
+bool Playback::step_to_notable_event() {
   while (step()) {
-    if (actions_[position_ - 1].is_notable) return true;
+    if (actions_[performed_action_count_ - 1].is_notable) return true;
   }
   return false;
 }
 
-std::optional<double> Playback::next_notable_s(double until_s) {
-  return look_ahead(until_s, [this] { return actions_[position_ - 1].is_notable; });
+std::optional<double> Playback::next_notable_event_s(double until_s) {
+  return next_time_when(until_s,
+                        [this] { return actions_[performed_action_count_ - 1].is_notable; });
 }
 
-std::optional<double> Playback::phase_end_s(std::size_t group, double until_s) {
-  const std::string phase = current_phase(group);
-  return look_ahead(until_s, [&] { return current_phase(group) != phase; });
+std::optional<double> Playback::recovery_phase_end_s(std::size_t group, double until_s) {
+  const std::string phase = current_recovery_phase(group);
+  return next_time_when(until_s, [&] { return current_recovery_phase(group) != phase; });
 }
 
-/// Returns the step that the group is waiting for, or "". Ignores "return", which delays nothing.
-std::string Playback::current_phase(std::size_t group) const {
-  for (const auto& [signal, phase] : system_->groups[group].waits) {
+/// Returns the recovery step that the group waits for, or "" if there is none. The step named
+/// "return" is skipped, because it delays no recovery.
+std::string Playback::current_recovery_phase(std::size_t group) const {
+  for (const auto& [signal, phase] : system_->groups[group].downtime_phases) {
     if (phase != "return" && !simulator_->value(signal)) return phase;
   }
   return {};
 }
 
-std::optional<double> Playback::look_ahead(double until_s, const std::function<bool()>& condition) {
+std::optional<double> Playback::next_time_when(double until_s,
+                                               const std::function<bool()>& condition) {
   const double now_s = now_s_;
   const std::size_t recorded = actions_.size();
   std::optional<double> found;
@@ -145,29 +152,30 @@ std::optional<double> Playback::look_ahead(double until_s, const std::function<b
   }
   seek(now_s);
   // Discard the actions that only the look-ahead recorded, so that the timeline does not grow.
-  actions_.resize(std::max(recorded, position_));
-  while (checkpoints_.back().position > actions_.size()) checkpoints_.pop_back();
+  actions_.resize(std::max(recorded, performed_action_count_));
+  while (checkpoints_.back().action_count > actions_.size()) checkpoints_.pop_back();
   return found;
 }
 
 bool Playback::step_back() {
-  if (position_ == 0) {
+  if (performed_action_count_ == 0) {
     now_s_ = 0.0;
     return false;
   }
-  if (now_s_ > actions_[position_ - 1].t_s) {
-    // The current time is between two instants: move to the earlier one.
-    now_s_ = actions_[position_ - 1].t_s;
+  if (now_s_ > actions_[performed_action_count_ - 1].t_s) {
+    // The current time is between two events: move back to the earlier one.
+    now_s_ = actions_[performed_action_count_ - 1].t_s;
     return true;
   }
-  rewind_to(position_ - 1);
-  now_s_ = position_ == 0 ? 0.0 : actions_[position_ - 1].t_s;
+  rewind_to(performed_action_count_ - 1);
+  now_s_ = performed_action_count_ == 0 ? 0.0 : actions_[performed_action_count_ - 1].t_s;
   return true;
 }
 
-bool Playback::step_back_to_notable() {
+bool Playback::step_back_to_notable_event() {
   while (step_back()) {
-    if (position_ == 0 || actions_[position_ - 1].is_notable) return true;
+    if (performed_action_count_ == 0 || actions_[performed_action_count_ - 1].is_notable)
+      return true;
   }
   return false;
 }
@@ -178,36 +186,37 @@ void Playback::seek(double t_s) {
       std::upper_bound(actions_.begin(), actions_.end(), t_s,
                        [](double t, const Action& action) { return t < action.t_s; });
   const auto position = static_cast<std::size_t>(later - actions_.begin());
-  if (position < position_) {
+  if (position < performed_action_count_) {
     rewind_to(position);
   } else {
-    while (position_ < position) perform_next_action();
+    while (performed_action_count_ < position) perform_next_action();
   }
-  while (position_ == actions_.size() && simulator_->next_event_s() <= t_s &&
-         simulator_->next_event_s() < horizon_s_) {
+  while (performed_action_count_ == actions_.size() && simulator_->next_event_time_s() <= t_s &&
+         simulator_->next_event_time_s() < horizon_s_) {
     step();
   }
   now_s_ = t_s;
 }
 
-/// Performs the action at `position_`, and records its effects.
+/// Performs the next recorded event or manual fault, and records its effects.
 void Playback::perform_next_action() {
-  Action& action = actions_[position_];
-  action.trace_size = trace_.size();
-  action.change_count = changes_.size();
+  Action& action = actions_[performed_action_count_];
+  action.trace_size_before = trace_.size();
+  action.status_change_count_before = status_changes_.size();
   perform_action(action);
-  ++position_;
-  record_changes();
-  action.is_notable = changes_.size() > action.change_count || action.kind != Action::Kind::event;
-  for (std::size_t i = action.trace_size; i < trace_.size(); ++i) {
+  ++performed_action_count_;
+  record_status_changes();
+  action.is_notable = status_changes_.size() > action.status_change_count_before ||
+                      action.kind != Action::Kind::event;
+  for (std::size_t i = action.trace_size_before; i < trace_.size(); ++i) {
     action.is_notable = action.is_notable || !trace_[i].format_string.empty();
   }
-  if (position_ % kActionsPerCheckpoint == 0) save_checkpoint();
+  if (performed_action_count_ % kActionsPerCheckpoint == 0) save_checkpoint();
 }
 
 void Playback::perform_action(const Action& action) {
   if (action.kind == Action::Kind::event) {
-    simulator_->step(horizon_s_);
+    simulator_->process_next_instant(horizon_s_);
     return;
   }
   simulator_->advance(action.t_s);
@@ -218,33 +227,35 @@ void Playback::perform_action(const Action& action) {
 void Playback::rewind_to(std::size_t position) {
   const auto after = std::upper_bound(
       checkpoints_.begin(), checkpoints_.end(), position,
-      [](std::size_t p, const Checkpoint& checkpoint) { return p < checkpoint.position; });
+      [](std::size_t p, const Checkpoint& checkpoint) { return p < checkpoint.action_count; });
   const Checkpoint& checkpoint = *std::prev(after);
-  trace_.resize(checkpoint.position < actions_.size() ? actions_[checkpoint.position].trace_size
-                                                      : trace_.size());
-  changes_.resize(checkpoint.position < actions_.size() ? actions_[checkpoint.position].change_count
-                                                        : changes_.size());
-  position_ = checkpoint.position;
-  statuses_ = checkpoint.statuses;
+  trace_.resize(checkpoint.action_count < actions_.size()
+                    ? actions_[checkpoint.action_count].trace_size_before
+                    : trace_.size());
+  status_changes_.resize(checkpoint.action_count < actions_.size()
+                             ? actions_[checkpoint.action_count].status_change_count_before
+                             : status_changes_.size());
+  performed_action_count_ = checkpoint.action_count;
+  component_statuses_ = checkpoint.statuses;
   service_up_ = checkpoint.service_up;
-  lost_writes_ = checkpoint.lost_writes;
+  lost_writes_by_group_ = checkpoint.lost_writes;
   simulator_->load(checkpoint.state);
   *tracer_ = checkpoint.tracer;  // must follow `load`, which resets the tracer
-  while (position_ < position) perform_next_action();
+  while (performed_action_count_ < position) perform_next_action();
 }
 
 void Playback::save_checkpoint() {
-  if (!checkpoints_.empty() && checkpoints_.back().position >= position_) return;
-  checkpoints_.push_back(
-      {position_, simulator_->current_state(), *tracer_, statuses_, service_up_, lost_writes_});
+  if (!checkpoints_.empty() && checkpoints_.back().action_count >= performed_action_count_) return;
+  checkpoints_.push_back({performed_action_count_, simulator_->current_state(), *tracer_,
+                          component_statuses_, service_up_, lost_writes_by_group_});
 }
 
 void Playback::discard_future() {
-  actions_.resize(position_);
-  while (checkpoints_.back().position > position_) checkpoints_.pop_back();
+  actions_.resize(performed_action_count_);
+  while (checkpoints_.back().action_count > performed_action_count_) checkpoints_.pop_back();
 }
 
-void Playback::add_manual_action(Action::Kind kind, ModeId mode) {
+void Playback::add_manual_action(Action::Kind kind, FailureModeId mode) {
   discard_future();
   actions_.push_back({kind, now_s_, mode});
   perform_next_action();
@@ -252,28 +263,30 @@ void Playback::add_manual_action(Action::Kind kind, ModeId mode) {
 
 bool Playback::inject_failure(std::size_t component, std::size_t mode) {
   const CompiledComponent& compiled = system_->components[component];
-  if (mode >= compiled.modes.size() || simulator_->has_failed(compiled.modes[mode].id))
+  if (mode >= compiled.failure_modes.size() ||
+      simulator_->has_failed(compiled.failure_modes[mode].id))
     return false;
-  add_manual_action(Action::Kind::failure, compiled.modes[mode].id);
+  add_manual_action(Action::Kind::failure, compiled.failure_modes[mode].id);
   return true;
 }
 
 bool Playback::fail_component(std::size_t component) {
-  const std::vector<CompiledMode>& modes = system_->components[component].modes;
+  const std::vector<CompiledFailureMode>& modes = system_->components[component].failure_modes;
   return !modes.empty() && inject_failure(component, modes.size() - 1);
 }
 
 bool Playback::repair_mode(std::size_t component, std::size_t mode) {
   const CompiledComponent& compiled = system_->components[component];
-  if (mode >= compiled.modes.size()) return false;
-  const ModeId id = compiled.modes[mode].id;
-  if (!simulator_->has_failed(id) || !state().slots[index(id)].is_pending()) return false;
+  if (mode >= compiled.failure_modes.size()) return false;
+  const FailureModeId id = compiled.failure_modes[mode].id;
+  if (!simulator_->has_failed(id) || !state().scheduled_events[index(id)].is_pending())
+    return false;
   add_manual_action(Action::Kind::repair, id);
   return true;
 }
 
 bool Playback::repair_component(std::size_t component) {
-  const std::vector<CompiledMode>& modes = system_->components[component].modes;
+  const std::vector<CompiledFailureMode>& modes = system_->components[component].failure_modes;
   bool has_failure = false;
   bool all_repaired = true;
   for (std::size_t m = 0; m < modes.size(); ++m) {
@@ -288,16 +301,16 @@ ComponentStatus Playback::compute_status(std::size_t c) const {
   const CompiledComponent& component = system_->components[c];
   if (component.id == kNone<ComponentId>) return ComponentStatus::up;
   bool is_degraded = false;
-  for (const CompiledMode& mode : component.modes) {
+  for (const CompiledFailureMode& mode : component.failure_modes) {
     if (!simulator_->has_failed(mode.id)) continue;
-    if (mode.takes_down()) return ComponentStatus::failed;
+    if (mode.takes_component_down()) return ComponentStatus::failed;
     is_degraded = true;
   }
   const auto is_false = [&](SignalId signal) {
     return signal != kNone<SignalId> && !simulator_->value(signal);
   };
-  if (is_false(component.is_present)) return ComponentStatus::absent;
-  // Check the domains first: a component without power cannot restart.
+  if (is_false(component.is_provisioned)) return ComponentStatus::not_provisioned;
+  // Check the failure domains first: a component without power cannot restart.
   if (is_false(component.domains_up)) return ComponentStatus::host_or_domain_down;
   if (simulator_->is_restarting(component.id)) return ComponentStatus::restarting;
   if (is_false(component.host_usable)) return ComponentStatus::host_or_domain_down;
@@ -306,43 +319,43 @@ ComponentStatus Playback::compute_status(std::size_t c) const {
   return is_degraded ? ComponentStatus::degraded : ComponentStatus::up;
 }
 
-void Playback::record_changes() {
+void Playback::record_status_changes() {
   const double t_s = simulator_->current_state().now_s;
-  for (std::size_t c = 0; c < statuses_.size(); ++c) {
+  for (std::size_t c = 0; c < component_statuses_.size(); ++c) {
     const ComponentStatus now = compute_status(c);
-    if (now == statuses_[c]) continue;
-    statuses_[c] = now;
-    changes_.push_back({t_s, false, c, now});
+    if (now == component_statuses_[c]) continue;
+    component_statuses_[c] = now;
+    status_changes_.push_back({t_s, false, c, now});
   }
   for (std::size_t s = 0; s < service_up_.size(); ++s) {
     const bool now = simulator_->value(system_->services[s].available);
     if (now == service_up_[s]) continue;
     service_up_[s] = now;
-    changes_.push_back({t_s, true, s, now ? ComponentStatus::up : ComponentStatus::failed});
+    status_changes_.push_back({t_s, true, s, now ? ComponentStatus::up : ComponentStatus::failed});
   }
 }
 
-double Playback::recorded_until_s() const {
+double Playback::furthest_played_time_s() const {
   return std::max(now_s_, actions_.empty() ? 0.0 : actions_.back().t_s);
 }
 
 Playback::SystemView Playback::view() const {
   SystemView view;
   view.t_s = now_s_;
-  view.components = statuses_;
+  view.components = component_statuses_;
   for (const CompiledService& service : system_->services) {
     ServiceView& s = view.services.emplace_back();
     s.available = simulator_->value(service.available);
     s.has_load = service.has_load;
     if (!service.has_load) continue;
-    std::array<double, ServiceNumbers::kCount> numbers{};
-    for (std::uint32_t i = 0; i < ServiceNumbers::kCount; ++i) {
-      numbers[i] = simulator_->number(service.evaluation, service.first_number + i);
+    std::array<double, ServiceStateMetrics::kFieldCount> numbers{};
+    for (std::uint32_t i = 0; i < ServiceStateMetrics::kFieldCount; ++i) {
+      numbers[i] = simulator_->numeric_output(service.metrics_source, service.metrics_offset + i);
     }
-    const ServiceNumbers now = ServiceNumbers::read(numbers.data());
+    const ServiceStateMetrics now = ServiceStateMetrics::read(numbers.data());
     s.offered_per_s = now.offered_per_s;
     s.served_per_s = now.served_per_s;
-    s.response_time_s = now.response_s;
+    s.response_time_s = now.mean_response_s;
   }
   const Model& model = *system_->model;
   State current = state();  // a copy at the current time, to include inflow since the last event
@@ -353,14 +366,14 @@ Playback::SystemView Playback::view() const {
   for (std::size_t g = 0; g < system_->groups.size(); ++g) {
     const CompiledGroup& group = system_->groups[g];
     GroupView& out = view.groups.emplace_back();
-    out.lost_writes = lost_writes_[g];
-    out.phase = current_phase(g);
-    out.has_split_brain = group.failovers.no_split_brain != kNone<SignalId> &&
-                          !simulator_->value(group.failovers.no_split_brain);
-    if (group.queue) out.queued_writes = level(group.queue->backlog);
+    out.lost_writes = lost_writes_by_group_[g];
+    out.recovery_phase = current_recovery_phase(g);
+    out.has_split_brain = group.failover_measures.no_split_brain != kNone<SignalId> &&
+                          !simulator_->value(group.failover_measures.no_split_brain);
+    if (group.queue_measures) out.queued_writes = level(group.queue_measures->backlog);
     for (const CompiledGroup::Member& member : group.members) {
       MemberView& m = out.members.emplace_back();
-      m.is_active = member.active == kNone<CellId> || simulator_->cell(member.active) != 0;
+      m.is_active = member.active == kNone<VariableId> || simulator_->variable(member.active) != 0;
       bool usable = member.usable == kNone<SignalId> || simulator_->value(member.usable);
       for (const SignalId condition : member.conditions) {
         usable = usable && simulator_->value(condition);
@@ -372,14 +385,16 @@ Playback::SystemView Playback::view() const {
       if (member.feed.unsent_writes == kNone<FluidId>) continue;
       const FluidDefinition& definition = model.fluids[index(member.feed.unsent_writes)];
       // A replica that is updated periodically also misses the writes since its last snapshot.
-      if (definition.window == kNone<DistributionId>) {
+      if (definition.inflow_window == kNone<DistributionId>) {
         m.missing_writes += level(member.feed.unsent_writes);
         continue;
       }
-      m.lag_s = model.distribution(definition.window).mean();
+      m.lag_s = model.distribution(definition.inflow_window).mean();
       // A replica that is in sync is missing only the writes in transit.
-      if (m.missing_writes <= 0)
-        m.missing_writes = inflow_within(current, member.feed.unsent_writes, definition, m.lag_s);
+      if (m.missing_writes <= 0) {
+        m.missing_writes =
+            inflow_in_last_window(current, member.feed.unsent_writes, definition, m.lag_s);
+      }
     }
   }
   compute_traffic(view);
@@ -389,13 +404,13 @@ Playback::SystemView Playback::view() const {
 namespace {
 
 /// Routes traffic along the paths with the fewest links, using only components that are up.
-class ShortestPaths {
+class ShortestPathTrafficRouter {
  public:
   using IsUsable = std::function<bool(std::size_t)>;
-  ShortestPaths(const Topology& topology, const System& system, IsUsable is_usable)
+  ShortestPathTrafficRouter(const Topology& topology, const System& system, IsUsable is_usable)
       : system_(system), is_usable_(std::move(is_usable)), adjacency_(topology.components.size()) {
     for (std::size_t l = 0; l < topology.components.size(); ++l) {
-      const std::vector<std::size_t>& ends = topology.components[l].link_ends;
+      const std::vector<std::size_t>& ends = topology.components[l].link_end_components;
       if (ends.size() != 2 || !is_usable_(l)) continue;
       adjacency_[ends[0]].emplace_back(ends[1], l);
       adjacency_[ends[1]].emplace_back(ends[0], l);
@@ -411,7 +426,7 @@ class ShortestPaths {
     while (!queue.empty()) {
       const std::size_t current = queue.front();
       queue.pop_front();
-      if (current != source && !system_.components[current].forwards) continue;
+      if (current != source && !system_.components[current].forwards_traffic) continue;
       for (const auto& [other, link] : adjacency_[current]) {
         if (predecessors[other].is_reached || !is_usable_(other)) continue;
         predecessors[other] = {current, link, true};
@@ -443,7 +458,7 @@ std::vector<std::size_t> Playback::serving_components(const SystemView& view, st
   std::vector<std::size_t> out;
   std::vector<std::size_t> groups{g};
   for (std::size_t i = 0; i < groups.size(); ++i) {
-    const std::vector<EntityRef>& members = topology_.groups[groups[i]].members;
+    const std::vector<ComponentOrGroupRef>& members = topology_.groups[groups[i]].members;
     for (std::size_t m = 0; m < members.size(); ++m) {
       if (!view.groups[groups[i]].members[m].is_serving) continue;
       members[m].is_group ? groups.push_back(members[m].index) : out.push_back(members[m].index);
@@ -455,9 +470,9 @@ std::vector<std::size_t> Playback::serving_components(const SystemView& view, st
 /// Computes link traffic. Served requests flow in equal parts from each component that serves one
 /// step of a request path to each that serves the next, along shortest paths.
 void Playback::compute_traffic(SystemView& view) const {
-  view.traffic_per_s.assign(topology_.components.size(), 0.0);
+  view.link_requests_per_s.assign(topology_.components.size(), 0.0);
   if (!topology_.has_links()) return;
-  const ShortestPaths shortest_paths(topology_, *system_, [&](std::size_t c) {
+  const ShortestPathTrafficRouter shortest_paths(topology_, *system_, [&](std::size_t c) {
     return view.components[c] == ComponentStatus::up ||
            view.components[c] == ComponentStatus::degraded;
   });
@@ -469,11 +484,11 @@ void Playback::compute_traffic(SystemView& view) const {
         view.services[static_cast<std::size_t>(compiled - system_->services.begin())];
     if (!now.has_load || now.offered_per_s <= 0) continue;
     double total_per_s = 0.0;
-    for (const RequestPath& path : service.paths) total_per_s += path.offered_per_s;
+    for (const RequestPath& path : service.paths) total_per_s += path.requests_per_s;
     for (const RequestPath& path : service.paths) {
       if (total_per_s <= 0) break;
-      const double rate_per_s = now.served_per_s * path.offered_per_s / total_per_s;
-      std::vector<std::size_t> sources{service.client};
+      const double rate_per_s = now.served_per_s * path.requests_per_s / total_per_s;
+      std::vector<std::size_t> sources{service.client_component};
       for (const RequestStep& step : path.steps) {
         std::vector<std::size_t> targets;
         for (const std::size_t g : step.groups) {
@@ -483,7 +498,7 @@ void Playback::compute_traffic(SystemView& view) const {
         const double per_pair_per_s =
             rate_per_s / static_cast<double>(sources.size() * targets.size());
         for (const std::size_t source : sources) {
-          shortest_paths.add_flow(source, targets, per_pair_per_s, view.traffic_per_s);
+          shortest_paths.add_flow(source, targets, per_pair_per_s, view.link_requests_per_s);
         }
         sources = std::move(targets);
       }

@@ -18,7 +18,7 @@ namespace nines {
 
 enum class ComponentStatus : unsigned char {
   up,
-  absent,           ///< not provisioned at present, for example scaled in
+  not_provisioned,  ///< for example, removed by autoscaling
   degraded,         ///< up, with reduced capacity
   dependency_down,  ///< up, but unusable because a dependency is unavailable
   restarting,
@@ -38,10 +38,9 @@ std::optional<std::uint32_t> find_run_with_outage(const System& system, std::uin
 /// their random numbers.
 class Playback {
  public:
-  /// A failure counts as fully played out after this long without a notable event.
-  static constexpr double kQuietPeriod_s = 3600.0;
+  /// The effects of a failure count as over after this long without a notable event.
+  static constexpr double kQuietPeriodAfterFailure_s = 3600.0;
 
-  /// The state of a service at one instant.
   struct ServiceView {
     bool available = true;
     bool has_load = false;
@@ -59,7 +58,7 @@ class Playback {
   struct GroupView {
     double lost_writes = 0.0;  ///< total since the start of the run
     double queued_writes = 0.0;
-    std::string phase;  ///< current recovery step, such as "takeover"; empty: none
+    std::string recovery_phase;  ///< current recovery step, such as "takeover"; empty: none
     bool has_split_brain = false;
     std::vector<MemberView> members;
   };
@@ -70,13 +69,13 @@ class Playback {
     std::vector<GroupView> groups;            ///< parallel to `Topology::groups`
     /// Requests per second on each link, indexed by component, both directions together. Assumes
     /// that every served request takes a shortest path.
-    std::vector<double> traffic_per_s;
+    std::vector<double> link_requests_per_s;
   };
   /// A change in the status of a component or a service, for the timeline.
   struct StatusChange {
     double t_s = 0.0;
     bool is_service = false;
-    std::size_t index = 0;
+    std::size_t component_or_service = 0;
     ComponentStatus new_status = ComponentStatus::up;
   };
 
@@ -93,21 +92,21 @@ class Playback {
   /// Returns the time of the next event, or the horizon if that comes first.
   double next_event_s() const;
 
-  /// Advances to the next instant. If there is none, moves to the horizon and returns false.
+  /// Advances to the next event time. If there is none, moves to the horizon and returns false.
   bool step();
-  /// Advances to the next notable instant: one with a trace line, status change or manual fault.
-  bool step_to_notable();
-  /// Returns the time of the next notable instant up to `until_s`, or nullopt. Does not move.
-  std::optional<double> next_notable_s(double until_s);
-  /// Returns when the group's current phase ends, or nullopt if not by `until_s`. Does not move.
-  std::optional<double> phase_end_s(std::size_t group, double until_s);
-  /// Moves back to the previous instant. Returns false at the start of the run.
+  /// Advances to the next notable event: one with a trace line, status change or manual fault.
+  bool step_to_notable_event();
+  /// Returns the time of the next notable event up to `until_s`, or nullopt. Does not advance.
+  std::optional<double> next_notable_event_s(double until_s);
+  /// Returns when the group's recovery phase ends; nullopt if after `until_s`. Does not advance.
+  std::optional<double> recovery_phase_end_s(std::size_t group, double until_s);
+  /// Moves back to the previous event time. Returns false at the start of the run.
   bool step_back();
-  bool step_back_to_notable();
+  bool step_back_to_notable_event();
   /// Moves to `t_s`, with all events up to and including that time applied.
   void seek(double t_s);
 
-  /// Fails a mode now and discards the recorded future. Returns false if invalid or already failed.
+  /// Injects a failure now and discards later events. Returns false if invalid or already failed.
   bool inject_failure(std::size_t component, std::size_t mode);
   bool repair_mode(std::size_t component, std::size_t mode);
   bool fail_component(std::size_t component);
@@ -118,23 +117,23 @@ class Playback {
   const State& state() const { return simulator_->current_state(); }
   /// Returns the trace lines up to the current time.
   const std::vector<TraceLine>& trace() const { return trace_; }
-  const std::vector<StatusChange>& changes() const { return changes_; }
+  const std::vector<StatusChange>& status_changes() const { return status_changes_; }
   /// Returns the latest time that has been played, which is where the timeline ends.
-  double recorded_until_s() const;
-  std::size_t position() const { return position_; }
+  double furthest_played_time_s() const;
+  std::size_t performed_action_count() const { return performed_action_count_; }
 
  private:
   struct Action {
     enum class Kind : unsigned char { event, failure, repair };
     Kind kind = Kind::event;
     double t_s = 0.0;
-    ModeId mode{};
-    std::size_t trace_size = 0;    ///< size of `trace_` before this action
-    std::size_t change_count = 0;  ///< size of `changes_` before this action
+    FailureModeId mode{};
+    std::size_t trace_size_before = 0;
+    std::size_t status_change_count_before = 0;
     bool is_notable = false;
   };
   struct Checkpoint {
-    std::size_t position = 0;
+    std::size_t action_count = 0;
     State state;
     Tracer tracer;
     std::vector<ComponentStatus> statuses;
@@ -145,14 +144,14 @@ class Playback {
 
   void perform_action(const Action& action);
   void perform_next_action();
-  void rewind_to(std::size_t position);
+  void rewind_to(std::size_t action_count);
   void discard_future();
-  void add_manual_action(Action::Kind kind, ModeId mode);
+  void add_manual_action(Action::Kind kind, FailureModeId mode);
   ComponentStatus compute_status(std::size_t component) const;
   /// Returns the first time up to `until_s` at which `condition` holds. Restores the position.
-  std::optional<double> look_ahead(double until_s, const std::function<bool()>& condition);
-  std::string current_phase(std::size_t group) const;
-  void record_changes();
+  std::optional<double> next_time_when(double until_s, const std::function<bool()>& condition);
+  std::string current_recovery_phase(std::size_t group) const;
+  void record_status_changes();
   void save_checkpoint();
   std::vector<std::size_t> serving_components(const SystemView& view, std::size_t group) const;
   void compute_traffic(SystemView& view) const;
@@ -168,12 +167,12 @@ class Playback {
   std::unique_ptr<Simulator> simulator_;
   std::vector<Action> actions_;
   std::vector<Checkpoint> checkpoints_;
-  std::size_t position_ = 0;  ///< number of `actions_` that have been performed
+  std::size_t performed_action_count_ = 0;
   double now_s_ = 0.0;
-  std::vector<StatusChange> changes_;
-  std::vector<ComponentStatus> statuses_;
+  std::vector<StatusChange> status_changes_;
+  std::vector<ComponentStatus> component_statuses_;
   std::vector<bool> service_up_;
-  std::vector<double> lost_writes_;  ///< indexed by group
+  std::vector<double> lost_writes_by_group_;
 };
 
 }  // namespace nines

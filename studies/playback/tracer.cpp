@@ -17,11 +17,11 @@ Argument duration_argument(double duration_s) { return {{}, duration_s, std::nul
 Argument count_argument(double count) { return {{}, std::nullopt, count}; }
 
 /// True if `signal` marks a bad release on a member. The trace shows only the errors that follow.
-bool is_release_signal(const CompiledGroup& group, SignalId signal) {
+bool is_bad_release_signal(const CompiledGroup& group, SignalId signal) {
   return std::any_of(group.members.begin(), group.members.end(), [&](const auto& member) {
     return member.component != nullptr &&
-           std::any_of(member.component->error_sources.begin(),
-                       member.component->error_sources.end(),
+           std::any_of(member.component->bad_release_errors.begin(),
+                       member.component->bad_release_errors.end(),
                        [&](const auto& errors) { return errors.is_ok == signal; });
   });
 }
@@ -31,33 +31,34 @@ bool is_release_signal(const CompiledGroup& group, SignalId signal) {
 Tracer::Tracer(const System& system, Listener listener)
     : system_(&system),
       listener_(std::move(listener)),
-      down_since_s_(system.services.size(), -1.0) {}
+      service_down_since_s_(system.services.size(), -1.0) {}
 
-void Tracer::on_run_begin(const Snapshot& snapshot) {
+void Tracer::on_run_begin(const ObserverRunView& snapshot) {
   members_.clear();
-  vacant_roles_.clear();
+  failed_role_holder_by_group_.clear();
   for (const CompiledGroup& group : system_->groups) {
     for (const CompiledGroup::Member& member : group.members) {
-      if (member.active == kNone<CellId>) continue;
-      members_.push_back({&group, &member, snapshot.state.cell(member.active) != 0,
+      if (member.active == kNone<VariableId>) continue;
+      members_.push_back({&group, &member, snapshot.state.variable(member.active) != 0,
                           snapshot.state.value(member.usable)});
     }
   }
-  pending_losses_.clear();
+  untraced_lost_writes_and_sessions_.clear();
   mode_failed_.clear();
-  for (std::size_t m = 0; m < system_->model->modes.size(); ++m) {
-    const ComponentId component = system_->model->modes[m].component;
-    if (system_->model->components[index(component)].is_controlled) mode_failed_[m] = false;
+  for (std::size_t m = 0; m < system_->model->failure_modes.size(); ++m) {
+    const ComponentId component = system_->model->failure_modes[m].component;
+    if (system_->model->components[index(component)].allows_reaction_control)
+      mode_failed_[m] = false;
   }
 }
 
-void Tracer::on_event(double t_s, SlotId slot, const StateView& after) {
+void Tracer::on_event(double t_s, EventSourceId event, const StateView& after) {
   const Model& model = *system_->model;
-  const std::size_t i = index(slot);
-  if (i < model.modes.size()) {
-    trace_mode(t_s, i, after, Trigger::spontaneous);
-  } else if (i < model.modes.size() + model.restartable_components.size()) {
-    const ComponentId restarted = model.restartable_components[i - model.modes.size()];
+  const std::size_t i = index(event);
+  if (i < model.failure_modes.size()) {
+    trace_failure_or_repair(t_s, i, after, FailureOrigin::spontaneous);
+  } else if (i < model.failure_modes.size() + model.restartable_components.size()) {
+    const ComponentId restarted = model.restartable_components[i - model.failure_modes.size()];
     const std::string& component = model.components[index(restarted)].name;
     if (has_power(restarted, after)) {  // otherwise it restarts when power returns
       emit_line({t_s,
@@ -70,10 +71,12 @@ void Tracer::on_event(double t_s, SlotId slot, const StateView& after) {
                  {text_argument(component)}});
     }
   } else {
-    // A timer with no description gets no sentence; only its effects are shown.
+    // A timer with no description gets no sentence in the trace; only its effects are shown.
     const std::string& description =
-        model.timers[i - model.modes.size() - model.restartable_components.size()].description;
-    TraceLine line{t_s, "timer", model.slot_name(slot), description, Tone::plain, true, "", {}};
+        model.timers[i - model.failure_modes.size() - model.restartable_components.size()]
+            .description;
+    TraceLine line{t_s, "timer", model.event_source_name(event), description, Tone::plain, true,
+                   "",  {}};
     if (!description.empty()) {
       line.format_string = "{}";
       line.arguments = {text_argument(description)};
@@ -81,12 +84,13 @@ void Tracer::on_event(double t_s, SlotId slot, const StateView& after) {
     emit_line(line);
   }
   for (auto& [mode, failed] : mode_failed_) {
-    const bool is_failed = after.has_failed(ModeId(static_cast<std::uint32_t>(mode)));
-    if (is_failed && !failed && mode != i) trace_mode(t_s, mode, after, Trigger::induced);
+    const bool is_failed = after.has_failed(FailureModeId(static_cast<std::uint32_t>(mode)));
+    if (is_failed && !failed && mode != i)
+      trace_failure_or_repair(t_s, mode, after, FailureOrigin::induced);
     failed = is_failed;
   }
-  for (MemberState& member : members_) trace_member(t_s, member, after);
-  for (const auto& [loss, amount] : pending_losses_) {
+  for (MemberState& member : members_) trace_member_role_change(t_s, member, after);
+  for (const auto& [loss, amount] : untraced_lost_writes_and_sessions_) {
     const auto& [is_writes, name] = loss;
     emit_line({t_s,
                is_writes ? "writes_lost" : "sessions_lost",
@@ -97,15 +101,16 @@ void Tracer::on_event(double t_s, SlotId slot, const StateView& after) {
                is_writes ? "{} acknowledged writes of {} are lost" : "{} sessions of {} are lost",
                {count_argument(std::round(amount)), text_argument(name)}});
   }
-  pending_losses_.clear();
+  untraced_lost_writes_and_sessions_.clear();
 }
 
-void Tracer::on_signal_change(const Snapshot& snapshot, SignalId signal, bool up, SlotId) {
+void Tracer::on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool up,
+                              EventSourceId) {
   for (std::size_t i = 0; i < system_->services.size(); ++i) {
     if (system_->services[i].available != signal) continue;
     const std::string& name = system_->services[i].name;
     if (!up) {
-      down_since_s_[i] = snapshot.time_s;
+      service_down_since_s_[i] = snapshot.time_s;
       emit_line({snapshot.time_s,
                  "service_down",
                  name,
@@ -115,18 +120,19 @@ void Tracer::on_signal_change(const Snapshot& snapshot, SignalId signal, bool up
                  "service {} is down",
                  {text_argument(name)}});
     } else {
-      emit_line({snapshot.time_s,
-                 "service_up",
-                 name,
-                 "",
-                 Tone::good,
-                 true,
-                 "service {} is available again, after {}",
-                 {text_argument(name), duration_argument(snapshot.time_s - down_since_s_[i])}});
+      emit_line(
+          {snapshot.time_s,
+           "service_up",
+           name,
+           "",
+           Tone::good,
+           true,
+           "service {} is available again, after {}",
+           {text_argument(name), duration_argument(snapshot.time_s - service_down_since_s_[i])}});
     }
   }
   for (const CompiledGroup& group : system_->groups) {
-    if (group.failovers.no_split_brain == signal) {
+    if (group.failover_measures.no_split_brain == signal) {
       emit_line({snapshot.time_s,
                  up ? "split_brain_ends" : "split_brain",
                  group.name,
@@ -136,9 +142,9 @@ void Tracer::on_signal_change(const Snapshot& snapshot, SignalId signal, bool up
                  up ? "{}: one is active again" : "{}: two are active, split brain",
                  {text_argument(group.name)}});
     }
-    for (const auto& [wait, description] : group.waits) {
+    for (const auto& [wait, description] : group.downtime_phases) {
       if (wait != signal || up || description == "detection" || description == "return") continue;
-      if (is_release_signal(group, signal)) continue;
+      if (is_bad_release_signal(group, signal)) continue;
       emit_line({snapshot.time_s,
                  "waits",
                  group.name,
@@ -151,17 +157,18 @@ void Tracer::on_signal_change(const Snapshot& snapshot, SignalId signal, bool up
   }
 }
 
-void Tracer::on_reward(const Snapshot&, MeasureId measure, double amount) {
+void Tracer::on_reward(const ObserverRunView&, MeasureId measure, double amount) {
   for (const CompiledService& service : system_->services) {
     if (!service.sessions || service.sessions->lost_sessions != measure || !(amount >= 0.5))
       continue;
-    pending_losses_[{false, service.name}] += amount;
+    untraced_lost_writes_and_sessions_[{false, service.name}] += amount;
   }
   for (const CompiledGroup& group : system_->groups) {
-    if (!group.replication || group.replication->lost_writes != measure || !(amount >= 0.5))
+    if (!group.replication_measures || group.replication_measures->lost_writes != measure ||
+        !(amount >= 0.5))
       continue;
-    if (!group.replication->has_workload()) continue;
-    pending_losses_[{true, group.name}] += amount;
+    if (!group.replication_measures->has_workload()) continue;
+    untraced_lost_writes_and_sessions_[{true, group.name}] += amount;
   }
 }
 
@@ -172,14 +179,15 @@ bool Tracer::has_power(ComponentId id, const StateView& state) const {
          state.value(component->domains_up);
 }
 
-void Tracer::trace_mode(double t_s, std::size_t i, const StateView& after, Trigger trigger) {
-  const Mode& mode = system_->model->modes[i];
+void Tracer::trace_failure_or_repair(double t_s, std::size_t i, const StateView& after,
+                                     FailureOrigin origin) {
+  const FailureMode& mode = system_->model->failure_modes[i];
   const std::string& component = system_->model->components[index(mode.component)].name;
   const std::string name = mode.name.substr(component.size() + 1);
-  const bool fails = after.has_failed(ModeId(static_cast<std::uint32_t>(i)));
+  const bool fails = after.has_failed(FailureModeId(static_cast<std::uint32_t>(i)));
   const bool restarts =
       !fails && after.is_restarting(mode.component) && has_power(mode.component, after);
-  const bool is_induced = trigger == Trigger::induced;
+  const bool is_induced = origin == FailureOrigin::induced;
   emit_line({t_s,
              fails ? "fails" : "repaired",
              component,
@@ -193,43 +201,44 @@ void Tracer::trace_mode(double t_s, std::size_t i, const StateView& after, Trigg
              {text_argument(component), text_argument(name)}});
 }
 
-void Tracer::trace_member(double t_s, MemberState& m, const StateView& state) {
+void Tracer::trace_member_role_change(double t_s, MemberState& m, const StateView& state) {
   const bool usable = state.value(m.member->usable);
   const SignalId not_leaving =
       m.member->component != nullptr ? m.member->component->not_leaving : kNone<SignalId>;
   const bool is_leaving = not_leaving != kNone<SignalId> && !state.value(not_leaving);
-  if (usable != m.is_usable) m.usable_changed_s = t_s;
+  if (usable != m.is_usable) m.usability_changed_at_s = t_s;
   if (!usable && m.is_usable && m.is_active && !is_leaving) {
-    vacant_roles_[m.group] = {m.member->name(), t_s};
+    failed_role_holder_by_group_[m.group] = {m.member->name(), t_s};
   } else if (usable && !m.is_usable && m.is_active) {
-    vacant_roles_.erase(m.group);  // the member recovered before any failover
+    failed_role_holder_by_group_.erase(m.group);  // the member recovered before any failover
   }
   m.is_usable = usable;
-  const bool active = state.cell(m.member->active) != 0;
+  const bool active = state.variable(m.member->active) != 0;
   if (active == m.is_active) return;
   m.is_active = active;
   // Skip members that scaling adds or removes: the scaling decision has its own trace line.
   const SignalId is_present =
-      m.member->component != nullptr ? m.member->component->is_present : kNone<SignalId>;
+      m.member->component != nullptr ? m.member->component->is_provisioned : kNone<SignalId>;
   const bool is_absent = is_present != kNone<SignalId> && !state.value(is_present);
   if (std::exchange(m.is_scaled_in, is_absent) || is_absent) return;
   const Argument name = text_argument(m.member->name());
   const Argument group = text_argument(m.group->name);
-  const Argument elapsed = duration_argument(t_s - m.usable_changed_s);
+  const Argument elapsed = duration_argument(t_s - m.usability_changed_at_s);
   // A group without roles only tracks which members are in rotation.
   const bool has_roles = m.group->roles.active_count > 0;
-  const bool is_elected = has_roles && m.group->failovers.monitored.empty();
+  const bool is_elected = has_roles && m.group->failover_measures.monitored.empty();
   TraceLine line{t_s,         active ? "becomes_active" : "becomes_inactive",
                  name.text,   group.text,
                  Tone::plain, true,
                  "",          {name, group}};
   if (has_roles && active) {
     line.format_string = is_elected ? "{} leads {}" : "{} is active in {}";
-    if (const auto vacancy = vacant_roles_.find(m.group); vacancy != vacant_roles_.end()) {
+    if (const auto vacancy = failed_role_holder_by_group_.find(m.group);
+        vacancy != failed_role_holder_by_group_.end()) {
       line.format_string += ", {} after {} failed";
       line.arguments.push_back(duration_argument(t_s - vacancy->second.second));
       line.arguments.push_back(text_argument(vacancy->second.first));
-      vacant_roles_.erase(vacancy);
+      failed_role_holder_by_group_.erase(vacancy);
     }
   } else if (is_leaving && !active) {
     line.format_string =
@@ -237,9 +246,9 @@ void Tracer::trace_member(double t_s, MemberState& m, const StateView& state) {
     if (!has_roles) line.arguments = {group, name};
   } else if (is_elected) {
     line.format_string = "{} no longer leads {}";
-  } else if (has_roles && m.usable_changed_s == t_s && m.group->roles.has_fencing) {
+  } else if (has_roles && m.usability_changed_at_s == t_s && m.group->roles.has_fencing) {
     line.format_string = "{} is switched off by {}";
-  } else if (has_roles && (usable || m.usable_changed_s == t_s)) {
+  } else if (has_roles && (usable || m.usability_changed_at_s == t_s)) {
     line.format_string = "{} gives up its role in {}";
   } else if (has_roles) {
     line.format_string = "{} misses {}, {} after it failed";
@@ -247,12 +256,12 @@ void Tracer::trace_member(double t_s, MemberState& m, const StateView& state) {
   } else if (active) {
     line.format_string = "{} takes {} in again";
     line.arguments = {group, name};
-    if (usable && m.usable_changed_s > 0) {
+    if (usable && m.usability_changed_at_s > 0) {
       line.format_string += ", after {}";
       line.arguments.push_back(elapsed);
     }
   } else if (usable) {
-    m.usable_changed_s = 0.0;  // false alarm: there is no recovery to measure a delay from
+    m.usability_changed_at_s = 0.0;  // false alarm: there is no recovery to measure a delay from
     line.format_string = "{} takes {} out, though it is up";
     line.arguments = {group, name};
   } else {

@@ -22,12 +22,12 @@ struct TraceLine {
     std::optional<double> count;
   };
   double t_s = 0.0;
-  std::string event;    ///< machine-readable type, such as "fails" or "service_down"
-  std::string subject;  ///< name of the component, group or service
-  std::string detail;   ///< for example the mode of a failure, or the group of a role
+  std::string event_type;  ///< machine-readable type, such as "fails" or "service_down"
+  std::string subject;     ///< name of the component, group or service
+  std::string detail;      ///< for example the mode of a failure, or the group of a role
   Tone tone = Tone::plain;
-  bool is_consequence = false;  ///< an effect of the preceding event; shown indented
-  std::string format_string;    ///< English, with a {} per argument; empty: not shown to users
+  bool is_effect_of_previous_event = false;  ///< shown indented in the trace
+  std::string format_string;  ///< English, with a {} per argument; empty: not shown to users
   std::vector<Argument> arguments;
 };
 
@@ -38,10 +38,11 @@ class Tracer final : public EventObserver, public Observer {
   using Listener = std::function<void(const TraceLine&)>;
   Tracer(const System& system, Listener listener);
 
-  void on_run_begin(const Snapshot& snapshot) override;
-  void on_event(double t_s, SlotId slot, const StateView& after) override;
-  void on_signal_change(const Snapshot& snapshot, SignalId signal, bool up, SlotId) override;
-  void on_reward(const Snapshot&, MeasureId measure, double amount) override;
+  void on_run_begin(const ObserverRunView& snapshot) override;
+  void on_event(double t_s, EventSourceId event, const StateView& after) override;
+  void on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool up,
+                        EventSourceId) override;
+  void on_reward(const ObserverRunView&, MeasureId measure, double amount) override;
 
  private:
   struct MemberState {
@@ -50,12 +51,13 @@ class Tracer final : public EventObserver, public Observer {
     bool is_active = false;
     bool is_usable = true;
     bool is_scaled_in = false;
-    double usable_changed_s = 0.0;  ///< time of the last change of `is_usable`
+    double usability_changed_at_s = 0.0;  ///< time of the last change of `is_usable`
   };
-  enum class Trigger : unsigned char { spontaneous, induced };
+  enum class FailureOrigin : unsigned char { spontaneous, induced };
 
-  void trace_mode(double t_s, std::size_t mode, const StateView& after, Trigger trigger);
-  void trace_member(double t_s, MemberState& m, const StateView& state);
+  void trace_failure_or_repair(double t_s, std::size_t mode, const StateView& after,
+                               FailureOrigin origin);
+  void trace_member_role_change(double t_s, MemberState& m, const StateView& state);
   void emit_line(const TraceLine& line) const { listener_(line); }
 
   bool has_power(ComponentId id, const StateView& state) const;
@@ -64,11 +66,13 @@ class Tracer final : public EventObserver, public Observer {
   Listener listener_;
   std::vector<MemberState> members_;
   /// By group: the member that failed in a role that is still vacant, and the time of the failure.
-  std::map<const CompiledGroup*, std::pair<std::string, double>> vacant_roles_;
-  /// Amounts lost in the current event. Key: true for writes or false for sessions, and the owner.
-  std::map<std::pair<bool, std::string>, double> pending_losses_;
-  std::map<std::size_t, bool> mode_failed_;  ///< only for modes that reactions can fail
-  std::vector<double> down_since_s_;
+  std::map<const CompiledGroup*, std::pair<std::string, double>> failed_role_holder_by_group_;
+  /// Amounts lost in the current event and not yet traced. The key is (true, group name) for lost
+  /// writes, and (false, service name) for lost sessions.
+  std::map<std::pair<bool, std::string>, double> untraced_lost_writes_and_sessions_;
+  /// Whether each failure mode is failed now. Holds only the modes that a mechanism can make fail.
+  std::map<std::size_t, bool> mode_failed_;
+  std::vector<double> service_down_since_s_;
 };
 
 }  // namespace nines

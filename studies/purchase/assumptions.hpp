@@ -5,7 +5,7 @@
 
 namespace nines {
 
-/// Appends the inputs that `topology` uses, except those whose `design_independent_path` is listed.
-void add_assumptions(const Topology& topology, std::vector<InputAssumption>& assumptions);
+/// Appends the inputs that `topology` uses, except those that `assumptions` already contains.
+void add_input_assumptions(const Topology& topology, std::vector<InputAssumption>& assumptions);
 
 }  // namespace nines

@@ -8,46 +8,47 @@
 namespace nines {
 namespace {
 
-constexpr int kMaxSmallerCounts = 32;
+constexpr int kMaxSmallerDesigns = 32;
 
 /// Adds variants of the chosen design with fewer components, if the study has a `count` factor. The
-/// study's own levels were picked for the whole lifetime, so they may all be too large.
-void add_smaller_counts(Study& study, const CandidateDesign& chosen) {
+/// study's own counts were picked for the whole asset lifetime, so they may all be too large.
+void add_designs_with_fewer_components(Study& study, const CandidateDesign& chosen) {
   const auto count_setting =
       std::ranges::find(chosen.factor_settings, FactorSetting::Kind::count, &FactorSetting::kind);
   if (count_setting == chosen.factor_settings.end()) return;
-  const auto factor = std::ranges::find(study.factors, count_setting->factor, &Factor::name);
-  StudyDesign design = study.designs[chosen.assessment.index];
+  const auto factor = std::ranges::find(study.factors, count_setting->factor_name, &Factor::name);
+  StudyDesign design = study.designs[chosen.assessment.design_index];
   std::optional<std::size_t>& level =
-      design.levels[static_cast<std::size_t>(factor - study.factors.begin())];
+      design.level_index_by_factor[static_cast<std::size_t>(factor - study.factors.begin())];
   const FactorLevel chosen_level = factor->levels[level.value_or(0)];
   const auto chosen_count = static_cast<int>(chosen_level.numeric_value.value_or(0.0));
-  for (int count = std::max(1, chosen_count - kMaxSmallerCounts); count < chosen_count; ++count) {
+  for (int count = std::max(1, chosen_count - kMaxSmallerDesigns); count < chosen_count; ++count) {
     if (std::ranges::count(factor->levels, count, &FactorLevel::numeric_value) > 0) continue;
     level = factor->levels.size();
-    factor->levels.push_back(
-        make_count_level(chosen_level.changes.front().path, std::to_string(count), count));
+    factor->levels.push_back(make_component_count_level(chosen_level.topology_changes.front().path,
+                                                        std::to_string(count), count));
     study.designs.push_back(design);
   }
 }
 
 }  // namespace
 
-void plan_first_year(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
-                     const PurchaseOptions& options) {
-  if (!purchase.is_conclusive || !purchase.chosen || purchase.horizon_s <= kYear_s) return;
-  const CandidateDesign& chosen = purchase.designs[*purchase.chosen];
+void find_best_design_for_one_year_horizon(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
+                                           const PurchaseAnalysisOptions& options) {
+  if (!purchase.is_conclusive || !purchase.chosen_index || purchase.horizon_s <= kYear_s) return;
+  const CandidateDesign& chosen = purchase.designs[*purchase.chosen_index];
   LoadedStudy one_year_study = loaded;
   if (!one_year_study.study || purchase.designs.size() < 2 ||
       !has_load_growth(*chosen.compiled->topology))
     return;
-  add_smaller_counts(*one_year_study.study, chosen);
-  PlanSettings& settings = one_year_study.study->plan;
+  add_designs_with_fewer_components(*one_year_study.study, chosen);
+  PlanSettings& settings = one_year_study.study->plan_settings;
   settings.horizon_s = kYear_s;
   // One-year runs are shorter, so more of them fit in the simulated time that the plan used.
   const double equivalent_runs =
-      static_cast<double>(purchase.plan_runs) * purchase.horizon_s / kYear_s;
-  settings.max_runs = std::min(settings.max_runs, static_cast<std::uint64_t>(equivalent_runs));
+      static_cast<double>(purchase.plan_run_count) * purchase.horizon_s / kYear_s;
+  settings.max_runs_per_design =
+      std::min(settings.max_runs_per_design, static_cast<std::uint64_t>(equivalent_runs));
   DesignCache designs(one_year_study);
   PlanScheduler scheduler(designs, nullptr);
   const std::atomic<bool> never_interrupted = false;
@@ -55,8 +56,10 @@ void plan_first_year(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                       options.interrupted != nullptr ? *options.interrupted : never_interrupted))
     return;
   const PlanResult result = scheduler.result();
-  if (result.is_conclusive && result.chosen && result.chosen != purchase.chosen)
-    purchase.first_year_choice = factor_settings_of(*one_year_study.study, *result.chosen);
+  if (result.is_conclusive && result.chosen_index && result.chosen_index != purchase.chosen_index) {
+    purchase.best_design_for_first_year =
+        factor_settings_of(*one_year_study.study, *result.chosen_index);
+  }
 }
 
 }  // namespace nines

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "studies/purchase/accounts.hpp"
 #include "studies/purchase/assumptions.hpp"
+#include "studies/purchase/lifetime_costs.hpp"
 #include "studies/study/bounds.hpp"
 #include "studies/study/runner.hpp"
 
@@ -24,7 +24,7 @@ std::optional<double> downtime_budget_of(const PlanSettings& settings, const std
 }
 
 /// Returns how far the design's worst objective is beyond its limit, as a share of that limit.
-double worst_relative_miss(const DesignAssessment& design) {
+double worst_relative_objective_miss(const DesignAssessment& design) {
   double worst = 0.0;
   for (const ObjectiveResult& o : design.objectives) {
     if (o.mean) {
@@ -38,9 +38,9 @@ double worst_relative_miss(const DesignAssessment& design) {
   return worst;
 }
 
-std::optional<std::size_t> nearest_miss(const std::vector<CandidateDesign>& designs) {
+std::optional<std::size_t> design_closest_to_feasible(const std::vector<CandidateDesign>& designs) {
   const auto sort_key = [&](std::size_t d) {
-    return std::pair(worst_relative_miss(designs[d].assessment),
+    return std::pair(worst_relative_objective_miss(designs[d].assessment),
                      designs[d].assessment.cost_per_year);
   };
   std::optional<std::size_t> nearest;
@@ -51,17 +51,17 @@ std::optional<std::size_t> nearest_miss(const std::vector<CandidateDesign>& desi
 }
 
 /// Sets the service, downtime budget, downtime price and lifetime from the best design.
-void set_service_and_prices(const CandidateDesign& best, PurchaseAnalysis& purchase) {
+void set_reported_service_and_prices(const CandidateDesign& best, PurchaseAnalysis& purchase) {
   const System& system = *best.compiled->system;
   const std::vector<ServiceEstimates>& services = best.assessment.estimates.services;
   const auto sort_key = [&](const ServiceEstimates& s) {
     const std::optional<double> budget_s = downtime_budget_of(purchase.plan_settings, s.name);
-    return std::tuple(!s.parent, budget_s.has_value(),
+    return std::tuple(!s.parent_service_index, budget_s.has_value(),
                       s.downtime_per_year_s.value / budget_s.value_or(1.0));
   };
   const auto worst = std::ranges::max_element(services, {}, sort_key);
-  purchase.service = worst->name;
-  purchase.downtime_budget_s = downtime_budget_of(purchase.plan_settings, worst->name);
+  purchase.reported_service_name = worst->name;
+  purchase.yearly_downtime_budget_s = downtime_budget_of(purchase.plan_settings, worst->name);
   const std::vector<double>& prices = system.costs.downtime_cost_per_s;
   const double cost_per_s = prices[static_cast<std::size_t>(worst - services.begin())];
   const auto priced_services =
@@ -69,20 +69,21 @@ void set_service_and_prices(const CandidateDesign& best, PurchaseAnalysis& purch
   if (priced_services == (cost_per_s > 0 ? 1 : 0))
     purchase.downtime_cost_per_h = 3600.0 * cost_per_s;
   purchase.prices_service_hours_only = worst->priced_downtime_per_year_s.has_value();
-  purchase.lifetime_s = best.compiled->topology->costs.asset_lifetime_s;
+  purchase.asset_lifetime_s = best.compiled->topology->costs.asset_lifetime_s;
 }
 
 void compute_all_costs(PurchaseAnalysis& purchase) {
-  if (!purchase.best_design) return;
-  set_service_and_prices(purchase.designs[*purchase.best_design], purchase);
+  if (!purchase.chosen_or_closest_design_index) return;
+  set_reported_service_and_prices(purchase.designs[*purchase.chosen_or_closest_design_index],
+                                  purchase);
   for (CandidateDesign& design : purchase.designs) {
     if (!design.has_estimates()) continue;
     const CompiledCosts& costs = design.compiled->system->costs;
     if (costs.has_prices()) purchase.currency = costs.currency;
-    purchase.years_differ = purchase.years_differ || !costs.purchases.empty();
+    purchase.varies_by_year = purchase.varies_by_year || !costs.amortised_purchase_costs.empty();
     compute_costs_and_compliance(purchase, design);
   }
-  compare_with_best(purchase);
+  compare_designs_with_best(purchase);
 }
 
 }  // namespace
@@ -90,10 +91,11 @@ void compute_all_costs(PurchaseAnalysis& purchase) {
 std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t design) {
   std::vector<FactorSetting> settings;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const std::optional<std::size_t>& level_index = study.designs[design].levels[f];
+    const std::optional<std::size_t>& level_index = study.designs[design].level_index_by_factor[f];
     if (!level_index) continue;
     const FactorLevel& level = study.factors[f].levels[*level_index];
-    const bool is_count = !level.changes.empty() && !level.changes.front().new_key.empty();
+    const bool is_count = !level.topology_changes.empty() &&
+                          !level.topology_changes.front().rename_last_key_to.empty();
     settings.push_back({study.factors[f].name, level.label,
                         is_count ? FactorSetting::Kind::count : FactorSetting::Kind::other});
   }
@@ -102,64 +104,67 @@ std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t de
 
 const SensitivityTrial* PurchaseAnalysis::find_tipping_point(
     const InputAssumption& assumption) const {
-  // Rank a smaller load last: having bought too much matters less than having bought too little.
+  // Rank trials with a lower load last: overprovisioning matters less than underprovisioning.
   const auto sort_key = [&](const SensitivityTrial& trial) {
     const bool is_smaller_load =
-        assumption.kind == InputAssumption::Kind::load && trial.multiplier < 1.0;
-    return std::pair(is_smaller_load, std::fabs(std::log(trial.multiplier)));
+        assumption.kind == InputAssumption::Kind::load && trial.input_multiplier < 1.0;
+    return std::pair(is_smaller_load, std::fabs(std::log(trial.input_multiplier)));
   };
   const SensitivityTrial* smallest = nullptr;
-  for (const SensitivityTrial& trial : assumption.trials) {
-    if (!trial.is_conclusive || trial.chosen == chosen) continue;
+  for (const SensitivityTrial& trial : assumption.sensitivity_trials) {
+    if (!trial.is_conclusive || trial.chosen_index == chosen_index) continue;
     if (smallest == nullptr || sort_key(trial) < sort_key(*smallest)) smallest = &trial;
   }
   return smallest;
 }
 
-PurchaseAnalysis purchase_from_plan(DesignCache& designs, const PlanResult& result) {
+PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult& result) {
   const Study& study = designs.study();
   PurchaseAnalysis purchase;
   purchase.study_title = study.title.empty() ? study.name : study.title;
   purchase.topology_title = designs.topology_title();
   purchase.horizon_s = result.horizon.length_s();
-  purchase.years_differ =
-      result.horizon.changes_over_time() || result.horizon.has_one_off_in_multi_year_run();
+  purchase.varies_by_year =
+      result.horizon.varies_by_year() || result.horizon.has_one_off_event_in_multi_year_run();
   purchase.seed = study.campaign.seed;
-  purchase.plan_settings = study.plan;
-  purchase.cost_tolerance = result.cost_tolerance;
-  purchase.chosen = result.chosen;
+  purchase.plan_settings = study.plan_settings;
+  purchase.cost_tolerance_per_year = result.cost_tolerance_per_year;
+  purchase.chosen_index = result.chosen_index;
   purchase.is_conclusive = result.is_conclusive;
-  purchase.plan_runs = result.runs;
-  purchase.plan_effort_s = result.effort_s;
+  purchase.plan_run_count = result.total_runs;
+  purchase.plan_cpu_time_s = result.cpu_time_s;
   for (const DesignAssessment& assessment : result.designs) {
-    CandidateDesign design{assessment, factor_settings_of(study, assessment.index)};
-    if (assessment.runs > 0) design.compiled = designs.get(assessment.index);
-    if (assessment.verdict == DesignVerdict::infeasible) design.compliance = Compliance::misses;
+    CandidateDesign design{assessment, factor_settings_of(study, assessment.design_index)};
+    if (assessment.runs > 0) design.compiled = designs.get(assessment.design_index);
+    if (assessment.verdict == DesignVerdict::infeasible)
+      design.compliance = ObjectiveCompliance::misses;
     purchase.designs.push_back(std::move(design));
   }
-  purchase.best_design = result.chosen ? result.chosen : nearest_miss(purchase.designs);
+  purchase.chosen_or_closest_design_index =
+      result.chosen_index ? result.chosen_index : design_closest_to_feasible(purchase.designs);
   compute_all_costs(purchase);
   return purchase;
 }
 
-PurchaseAnalysis purchase_from_run(std::shared_ptr<const CompiledDesign> design,
-                                   Estimates estimates, std::uint64_t runs) {
+PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesign> design,
+                                             Estimates estimates, std::uint64_t runs) {
   const Topology& topology = *design->topology;
   PurchaseAnalysis purchase;
   purchase.study_title = topology.title.empty() ? topology.name : topology.title;
   purchase.horizon_s = design->campaign.horizon_s;
   PlanHorizon horizon;
-  horizon.add_design(topology);
+  horizon.update_from_design(topology);
   horizon.set_length(purchase.horizon_s);
-  purchase.years_differ = horizon.changes_over_time() || horizon.has_one_off_in_multi_year_run();
+  purchase.varies_by_year =
+      horizon.varies_by_year() || horizon.has_one_off_event_in_multi_year_run();
   purchase.seed = design->campaign.seed;
   add_objective_bounds(topology, 0.0, purchase.plan_settings.bounds);
   purchase.is_conclusive = true;
-  purchase.best_design = 0;
-  purchase.comparison_runs = runs;
-  add_assumptions(topology, purchase.assumptions);
+  purchase.chosen_or_closest_design_index = 0;
+  purchase.comparison_runs_per_design = runs;
+  add_input_assumptions(topology, purchase.assumptions);
   CandidateDesign candidate{
-      .assessment = {}, .compiled = std::move(design), .is_in_comparison = true};
+      .assessment = {}, .compiled = std::move(design), .was_resimulated = true};
   candidate.assessment.runs = runs;
   candidate.assessment.estimates = std::move(estimates);
   for (const ObjectiveEstimate& o : candidate.assessment.estimates.objectives) {
@@ -181,26 +186,28 @@ PurchaseAnalysis purchase_from_run(std::shared_ptr<const CompiledDesign> design,
   return purchase;
 }
 
-void add_all_evidence(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
-                      const PurchaseOptions& options) {
-  compare_candidates(purchase, options);
-  simulate_years(purchase, options);
-  plan_first_year(purchase, loaded, options);
-  test_sensitivity(purchase, loaded, options);
+void run_follow_up_analyses(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
+                            const PurchaseAnalysisOptions& options) {
+  resimulate_leading_designs(purchase, options);
+  simulate_year_forecasts(purchase, options);
+  find_best_design_for_one_year_horizon(purchase, loaded, options);
+  analyse_choice_sensitivity(purchase, loaded, options);
 }
 
-PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded, const PurchaseOptions& options) {
+PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
+                                  const PurchaseAnalysisOptions& options) {
   const std::atomic<bool> never_interrupted = false;
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, [&](const PlanScheduler::PlanProgress& p) {
     if (!options.progress) return;
-    options.progress(PurchaseOptions::Stage::plan, 1.0 - static_cast<double>(p.contenders) /
-                                                             static_cast<double>(p.total_designs));
+    options.progress(
+        PurchaseAnalysisOptions::Stage::plan,
+        1.0 - static_cast<double>(p.remaining_designs) / static_cast<double>(p.total_designs));
   });
   run_on_threads(scheduler, designs, options.threads,
                  options.interrupted != nullptr ? *options.interrupted : never_interrupted);
-  PurchaseAnalysis purchase = purchase_from_plan(designs, scheduler.result());
-  add_all_evidence(purchase, loaded, options);
+  PurchaseAnalysis purchase = make_analysis_from_plan(designs, scheduler.result());
+  run_follow_up_analyses(purchase, loaded, options);
   return purchase;
 }
 

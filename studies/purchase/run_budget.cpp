@@ -8,27 +8,29 @@
 
 namespace nines {
 
-Campaign make_fixed_campaign(const CompiledDesign& design, std::uint64_t runs,
-                             const PurchaseOptions& options) {
+Campaign make_fixed_run_count_campaign(const CompiledDesign& design, std::uint64_t runs,
+                                       const PurchaseAnalysisOptions& options) {
   Campaign campaign = design.campaign;
   campaign.runs = runs;
   campaign.precision.reset();
   campaign.time_limit_s.reset();
-  campaign.sampling = Sampling::fixed;
+  campaign.sampling = Sampling::fixed_run_count;
   campaign.measure_options.record_each_run = false;
   campaign.threads = options.threads;
   campaign.interrupted = options.interrupted;
   return campaign;
 }
 
-double measure_effort_per_run_s(const CompiledDesign& design, const PurchaseOptions& options) {
+double measure_cpu_time_per_run_s(const CompiledDesign& design,
+                                  const PurchaseAnalysisOptions& options) {
   const CampaignOutcome pilot =
-      run_campaign(*design.system, make_fixed_campaign(design, kRunsPerBlock, options));
+      run_campaign(*design.system, make_fixed_run_count_campaign(design, kRunsPerBlock, options));
   return estimated_cpu_s(*design.system, pilot.summary) / kRunsPerBlock;
 }
 
-std::uint64_t runs_within_effort(double effort_s, double effort_per_run_s, double max_runs) {
-  const double runs = std::min(max_runs, effort_s / std::max(1e-9, effort_per_run_s));
+std::uint64_t runs_within_cpu_budget(double cpu_budget_s, double cpu_time_per_run_s,
+                                     double max_runs) {
+  const double runs = std::min(max_runs, cpu_budget_s / std::max(1e-9, cpu_time_per_run_s));
   return kRunsPerBlock * static_cast<std::uint64_t>(std::max(4.0, std::ceil(runs / kRunsPerBlock)));
 }
 

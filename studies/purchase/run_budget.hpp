@@ -5,19 +5,21 @@
 
 namespace nines {
 
-inline bool is_interrupted(const PurchaseOptions& options) {
+inline bool is_interrupted(const PurchaseAnalysisOptions& options) {
   return options.interrupted != nullptr && *options.interrupted;
 }
 
-/// Returns the design's campaign with exactly `runs` plain runs and no stopping rule.
-Campaign make_fixed_campaign(const CompiledDesign& design, std::uint64_t runs,
-                             const PurchaseOptions& options);
+/// Returns the design's campaign with exactly `runs` plain Monte Carlo runs and no stopping rule.
+Campaign make_fixed_run_count_campaign(const CompiledDesign& design, std::uint64_t runs,
+                                       const PurchaseAnalysisOptions& options);
 
-/// Simulates one pilot block of the design, and returns the estimated CPU time of one plain run.
-double measure_effort_per_run_s(const CompiledDesign& design, const PurchaseOptions& options);
+/// Simulates one pilot block of the design, and returns the estimated CPU time of one run.
+double measure_cpu_time_per_run_s(const CompiledDesign& design,
+                                  const PurchaseAnalysisOptions& options);
 
-/// Returns how many runs fit in `effort_s`, capped at `max_runs` and then rounded up to whole
+/// Returns how many runs fit in the CPU budget, capped at `max_runs` and then rounded up to whole
 /// blocks, of which there are at least four.
-std::uint64_t runs_within_effort(double effort_s, double effort_per_run_s, double max_runs);
+std::uint64_t runs_within_cpu_budget(double cpu_budget_s, double cpu_time_per_run_s,
+                                     double max_runs);
 
 }  // namespace nines

@@ -77,12 +77,12 @@ struct PyResults {
   std::uint64_t runs = 0;
   std::vector<NamedEstimate> estimates;
   std::vector<std::string> service_names;
-  std::vector<RunOutcome> outcomes;
+  std::vector<ServiceRunTotals> per_run_outcomes;
 
   py::dict estimates_for(const std::string& subject) const {
     py::dict result;
     for (const NamedEstimate& named : estimates) {
-      if (named.subject == subject) result[py::str(named.measure)] = named.estimate;
+      if (named.service_or_group == subject) result[py::str(named.measure)] = named.estimate;
     }
     if (!result.empty()) return result;
     throw py::key_error(fmt::format("no service or group is called '{}'", subject));
@@ -105,28 +105,28 @@ struct PyResults {
   /// Returns the outcomes of a service as a dict of arrays, with one entry per run, in run order.
   py::dict outcomes_as_columns(const std::string& service) const {
     const auto service_index = std::ranges::find(service_names, service) - service_names.begin();
-    std::vector<RunOutcome> service_outcomes;
+    std::vector<ServiceRunTotals> service_outcomes;
     std::ranges::copy_if(
-        outcomes, std::back_inserter(service_outcomes),
-        [&](const RunOutcome& outcome) { return outcome.service == service_index; });
+        per_run_outcomes, std::back_inserter(service_outcomes),
+        [&](const ServiceRunTotals& outcome) { return outcome.service_index == service_index; });
     if (service_outcomes.empty()) {
       throw py::key_error(fmt::format(
           "there are no outcomes of '{}'; run(…, outcomes=True) keeps those of services", service));
     }
-    std::ranges::sort(service_outcomes, {}, &RunOutcome::run);
-    const auto column = [&](auto RunOutcome::*field) {
+    std::ranges::sort(service_outcomes, {}, &ServiceRunTotals::run_index);
+    const auto column = [&](auto ServiceRunTotals::*field) {
       using Value = std::remove_reference_t<decltype(service_outcomes.front().*field)>;
       py::array_t<Value> values(static_cast<py::ssize_t>(service_outcomes.size()));
       std::transform(service_outcomes.begin(), service_outcomes.end(), values.mutable_data(),
-                     [&](const RunOutcome& outcome) { return outcome.*field; });
+                     [&](const ServiceRunTotals& outcome) { return outcome.*field; });
       return values;
     };
     py::dict table;
-    table["run"] = column(&RunOutcome::run);
-    table["downtime_s"] = column(&RunOutcome::downtime_s);
-    table["outages"] = column(&RunOutcome::outages);
-    table["longest_outage_s"] = column(&RunOutcome::longest_outage_s);
-    table["failed_requests"] = column(&RunOutcome::failed_requests);
+    table["run"] = column(&ServiceRunTotals::run_index);
+    table["downtime_s"] = column(&ServiceRunTotals::downtime_s);
+    table["outages"] = column(&ServiceRunTotals::outage_count);
+    table["longest_outage_s"] = column(&ServiceRunTotals::longest_outage_s);
+    table["failed_requests"] = column(&ServiceRunTotals::failed_requests);
     return table;
   }
 };
@@ -138,7 +138,7 @@ class PyTopology {
       throw std::invalid_argument(format_diagnostics(loaded_.errors_or_warnings(), loaded_.source));
   }
 
-  const PreparedTopology& topology() const { return *loaded_.topology; }
+  const LazilyCompiledTopology& topology() const { return *loaded_.topology; }
   std::string warnings() const {
     return format_diagnostics(loaded_.errors_or_warnings(), loaded_.source);
   }
@@ -147,20 +147,20 @@ class PyTopology {
     YamlValue root = loaded_.root;
     for (const auto& [key, value] : values) {
       const auto text = key.cast<std::string>();
-      const auto [paths, error] = find_paths(root, text);
+      const auto [paths, error] = find_document_paths(root, text);
       if (paths.empty()) {
         throw std::invalid_argument(error.message +
                                     (error.hint.empty() ? "" : "\nhint: " + error.hint));
       }
       for (const DocumentPath& path : paths) apply_changes({{path.keys, to_yaml(value), {}}}, root);
     }
-    return PyTopology(load_topology(loaded_.source, std::move(root), loaded_.files));
+    return PyTopology(load_topology(loaded_.source, std::move(root), loaded_.data_files));
   }
 
   PyResults run(std::optional<std::uint64_t> runs, const py::object& horizon, std::uint64_t seed,
                 double confidence, unsigned threads, bool steady_state, bool outcomes) const {
     Campaign campaign = default_campaign(topology());
-    campaign.sampling = runs ? Sampling::fixed : Sampling::as_needed;
+    campaign.sampling = runs ? Sampling::fixed_run_count : Sampling::as_needed;
     campaign.runs = runs.value_or(campaign.runs);
     campaign.horizon_s = to_seconds(horizon, "horizon");
     campaign.seed = seed;
@@ -173,14 +173,14 @@ class PyTopology {
     }
     return run_interruptibly([&](const std::atomic<bool>& interrupted) {
       campaign.interrupted = &interrupted;
-      RunResult result = simulate(topology(), campaign);
+      CampaignResult result = simulate(topology(), campaign);
       PyResults results;
       results.runs = result.outcome.summary.runs;
       results.estimates = flatten_estimates(result.estimates);
       for (const CompiledService& service : topology().system().services) {
         results.service_names.push_back(service.name);
       }
-      results.outcomes = std::move(result.outcome.summary.outcomes);
+      results.per_run_outcomes = std::move(result.outcome.summary.outcomes);
       return results;
     });
   }
@@ -190,13 +190,15 @@ class PyTopology {
       const System& system = topology().system(memoryless ? DistributionForm::memoryless
                                                           : DistributionForm::as_written);
       for (const DistributionPtr& distribution : system.model->distributions) {
-        if (!distribution->follows_calendar() && !system.has_scripted_events) continue;
+        if (!distribution->depends_on_start_time() &&
+            !system.has_scripted_faults_growth_or_one_offs)
+          continue;
         throw std::invalid_argument(
             "not applicable: something goes by the clock; use run, or memoryless=True");
       }
-      ExactRequest options;
+      ExactSolverOptions options;
       options.interrupted = &interrupted;
-      options.interchangeable_sets = find_interchangeable(topology(), system);
+      options.interchangeable_sets = find_interchangeable_components(topology(), system);
       options.avoid_lumping_if_small = true;
       return nines::solve_exact(system, options);
     });
@@ -208,7 +210,7 @@ class PyTopology {
         const ExactValue value = measure.get_exact(subject);
         if (value && *value) values[py::str(std::string(measure.key))] = **value;
       }
-      for (const MeasureEstimate& named : subject.metrics) {
+      for (const MeasureEstimate& named : subject.extra_measures) {
         values[py::str(std::string(named.measure->key))] = named.estimate.value;
       }
       result[py::str(subject.name)] = values;
@@ -229,18 +231,18 @@ class PyTopology {
       throw py::key_error(fmt::format("no service is called '{}'", service));
     }
     const StructuralAnalysis structure = run_interruptibly([&](const std::atomic<bool>&) {
-      StructureOptions options;
+      StructuralAnalysisOptions options;
       options.max_cut_order = max_order;
-      return structure_with_spofs(topology(), service_index, options,
-                                  simulate_single_failures(topology())[service_index]);
+      return analyse_structure_with_spofs(topology(), service_index, options,
+                                          simulate_single_failures(topology())[service_index]);
     });
     py::list sets;
     for (std::size_t i = 0; i < structure.cut_sets.sets.size(); ++i) {
       py::list names;
       for (const std::uint32_t element : structure.cut_sets.sets[i]) {
-        names.append(structure.elements[element].name);
+        names.append(structure.basic_events[element].name);
       }
-      const bool has_probabilities = structure.no_probability_reasons.empty();
+      const bool has_probabilities = structure.why_no_probabilities.empty();
       sets.append(py::make_tuple(py::tuple(names), has_probabilities
                                                        ? py::cast(structure.cut_probability[i])
                                                        : py::object(py::none())));

@@ -11,142 +11,160 @@ namespace nines {
 namespace {
 
 // docs/trust/rare-outages.md explains these constants.
-constexpr double kMinRelativeBranches = 0.02;  // relative to the most important onset
-constexpr double kMaxBranchesPerSplit = 50.0;  // mean number at one onset or draw
-constexpr double kMaxCheckBranchesPerOnset = 2.0;
-// CPU time of branches relative to the rest. The pilot is too short to trust beyond these limits.
-constexpr double kMinOnsetCostRatio = 0.5;
-constexpr double kMaxOnsetCostRatio = 5.0;
-constexpr double kMaxRareDrawCostRatio = 8.0;
-constexpr double kCheckCostRatio = 0.5;
-constexpr double kAdopterBranchFactor = 100.0;  // multiplied by the share of time it is impaired
-constexpr double kMinPriority = 0.1;
-// Branches that a peer group needs before its sources count as checked.
-constexpr double kCheckBranchesPerGroup = 400.0;
-constexpr double kMinCheckBranchesPerGroup = 30.0;  // applies if more would exceed kCheckBudget_us
-constexpr double kMinCheckBranchesPerSource = 3.0;
-constexpr double kCheckBudget_us = 1e5;
-constexpr double kProposalShareInTail = 0.2;  // approximate share of proposals above the threshold
+constexpr double kMinRelativeBranchCount = 0.02;  // relative to the top impairment type
+// Limit on the mean branches at one impairment or random draw.
+constexpr double kMaxBranchesPerSplit = 50.0;
+constexpr double kMaxCoverageBranchesPerImpairment = 2.0;
+// Limits on the CPU time of branches relative to other work. The pilot runs are too short to
+// justify a more extreme allocation.
+constexpr double kMinImpairmentBranchCpuRatio = 0.5;
+constexpr double kMaxImpairmentBranchCpuRatio = 5.0;
+constexpr double kMaxRareDrawBranchCpuRatio = 8.0;
+constexpr double kCoverageBranchCpuRatio = 0.5;
+// Branches for a cause that is blamed for later failures = this * the share of time that it lasts.
+constexpr double kBranchesPerBlamedTimeShare = 100.0;
+constexpr double kMinImpactPriorityFactor = 0.1;
+// Branches that a class of similar random sources needs to count as covered by sampling.
+constexpr double kCoverageBranchesPerSimilarityClass = 400.0;
+// The lower target per class, used if the full one would exceed `kCoverageCpuBudget_us`.
+constexpr double kMinCoverageBranchesPerSimilarityClass = 30.0;
+constexpr double kMinCoverageBranchesPerSource = 3.0;
+constexpr double kCoverageCpuBudget_us = 1e5;
+// Approximate share of importance-sampling draws that exceed the tail threshold.
+constexpr double kProposalShareInTail = 0.2;
 
 void normalize_by_max(std::vector<double>& values) {
   const double max_value = values.empty() ? 0.0 : *std::max_element(values.begin(), values.end());
   for (double& value : values) value = max_value > 0 ? value / max_value : 0.0;
 }
 
-std::vector<double> predicted_harm(const FailureSets& sets, std::uint32_t onset_count) {
-  std::vector<double> harm(onset_count);
-  for (std::uint32_t i = 0; i < onset_count; ++i) harm[i] = sets.expected_harm(i);
-  normalize_by_max(harm);
-  return harm;
+std::vector<double> predicted_impact_by_impairment_type(const FailureSets& sets,
+                                                        std::uint32_t impairment_type_count) {
+  std::vector<double> impacts(impairment_type_count);
+  for (std::uint32_t i = 0; i < impairment_type_count; ++i) impacts[i] = sets.expected_impact(i);
+  normalize_by_max(impacts);
+  return impacts;
 }
 
 }  // namespace
 
-BranchAllocator::BranchAllocator(const System& system, const RandomSourceList& sources,
-                                 const EpisodeRules& rules)
-    : sources_(sources),
-      rules_(rules),
-      onset_count_(sources.onset_count()),
-      guessed_branch_cost_us_(1.0 + 20.0 * cpu_per_event_us(system) +
-                              0.005 * static_cast<double>(system.model->slot_count())),
-      strata_(onset_count_ + sources.size()),
-      branch_harm_(HarmIndex(system).count()),
-      run_harm_(branch_harm_.size()) {}
+BranchBudgetAllocator::BranchBudgetAllocator(const System& system,
+                                             const RareEventSourceList& sources,
+                                             const RarityAndBlameRules& rules)
+    : random_sources_(sources),
+      episode_rules_(rules),
+      impairment_type_count_(sources.impairment_type_count()),
+      guessed_cpu_per_branch_us_(1.0 + 20.0 * cpu_per_event_us(system) +
+                                 0.005 * static_cast<double>(system.model->event_source_count())),
+      strata_(impairment_type_count_ + sources.size()),
+      branch_impact_totals_(ImpactIndexer(system).index_count()),
+      run_impact_sums_(branch_impact_totals_.size()) {}
 
-void BranchAllocator::add_branch(std::uint32_t stratum, double mean_branches,
-                                 std::span<const BranchHarm> harms, double cost_us) {
-  Stratum& totals = strata_[stratum];
-  totals.occurrences += 1.0 / mean_branches;
-  totals.cost_us += cost_us / mean_branches;
-  for (const BranchHarm& entry : harms) {
-    totals.sum.resize(run_harm_.size());
-    totals.sum_of_squares.resize(run_harm_.size());
-    totals.sum[entry.harm] += entry.weighted_amount;
-    totals.sum_of_squares[entry.harm] +=
-        mean_branches * entry.weighted_amount * entry.weighted_amount;
-    branch_harm_[entry.harm] += entry.weighted_amount;
+void BranchBudgetAllocator::add_pilot_branch(std::uint32_t stratum, double mean_branch_count,
+                                             std::span<const BranchImpact> impacts, double cpu_us) {
+  StratumPilotTotals& totals = strata_[stratum];
+  totals.occurrences += 1.0 / mean_branch_count;
+  totals.cpu_us += cpu_us / mean_branch_count;
+  for (const BranchImpact& entry : impacts) {
+    totals.impact_sum.resize(run_impact_sums_.size());
+    totals.impact_sum_of_squares.resize(run_impact_sums_.size());
+    totals.impact_sum[entry.impact_index] += entry.weighted_amount;
+    totals.impact_sum_of_squares[entry.impact_index] +=
+        mean_branch_count * entry.weighted_amount * entry.weighted_amount;
+    branch_impact_totals_[entry.impact_index] += entry.weighted_amount;
   }
 }
 
-void BranchAllocator::add_run(const std::vector<double>& harm_totals, double trunk_cost_us) {
-  run_count_ += 1.0;
-  trunk_cost_us_ += trunk_cost_us;
-  for (std::size_t harm = 0; harm < run_harm_.size(); ++harm) {
-    run_harm_[harm].add(harm_totals[harm] - std::exchange(branch_harm_[harm], 0.0),
-                        harm_totals[harm]);
+void BranchBudgetAllocator::add_pilot_run(const std::vector<double>& impact_totals,
+                                          double trunk_cpu_us) {
+  pilot_run_count_ += 1.0;
+  total_trunk_cpu_us_ += trunk_cpu_us;
+  for (std::size_t impact_index = 0; impact_index < run_impact_sums_.size(); ++impact_index) {
+    run_impact_sums_[impact_index].add(
+        impact_totals[impact_index] - std::exchange(branch_impact_totals_[impact_index], 0.0),
+        impact_totals[impact_index]);
   }
 }
 
-bool BranchAllocator::is_arrival(std::uint32_t stratum) const {
-  return stratum >= onset_count_ &&
-         sources_[stratum - onset_count_].kind == RandomSource::Kind::arrival;
+bool BranchBudgetAllocator::is_arrival_stratum(std::uint32_t stratum) const {
+  return stratum >= impairment_type_count_ &&
+         random_sources_[stratum - impairment_type_count_].kind == RareEventSource::Kind::arrival;
 }
 
-/// Returns how often the stratum occurs per run (1 for an arrival), or 0 if it is not expected to.
-double BranchAllocator::occurrences_per_run(std::uint32_t stratum) const {
-  if (is_arrival(stratum)) return 1.0;
-  if (strata_[stratum].occurrences > 0) return strata_[stratum].occurrences / run_count_;
-  if (stratum < onset_count_) return 0.0;
-  const double draws_per_run = rules_.by_source[stratum - onset_count_].draws_per_run;
-  switch (sources_[stratum - onset_count_].kind) {
-    case RandomSource::Kind::long_tail:
+/// Returns the stratum's mean split points per run (1 for a forced failure); 0 if none is expected.
+double BranchBudgetAllocator::occurrences_per_run(std::uint32_t stratum) const {
+  if (is_arrival_stratum(stratum)) return 1.0;
+  if (strata_[stratum].occurrences > 0) return strata_[stratum].occurrences / pilot_run_count_;
+  if (stratum < impairment_type_count_) return 0.0;
+  const double draws_per_run =
+      episode_rules_.by_random_source[stratum - impairment_type_count_].draws_per_run;
+  switch (random_sources_[stratum - impairment_type_count_].kind) {
+    case RareEventSource::Kind::long_tail:
       return kProposalShareInTail * draws_per_run;
-    case RandomSource::Kind::early_failure:
+    case RareEventSource::Kind::pre_disruption_failure:
       return draws_per_run > 0
-                 ? draws_per_run / rules_.by_source[stratum - onset_count_].failures_per_trigger
+                 ? draws_per_run / episode_rules_.by_random_source[stratum - impairment_type_count_]
+                                       .failures_before_each_disruption
                  : 0.0;
     default:
       return draws_per_run;
   }
 }
 
-double BranchAllocator::branch_cost_us(std::uint32_t stratum) const {
-  const Stratum& totals = strata_[stratum];
-  return totals.occurrences > 0 ? totals.cost_us / totals.occurrences : guessed_branch_cost_us_;
+double BranchBudgetAllocator::cpu_per_branch_us(std::uint32_t stratum) const {
+  const StratumPilotTotals& totals = strata_[stratum];
+  return totals.occurrences > 0 ? totals.cpu_us / totals.occurrences : guessed_cpu_per_branch_us_;
 }
 
-/// Groups the strata that can occur by peer group. A component that does harm alone has no peers.
-std::vector<std::vector<std::uint32_t>> BranchAllocator::peer_groups(
+/// Groups the strata that can occur by similarity class. A single point of failure stays alone.
+std::vector<std::vector<std::uint32_t>> BranchBudgetAllocator::group_similar_strata(
     const FailureSets& sets) const {
-  std::vector<bool> harms_alone(sources_.size());
+  std::vector<bool> is_single_point(random_sources_.size());
   for (const ForcibleFailure& mode : sets.modes()) {
-    const std::uint32_t arrival = sources_.arrival_source(mode.slot);
-    if (arrival != kNoSource) harms_alone[arrival] = sets.does_harm_alone(mode.part);
+    const std::uint32_t arrival = random_sources_.arrival_source(mode.failure_event);
+    if (arrival != kNoSource)
+      is_single_point[arrival] = sets.is_single_point_of_failure(mode.element);
   }
   const auto group_of = [&](std::uint32_t source) {
-    return harms_alone[source] ? sources_.peer_group_count() + source : sources_[source].peer_group;
+    return is_single_point[source] ? random_sources_.similarity_class_count() + source
+                                   : random_sources_[source].similarity_class;
   };
   std::map<std::pair<int, std::uint32_t>, std::vector<std::uint32_t>> groups;
-  for (std::uint32_t onset = 0; onset < onset_count_; ++onset) {
-    if (strata_[onset].occurrences == 0) continue;
-    const bool is_mode = sources_.is_mode(SlotId(onset));
-    const std::uint32_t arrival = is_mode ? sources_.arrival_source(SlotId(onset)) : kNoSource;
+  for (std::uint32_t impairment_type = 0; impairment_type < impairment_type_count_;
+       ++impairment_type) {
+    if (strata_[impairment_type].occurrences == 0) continue;
+    const bool is_mode = random_sources_.is_failure_mode(EventSourceId(impairment_type));
+    const std::uint32_t arrival =
+        is_mode ? random_sources_.arrival_source(EventSourceId(impairment_type)) : kNoSource;
     const bool is_maintenance =
-        !is_mode && onset < sources_.onset_of_part(sources_.component_count());
+        !is_mode && impairment_type < random_sources_.maintenance_or_surge_impairment_type(
+                                          random_sources_.component_count());
     if (arrival != kNoSource) {
-      groups[{0, group_of(arrival)}].push_back(onset);
+      groups[{0, group_of(arrival)}].push_back(impairment_type);
     } else {
-      groups[{1, is_maintenance ? onset_count_ : onset}].push_back(onset);
+      groups[{1, is_maintenance ? impairment_type_count_ : impairment_type}].push_back(
+          impairment_type);
     }
   }
-  for (std::uint32_t i = 0; i < sources_.size(); ++i) {
-    const bool occurs = rules_.by_source[i].is_rare && occurrences_per_run(onset_count_ + i) > 0;
-    if (occurs) groups[{2, group_of(i)}].push_back(onset_count_ + i);
+  for (std::uint32_t i = 0; i < random_sources_.size(); ++i) {
+    const bool occurs = episode_rules_.by_random_source[i].is_rare &&
+                        occurrences_per_run(impairment_type_count_ + i) > 0;
+    if (occurs) groups[{2, group_of(i)}].push_back(impairment_type_count_ + i);
   }
   std::vector<std::vector<std::uint32_t>> result;
   for (auto& [key, strata] : groups) result.push_back(std::move(strata));
   return result;
 }
 
-BranchAllocation BranchAllocator::initial_allocation(const FailureSets& sets,
-                                                     double trunk_cost_us) const {
-  std::vector<double> branches = predicted_harm(sets, onset_count_);
-  // The square root evens out the prediction, which ignores failovers and unlikely outcomes.
-  for (double& count : branches) count = 2.0 * std::sqrt(std::max(count, kMinRelativeBranches));
+BranchAllocation BranchBudgetAllocator::initial_allocation(const FailureSets& sets,
+                                                           double trunk_cpu_us) const {
+  std::vector<double> branches = predicted_impact_by_impairment_type(sets, impairment_type_count_);
+  // The square root flattens the predicted impact, which ignores failovers and unlikely outcomes.
+  for (double& count : branches) count = 2.0 * std::sqrt(std::max(count, kMinRelativeBranchCount));
   branches.resize(strata_.size(), 1.0);
-  const auto groups = peer_groups(sets);
+  const auto groups = group_similar_strata(sets);
   const double branches_per_group =
-      3.0 * trunk_cost_us / guessed_branch_cost_us_ / static_cast<double>(groups.size());
+      3.0 * trunk_cpu_us / guessed_cpu_per_branch_us_ / static_cast<double>(groups.size());
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
       branches[i] =
@@ -157,176 +175,200 @@ BranchAllocation BranchAllocator::initial_allocation(const FailureSets& sets,
   return {std::move(branches)};
 }
 
-BranchAllocator::Variances BranchAllocator::compute_variances(const FailureSets& sets) const {
-  Variances variances{std::vector<double>(strata_.size())};
-  for (std::size_t harm = 0; harm < run_harm_.size(); ++harm) {
-    const PairSums& runs = run_harm_[harm];
+BranchBudgetAllocator::PilotVariances BranchBudgetAllocator::compute_variances(
+    const FailureSets& sets) const {
+  PilotVariances variances{std::vector<double>(strata_.size())};
+  for (std::size_t impact_index = 0; impact_index < run_impact_sums_.size(); ++impact_index) {
+    const BivariateRunSums& runs = run_impact_sums_[impact_index];
     if (!(runs.y > 0)) continue;
-    const double scale = std::pow(sets.priority(harm) / runs.y, 2);
-    variances.trunk_variance += scale * std::max(0.0, runs.xx - runs.x * runs.x / run_count_);
+    const double scale = std::pow(sets.impact_priority(impact_index) / runs.y, 2);
+    variances.trunk_variance += scale * std::max(0.0, runs.xx - runs.x * runs.x / pilot_run_count_);
     for (std::uint32_t i = 0; i < strata_.size(); ++i) {
-      const Stratum& stratum = strata_[i];
-      if (stratum.sum.empty()) continue;
-      variances.by_stratum[i] += scale * stratum.sum_of_squares[harm];
-      // The trunk decides how often an onset or a draw occurs, so that variance is the trunk's.
-      if (!is_arrival(i))
-        variances.trunk_variance +=
-            scale * stratum.sum[harm] * stratum.sum[harm] / stratum.occurrences;
+      const StratumPilotTotals& stratum = strata_[i];
+      if (stratum.impact_sum.empty()) continue;
+      variances.by_stratum[i] += scale * stratum.impact_sum_of_squares[impact_index];
+      // The unbiased run (trunk) decides how many split points occur. More branches cannot reduce
+      // the variance of that count, so it is added to the trunk's variance.
+      if (!is_arrival_stratum(i)) {
+        variances.trunk_variance += scale * stratum.impact_sum[impact_index] *
+                                    stratum.impact_sum[impact_index] / stratum.occurrences;
+      }
     }
   }
-  // The pilot is short, so each stratum gets at least half of the mean variance of its peers.
-  for (const std::vector<std::uint32_t>& group : peer_groups(sets)) {
+  // The pilot is short, so each stratum gets at least half the mean variance of similar strata.
+  for (const std::vector<std::uint32_t>& group : group_similar_strata(sets)) {
     double mean = 0.0;
     for (const std::uint32_t i : group)
       mean += variances.by_stratum[i] / static_cast<double>(group.size());
     for (const std::uint32_t i : group) {
-      if (strata_[i].cost_us > 0)
+      if (strata_[i].cpu_us > 0)
         variances.by_stratum[i] = std::max(variances.by_stratum[i], 0.5 * mean);
     }
   }
   return variances;
 }
 
-/// Allocates the branches at onsets. Returns their CPU time over the pilot's runs, and adds their
-/// variance to `variances.trunk_variance`.
-double BranchAllocator::allocate_onsets(const FailureSets& sets, Variances& variances,
-                                        std::vector<double>& mean_branches) const {
-  mean_branches.assign(onset_count_, 0.0);
-  for (std::uint32_t i = 0; i < onset_count_; ++i) {
+/// Allocates the branches that start at impairments. Returns their CPU time over the pilot's runs,
+/// and adds their variance to `variances.trunk_variance`.
+double BranchBudgetAllocator::allocate_impairment_branches(
+    const FailureSets& sets, PilotVariances& variances,
+    std::vector<double>& mean_branch_counts) const {
+  mean_branch_counts.assign(impairment_type_count_, 0.0);
+  for (std::uint32_t i = 0; i < impairment_type_count_; ++i) {
     if (variances.by_stratum[i] > 0)
-      mean_branches[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cost_us);
+      mean_branch_counts[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cpu_us);
   }
-  normalize_by_max(mean_branches);
-  const std::vector<double> predicted = predicted_harm(sets, onset_count_);
-  double cost_us = 0.0;
+  normalize_by_max(mean_branch_counts);
+  const std::vector<double> predicted =
+      predicted_impact_by_impairment_type(sets, impairment_type_count_);
+  double cpu_us = 0.0;
   double variance = 0.0;
-  for (std::uint32_t i = 0; i < onset_count_; ++i) {
-    mean_branches[i] = std::max({mean_branches[i], predicted[i], kMinRelativeBranches});
-    cost_us += mean_branches[i] * strata_[i].cost_us;
-    variance += variances.by_stratum[i] / mean_branches[i];
+  for (std::uint32_t i = 0; i < impairment_type_count_; ++i) {
+    mean_branch_counts[i] =
+        std::max({mean_branch_counts[i], predicted[i], kMinRelativeBranchCount});
+    cpu_us += mean_branch_counts[i] * strata_[i].cpu_us;
+    variance += variances.by_stratum[i] / mean_branch_counts[i];
   }
-  if (!(cost_us > 0)) {
-    std::ranges::fill(mean_branches, 1.0);
+  if (!(cpu_us > 0)) {
+    std::ranges::fill(mean_branch_counts, 1.0);
     return 0.0;
   }
-  // With this factor, the branches take as much CPU time as the trunks.
-  const double equal_cost_factor = trunk_cost_us_ / cost_us;
+  // With this factor, the branches take as much CPU time as the runs they are split off (trunks).
+  const double equal_cost_factor = total_trunk_cpu_us_ / cpu_us;
   const double optimal_factor =
       variances.trunk_variance > 0
           ? std::sqrt(equal_cost_factor * variance / variances.trunk_variance)
           : equal_cost_factor;
-  const double factor = std::min(std::clamp(optimal_factor, kMinOnsetCostRatio * equal_cost_factor,
-                                            kMaxOnsetCostRatio * equal_cost_factor),
-                                 kMaxBranchesPerSplit);
-  for (double& count : mean_branches) count *= factor;
+  const double factor =
+      std::min(std::clamp(optimal_factor, kMinImpairmentBranchCpuRatio * equal_cost_factor,
+                          kMaxImpairmentBranchCpuRatio * equal_cost_factor),
+               kMaxBranchesPerSplit);
+  for (double& count : mean_branch_counts) count *= factor;
   variances.trunk_variance += variance / factor;
-  return factor * cost_us;
+  return factor * cpu_us;
 }
 
-/// Allocates the branches at rare draws. `other_cost_us` is the CPU time of all other work.
-void BranchAllocator::allocate_rare_draws(const FailureSets& sets, const Variances& variances,
-                                          double other_cost_us,
-                                          std::vector<double>& mean_branches) const {
-  mean_branches.resize(strata_.size());
-  double cost_us = 0.0;
-  for (std::uint32_t i = onset_count_; i < strata_.size(); ++i) {
+/// Allocates the branches at rare draws. `other_cpu_us` is the CPU time of all other work.
+void BranchBudgetAllocator::allocate_rare_draw_branches(
+    const FailureSets& sets, const PilotVariances& variances, double other_cpu_us,
+    std::vector<double>& mean_branch_counts) const {
+  mean_branch_counts.resize(strata_.size());
+  double cpu_us = 0.0;
+  for (std::uint32_t i = impairment_type_count_; i < strata_.size(); ++i) {
     if (variances.by_stratum[i] > 0)
-      mean_branches[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cost_us);
-    cost_us += mean_branches[i] * strata_[i].cost_us;
+      mean_branch_counts[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cpu_us);
+    cpu_us += mean_branch_counts[i] * strata_[i].cpu_us;
   }
-  const double max_factor = cost_us > 0 ? kMaxRareDrawCostRatio * other_cost_us / cost_us : 0.0;
+  const double max_factor = cpu_us > 0 ? kMaxRareDrawBranchCpuRatio * other_cpu_us / cpu_us : 0.0;
   const double factor =
       variances.trunk_variance > 0
-          ? std::min(max_factor, std::sqrt(other_cost_us / variances.trunk_variance))
+          ? std::min(max_factor, std::sqrt(other_cpu_us / variances.trunk_variance))
           : max_factor;
-  for (std::uint32_t i = onset_count_; i < strata_.size(); ++i) {
-    mean_branches[i] = is_arrival(i) ? factor * mean_branches[i]
-                                     : std::min(kMaxBranchesPerSplit, factor * mean_branches[i]);
+  for (std::uint32_t i = impairment_type_count_; i < strata_.size(); ++i) {
+    mean_branch_counts[i] = is_arrival_stratum(i)
+                                ? factor * mean_branch_counts[i]
+                                : std::min(kMaxBranchesPerSplit, factor * mean_branch_counts[i]);
   }
-  // For failures too rare for the pilot to judge, use the harm that the failure sets predict.
+  // For failures too rare for the pilot runs to judge, use the impact that the cut sets predict.
   double predicted = 0.0;
   for (const ForcibleFailure& mode : sets.modes())
-    predicted += mode.rate_per_s * sets.expected_harm(mode.onset);
-  const double budget_us = std::max(other_cost_us, 0.5 * factor * cost_us) / run_count_;
+    predicted += mode.rate_per_s * sets.expected_impact(mode.impairment_type);
+  const double cpu_budget_us = std::max(other_cpu_us, 0.5 * factor * cpu_us) / pilot_run_count_;
   for (const ForcibleFailure& mode : sets.modes()) {
-    const std::uint32_t source = sources_.arrival_source(mode.slot);
+    const std::uint32_t source = random_sources_.arrival_source(mode.failure_event);
     if (source == kNoSource || !(predicted > 0)) continue;
-    const double share = mode.rate_per_s * sets.expected_harm(mode.onset) / predicted;
-    double& count = mean_branches[onset_count_ + source];
-    count = std::max(count, share * budget_us / branch_cost_us(onset_count_ + source));
+    const double share = mode.rate_per_s * sets.expected_impact(mode.impairment_type) / predicted;
+    double& count = mean_branch_counts[impairment_type_count_ + source];
+    count =
+        std::max(count, share * cpu_budget_us / cpu_per_branch_us(impairment_type_count_ + source));
   }
 }
 
-/// Gives each peer group a minimum number of branches per run. Returns `runs_until_checked`.
-double BranchAllocator::add_minimum_branches(const FailureSets& sets, std::uint32_t runs_per_block,
-                                             std::vector<double>& mean_branches) const {
-  const auto groups = peer_groups(sets);
-  double run_us = trunk_cost_us_ / run_count_;
+/// Gives each class of similar strata a minimum number of rare-event samples (branches). Returns
+/// the number of runs needed until every random source has been forced often enough.
+double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
+                                                   std::uint32_t runs_per_block,
+                                                   std::vector<double>& mean_branch_counts) const {
+  const auto groups = group_similar_strata(sets);
+  double run_us = total_trunk_cpu_us_ / pilot_run_count_;
   double one_per_group_us = 0.0;
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
-      run_us += mean_branches[i] * occurrences_per_run(i) * branch_cost_us(i);
-      one_per_group_us += branch_cost_us(i) / static_cast<double>(group.size());
+      run_us += mean_branch_counts[i] * occurrences_per_run(i) * cpu_per_branch_us(i);
+      one_per_group_us += cpu_per_branch_us(i) / static_cast<double>(group.size());
     }
   }
-  const double branches_per_group = std::clamp(kCheckBudget_us / one_per_group_us,
-                                               kMinCheckBranchesPerGroup, kCheckBranchesPerGroup);
+  const double branches_per_group =
+      std::clamp(kCoverageCpuBudget_us / one_per_group_us, kMinCoverageBranchesPerSimilarityClass,
+                 kCoverageBranchesPerSimilarityClass);
   const auto branches_per_source = [&](const std::vector<std::uint32_t>& group) {
-    return std::max(kMinCheckBranchesPerSource,
+    return std::max(kMinCoverageBranchesPerSource,
                     branches_per_group / static_cast<double>(group.size()));
   };
-  double check_us = 0.0;
+  double coverage_us = 0.0;
   for (const std::vector<std::uint32_t>& group : groups) {
-    for (const std::uint32_t i : group) check_us += branches_per_source(group) * branch_cost_us(i);
+    for (const std::uint32_t i : group)
+      coverage_us += branches_per_source(group) * cpu_per_branch_us(i);
   }
   // At least two blocks, because the confidence intervals of quantiles compare blocks.
-  const double runs = std::max(2.0 * runs_per_block, check_us / (kCheckCostRatio * run_us));
+  const double runs =
+      std::max(2.0 * runs_per_block, coverage_us / (kCoverageBranchCpuRatio * run_us));
   for (const std::vector<std::uint32_t>& group : groups) {
     for (const std::uint32_t i : group) {
-      const double max_branches = i < onset_count_ ? kMaxCheckBranchesPerOnset
-                                  : is_arrival(i)  ? kNever
-                                                   : kMaxBranchesPerSplit;
-      mean_branches[i] = std::max(
-          mean_branches[i],
+      const double max_branches = i < impairment_type_count_ ? kMaxCoverageBranchesPerImpairment
+                                  : is_arrival_stratum(i)    ? kNever
+                                                             : kMaxBranchesPerSplit;
+      mean_branch_counts[i] = std::max(
+          mean_branch_counts[i],
           std::min(max_branches, branches_per_source(group) / runs / occurrences_per_run(i)));
     }
   }
   return runs;
 }
 
-BranchAllocation BranchAllocator::allocate(const FailureSets& sets,
-                                           std::uint32_t runs_per_block) const {
-  Variances pilot_variances = compute_variances(sets);
+BranchAllocation BranchBudgetAllocator::allocate(const FailureSets& sets,
+                                                 std::uint32_t runs_per_block) const {
+  PilotVariances pilot_variances = compute_variances(sets);
   BranchAllocation allocation;
-  std::vector<double>& branches = allocation.mean_branches;
-  const double onset_cost_us = allocate_onsets(sets, pilot_variances, branches);
-  allocate_rare_draws(sets, pilot_variances, trunk_cost_us_ + onset_cost_us, branches);
-  allocation.runs_until_checked = add_minimum_branches(sets, runs_per_block, branches);
+  std::vector<double>& branches = allocation.mean_branch_counts;
+  const double impairment_cpu_us = allocate_impairment_branches(sets, pilot_variances, branches);
+  allocate_rare_draw_branches(sets, pilot_variances, total_trunk_cpu_us_ + impairment_cpu_us,
+                              branches);
+  allocation.runs_to_cover_all_sources = add_minimum_branches(sets, runs_per_block, branches);
   for (const ForcibleFailure& mode : sets.modes()) {
-    // An adopter takes over other harm in proportion to the time that it is impaired. With too few
-    // branches, that harm would be counted with large weights.
-    if (rules_.adoption_by_onset[mode.onset] == EpisodeRules::Adoption::none) continue;
-    double& count = branches[mode.onset];
-    count = std::max(count, kAdopterBranchFactor * mode.rate_per_s * sets.impaired_time_s(mode));
+    // A failure that is blamed for later failures collects their impact for as long as it lasts.
+    // With too few branches, that impact would be counted with large weights.
+    if (episode_rules_.blame_by_impairment_type[mode.impairment_type] ==
+        RarityAndBlameRules::LaterFailureBlame::none)
+      continue;
+    double& count = branches[mode.impairment_type];
+    count =
+        std::max(count, kBranchesPerBlamedTimeShare * mode.rate_per_s * sets.impaired_time_s(mode));
   }
-  // Frequent early failures need many branches, or the weights would be large.
-  for (const std::uint32_t source : sources_.early_failure_sources()) {
-    double& count = branches[onset_count_ + source];
+  // Frequent failures just before a scheduled disruption need many branches to keep weights small.
+  for (const std::uint32_t source : random_sources_.pre_disruption_failure_sources()) {
+    double& count = branches[impairment_type_count_ + source];
     count = std::max(
-        count, std::min(kMaxBranchesPerSplit, 2.0 * rules_.by_source[source].failures_per_trigger));
+        count,
+        std::min(kMaxBranchesPerSplit,
+                 2.0 * episode_rules_.by_random_source[source].failures_before_each_disruption));
   }
   for (std::uint32_t i = 0; i < strata_.size(); ++i) {
-    if (!is_arrival(i) && strata_[i].occurrences == 0 && occurrences_per_run(i) == 0) {
-      branches[i] = std::max(branches[i], i < onset_count_ ? 1.0 : 1.0 / kProposalShareInTail);
+    if (!is_arrival_stratum(i) && strata_[i].occurrences == 0 && occurrences_per_run(i) == 0) {
+      branches[i] =
+          std::max(branches[i], i < impairment_type_count_ ? 1.0 : 1.0 / kProposalShareInTail);
     }
   }
   return allocation;
 }
 
-void BranchAllocator::adjust_priorities(FailureSets& sets) const {
-  for (std::size_t harm = 0; harm < run_harm_.size(); ++harm) {
-    const PairSums& runs = run_harm_[harm];
-    if (runs.y > 0) sets.scale_priority(harm, std::max(kMinPriority, 1.0 - runs.x / runs.y));
+void BranchBudgetAllocator::adjust_impact_priorities(FailureSets& sets) const {
+  for (std::size_t impact_index = 0; impact_index < run_impact_sums_.size(); ++impact_index) {
+    const BivariateRunSums& runs = run_impact_sums_[impact_index];
+    if (runs.y > 0) {
+      sets.scale_impact_priority(impact_index,
+                                 std::max(kMinImpactPriorityFactor, 1.0 - runs.x / runs.y));
+    }
   }
 }
 

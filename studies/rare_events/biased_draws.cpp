@@ -7,216 +7,248 @@
 namespace nines {
 namespace {
 
-// Probabilities e of drawing from each proposal. docs/trust/rare-outages.md explains them.
-constexpr double kLongRepairShare = 0.85;
-constexpr double kLongLastRepairShare = 0.5;       // for the last part of a failure set
-constexpr double kFirstRepairFarTailShare = 0.25;  // for the repair that follows a rare draw
-constexpr double kRepairFarTailShare = 0.03;       // for any other light-tailed repair
-constexpr double kLongResupplyShare = 0.6;
-constexpr double kUnlikelyOutcomeShare = 0.3;
-constexpr double kHeavyTailProposalShare = 0.4;
-constexpr double kLightTailProposalShare = 0.15;
-constexpr std::size_t kMaxBiasedDraws = 8;  // per branch, not counting repairs
+// Probabilities of drawing from each biased proposal distribution; see docs/trust/rare-outages.md.
+constexpr double kLongRepairProbability = 0.85;
+// For the repair of the failure that completes a cut set.
+constexpr double kLongLastRepairProbability = 0.5;
+constexpr double kFirstRepairFarTailProbability = 0.25;  // for the repair that follows a rare draw
+// For a light-tailed repair that does not directly follow a rare draw.
+constexpr double kRepairFarTailProbability = 0.03;
+constexpr double kLongResupplyProbability = 0.6;
+constexpr double kUnlikelyOutcomeProbability = 0.3;
+constexpr double kHeavyTailProposalProbability = 0.4;
+constexpr double kLightTailProposalProbability = 0.15;
+constexpr std::size_t kMaxBiasedDrawsPerBranch = 8;  // biased repair times do not count
 constexpr std::ptrdiff_t kMaxBiasedDrawsPerSource = 2;
 
 }  // namespace
 
-BiasedDraws::BiasedDraws(const Model& model, const RandomSourceList& sources,
-                         const FailureSets& sets, Simulator& branch, HarmAttribution& attribution)
+ImportanceSamplingDrawHook::ImportanceSamplingDrawHook(const Model& model,
+                                                       const RareEventSourceList& sources,
+                                                       const FailureSets& sets, Simulator& branch,
+                                                       ImpactAttribution& attribution)
     : model_(model),
-      sources_(sources),
-      sets_(sets),
-      branch_(branch),
+      random_sources_(sources),
+      failure_sets_(sets),
+      branch_simulator_(branch),
       attribution_(attribution),
-      set_sizes_(sources.part_count()) {
+      set_sizes_by_element_(sources.impairable_element_count()) {
   for (const FailureSets::Set& set : sets.all()) {
-    const double set_harm = set.importance * sets.set_probability(set);
-    for (const std::uint32_t part : set.parts) {
-      SetSizes& sizes = set_sizes_[part];
-      sizes.largest = std::max(sizes.largest, set.parts.size());
-      if (set_harm <= sizes.max_harm) continue;
-      sizes.max_harm = set_harm;
-      sizes.typical = set.parts.size();
+    const double set_impact = set.forcing_importance * sets.failure_set_probability(set);
+    for (const std::uint32_t element : set.elements) {
+      FailureSetSizes& sizes = set_sizes_by_element_[element];
+      sizes.largest = std::max(sizes.largest, set.elements.size());
+      if (set_impact <= sizes.max_impact) continue;
+      sizes.max_impact = set_impact;
+      sizes.size_of_worst_set = set.elements.size();
     }
   }
-  for (const Mode& mode : model.modes) {
-    const std::uint32_t tail = sources.tail_source(mode.repair_time);
+  for (const FailureMode& mode : model.failure_modes) {
+    const std::uint32_t tail = sources.long_tail_source(mode.repair_time);
     const Distribution& distribution = model.distribution(mode.repair_time);
     if (tail != kNoSource) {
-      repair_shapes_.push_back(!sources[tail].is_redrawn_repair ? RepairShape::not_biased
-                               : sources[tail].is_heavy_tailed  ? RepairShape::heavy_tail
-                                                                : RepairShape::light_tail);
+      repair_tail_by_mode_.push_back(!sources[tail].is_repair_redrawn_in_branches
+                                         ? RepairTimeTail::not_biased
+                                     : sources[tail].is_heavy_tailed ? RepairTimeTail::heavy_tail
+                                                                     : RepairTimeTail::light_tail);
     } else {
-      repair_shapes_.push_back(distribution.has_density() ? RepairShape::light_tail
-                                                          : RepairShape::not_biased);
+      repair_tail_by_mode_.push_back(distribution.has_density() ? RepairTimeTail::light_tail
+                                                                : RepairTimeTail::not_biased);
     }
   }
 }
 
-void BiasedDraws::reset(std::uint64_t key) {
-  random_key_ = key;
-  inverse_ratio_ = 1.0;
-  biased_repairs_left_ = typical_parts_left_ = 1;
+void ImportanceSamplingDrawHook::reset(std::uint64_t seed) {
+  rng_state_ = seed;
+  inverse_likelihood_ratio_ = 1.0;
+  biased_repairs_left_ = repairs_left_in_worst_set_ = 1;
   biased_sources_.clear();
 }
 
-void BiasedDraws::raise_repair_limits_for(std::uint32_t part) {
-  biased_repairs_left_ = std::max(biased_repairs_left_, set_sizes_[part].largest);
-  typical_parts_left_ = std::max(typical_parts_left_, set_sizes_[part].typical);
+void ImportanceSamplingDrawHook::allow_more_biased_repairs_for(std::uint32_t element) {
+  biased_repairs_left_ = std::max(biased_repairs_left_, set_sizes_by_element_[element].largest);
+  repairs_left_in_worst_set_ =
+      std::max(repairs_left_in_worst_set_, set_sizes_by_element_[element].size_of_worst_set);
 }
 
-void BiasedDraws::begin_at_onset(std::uint64_t key) {
-  reset(key);
+void ImportanceSamplingDrawHook::begin_after_impairment(std::uint64_t seed) {
+  reset(seed);
   forced_draw_.reset();
-  far_tail_share_ = kRepairFarTailShare;
-  has_repair_limits_ = true;
-  const State& state = branch_.current_state();
-  const auto& parts = attribution_.impaired().all();
-  for (const ImpairedParts::Part& part : parts) {
-    if (part.owner == attribution_.counted_owner()) raise_repair_limits_for(part.id);
+  far_tail_probability_ = kRepairFarTailProbability;
+  is_biased_repair_limit_set_ = true;
+  const State& state = branch_simulator_.current_state();
+  const auto& elements = attribution_.impaired_elements().all();
+  for (const ImpairedElements::Impairment& element : elements) {
+    if (element.cause_time == attribution_.counted_cause_time())
+      allow_more_biased_repairs_for(element.id);
   }
-  for (const ImpairedParts::Part& part : parts) {
-    const auto slot = SlotId(part.onset);
-    if (part.owner != attribution_.counted_owner() || !sources_.is_mode(slot)) continue;
-    const bool is_under_repair =
-        state.mode_failed[part.onset] != 0 && state.slots[part.onset].is_pending();
-    if (!is_under_repair || repair_shapes_[part.onset] == RepairShape::not_biased ||
+  for (const ImpairedElements::Impairment& element : elements) {
+    const auto event = EventSourceId(element.impairment_type);
+    if (element.cause_time != attribution_.counted_cause_time() ||
+        !random_sources_.is_failure_mode(event))
+      continue;
+    const bool is_under_repair = state.mode_failed[element.impairment_type] != 0 &&
+                                 state.scheduled_events[element.impairment_type].is_pending();
+    if (!is_under_repair ||
+        repair_tail_by_mode_[element.impairment_type] == RepairTimeTail::not_biased ||
         biased_repairs_left_ == 0)
       continue;
-    branch_.set_remaining(slot, draw_long_repair_s(ModeId(part.onset)));
+    branch_simulator_.set_remaining_time(
+        event, draw_long_repair_s(FailureModeId(element.impairment_type)));
   }
   apply_likelihood_ratio();
 }
 
-void BiasedDraws::begin_before_rare_draw(std::uint64_t key, std::optional<ForcedDraw> forced) {
-  reset(key);
+void ImportanceSamplingDrawHook::begin_before_rare_draw(std::uint64_t seed,
+                                                        std::optional<ForcedDraw> forced) {
+  reset(seed);
   forced_draw_ = forced;
-  far_tail_share_ = kFirstRepairFarTailShare;
-  has_repair_limits_ = false;
+  far_tail_probability_ = kFirstRepairFarTailProbability;
+  is_biased_repair_limit_set_ = false;
 }
 
-void BiasedDraws::apply_likelihood_ratio() {
-  if (inverse_ratio_ != 1.0)
-    attribution_.reweight(branch_.current_state().now_s, std::exchange(inverse_ratio_, 1.0));
+void ImportanceSamplingDrawHook::apply_likelihood_ratio() {
+  if (inverse_likelihood_ratio_ != 1.0) {
+    attribution_.reweight(branch_simulator_.current_state().now_s,
+                          std::exchange(inverse_likelihood_ratio_, 1.0));
+  }
 }
 
-void BiasedDraws::on_event_begin(double now_s, SlotId slot) {
-  attribution_.episodes().on_event_begin(now_s, slot);
+void ImportanceSamplingDrawHook::on_event_begin(double now_s, EventSourceId event) {
+  attribution_.episodes().on_event_begin(now_s, event);
 }
 
 /// Returns whether the next draw is the forced one. If so, gives the branch its own random numbers.
-bool BiasedDraws::diverge_if_forced_draw() {
+bool ImportanceSamplingDrawHook::reseed_if_forced_draw() {
   if (attribution_.episodes().draws_in_instant() + 1 != forced_draw_->draw_number) return false;
-  branch_.set_branch(random_key_ | 1U);
+  branch_simulator_.set_branch(rng_state_ | 1U);
   return true;
 }
 
-/// Returns whether a failure of `component` can add to the harm that this branch owns.
-bool BiasedDraws::can_add_to_harm(std::uint32_t component) const {
-  const std::optional<HarmOwner> owner = attribution_.impaired().owner_of(component);
-  if (owner && *owner <= attribution_.counted_owner())
-    return *owner == attribution_.counted_owner();
-  return sets_.shares_set_with(component, attribution_.impaired(), attribution_.counted_owner());
+/// Returns whether a failure of `component` can add to the impact that this branch counts.
+bool ImportanceSamplingDrawHook::can_add_to_branch_impact(std::uint32_t component) const {
+  const std::optional<CauseTime> cause_time =
+      attribution_.impaired_elements().cause_time_of(component);
+  if (cause_time && *cause_time <= attribution_.counted_cause_time())
+    return *cause_time == attribution_.counted_cause_time();
+  return failure_sets_.shares_set_with_cause(component, attribution_.impaired_elements(),
+                                             attribution_.counted_cause_time());
 }
 
-bool BiasedDraws::try_reserve_biased_draw(std::uint32_t source, SlotId root_cause) {
-  if (source == kNoSource || biased_sources_.size() == kMaxBiasedDraws) return false;
+bool ImportanceSamplingDrawHook::try_reserve_biased_draw(std::uint32_t source,
+                                                         EventSourceId root_cause) {
+  if (source == kNoSource || biased_sources_.size() == kMaxBiasedDrawsPerBranch) return false;
   if (std::ranges::count(biased_sources_, source) == kMaxBiasedDrawsPerSource) return false;
-  if (sources_.is_mode(root_cause) &&
-      !attribution_.episodes().is_in_episode_of(attribution_.counted_owner()) &&
-      !can_add_to_harm(static_cast<std::uint32_t>(model_.modes[index(root_cause)].component))) {
+  if (random_sources_.is_failure_mode(root_cause) &&
+      !attribution_.episodes().is_in_episode_of(attribution_.counted_cause_time()) &&
+      !can_add_to_branch_impact(
+          static_cast<std::uint32_t>(model_.failure_modes[index(root_cause)].component))) {
     return false;
   }
   biased_sources_.push_back(source);
   return true;
 }
 
-bool BiasedDraws::should_lengthen_repair(SlotId slot) {
-  if (!sources_.is_mode(slot) || repair_shapes_[index(slot)] == RepairShape::not_biased)
+bool ImportanceSamplingDrawHook::should_lengthen_repair(EventSourceId event) {
+  if (!random_sources_.is_failure_mode(event) ||
+      repair_tail_by_mode_[index(event)] == RepairTimeTail::not_biased)
     return false;
-  const auto component = static_cast<std::uint32_t>(model_.modes[index(slot)].component);
-  if (!attribution_.episodes().is_in_episode_of(attribution_.counted_owner())) {
-    return biased_repairs_left_ > 0 && can_add_to_harm(component);
+  const auto component = static_cast<std::uint32_t>(model_.failure_modes[index(event)].component);
+  if (!attribution_.episodes().is_in_episode_of(attribution_.counted_cause_time())) {
+    return biased_repairs_left_ > 0 && can_add_to_branch_impact(component);
   }
-  if (!std::exchange(has_repair_limits_, true)) raise_repair_limits_for(component);
+  if (!std::exchange(is_biased_repair_limit_set_, true)) allow_more_biased_repairs_for(component);
   return biased_repairs_left_ > 0;
 }
 
-double BiasedDraws::draw_tail_mixture_s(const Distribution& distribution, double proposal_share) {
-  const DrawSource draw_source =
-      next_uniform() < proposal_share ? DrawSource::tail_proposal : DrawSource::original;
-  const TailDraw draw = distribution.draw_for_tail(
-      branch_.current_state().now_s, random_key_ = hash_mix(random_key_), draw_source);
-  inverse_ratio_ *= 1.0 - proposal_share + proposal_share * draw.proposal_ratio;
+double ImportanceSamplingDrawHook::draw_tail_mixture_s(const Distribution& distribution,
+                                                       double proposal_probability) {
+  const SamplingDensity draw_source = next_uniform() < proposal_probability
+                                          ? SamplingDensity::tail_proposal
+                                          : SamplingDensity::original;
+  const ImportanceSample draw = distribution.draw_importance_sample(
+      branch_simulator_.current_state().now_s, rng_state_ = hash_mix(rng_state_), draw_source);
+  inverse_likelihood_ratio_ *=
+      1.0 - proposal_probability + proposal_probability * draw.proposal_density_ratio;
   return draw.value_s;
 }
 
-/// Draws a repair time biased towards long ones, which do most of the harm. For a light tail, the
-/// survival probability u is a product of two uniform numbers, or three if more parts must fail.
-double BiasedDraws::draw_long_repair_s(ModeId mode) {
-  const Distribution& distribution = model_.distribution(model_.modes[index(mode)].repair_time);
-  const std::size_t parts_left = typical_parts_left_;
+/// Draws a repair time biased towards long ones, which cause most downtime. For a light tail, the
+/// survival probability u is a product of two uniform numbers, or three if more elements must fail.
+double ImportanceSamplingDrawHook::draw_long_repair_s(FailureModeId mode) {
+  const Distribution& distribution =
+      model_.distribution(model_.failure_modes[index(mode)].repair_time);
+  const std::size_t elements_left = repairs_left_in_worst_set_;
   --biased_repairs_left_;
-  typical_parts_left_ -= typical_parts_left_ > 1 ? 1 : 0;
-  if (repair_shapes_[index(mode)] == RepairShape::heavy_tail)
-    return draw_tail_mixture_s(distribution, kLongRepairShare);
-  // The far tail matters only if harm starts after a delay, such as a queue that fills up.
+  repairs_left_in_worst_set_ -= repairs_left_in_worst_set_ > 1 ? 1 : 0;
+  if (repair_tail_by_mode_[index(mode)] == RepairTimeTail::heavy_tail)
+    return draw_tail_mixture_s(distribution, kLongRepairProbability);
+  // Extremely long repairs matter only if the outage starts after a delay, as when a queue fills.
   const bool has_far_tail =
-      sources_.tail_source(model_.modes[index(mode)].repair_time) != kNoSource;
-  const double far_share = has_far_tail ? std::exchange(far_tail_share_, kRepairFarTailShare) : 0.0;
+      random_sources_.long_tail_source(model_.failure_modes[index(mode)].repair_time) != kNoSource;
+  const double far_share =
+      has_far_tail ? std::exchange(far_tail_probability_, kRepairFarTailProbability) : 0.0;
   const double long_share =
-      (1.0 - far_share) * (parts_left > 1 ? kLongRepairShare : kLongLastRepairShare);
+      (1.0 - far_share) * (elements_left > 1 ? kLongRepairProbability : kLongLastRepairProbability);
   double u = next_uniform();
   if (const double selector = next_uniform(); selector < far_share) {
-    u = draw_tail_probability(random_key_ = hash_mix(random_key_));
+    u = draw_tail_probability(rng_state_ = hash_mix(rng_state_));
   } else if (selector < far_share + long_share) {
-    u *= parts_left > 2 ? next_uniform() * next_uniform() : next_uniform();
+    u *= elements_left > 2 ? next_uniform() * next_uniform() : next_uniform();
   }
   const double minus_log_u = -std::log(u);
-  inverse_ratio_ *= 1.0 - far_share - long_share +
-                    long_share * (parts_left > 2 ? 0.5 * minus_log_u * minus_log_u : minus_log_u) +
-                    (far_share > 0 ? far_share * tail_proposal_density(u) : 0.0);
+  inverse_likelihood_ratio_ *=
+      1.0 - far_share - long_share +
+      long_share * (elements_left > 2 ? 0.5 * minus_log_u * minus_log_u : minus_log_u) +
+      (far_share > 0 ? far_share * tail_proposal_density(u) : 0.0);
   return distribution.draw(u);
 }
 
 /// Draws a resupply time biased towards long ones, which allow more failures and longer outages.
-double BiasedDraws::draw_long_resupply_s(const Distribution& distribution) {
+double ImportanceSamplingDrawHook::draw_long_resupply_s(const Distribution& distribution) {
   double u = next_uniform();
-  if (next_uniform() < kLongResupplyShare) u *= next_uniform();
-  inverse_ratio_ *= 1.0 - kLongResupplyShare - kLongResupplyShare * std::log(u);
+  if (next_uniform() < kLongResupplyProbability) u *= next_uniform();
+  inverse_likelihood_ratio_ *=
+      1.0 - kLongResupplyProbability - kLongResupplyProbability * std::log(u);
   return distribution.draw(u);
 }
 
-double BiasedDraws::override_duration_s(const DrawSite& site, DistributionId distribution,
-                                        double drawn_s) {
-  const std::uint32_t tail = sources_.tail_source(distribution);
+double ImportanceSamplingDrawHook::override_duration_s(const DrawContext& site,
+                                                       DistributionId distribution,
+                                                       double drawn_s) {
+  const std::uint32_t tail = random_sources_.long_tail_source(distribution);
   if (forced_draw_) {
-    if (diverge_if_forced_draw()) drawn_s = std::exchange(forced_draw_, std::nullopt)->value_s;
-  } else if (should_lengthen_repair(site.slot)) {
-    drawn_s = draw_long_repair_s(ModeId(static_cast<std::uint32_t>(site.slot)));
+    if (reseed_if_forced_draw()) drawn_s = std::exchange(forced_draw_, std::nullopt)->value_s;
+  } else if (should_lengthen_repair(site.event_source)) {
+    drawn_s = draw_long_repair_s(FailureModeId(static_cast<std::uint32_t>(site.event_source)));
   } else if (try_reserve_biased_draw(tail, site.root_cause)) {
-    const bool is_heavy = sources_[tail].is_heavy_tailed;
-    const auto& stocks = sources_.stocks();
-    drawn_s =
-        !is_heavy && std::ranges::count(stocks, distribution,
-                                        &RandomSources::SpareStock::resupply_time) > 0
-            ? draw_long_resupply_s(model_.distribution(distribution))
-            : draw_tail_mixture_s(model_.distribution(distribution),
-                                  is_heavy ? kHeavyTailProposalShare : kLightTailProposalShare);
+    const bool is_heavy = random_sources_[tail].is_heavy_tailed;
+    const auto& stocks = random_sources_.spare_stocks();
+    drawn_s = !is_heavy && std::ranges::count(stocks, distribution,
+                                              &DeclaredRandomness::SpareStock::resupply_time) > 0
+                  ? draw_long_resupply_s(model_.distribution(distribution))
+                  : draw_tail_mixture_s(
+                        model_.distribution(distribution),
+                        is_heavy ? kHeavyTailProposalProbability : kLightTailProposalProbability);
   }
   return attribution_.episodes().override_duration_s(site, distribution, drawn_s);
 }
 
-std::size_t BiasedDraws::override_choice(const DrawSite& site, ReactionId reaction,
-                                         std::span<const double> weights, std::size_t drawn) {
+std::size_t ImportanceSamplingDrawHook::override_choice(const DrawContext& site,
+                                                        ReactionId reaction,
+                                                        std::span<const double> weights,
+                                                        std::size_t drawn) {
   std::size_t unlikely_outcome = 0;
-  const std::uint32_t source = sources_.outcome_source(reaction, weights, unlikely_outcome);
+  const std::uint32_t source =
+      random_sources_.unlikely_outcome_source(reaction, weights, unlikely_outcome);
   if (forced_draw_) {
-    if (diverge_if_forced_draw()) drawn = std::exchange(forced_draw_, std::nullopt)->outcome;
+    if (reseed_if_forced_draw()) drawn = std::exchange(forced_draw_, std::nullopt)->outcome;
   } else if (try_reserve_biased_draw(source, site.root_cause)) {
-    if (next_uniform() < kUnlikelyOutcomeShare) drawn = unlikely_outcome;
-    const double ratio = drawn == unlikely_outcome ? 1.0 / sources_[source].probability : 0.0;
-    inverse_ratio_ *= 1.0 - kUnlikelyOutcomeShare + kUnlikelyOutcomeShare * ratio;
+    if (next_uniform() < kUnlikelyOutcomeProbability) drawn = unlikely_outcome;
+    const double ratio =
+        drawn == unlikely_outcome ? 1.0 / random_sources_[source].outcome_probability : 0.0;
+    inverse_likelihood_ratio_ *=
+        1.0 - kUnlikelyOutcomeProbability + kUnlikelyOutcomeProbability * ratio;
   }
   return attribution_.episodes().override_choice(site, reaction, weights, drawn);
 }

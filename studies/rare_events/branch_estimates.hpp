@@ -6,14 +6,14 @@
 namespace nines {
 
 /// Returns `plain` with the downtime, outages, failed requests, losses and their causes replaced by
-/// the branches' estimates. If the branches saw none of a harm, its upper limit is infinite.
+/// estimates from rare-event sampling. A metric that it never observed has no upper limit.
 Estimates estimate_from_branches(const System& system, const Campaign& campaign,
                                  const CampaignOutcome& outcome, const Estimates& plain,
-                                 Detail detail);
+                                 EstimateDetail detail);
 
-/// Replaces the probability that a run meets `objective` if the branches give a narrower interval.
-void refine_objective(const System& system, const Campaign& campaign,
-                      const CampaignOutcome& outcome, ObjectiveEstimate& objective);
+/// Replaces the probability of meeting `objective` if rare-event sampling estimates it better.
+void refine_objective_probability(const System& system, const Campaign& campaign,
+                                  const CampaignOutcome& outcome, ObjectiveEstimate& objective);
 
 /// These two setters also update the derived metrics, such as availability and nines.
 void set_unavailability(const Estimate& unavailability, ServiceEstimates& service);

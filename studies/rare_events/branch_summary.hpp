@@ -2,7 +2,7 @@
 // branches form one independent sample, and `events` holds the estimated CPU time in microseconds.
 #pragma once
 
-#include "studies/rare_events/attribution/account.hpp"
+#include "studies/rare_events/attribution/ledger.hpp"
 
 namespace nines {
 
@@ -10,69 +10,71 @@ namespace nines {
 // written to result stores, so they must not change.
 
 /// Weighted count of each run's first outage. Its mean is the probability of at least one outage.
-inline constexpr const char* kFirstOutages = "first_outages";
+inline constexpr const char* kFirstOutagesKey = "first_outages";
 /// Weighted count of each run's first violation, by `Objective`. Stored under service 0.
-inline constexpr const char* kFirstViolations = "first_misses";
+inline constexpr const char* kFirstViolationsKey = "first_misses";
 /// Keys of the weighted histograms; see histogram.hpp.
-inline constexpr const char* kOutageDurations = "weighted_lengths";
-inline constexpr const char* kLossSizes = "weighted_loss_sizes";
-inline constexpr const char* kRecoveryPoints = "weighted_recovery_points";
-/// Downtime from failure sets that are not in the plan (x), and total downtime (y).
-inline constexpr const char* kUnlistedDowntime = "unlisted";
+inline constexpr const char* kOutageDurationsKey = "weighted_lengths";
+inline constexpr const char* kWritesPerLossKey = "weighted_loss_sizes";
+inline constexpr const char* kRecoveryPointsKey = "weighted_recovery_points";
+/// Key for the downtime from cut sets that the search did not find (x), and all downtime (y).
+inline constexpr const char* kUnforeseenCutSetDowntimeKey = "unlisted";
 /// Number of runs with an outage (index 0) or lost writes (index 1) that needed no second failure.
 /// Stored under service 0.
-inline constexpr const char* kRunsWithSingleFailureHarm = "unforced";
-/// Estimated share of multi-failure outages whose failure sets `search_for_sets` may have missed.
-inline constexpr const char* kUndiscoveredShare = "still_missing";
-/// Harm (x) and its frequency (y), by the size class of the amount that one trunk or branch
-/// counted; see `harm_size_key`. Stored under service 0.
-inline constexpr const char* kHarmBySize = "harm_by_size";
-/// Number of runs after which every source has been forced often enough. Stored under service 0.
-inline constexpr const char* kRunsUntilChecked = "runs_to_check";
+inline constexpr const char* kRunsWithSingleFailureImpactKey = "unforced";
+/// Estimated share of multi-failure outages whose cut sets the search may have missed.
+inline constexpr const char* kUndiscoveredOutageShareKey = "still_missing";
+/// Key for downtime or loss (x) and its frequency (y), by the size class of the amount that one run
+/// or branch counted; see `impact_size_key`. Stored under service 0.
+inline constexpr const char* kImpactBySizeKey = "harm_by_size";
+/// Runs after which every random source has been forced often enough. Stored under service 0.
+inline constexpr const char* kRunsToCoverAllSourcesKey = "runs_to_check";
 
-/// Amounts of harm are grouped into size classes, one per power of two.
-inline constexpr std::uint32_t kSizeClassCount = 256;
-std::uint32_t size_class_of(double amount);
+/// Amounts of downtime or loss are grouped into size classes, one per power of two.
+inline constexpr std::uint32_t kImpactSizeClassCount = 256;
+std::uint32_t impact_size_class_of(double amount);
 enum class CountedBy : std::uint8_t { branch, trunk };
-inline std::uint32_t harm_size_key(std::size_t harm, CountedBy counted_by,
-                                   std::uint32_t size_class) {
-  return (2 * static_cast<std::uint32_t>(harm) + static_cast<std::uint32_t>(counted_by)) *
-             kSizeClassCount +
+inline std::uint32_t impact_size_key(std::size_t impact_index, CountedBy counted_by,
+                                     std::uint32_t size_class) {
+  return (2 * static_cast<std::uint32_t>(impact_index) + static_cast<std::uint32_t>(counted_by)) *
+             kImpactSizeClassCount +
          size_class;
 }
 
 /// Returns `keyed_sums[key][sub_key]`, or zeros if there is no such entry.
-PairSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key, std::uint32_t sub_key = 0);
+BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
+                              std::uint32_t sub_key = 0);
 
-/// Turns the ledger of each run (a trunk and its branches) into one sample of a `RunsSummary`.
+/// Turns the totals of each run and its branches into one sample of a `RunsSummary`.
 class BranchSummarizer {
  public:
-  explicit BranchSummarizer(const HarmLedger& ledger);
-  /// Records the harm of the branch that has just ended.
+  explicit BranchSummarizer(const DowntimeAndLossLedger& ledger);
+  /// Records the downtime and losses of the branch that has just ended.
   void add_branch();
   /// Adds the finished run to `summary`, or discards it if `summary` is null.
   void end_run(std::uint32_t run, RunsSummary* summary);
 
  private:
-  void add_size_classes(RunsSummary& summary);
+  void add_impact_by_size_class(RunsSummary& summary);
 
-  const HarmLedger& ledger_;
-  std::vector<double> branch_harm_;  ///< by kind of harm: total of the current run's branches
+  const DowntimeAndLossLedger& ledger_;
+  /// By `ImpactIndexer` index: total of the current run's branches.
+  std::vector<double> branch_impact_totals_;
   struct SizeClassTotal {
     std::uint32_t key = 0;
-    double harm = 0.0;
+    double weighted_impact = 0.0;
     double frequency = 0.0;
   };
-  std::vector<SizeClassTotal> size_totals_;  ///< of the current run, sorted by key
+  std::vector<SizeClassTotal> size_class_totals_;  ///< totals of the current run, sorted by key
 };
 
 /// Returns whether `block` was stored by an older release, which did not force rare draws.
-bool is_legacy_block(const RunsSummary& block);
+bool is_legacy_block_without_forced_draws(const RunsSummary& block);
 
-/// Merges a block into `outcome.branches`, separately from the plain runs.
+/// Merges a block of rare-event sampling into `outcome`, separately from the plain runs.
 void merge_branch_block(CampaignOutcome& outcome, const RunsSummary& block);
 
-/// Returns whether the outcome's branches have forced every random source often enough.
-bool are_rare_causes_checked(const CampaignOutcome& outcome);
+/// Returns whether rare-event sampling has forced every random source often enough.
+bool are_all_rare_causes_covered(const CampaignOutcome& outcome);
 
 }  // namespace nines

@@ -1,23 +1,23 @@
-// Rare-event sampling: estimates harm (downtime, failed requests, lost data) that is too rare for
+// Rare-event sampling: estimates impact (downtime, failed requests, lost data) that is too rare for
 // plain Monte Carlo, by splitting and importance sampling [1]. Start reading the folder here.
 //
 // Short branches are split off an ordinary run, the trunk, at two kinds of points:
-//  - after an onset, which is the start of an impairment: a component fails or enters maintenance,
-//    a load surge begins, or a spare is ordered;
+//  - after an impairment begins: a component fails or enters maintenance, a load surge begins,
+//    or a spare is ordered;
 //  - before a rare draw, which the branch forces: a rare failure, an unlikely outcome or a time
 //    from the far tail of its distribution (rare_draws.hpp).
 //
-// A branch then forces other parts of a failure set to fail while the first is still impaired
-// (forcing.hpp). Its weight is multiplied at each forcing step by the likelihood ratio
+// A branch then forces the other elements of a failure set (cut set) to fail while the first is
+// impaired (forcing.hpp). Its weight is multiplied at each forcing step by the likelihood ratio
 //
 //   L = 1 / (d + (1 - d) * sum_i a_i * I_i / p_i)
 //
 // With probability d the step forces nothing (a defensive mixture [2], so L <= 1/d); otherwise it
 // forces candidate failure i with probability a_i. p_i is the unforced probability that i occurs in
 // its time window; I_i is 1 if i is now scheduled in that window, else 0. Biased times and outcomes
-// contribute their own ratios (biased_draws.hpp). Each harm has one owner, the trunk or the
-// branches of one split, so nothing is counted twice (attribution/account.hpp). combine.hpp merges
-// the result with that of the plain runs.
+// contribute their own ratios (biased_draws.hpp). Each impact is counted either by the trunk or by
+// the branches of one split, never twice (attribution/ledger.hpp). combine.hpp merges the result
+// with that of the plain runs.
 //
 // [1] Nicola, Shahabuddin and Nakayama, "Techniques for fast simulation of models of highly
 //     dependable systems", IEEE Transactions on Reliability 50(3), 2001.
@@ -47,7 +47,7 @@ bool can_sample_rare_events(const System& system, const Campaign& campaign);
 /// null, its small minimal cut sets seed the search.
 ///
 /// Returns null if cancelled, if `can_sample_rare_events` is false, or if nothing can be forced:
-/// all sources are scheduled, or there is no multi-part failure set, spare stock or rare draw.
+/// all events are scheduled, or there is no multi-failure set, spare stock or rare draw.
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 const WarmUp& warm_up, const Topology* topology,
                                                 const std::atomic<bool>& cancelled);

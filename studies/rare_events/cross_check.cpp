@@ -9,74 +9,80 @@ namespace nines {
 namespace {
 
 // docs/trust/rare-outages.md explains these constants.
-constexpr double kUnseenBelowEvents = 2.0;  // expected number in all plain runs together
-constexpr double kWellSampledEvents = 30.0;
-constexpr double kFalseAlarmProbability = 1e-3;  // for all causes together
-// Smallest excess of harm that is reported, as a share of the half-width of the branches' interval.
-constexpr double kMinRelevantExcess = 0.5;
+constexpr double kMaxExpectedEventsIfUnseen = 2.0;  // in all plain runs together
+constexpr double kMinEventsForReliableMean = 30.0;
+// Chance of a false disagreement warning, for all causes together.
+constexpr double kFalseAlarmProbability = 1e-3;
+// A cause is reported only if its plain estimate exceeds the rare-event estimate by at least this
+// many half-widths of the rare-event confidence interval.
+constexpr double kMinExcessInHalfWidths = 0.5;
 
-struct SizeClass {
+struct ImpactSizeClass {
   double upper_bound = 0.0;
-  PairSums sums;  ///< x: weighted harm; y: weighted number of events
+  BivariateRunSums sums;  ///< x: weighted downtime or loss; y: weighted number of events
 };
 
-/// Returns the non-empty size classes of `harm`, largest first.
-std::vector<SizeClass> size_classes(const RunsSummary& branches, std::size_t harm,
-                                    CountedBy counted_by) {
-  const KeyedSums& keyed_sums = branches.services.front().keyed_sums;
-  const auto entry = keyed_sums.find(kHarmBySize);
+/// Returns the non-empty size classes of one kind of downtime or loss, largest first.
+std::vector<ImpactSizeClass> impact_size_classes(const RunsSummary& branches,
+                                                 std::size_t impact_index, CountedBy counted_by) {
+  const KeyedSums& keyed_sums = branches.services.front().extra_measure_sums;
+  const auto entry = keyed_sums.find(kImpactBySizeKey);
   if (entry == keyed_sums.end()) return {};
-  std::vector<SizeClass> classes;
-  const std::uint32_t first = harm_size_key(harm, counted_by, 0);
+  std::vector<ImpactSizeClass> classes;
+  const std::uint32_t first = impact_size_key(impact_index, counted_by, 0);
   for (auto it = entry->second.lower_bound(first);
-       it != entry->second.end() && it->first < first + kSizeClassCount; ++it) {
+       it != entry->second.end() && it->first < first + kImpactSizeClassCount; ++it) {
     classes.push_back(
-        {std::exp2(static_cast<double>(it->first - first) - size_class_of(1.0) + 1.0), it->second});
+        {std::exp2(static_cast<double>(it->first - first) - impact_size_class_of(1.0) + 1.0),
+         it->second});
   }
   std::ranges::reverse(classes);
   return classes;
 }
 
-Estimate mean_per_run(const PairSums& sums, std::uint64_t runs, double confidence) {
+Estimate mean_per_run(const BivariateRunSums& sums, std::uint64_t runs, double confidence) {
   if (!(sums.x > 0)) return {0.0, 0.0, 0.0};
   return estimate_mean(sums.x, sums.xx, sums.max_x, std::min(sums.runs_added, runs), runs,
                        confidence);
 }
 
-/// Pooled causes whose names differ only by a number, like web-1/disk and web-2/disk. Branches
-/// sample such causes as a group, so they may never have forced a particular one.
-struct PeerCauses {
-  std::string name;  ///< of the cause with the most harm
-  double max_harm = 0.0;
-  PairSums sums;
+/// Pooled causes whose names differ only by a number, like web-1/disk and web-2/disk. Rare-event
+/// sampling treats such causes as one class, so it may never have forced a particular one.
+struct PooledCauseTotals {
+  std::string name;  ///< name of the pooled cause with the most downtime or loss
+  double max_impact = 0.0;
+  BivariateRunSums sums;
 };
 
-std::map<std::string, PeerCauses> group_causes_by_peers(const Model& model, const HarmSums& harm) {
-  std::map<std::string, PeerCauses> groups;
-  for (const auto& [slot, sums] : harm.by_cause) {
-    if (SlotId(slot) == kNone<SlotId>) continue;
-    const std::string name = model.slot_name(SlotId(slot));
-    PeerCauses& peers = groups[without_digits(name)];
+std::map<std::string, PooledCauseTotals> group_similar_causes(const Model& model,
+                                                              const ImpactSums& impact_sums) {
+  std::map<std::string, PooledCauseTotals> groups;
+  for (const auto& [event, sums] : impact_sums.by_cause) {
+    if (EventSourceId(event) == kNone<EventSourceId>) continue;
+    const std::string name = model.event_source_name(EventSourceId(event));
+    PooledCauseTotals& peers = groups[without_digits(name)];
     // Add the cross terms of the pooled sum of squares, assuming independent causes.
-    peers.sums.xx += 2.0 * peers.sums.x * sums.x / static_cast<double>(harm.runs);
+    peers.sums.xx += 2.0 * peers.sums.x * sums.x / static_cast<double>(impact_sums.runs);
     peers.sums.merge(sums);
-    if (sums.x <= peers.max_harm) continue;
-    peers.max_harm = sums.x;
+    if (sums.x <= peers.max_impact) continue;
+    peers.max_impact = sums.x;
     peers.name = name;
   }
   return groups;
 }
 
-/// Returns the excess of the worst plain run over the worst trunk if no branch explains it, else 0.
-double unexplained_excess_harm(const CampaignOutcome& outcome, std::size_t harm,
-                               double worst_run_harm) {
-  const RunsSummary& branches = *outcome.branches;
-  if (is_legacy_block(branches)) return 0.0;
-  const std::vector<SizeClass> trunk_classes = size_classes(branches, harm, CountedBy::trunk);
+/// Returns by how much the worst plain run exceeds all that rare-event sampling can explain, or 0.
+double unexplained_excess_impact(const CampaignOutcome& outcome, std::size_t impact_index,
+                                 double worst_run_impact) {
+  const RunsSummary& branches = *outcome.rare_event_summary;
+  if (is_legacy_block_without_forced_draws(branches)) return 0.0;
+  const std::vector<ImpactSizeClass> trunk_classes =
+      impact_size_classes(branches, impact_index, CountedBy::trunk);
   const double excess =
-      worst_run_harm - (trunk_classes.empty() ? 0.0 : trunk_classes.front().upper_bound);
+      worst_run_impact - (trunk_classes.empty() ? 0.0 : trunk_classes.front().upper_bound);
   double events = 0.0;
-  for (const SizeClass& size_class : size_classes(branches, harm, CountedBy::branch)) {
+  for (const ImpactSizeClass& size_class :
+       impact_size_classes(branches, impact_index, CountedBy::branch)) {
     // A run may contain several events, so events down to 1/8 of the excess count too.
     if (size_class.upper_bound >= excess / 8.0) events += size_class.sums.y;
   }
@@ -87,81 +93,90 @@ double unexplained_excess_harm(const CampaignOutcome& outcome, std::size_t harm,
 
 }  // namespace
 
-UndersampledHarm measure_undersampled_harm(const RunsSummary& branches, std::size_t harm,
-                                           std::uint64_t plain_runs) {
+UndersampledDowntimeOrLoss measure_undersampled_impact(const RunsSummary& branches,
+                                                       std::size_t impact_index,
+                                                       std::uint64_t plain_runs) {
   const auto runs = static_cast<double>(plain_runs);
-  UndersampledHarm undersampled;
+  UndersampledDowntimeOrLoss undersampled;
   double variance = 0.0;
-  for (const SizeClass& size_class : size_classes(branches, harm, CountedBy::branch)) {
+  for (const ImpactSizeClass& size_class :
+       impact_size_classes(branches, impact_index, CountedBy::branch)) {
     const double per_run = size_class.sums.y / static_cast<double>(branches.runs);
     const double amount = size_class.sums.x / size_class.sums.y;
     const auto rate_up_to = [&](double count) {
       return std::clamp(count / runs - undersampled.events_per_run, 0.0, per_run);
     };
-    const double unseen_rate = rate_up_to(kUnseenBelowEvents);
-    const double undersampled_rate = rate_up_to(kWellSampledEvents);
-    undersampled.unseen_harm += unseen_rate * amount;
+    const double unseen_rate = rate_up_to(kMaxExpectedEventsIfUnseen);
+    const double undersampled_rate = rate_up_to(kMinEventsForReliableMean);
+    undersampled.unsampled_amount_per_run += unseen_rate * amount;
     variance += (undersampled_rate - unseen_rate) * amount * amount / runs;
-    undersampled.total_harm += undersampled_rate * amount;
+    undersampled.total_amount_per_run += undersampled_rate * amount;
     undersampled.events_per_run += undersampled_rate;
   }
   undersampled.standard_error = std::sqrt(variance);
   return undersampled;
 }
 
-double widened_upper_limit(const Estimate& plain, const UndersampledHarm& undersampled,
+double widened_upper_limit(const Estimate& plain, const UndersampledDowntimeOrLoss& undersampled,
                            double scale, double confidence) {
   const double margin =
-      t_critical_value(confidence, kWellSampledEvents) * undersampled.standard_error * scale;
-  // If the plain runs saw no harm, their upper limit already allows for unseen events.
-  if (!(plain.value > 0)) return std::max(plain.high, undersampled.total_harm * scale + margin);
-  return plain.value + undersampled.unseen_harm * scale +
+      t_critical_value(confidence, kMinEventsForReliableMean) * undersampled.standard_error * scale;
+  // If the plain runs saw no such event, their upper limit already allows for unseen ones.
+  if (!(plain.value > 0))
+    return std::max(plain.high, undersampled.total_amount_per_run * scale + margin);
+  return plain.value + undersampled.unsampled_amount_per_run * scale +
          std::max(plain.high - plain.value, margin);
 }
 
-HarmSums sums_of_harm(const System& system, const RunsSummary& summary, std::size_t harm) {
-  const HarmIndex harm_index(system);
-  if (harm_index.is_downtime(harm)) {
-    return {summary.services[harm].downtime, summary.services[harm].downtime_by_cause,
-            summary.runs};
+ImpactSums impact_sums_of(const System& system, const RunsSummary& summary,
+                          std::size_t impact_index) {
+  const ImpactIndexer impact_indexer(system);
+  if (impact_indexer.is_downtime(impact_index)) {
+    return {summary.services[impact_index].downtime_and_outage_sums,
+            summary.services[impact_index].downtime_by_cause, summary.runs};
   }
-  if (harm < harm_index.lost_writes(0)) {
-    const ServiceSummary& service = summary.services[harm - harm_index.failed_requests(0)];
-    HarmSums sums{service.failed_requests, {}, summary.runs};
-    if (service.keyed_sums.contains(kFailedRequestsByCause))
-      sums.by_cause = service.keyed_sums.at(kFailedRequestsByCause);
+  if (impact_index < impact_indexer.lost_writes_index(0)) {
+    const ServiceSummary& service =
+        summary.services[impact_index - impact_indexer.failed_requests_index(0)];
+    ImpactSums sums{service.failed_requests, {}, summary.runs};
+    if (service.extra_measure_sums.contains(kFailedRequestsByCause))
+      sums.by_cause = service.extra_measure_sums.at(kFailedRequestsByCause);
     return sums;
   }
-  if (harm < harm_index.data_loss(0)) {
-    return {summary.groups[harm - harm_index.lost_writes(0)].lost_writes, {}, summary.runs};
+  if (impact_index < impact_indexer.data_loss_index(0)) {
+    return {summary.groups[impact_index - impact_indexer.lost_writes_index(0)].lost_writes,
+            {},
+            summary.runs};
   }
-  return {summary.groups[harm - harm_index.data_loss(0)].data_losses, {}, summary.runs};
+  return {summary.groups[impact_index - impact_indexer.data_loss_index(0)].total_data_losses,
+          {},
+          summary.runs};
 }
 
 std::vector<SamplingWarning> find_causes_missed_by_branches(const System& system,
                                                             const CampaignOutcome& outcome,
-                                                            std::size_t harm,
+                                                            std::size_t impact_index,
                                                             const std::string& fallback_name) {
-  const HarmSums plain = sums_of_harm(system, outcome.summary, harm);
+  const ImpactSums plain = impact_sums_of(system, outcome.summary, impact_index);
   if (!(plain.total.x > 0)) return {};
-  const HarmSums branch_sums = sums_of_harm(system, *outcome.branches, harm);
+  const ImpactSums branch_sums = impact_sums_of(system, *outcome.rare_event_summary, impact_index);
   const Estimate branch_mean = mean_per_run(branch_sums.total, branch_sums.runs, 0.95);
-  const double min_excess = kMinRelevantExcess * (branch_mean.high - branch_mean.value);
-  const auto plain_causes = group_causes_by_peers(*system.model, plain);
-  auto branch_causes = group_causes_by_peers(*system.model, branch_sums);
+  const double min_excess = kMinExcessInHalfWidths * (branch_mean.high - branch_mean.value);
+  const auto plain_causes = group_similar_causes(*system.model, plain);
+  auto branch_causes = group_similar_causes(*system.model, branch_sums);
   // Bonferroni correction. Using it for both limits also leaves a margin for correlated causes.
   const double strict_confidence =
       1.0 - kFalseAlarmProbability / static_cast<double>(plain_causes.size() + 1);
   std::vector<SamplingWarning> missed;
   const auto add = [&](const std::string& name, double amount, std::uint64_t runs_with_cause) {
-    missed.push_back(
-        {.cause_names = {name},
-         .mean_interval_s = outcome.summary.observed_s / static_cast<double>(runs_with_cause),
-         .share = amount / (amount + branch_mean.value),
-         .reason = SamplingWarning::Reason::disagreement});
+    missed.push_back({.cause_names = {name},
+                      .mean_time_between_occurrences_s =
+                          outcome.summary.total_simulated_s / static_cast<double>(runs_with_cause),
+                      .cause_share_of_estimate = amount / (amount + branch_mean.value),
+                      .reason = SamplingWarning::Reason::disagreement});
   };
-  const auto test_cause = [&](const std::string& name, const PairSums& in_plain,
-                              const PairSums& in_branches) {
+  const auto test_cause = [&](const std::string& name, const BivariateRunSums& in_plain,
+                              const BivariateRunSums& in_branches) {
     const double excess = in_plain.x / static_cast<double>(plain.runs) -
                           in_branches.x / static_cast<double>(branch_sums.runs);
     if (!(excess > min_excess)) return;
@@ -175,27 +190,27 @@ std::vector<SamplingWarning> find_causes_missed_by_branches(const System& system
       test_cause(peers.name, peers.sums, branch_causes[key].sums);
   }
   if (missed.empty()) test_cause(fallback_name, plain.total, branch_sums.total);
-  const double peak =
-      unexplained_excess_harm(outcome, harm, plain.total.max_x) / static_cast<double>(plain.runs);
+  const double peak = unexplained_excess_impact(outcome, impact_index, plain.total.max_x) /
+                      static_cast<double>(plain.runs);
   if (missed.empty() && peak > min_excess) add(fallback_name, peak, 1);
-  std::ranges::stable_sort(missed, std::greater<>(), &SamplingWarning::share);
+  std::ranges::stable_sort(missed, std::greater<>(), &SamplingWarning::cause_share_of_estimate);
   return missed;
 }
 
 std::string most_undersampled_cause(const System& system, const CampaignOutcome& outcome,
-                                    std::size_t harm, const std::string& fallback_name) {
-  const HarmSums plain = sums_of_harm(system, outcome.summary, harm);
-  const HarmSums branch_sums = sums_of_harm(system, *outcome.branches, harm);
-  auto plain_causes = group_causes_by_peers(*system.model, plain);
+                                    std::size_t impact_index, const std::string& fallback_name) {
+  const ImpactSums plain = impact_sums_of(system, outcome.summary, impact_index);
+  const ImpactSums branch_sums = impact_sums_of(system, *outcome.rare_event_summary, impact_index);
+  auto plain_causes = group_similar_causes(*system.model, plain);
   std::string name = fallback_name;
-  double max_harm = 0.0;
-  for (const auto& [key, peers] : group_causes_by_peers(*system.model, branch_sums)) {
+  double max_impact = 0.0;
+  for (const auto& [key, peers] : group_similar_causes(*system.model, branch_sums)) {
     // Use the lower limit, so that the sampling error of a frequent cause does not hide a rare one.
     const double excess =
         mean_per_run(peers.sums, branch_sums.runs, 1.0 - kFalseAlarmProbability).low -
         plain_causes[key].sums.x / static_cast<double>(plain.runs);
-    if (excess <= max_harm) continue;
-    max_harm = excess;
+    if (excess <= max_impact) continue;
+    max_impact = excess;
     name = peers.name;
   }
   return name;

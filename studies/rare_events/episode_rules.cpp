@@ -8,73 +8,80 @@
 namespace nines {
 namespace {
 
-constexpr std::uint32_t kFirstCensusRun = 0xDC000000U;  // census runs are numbered from here
-constexpr std::uint32_t kMaxCensusRuns = 200;
-constexpr double kCensusBudget_us = 3e3;
-constexpr std::uint64_t kMaxCensusEvents = 100'000;  // the counts of a longer run are extrapolated
-// The largest share of a duration's draws that counts as its tail.
-constexpr double kMaxHeavyTailShare = 0.05;
-constexpr double kMaxLightTailShare = 0.005;
-// Limits on the share of time spent impaired. They are low because adopted harm is sampled poorly.
-constexpr double kMaxAdopterTimeShare = 0.003;
-constexpr double kMaxUnlistedAdopterTimeShare = 0.01;
-constexpr double kMaxTotalAdopterTimeShare = 0.015;
-constexpr double kMaxTotalBoostTimeShare = 0.15;
+constexpr std::uint32_t kFirstDrawCountRunNumber = 0xDC000000U;
+constexpr std::uint32_t kMaxDrawCountRuns = 200;
+constexpr double kDrawCountCpuBudget_us = 3e3;
+// A run that counts draws stops after this many events, and its counts are extrapolated.
+constexpr std::uint64_t kMaxDrawCountEvents = 100'000;
+// Upper limits on the probability mass of a duration's distribution that counts as its rare tail.
+constexpr double kMaxHeavyTailProbability = 0.05;
+constexpr double kMaxLightTailProbability = 0.005;
+// Limits on the share of time for which causes that are blamed for later failures may last. They
+// are low because the impact of those later failures is sampled poorly.
+constexpr double kMaxBlamedTimeShare = 0.003;
+constexpr double kMaxBlamedTimeShareOutsideFailureSets = 0.01;
+constexpr double kMaxTotalBlamedTimeShare = 0.015;
+constexpr double kMaxTotalBoostedForcingTimeShare = 0.15;
 
 class DrawCounter final : public DrawHook {
  public:
-  explicit DrawCounter(const RandomSourceList& sources)
-      : counts(sources.size()), sources_(sources) {}
+  explicit DrawCounter(const RareEventSourceList& sources)
+      : draw_counts_by_source(sources.size()), random_sources_(sources) {}
 
-  double override_duration_s(const DrawSite&, DistributionId distribution,
+  double override_duration_s(const DrawContext&, DistributionId distribution,
                              double drawn_s) override {
-    count_draw(sources_.tail_source(distribution));
+    count_draw(random_sources_.long_tail_source(distribution));
     return drawn_s;
   }
-  std::size_t override_choice(const DrawSite&, ReactionId reaction, std::span<const double> weights,
-                              std::size_t drawn) override {
+  std::size_t override_choice(const DrawContext&, ReactionId reaction,
+                              std::span<const double> weights, std::size_t drawn) override {
     std::size_t unlikely_outcome = 0;
-    count_draw(sources_.outcome_source(reaction, weights, unlikely_outcome));
+    count_draw(random_sources_.unlikely_outcome_source(reaction, weights, unlikely_outcome));
     return drawn;
   }
-  std::vector<double> counts;  ///< by source
+  std::vector<double> draw_counts_by_source;
 
  private:
   void count_draw(std::uint32_t source) {
-    if (source != kNoSource) counts[source] += 1.0;
+    if (source != kNoSource) draw_counts_by_source[source] += 1.0;
   }
-  const RandomSourceList& sources_;
+  const RareEventSourceList& random_sources_;
 };
 
-/// Returns the rule for `source`, and sets `active_s` to the total length of its episodes per run.
-EpisodeRules::SourceRule make_source_rule(const Model& model, const RandomSourceList& sources,
-                                          const RandomSource& source, const Campaign& campaign,
-                                          double draws, double rare_below_per_run,
-                                          double& active_s) {
-  EpisodeRules::SourceRule rule{.draws_per_run = draws};
+/// Decides if `source` is rare. Sets `active_s` to how long its rare draws' effects last per run.
+RarityAndBlameRules::SourceRule make_source_rule(const Model& model,
+                                                 const RareEventSourceList& sources,
+                                                 const RareEventSource& source,
+                                                 const Campaign& campaign, double draws,
+                                                 double rare_threshold_per_run, double& active_s) {
+  RarityAndBlameRules::SourceRule rule{.draws_per_run = draws};
   switch (source.kind) {
-    case RandomSource::Kind::arrival:
+    case RareEventSource::Kind::arrival:
       rule.draws_per_run = arrivals_per_run(model, source, campaign);
-      rule.is_rare = source.has_density && rule.draws_per_run < rare_below_per_run;
-      active_s = rule.draws_per_run * source.harm_duration_s;
+      rule.is_rare = source.has_density && rule.draws_per_run < rare_threshold_per_run;
+      active_s = rule.draws_per_run * source.impact_duration_s;
       break;
-    case RandomSource::Kind::early_failure:
-      for (const RandomSource& arrival : sources.all()) {
-        if (arrival.kind != RandomSource::Kind::arrival || !sources.is_mode(arrival.slot)) continue;
-        rule.failures_per_trigger += arrival.rate_per_s * early_failure_window_s(source, arrival);
+    case RareEventSource::Kind::pre_disruption_failure:
+      for (const RareEventSource& arrival : sources.all()) {
+        if (arrival.kind != RareEventSource::Kind::arrival ||
+            !sources.is_failure_mode(arrival.event))
+          continue;
+        rule.failures_before_each_disruption +=
+            arrival.rate_per_s * pre_disruption_window_s(source, arrival);
       }
-      rule.draws_per_run = rule.failures_per_trigger * source.rate_per_s * campaign.horizon_s;
+      rule.draws_per_run =
+          rule.failures_before_each_disruption * source.rate_per_s * campaign.horizon_s;
       rule.is_rare = rule.draws_per_run > 0;
       break;
-    case RandomSource::Kind::unlikely_outcome:
-      rule.is_rare = draws * source.probability < rare_below_per_run;
-      active_s = draws * source.probability * source.harm_duration_s;
+    case RareEventSource::Kind::unlikely_outcome:
+      rule.is_rare = draws * source.outcome_probability < rare_threshold_per_run;
+      active_s = draws * source.outcome_probability * source.impact_duration_s;
       break;
-    case RandomSource::Kind::long_tail: {
+    case RareEventSource::Kind::long_tail: {
       const Distribution& distribution = model.distribution(source.distribution);
       const double share =
-          std::min(source.is_heavy_tailed ? kMaxHeavyTailShare : kMaxLightTailShare,
-                   rare_below_per_run / draws);
+          std::min(source.is_heavy_tailed ? kMaxHeavyTailProbability : kMaxLightTailProbability,
+                   rare_threshold_per_run / draws);
       // Slightly above the quantile, which may coincide with a constant in a mixture.
       rule.tail_threshold_s = (1.0 + 1e-6) * distribution.inverse_survival(share);
       rule.is_rare = distribution.practical_max_s() > rule.tail_threshold_s;
@@ -82,105 +89,113 @@ EpisodeRules::SourceRule make_source_rule(const Model& model, const RandomSource
                           share * rule.tail_threshold_s);
       break;
     }
-    case RandomSource::Kind::spare_stock:
+    case RareEventSource::Kind::spare_stockout:
       break;
   }
   return rule;
 }
 
-/// An onset or a random source that may be allowed to adopt later failures.
-struct AdopterCandidate {
+/// An impairment type or a random source that might be blamed for the failures that follow it.
+struct BlameCandidate {
   bool is_in_failure_set = false;
-  double share_of_time = 0.0;
-  std::uint32_t onset = 0;
-  std::uint32_t source = kNoSource;  ///< kNoSource: the candidate is `onset`
+  double impaired_time_share = 0.0;
+  std::uint32_t impairment_type = 0;
+  std::uint32_t source = kNoSource;  ///< kNoSource: the candidate is `impairment_type`
 };
 
-/// Picks adopters within the time budgets. Parts in no failure set go first: no set leads to them.
-void choose_adopters(std::vector<AdopterCandidate> adopters, EpisodeRules& rules) {
-  std::ranges::stable_sort(adopters, {}, [](const AdopterCandidate& a) {
-    return std::pair(a.is_in_failure_set, a.share_of_time);
+/// Picks the causes to blame for later failures, within the limits on their share of the time.
+/// Elements that are in no cut set go first, because forcing cut sets never finds their impact.
+void choose_causes_to_blame_for_later_failures(std::vector<BlameCandidate> candidates,
+                                               RarityAndBlameRules& rules) {
+  std::ranges::stable_sort(candidates, {}, [](const BlameCandidate& a) {
+    return std::pair(a.is_in_failure_set, a.impaired_time_share);
   });
-  double adopt_budget = kMaxTotalAdopterTimeShare;
-  double boost_budget = kMaxTotalBoostTimeShare;
-  for (const AdopterCandidate& adopter : adopters) {
+  double blame_budget = kMaxTotalBlamedTimeShare;
+  double boost_budget = kMaxTotalBoostedForcingTimeShare;
+  for (const BlameCandidate& candidate : candidates) {
     const double max_share =
-        adopter.is_in_failure_set ? kMaxAdopterTimeShare : kMaxUnlistedAdopterTimeShare;
-    if (!(adopter.share_of_time <= std::min(max_share, adopt_budget))) {
-      if (adopter.source != kNoSource || !(adopter.share_of_time <= boost_budget)) continue;
-      boost_budget -= adopter.share_of_time;
-      rules.boosts_arrivals[adopter.onset] = true;
+        candidate.is_in_failure_set ? kMaxBlamedTimeShare : kMaxBlamedTimeShareOutsideFailureSets;
+    if (!(candidate.impaired_time_share <= std::min(max_share, blame_budget))) {
+      if (candidate.source != kNoSource || !(candidate.impaired_time_share <= boost_budget))
+        continue;
+      boost_budget -= candidate.impaired_time_share;
+      rules.boosts_failure_forcing[candidate.impairment_type] = true;
       continue;
     }
-    adopt_budget -= adopter.share_of_time;
-    if (adopter.source != kNoSource) {
-      rules.by_source[adopter.source].adopts_parts = true;
+    blame_budget -= candidate.impaired_time_share;
+    if (candidate.source != kNoSource) {
+      rules.by_random_source[candidate.source].is_blamed_for_later_failures = true;
     } else {
-      rules.adoption_by_onset[adopter.onset] = adopter.is_in_failure_set
-                                                   ? EpisodeRules::Adoption::single_failure_harm
-                                                   : EpisodeRules::Adoption::all_harm;
+      rules.blame_by_impairment_type[candidate.impairment_type] =
+          candidate.is_in_failure_set
+              ? RarityAndBlameRules::LaterFailureBlame::single_failure_impact
+              : RarityAndBlameRules::LaterFailureBlame::all_impact;
     }
   }
 }
 
 }  // namespace
 
-DrawCensus count_draws(const System& system, const RandomSourceList& sources,
-                       const Campaign& campaign, const std::atomic<bool>& cancelled) {
+MeasuredDrawRates measure_draw_rates(const System& system, const RareEventSourceList& sources,
+                                     const Campaign& campaign, const std::atomic<bool>& cancelled) {
   DrawCounter counter(sources);
-  Simulator simulator(*system.model, {campaign.seed, StartCondition::all_new, campaign.simd_width,
-                                      std::min(campaign.horizon_s, 1e12)});
-  simulator.set_hook(&counter);
-  const double max_events = kCensusBudget_us / cpu_per_event_us(system);
+  Simulator simulator(*system.model, {campaign.seed, StartCondition::all_components_new,
+                                      campaign.simd_width, std::min(campaign.horizon_s, 1e12)});
+  simulator.set_draw_hook(&counter);
+  const double max_events = kDrawCountCpuBudget_us / cpu_per_event_us(system);
   double runs = 0.0;
   for (std::uint32_t i = 0;
-       i < kMaxCensusRuns && static_cast<double>(simulator.event_count()) < max_events; ++i) {
-    simulator.begin_run(kFirstCensusRun + i);
+       i < kMaxDrawCountRuns && static_cast<double>(simulator.event_count()) < max_events; ++i) {
+    simulator.begin_run(kFirstDrawCountRunNumber + i);
     bool is_unfinished = true;
-    while (is_unfinished && simulator.event_count() < kMaxCensusEvents &&
+    while (is_unfinished && simulator.event_count() < kMaxDrawCountEvents &&
            !cancelled.load(std::memory_order_relaxed)) {
-      is_unfinished = simulator.step(campaign.horizon_s);
+      is_unfinished = simulator.process_next_instant(campaign.horizon_s);
     }
     runs +=
         is_unfinished ? std::max(1e-9, simulator.current_state().now_s / campaign.horizon_s) : 1.0;
   }
-  for (double& count : counter.counts) count /= runs;
-  return {std::move(counter.counts), static_cast<double>(simulator.event_count()) / runs};
+  for (double& count : counter.draw_counts_by_source) count /= runs;
+  return {std::move(counter.draw_counts_by_source),
+          static_cast<double>(simulator.event_count()) / runs};
 }
 
-EpisodeRules choose_episode_rules(const System& system, const RandomSourceList& sources,
-                                  const FailureSets& sets, const Campaign& campaign,
-                                  const DrawCensus& census, double rare_below_per_run) {
-  EpisodeRules rules;
-  rules.adoption_by_onset.resize(sources.onset_count(), EpisodeRules::Adoption::none);
-  rules.boosts_arrivals.resize(sources.onset_count());
-  std::vector<AdopterCandidate> adopters;
+RarityAndBlameRules choose_episode_rules(const System& system, const RareEventSourceList& sources,
+                                         const FailureSets& sets, const Campaign& campaign,
+                                         const MeasuredDrawRates& draw_rates,
+                                         double rare_threshold_per_run) {
+  RarityAndBlameRules rules;
+  rules.blame_by_impairment_type.resize(sources.impairment_type_count(),
+                                        RarityAndBlameRules::LaterFailureBlame::none);
+  rules.boosts_failure_forcing.resize(sources.impairment_type_count());
+  std::vector<BlameCandidate> candidates;
   for (std::uint32_t i = 0; i < sources.size(); ++i) {
-    const RandomSource& source = sources[i];
+    const RareEventSource& source = sources[i];
     double active_s = 0.0;
-    rules.by_source.push_back(make_source_rule(*system.model, sources, source, campaign,
-                                               census.draws_per_run[i], rare_below_per_run,
-                                               active_s));
-    // A failure or a surge adopts as an impaired part, not as an episode, so it is added below.
-    const bool is_part =
-        source.kind == RandomSource::Kind::early_failure ||
-        (source.kind == RandomSource::Kind::arrival && sources.is_mode(source.slot));
-    if (!rules.by_source.back().is_rare || is_part) continue;
-    adopters.push_back({false, active_s / campaign.horizon_s, 0, i});
+    rules.by_random_source.push_back(make_source_rule(*system.model, sources, source, campaign,
+                                                      draw_rates.draws_per_run[i],
+                                                      rare_threshold_per_run, active_s));
+    // A failure or a surge is blamed as an impaired element, not as an episode; see the next loop.
+    const bool is_element_failure =
+        source.kind == RareEventSource::Kind::pre_disruption_failure ||
+        (source.kind == RareEventSource::Kind::arrival && sources.is_failure_mode(source.event));
+    if (!rules.by_random_source.back().is_rare || is_element_failure) continue;
+    candidates.push_back({false, active_s / campaign.horizon_s, 0, i});
   }
   for (const ForcibleFailure& mode : sets.modes()) {
     const bool is_surge =
-        contains(sources.rare_surge_triggers(), mode.part - sources.component_count());
-    if (!sources.is_mode(mode.slot) && !is_surge) continue;
+        contains(sources.brief_surge_disruptions(), mode.element - sources.component_count());
+    if (!sources.is_failure_mode(mode.failure_event) && !is_surge) continue;
     if (is_surge) {
-      const std::uint32_t source = sources.source_of_trigger(mode.part - sources.component_count());
-      std::erase_if(adopters,
-                    [&](const AdopterCandidate& adopter) { return adopter.source == source; });
+      const std::uint32_t source =
+          sources.source_of_disruption(mode.element - sources.component_count());
+      std::erase_if(candidates,
+                    [&](const BlameCandidate& candidate) { return candidate.source == source; });
     }
-    adopters.push_back({!sets.sets_containing(mode.part).empty(),
-                        mode.rate_per_s * sets.impaired_time_s(mode), mode.onset});
+    candidates.push_back({!sets.sets_containing(mode.element).empty(),
+                          mode.rate_per_s * sets.impaired_time_s(mode), mode.impairment_type});
   }
-  choose_adopters(std::move(adopters), rules);
+  choose_causes_to_blame_for_later_failures(std::move(candidates), rules);
   return rules;
 }
 

@@ -1,4 +1,4 @@
-// Chooses the `EpisodeRules`: which draws count as rare, and which causes adopt later failures.
+// Chooses which random draws count as rare, and which causes are blamed for later failures.
 #pragma once
 
 #include <atomic>
@@ -8,17 +8,18 @@
 namespace nines {
 
 /// Mean numbers of draws and events, measured in a few plain runs of a model.
-struct DrawCensus {
-  std::vector<double> draws_per_run;  ///< by source
+struct MeasuredDrawRates {
+  std::vector<double> draws_per_run;  ///< by random source
   double events_per_run = 0.0;        ///< excluding the warm-up
 };
 
-DrawCensus count_draws(const System& system, const RandomSourceList& sources,
-                       const Campaign& campaign, const std::atomic<bool>& cancelled);
+MeasuredDrawRates measure_draw_rates(const System& system, const RareEventSourceList& sources,
+                                     const Campaign& campaign, const std::atomic<bool>& cancelled);
 
-/// Returns the rules. A source is rare if it occurs fewer than `rare_below_per_run` times per run.
-EpisodeRules choose_episode_rules(const System& system, const RandomSourceList& sources,
-                                  const FailureSets& sets, const Campaign& campaign,
-                                  const DrawCensus& census, double rare_below_per_run);
+/// A random source counts as rare if it occurs fewer than `rare_threshold_per_run` times per run.
+RarityAndBlameRules choose_episode_rules(const System& system, const RareEventSourceList& sources,
+                                         const FailureSets& sets, const Campaign& campaign,
+                                         const MeasuredDrawRates& draw_rates,
+                                         double rare_threshold_per_run);
 
 }  // namespace nines

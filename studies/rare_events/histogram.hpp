@@ -6,13 +6,13 @@
 #include <optional>
 
 #include "studies/estimate/estimates.hpp"
-#include "studies/rare_events/attribution/account.hpp"
+#include "studies/rare_events/attribution/ledger.hpp"
 
 namespace nines {
 
 /// Logarithmic bins, each 9 % wider than the last, kept separately for each group of blocks. In
-/// each `PairSums`, x is the weight and y is weight * value.
-using WeightedHistogram = std::map<std::uint32_t, PairSums>;
+/// each `BivariateRunSums`, x is the weight and y is weight * value.
+using WeightedHistogram = std::map<std::uint32_t, BivariateRunSums>;
 
 void add_to_histogram(WeightedHistogram& histogram, std::uint32_t block,
                       const WeightedValue& sample);
@@ -25,12 +25,12 @@ std::optional<Quantiles> weighted_quantiles(const WeightedHistogram& histogram, 
 /// Totals of the histogram's values above a threshold.
 struct HistogramTail {
   double weight = 0.0;
-  double weighted_sum = 0.0;  ///< sum of weight * value
+  double weighted_sum = 0.0;
 };
 HistogramTail tail_above(const WeightedHistogram& histogram, double threshold);
 
 /// Returns the value above which 1 % of the weighted sum lies. The largest value itself says
 /// little, because importance sampling reaches values of any probability.
-double practical_maximum(const WeightedHistogram& histogram);
+double top_percent_of_sum_threshold(const WeightedHistogram& histogram);
 
 }  // namespace nines

@@ -10,10 +10,10 @@
 namespace nines {
 
 /// Injects failures of identical components: alone, with each surge, and in random mixes. Adds the
-/// sets that would cause a noticeable share of a harm. `topology` may be null; its links
-/// distinguish core devices from others of the same type.
-void search_by_injection(const System& system, const RandomSourceList& sources,
-                         const Topology* topology, std::uint64_t seed,
-                         const std::atomic<bool>& cancelled, FailureSets& sets);
+/// sets that would cause a noticeable share of downtime or failed requests. `topology` may be null;
+/// its links distinguish core devices from others of the same type.
+void search_by_fault_injection(const System& system, const RareEventSourceList& sources,
+                               const Topology* topology, std::uint64_t seed,
+                               const std::atomic<bool>& cancelled, FailureSets& sets);
 
 }  // namespace nines

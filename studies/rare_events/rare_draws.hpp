@@ -1,6 +1,6 @@
 // Splitting at rare draws: chooses where along a trunk to split off a branch that forces a rare
 // failure, an unlikely outcome or a time from the far tail. The branch's initial weight is:
-//  - for an arrival at a uniform time t in a window of length T: T * hazard(t) / n;
+//  - for a failure at a uniform time t in a window of length T: T * hazard(t) / n;
 //  - for an unlikely outcome, at each choice of the trunk: probability / n;
 //  - for a time from the tail proposal g in place of its density f, at each draw: f / (g * n).
 //
@@ -16,69 +16,79 @@
 namespace nines {
 
 struct RareDraw {
-  std::uint32_t source = 0;
+  std::uint32_t random_source = 0;
   double t_s = 0.0;
-  double weight = 0.0;
-  std::uint64_t key = 0;                       ///< seeds the branch's random numbers
-  SlotId arrival_slot = kNone<SlotId>;         ///< fires at `t_s`; kNone if the draw is no arrival
-  std::optional<ForcedDraw> forced_draw = {};  ///< the draw to replace; nullopt for an arrival
+  double sampling_weight = 0.0;
+  std::uint64_t seed = 0;
+  /// The failure or disruption to force at `t_s`; kNone for other draws.
+  EventSourceId arrival_event = kNone<EventSourceId>;
+  /// The duration or choice to force; nullopt if an event is forced.
+  std::optional<ForcedDraw> forced_draw = {};
 };
 
 class RareDrawSampler final : private DrawHook {
  public:
-  /// `mean_branches` holds n for each source. The referenced arguments must outlive the sampler.
-  RareDrawSampler(const Model& model, const RandomSourceList& sources, const EpisodeRules& rules,
-                  std::span<const double> mean_branches, SimulatorOptions options);
+  /// `mean_branch_counts` is indexed by random source. The arguments must outlive the sampler.
+  RareDrawSampler(const Model& model, const RareEventSourceList& sources,
+                  const RarityAndBlameRules& rules, std::span<const double> mean_branch_counts,
+                  SimulatorOptions options);
 
-  /// Plans the forced arrivals of a run. Call it at the end of the warm-up.
-  void begin_run(const Simulator& trunk, std::uint64_t key, double end_s);
-  /// Returns the rare draws up to and including the trunk's next instant. Call it once before each
-  /// instant, and once before the horizon.
-  const std::vector<RareDraw>& collect_due_draws(Simulator& trunk, const EpisodeTracker& episodes);
+  /// Plans when to force rare failures and disruptions in a run. Call it at the end of the warm-up.
+  void begin_run(const Simulator& trunk, std::uint64_t seed, double end_s);
+  /// Returns the rare draws to force up to and including the next event time of the run `trunk`.
+  /// Call it once before each event time, and once before the horizon.
+  const std::vector<RareDraw>& collect_due_draws(Simulator& trunk,
+                                                 const RareDrawAftermathTracker& episodes);
   /// Returns the number of events simulated to look ahead, which is used to estimate CPU time.
-  std::uint64_t lookahead_event_count() const { return lookahead_ ? lookahead_->event_count() : 0; }
+  std::uint64_t lookahead_event_count() const {
+    return lookahead_simulator_ ? lookahead_simulator_->event_count() : 0;
+  }
 
  private:
-  /// An arrival that will be forced. Its weight does not include the hazard rate yet.
-  struct PlannedArrival {
+  /// A failure or disruption that will be forced. Its weight does not include the hazard rate yet.
+  struct PlannedForcedArrival {
     RareDraw draw;
-    double trigger_s = 0.0;      ///< early failures only: time at which the trigger fires
-    bool is_always_kept = true;  ///< false: kept only while arrivals are boosted
+    /// For a failure before a scheduled disruption: when that disruption starts.
+    double disruption_s = 0.0;
+    /// false: forced only while a long impairment boosts the forcing rate.
+    bool is_kept_without_boost = true;
   };
-  /// A scheduled trigger, and the failures that may come shortly before it.
-  struct ScheduledTrigger {
+  /// A scheduled disruption, such as maintenance, and the failures that may come shortly before it.
+  struct ScheduledDisruption {
     std::uint32_t source = 0;
     std::vector<std::uint32_t> arrival_sources;
-    std::vector<double> cumulative_probability;  ///< of picking each of `arrival_sources`
-    double planned_trigger_s = 0.0;
+    /// Cumulative probability of picking each of `arrival_sources`.
+    std::vector<double> cumulative_probability;
+    double planned_disruption_s = 0.0;
   };
-  void add_scheduled_trigger(std::uint32_t source);
-  std::uint64_t draw_branch_count(std::uint32_t source, std::uint64_t key) const;
-  void plan_early_failures(const State& state, ScheduledTrigger& scheduled);
-  void add_if_due(const PlannedArrival& planned, const State& state,
-                  const EpisodeTracker& episodes);
-  std::uint64_t key_of_draw(std::uint32_t source, const DrawSite& site) const;
+  void add_scheduled_disruption(std::uint32_t source);
+  std::uint64_t randomly_rounded_branch_count(std::uint32_t source, std::uint64_t seed) const;
+  void plan_pre_disruption_failures(const State& state, ScheduledDisruption& scheduled);
+  void add_if_due(const PlannedForcedArrival& planned, const State& state,
+                  const RareDrawAftermathTracker& episodes);
+  std::uint64_t seed_of_draw(std::uint32_t source, const DrawContext& site) const;
 
   // `DrawHook` of the look-ahead simulator: records the rare draws and changes none.
-  double override_duration_s(const DrawSite& site, DistributionId distribution,
+  double override_duration_s(const DrawContext& site, DistributionId distribution,
                              double drawn_s) override;
-  std::size_t override_choice(const DrawSite& site, ReactionId reaction,
+  std::size_t override_choice(const DrawContext& site, ReactionId reaction,
                               std::span<const double> weights, std::size_t drawn) override;
 
   const Model& model_;
-  const RandomSourceList& sources_;
-  const EpisodeRules& rules_;
-  std::span<const double> mean_branches_;
-  std::uint64_t boost_factor_;  ///< planned arrivals for each one that is always kept
-  std::vector<std::uint64_t> random_streams_;  ///< by source: a hash of its name
-  std::vector<std::uint32_t> rare_arrivals_;
-  std::vector<ScheduledTrigger> scheduled_triggers_;
-  /// Runs one instant ahead of the trunk to learn its draws. Absent if only arrivals can be rare.
-  std::optional<Simulator> lookahead_;
-  std::uint32_t draw_count_ = 0;  ///< draws of `lookahead_` in the current instant
-  std::uint64_t run_key_ = 0;
-  double end_s_ = 0.0;
-  std::vector<PlannedArrival> planned_arrivals_;  ///< sorted by time, latest first
+  const RareEventSourceList& random_sources_;
+  const RarityAndBlameRules& episode_rules_;
+  std::span<const double> mean_branch_count_by_source_;
+  /// How many times as often failures are forced during a `boosts_failure_forcing` impairment.
+  std::uint64_t forcing_rate_boost_factor_;
+  std::vector<std::uint64_t> random_stream_by_source_;  ///< a hash of each source's name
+  std::vector<std::uint32_t> rare_arrival_sources_;
+  std::vector<ScheduledDisruption> scheduled_disruptions_;
+  /// Runs one step ahead of the main run to see its random draws. Absent if none can be rare.
+  std::optional<Simulator> lookahead_simulator_;
+  std::uint32_t draws_in_instant_ = 0;  ///< random draws of `lookahead_simulator_` so far
+  std::uint64_t run_seed_ = 0;
+  double run_end_s_ = 0.0;
+  std::vector<PlannedForcedArrival> planned_arrivals_;  ///< sorted by time, latest first
   std::vector<RareDraw> due_draws_;
 };
 

@@ -10,12 +10,12 @@
 namespace nines {
 
 /// Adds the small minimal cut sets that structural analysis finds within milliseconds.
-void add_cut_sets(const Topology& topology, const System& system, FailureSets& sets);
+void add_structural_cut_sets(const Topology& topology, const System& system, FailureSets& sets);
 
 /// Repeats accelerated searches, each with a fixed budget, until one finds almost nothing new.
 /// Returns, by service, the estimated share of multi-failure outages whose sets are still unknown.
-std::vector<double> search_for_sets(const System& system, const RandomSourceList& sources,
-                                    std::uint64_t seed, const std::atomic<bool>& cancelled,
-                                    FailureSets& sets);
+std::vector<double> search_for_failure_sets(const System& system,
+                                            const RareEventSourceList& sources, std::uint64_t seed,
+                                            const std::atomic<bool>& cancelled, FailureSets& sets);
 
 }  // namespace nines

@@ -1,5 +1,5 @@
-// Lists the sources of randomness of a compiled system: everything that can start or prolong harm
-// (downtime, failed requests, lost data). They are the failure modes, and the draws that each
+// Lists the sources of randomness of a compiled system: everything that can start or prolong
+// downtime, failed requests or data loss. They are the failure modes, and the draws that each
 // mechanism declares in `Reaction::declare_randomness`.
 #pragma once
 
@@ -13,107 +13,124 @@ namespace nines {
 
 inline constexpr std::uint32_t kNoSource = 0xFFFFFFFFU;
 
-struct RandomSource {
+struct RareEventSource {
   enum class Kind : std::uint8_t {
-    arrival,        ///< a failure mode, or a trigger that fires at random
-    early_failure,  ///< any failure shortly before a scheduled trigger
+    arrival,  ///< a failure mode, or a disruption (such as a load surge) that occurs at random
+    /// Any failure shortly before a scheduled disruption, such as maintenance.
+    pre_disruption_failure,
     /// The low-probability outcome of a random choice, such as a failed failover.
     unlikely_outcome,
-    long_tail,    ///< an unusually long repair, failover or other duration
-    spare_stock,  ///< an empty stock of spare parts
+    long_tail,  ///< an unusually long repair, failover or other duration
+    spare_stockout,
   };
   Kind kind = Kind::arrival;
-  std::string name;             ///< for warnings, e.g. "room/fire" or "db: manual failover"
-  SlotId slot = kNone<SlotId>;  ///< of the failure mode or trigger; for a tail, the repaired mode
-  /// Time between arrivals, or the duration with the tail.
+  std::string name;  ///< for warnings, e.g. "room/fire" or "db: manual failover"
+  /// The failure mode or disruption timer; for a long repair, the repaired mode.
+  EventSourceId event = kNone<EventSourceId>;
+  /// Distribution of the time between failures or disruptions; for `long_tail`, of the duration.
   DistributionId distribution = kNone<DistributionId>;
-  double probability = 1.0;  ///< of the outcome if `kind` is `unlikely_outcome`, else 1
-  /// Rate of the arrivals or of the scheduled trigger. For the other kinds, the rate of the draws
-  /// if it is known, and else the total rate of all arrivals.
+  double outcome_probability = 1.0;  ///< 1 unless `kind` is `unlikely_outcome`
+  /// Rate of the failures or disruptions. For the other kinds, the rate of the draws if it is
+  /// known, and else the total rate of all failures and disruptions.
   double rate_per_s = 0.0;
-  double harm_duration_s = 0.0;  ///< approximate duration of the harm, if the event does any
-  bool has_density = false;      ///< arrivals only: a hazard rate exists, so it can be forced
-  bool is_heavy_tailed = false;  ///< tails only: heavier than an exponential tail
-  /// Tails only: branches split off at the failure redraw this time.
-  bool is_redrawn_repair = false;
-  std::uint32_t peer_group = 0;  ///< shared by sources that differ only by a number: web-1, web-2
+  double impact_duration_s = 0.0;  ///< approximate duration of the outage, if the event causes one
+  /// For `Kind::arrival`: a hazard rate exists, so the event can be forced.
+  bool has_density = false;
+  bool is_heavy_tailed = false;  ///< for `Kind::long_tail`: heavier than an exponential tail
+  /// For `Kind::long_tail`: the branches split off at a failure draw this repair time again.
+  bool is_repair_redrawn_in_branches = false;
+  /// Shared by sources that differ only by a number: web-1, web-2.
+  std::uint32_t similarity_class = 0;
 };
 
-/// Holds the random sources, and numbers the parts and onsets. A *part* is anything that can be
-/// impaired: first the components, then the triggers (a load surge is impaired while it lasts). An
-/// *onset* is one way to become impaired: first the failure modes, then one per part for
-/// maintenance or a surge, then one per spare stock for the order of a spare.
-class RandomSourceList {
+/// Holds the random sources, and numbers two things. *Elements* can be impaired: first components,
+/// then disruptions (a load surge is impaired while it lasts). *Impairment types* are the ways to
+/// become so: first the failure modes, then maintenance or a surge for each element, then the order
+/// of a spare for each stock.
+class RareEventSourceList {
  public:
-  explicit RandomSourceList(const System& system);
+  explicit RareEventSourceList(const System& system);
 
-  const std::vector<RandomSource>& all() const { return sources_; }
-  const RandomSource& operator[](std::uint32_t source) const { return sources_[source]; }
+  const std::vector<RareEventSource>& all() const { return sources_; }
+  const RareEventSource& operator[](std::uint32_t source) const { return sources_[source]; }
   std::uint32_t size() const { return static_cast<std::uint32_t>(sources_.size()); }
-  std::uint32_t peer_group_count() const { return peer_group_count_; }
+  std::uint32_t similarity_class_count() const { return similarity_class_count_; }
 
   // These lookups return a source index, or kNoSource if there is no such source.
-  std::uint32_t arrival_source(SlotId slot) const { return arrival_source_by_slot_[index(slot)]; }
-  std::uint32_t tail_source(DistributionId distribution) const {
+  std::uint32_t arrival_source(EventSourceId event) const {
+    return arrival_source_by_event_[index(event)];
+  }
+  std::uint32_t long_tail_source(DistributionId distribution) const {
     return tail_source_by_distribution_[index(distribution)];
   }
   /// Returns the source of a choice's unlikely outcome, and sets `outcome` to that outcome's index.
-  std::uint32_t outcome_source(ReactionId reaction, std::span<const double> weights,
-                               std::size_t& outcome) const;
-  const std::vector<std::uint32_t>& early_failure_sources() const { return early_failure_sources_; }
-
-  const std::vector<RandomSources::Trigger>& triggers() const { return triggers_; }
-  std::uint32_t source_of_trigger(std::uint32_t trigger) const {
-    return source_by_trigger_[trigger];
+  std::uint32_t unlikely_outcome_source(ReactionId reaction, std::span<const double> weights,
+                                        std::size_t& outcome) const;
+  const std::vector<std::uint32_t>& pre_disruption_failure_sources() const {
+    return pre_disruption_failure_sources_;
   }
-  /// Returns the indices of the triggers of load surges so short that failures rarely overlap them.
-  const std::vector<std::uint32_t>& rare_surge_triggers() const { return rare_surge_triggers_; }
-  const std::vector<RandomSources::SpareStock>& stocks() const { return stocks_; }
-  bool is_trigger(SlotId slot) const { return is_trigger_slot_[index(slot)] != 0; }
-  bool is_mode(SlotId slot) const { return index(slot) < mode_count_; }
+
+  const std::vector<DeclaredRandomness::DisruptionTimer>& disruptions() const {
+    return disruptions_;
+  }
+  std::uint32_t source_of_disruption(std::uint32_t disruption) const {
+    return source_by_disruption_[disruption];
+  }
+  /// Returns indices in `disruptions()` of load surges so short that failures rarely overlap them.
+  const std::vector<std::uint32_t>& brief_surge_disruptions() const {
+    return brief_surge_disruptions_;
+  }
+  const std::vector<DeclaredRandomness::SpareStock>& spare_stocks() const { return spare_stocks_; }
+  bool is_disruption_timer(EventSourceId event) const {
+    return is_disruption_event_[index(event)] != 0;
+  }
+  bool is_failure_mode(EventSourceId event) const { return index(event) < mode_count_; }
 
   std::uint32_t component_count() const { return component_count_; }
-  std::uint32_t part_count() const {
-    return component_count_ + static_cast<std::uint32_t>(triggers_.size());
+  std::uint32_t impairable_element_count() const {
+    return component_count_ + static_cast<std::uint32_t>(disruptions_.size());
   }
-  std::uint32_t onset_of_part(std::uint32_t part) const { return mode_count_ + part; }
-  std::uint32_t onset_of_stock(std::uint32_t spare_stock) const {
-    return mode_count_ + part_count() + spare_stock;
+  std::uint32_t maintenance_or_surge_impairment_type(std::uint32_t element) const {
+    return mode_count_ + element;
   }
-  std::uint32_t onset_count() const {
-    return onset_of_stock(static_cast<std::uint32_t>(stocks_.size()));
+  std::uint32_t spare_order_impairment_type(std::uint32_t stock) const {
+    return mode_count_ + impairable_element_count() + stock;
+  }
+  std::uint32_t impairment_type_count() const {
+    return spare_order_impairment_type(static_cast<std::uint32_t>(spare_stocks_.size()));
   }
 
  private:
   class Builder;
   std::uint32_t mode_count_;
   std::uint32_t component_count_;
-  std::uint32_t peer_group_count_ = 0;
-  std::vector<RandomSource> sources_;
-  std::vector<std::uint32_t> arrival_source_by_slot_;
+  std::uint32_t similarity_class_count_ = 0;
+  std::vector<RareEventSource> sources_;
+  std::vector<std::uint32_t> arrival_source_by_event_;
   std::vector<std::uint32_t> tail_source_by_distribution_;
   std::vector<std::vector<std::uint32_t>> outcome_sources_by_reaction_;
-  std::vector<std::uint32_t> early_failure_sources_;
-  std::vector<RandomSources::Trigger> triggers_;
-  std::vector<std::uint32_t> source_by_trigger_;
-  std::vector<std::uint32_t> rare_surge_triggers_;
-  std::vector<RandomSources::SpareStock> stocks_;
-  std::vector<std::uint8_t> is_trigger_slot_;
+  std::vector<std::uint32_t> pre_disruption_failure_sources_;
+  std::vector<DeclaredRandomness::DisruptionTimer> disruptions_;
+  std::vector<std::uint32_t> source_by_disruption_;
+  std::vector<std::uint32_t> brief_surge_disruptions_;
+  std::vector<DeclaredRandomness::SpareStock> spare_stocks_;
+  std::vector<std::uint8_t> is_disruption_event_;
 };
 
 /// Returns false for `sum(...)` and for calendar-based times, whose CDF is estimated from a sample.
 bool has_exact_cdf(const Distribution& distribution);
 
-/// Returns the approximate mean number of times that `arrival` occurs in one run.
-double arrivals_per_run(const Model& model, const RandomSource& arrival, const Campaign& campaign);
+/// Returns the approximate mean number of times per run that this failure or disruption occurs.
+double arrivals_per_run(const Model& model, const RareEventSource& arrival,
+                        const Campaign& campaign);
 
 /// Returns 1 / mean, or the rate in the first year if the mean is infinite.
 double renewal_rate_per_s(const Distribution& interarrival_time);
 
 /// Returns the mean repair time plus the mean restart time, excluding any wait for a repair crew.
-double mean_repair_s(const Model& model, ModeId mode);
+double mean_repair_and_restart_s(const Model& model, FailureModeId mode);
 
-/// Removes the digits from `name`, so that "web-1" and "web-2" compare equal.
+/// Lets "web-1" and "web-2" compare equal.
 std::string without_digits(std::string name);
 
 }  // namespace nines

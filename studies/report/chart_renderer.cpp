@@ -44,8 +44,9 @@ std::string find_chart_program() {
       "can be taken to a machine that has it");
 }
 
-ChartRenderer::ChartRenderer(std::vector<std::string> arguments, const std::string& input) {
-  // Pass the input in a file, because a second pipe could deadlock with the output pipe.
+ChartRendererProcess::ChartRendererProcess(std::vector<std::string> arguments,
+                                           const std::string& input) {
+  // Give the child its stdin as a file: a second pipe could deadlock with the output pipe.
   const std::unique_ptr<FILE, int (*)(FILE*)> file(
       input.empty() ? std::fopen("/dev/null", "r") : std::tmpfile(), std::fclose);
   std::array<int, 2> pipe_ends{};
@@ -70,14 +71,14 @@ ChartRenderer::ChartRenderer(std::vector<std::string> arguments, const std::stri
   stdout_fd_ = pipe_ends[0];
 }
 
-ChartRenderer::~ChartRenderer() {
+ChartRendererProcess::~ChartRendererProcess() {
   close(stdout_fd_);
   if (child_pid_ < 0) return;
   kill(child_pid_, SIGKILL);
   waitpid(child_pid_, nullptr, 0);
 }
 
-std::vector<ReportChart> ChartRenderer::wait_for_charts() {
+std::vector<ReportChart> ChartRendererProcess::wait_for_charts() {
   std::string output;
   std::array<char, 65536> buffer{};
   while (true) {

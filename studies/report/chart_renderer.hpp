@@ -7,7 +7,7 @@
 namespace nines::report {
 
 struct ReportChart {
-  std::string key;           ///< identifies the kind of chart, such as "convergence"
+  std::string kind_key;      ///< identifies the kind of chart, such as "convergence"
   std::string design_label;  ///< empty: the chart covers the whole study
   std::string title;
   std::string light_svg;
@@ -19,13 +19,13 @@ struct ReportChart {
 std::string find_chart_program();
 
 /// Runs `nines-figures` as a child process, while the caller continues.
-class ChartRenderer {
+class ChartRendererProcess {
  public:
   /// Starts the child process with `input` on its stdin. Throws std::runtime_error on I/O errors.
-  explicit ChartRenderer(std::vector<std::string> arguments, const std::string& input = {});
-  ~ChartRenderer();
-  ChartRenderer(const ChartRenderer&) = delete;
-  ChartRenderer& operator=(const ChartRenderer&) = delete;
+  explicit ChartRendererProcess(std::vector<std::string> arguments, const std::string& input = {});
+  ~ChartRendererProcess();
+  ChartRendererProcess(const ChartRendererProcess&) = delete;
+  ChartRendererProcess& operator=(const ChartRendererProcess&) = delete;
 
   /// Waits for the child. Throws std::runtime_error if it failed, or has a different version.
   std::vector<ReportChart> wait_for_charts();

@@ -17,7 +17,7 @@
 namespace nines::report {
 namespace {
 
-constexpr std::size_t kMaxTableRows = 500;  // `nines study export` has no limit
+constexpr std::size_t kMaxTableRows = 500;  // HTML only; `nines study export` lists all rows
 
 // The colours match the themes of the GUI.
 constexpr const char* kReportCss = R"(
@@ -70,7 +70,7 @@ details summary { cursor: pointer; color: var(--accent); margin: 8px 0; }
 )";
 
 template <class Format>
-std::string estimate_cell(const Estimate& e, Format format, const char* mark = "") {
+std::string estimate_cell_html(const Estimate& e, Format format, const char* mark = "") {
   return fmt::format("<td>{} <small>{}{}</small></td>", format(e.value), format_interval(e, format),
                      mark);
 }
@@ -94,16 +94,16 @@ std::vector<const EstimatedDesign*> designs_to_show(const std::vector<EstimatedD
   return shown;
 }
 
-std::string designs_table(const HtmlReportContent& content, const std::string& service,
-                          const OptionalColumns& columns) {
-  const Study& study = *content.loaded.study;
+std::string designs_table_html(const HtmlReportContent& content, const std::string& service,
+                               const OptionalTableColumns& columns) {
+  const Study& study = *content.loaded_study.study;
   const auto& [has_lost_writes, currency] = columns;
   const bool has_costs = !currency.empty();
   std::string out = "<div class=\"scroll\"><table><thead><tr><th class=\"t\">#</th>";
   for (const Factor& factor : study.factors) {
     out += "<th class=\"t\">" + escape_html(factor.name) + "</th>";
   }
-  const RateBasis& basis = content.estimates.designs.front().estimates.rate_basis;
+  const RateReportingPeriod& basis = content.estimates.designs.front().estimates.rate_basis;
   out += fmt::format("<th>nines</th><th>downtime {0}</th><th>outages {0}</th>", basis.label());
   if (has_lost_writes) out += fmt::format("<th>lost writes {}</th>", basis.label());
   if (has_costs) out += fmt::format("<th>{} {}</th>", escape_html(currency), basis.label());
@@ -124,7 +124,7 @@ std::string designs_table(const HtmlReportContent& content, const std::string& s
                          escape_html(design.invalid_reason));
       continue;
     }
-    Estimates subset;  // copy only this service, since there may be thousands
+    Estimates subset;  // copy only this service's estimates; there may be thousands of services
     const std::vector<ServiceEstimates>& services = design.estimates.services;
     const auto match = std::ranges::find(services, service, &ServiceEstimates::name);
     if (match != services.end()) subset.services = {*match};
@@ -133,21 +133,22 @@ std::string designs_table(const HtmlReportContent& content, const std::string& s
     const Estimates scaled = scale_to_period(std::move(subset), basis.period_years());
     std::uint64_t branch_runs = 0;
     for (const ServiceEstimates& s : scaled.services) {
-      branch_runs = s.runs_with_branches;
+      branch_runs = s.rare_event_runs;
       any_too_narrow = any_too_narrow || may_underestimate_downtime(s);
       out += std::isinf(s.nines.low) ? "<td>never down</td>"
              : s.no_downtime_seen
                  ? fmt::format("<td>≥ {:.2f}</td>", std::min(kMaxNines, s.nines.low))
-                 : estimate_cell(s.nines, [](double x) { return format_nines(x); });
-      out += estimate_cell(s.downtime_per_year_s, format_duration,
-                           may_underestimate_downtime(s) ? " !" : "");
-      out += estimate_cell(s.outages_per_year, format_number);
+                 : estimate_cell_html(s.nines, [](double x) { return format_nines(x); });
+      out += estimate_cell_html(s.downtime_per_year_s, format_duration,
+                                may_underestimate_downtime(s) ? " !" : "");
+      out += estimate_cell_html(s.outages_per_year, format_number);
     }
-    if (has_lost_writes)
-      out +=
-          estimate_cell(total_lost_writes(scaled).value_or(Estimate{0.0, 0.0, 0.0}), format_number);
+    if (has_lost_writes) {
+      out += estimate_cell_html(total_lost_writes(scaled).value_or(Estimate{0.0, 0.0, 0.0}),
+                                format_number);
+    }
     if (has_costs)
-      out += scaled.costs ? estimate_cell(scaled.costs->total, format_money) : "<td></td>";
+      out += scaled.costs ? estimate_cell_html(scaled.costs->total, format_money) : "<td></td>";
     out += fmt::format(
         "<td>{}{}</td></tr>", format_integer(design.runs),
         branch_runs > 0 ? " and " + format_integer(branch_runs) + " of rare-event sampling" : "");
@@ -163,13 +164,13 @@ std::string designs_table(const HtmlReportContent& content, const std::string& s
                            format_integer(design_count - shown.size()));
 }
 
-std::string differences_table(const HtmlReportContent& content) {
-  const Study& study = *content.loaded.study;
-  const RateBasis& basis = content.estimates.designs.front().estimates.rate_basis;
+std::string differences_table_html(const HtmlReportContent& content) {
+  const Study& study = *content.loaded_study.study;
+  const RateReportingPeriod& basis = content.estimates.designs.front().estimates.rate_basis;
   std::string rows;
   std::size_t count = 0;
   for (const EstimatedDesign& design : content.estimates.designs) {
-    for (const DesignDifference& d : design.differences) {
+    for (const DesignDifference& d : design.differences_from_reference) {
       const bool is_request_class = d.service.find('/') != std::string::npos;
       if (d.measure != ComparedMeasure::unavailability || is_request_class ||
           ++count > kMaxTableRows)
@@ -182,7 +183,7 @@ std::string differences_table(const HtmlReportContent& content) {
       rows += fmt::format(
           "<tr><td class=\"t\">{}</td><td class=\"t\">{}</td><td>{}</td><td>{} … {}</td>"
           "<td>{}</td><td class=\"t\">{}</td></tr>",
-          escape_html(study.label(design.index)), escape_html(d.service),
+          escape_html(study.design_label(design.index)), escape_html(d.service),
           signed_downtime(d.difference.value), signed_downtime(d.difference.low),
           signed_downtime(d.difference.high),
           d.variance_reduction ? fmt::format("{:.3g} ×", *d.variance_reduction) : "",
@@ -199,25 +200,26 @@ std::string differences_table(const HtmlReportContent& content) {
       "<div class=\"scroll\"><table><thead><tr><th class=\"t\">design</th><th class=\"t\">service"
       "</th><th>difference</th><th>{:.4g} % interval</th><th>saved</th><th class=\"t\"></th></tr>"
       "</thead><tbody>{}</tbody></table></div>\n",
-      content.estimates.reference_design() + 1, basis.label(), 100.0 * study.campaign.confidence,
-      rows);
+      content.estimates.reference_design_index() + 1, basis.label(),
+      100.0 * study.campaign.confidence, rows);
 }
 
 std::string chart_html(const ReportChart& chart) {
   return fmt::format(
       "<figure data-key=\"{}\" role=\"img\" aria-label=\"{}\"><div class=\"light\">{}</div>"
       "<div class=\"dark\">{}</div>{}</figure>\n",
-      escape_html(chart.key), escape_html(chart.title), chart.light_svg, chart.dark_svg,
+      escape_html(chart.kind_key), escape_html(chart.title), chart.light_svg, chart.dark_svg,
       chart.design_label.empty()
           ? ""
           : "<figcaption>" + escape_html(chart.design_label) + "</figcaption>");
 }
 
-std::string summary_html(const RunSummary& summary) {
-  constexpr std::array kClasses{"t", "t good", "t warm", "t bad"};  // indexed by `Tone`
-  std::string out = fmt::format("<p><strong>{}</strong>: {} ({})</p>\n<table class=\"summary\">\n",
-                                escape_html(summary.name), escape_html(summary.scope_text),
-                                escape_html(summary.runs_text));
+std::string summary_html(const RunSummaryText& summary) {
+  constexpr std::array kClasses{"t", "t good", "t warm", "t bad"};  // by `SummaryTone`
+  std::string out =
+      fmt::format("<p><strong>{}</strong>: {} ({})</p>\n<table class=\"summary\">\n",
+                  escape_html(summary.topology_name), escape_html(summary.modelled_events_text),
+                  escape_html(summary.run_count_text));
   std::string previous_label;
   for (const SummaryLine& line : summary.lines) {
     out += fmt::format(
@@ -230,7 +232,7 @@ std::string summary_html(const RunSummary& summary) {
 
 /// Returns the section with the charts of individual designs, in two columns.
 std::string design_charts_html(const HtmlReportContent& content) {
-  const bool is_single = content.loaded.study->designs.size() == 1;
+  const bool is_single = content.loaded_study.study->designs.size() == 1;
   std::string out =
       fmt::format("<h2 id=\"in-full\">{}</h2>\n", is_single ? "Figures" : "Designs in full");
   std::string previous_design;
@@ -249,12 +251,35 @@ std::string design_charts_html(const HtmlReportContent& content) {
   return out + "</div>\n";
 }
 
+/// Returns the section "How it was made": versions, commands and input files.
+std::string provenance_html(const HtmlReportContent& content) {
+  const StudySourceTexts& texts = content.loaded_study.texts;
+  const Topology& topology = *content.loaded_study.base_topology->topology;
+  std::string out = "<h2 id=\"made\">How it was made</h2>\n";
+  out += fmt::format("<p class=\"sub\">nines {} on {} · input {}</p>\n", version(),
+                     escape_html(content.host_description), topology.input_hash);
+  if (const std::string releases = content.estimates.format_other_simulator_versions();
+      !releases.empty()) {
+    out += fmt::format("<p class=\"sub\">simulated by nines {}</p>\n", escape_html(releases));
+  }
+  if (!content.reproduction_commands.empty())
+    out += "<pre>" + escape_html(join(content.reproduction_commands, "\n")) + "\n</pre>\n";
+  const auto add_source = [&](const std::string& label, const std::string& text) {
+    if (text.empty()) return;
+    out +=
+        "<details><summary>" + label + "</summary><pre>" + escape_html(text) + "</pre></details>\n";
+  };
+  add_source("The study", texts.study_text);
+  add_source("The topology", texts.topology_text);
+  add_source("The catalogue of parts", texts.catalogue_text);
+  return out;
+}
+
 }  // namespace
 
 std::string report_html(const HtmlReportContent& content, const std::string& first_page) {
-  const Study& study = *content.loaded.study;
-  const StudyTexts& texts = content.loaded.texts;
-  const Topology& topology = *content.loaded.base->topology;
+  const Study& study = *content.loaded_study.study;
+  const Topology& topology = *content.loaded_study.base_topology->topology;
   const bool is_single = study.designs.size() == 1;
   const std::string title = study.title.empty() ? study.name : study.title;
   std::string out =
@@ -266,8 +291,8 @@ std::string report_html(const HtmlReportContent& content, const std::string& fir
       "<main>\n";
   out += "<h1>" + escape_html(title) + "</h1>\n";
   if (content.summary) out += summary_html(*content.summary);
-  if (!content.diagram.empty())
-    out += "<figure data-key=\"drawing\">" + content.diagram + "</figure>\n";
+  if (!content.topology_diagram_svg.empty())
+    out += "<figure data-key=\"drawing\">" + content.topology_diagram_svg + "</figure>\n";
   out += fmt::format(
       "<p class=\"sub\">{} design{} of {} · runs of {} · seed {} · {:.4g} % intervals, simulation "
       "error only</p>\n",
@@ -280,7 +305,7 @@ std::string report_html(const HtmlReportContent& content, const std::string& fir
         "<p class=\"sub\"><strong>Not complete:</strong> some designs have not had all their "
         "runs.</p>\n";
   }
-  const std::string differences = differences_table(content);
+  const std::string differences = differences_table_html(content);
   const bool has_design_charts = std::ranges::any_of(
       content.charts, [](const ReportChart& f) { return !f.design_label.empty(); });
   out += fmt::format("<nav><a href=\"#designs\">{}</a>", is_single ? "Result" : "Designs");
@@ -289,10 +314,10 @@ std::string report_html(const HtmlReportContent& content, const std::string& fir
     out += fmt::format("<a href=\"#in-full\">{}</a>", is_single ? "Figures" : "Designs in full");
   out += "<a href=\"#made\">How it was made</a></nav>\n";
   out += fmt::format("<h2 id=\"designs\">{}</h2>\n", is_single ? "Result" : "Designs");
-  const OptionalColumns columns = optional_columns(content.estimates.designs);
+  const OptionalTableColumns columns = optional_columns_needed_by(content.estimates.designs);
   for (const TopologyService& service : first_n(topology.services, kMaxTableRows)) {
     if (topology.services.size() > 1) out += "<h3>" + escape_html(service.name) + "</h3>\n";
-    out += designs_table(content, service.name, columns);
+    out += designs_table_html(content, service.name, columns);
   }
   if (topology.services.size() > kMaxTableRows) {
     out += fmt::format("<p>{} more services are in the JSON and CSV of this result.</p>\n",
@@ -303,22 +328,7 @@ std::string report_html(const HtmlReportContent& content, const std::string& fir
   }
   out += differences;
   if (has_design_charts) out += design_charts_html(content);
-  out += "<h2 id=\"made\">How it was made</h2>\n";
-  out += fmt::format("<p class=\"sub\">nines {} on {} · input {}</p>\n", version(),
-                     escape_html(content.machine), topology.input_hash);
-  if (const std::string releases = content.estimates.format_other_releases(); !releases.empty()) {
-    out += fmt::format("<p class=\"sub\">simulated by nines {}</p>\n", escape_html(releases));
-  }
-  if (!content.commands.empty())
-    out += "<pre>" + escape_html(join(content.commands, "\n")) + "\n</pre>\n";
-  const auto add_source = [&](const std::string& label, const std::string& text) {
-    if (text.empty()) return;
-    out +=
-        "<details><summary>" + label + "</summary><pre>" + escape_html(text) + "</pre></details>\n";
-  };
-  add_source("The study", texts.text);
-  add_source("The topology", texts.topology_text);
-  add_source("The catalogue of parts", texts.catalogue_text);
+  out += provenance_html(content);
   return out + "</main>\n</body>\n</html>\n";
 }
 

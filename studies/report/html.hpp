@@ -12,13 +12,13 @@
 namespace nines::report {
 
 struct HtmlReportContent {
-  const LoadedStudy& loaded;
+  const LoadedStudy& loaded_study;
   const StudyEstimates& estimates;
   std::vector<ReportChart> charts;
-  std::vector<std::string> commands;  ///< command lines that reproduce the report
-  std::string machine;
-  std::optional<RunSummary> summary = {};  ///< set only for a single run
-  std::string diagram = {};                ///< SVG of the topology; set only for a single run
+  std::vector<std::string> reproduction_commands;  ///< command lines that reproduce the report
+  std::string host_description;
+  std::optional<RunSummaryText> summary = {};  ///< set only for a single run
+  std::string topology_diagram_svg = {};       ///< SVG of the topology; set only for a single run
 };
 
 /// Returns the report as an HTML page that suits print and both light and dark themes, with no

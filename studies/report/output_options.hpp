@@ -21,7 +21,7 @@ struct OutputOptions {
   bool quiet = false;
 };
 
-inline bool is_text(const OutputOptions& options) {
+inline bool wants_text_output(const OutputOptions& options) {
   return !options.json && !options.csv && !options.dataframe_csv;
 }
 

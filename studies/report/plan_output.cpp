@@ -21,7 +21,7 @@ const char* verdict_name(nines::DesignVerdict verdict) {
   return kVerdictNames.at(static_cast<std::size_t>(verdict));
 }
 
-/// Returns `cost_per_year` with the design's own confidence interval, widened to include it.
+/// Returns `d.cost_per_year` with the cost's confidence interval, widened to contain that value.
 Estimate yearly_cost(const DesignAssessment& d) {
   const Estimate cost = d.estimates.costs ? d.estimates.costs->total : Estimate{0.0, 0.0, 0.0};
   return {d.cost_per_year, std::min(cost.low, d.cost_per_year),
@@ -29,17 +29,17 @@ Estimate yearly_cost(const DesignAssessment& d) {
 }
 
 /// Returns the bounds that apply to all services, each followed by its per-service overrides.
-std::vector<MeasureBound> flatten_bounds(const PlanSettings& plan) {
+std::vector<MeasureBound> bounds_and_service_overrides(const PlanSettings& plan) {
   std::vector<MeasureBound> all;
   for (const MeasureBound& bound : plan.bounds) {
-    if (!bound.has_only_overrides()) all.push_back(bound);
+    if (!bound.applies_only_to_listed_services()) all.push_back(bound);
     append(all, bound.service_overrides);
   }
   return all;
 }
 
 /// Returns the tolerance, which all bounds share, as a percentage of the limit (or of 1 - limit).
-double tolerance_percent(const PlanSettings& plan) {
+double bound_tolerance_percent(const PlanSettings& plan) {
   if (plan.bounds.empty()) return 0.0;
   const MeasureBound& first = plan.bounds.front();
   const MeasureBound& bound =
@@ -67,7 +67,7 @@ Json objectives_json(const DesignAssessment& d) {
 }
 
 /// Returns the share of years that meet the availability objective, or nullopt if there is none.
-std::optional<Estimate> availability_years_met(const DesignAssessment& d) {
+std::optional<Estimate> share_of_years_meeting_availability(const DesignAssessment& d) {
   for (const ObjectiveResult& o : d.objectives) {
     if (o.mean && o.share_of_years_met) return o.share_of_years_met;
   }
@@ -75,15 +75,15 @@ std::optional<Estimate> availability_years_met(const DesignAssessment& d) {
 }
 
 std::string overload_text(const OverloadCause& cause) {
-  if (cause.components_down == 1) return "too small once one server is down";
-  if (cause.components_down > 1)
-    return fmt::format("too small once {} servers are down", cause.components_down);
+  if (cause.failures_to_overload == 1) return "too small once one server is down";
+  if (cause.failures_to_overload > 1)
+    return fmt::format("too small once {} servers are down", cause.failures_to_overload);
   if (!cause.bottleneck) return "too small for its load";
   return "too small: " + cause.bottleneck->describe();
 }
 
 /// Returns the user-facing name of the objective on `measure`, such as "rto" for "rto_s".
-std::string objective_key(const std::string& measure) {
+std::string objective_display_name(const std::string& measure) {
   return measure == "unavailability" ? "availability"
          : measure == "rto_s"        ? "rto"
          : measure == "rpo_writes"   ? "rpo"
@@ -92,7 +92,7 @@ std::string objective_key(const std::string& measure) {
 }
 
 /// Formats the probability of a violation: "violated in 71 % of lifetimes".
-std::string violation_text(const Estimate& met) {
+std::string violation_probability_text(const Estimate& met) {
   return met.value < 1.0 ? fmt::format("violated in {} % of lifetimes",
                                        format_decimal(100 * (1 - met.value), 2))
                          : fmt::format("violated in less than {} % of lifetimes",
@@ -100,15 +100,17 @@ std::string violation_text(const Estimate& met) {
 }
 
 /// Describes the missed objective: "misses outages a year by 0.31", or how often it is violated.
-std::string miss_text(const DesignAssessment& d) {
-  const std::string objective = objective_key(d.missed_objective);
+std::string missed_objective_text(const DesignAssessment& d) {
+  const std::string objective = objective_display_name(d.missed_objective);
   if (d.missed_objective == "request_availability" &&
       std::ranges::count(d.objectives, d.missed_objective, &ObjectiveResult::measure) == 0)
     return "misses availability, as failed requests count unless the service sets serves_at_least";
   for (const ObjectiveResult& o : d.objectives) {
     if (o.measure != d.missed_objective) continue;
-    if (o.share_of_lifetimes_met)
-      return fmt::format("misses {}: {}", objective, violation_text(*o.share_of_lifetimes_met));
+    if (o.share_of_lifetimes_met) {
+      return fmt::format("misses {}: {}", objective,
+                         violation_probability_text(*o.share_of_lifetimes_met));
+    }
     if (!o.mean) break;
     const double shortfall = o.is_minimum ? o.limit - o.mean->value : o.mean->value - o.limit;
     if (!(shortfall > 0) || !std::isfinite(shortfall)) break;
@@ -121,10 +123,10 @@ std::string miss_text(const DesignAssessment& d) {
   return "misses " + objective;
 }
 
-/// Describes overload that `serves_at_least` does not count as downtime; "" if there is little.
+/// Describes overload that is not downtime because `serves_at_least` allows it; "" if negligible.
 std::string allowed_overload_text(const DesignAssessment& d) {
   for (const ServiceEstimates& s : d.estimates.services) {
-    if (s.parent || !s.saturated_per_year_s) continue;
+    if (s.parent_service_index || !s.saturated_per_year_s) continue;
     if (s.saturated_per_year_s->value <= 2.0 * s.downtime_per_year_s.value) continue;
     return fmt::format("overloaded for {} a year", format_duration(s.saturated_per_year_s->value));
   }
@@ -149,14 +151,16 @@ std::string verdict_reason(const DesignAssessment& d, const PlanResult& result) 
     case nines::DesignVerdict::infeasible:
       if (!d.invalid_reason.empty()) return "does not work: " + d.invalid_reason;
       return d.overload_cause && misses_availability(d) ? overload_text(*d.overload_cause)
-                                                        : miss_text(d);
+                                                        : missed_objective_text(d);
     case nines::DesignVerdict::costs_more: {
-      const double extra_cost = d.extra_cost_per_year.value_or(0.0);
-      if (extra_cost >= std::max(result.cost_tolerance, 1e-9 * std::fabs(d.cost_per_year))) {
+      const double extra_cost = d.yearly_cost_above_chosen_design.value_or(0.0);
+      if (extra_cost >=
+          std::max(result.cost_tolerance_per_year, 1e-9 * std::fabs(d.cost_per_year))) {
         return fmt::format("costs {} more", price_text(d.estimates, extra_cost));
       }
       const bool is_down_longer =
-          result.chosen && d.unavailability > result.designs[*result.chosen].unavailability;
+          result.chosen_index &&
+          d.unavailability > result.designs[*result.chosen_index].unavailability;
       return is_down_longer ? "costs as much, is down longer"
                             : "costs as much, within the tolerance";
     }
@@ -168,9 +172,11 @@ std::string verdict_reason(const DesignAssessment& d, const PlanResult& result) 
 
 /// States the length of a run, and notes if one-off events occur only once in a multi-year run.
 std::string horizon_text(const PlanHorizon& horizon) {
-  std::string out = fmt::format("  each run: {}{}", format_period(horizon.length_s()),
-                                horizon.spans_lifetime() ? ", the lifetime of what is bought" : "");
-  if (horizon.has_one_off_in_multi_year_run()) out += "; what has one stated time comes once in it";
+  std::string out =
+      fmt::format("  each run: {}{}", format_period(horizon.length_s()),
+                  horizon.spans_asset_lifetime() ? ", the lifetime of what is bought" : "");
+  if (horizon.has_one_off_event_in_multi_year_run())
+    out += "; what has one stated time comes once in it";
   return out + "\n";
 }
 
@@ -184,10 +190,10 @@ std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result
                              const AnsiStyle& style, double elapsed_s) {
   const Study& study = *loaded.study;
   std::string out = style.bold(study.title.empty() ? study.name : study.title) + "\n";
-  for (const MeasureBound& bound : flatten_bounds(study.plan)) {
+  for (const MeasureBound& bound : bounds_and_service_overrides(study.plan_settings)) {
     const bool is_availability = bound.measure == "unavailability";
     out += fmt::format(
-        "  to meet{}: {}\n", bound.service.empty() ? "" : " by " + bound.service,
+        "  to meet{}: {}\n", bound.service_name.empty() ? "" : " by " + bound.service_name,
         is_availability
             ? fmt::format("availability of at least {:.13g} %, that is downtime of "
                           "at most {} a year",
@@ -195,49 +201,53 @@ std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result
             : fmt::format("{} {} {}", bound.is_minimum ? "at least" : "at most", limit_text(bound),
                           format_measure_name(bound.measure)));
   }
-  const TopologyObjectives& o = loaded.base->topology->objectives;
+  const TopologyObjectives& o = loaded.base_topology->topology->objectives;
   if (ServiceHours::from_settings(o.settings) &&
-      std::ranges::count(study.plan.bounds, "unavailability", &MeasureBound::measure) > 0) {
+      std::ranges::count(study.plan_settings.bounds, "unavailability", &MeasureBound::measure) >
+          0) {
     out +=
         "  the availability of a study is that of all hours; else write "
         "availability_in_service_hours\n";
   }
   std::vector<std::string> recovery_objectives;
   if (o.rto_s) recovery_objectives.push_back("rto " + format_duration(*o.rto_s));
-  for (const TopologyService& service : loaded.base->topology->services) {
+  for (const TopologyService& service : loaded.base_topology->topology->services) {
     const std::optional<double> rto_s = service.objectives().rto_s;
-    if (rto_s)
+    if (rto_s) {
       recovery_objectives.push_back(
           fmt::format("rto of {} {}", service.name, format_duration(*rto_s)));
+    }
   }
   if (o.rpo_writes)
     recovery_objectives.push_back("rpo " + format_number(*o.rpo_writes) + " writes");
   if (o.rpo_s) recovery_objectives.push_back("rpo_time " + format_duration(*o.rpo_s));
   if (!recovery_objectives.empty()) {
     out += fmt::format("  to meet without a violation in {:.10g} % of lifetimes of {}: {}\n",
-                       100.0 * study.plan.min_violation_free_share,
-                       format_period(loaded.base->topology->costs.asset_lifetime_s),
+                       100.0 * study.plan_settings.min_lifetime_rto_and_rpo_met_probability,
+                       format_period(loaded.base_topology->topology->costs.asset_lifetime_s),
                        join(recovery_objectives, ", "));
   }
   out += horizon_text(result.horizon);
-  const std::string tolerance =
-      study.plan.bounds.empty()
-          ? ""
-          : fmt::format(" · tolerance {:.3g} % of the bound", tolerance_percent(study.plan));
-  out += style.faint(fmt::format(
-      "  {} · {} runs in all, in {} · seed {}{}\n\n", format_count(result.designs.size(), "design"),
-      format_integer(result.runs), format_duration(elapsed_s), study.campaign.seed, tolerance));
+  const std::string tolerance = study.plan_settings.bounds.empty()
+                                    ? ""
+                                    : fmt::format(" · tolerance {:.3g} % of the bound",
+                                                  bound_tolerance_percent(study.plan_settings));
+  out += style.faint(fmt::format("  {} · {} runs in all, in {} · seed {}{}\n\n",
+                                 format_count(result.designs.size(), "design"),
+                                 format_integer(result.total_runs), format_duration(elapsed_s),
+                                 study.campaign.seed, tolerance));
   return out;
 }
 
-std::string chosen_text(const Study& study, const PlanResult& result, const AnsiStyle& style) {
-  if (!result.chosen && !result.is_conclusive) {
+std::string chosen_design_text(const Study& study, const PlanResult& result,
+                               const AnsiStyle& style) {
+  if (!result.chosen_index && !result.is_conclusive) {
     return style.warning("Undecided: no design is known to meet the objectives.") + "\n";
   }
-  if (!result.chosen) return style.bad("No design meets the objectives.") + "\n";
-  const DesignAssessment& chosen = result.designs[*result.chosen];
-  std::string out = style.good(style.bold(fmt::format("Design {}: {}", chosen.index + 1,
-                                                      study.label(chosen.index)))) +
+  if (!result.chosen_index) return style.bad("No design meets the objectives.") + "\n";
+  const DesignAssessment& chosen = result.designs[*result.chosen_index];
+  std::string out = style.good(style.bold(fmt::format("Design {}: {}", chosen.design_index + 1,
+                                                      study.design_label(chosen.design_index)))) +
                     "\n";
   const Estimate cost = yearly_cost(chosen);
   const std::string price = fmt::format(
@@ -246,29 +256,30 @@ std::string chosen_text(const Study& study, const PlanResult& result, const Ansi
   if (result.is_conclusive) {
     out += fmt::format("  the cheapest{}, with a confidence of {:.10g} %: {}\n",
                        chosen.objectives.empty() ? "" : " that meets them",
-                       100.0 * study.plan.confidence, price);
+                       100.0 * study.plan_settings.confidence, price);
   } else {
     out += style.warning("  undecided: the best guess so far, without the confidence asked for") +
            fmt::format(": {}\n", price);
   }
   for (const ServiceEstimates& s : chosen.estimates.services) {
-    if (s.parent) continue;
+    if (s.parent_service_index) continue;
     out += fmt::format("  {}: down {} a year ({})\n", s.name,
                        format_duration(s.downtime_per_year_s.value),
                        format_interval(s.downtime_per_year_s, format_duration));
-    if (may_underestimate_downtime(s)) out += "  " + style.warning(kNarrowIntervalNote) + "\n";
+    if (may_underestimate_downtime(s)) out += "  " + style.warning(kUndersamplingNote) + "\n";
   }
-  if (const std::optional<Estimate> met = availability_years_met(chosen)) {
-    out +=
-        fmt::format("  the availability objective is met in {}\n",
-                    met->value == 1.0
-                        ? std::string("all years that were seen")
-                        : format_percent(met->value, 0.5 * (met->high - met->low)) + " % of years");
+  if (const std::optional<Estimate> met = share_of_years_meeting_availability(chosen)) {
+    out += fmt::format(
+        "  the availability objective is met in {}\n",
+        met->value == 1.0
+            ? std::string("all years that were seen")
+            : format_percent_digits(met->value, 0.5 * (met->high - met->low)) + " % of years");
   }
   for (const ObjectiveResult& o : chosen.objectives) {
-    if (o.share_of_lifetimes_met)
-      out += fmt::format("  {} is {}\n", objective_key(o.measure),
-                         violation_text(*o.share_of_lifetimes_met));
+    if (o.share_of_lifetimes_met) {
+      out += fmt::format("  {} is {}\n", objective_display_name(o.measure),
+                         violation_probability_text(*o.share_of_lifetimes_met));
+    }
   }
   if (const std::string overload = allowed_overload_text(chosen); !overload.empty()) {
     out += style.warning("  " + overload + ": 'serves_at_least' says that this is enough") + "\n";
@@ -277,26 +288,26 @@ std::string chosen_text(const Study& study, const PlanResult& result, const Ansi
 }
 
 /// True if the objective needs its own table column. Downtime always has a column already.
-bool has_column(const ObjectiveResult& o) {
+bool needs_own_table_column(const ObjectiveResult& o) {
   return o.measure != "unavailability" && o.measure != "downtime_per_year_s";
 }
 
 /// Returns a design's table cells: cost, downtime, confidence interval, objectives and runs.
-std::vector<std::string> metric_cells(const DesignAssessment& d, std::size_t column_count) {
+std::vector<std::string> design_table_cells(const DesignAssessment& d, std::size_t column_count) {
   if (d.runs == 0) return std::vector<std::string>(column_count, "·");
   std::vector<std::string> cells{price_text(d.estimates, d.cost_per_year),
                                  format_duration(d.unavailability * kYear_s)};
   for (const ServiceEstimates& s : d.estimates.services) {
-    if (s.parent || s.unavailability.value != d.unavailability) continue;
+    if (s.parent_service_index || s.unavailability.value != d.unavailability) continue;
     cells.push_back(format_interval(s.downtime_per_year_s, format_duration));
     break;
   }
   for (const ObjectiveResult& o : d.objectives) {
-    if (o.mean && has_column(o)) {
+    if (o.mean && needs_own_table_column(o)) {
       const double half_width = 0.5 * (o.mean->high - o.mean->low);
       cells.push_back(format_measure_value(o.measure, o.mean->value, half_width));
     }
-    if (!o.mean && !o.share_of_years_met && has_column(o)) cells.emplace_back("·");
+    if (!o.mean && !o.share_of_years_met && needs_own_table_column(o)) cells.emplace_back("·");
     if (const auto met = o.share_met()) cells.push_back(fmt::format("{:.0f} %", 100 * met->value));
   }
   cells.push_back(format_integer(d.runs));
@@ -305,10 +316,10 @@ std::vector<std::string> metric_cells(const DesignAssessment& d, std::size_t col
 
 /// Returns the most available of the infeasible designs that are cheaper than the chosen design and
 /// not on the Pareto front.
-std::vector<const DesignAssessment*> nearest_misses(const PlanResult& result) {
+std::vector<const DesignAssessment*> best_cheaper_infeasible_designs(const PlanResult& result) {
   constexpr std::size_t kMaxMisses = 3;
   const double chosen_cost =
-      result.chosen ? result.designs[*result.chosen].cost_per_year : HUGE_VAL;
+      result.chosen_index ? result.designs[*result.chosen_index].cost_per_year : HUGE_VAL;
   std::vector<const DesignAssessment*> misses;
   for (const DesignAssessment& d : result.designs) {
     const bool is_miss = d.verdict == nines::DesignVerdict::infeasible && d.runs > 0;
@@ -319,16 +330,18 @@ std::vector<const DesignAssessment*> nearest_misses(const PlanResult& result) {
   return misses;
 }
 
-/// Tabulates all designs or, if there are many, the choice, the Pareto front and near misses.
+/// Tabulates all designs or, if many, the chosen one, the Pareto front and the best infeasible.
 std::string designs_table_text(const Study& study, const PlanResult& result,
                                const AnsiStyle& style) {
   std::vector<const DesignAssessment*> shown;
   constexpr std::size_t kMaxDesignsToListAll = 12;
   const bool list_all = result.designs.size() <= kMaxDesignsToListAll;
   for (const DesignAssessment& d : result.designs) {
-    if (list_all || d.is_pareto_optimal || result.chosen == d.index) shown.push_back(&d);
+    if (list_all || d.is_pareto_optimal || result.chosen_index == d.design_index)
+      shown.push_back(&d);
   }
-  const auto misses = list_all ? std::vector<const DesignAssessment*>{} : nearest_misses(result);
+  const auto misses =
+      list_all ? std::vector<const DesignAssessment*>{} : best_cheaper_infeasible_designs(result);
   append(shown, misses);
   std::ranges::stable_sort(shown, [](const DesignAssessment* a, const DesignAssessment* b) {
     return std::pair(!a->invalid_reason.empty(), a->cost_per_year) <
@@ -343,10 +356,12 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
       std::ranges::find_if(result.designs, [](const DesignAssessment& d) { return d.runs > 0; });
   if (simulated != result.designs.end()) {
     for (const ObjectiveResult& o : simulated->objectives) {
-      if (has_column(o) && (o.mean || !o.share_of_years_met))
+      if (needs_own_table_column(o) && (o.mean || !o.share_of_years_met))
         headers.push_back(format_measure_name(o.measure));
-      if (o.share_of_years_met)
-        headers.push_back(o.mean ? "years met" : objective_key(o.measure) + ": lifetimes met");
+      if (o.share_of_years_met) {
+        headers.push_back(o.mean ? "years met"
+                                 : objective_display_name(o.measure) + ": lifetimes met");
+      }
     }
   }
   headers.emplace_back("runs");
@@ -354,10 +369,12 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
   headers.emplace_back("");
   TextTable table(headers);
   for (const DesignAssessment* d : shown) {
-    std::vector<std::string> cells{result.chosen == d->index ? "▶" : "",
-                                   fmt::format("{}", d->index + 1)};
-    for (const auto& label : level_labels(study, d->index)) cells.push_back(label.value_or("·"));
-    for (std::string& cell : metric_cells(*d, metric_columns)) cells.push_back(std::move(cell));
+    std::vector<std::string> cells{result.chosen_index == d->design_index ? "▶" : "",
+                                   fmt::format("{}", d->design_index + 1)};
+    for (const auto& label : level_labels(study, d->design_index))
+      cells.push_back(label.value_or("·"));
+    for (std::string& cell : design_table_cells(*d, metric_columns))
+      cells.push_back(std::move(cell));
     cells.push_back(verdict_reason(*d, result));
     table.add_row(cells);
   }
@@ -376,46 +393,48 @@ std::string designs_table_text(const Study& study, const PlanResult& result,
 std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
                       const PurchaseAnalysis& purchase, const AnsiStyle& style, double elapsed_s) {
   const Study& study = *loaded.study;
-  return plan_header_text(loaded, result, style, elapsed_s) + chosen_text(study, result, style) +
-         purchase_text(study, purchase, style) + designs_table_text(study, result, style);
+  return plan_header_text(loaded, result, style, elapsed_s) +
+         chosen_design_text(study, result, style) + purchase_text(study, purchase, style) +
+         designs_table_text(study, result, style);
 }
 
 std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
                       const PurchaseAnalysis& purchase) {
   const Study& study = *loaded.study;
-  Json json = json_header("plan", *loaded.base->topology, Row().add("study", study.name));
+  Json json = json_header("plan", *loaded.base_topology->topology, Row().add("study", study.name));
   json["seed"] = study.campaign.seed;
   json["horizon_s"] = result.horizon.length_s();
-  json["confidence"] = study.plan.confidence;
+  json["confidence"] = study.plan_settings.confidence;
   json["sure"] = result.is_conclusive;
-  json["chosen"] = result.chosen ? Json(*result.chosen + 1) : Json(nullptr);
-  json["runs"] = result.runs;
+  json["chosen"] = result.chosen_index ? Json(*result.chosen_index + 1) : Json(nullptr);
+  json["runs"] = result.total_runs;
   json["objectives"] = Json::array();
-  for (const MeasureBound& bound : flatten_bounds(study.plan)) {
+  for (const MeasureBound& bound : bounds_and_service_overrides(study.plan_settings)) {
     Json entry = {{"measure", bound.measure},
                   {bound.is_minimum ? "at_least" : "at_most", bound.limit},
                   {"tolerance", bound.tolerance}};
-    if (!bound.service.empty()) entry["service"] = bound.service;
+    if (!bound.service_name.empty()) entry["service"] = bound.service_name;
     json["objectives"].push_back(std::move(entry));
   }
   json["designs"] = Json::array();
   for (const DesignAssessment& d : result.designs) {
-    Json entry = {{"design", d.index + 1},
-                  {"label", study.label(d.index)},
-                  {"verdict", verdict_name(d.verdict)},
-                  {"runs", d.runs},
-                  {"on_front", d.is_pareto_optimal},
-                  {"cost_per_year", nullptr},
-                  {"unavailability", nullptr}};
-    entry["reason"] =
-        result.chosen == d.index && result.is_conclusive ? "chosen" : verdict_reason(d, result);
+    Json entry = {
+        {"design", d.design_index + 1},       {"label", study.design_label(d.design_index)},
+        {"verdict", verdict_name(d.verdict)}, {"runs", d.runs},
+        {"on_front", d.is_pareto_optimal},    {"cost_per_year", nullptr},
+        {"unavailability", nullptr}};
+    entry["reason"] = result.chosen_index == d.design_index && result.is_conclusive
+                          ? "chosen"
+                          : verdict_reason(d, result);
     if (!d.invalid_reason.empty()) entry["problem"] = d.invalid_reason;
     if (!d.missed_objective.empty()) entry["misses"] = d.missed_objective;
-    if (d.extra_cost_per_year) entry["costs_more_by_per_year"] = *d.extra_cost_per_year;
-    if (d.share_of_runs_met) entry["availability_met_in_runs"] = *d.share_of_runs_met;
+    if (d.yearly_cost_above_chosen_design)
+      entry["costs_more_by_per_year"] = *d.yearly_cost_above_chosen_design;
+    if (d.share_of_runs_meeting_availability)
+      entry["availability_met_in_runs"] = *d.share_of_runs_meeting_availability;
     if (d.runs > 0 && d.estimates.costs) entry["cost_per_year"] = estimate_json(yearly_cost(d));
     for (const ServiceEstimates& s : d.estimates.services) {
-      if (s.parent || s.unavailability.value != d.unavailability) continue;
+      if (s.parent_service_index || s.unavailability.value != d.unavailability) continue;
       entry["unavailability"] = estimate_json(s.unavailability);
     }
     if (d.runs > 0) entry["objectives"] = objectives_json(d);
@@ -428,10 +447,10 @@ std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
 std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result) {
   const Study& study = *loaded.study;
   const auto row_of = [&](const DesignAssessment& d) {
-    const std::optional<Estimate> met = availability_years_met(d);
-    return design_row(study, d.index)
+    const std::optional<Estimate> met = share_of_years_meeting_availability(d);
+    return design_levels_row(study, d.design_index)
         .add({{{"verdict", verdict_name(d.verdict)},
-               {"chosen", result.chosen == d.index},
+               {"chosen", result.chosen_index == d.design_index},
                {"on_front", d.is_pareto_optimal},
                {"runs", d.runs},
                {"cost_per_year", d.cost_per_year},

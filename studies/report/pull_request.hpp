@@ -13,12 +13,12 @@ namespace nines::report {
 /// another design lacks, or downtime, failed requests or lost writes that significantly exceed the
 /// baseline's by more than the fraction `tolerance`.
 std::vector<std::string> find_regressions(const Comparison& comparison,
-                                          const std::vector<SkippedDesign>& skipped,
+                                          const std::vector<SkippedInvalidDesign>& skipped,
                                           double tolerance);
 
 /// Returns the summary as GitHub Flavored Markdown. `tolerance` is that of `--check`, if given.
 std::string comparison_markdown(const Comparison& comparison,
-                                const std::vector<SkippedDesign>& skipped, const Campaign& campaign,
-                                std::optional<double> tolerance);
+                                const std::vector<SkippedInvalidDesign>& skipped,
+                                const Campaign& campaign, std::optional<double> tolerance);
 
 }  // namespace nines::report

@@ -8,17 +8,18 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/report/summary/findings.hpp"
+#include "studies/report/text_sections.hpp"
 
 namespace nines::report {
 namespace {
 
 constexpr std::size_t kMaxDetailedServices = 3;
 constexpr std::size_t kMaxServicesInTable = 20;
-constexpr std::size_t kMaxClassesInTable = 6;  // request classes: reads, writes, shards
+constexpr std::size_t kMaxRequestClassesInTable = 6;  // such as reads, writes, shards
 constexpr std::size_t kMaxDetailedGroups = 4;
 constexpr std::size_t kMaxCausesShown = 5;
 
-std::string share_bar(double share) {
+std::string share_bar_text(double share) {
   constexpr double kWidth = 24.0;
   static const char* const kEighths[] = {"", "▏", "▎", "▍", "▌", "▋", "▊", "▉"};
   const auto eighths = static_cast<std::size_t>(std::llround(share * kWidth * 8.0));
@@ -30,18 +31,10 @@ std::string share_bar(double share) {
 /// Formats a probability with its confidence interval, showing "100 %" only if it is certain.
 std::string probability_text(const Estimate& p, const AnsiStyle& style) {
   const double half_width = 0.5 * (p.high - p.low);
-  const auto as_percent = [half_width](double x) { return format_percent(x, half_width); };
+  const auto as_percent = [half_width](double x) { return format_percent_digits(x, half_width); };
   if (p.low >= 1.0 - 1e-14) return "100 %";
   if (p.value >= 1.0) return fmt::format("more than {} %", as_percent(p.low));
-  return style.estimate(p, as_percent, "%");
-}
-
-/// Formats a quantile as "half shorter than 2 h  (1 h … 3 h)", or as a lower limit if censored.
-std::string quantile_text(const std::string& prefix, const Estimate& e, const AnsiStyle& style) {
-  if (std::isinf(e.value)) {
-    return fmt::format("{} {} at least: runs end before", prefix, format_duration(e.low));
-  }
-  return prefix + " " + style.estimate(e, format_duration);
+  return style.estimate_text(p, as_percent, "%");
 }
 
 std::string format_whole_percent(double share) {
@@ -53,20 +46,21 @@ std::size_t max_name_width(const std::vector<CauseShare>& shares) {
   constexpr std::size_t kMaxWidth = 48;
   std::size_t name_width = 0;
   for (const CauseShare& share : first_n(shares, kMaxCausesShown)) {
-    name_width = std::max(name_width, display_width(format_cause(share.names)));
+    name_width = std::max(name_width, display_width(format_outage_cause(share.names)));
   }
   return std::min(name_width, kMaxWidth);
 }
 
-void add_causes(std::string& out, const std::string& title, const std::vector<CauseShare>& shares,
-                std::size_t width, const AnsiStyle& style) {
+void append_cause_bars(std::string& out, const std::string& title,
+                       const std::vector<CauseShare>& shares, std::size_t width,
+                       const AnsiStyle& style) {
   if (shares.empty()) return;
   out += style.heading(title);
   const std::size_t shown = std::min(shares.size(), kMaxCausesShown);
   for (std::size_t i = 0; i < shown; ++i) {
     const Estimate& e = shares[i].share;
-    out += fmt::format("  {}  {} {}  {}\n", pad_right(format_cause(shares[i].names), width),
-                       style.warning(pad_right(share_bar(e.value), 24)),
+    out += fmt::format("  {}  {} {}  {}\n", pad_right(format_outage_cause(shares[i].names), width),
+                       style.warning(pad_right(share_bar_text(e.value), 24)),
                        fmt::format("{:>3} %", format_whole_percent(e.value)),
                        style.faint(fmt::format("({} … {})", format_whole_percent(e.low),
                                                format_whole_percent(e.high))));
@@ -76,187 +70,62 @@ void add_causes(std::string& out, const std::string& title, const std::vector<Ca
   }
 }
 
-void add_response_times(std::string& out, const ServiceEstimates& s, const std::string& period,
-                        const AnsiStyle& style) {
+void append_response_times(std::string& out, const ServiceEstimates& s, const std::string& period,
+                           const AnsiStyle& style) {
   if (s.response_time_s && s.response_time_s->value > 0) {
-    out += row("response", style.estimate(*s.response_time_s, format_duration, "on average"));
+    out += labelled_line("response",
+                         style.estimate_text(*s.response_time_s, format_duration, "on average"));
     if (const auto& q = s.response_quantiles_s) {
-      out += row("", "one request in 20 slower than " + style.estimate(q->p95, format_duration));
-      out += row("", "one request in 100 slower than " + style.estimate(q->p99, format_duration));
+      out += labelled_line(
+          "", "one request in 20 slower than " + style.estimate_text(q->p95, format_duration));
+      out += labelled_line(
+          "", "one request in 100 slower than " + style.estimate_text(q->p99, format_duration));
     } else {
-      out += row(
+      out += labelled_line(
           "", style.faint("no quantiles: the members have more than eight different capacities"));
     }
   }
   if (s.saturated_per_year_s->value > 0) {
-    out += row("overload", style.estimate(*s.saturated_per_year_s, format_duration, period));
-    out += row("", style.faint("a queue grew without limit: these requests have no response time"));
+    out += labelled_line("overload",
+                         style.estimate_text(*s.saturated_per_year_s, format_duration, period));
+    out += labelled_line(
+        "", style.faint("a queue grew without limit: these requests have no response time"));
   }
-}
-
-std::string warnings_text(const std::vector<SamplingWarning>& warnings, const AnsiStyle& style) {
-  std::string out;
-  for (const SamplingWarning& warning : warnings) {
-    const std::string name = format_cause(warning.cause_names);
-    const std::string metric = warning.measure_key == "unavailability" ? "downtime"
-                               : warning.measure_key == "failed_requests_per_year"
-                                   ? "failed requests"
-                                   : "losses";
-    std::array<std::string, 2> lines;
-    if (warning.reason == SamplingWarning::Reason::undersampled) {
-      lines = {fmt::format("seldom seen: {}, once in {},", name,
-                           format_duration(warning.mean_interval_s)),
-               fmt::format("with about {} % of the {}",
-                           format_whole_percent(std::min(1.0, warning.share)), metric)};
-    } else if (warning.reason == SamplingWarning::Reason::not_sampled) {
-      lines = {fmt::format("sampled too rarely: {}; its possible harm", name),
-               fmt::format("is in the upper limit of the {}", metric)};
-    } else {
-      lines = {fmt::format("plain runs and rare-event sampling disagree on {};", name),
-               fmt::format("the interval of the {} spans both", metric)};
-    }
-    for (const std::string& line : lines) out += row("", style.warning(line));
-  }
-  return out;
-}
-
-/// Returns the section on a group's lost writes and data losses; "" if it has no replication.
-std::string losses_text(const GroupEstimates& g, const std::string& period,
-                        const AnsiStyle& style) {
-  if (!g.losses) return {};
-  const LossEstimates& l = *g.losses;
-  if (!l.tracks_write_losses) {
-    return style.heading(fmt::format("data of {}", g.name)) +
-           row("data losses", format_rate(l.data_losses_per_year, period, style)) +
-           warnings_text(l.warnings, style);
-  }
-  std::string out = style.heading(fmt::format("acknowledged writes lost by {}", g.name));
-  if (l.has_write_rate) {
-    out += row("lost", l.lost_writes_per_year.value > 0
-                           ? format_rate(l.lost_writes_per_year, period, style)
-                           : fmt::format("none seen; fewer than {} losses {}",
-                                         format_number(l.write_losses_per_year.high), period));
-    const auto& q = l.lost_writes_quantiles;
-    if (q.p95.value > 0) {
-      out += row("", fmt::format("one {} in 20 more than {}{}", period.substr(2),
-                                 format_number(q.p95.value), style.interval(q.p95, format_number)));
-    }
-  }
-  if (l.write_losses_per_year.value > 0 || !l.has_write_rate) {
-    out += row("losses", format_rate(l.write_losses_per_year, period, style));
-  }
-  if (l.writes_per_loss && l.has_write_rate) {
-    out +=
-        row("", style.estimate(l.writes_per_loss->mean_s, format_number, "writes each on average") +
-                    ", at most " + format_number(l.max_writes_per_loss));
-  }
-  if (l.recovery_point_s && l.recovery_point_s->mean_s.value > 0) {
-    out += row("recovery point",
-               style.estimate(l.recovery_point_s->mean_s, format_duration, "back on average") +
-                   ", at most " + format_duration(l.max_recovery_point_s));
-  }
-  if (l.data_losses_per_year.value > 0) {
-    out += row("data losses", style.bad(format_rate(l.data_losses_per_year, period, style)));
-  }
-  return out + warnings_text(l.warnings, style);
-}
-
-double manual_failover_share(const Topology& topology, const std::string& group) {
-  const auto at = std::ranges::find(topology.groups, group, &TopologyGroup::name);
-  return at == topology.groups.end() ? 0.0 : 1.0 - at->settings.number_or("automatic", 1.0);
-}
-
-std::string group_text(const Topology& topology, const GroupEstimates& g, const std::string& period,
-                       const AnsiStyle& style) {
-  std::string out;
-  const auto add_delay = [&](const char* label, const std::optional<DurationEstimate>& d) {
-    if (!d || !(d->quantiles_s.p99.value > 0)) return;
-    if (d->tail_share > 0 && d->tail_share < 0.4) {
-      const double manual = &d == &g.detection_time ? 0.0 : manual_failover_share(topology, g.name);
-      out += row(
-          label,
-          fmt::format("usually {}; one in {} {} {}", format_duration(d->quantiles_s.p50.value),
-                      format_number(std::round(1.0 / (manual > 0 ? manual : d->tail_share))),
-                      manual > 0 ? "by hand," : "takes longer,", format_duration(d->tail_mean_s)));
-      const bool some_failed = &d != &g.detection_time && g.failed_failovers_per_year.value > 0;
-      out += row("", style.estimate(
-                         d->mean_s, format_duration,
-                         some_failed ? "on average of those that came to an end" : "on average"));
-      return;
-    }
-    out += row(label, style.estimate(d->mean_s, format_duration, "on average"));
-    out += row("", quantile_text("one in 20 longer than", d->quantiles_s.p95, style));
-  };
-  const auto add_rate = [&](const char* label, const Estimate& e) {
-    if (e.value > 0) out += row(label, format_rate(e, period, style));
-  };
-  if (g.has_failover) {
-    out += row("tried", format_rate(g.failovers_per_year, period, style));
-    add_rate("failed", g.failed_failovers_per_year);
-    add_rate("unfounded", g.false_alarms_per_year);
-    add_rate("failbacks", g.failbacks_per_year);
-  } else {
-    add_rate("false alarms", g.false_alarms_per_year);
-  }
-  add_delay("detection", g.detection_time);
-  add_delay("takeover", g.failover_time);
-  add_delay("recovery", g.recovery_time);
-  if (g.split_brain_per_year_s.value > 0) {
-    out += row("split brain",
-               style.bad(format_duration(g.split_brain_per_year_s.value) + " " + period) +
-                   style.interval(g.split_brain_per_year_s, format_duration));
-  }
-  if (g.unknown_commits_per_year && g.unknown_commits_per_year->value > 0) {
-    out += row("unknown", format_rate(*g.unknown_commits_per_year, period, style));
-    out += row("", style.faint("writes under way at a failure, which may be done or not"));
-  }
-  out += extra_measures_text(g.extra_measures, period, style);
-  if (!out.empty()) {  // empty if no failure was detected, or detection takes no time
-    const char* const topic = g.has_failover             ? "failovers"
-                              : g.extra_measures.empty() ? "checks"
-                                                         : "members";
-    out = style.heading(fmt::format("{} of {}", topic, g.name)) + out;
-  }
-  if (g.queue) {
-    out += style.heading(fmt::format("writes that wait in {}", g.name)) +
-           row("waiting", style.estimate(g.queue->mean_backlog, format_number, "on average") +
-                              ", at most " + format_number(g.queue->max_backlog)) +
-           row("each for", style.estimate(g.queue->mean_wait_s, format_duration, "on average"));
-  }
-  return out + losses_text(g, period, style);
 }
 
 std::string first_outage_text(const ServiceEstimates& s, const AnsiStyle& style) {
   std::string out;
-  if (s.first_outage_s) {
-    out +=
-        row("first outage", style.bold("after " + format_duration(s.first_outage_s->value)) +
-                                " on average" + style.interval(*s.first_outage_s, format_duration));
+  if (s.time_to_first_outage_s) {
+    out += labelled_line("first outage",
+                         style.bold("after " + format_duration(s.time_to_first_outage_s->value)) +
+                             " on average" +
+                             style.interval_text(*s.time_to_first_outage_s, format_duration));
   }
   if (s.first_outage_quantiles_s) {
     const Estimate& median = s.first_outage_quantiles_s->p50;
-    out += row("", std::isinf(median.value) ? "fewer than half of the runs have one"
-                                            : quantile_text("half of the runs by", median, style));
+    out += labelled_line("", std::isinf(median.value)
+                                 ? "fewer than half of the runs have one"
+                                 : quantile_text("half of the runs by", median, style));
   } else {
-    out += row("first outage", "none in any run");
+    out += labelled_line("first outage", "none in any run");
   }
   return out;
 }
 
 /// Suggests the option that would sample more rare outages, given the options already in use.
-std::string more_runs_hint(const RunReport& report, const ServiceEstimates& s) {
+std::string more_runs_hint(const RunReportData& report, const ServiceEstimates& s) {
   if (!samples_rare_events(report.campaign.sampling) && !report.campaign.precision)
     return "Leave out --runs and --plain";
   if (!report.campaign.precision) return "Add --precision 5%";
-  if (s.runs_with_branches > 0) return "Allow more time";
+  if (s.rare_event_runs > 0) return "Allow more time";
   const double needed = runs_to_clear_warnings(s, report.campaign.horizon_s);
   const double step = std::pow(10.0, std::floor(std::log10(std::max(1.0, needed))));
   return fmt::format("Take --runs {:.0f} instead", std::ceil(needed / step) * step);
 }
 
 /// Gives the 95th and 99th percentiles of downtime or, if outages are rare, how many runs have one.
-std::string bad_year_text(const RunReport& report, const ServiceEstimates& s,
-                          const AnsiStyle& style) {
+std::string downtime_percentiles_text(const RunReportData& report, const ServiceEstimates& s,
+                                      const AnsiStyle& style) {
   const bool is_yearly = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
   const Quantiles& quantiles = s.downtime_quantiles_s;
   const char* const period = is_yearly ? "year" : "run";
@@ -269,37 +138,40 @@ std::string bad_year_text(const RunReport& report, const ServiceEstimates& s,
         durations && std::isfinite(durations->p50.value)) {
       text += "; half of them are longer than " + format_duration(durations->p50.value);
     }
-    return row("", text);
+    return labelled_line("", text);
   }
   std::string out;
   const char* const suffix = is_yearly || report.estimates.rate_basis.is_per_run ? "" : " a year";
   for (const auto& [one_in_n, quantile] :
        {std::pair(20, quantiles.p95), std::pair(100, quantiles.p99)}) {
-    out += row("", fmt::format("one {} in {} above {}{}{}", period, one_in_n,
-                               format_duration(quantile.value), suffix,
-                               style.interval(quantile, format_duration)));
+    out += labelled_line("", fmt::format("one {} in {} above {}{}{}", period, one_in_n,
+                                         format_duration(quantile.value), suffix,
+                                         style.interval_text(quantile, format_duration)));
   }
   return out;
 }
 
-std::string failed_requests_text(const ServiceEstimates& s, const std::string& period,
-                                 const AnsiStyle& style) {
+std::string failed_requests_warning_text(const ServiceEstimates& s, const std::string& period,
+                                         const AnsiStyle& style) {
   if (!failed_requests_dominate(s) || !s.degraded_per_year_s) return {};
-  return row("", style.bad(fmt::format(
-                     "but {} % of the requests fail, most of them in {} {} while it is up",
-                     format_number(100.0 * failed_request_share(s).value_or(Estimate{}).value),
-                     format_duration(s.degraded_per_year_s->value), period)));
+  return labelled_line(
+      "", style.bad(
+              fmt::format("but {} % of the requests fail, most of them in {} {} while it is up",
+                          format_number(100.0 * failed_request_share(s).value_or(Estimate{}).value),
+                          format_duration(s.degraded_per_year_s->value), period)));
 }
 
 /// Sorts components by falling utilisation. An active-standby group gets one entry for its active
 /// member, because each member is busy for only part of the time.
-void sort_by_utilisation(const Topology& topology, MeasureEstimate& utilisation) {
+void merge_standbys_and_sort_by_utilisation(const Topology& topology,
+                                            MeasureEstimate& utilisation) {
   auto& components = utilisation.by_component;
   for (const TopologyGroup& group : topology.groups) {
-    if (!group.policy->has_roles) continue;
+    if (!group.policy->has_active_standby_roles) continue;
     const auto is_member = [&](const auto& component) {
-      return std::ranges::any_of(
-          group.members, [&](EntityRef m) { return topology.name_of(m) == component.first; });
+      return std::ranges::any_of(group.members, [&](ComponentOrGroupRef m) {
+        return topology.name_of(m) == component.first;
+      });
     };
     double sum = 0.0;
     for (const auto& component : components)
@@ -315,157 +187,175 @@ void sort_by_utilisation(const Topology& topology, MeasureEstimate& utilisation)
                            [](const auto& component) { return component.second.value; });
 }
 
-std::string state_measures_text(const Topology& topology, const ServiceEstimates& s,
-                                const std::string& period, const AnsiStyle& style) {
+std::string risks_and_extra_measures_text(const Topology& topology, const ServiceEstimates& s,
+                                          const std::string& period, const AnsiStyle& style) {
   std::vector<MeasureEstimate> measures = s.extra_measures;
   const std::vector<std::string> spofs = spof_names(s);
   for (MeasureEstimate& measured : measures) {
-    if (measured.measure->key.starts_with("utilisation")) sort_by_utilisation(topology, measured);
+    if (measured.measure->key.starts_with("utilisation"))
+      merge_standbys_and_sort_by_utilisation(topology, measured);
   }
   std::string pauses;
-  for (const std::string& line : pause_phrases(Localiser(Language::english), s, kMaxCausesShown))
-    pauses += row(pauses.empty() ? "pauses" : "", line);
+  for (const std::string& line :
+       describe_transient_outages(Localiser(Language::english), s, kMaxCausesShown))
+    pauses += labelled_line(pauses.empty() ? "pauses" : "", line);
   if (spofs.empty()) return pauses + extra_measures_text(measures, period, style);
   std::erase_if(measures,
                 [](const MeasureEstimate& f) { return f.measure->key == "time_at_risk"; });
   const std::string overflow = spofs.size() > kMaxCausesShown
                                    ? fmt::format(" and {} more", spofs.size() - kMaxCausesShown)
                                    : "";
-  return row("at risk",
-             style.warning("always; single point of failure: " +
-                           without_domain_prefix(join(first_n(spofs, kMaxCausesShown), ", ")) +
-                           overflow)) +
+  return labelled_line("at risk", style.warning("always; single point of failure: " +
+                                                strip_failure_domain_prefix(
+                                                    join(first_n(spofs, kMaxCausesShown), ", ")) +
+                                                overflow)) +
          pauses + extra_measures_text(measures, period, style);
 }
 
 /// Returns the lines on availability, downtime and outages of a service that had some downtime.
-std::string downtime_text(const RunReport& report, const ServiceEstimates& s,
+std::string downtime_text(const RunReportData& report, const ServiceEstimates& s,
                           const std::string& period, const AnsiStyle& style) {
   std::string out;
   const auto as_percent = [&](double a) {
-    return format_percent(a, 0.5 * (s.availability.high - s.availability.low));
+    return format_percent_digits(a, 0.5 * (s.availability.high - s.availability.low));
   };
   out +=
-      row("availability", style.bold(as_percent(s.availability.value) + " %") +
-                              style.interval(s.availability, as_percent) + "   " +
-                              style.bold(format_nines(s.nines.value) + " nines") +
-                              (s.nines.low > kMaxNines ? "" : style.interval(s.nines, [](double n) {
-                                return format_nines(n);
-                              })));
-  if (is_negligible(s.unavailability.value)) out += row("", style.warning(kNegligibleNote));
-  out += failed_requests_text(s, period, style);
-  out += row("downtime", style.estimate(s.downtime_per_year_s, format_duration, period));
-  out += warnings_text(s.warnings, style);
+      labelled_line("availability",
+                    style.bold(as_percent(s.availability.value) + " %") +
+                        style.interval_text(s.availability, as_percent) + "   " +
+                        style.bold(format_nines(s.nines.value) + " nines") +
+                        (s.nines.low > kMaxNines ? "" : style.interval_text(s.nines, [](double n) {
+                          return format_nines(n);
+                        })));
+  if (is_negligible_unavailability(s.unavailability.value))
+    out += labelled_line("", style.warning(kNegligibleDowntimeNote));
+  out += failed_requests_warning_text(s, period, style);
+  out += labelled_line("downtime",
+                       style.estimate_text(s.downtime_per_year_s, format_duration, period));
+  out += sampling_warnings_text(s.warnings, style);
   if (std::ranges::count(s.warnings, SamplingWarning::Reason::undersampled,
                          &SamplingWarning::reason) > 0) {
-    out += row("", style.warning("so the interval is too narrow. " + more_runs_hint(report, s)));
+    out += labelled_line(
+        "", style.warning("so the interval is too narrow. " + more_runs_hint(report, s)));
   } else if (is_dominated_by_few_runs(s)) {
-    out += row("", style.warning(fmt::format(
-                       "only {:.0f} runs make most of the downtime: rarer, longer outages",
-                       std::max(1.0, s.effective_runs))));
-    out += row("", style.warning("may be missing, and the interval too narrow. " +
-                                 more_runs_hint(report, s)));
+    out +=
+        labelled_line("", style.warning(fmt::format(
+                              "only {:.0f} runs make most of the downtime: rarer, longer outages",
+                              std::max(1.0, s.effective_runs))));
+    out += labelled_line("", style.warning("may be missing, and the interval too narrow. " +
+                                           more_runs_hint(report, s)));
   }
-  if (has_unlisted_sets(s)) {
-    out += row("", style.warning(fmt::format(
-                       "{} % of it is by sets of failures that were not foreseen: others",
-                       format_whole_percent(s.unlisted_downtime_share.value))));
-    out += row("", style.warning("may be missing, and the interval too narrow"));
+  if (has_unforeseen_cut_sets(s)) {
+    out += labelled_line("", style.warning(fmt::format(
+                                 "{} % of it is by sets of failures that were not foreseen: others",
+                                 format_whole_percent(s.unforeseen_cut_set_downtime_share.value))));
+    out += labelled_line("", style.warning("may be missing, and the interval too narrow"));
   }
-  out += bad_year_text(report, s, style);
-  out += row("outages", style.estimate(s.outages_per_year, format_number, period));
+  out += downtime_percentiles_text(report, s, style);
+  out += labelled_line("outages", style.estimate_text(s.outages_per_year, format_number, period));
   if (s.outage_duration_s) {
-    out += row("", style.estimate(*s.outage_duration_s, format_duration, "long on average"));
-    if (!s.outage_duration_quantiles_s) return out;  // no plain run had an outage
+    out += labelled_line(
+        "", style.estimate_text(*s.outage_duration_s, format_duration, "long on average"));
+    if (!s.outage_duration_quantiles_s) return out;  // only rare-event sampling saw outages
     const Quantiles& durations = *s.outage_duration_quantiles_s;
-    out += row("", quantile_text(
-                       std::isinf(durations.p50.value) ? "half longer than" : "half shorter than",
-                       durations.p50, style));
-    out += row("", quantile_text("one in 20 longer than", durations.p95, style));
+    out += labelled_line("", quantile_text(std::isinf(durations.p50.value) ? "half longer than"
+                                                                           : "half shorter than",
+                                           durations.p50, style));
+    out += labelled_line("", quantile_text("one in 20 longer than", durations.p95, style));
   }
   return out;
 }
 
 std::string requests_text(const ServiceEstimates& s, const std::string& period,
                           const AnsiStyle& style) {
-  std::string out = row("requests", probability_text(*s.request_availability, style) + " served");
+  std::string out =
+      labelled_line("requests", probability_text(*s.request_availability, style) + " served");
   if (s.failed_requests_per_year->value > 0) {
-    out += row("failed", format_rate(*s.failed_requests_per_year, period, style));
+    out += labelled_line("failed", format_rate(*s.failed_requests_per_year, period, style));
   }
   if (s.stale_reads_per_year)
-    out += row("stale reads", format_rate(*s.stale_reads_per_year, period, style));
+    out += labelled_line("stale reads", format_rate(*s.stale_reads_per_year, period, style));
   const Estimate& degraded = *s.degraded_per_year_s;
-  out += row("degraded",
-             degraded.value > 0 ? style.estimate(degraded, format_duration, period) : "never seen");
-  add_response_times(out, s, period, style);
+  out += labelled_line("degraded", degraded.value > 0
+                                       ? style.estimate_text(degraded, format_duration, period)
+                                       : "never seen");
+  append_response_times(out, s, period, style);
   return out;
 }
 
-std::string service_text(const RunReport& report, const ServiceEstimates& s, const AnsiStyle& style,
-                         bool show_name) {
+std::string service_text(const RunReportData& report, const ServiceEstimates& s,
+                         const AnsiStyle& style, bool show_name) {
   const std::string period = report.estimates.rate_basis.label();
   std::string out;
   if (show_name) out += style.bold(s.name) + "\n";
   if (report.campaign.measure_options.until_first_outage) return out + first_outage_text(s, style);
   const bool never_down = s.no_downtime_seen && std::isinf(s.nines.low);
   if (never_down) {
-    out += row(
+    out += labelled_line(
         "availability",
         "no downtime is possible: nothing that the service needs fails, or repairs take no time");
   } else if (s.no_downtime_seen) {
-    out += row("availability",
-               style.bold(fmt::format(
-                   "above {} %", format_percent(s.availability.low, 0.5 * s.unavailability.high))) +
-                   fmt::format("   more than {:.2f} nines", std::min(kMaxNines, s.nines.low)));
-    out +=
-        row("", style.faint("no downtime was seen; the bound assumes that an outage would last"));
-    out += row("", style.faint(fmt::format("{}, the longest mean repair in the topology",
-                                           format_duration(report.estimates.assumed_outage_s))));
-    out += row("outages",
-               fmt::format("fewer than {} {}", format_number(s.outages_per_year.high), period));
+    out += labelled_line(
+        "availability",
+        style.bold(fmt::format(
+            "above {} %", format_percent_digits(s.availability.low, 0.5 * s.unavailability.high))) +
+            fmt::format("   more than {:.2f} nines", std::min(kMaxNines, s.nines.low)));
+    out += labelled_line(
+        "", style.faint("no downtime was seen; the bound assumes that an outage would last"));
+    out += labelled_line(
+        "", style.faint(
+                fmt::format("{}, the longest mean repair in the topology",
+                            format_duration(report.estimates.assumed_unobserved_outage_length_s))));
+    out += labelled_line(
+        "outages", fmt::format("fewer than {} {}", format_number(s.outages_per_year.high), period));
   } else {
     out += downtime_text(report, s, period, style);
   }
-  if (s.no_downtime_seen)
-    out += warnings_text(s.warnings, style) + failed_requests_text(s, period, style);
+  if (s.no_downtime_seen) {
+    out +=
+        sampling_warnings_text(s.warnings, style) + failed_requests_warning_text(s, period, style);
+  }
   const bool is_yearly = std::fabs(report.campaign.horizon_s - kYear_s) < 1.0;
   const auto as_text = [&](const Estimate& p) {
     return never_down ? "100 %" : probability_text(p, style);
   };
-  out += row("without outage",
-             as_text(s.no_outage_probability) + (is_yearly ? " of years" : " of runs"));
+  out += labelled_line("without outage",
+                       as_text(s.no_outage_probability) + (is_yearly ? " of years" : " of runs"));
   for (const auto& [t_s, available] : s.point_availability) {
-    out += row("at " + format_period(t_s), "available with " + as_text(available));
+    out += labelled_line("at " + format_period(t_s), "available with " + as_text(available));
   }
   if (s.degraded_per_year_s) out += requests_text(s, period, style);
   if (s.lost_sessions_per_year) {
-    out += row("lost sessions", format_rate(*s.lost_sessions_per_year, period, style));
-    if (s.max_session_loss > 0) {
-      out += row("", fmt::format("at most {} at once", format_number(s.max_session_loss)));
+    out += labelled_line("lost sessions", format_rate(*s.lost_sessions_per_year, period, style));
+    if (s.max_sessions_lost_at_once > 0) {
+      out += labelled_line(
+          "", fmt::format("at most {} at once", format_number(s.max_sessions_lost_at_once)));
     }
   }
   if (const ServiceDataLoss loss = service_data_loss(report.estimates, s);
-      loss.data_groups.size() > 1 || loss.lacks_write_rate())
-    out += row("data",
-               data_loss_text(Localiser(Language::english), report.estimates.rate_basis, loss));
-  out += state_measures_text(report.topology, s, period, style);
+      loss.storage_group_names.size() > 1 || loss.lacks_write_rate()) {
+    out += labelled_line(
+        "data", data_loss_text(Localiser(Language::english), report.estimates.rate_basis, loss));
+  }
+  out += risks_and_extra_measures_text(report.topology, s, period, style);
   const std::size_t width =
       std::max({max_name_width(s.downtime_by_cause), max_name_width(s.downtime_by_cut_set),
                 max_name_width(s.failed_requests_by_cause), kLabelWidth - 2});
   if (s.downtime_by_category.size() > 1) {
-    add_causes(out, "where the downtime comes from", s.downtime_by_category, width, style);
+    append_cause_bars(out, "where the downtime comes from", s.downtime_by_category, width, style);
   }
-  add_causes(out, "how far people are while it is down", s.downtime_by_crew_phase, width, style);
-  add_causes(out, "what took it down", s.downtime_by_cause, width, style);
-  add_causes(out, "what kept it down", s.downtime_by_cut_set, width, style);
+  append_cause_bars(out, "how far people are while it is down", s.downtime_by_crew_phase, width,
+                    style);
+  append_cause_bars(out, "what took it down", s.downtime_by_cause, width, style);
+  append_cause_bars(out, "what kept it down", s.downtime_by_cut_set, width, style);
   if (s.degraded_per_year_s && s.degraded_per_year_s->value > 0) {
-    add_causes(out, "what failed the requests", s.failed_requests_by_cause, width, style);
+    append_cause_bars(out, "what failed the requests", s.failed_requests_by_cause, width, style);
   }
   return out;
 }
 
 /// Returns a table of the `max_rows` least available services or request classes.
-std::string services_table_text(const RunReport& report,
+std::string services_table_text(const RunReportData& report,
                                 std::vector<const ServiceEstimates*> services, std::size_t max_rows,
                                 const AnsiStyle& style) {
   std::ranges::stable_sort(services, [](const auto* a, const auto* b) {
@@ -482,8 +372,8 @@ std::string services_table_text(const RunReport& report,
     const ServiceEstimates& s = *services[i];
     const std::string available =
         (s.no_downtime_seen ? "above " : "") +
-        format_percent(s.no_downtime_seen ? s.availability.low : s.availability.value,
-                       0.5 * (s.availability.high - s.availability.low)) +
+        format_percent_digits(s.no_downtime_seen ? s.availability.low : s.availability.value,
+                              0.5 * (s.availability.high - s.availability.low)) +
         " %";
     out += fmt::format(
         "  {}  {} {}  {}\n", pad_right(s.name, name_width), pad_right(available, 22),
@@ -491,19 +381,20 @@ std::string services_table_text(const RunReport& report,
                     std::min(kMaxNines, s.no_downtime_seen ? s.nines.low : s.nines.value)),
         format_number(s.outages_per_year.value));
   }
-  return out + style.omitted_line(services.size(), shown, "; --json has them all");
+  return out + style.and_n_more_line(services.size(), shown, "; --json has them all");
 }
 
 std::string costs_text(const CostEstimates& costs, const std::string& period,
                        const AnsiStyle& style) {
   const auto line = [&](const char* label, const Estimate& e, const std::string& suffix) {
-    return row(label, style.estimate(e, format_money, costs.currency) + suffix);
+    return labelled_line(label, style.estimate_text(e, format_money, costs.currency) + suffix);
   };
   std::string out = "\n" + style.bold("Cost " + period) + "\n";
   out += line("in all", costs.total, "");
-  out += row("bought",
-             fmt::format("{} {}, over its lifetime", format_money(costs.capital), costs.currency));
-  out += row("running", fmt::format("{} {}", format_money(costs.running), costs.currency));
+  out += labelled_line("bought", fmt::format("{} {}, over its lifetime",
+                                             format_money(costs.capital), costs.currency));
+  out +=
+      labelled_line("running", fmt::format("{} {}", format_money(costs.operating), costs.currency));
   if (costs.repair_visits_per_year.high > 0) {
     out += line("repairs", costs.repairs,
                 fmt::format(", {} of them", format_number(costs.repair_visits_per_year.value)));
@@ -514,14 +405,14 @@ std::string costs_text(const CostEstimates& costs, const std::string& period,
 }
 
 /// Returns the section that compares input uncertainty with the sampling error of the downtime.
-std::string uncertainty_text(const RunReport& report, const AnsiStyle& style) {
-  const InputUncertainty& uncertainty = *report.uncertainty;
-  const RateBasis& basis = report.estimates.rate_basis;
+std::string input_uncertainty_text(const RunReportData& report, const AnsiStyle& style) {
+  const InputUncertainty& uncertainty = *report.input_uncertainty;
+  const RateReportingPeriod& basis = report.estimates.rate_basis;
   const std::string downtime = std::string("downtime ") + basis.label();
   std::string out = "\n" + style.bold("Doubt about inputs") +
                     style.faint(fmt::format(
                         "  {} drawn {} times, {} runs each",
-                        format_count(report.topology.input_ranges.size(), "input"),
+                        format_count(report.topology.uncertainty_ranges.size(), "input"),
                         uncertainty.sample_count, format_integer(uncertainty.runs_per_sample))) +
                     "\n";
   for (const ServiceUncertainty& service : uncertainty.services) {
@@ -531,29 +422,31 @@ std::string uncertainty_text(const RunReport& report, const AnsiStyle& style) {
     };
     const std::string name = uncertainty.services.size() > 1 ? service.service + ": " : "";
     if (!(u.mean > 0)) {
-      out += row(downtime, name + "none in any draw: too few runs for a spread");
+      out += labelled_line(downtime, name + "none in any draw: too few runs for a spread");
       continue;
     }
-    out +=
-        row(downtime, fmt::format("{}{} on average, give or take {}; nine in ten between {} and {}",
-                                  name, downtime_of(u.mean), downtime_of(u.standard_error),
-                                  downtime_of(u.p05), downtime_of(u.p95)));
-    out += row("by the inputs", fmt::format("standard deviation {}", downtime_of(u.input_sd)));
-    out += row("by chance",
-               fmt::format("standard deviation {} within a draw", downtime_of(u.simulation_sd)));
+    out += labelled_line(
+        downtime, fmt::format("{}{} on average, give or take {}; nine in ten between {} and {}",
+                              name, downtime_of(u.mean), downtime_of(u.standard_error),
+                              downtime_of(u.p05), downtime_of(u.p95)));
+    out += labelled_line("by the inputs",
+                         fmt::format("standard deviation {}", downtime_of(u.input_sd)));
+    out += labelled_line("by chance", fmt::format("standard deviation {} within a draw",
+                                                  downtime_of(u.simulation_sd)));
   }
   return out;
 }
 
-std::string exact_check_text(const RunReport& report, const AnsiStyle& style) {
-  const bool has_horizon = report.exact->services.front().horizon.has_value();
-  std::string out = style.heading(
-      "beside the exact answer",
-      fmt::format("  a Markov chain of {} states{}", format_integer(report.exact->state_count),
-                  has_horizon ? "" : ", in the long run"));
-  for (std::size_t s = 0; s < report.exact->services.size(); ++s) {
-    if (report.exact->services.size() > 1) out += "  " + report.exact->services[s].name + "\n";
-    for (const ExactCheck& check : compare_with_exact(report, s)) {
+std::string exact_comparison_text(const RunReportData& report, const AnsiStyle& style) {
+  const bool has_horizon = report.exact_solution->services.front().horizon.has_value();
+  std::string out = style.heading("beside the exact answer",
+                                  fmt::format("  a Markov chain of {} states{}",
+                                              format_integer(report.exact_solution->state_count),
+                                              has_horizon ? "" : ", in the long run"));
+  for (std::size_t s = 0; s < report.exact_solution->services.size(); ++s) {
+    if (report.exact_solution->services.size() > 1)
+      out += "  " + report.exact_solution->services[s].name + "\n";
+    for (const SimulatedVsExact& check : compare_with_exact(report, s)) {
       std::string name = check.measure;
       std::ranges::replace(name, '_', ' ');
       out += fmt::format(
@@ -565,18 +458,18 @@ std::string exact_check_text(const RunReport& report, const AnsiStyle& style) {
   return out;
 }
 
-std::string header_text(const RunReport& report, const AnsiStyle& style, double elapsed_s) {
+std::string header_text(const RunReportData& report, const AnsiStyle& style, double elapsed_s) {
   const Campaign& campaign = report.campaign;
   const StopReason stop_reason = report.outcome.stop_reason;
   const std::string runs = format_count(report.outcome.summary.runs, "run");
-  const auto& branches = report.outcome.branches;
-  const std::string branch_note =
+  const auto& branches = report.outcome.rare_event_summary;
+  const std::string rare_event_note =
       branches ? fmt::format(" and {} of rare-event sampling", format_integer(branches->runs)) : "";
   const std::string runs_text =
       campaign.measure_options.until_first_outage
           ? fmt::format("{} until the first outage, seed {}", runs, campaign.seed)
-          : fmt::format("{} of {}{}, seed {}", runs, format_period(campaign.horizon_s), branch_note,
-                        campaign.seed);
+          : fmt::format("{} of {}{}, seed {}", runs, format_period(campaign.horizon_s),
+                        rare_event_note, campaign.seed);
   std::string out = fmt::format("{}   {}   {}\n", style.bold(report.topology.name), runs_text,
                                 style.faint(fmt::format("{:.1f} s", elapsed_s)));
   if (!report.topology.title.empty()) out += style.faint(report.topology.title) + "\n";
@@ -590,7 +483,8 @@ std::string header_text(const RunReport& report, const AnsiStyle& style, double 
   if (campaign.precision && stop_reason != StopReason::precision) {
     out += style.warning("--precision was not reached") + "\n";
   }
-  if (report.is_memoryless) out += style.warning("all times exponential, with the same means\n");
+  if (report.uses_exponential_distributions)
+    out += style.warning("all times exponential, with the same means\n");
   if (!campaign.steady_state) return out;
   const WarmUp& warm_up = report.outcome.warm_up;
   return out +
@@ -603,7 +497,7 @@ std::string header_text(const RunReport& report, const AnsiStyle& style, double 
                                            : ", though the end of the transient was not found"));
 }
 
-std::string objective_text(const RunReport& report, const ObjectiveEstimate& o,
+std::string objective_text(const RunReportData& report, const ObjectiveEstimate& o,
                            const AnsiStyle& style) {
   const std::string target =
       o.name == "experiments"    ? "experiments with " + o.subject
@@ -614,7 +508,7 @@ std::string objective_text(const RunReport& report, const ObjectiveEstimate& o,
       : o.target == 0     ? std::string("no acknowledged write lost")
                           : fmt::format("no loss above {} writes", format_number(o.target));
   const bool in_hours = o.name == "availability" && report.campaign.measure_options.service_hours;
-  const ObjectiveStatus status = objective_status(o, report.required_share);
+  const ObjectiveStatus status = objective_status(o, report.required_pass_fraction);
   const std::string met = "met in " + probability_text(o.met_probability, style) + " of runs";
   std::string text =
       status == ObjectiveStatus::missed ? style.bad("missed") + ": " + met : style.good(met);
@@ -625,7 +519,7 @@ std::string objective_text(const RunReport& report, const ObjectiveEstimate& o,
            : status == ObjectiveStatus::missed
                ? text + ", " + style.bad("missed on average")
                : style.bad("missed on average") + ", though " + text;
-  } else if (is_recovery_objective(o.name)) {
+  } else if (is_rto_or_rpo(o.name)) {
     text += ", violated in " +
             (o.met_probability.value < 1.0
                  ? format_number(100.0 * (1.0 - o.met_probability.value))
@@ -633,30 +527,72 @@ std::string objective_text(const RunReport& report, const ObjectiveEstimate& o,
             " %";
   }
   const std::string prefix = o.subject.empty() || o.name == "experiments" ? "" : o.subject + ": ";
-  return row("objective", prefix + target + (in_hours ? " in service hours: " : ": ") + text);
+  return labelled_line("objective",
+                       prefix + target + (in_hours ? " in service hours: " : ": ") + text);
 }
 
 }  // namespace
 
-std::string report_text(const RunReport& unscaled, const AnsiStyle& style, double elapsed_s) {
-  const RateBasis& basis = unscaled.estimates.rate_basis;
+std::string quantile_text(const std::string& prefix, const Estimate& e, const AnsiStyle& style) {
+  if (std::isinf(e.value)) {
+    return fmt::format("{} {} at least: runs end before", prefix, format_duration(e.low));
+  }
+  return prefix + " " + style.estimate_text(e, format_duration);
+}
+
+std::string sampling_warnings_text(const std::vector<SamplingWarning>& warnings,
+                                   const AnsiStyle& style) {
+  std::string out;
+  for (const SamplingWarning& warning : warnings) {
+    const std::string name = format_outage_cause(warning.cause_names);
+    const std::string metric = warning.measure_key == "unavailability" ? "downtime"
+                               : warning.measure_key == "failed_requests_per_year"
+                                   ? "failed requests"
+                                   : "losses";
+    std::array<std::string, 2> lines;
+    if (warning.reason == SamplingWarning::Reason::undersampled) {
+      lines = {fmt::format("seldom seen: {}, once in {},", name,
+                           format_duration(warning.mean_time_between_occurrences_s)),
+               fmt::format("with about {} % of the {}",
+                           format_whole_percent(std::min(1.0, warning.cause_share_of_estimate)),
+                           metric)};
+    } else if (warning.reason == SamplingWarning::Reason::not_sampled) {
+      lines = {fmt::format("sampled too rarely: {}; its possible harm", name),
+               fmt::format("is in the upper limit of the {}", metric)};
+    } else {
+      lines = {fmt::format("plain runs and rare-event sampling disagree on {};", name),
+               fmt::format("the interval of the {} spans both", metric)};
+    }
+    for (const std::string& line : lines) out += labelled_line("", style.warning(line));
+  }
+  return out;
+}
+
+std::string report_text(const RunReportData& unscaled, const AnsiStyle& style, double elapsed_s) {
+  const RateReportingPeriod& basis = unscaled.estimates.rate_basis;
   const Estimates estimates = scale_to_period(unscaled.estimates, basis.period_years());
-  const RunReport report{
-      unscaled.topology,      unscaled.campaign, unscaled.outcome,     estimates,
-      unscaled.is_memoryless, unscaled.exact,    unscaled.uncertainty, unscaled.required_share};
+  const RunReportData report{unscaled.topology,
+                             unscaled.campaign,
+                             unscaled.outcome,
+                             estimates,
+                             unscaled.uses_exponential_distributions,
+                             unscaled.exact_solution,
+                             unscaled.input_uncertainty,
+                             unscaled.required_pass_fraction};
   const std::string period = basis.label();
   const RunsSummary& summary = report.outcome.summary;
   std::string out = header_text(report, style, elapsed_s);
   if (summary.runs == 0) return out + "no run was finished\n";
   const std::vector<ServiceEstimates>& services = report.estimates.services;
-  const auto is_top_level = [](const ServiceEstimates& s) { return !s.parent; };
+  const auto is_top_level = [](const ServiceEstimates& s) { return !s.parent_service_index; };
   const bool few_services = services.size() <= kMaxDetailedServices;
   const bool few_top_level = static_cast<std::size_t>(std::ranges::count_if(
                                  services, is_top_level)) <= kMaxDetailedServices;
   std::vector<const ServiceEstimates*> in_table;
   const bool until_first_outage = report.campaign.measure_options.until_first_outage;
   for (const ServiceEstimates& s : services) {
-    if (until_first_outage && s.parent) continue;  // runs end at the first top-level outage
+    if (until_first_outage && s.parent_service_index)
+      continue;  // skip request classes, since a run ends at the first top-level outage
     if (few_services || until_first_outage || (few_top_level && is_top_level(s))) {
       out += "\n" + service_text(report, s, style, services.size() > 1);
     } else {
@@ -664,8 +600,9 @@ std::string report_text(const RunReport& unscaled, const AnsiStyle& style, doubl
     }
   }
   if (!in_table.empty()) {
-    out += services_table_text(report, std::move(in_table),
-                               few_top_level ? kMaxClassesInTable : kMaxServicesInTable, style);
+    out +=
+        services_table_text(report, std::move(in_table),
+                            few_top_level ? kMaxRequestClassesInTable : kMaxServicesInTable, style);
   }
   const std::vector<GroupEstimates>& groups = report.estimates.groups;
   for (const auto& group : first_n(groups, kMaxDetailedGroups))
@@ -675,20 +612,20 @@ std::string report_text(const RunReport& unscaled, const AnsiStyle& style, doubl
                                    groups.size() - kMaxDetailedGroups));
   }
   if (const std::string assumed =
-          assumed_placement_text(Localiser(Language::english), report.topology);
+          assumed_rack_awareness_warning(Localiser(Language::english), report.topology);
       !assumed.empty())
-    out += "\n" + row("assumed", style.warning(assumed));
+    out += "\n" + labelled_line("assumed", style.warning(assumed));
   if (report.estimates.costs) out += costs_text(*report.estimates.costs, period, style);
-  if (report.uncertainty != nullptr) out += uncertainty_text(report, style);
-  if (report.exact != nullptr) out += exact_check_text(report, style);
+  if (report.input_uncertainty != nullptr) out += input_uncertainty_text(report, style);
+  if (report.exact_solution != nullptr) out += exact_comparison_text(report, style);
   if (!report.estimates.objectives.empty()) out += "\n";
   const std::vector<ObjectiveEstimate>& objectives = report.estimates.objectives;
   for (const ObjectiveEstimate& o : first_n(objectives, kMaxServicesInTable))
     out += objective_text(report, o, style);
-  out += style.omitted_line(objectives.size(), kMaxServicesInTable, "; --json has them all");
+  out += style.and_n_more_line(objectives.size(), kMaxServicesInTable, "; --json has them all");
   out += "\n" +
          style.faint(fmt::format("{:.10g} % intervals; {}", report.campaign.confidence * 100.0,
-                                 report.uncertainty != nullptr
+                                 report.input_uncertainty != nullptr
                                      ? "of the simulation error; doubt about inputs is separate"
                                      : "simulation error only")) +
          "\n";

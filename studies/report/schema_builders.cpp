@@ -203,9 +203,14 @@ void add_default_descriptions(Json& schema) {
 
 Json schema_ref(const char* name) { return {{"$ref", std::string("#/$defs/") + name}}; }
 
+Json with_description(Json schema, std::string_view description) {
+  schema["description"] = std::string(description);
+  return schema;
+}
+
 Json nullable(Json schema) { return {{"anyOf", {std::move(schema), {{"type", "null"}}}}}; }
 
-Json object_of(const Json& required, const Json& optional) {
+Json object_schema_of(const Json& required, const Json& optional) {
   std::vector<std::string> names;
   for (const auto& [name, schema] : required.members()) names.push_back(name);
   return {{"type", "object"},
@@ -214,23 +219,23 @@ Json object_of(const Json& required, const Json& optional) {
           {"additionalProperties", false}};
 }
 
-Json output_schema(const char* command, const Json& required, const Json& optional) {
+Json command_output_schema(const char* command, const Json& required, const Json& optional) {
   Row header{{{"schema_version", {{"const", 1}}},
               {"command", {{"const", command}}},
               {"version", kStringType}}};
-  return object_of(header.add({required.members()}).to_json(), optional);
+  return object_schema_of(header.add({required.members()}).to_json(), optional);
 }
 
-Json row_properties(const Row& example) {
+Json schema_properties_of_row(const Row& example) {
   Json columns;
   for (const auto& [name, cell] : example.cells)
     columns[name] = cell.is_string() ? kStringType : kNumberOrNullType;
   return columns;
 }
 
-Json list_of(Json items) { return {{"type", "array"}, {"items", std::move(items)}}; }
+Json array_schema_of(Json items) { return {{"type", "array"}, {"items", std::move(items)}}; }
 
-Json map_of(Json values) {
+Json map_schema_of(Json values) {
   return {{"type", "object"}, {"additionalProperties", std::move(values)}};
 }
 
@@ -248,7 +253,7 @@ Json with_per_run_properties(const Json& properties) {
   return result;
 }
 
-std::string schema_document(const char* title, Json body, Json definitions) {
+std::string schema_document_text(const char* title, Json body, Json definitions) {
   Json schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"}, {"title", title}};
   for (const auto& [key, value] : body.members()) schema[key] = value;
   if (!definitions.empty()) schema["$defs"] = std::move(definitions);

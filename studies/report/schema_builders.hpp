@@ -2,6 +2,7 @@
 #pragma once
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "studies/estimate/rows.hpp"
@@ -18,21 +19,23 @@ inline const Json kConstTrue = {{"const", true}};
 /// Returns a "$ref" to the definition `name` in "$defs".
 Json schema_ref(const char* name);
 Json nullable(Json schema);
+Json with_description(Json schema, std::string_view description);
 /// Returns the schema of an object that has these required and optional properties, and no others.
-Json object_of(const Json& required, const Json& optional = Json::object());
-/// Returns the schema of a command's output: `object_of` plus the header fields of all commands.
-Json output_schema(const char* command, const Json& required, const Json& optional);
+Json object_schema_of(const Json& required, const Json& optional = Json::object());
+/// Returns the schema of a command's output: `object_schema_of` plus the header fields of all
+/// commands.
+Json command_output_schema(const char* command, const Json& required, const Json& optional);
 /// Returns a property for each cell of `example`: a string, or else a nullable number.
-Json row_properties(const Row& example);
-Json list_of(Json items);
+Json schema_properties_of_row(const Row& example);
+Json array_schema_of(Json items);
 /// Returns the schema of an object whose keys are user-defined names.
-Json map_of(Json values);
+Json map_schema_of(Json values);
 
 /// Returns `properties`, with a per-run property added after each yearly rate.
 Json with_per_run_properties(const Json& properties);
 
 /// Returns the complete schema as JSON text. A property with no description gets the default for
 /// its name, so a name must mean the same in all outputs.
-std::string schema_document(const char* title, Json body, Json definitions = {});
+std::string schema_document_text(const char* title, Json body, Json definitions = {});
 
 }  // namespace nines::report

@@ -4,12 +4,12 @@
 
 namespace nines::report {
 
-std::string sources_schema() {
+std::string sources_output_schema() {
   const auto described = [](Json schema, const char* help) {
     schema["description"] = help;
     return schema;
   };
-  const Json input = object_of(
+  const Json input = object_schema_of(
       {{"path", described(kStringType,
                           "Keys that lead to the figure; of the catalogue they begin with parts")},
        {"line",
@@ -26,11 +26,12 @@ std::string sources_schema() {
         described(
             kNumberOrNullType,
             "Multiple of the downtime at the high end of the range, or at twice the value")}});
-  return schema_document(
+  return schema_document_text(
       "result of nines sources",
-      output_schema("sources",
-                    {{"inputs", described(list_of(input), "The figures, the weightiest first")}},
-                    {{"topology", kStringType}, {"input_hash", kStringType}}));
+      command_output_schema(
+          "sources",
+          {{"inputs", described(array_schema_of(input), "The figures, the weightiest first")}},
+          {{"topology", kStringType}, {"input_hash", kStringType}}));
 }
 
 }  // namespace nines::report

@@ -20,8 +20,8 @@ constexpr std::size_t kMaxTerminalRows = 60;
 
 /// Pairs each difference with a `NamedEstimate` whose key starts with `prefix`. If rates are
 /// reported per run, each yearly rate is followed by its per-run value.
-std::vector<std::pair<NamedEstimate, const DesignDifference*>> name_differences(
-    const std::vector<DesignDifference>& differences, const RateBasis& basis,
+std::vector<std::pair<NamedEstimate, const DesignDifference*>> differences_as_named_estimates(
+    const std::vector<DesignDifference>& differences, const RateReportingPeriod& basis,
     const std::string& prefix) {
   std::vector<std::pair<NamedEstimate, const DesignDifference*>> named;
   for (const DesignDifference& d : differences) {
@@ -51,7 +51,7 @@ void add_estimate_lists(Json& json, const Estimates& estimates,
     if (is_reported(f)) json["estimates"].push_back(to_row(f).to_json());
   }
   json["differences"] = Json::array();
-  for (const auto& [f, d] : name_differences(differences, estimates.rate_basis, "")) {
+  for (const auto& [f, d] : differences_as_named_estimates(differences, estimates.rate_basis, "")) {
     Row row = to_row(f, "service")
                   .add("sure", d->is_significant())
                   .add("variance_saved", variance_reduction_json(*d));
@@ -59,7 +59,8 @@ void add_estimate_lists(Json& json, const Estimates& estimates,
   }
 }
 
-std::vector<std::string> column_headers(const OptionalColumns& columns, const RateBasis& basis) {
+std::vector<std::string> column_headers(const OptionalTableColumns& columns,
+                                        const RateReportingPeriod& basis) {
   const std::string period = std::string(" ") + basis.label();
   std::vector<std::string> headers{"nines", "downtime" + period, "interval", "outages" + period};
   if (columns.has_lost_writes) headers.push_back("lost writes" + period);
@@ -67,12 +68,12 @@ std::vector<std::string> column_headers(const OptionalColumns& columns, const Ra
   return headers;
 }
 
-/// Marks a confidence interval that may be too narrow; `narrow_interval_text` gives the footnote.
-constexpr const char* kNarrowIntervalMark = " !";
+/// Marks a confidence interval that may be too narrow because rare outages were undersampled.
+constexpr const char* kUndersamplingMark = " !";
 
 /// Returns the default table cells of a service. `estimates` must already be scaled to the period.
-std::vector<std::string> default_cells(const Estimates& estimates, const ServiceEstimates& s,
-                                       const OptionalColumns& columns) {
+std::vector<std::string> default_table_cells(const Estimates& estimates, const ServiceEstimates& s,
+                                             const OptionalTableColumns& columns) {
   const Estimate& downtime = s.downtime_per_year_s;
   std::vector<std::string> cells{
       std::isinf(s.nines.low) ? "never down"
@@ -80,7 +81,7 @@ std::vector<std::string> default_cells(const Estimates& estimates, const Service
                               : format_nines(s.nines.value),
       format_duration(downtime.value),
       fmt::format("{} … {}{}", format_duration(downtime.low), format_duration(downtime.high),
-                  may_underestimate_downtime(s) ? kNarrowIntervalMark : ""),
+                  may_underestimate_downtime(s) ? kUndersamplingMark : ""),
       format_number(s.outages_per_year.value)};
   if (columns.has_lost_writes)
     cells.push_back(format_number(total_lost_writes(estimates).value_or(Estimate{}).value));
@@ -90,7 +91,7 @@ std::vector<std::string> default_cells(const Estimates& estimates, const Service
 }
 
 std::vector<std::string> column_headers(const std::vector<std::string>& measures,
-                                        const RateBasis& basis) {
+                                        const RateReportingPeriod& basis) {
   std::vector<std::string> headers;
   for (const std::string& measure : measures) {
     headers.push_back(
@@ -99,10 +100,11 @@ std::vector<std::string> column_headers(const std::vector<std::string>& measures
   return headers;
 }
 
-/// Returns a cell for each measure: the service's own value, or else the first other match.
-std::vector<std::string> measure_cells(const std::vector<NamedEstimate>& estimates,
-                                       const std::vector<std::string>& measures,
-                                       const RateBasis& basis, const ServiceEstimates& service) {
+/// Returns a table cell per measure: the service's value, else a request class's or a group's.
+std::vector<std::string> selected_measure_cells(const std::vector<NamedEstimate>& estimates,
+                                                const std::vector<std::string>& measures,
+                                                const RateReportingPeriod& basis,
+                                                const ServiceEstimates& service) {
   constexpr std::array<std::string_view, 4> kDowntimeMeasures{"unavailability", "availability",
                                                               "nines", "downtime_per_year_s"};
   std::vector<std::string> cells;
@@ -115,11 +117,12 @@ std::vector<std::string> measure_cells(const std::vector<NamedEstimate>& estimat
     const NamedEstimate* found = nullptr;
     for (const NamedEstimate& f : estimates) {
       if (f.measure != measure) continue;
-      const bool applies = !is_service_measure || f.subject.starts_with(service.name + "/");
-      if (f.subject == service.name || (found == nullptr && applies)) found = &f;
+      const bool applies =
+          !is_service_measure || f.service_or_group.starts_with(service.name + "/");
+      if (f.service_or_group == service.name || (found == nullptr && applies)) found = &f;
     }
     if (found == nullptr) {
-      cells.emplace_back("–");  // the design has no value for this measure
+      cells.emplace_back("–");
       continue;
     }
     const Estimate& e = found->estimate;
@@ -134,7 +137,7 @@ std::vector<std::string> measure_cells(const std::vector<NamedEstimate>& estimat
     }
     cells.push_back(cell +
                     (contains(kDowntimeMeasures, requested) && may_underestimate_downtime(service)
-                         ? kNarrowIntervalMark
+                         ? kUndersamplingMark
                          : ""));
   }
   return cells;
@@ -143,34 +146,34 @@ std::vector<std::string> measure_cells(const std::vector<NamedEstimate>& estimat
 /// Returns the footnote on confidence intervals that may be too narrow, naming the undersampled
 /// causes. Returns "" if there is no such interval.
 template <class Designs>
-std::string narrow_interval_text(const Designs& designs, const std::string& service,
-                                 const AnsiStyle& style) {
+std::string undersampling_footnote(const Designs& designs, const std::string& service,
+                                   const AnsiStyle& style) {
   constexpr std::size_t kMaxCausesNamed = 3;
   std::vector<std::string> undersampled;
   bool any_narrow = false;
   const auto add = [&](const std::vector<SamplingWarning>& warnings, const char* prefix) {
     for (const SamplingWarning& warning : warnings) {
       any_narrow = true;
-      const std::string name = prefix + format_cause(warning.cause_names);
+      const std::string name = prefix + format_outage_cause(warning.cause_names);
       const auto is_same_cause = [&](const std::string& listed) {
         return listed.starts_with(name + ",");
       };
       if (std::ranges::any_of(undersampled, is_same_cause)) continue;
-      undersampled.push_back(
-          fmt::format("{}, once in {}", name, format_duration(warning.mean_interval_s)));
+      undersampled.push_back(fmt::format("{}, once in {}", name,
+                                         format_duration(warning.mean_time_between_occurrences_s)));
     }
   };
   for (const auto& design : designs) {
     for (const ServiceEstimates& s : design.estimates.services) {
-      if (s.parent || (!service.empty() && s.name != service)) continue;
+      if (s.parent_service_index || (!service.empty() && s.name != service)) continue;
       any_narrow = any_narrow || may_underestimate_downtime(s);
       add(s.warnings, "");
     }
     for (const GroupEstimates& group : design.estimates.groups)
-      add(warnings_of(group), "losses by ");
+      add(sampling_warnings_of(group), "losses by ");
   }
   if (!any_narrow) return {};
-  std::string out = "  " + style.warning(kNarrowIntervalNote) + "\n";
+  std::string out = "  " + style.warning(kUndersamplingNote) + "\n";
   for (const std::string& cause : first_n(undersampled, kMaxCausesNamed)) {
     out += "    " + style.warning("seldom seen: " + cause) + "\n";
   }
@@ -194,8 +197,7 @@ std::string variance_reduction_text(const std::vector<const DesignDifference*>& 
       reductions[reductions.size() / 2], reductions.front());
 }
 
-/// True if the comparison stopped before all runs were done.
-bool is_partial(const Comparison& comparison) {
+bool was_stopped_early(const Comparison& comparison) {
   return comparison.designs.front().outcome.stop_reason != StopReason::run_limit;
 }
 
@@ -207,7 +209,7 @@ const char* significance_text(const DesignDifference& d) {
   return d.uses_separate_intervals ? "too few runs differ to tell" : "may be chance";
 }
 
-Row design_row(const Study& study, std::size_t design) {
+Row design_levels_row(const Study& study, std::size_t design) {
   Row row = Row().add("design", design + 1);
   const auto labels = level_labels(study, design);
   for (std::size_t f = 0; f < labels.size(); ++f) {
@@ -226,9 +228,10 @@ std::string format_measure_value(const std::string& measure, double value, doubl
     key.replace(at, 8, "_per_year");
   }
   const Measure* const definition = find_measure(key);
-  switch (definition == nullptr ? Kind::share : definition->kind) {  // null for an objective
+  // A key with no definition names an objective, whose value is a share.
+  switch (definition == nullptr ? Kind::share : definition->kind) {
     case Kind::share:
-      return format_percent(value, half_width) + " %";
+      return format_percent_digits(value, half_width) + " %";
     case Kind::time:
     case Kind::time_per_year:
       return format_duration(value);
@@ -275,7 +278,7 @@ std::string TextTable::render(const AnsiStyle& style, std::size_t text_columns) 
 
 std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates) {
   const Study& study = *loaded.study;
-  Json json = json_header("study", *loaded.base->topology,
+  Json json = json_header("study", *loaded.base_topology->topology,
                           {{{"study", study.name}, {"title", study.title}}});
   json["seed"] = study.campaign.seed;
   json["horizon_s"] = study.campaign.horizon_s;
@@ -291,18 +294,19 @@ std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimate
   }
   json["designs"] = Json::array();
   for (const EstimatedDesign& design : estimates.designs) {
-    Json entry = {{"design", design.index + 1}, {"label", study.label(design.index)}};
-    Row levels = design_row(study, design.index);
+    Json entry = {{"design", design.index + 1}, {"label", study.design_label(design.index)}};
+    Row levels = design_levels_row(study, design.index);
     levels.cells.erase(levels.cells.begin());
     entry["levels"] = levels.to_json();
     entry["complete"] = design.is_complete;
     entry["runs"] = design.runs;
     if (!design.invalid_reason.empty()) entry["problem"] = design.invalid_reason;
-    if (!design.other_releases.empty()) entry["simulator"] = design.other_releases;
+    if (!design.other_simulator_versions.empty())
+      entry["simulator"] = design.other_simulator_versions;
     entry["stopped_by"] = !design.is_complete || !design.invalid_reason.empty() ? Json(nullptr)
                           : design.stop_reason == StopReason::precision         ? Json("precision")
                                                                                 : Json("runs");
-    add_estimate_lists(entry, design.estimates, design.differences, &study);
+    add_estimate_lists(entry, design.estimates, design.differences_from_reference, &study);
     json["designs"].push_back(std::move(entry));
   }
   return json.dump(2) + "\n";
@@ -313,10 +317,10 @@ std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates
   const Study& study = *loaded.study;
   std::vector<Row> rows;
   for (const EstimatedDesign& design : estimates.designs) {
-    Row leading_cells = design_row(study, design.index);
+    Row leading_cells = design_levels_row(study, design.index);
     // Add each level as a number in SI units, because as text "15d" would sort after "120d".
     for (std::size_t f = 0; dataframe_csv && f < study.factors.size(); ++f) {
-      const auto& level = study.designs[design.index].levels[f];
+      const auto& level = study.designs[design.index].level_index_by_factor[f];
       const auto number = level ? study.factors[f].levels[*level].numeric_value : std::nullopt;
       leading_cells.add(study.factors[f].name + " (SI)", number ? Json(*number) : Json());
     }
@@ -329,10 +333,10 @@ std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates
     for (const NamedEstimate& f : flatten_estimates(design.estimates)) {
       if (reports_measure(study, f.measure)) add(f);
     }
-    for (const auto& [f, d] :
-         name_differences(design.differences, design.estimates.rate_basis, "")) {
+    for (const auto& [f, d] : differences_as_named_estimates(design.differences_from_reference,
+                                                             design.estimates.rate_basis, "")) {
       if (reports_measure(study, f.measure))
-        add({f.subject, "difference:" + f.measure, f.estimate});
+        add({f.service_or_group, "difference:" + f.measure, f.estimate});
     }
   }
   return format_csv(rows);
@@ -354,16 +358,16 @@ std::string study_header_text(const LoadedStudy& loaded, const StudyEstimates& e
   out += style.faint(fmt::format(
       "{} of {} · {} runs of {} for each design · seed {} · {:.4g} % intervals, simulation error "
       "only\n\n",
-      format_count(estimates.designs.size(), "design"), loaded.base->topology->name,
+      format_count(estimates.designs.size(), "design"), loaded.base_topology->topology->name,
       fewest_runs->runs == most_runs->runs
           ? format_integer(most_runs->runs)
           : format_integer(fewest_runs->runs) + " to " + format_integer(most_runs->runs),
       format_period(study.campaign.horizon_s), study.campaign.seed,
       100.0 * study.campaign.confidence));
-  if (const std::string other_releases = estimates.format_other_releases();
+  if (const std::string other_releases = estimates.format_other_simulator_versions();
       !other_releases.empty()) {
     const bool are_all_from_others = std::ranges::none_of(
-        valid_designs, [](const auto* d) { return d->other_releases.empty(); });
+        valid_designs, [](const auto* d) { return d->other_simulator_versions.empty(); });
     out += fmt::format("  {} results were simulated by nines {}.\n\n",
                        are_all_from_others ? "These" : "Some", other_releases);
   }
@@ -381,12 +385,13 @@ std::string study_header_text(const LoadedStudy& loaded, const StudyEstimates& e
 std::string designs_table_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
                                const std::string& service, const AnsiStyle& style) {
   const Study& study = *loaded.study;
-  const OptionalColumns columns = optional_columns(estimates.designs);
-  std::vector<std::string> headers{loaded.base->topology->services.size() > 1 ? service : "design"};
+  const OptionalTableColumns columns = optional_columns_needed_by(estimates.designs);
+  std::vector<std::string> headers{loaded.base_topology->topology->services.size() > 1 ? service
+                                                                                       : "design"};
   for (const Factor& factor : study.factors) headers.push_back(factor.name);
-  const RateBasis& basis = estimates.designs.front().estimates.rate_basis;
-  append(headers, study.measures.empty() ? column_headers(columns, basis)
-                                         : column_headers(study.measures, basis));
+  const RateReportingPeriod& basis = estimates.designs.front().estimates.rate_basis;
+  append(headers, study.reported_measures.empty() ? column_headers(columns, basis)
+                                                  : column_headers(study.reported_measures, basis));
   TextTable table(headers);
   for (const EstimatedDesign& design : first_n(estimates.designs, kMaxTerminalRows)) {
     std::vector<std::string> cells{fmt::format("{}", design.index + 1)};
@@ -395,33 +400,34 @@ std::string designs_table_text(const LoadedStudy& loaded, const StudyEstimates& 
     const Estimates scaled = scale_to_period(design.estimates, basis.period_years());
     for (const ServiceEstimates& s : scaled.services) {
       if (s.name != service) continue;
-      append(cells, study.measures.empty() ? default_cells(scaled, s, columns)
-                                           : measure_cells(flatten_estimates(design.estimates),
-                                                           study.measures, basis, s));
+      append(cells, study.reported_measures.empty()
+                        ? default_table_cells(scaled, s, columns)
+                        : selected_measure_cells(flatten_estimates(design.estimates),
+                                                 study.reported_measures, basis, s));
     }
     table.add_row(cells);
   }
   return table.render(style, 1 + study.factors.size()) +
-         narrow_interval_text(estimates.designs, service, style) + "\n";
+         undersampling_footnote(estimates.designs, service, style) + "\n";
 }
 
 std::string factor_effects_text(const Study& study, const StudyEstimates& estimates,
                                 const std::string& service, const AnsiStyle& style) {
   constexpr ComparedMeasure kMeasure = ComparedMeasure::unavailability;
-  const DifferenceFormatter formatter(estimates.designs.front().estimates.rate_basis);
+  const DesignDifferenceFormatter formatter(estimates.designs.front().estimates.rate_basis);
   TextTable table({"factor", formatter.measure_name(kMeasure) + ", at the least", "interval",
                    "at the most", "interval"});
   for (const TornadoBar& bar : make_tornado_bars(study, estimates, kMeasure, service)) {
     const auto cell = [&](const TornadoBar::BarEnd& end) {
-      return fmt::format("{} ({})", formatter.signed_value(kMeasure, end.difference.value),
+      return fmt::format("{} ({})", formatter.signed_value_text(kMeasure, end.difference.value),
                          end.level_label);
     };
     const auto interval = [&](const TornadoBar::BarEnd& end) {
       const Estimate& e = end.difference;
-      return e.low == e.high ? "" : formatter.interval(kMeasure, e);
+      return e.low == e.high ? "" : formatter.interval_text(kMeasure, e);
     };
     table.add_row(
-        {bar.factor, cell(bar.low), interval(bar.low), cell(bar.high), interval(bar.high)});
+        {bar.factor_name, cell(bar.low), interval(bar.low), cell(bar.high), interval(bar.high)});
   }
   return table.render(style) + "\n";
 }
@@ -432,7 +438,7 @@ std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimate
                        const AnsiStyle& style) {
   const Study& study = *loaded.study;
   std::string out = study_header_text(loaded, estimates, style);
-  const auto& services = loaded.base->topology->services;
+  const auto& services = loaded.base_topology->topology->services;
   for (const TopologyService& service : services) {
     out += designs_table_text(loaded, estimates, service.name, style);
   }
@@ -443,7 +449,7 @@ std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimate
   for (const EstimatedDesign& design : estimates.designs) {
     if (design.invalid_reason.empty()) continue;
     out += fmt::format("Design {} ({}) does not work: {}\n\n", design.index + 1,
-                       study.label(design.index), design.invalid_reason);
+                       study.design_label(design.index), design.invalid_reason);
   }
   const bool one_at_a_time = study.sweep == SweepKind::one_at_a_time;
   const bool is_base_valid = estimates.designs.front().invalid_reason.empty();
@@ -458,34 +464,36 @@ std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimate
   }
   std::vector<const DesignDifference*> all_differences;
   for (const EstimatedDesign& design : estimates.designs) {
-    for (const DesignDifference& d : design.differences) all_differences.push_back(&d);
+    for (const DesignDifference& d : design.differences_from_reference)
+      all_differences.push_back(&d);
   }
   return out + variance_reduction_text(all_differences);
 }
 
-std::string comparison_text(const Comparison& comparison, const std::vector<SkippedDesign>& skipped,
+std::string comparison_text(const Comparison& comparison,
+                            const std::vector<SkippedInvalidDesign>& skipped,
                             const Campaign& campaign, const AnsiStyle& style) {
-  const OptionalColumns columns = optional_columns(comparison.designs);
+  const OptionalTableColumns columns = optional_columns_needed_by(comparison.designs);
   const auto runs = comparison.designs.front().outcome.summary.runs;
   std::string out = style.faint(fmt::format(
       "{} · {} runs of {} each, with common random numbers · seed {} · {:.4g} % intervals\n",
       format_count(comparison.designs.size(), "design"), format_integer(runs),
       format_period(campaign.horizon_s), campaign.seed, 100.0 * campaign.confidence));
-  if (is_partial(comparison)) out += style.bad("interrupted: partial result") + "\n";
+  if (was_stopped_early(comparison)) out += style.bad("interrupted: partial result") + "\n";
   out += "\n";
   std::vector<std::string> headers{"design", "service"};
-  const RateBasis& basis = comparison.designs.front().estimates.rate_basis;
+  const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
   for (const std::string& header : column_headers(columns, basis)) headers.push_back(header);
   TextTable table(headers);
-  const DifferenceFormatter formatter(basis);
+  const DesignDifferenceFormatter formatter(basis);
   TextTable differences({"design", "measure", "difference", "interval", ""});
   std::vector<const DesignDifference*> all_differences;
   for (const ComparedDesign& design : comparison.designs) {
     const Estimates scaled = scale_to_period(design.estimates, basis.period_years());
     for (const ServiceEstimates& s : scaled.services) {
-      if (s.parent) continue;
+      if (s.parent_service_index) continue;
       std::vector<std::string> cells{design.name, s.name};
-      for (const std::string& cell : default_cells(scaled, s, columns)) cells.push_back(cell);
+      for (const std::string& cell : default_table_cells(scaled, s, columns)) cells.push_back(cell);
       table.add_row(cells);
     }
     for (const DesignDifference& d : design.differences) {
@@ -494,26 +502,27 @@ std::string comparison_text(const Comparison& comparison, const std::vector<Skip
       differences.add_row(
           {design.name,
            (d.service.empty() ? "" : d.service + ", ") + formatter.measure_name(d.measure),
-           formatter.signed_value(d.measure, d.difference.value),
-           formatter.interval(d.measure, d.difference), significance_text(d)});
+           formatter.signed_value_text(d.measure, d.difference.value),
+           formatter.interval_text(d.measure, d.difference), significance_text(d)});
     }
   }
-  out += table.render(style, 2) + narrow_interval_text(comparison.designs, "", style) + "\n";
-  for (const SkippedDesign& skipped_design : skipped) {
+  out += table.render(style, 2) + undersampling_footnote(comparison.designs, "", style) + "\n";
+  for (const SkippedInvalidDesign& skipped_design : skipped) {
     out += fmt::format("{} does not work: {}\n\n", skipped_design.name, skipped_design.reason);
   }
   out += style.bold("Differences from " + comparison.designs.front().name) + "\n";
   return out + differences.render(style, 2) + "\n" + variance_reduction_text(all_differences);
 }
 
-std::string comparison_json(const Comparison& comparison, const std::vector<SkippedDesign>& skipped,
+std::string comparison_json(const Comparison& comparison,
+                            const std::vector<SkippedInvalidDesign>& skipped,
                             const Campaign& campaign, const std::string& stopped_by) {
   Json json = {{"schema_version", 1}, {"command", "compare"}, {"version", version()}};
   json["seed"] = campaign.seed;
   json["horizon_s"] = campaign.horizon_s;
   json["confidence"] = campaign.confidence;
   json["runs"] = comparison.designs.front().outcome.summary.runs;
-  if (is_partial(comparison)) json["stopped_by"] = stopped_by;
+  if (was_stopped_early(comparison)) json["stopped_by"] = stopped_by;
   json["uncertainty"] = "simulation error only";
   json["designs"] = Json::array();
   auto skipped_design = skipped.begin();
@@ -548,8 +557,8 @@ std::string comparison_csv(const Comparison& comparison, bool dataframe_csv) {
   };
   add("", {}, {});
   for (const ComparedDesign& design : comparison.designs) {
-    for (const auto& [f, d] :
-         name_differences(design.differences, design.estimates.rate_basis, "difference:"))
+    for (const auto& [f, d] : differences_as_named_estimates(
+             design.differences, design.estimates.rate_basis, "difference:"))
       add(design.name, f, *d);
   }
   return format_csv(rows);

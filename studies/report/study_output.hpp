@@ -11,7 +11,7 @@
 
 namespace nines::report {
 
-inline constexpr const char* kNarrowIntervalNote =
+inline constexpr const char* kUndersamplingNote =
     "! Rare, long outages may be missing in the runs, so that the interval is too narrow. More "
     "runs show them.";
 
@@ -25,16 +25,18 @@ std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimate
                        const AnsiStyle& style);
 
 /// A design that was left out of a comparison because it is invalid.
-struct SkippedDesign {
+struct SkippedInvalidDesign {
   std::size_t index = 0;  ///< position among all designs, valid or not
   std::string name;
   std::string reason;
 };
 /// Returns a table of the designs, and a table of their differences from the first valid design.
-std::string comparison_text(const Comparison& comparison, const std::vector<SkippedDesign>& skipped,
+std::string comparison_text(const Comparison& comparison,
+                            const std::vector<SkippedInvalidDesign>& skipped,
                             const Campaign& campaign, const AnsiStyle& style);
 /// Returns JSON. `stopped_by` ("time" or "interrupt") is included only if the result is partial.
-std::string comparison_json(const Comparison& comparison, const std::vector<SkippedDesign>& skipped,
+std::string comparison_json(const Comparison& comparison,
+                            const std::vector<SkippedInvalidDesign>& skipped,
                             const Campaign& campaign, const std::string& stopped_by);
 std::string comparison_csv(const Comparison& comparison, bool dataframe_csv);
 
@@ -45,21 +47,21 @@ std::string format_measure_name(std::string measure);
 std::string format_measure_value(const std::string& measure, double value, double half_width);
 
 /// Formats the differences between designs as text, scaled to a year or to a run.
-class DifferenceFormatter {
+class DesignDifferenceFormatter {
  public:
-  explicit DifferenceFormatter(const RateBasis& basis) : basis_(basis) {}
+  explicit DesignDifferenceFormatter(const RateReportingPeriod& basis) : rate_basis_(basis) {}
 
-  std::string magnitude(ComparedMeasure measure, double value) const {
-    const double scaled = std::fabs(value) * basis_.period_years();
+  std::string absolute_value_text(ComparedMeasure measure, double value) const {
+    const double scaled = std::fabs(value) * rate_basis_.period_years();
     return measure == ComparedMeasure::unavailability ? format_duration(scaled * kYear_s)
                                                       : format_number(scaled);
   }
-  std::string signed_value(ComparedMeasure measure, double value) const {
-    return (value < 0 ? "−" : "+") + magnitude(measure, value);
+  std::string signed_value_text(ComparedMeasure measure, double value) const {
+    return (value < 0 ? "−" : "+") + absolute_value_text(measure, value);
   }
-  std::string interval(ComparedMeasure measure, const Estimate& e) const {
+  std::string interval_text(ComparedMeasure measure, const Estimate& e) const {
     const auto format_limit = [&](double bound) {
-      return std::isfinite(bound) ? signed_value(measure, bound) : std::string("no bound");
+      return std::isfinite(bound) ? signed_value_text(measure, bound) : std::string("no bound");
     };
     return format_limit(e.low) + " … " + format_limit(e.high);
   }
@@ -68,11 +70,11 @@ class DifferenceFormatter {
         measure == ComparedMeasure::unavailability ? "downtime" : name_of(measure);
     std::string label = key.substr(0, key.find("_per_year"));
     std::ranges::replace(label, '_', ' ');
-    return label + " " + basis_.label();
+    return label + " " + rate_basis_.label();
   }
 
  private:
-  RateBasis basis_;
+  RateReportingPeriod rate_basis_;
 };
 
 /// A plain-text table with a header row. Each column is as wide as its widest cell.
@@ -88,12 +90,12 @@ class TextTable {
 };
 
 /// The columns that a table of designs needs in addition to those on downtime.
-struct OptionalColumns {
+struct OptionalTableColumns {
   bool has_lost_writes = false;
   std::string currency;  ///< empty: no cost column
 };
-OptionalColumns optional_columns(const auto& designs) {
-  OptionalColumns columns;
+OptionalTableColumns optional_columns_needed_by(const auto& designs) {
+  OptionalTableColumns columns;
   for (const auto& design : designs) {
     columns.has_lost_writes = columns.has_lost_writes || total_lost_writes(design.estimates);
     if (design.estimates.costs) columns.currency = design.estimates.costs->currency;
@@ -103,6 +105,6 @@ OptionalColumns optional_columns(const auto& designs) {
 /// Returns whether a difference is significant, in words: "significantly less", "may be chance".
 const char* significance_text(const DesignDifference& difference);
 /// Returns a row with the design's 1-based number and its level of each factor.
-Row design_row(const Study& study, std::size_t design);
+Row design_levels_row(const Study& study, std::size_t design);
 
 }  // namespace nines::report

@@ -19,14 +19,15 @@ constexpr double kPlotMarginTop = 20;
 constexpr int kCurveSegments = 200;
 constexpr std::array<const char*, 4> kCurveColours{"#1864ab", "#d9480f", "#2b8a3e", "#862e9c"};
 
-std::string plot_label(Point at, const std::string& text, const char* anchor,
-                       const char* colour = "#495057") {
+std::string plot_label_svg(Point at, const std::string& text, const char* anchor,
+                           const char* colour = "#495057") {
   return svg_text(at, escape_html(text),
                   fmt::format(R"(text-anchor="{}" fill="{}")", anchor, colour)) +
          "\n";
 }
 
-std::string plot_line(const std::string& path_data, const char* colour, const char* attributes) {
+std::string plot_line_svg(const std::string& path_data, const char* colour,
+                          const char* attributes) {
   return svg_path(path_data, fmt::format(R"(fill="none" stroke="{}" {})", colour, attributes)) +
          "\n";
 }
@@ -40,9 +41,9 @@ double tick_spacing(double axis_length) {
 
 }  // namespace
 
-std::string render_survival_plot(const std::vector<FittedCurve>& curves) {
+std::string render_survival_plot(const std::vector<FittedSurvivalCurve>& curves) {
   double max_time_s = 1.0;
-  for (const FittedCurve& curve : curves) {
+  for (const FittedSurvivalCurve& curve : curves) {
     if (!curve.observed_survival.empty())
       max_time_s = std::max(max_time_s, 1.15 * curve.observed_survival.back().first);
   }
@@ -60,18 +61,19 @@ std::string render_survival_plot(const std::vector<FittedCurve>& curves) {
       "height=\"{1}\" font-family=\"sans-serif\" font-size=\"12\">\n{2}\n",
       kPlotWidth, kPlotHeight, svg_rect({0, 0, kPlotWidth, kPlotHeight}, R"(fill="white")"));
   for (int i = 0; i <= 4; ++i) {
-    out += svg_path(fmt::format("M{:.1f} {:.1f}H{}", kPlotMarginLeft, y(i / 4.0), kPlotWidth - 20),
-                    R"(stroke="#dee2e6")") +
-           plot_label({kPlotMarginLeft - 8, y(i / 4.0) + 4}, fmt::format("{} %", 25 * i), "end");
+    out +=
+        svg_path(fmt::format("M{:.1f} {:.1f}H{}", kPlotMarginLeft, y(i / 4.0), kPlotWidth - 20),
+                 R"(stroke="#dee2e6")") +
+        plot_label_svg({kPlotMarginLeft - 8, y(i / 4.0) + 4}, fmt::format("{} %", 25 * i), "end");
   }
   const double tick_step = tick_spacing(max_time_s / unit_s);
   for (double t = 0; t * unit_s <= max_time_s; t += tick_step) {
-    out += plot_label({x(t * unit_s), kPlotHeight - kPlotMarginBottom + 18}, fmt::format("{:g}", t),
-                      "middle");
+    out += plot_label_svg({x(t * unit_s), kPlotHeight - kPlotMarginBottom + 18},
+                          fmt::format("{:g}", t), "middle");
   }
   const std::string unit = unit_s == 86400.0 ? "days" : unit_s == 3600.0 ? "hours" : "minutes";
-  out += plot_label({kPlotWidth - 20, kPlotHeight - 6}, unit + "; steps: observed, line: the law",
-                    "end");
+  out += plot_label_svg({kPlotWidth - 20, kPlotHeight - 6},
+                        unit + "; steps: observed, line: the law", "end");
   for (std::size_t c = 0; c < curves.size(); ++c) {
     const char* const colour = kCurveColours[c % kCurveColours.size()];
     std::string step_path = fmt::format("M{:.1f} {:.1f}", x(0), y(1));
@@ -88,10 +90,10 @@ std::string render_survival_plot(const std::vector<FittedCurve>& curves) {
       fitted_path += fmt::format("{}{:.1f} {:.1f}", i == 0 ? "M" : "L", x(t_s),
                                  y(curves[c].distribution->survival(t_s)));
     }
-    out += plot_line(step_path, colour, R"(stroke-opacity="0.5")") +
-           plot_line(fitted_path, colour, R"(stroke-width="2")") +
-           plot_label({kPlotWidth - 24, kPlotMarginTop + 16 + 16 * static_cast<double>(c)},
-                      curves[c].name, "end", colour);
+    out += plot_line_svg(step_path, colour, R"(stroke-opacity="0.5")") +
+           plot_line_svg(fitted_path, colour, R"(stroke-width="2")") +
+           plot_label_svg({kPlotWidth - 24, kPlotMarginTop + 16 + 16 * static_cast<double>(c)},
+                          curves[c].name, "end", colour);
   }
   return out + "</svg>\n";
 }

@@ -9,7 +9,7 @@
 
 namespace nines::report {
 
-struct FittedCurve {
+struct FittedSurvivalCurve {
   std::string name;
   /// Kaplan-Meier: (seconds, probability).
   std::vector<std::pair<double, double>> observed_survival;
@@ -17,6 +17,6 @@ struct FittedCurve {
 };
 
 /// Returns an SVG document that plots survival probability against time.
-std::string render_survival_plot(const std::vector<FittedCurve>& curves);
+std::string render_survival_plot(const std::vector<FittedSurvivalCurve>& curves);
 
 }  // namespace nines::report

@@ -75,7 +75,7 @@ std::string format_decimal(double value, int digits) {
   return text;
 }
 
-std::string without_domain_prefix(std::string name) {
+std::string strip_failure_domain_prefix(std::string name) {
   constexpr std::string_view kPrefix = "domain:";
   for (std::size_t at = 0; (at = name.find(kPrefix, at)) != std::string::npos;) {
     name.erase(at, kPrefix.size());
@@ -83,7 +83,7 @@ std::string without_domain_prefix(std::string name) {
   return name;
 }
 
-std::string format_cause(std::vector<std::string> names) {
+std::string format_outage_cause(std::vector<std::string> names) {
   const auto reason_of = [](const std::string& name) {
     const std::size_t colon = name.find(": ");
     return colon == std::string::npos ? std::string() : name.substr(colon);
@@ -92,7 +92,7 @@ std::string format_cause(std::vector<std::string> names) {
   const bool is_shared =
       names.size() > 1 && !reason.empty() &&
       std::ranges::all_of(names, [&](const auto& name) { return reason_of(name) == reason; });
-  // Put names with a reason first, so that the reason is not read as applying to the others.
+  // Put names with a ": reason" suffix first; at the end, it would seem to apply to all the names.
   std::stable_partition(names.begin(), names.end(),
                         [&](const auto& name) { return !reason_of(name).empty(); });
   std::string joined = join(names, " + ", [&](const std::string& name) {
@@ -100,7 +100,7 @@ std::string format_cause(std::vector<std::string> names) {
   });
   if (is_shared) joined += reason;
   std::ranges::replace(joined, '/', ' ');
-  return without_domain_prefix(joined);
+  return strip_failure_domain_prefix(joined);
 }
 
 std::string format_duration(double seconds) {
@@ -111,20 +111,20 @@ std::string format_duration(double seconds) {
   if (seconds < 999.5e-6) return format_number(seconds * 1e6) + " µs";
   if (seconds < 0.9995) return format_number(seconds * 1e3) + " ms";
   if (seconds < 59.5) return fmt::format("{:.{}f} s", seconds, seconds < 9.95 ? 1 : 0);
-  struct UnitPair {
+  struct MajorMinorTimeUnits {
     double major_s;
     const char* major_name;
     double minor_s;
     const char* minor_name;
   };
-  constexpr std::array<UnitPair, 4> kUnitPairs{
-      UnitPair{60, "min", 1, "s"}, UnitPair{3600, "h", 60, "min"}, UnitPair{86400, "d", 3600, "h"},
-      UnitPair{kYear_s, "y", 86400, "d"}};
+  constexpr std::array<MajorMinorTimeUnits, 4> kUnitPairs{
+      MajorMinorTimeUnits{60, "min", 1, "s"}, MajorMinorTimeUnits{3600, "h", 60, "min"},
+      MajorMinorTimeUnits{86400, "d", 3600, "h"}, MajorMinorTimeUnits{kYear_s, "y", 86400, "d"}};
   std::size_t i = 0;
   while (i + 1 < kUnitPairs.size() &&
          seconds >= kUnitPairs[i + 1].major_s - 0.5 * kUnitPairs[i].minor_s)
     ++i;
-  const UnitPair& units = kUnitPairs[i];
+  const MajorMinorTimeUnits& units = kUnitPairs[i];
   const auto minor_count = static_cast<std::uint64_t>(std::llround(seconds / units.minor_s));
   const auto minor_per_major =
       static_cast<std::uint64_t>(std::llround(units.major_s / units.minor_s));
@@ -162,7 +162,7 @@ std::string format_money(double value) {
   return format_integer(static_cast<std::uint64_t>(std::llround(std::max(0.0, value))));
 }
 
-std::string format_percent(double share, double half_width) {
+std::string format_percent_digits(double share, double half_width) {
   // Show enough decimals for two significant digits of the half-width.
   int decimals = 4;
   if (half_width > 0 && std::isfinite(half_width)) {
@@ -216,7 +216,7 @@ std::string wrap_text(const std::string& text, std::size_t width, const std::str
   return out;
 }
 
-std::string row(const std::string& label, const std::string& text) {
+std::string labelled_line(const std::string& label, const std::string& text) {
   return "  " + pad_right(label, kLabelWidth) + (display_width(label) < kLabelWidth ? "" : " ") +
          text + "\n";
 }
@@ -224,7 +224,7 @@ std::string row(const std::string& label, const std::string& text) {
 std::string format_rate(const Estimate& e, const std::string& period, const AnsiStyle& style) {
   if (!(e.value > 0))
     return fmt::format("none seen; fewer than {} {}", format_number(e.high), period);
-  return style.estimate(e, format_number, period);
+  return style.estimate_text(e, format_number, period);
 }
 
 std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
@@ -232,13 +232,13 @@ std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
   constexpr std::size_t kMaxComponents = 3;
   std::string out;
   const auto with_interval = [&](const Estimate& e, const auto& format) {
-    return e.low < e.high ? style.estimate(e, format) : format(e.value);
+    return e.low < e.high ? style.estimate_text(e, format) : format(e.value);
   };
   for (const MeasureEstimate& measured : estimates) {
     const Estimate& e = measured.estimate;
-    // The lower bound on the half-width limits percentages to about four significant digits.
+    // The half-width sets the decimals shown; its floor allows about four significant digits.
     const double half_width = std::max(0.5 * (e.high - e.low), 0.002 * e.value);
-    const auto as_percent = [&](double x) { return format_percent(x, half_width) + " %"; };
+    const auto as_percent = [&](double x) { return format_percent_digits(x, half_width) + " %"; };
     const bool is_yearly = measured.measure->kind == Measure::Kind::time_per_year;
     const std::string value_text =
         !(e.value > 0)                                   ? std::string("none seen")
@@ -254,18 +254,18 @@ std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
       if (label.ends_with(unit)) label.resize(label.size() - unit.size());
     }
     std::ranges::replace(label, '_', ' ');
-    out += row(label, value_text);
+    out += labelled_line(label, value_text);
     std::string breakdown;
     for (std::size_t i = 0; i < std::min(measured.by_component.size(), kMaxComponents); ++i) {
       if (!(measured.by_component[i].second.value > 0)) break;
       breakdown += fmt::format("{}{} {}", i > 0 ? ", " : "",
-                               without_domain_prefix(measured.by_component[i].first),
+                               strip_failure_domain_prefix(measured.by_component[i].first),
                                as_percent(measured.by_component[i].second.value));
     }
     if (measured.by_component.size() > kMaxComponents) {
       breakdown += fmt::format(" and {} more", measured.by_component.size() - kMaxComponents);
     }
-    if (!breakdown.empty()) out += row("", style.faint(breakdown));
+    if (!breakdown.empty()) out += labelled_line("", style.faint(breakdown));
   }
   return out;
 }

@@ -32,21 +32,22 @@ class AnsiStyle {
   std::string warning(const std::string& text) const { return with_escape_code("33", text); }
   /// Returns the confidence interval as faint text in parentheses: "  (1.2 … 3.4)".
   template <class Format>
-  std::string interval(const Estimate& e, Format format) const {
+  std::string interval_text(const Estimate& e, Format format) const {
     return faint("  (" + format_interval(e, format) + ")");
   }
   /// Returns the value, `suffix` and the confidence interval: "2.5 a year  (1.2 … 3.4)".
   template <class Format>
-  std::string estimate(const Estimate& e, Format format, const std::string& suffix = "") const {
-    return format(e.value) + (suffix.empty() ? "" : " ") + suffix + interval(e, format);
+  std::string estimate_text(const Estimate& e, Format format,
+                            const std::string& suffix = "") const {
+    return format(e.value) + (suffix.empty() ? "" : " ") + suffix + interval_text(e, format);
   }
   /// Returns a blank line, then a bold section heading followed by `note` in faint text.
   std::string heading(const std::string& text, const std::string& note = "") const {
     return "\n  " + bold(text) + (note.empty() ? note : faint(note)) + "\n";
   }
   /// Returns the last line of a truncated list, "  and 3 more", or "" if `total` <= `shown`.
-  std::string omitted_line(std::size_t total, std::size_t shown,
-                           const std::string& suffix = "") const {
+  std::string and_n_more_line(std::size_t total, std::size_t shown,
+                              const std::string& suffix = "") const {
     return total > shown ? faint(fmt::format("  and {} more{}\n", total - shown, suffix)) : "";
   }
   bool is_enabled() const { return enabled_; }
@@ -65,10 +66,10 @@ bool wants_color(ColorChoice choice, int file_descriptor);
 /// Formats a duration with at most two units: "2 h 31 min", "41 s", "3.2 ms".
 std::string format_duration(double seconds);
 /// Removes every "domain:" prefix: "domain:rack-a power" becomes "rack-a power".
-std::string without_domain_prefix(std::string name);
+std::string strip_failure_domain_prefix(std::string name);
 /// Formats the cause of an outage, or a cut set: "web-1 disk + rack-a". A reason that all names
 /// share appears only once: "web-1 + web-2: planned work".
-std::string format_cause(std::vector<std::string> names);
+std::string format_outage_cause(std::vector<std::string> names);
 /// Formats a period in whole years, days or hours if that is exact: "1 year", "90 days", "36 h".
 std::string format_period(double seconds);
 /// Formats an integer with commas as thousands separators.
@@ -83,10 +84,10 @@ std::string format_number(double value);
 std::string format_decimal(double value, int digits);
 /// Formats a number of nines as "3.52", or as ">9" above `kMaxNines`.
 std::string format_nines(double nines, int decimals = 2);
-inline constexpr const char* kNegligibleNote =
+inline constexpr const char* kNegligibleDowntimeNote =
     "the modelled causes are negligible; causes that are not modelled will dominate";
 /// Formats a percentage without the % sign, to the second significant digit of `half_width`.
-std::string format_percent(double share, double half_width);
+std::string format_percent_digits(double share, double half_width);
 /// Returns the width in terminal columns, ignoring ANSI escapes.
 std::size_t display_width(const std::string& text);
 std::size_t character_count(const std::string& text);
@@ -95,13 +96,13 @@ std::string pad_right(const std::string& text, std::size_t width);
 std::string truncate_text(const std::string& text, std::size_t width);
 /// Wraps `text` at spaces to `width` columns. Lines after the first begin with `indent`.
 std::string wrap_text(const std::string& text, std::size_t width, const std::string& indent);
-/// Width of the label column in a `row`, which is one line of a result: a label, then its text.
+/// Width of the label column in a `labelled_line` of terminal output.
 inline constexpr std::size_t kLabelWidth = 17;
-std::string row(const std::string& label, const std::string& text);
+std::string labelled_line(const std::string& label, const std::string& text);
 
 /// Formats an event rate as "12.3 a year  (12.1 … 12.5)", or gives its upper limit if it is 0.
 std::string format_rate(const Estimate& e, const std::string& period, const AnsiStyle& style);
-/// Returns a line for each measure that has no dedicated text, with its first three components.
+/// Returns a generic "name  value" line per measure, with values for its first three components.
 std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
                                 const std::string& period, const AnsiStyle& style);
 

@@ -37,7 +37,7 @@ std::string rounded_box(const Box& box, const char* css_class, int corner_radius
   return svg_rect(box, fmt::format(R"(rx="{}" class="{}")", corner_radius, css_class));
 }
 
-/// Returns a label that is vertically centred on `at`.
+/// Returns an SVG text element that is vertically centred on `at`.
 std::string diagram_label(Point at, const std::string& text, const char* attributes = "") {
   return svg_text({at.x, at.y + 5}, escape_html(text), attributes);
 }
@@ -48,7 +48,7 @@ std::string name_with_count(const std::string& name, std::size_t count) {
 
 }  // namespace
 
-std::string topology_svg(const RunReport& report, Language language, std::size_t service) {
+std::string topology_svg(const RunReportData& report, Language language, std::size_t service) {
   const nines::TableLayout layout = compute_table_layout(report.topology);
   if (std::max(layout.bounds.width, layout.bounds.height) > kMaxDiagramSize) return {};
   const Localiser i18n(language);
@@ -56,45 +56,47 @@ std::string topology_svg(const RunReport& report, Language language, std::size_t
   constexpr const char* kNameClass = R"(class="name")";
   std::string out;
   for (const nines::TableLayout::Column& column : layout.columns) {
-    const double share = attribution.cause_involving(column.domains).share.value;
-    out += rounded_box(column.box, column.depth % 2 == 0 ? "place" : "inner") +
+    const double share = attribution.total_share_involving(column.domains).share.value;
+    out += rounded_box(column.box, column.nesting_depth % 2 == 0 ? "place" : "inner") +
            diagram_label({column.box.x + 12, column.box.y + 18},
                          name_with_count(column.name, column.domains.size()) +
                              (share < 0.01 ? "" : ": " + i18n.rounded_percent(share)));
   }
   for (const nines::TableLayout::Row& row : layout.rows) {
     const double y = row.box.centre().y;
-    if (row.group)
+    if (row.group) {
       out += rounded_box(row.box, "", 8) +
-             diagram_label({16, y}, truncate_text(row.key, 22), kNameClass);
-    const LabelledCause cause = attribution.cause_involving(row.components);
+             diagram_label({16, y}, truncate_text(row.collapse_key, 22), kNameClass);
+    }
+    const LabelledDowntimeCause cause = attribution.total_share_involving(row.components);
     if (!(cause.share.value > 0)) continue;
     out += diagram_label({row.box.right() + 64, y}, i18n.rounded_percent(cause.share.value),
                          R"(class="name" text-anchor="end")");
     if (cause.share.value >= 0.01)
       out += diagram_label({row.box.right() + 76, y}, truncate_text(cause.label, 36));
   }
-  for (const nines::TableLayout::NestedGroup& nested : layout.nested_groups) {
+  for (const nines::TableLayout::NestedGroupFrame& nested : layout.nested_groups) {
     out += rounded_box(nested.box, "", 8) +
            diagram_label({nested.box.x + 8, nested.box.y + 12},
                          report.topology.groups[nested.group].declared_name());
   }
-  for (const Polyline& route : layout.flow_arrows)
+  for (const Polyline& route : layout.request_arrows)
     out += svg_polyline(route, R"x(marker-end="url(#head)")x");
   for (const nines::TableLayout::Edge& edge : layout.edges) {
-    if (!edge.is_implied) {
-      out += svg_polyline(edge.route, edge.connection.kind == Connection::Kind::link
+    if (!edge.is_hidden) {
+      out += svg_polyline(edge.route, edge.connection.kind == DiagramConnection::Kind::link
                                           ? ""
                                           : R"(stroke-dasharray="4 3")");
     }
   }
-  for (const DowntimeAttribution::ComponentPair& pair : first_n(attribution.pairs, 1)) {
+  for (const DowntimeAttribution::ComponentPair& pair :
+       first_n(attribution.two_component_cut_sets, 1)) {
     const auto first = layout.card_by_component[pair.first];
     const auto second = layout.card_by_component[pair.second];
     if (first && second && pair.share >= 0.01)
       out += svg_polyline(route_edge(layout, *first, *second), R"(class="heavy")");
   }
-  for (const nines::TableLayout::Card& card : layout.cards) {
+  for (const nines::TableLayout::ComponentCard& card : layout.cards) {
     double share = 0.0;
     for (const std::size_t component : card.components) {
       if (const auto at = attribution.share_by_component.find(component);
@@ -102,7 +104,7 @@ std::string topology_svg(const RunReport& report, Language language, std::size_t
         share = std::max(share, at->second.value);
     }
     out += fmt::format(
-        R"(<g class="s{}"><title>{}: {}</title>{}{}</g>)", share_colour_level(share),
+        R"(<g class="s{}"><title>{}: {}</title>{}{}</g>)", heat_level_of_share(share),
         escape_html(card.name), i18n.rounded_percent(share), rounded_box(card.box, ""),
         diagram_label(card.box.centre(),
                       name_with_count(truncate_text(card.name, 26), card.components.size()),

@@ -20,7 +20,6 @@ constexpr std::array<ComparedMeasure, kComparedMeasureCount> kAllComparedMeasure
     ComparedMeasure::lost_writes_per_year, ComparedMeasure::failed_requests_per_year,
     ComparedMeasure::cost_per_year};
 
-/// True if the measure is reported once for the whole topology, not for each service.
 bool is_topology_wide(ComparedMeasure measure) {
   return measure == ComparedMeasure::lost_writes_per_year ||
          measure == ComparedMeasure::cost_per_year;
@@ -66,7 +65,7 @@ void set_paired_interval(DesignDifference& d, const std::vector<double>& baselin
 /// Sets the confidence interval for designs with rare-event sampling, whose run counts differ. It
 /// recovers both variances from their intervals (Zou and Donner, Statistics in Medicine 27, 2008),
 /// but keeps the paired interval if common random numbers make that much narrower.
-void set_interval_with_branches(DesignDifference& d) {
+void set_rare_event_interval(DesignDifference& d) {
   const double value = d.alternative.value - d.baseline.value;
   const Estimate unpaired{value,
                           value - std::hypot(d.alternative.value - d.alternative.low,
@@ -84,49 +83,50 @@ void set_interval_with_branches(DesignDifference& d) {
 }
 
 double block_priced_downtime_s(const CompiledService& service, const ServiceSummary& sums) {
-  if (!service.priced_hours) return sums.downtime.x;
-  const auto priced = sums.keyed_sums.find(kPricedDowntime);
-  return priced == sums.keyed_sums.end() ? 0.0 : priced->second.at(0).x;
+  if (!service.downtime_cost_hours) return sums.downtime_and_outage_sums.x;
+  const auto priced = sums.extra_measure_sums.find(kPricedDowntime);
+  return priced == sums.extra_measure_sums.end() ? 0.0 : priced->second.at(0).x;
 }
 
 double block_lost_writes(const System& system, const RunsSummary& block) {
   double lost = 0.0;
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
-    const auto& replication = system.groups[g].replication;
+    const auto& replication = system.groups[g].replication_measures;
     if (replication && replication->has_workload()) lost += block.groups[g].lost_writes.x;
   }
   return lost;
 }
 
-constexpr auto kCostIndex = static_cast<std::size_t>(ComparedMeasure::cost_per_year);
+constexpr auto kCostMeasureIndex = static_cast<std::size_t>(ComparedMeasure::cost_per_year);
 
 /// Appends the block's mean of each compared measure, except the cost, to `series`.
 void append_block_means(const System& system, const RunsSummary& block,
                         std::vector<std::vector<double>>& series) {
-  const double years = block.observed_s / kYear_s;
+  const double years = block.total_simulated_s / kYear_s;
   const double lost = block_lost_writes(system, block);
   series.resize(block.services.size() * kComparedMeasureCount);
   for (std::size_t s = 0; s < block.services.size(); ++s) {
     const ServiceSummary& service = block.services[s];
-    const std::array<double, kCostIndex> values{service.downtime.x / block.observed_s,
-                                                service.downtime.y / years, lost / years,
-                                                service.failed_requests.x / years};
-    for (std::size_t m = 0; m < kCostIndex; ++m)
+    const std::array<double, kCostMeasureIndex> values{
+        service.downtime_and_outage_sums.x / block.total_simulated_s,
+        service.downtime_and_outage_sums.y / years, lost / years,
+        service.failed_requests.x / years};
+    for (std::size_t m = 0; m < kCostMeasureIndex; ++m)
       series[s * kComparedMeasureCount + m].push_back(values[m]);
   }
 }
 
-/// Returns the position of a series. The cost is stored only once, with the first service.
+/// Returns the index of a measure's series of block means. The cost is stored under service 0.
 std::size_t series_index(std::size_t service, ComparedMeasure measure) {
   return measure == ComparedMeasure::cost_per_year
-             ? kCostIndex
+             ? kCostMeasureIndex
              : service * kComparedMeasureCount + static_cast<std::size_t>(measure);
 }
 
 /// True if `reported` comes from rare-event sampling, and so is not the mean of the plain runs.
-bool is_from_branches(const DesignResultView& design, std::size_t service, ComparedMeasure measure,
-                      const Estimate& reported) {
-  if (!design.blocks.has_branches()) return false;
+bool is_from_rare_event_sampling(const DesignResultView& design, std::size_t service,
+                                 ComparedMeasure measure, const Estimate& reported) {
+  if (!design.blocks.uses_rare_event_blocks()) return false;
   const double fixed_cost =
       measure == ComparedMeasure::cost_per_year ? fixed_cost_per_year(design.system) : 0.0;
   const double plain =
@@ -137,8 +137,9 @@ bool is_from_branches(const DesignResultView& design, std::size_t service, Compa
 /// Sums a term over the services and groups that contribute to `measure`, in the unit of that
 /// measure. For the cost, each term is multiplied by its price.
 template <class ServiceTerm, class LossTerm>
-double sum_contributions(const DesignResultView& design, std::size_t service,
-                         ComparedMeasure measure, ServiceTerm service_term, LossTerm loss_term) {
+double sum_over_services_and_groups(const DesignResultView& design, std::size_t service,
+                                    ComparedMeasure measure, ServiceTerm service_term,
+                                    LossTerm loss_term) {
   const std::vector<ServiceEstimates>& services = design.estimates.services;
   if (!is_topology_wide(measure)) return service_term(services[service], measure);
   double lost = 0.0;
@@ -159,50 +160,53 @@ double sum_contributions(const DesignResultView& design, std::size_t service,
   return cost;
 }
 
-/// Returns the harm that the plain runs have probably missed.
-double unsampled_harm(const DesignResultView& design, std::size_t service,
-                      ComparedMeasure measure) {
+/// Returns the downtime, failed requests, lost writes or cost that the plain runs probably missed.
+double unsampled_impact(const DesignResultView& design, std::size_t service,
+                        ComparedMeasure measure) {
   const auto service_term = [](const ServiceEstimates& s, ComparedMeasure kind) {
-    return kind == ComparedMeasure::unavailability             ? s.unsampled_unavailability
-           : kind == ComparedMeasure::failed_requests_per_year ? s.unsampled_requests_per_year
-                                                               : 0.0;
+    return kind == ComparedMeasure::unavailability ? s.unsampled_unavailability
+           : kind == ComparedMeasure::failed_requests_per_year
+               ? s.unsampled_failed_requests_per_year
+               : 0.0;
   };
-  return sum_contributions(design, service, measure, service_term,
-                           [](const LossEstimates& l) { return l.unsampled_writes_per_year; });
+  return sum_over_services_and_groups(
+      design, service, measure, service_term,
+      [](const LossEstimates& l) { return l.unsampled_lost_writes_per_year; });
 }
 
 /// Returns how far the true value may lie above the estimate, given the design's sampling warnings.
-double design_warning_margin(const DesignResultView& design, std::size_t service,
-                             ComparedMeasure measure) {
+double design_undersampling_margin(const DesignResultView& design, std::size_t service,
+                                   ComparedMeasure measure) {
   const auto service_term = [](const ServiceEstimates& s, ComparedMeasure kind) {
-    if (kind == ComparedMeasure::unavailability) return warning_margin(s, s.unavailability);
+    if (kind == ComparedMeasure::unavailability) return undersampling_margin(s, s.unavailability);
     const bool is_request_measure =
         kind == ComparedMeasure::failed_requests_per_year && s.failed_requests_per_year;
-    return is_request_measure ? warning_margin(s, *s.failed_requests_per_year) : 0.0;
+    return is_request_measure ? undersampling_margin(s, *s.failed_requests_per_year) : 0.0;
   };
-  return sum_contributions(design, service, measure, service_term, [](const LossEstimates& l) {
-    return warning_margin(l.warnings, l.lost_writes_per_year);
-  });
+  return sum_over_services_and_groups(
+      design, service, measure, service_term, [](const LossEstimates& l) {
+        return undersampling_margin(l.warnings, l.lost_writes_per_year);
+      });
 }
 
-/// Widens the confidence interval of `d` for harm that the blocks cannot show. Unsampled harm that
-/// both designs share cancels out; the margins of warnings do not.
-void widen_for_unsampled_harm(const DesignResultView& baseline, std::size_t baseline_service,
-                              const DesignResultView& alternative, std::size_t alternative_service,
-                              DesignDifference& d) {
+/// Widens the confidence interval of `d` for downtime and losses that the runs probably missed.
+/// What both designs missed alike cancels out; the margins of sampling warnings do not.
+void widen_for_unsampled_impact(const DesignResultView& baseline, std::size_t baseline_service,
+                                const DesignResultView& alternative,
+                                std::size_t alternative_service, DesignDifference& d) {
   const double shift = d.uses_separate_intervals
                            ? 0.0
-                           : unsampled_harm(alternative, alternative_service, d.measure) -
-                                 unsampled_harm(baseline, baseline_service, d.measure);
+                           : unsampled_impact(alternative, alternative_service, d.measure) -
+                                 unsampled_impact(baseline, baseline_service, d.measure);
   d.difference.low +=
-      std::min(0.0, shift) - design_warning_margin(baseline, baseline_service, d.measure);
-  d.difference.high +=
-      std::max(0.0, shift) + design_warning_margin(alternative, alternative_service, d.measure);
+      std::min(0.0, shift) - design_undersampling_margin(baseline, baseline_service, d.measure);
+  d.difference.high += std::max(0.0, shift) +
+                       design_undersampling_margin(alternative, alternative_service, d.measure);
 }
 
 /// The summaries of the same block of runs in every design.
-struct BlockPerDesign final : BlockSummary {
-  std::vector<std::unique_ptr<BlockSummary>> summaries;  ///< indexed by design
+struct BlockOfAllDesigns final : BlockSummary {
+  std::vector<std::unique_ptr<BlockSummary>> summaries;
 };
 
 class ComparisonWorker final : public BlockWorker {
@@ -213,17 +217,17 @@ class ComparisonWorker final : public BlockWorker {
   /// Simulates the block in all designs. A cancelled block is dropped, because it cannot be paired.
   SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
                                 const std::atomic<bool>& cancelled) override {
-    auto blocks = std::make_unique<BlockPerDesign>();
+    auto blocks = std::make_unique<BlockOfAllDesigns>();
     for (const std::unique_ptr<BlockWorker>& worker : workers_) {
       SimulatedBlock block = worker->simulate_block(first_run, count, cancelled);
-      if (block.runs < count) return {};
+      if (block.finished_run_count < count) return {};
       blocks->summaries.push_back(std::move(block.summary));
     }
     return {std::move(blocks), count};
   }
 
  private:
-  std::vector<std::unique_ptr<BlockWorker>> workers_;  ///< one per design
+  std::vector<std::unique_ptr<BlockWorker>> workers_;
 };
 
 }  // namespace
@@ -241,7 +245,8 @@ std::optional<double> variance_reduction(const std::vector<double>& baseline,
   return (sample_moments(a).variance + sample_moments(b).variance) / variance;
 }
 
-std::vector<std::string> missing_services(const Topology& baseline, const Topology& alternative) {
+std::vector<std::string> services_missing_from_alternative(const Topology& baseline,
+                                                           const Topology& alternative) {
   std::vector<std::string> missing;
   for (const TopologyService& service : baseline.services) {
     if (std::ranges::count(alternative.services, service.name, &TopologyService::name) > 0)
@@ -270,7 +275,7 @@ std::optional<Estimate> compared_estimate(const Estimates& estimates, std::size_
 }
 
 double fixed_cost_per_year(const System& system) {
-  return (system.costs.capital_per_s + system.costs.running_per_s) * kYear_s;
+  return (system.costs.capital_cost_per_s + system.costs.running_cost_per_s) * kYear_s;
 }
 
 const char* name_of(ComparedMeasure measure) {
@@ -279,48 +284,51 @@ const char* name_of(ComparedMeasure measure) {
   return kNames.at(static_cast<std::size_t>(measure));
 }
 
-void BlockSeries::add_plain(const System& system, const RunsSummary& block) {
+void BlockMeanSeries::add_plain_block(const System& system, const RunsSummary& block) {
   append_block_means(system, block, plain_means_);
-  const double years = block.observed_s / kYear_s;
-  const CostSummary& costs = block.costs;
-  plain_means_[kCostIndex].push_back(costs.total.x / years);
-  upkeep_costs_.push_back((costs.total.x - costs.downtime.x - costs.lost_writes.x) / years);
-  update_branch_costs();
+  const double years = block.total_simulated_s / kYear_s;
+  const VariableCostSummary& costs = block.costs;
+  plain_means_[kCostMeasureIndex].push_back(costs.total.x / years);
+  repair_and_autoscaling_costs_.push_back(
+      (costs.total.x - costs.downtime_costs.x - costs.lost_write_costs.x) / years);
+  update_rare_event_costs();
 }
 
-void BlockSeries::add_branches(const System& system, const RunsSummary& block) {
-  append_block_means(system, block, branch_means_);
-  double harm_cost = system.costs.lost_write_cost * block_lost_writes(system, block);
+void BlockMeanSeries::add_rare_event_block(const System& system, const RunsSummary& block) {
+  append_block_means(system, block, rare_event_means_);
+  double impact_cost = system.costs.lost_write_cost * block_lost_writes(system, block);
   for (std::size_t s = 0; s < system.costs.downtime_cost_per_s.size(); ++s) {
-    harm_cost += system.costs.downtime_cost_per_s[s] *
-                 block_priced_downtime_s(system.services[s], block.services[s]);
-    harm_cost += system.costs.failed_request_cost[s] * block.services[s].failed_requests.x;
+    impact_cost += system.costs.downtime_cost_per_s[s] *
+                   block_priced_downtime_s(system.services[s], block.services[s]);
+    impact_cost += system.costs.failed_request_cost[s] * block.services[s].failed_requests.x;
   }
-  harm_costs_.push_back(harm_cost * kYear_s / block.observed_s);
-  update_branch_costs();
+  downtime_and_loss_costs_.push_back(impact_cost * kYear_s / block.total_simulated_s);
+  update_rare_event_costs();
 }
 
-void BlockSeries::update_branch_costs() {
-  if (branch_means_.empty()) return;
-  std::vector<double>& costs = branch_means_[kCostIndex];
-  for (std::size_t b = costs.size(); b < std::min(upkeep_costs_.size(), harm_costs_.size()); ++b) {
-    costs.push_back(upkeep_costs_[b] + harm_costs_[b]);
+void BlockMeanSeries::update_rare_event_costs() {
+  if (rare_event_means_.empty()) return;
+  std::vector<double>& costs = rare_event_means_[kCostMeasureIndex];
+  for (std::size_t b = costs.size();
+       b < std::min(repair_and_autoscaling_costs_.size(), downtime_and_loss_costs_.size()); ++b) {
+    costs.push_back(repair_and_autoscaling_costs_[b] + downtime_and_loss_costs_[b]);
   }
 }
 
-const std::vector<double>& BlockSeries::preferred_means(std::size_t service,
+const std::vector<double>& BlockMeanSeries::rare_event_or_plain_means(
+    std::size_t service, ComparedMeasure measure) const {
+  return (uses_rare_event_blocks() ? rare_event_means_
+                                   : plain_means_)[series_index(service, measure)];
+}
+
+const std::vector<double>& BlockMeanSeries::plain_means(std::size_t service,
                                                         ComparedMeasure measure) const {
-  return (has_branches() ? branch_means_ : plain_means_)[series_index(service, measure)];
-}
-
-const std::vector<double>& BlockSeries::plain_means(std::size_t service,
-                                                    ComparedMeasure measure) const {
   return plain_means_[series_index(service, measure)];
 }
 
-std::vector<DesignDifference> compute_differences(const DesignResultView& baseline,
-                                                  const DesignResultView& alternative,
-                                                  double confidence) {
+std::vector<DesignDifference> compute_measure_differences(const DesignResultView& baseline,
+                                                          const DesignResultView& alternative,
+                                                          double confidence) {
   std::vector<DesignDifference> result;
   for (std::size_t s = 0; s < baseline.estimates.services.size(); ++s) {
     const std::string& name = baseline.estimates.services[s].name;
@@ -334,9 +342,10 @@ std::vector<DesignDifference> compute_differences(const DesignResultView& baseli
       const auto b = compared_estimate(alternative.estimates, o, measure);
       if (!a || !b) continue;
       DesignDifference d{measure, is_topology_wide(measure) ? "" : name, *a, *b, {}, {}, false};
-      const bool from_branches = is_from_branches(baseline, s, measure, *a) ||
-                                 is_from_branches(alternative, o, measure, *b);
-      const auto series = from_branches ? &BlockSeries::preferred_means : &BlockSeries::plain_means;
+      const bool from_rare_events = is_from_rare_event_sampling(baseline, s, measure, *a) ||
+                                    is_from_rare_event_sampling(alternative, o, measure, *b);
+      const auto series = from_rare_events ? &BlockMeanSeries::rare_event_or_plain_means
+                                           : &BlockMeanSeries::plain_means;
       set_paired_interval(d, (baseline.blocks.*series)(s, measure),
                           (alternative.blocks.*series)(o, measure), confidence);
       if (measure == ComparedMeasure::cost_per_year) {
@@ -347,8 +356,8 @@ std::vector<DesignDifference> compute_differences(const DesignResultView& baseli
         if (!d.uses_separate_intervals)
           d.difference = map_increasing(d.difference, [&](double x) { return x + fixed_cost; });
       }
-      if (from_branches) set_interval_with_branches(d);
-      widen_for_unsampled_harm(baseline, s, alternative, o, d);
+      if (from_rare_events) set_rare_event_interval(d);
+      widen_for_unsampled_impact(baseline, s, alternative, o, d);
       result.push_back(std::move(d));
     }
   }
@@ -366,48 +375,50 @@ Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Ca
     const System& system = *designs[i].system;
     ComparedDesign& design = comparison.designs[i];
     design.name = designs[i].name;
-    design.outcome.warm_up = prepare_campaign(system, rounded);
+    design.outcome.warm_up = check_campaign_and_find_warm_up(system, rounded);
     design.outcome.summary.services.resize(system.services.size());
     design.outcome.summary.groups.resize(system.groups.size());
   }
   const auto make_workers = [&] {
     std::vector<std::unique_ptr<BlockWorker>> workers;
     for (std::size_t i = 0; i < designs.size(); ++i) {
-      workers.push_back(
-          make_worker(*designs[i].system, rounded, comparison.designs[i].outcome.warm_up));
+      workers.push_back(make_plain_run_worker(*designs[i].system, rounded,
+                                              comparison.designs[i].outcome.warm_up));
     }
     return std::make_unique<ComparisonWorker>(std::move(workers));
   };
-  std::vector<BlockSeries> blocks(designs.size());
+  std::vector<BlockMeanSeries> blocks(designs.size());
   const auto merge = [&](const BlockSummary& summary, std::uint32_t) {
-    const auto& per_design = static_cast<const BlockPerDesign&>(summary);
+    const auto& per_design = static_cast<const BlockOfAllDesigns&>(summary);
     for (std::size_t i = 0; i < designs.size(); ++i) {
       const auto& runs = static_cast<const RunsSummary&>(*per_design.summaries[i]);
       comparison.designs[i].outcome.summary.merge(runs);
-      blocks[i].add_plain(*designs[i].system, runs);
+      blocks[i].add_plain_block(*designs[i].system, runs);
     }
     const auto done = static_cast<double>(comparison.designs.front().outcome.summary.runs);
     if (progress) progress(done / static_cast<double>(rounded.runs));
   };
-  BlocksPlan plan;
+  RunBlocksOptions plan;
   plan.max_runs = rounded.runs;
   plan.threads = rounded.threads;
   plan.interrupted = rounded.interrupted;
   plan.time_limit_s = rounded.time_limit_s;
-  const BlocksOutcome outcome =
+  const RunBlocksResult outcome =
       run_blocks(plan, make_workers, merge, [](std::uint64_t) { return false; });
   for (std::size_t i = 0; i < designs.size(); ++i) {
     ComparedDesign& design = comparison.designs[i];
     design.outcome.stop_reason = outcome.stop_reason;
     const System& system = *designs[i].system;
-    blocks[i].prefer_branches();
+    blocks[i].prefer_rare_event_blocks();
     design.outcome.needs_rare_cause_check =
-        samples_rare_events(rounded.sampling) && rounded.branch_blocks == 0;
+        samples_rare_events(rounded.sampling) && rounded.rare_event_blocks == 0;
     if (outcome.stop_reason == StopReason::run_limit && samples_rare_events(rounded.sampling)) {
-      add_branches(system, rounded, designs[i].topology, design.outcome, [&](const Progress& p) {
-        if (p.last_block->runs > 0) blocks[i].add_branches(system, *p.last_block);
-        if (progress) progress(1.0);
-      });
+      add_rare_event_sampling(system, rounded, designs[i].topology, design.outcome,
+                              [&](const Progress& p) {
+                                if (p.last_block_summary->runs > 0)
+                                  blocks[i].add_rare_event_block(system, *p.last_block_summary);
+                                if (progress) progress(1.0);
+                              });
     }
     design.estimates = estimate(system, rounded, design.outcome);
     if (designs[i].topology != nullptr && design.outcome.stop_reason != StopReason::interrupt) {
@@ -415,11 +426,11 @@ Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Ca
     }
   }
   for (std::size_t i = 1; i < designs.size(); ++i) {
-    comparison.designs[i].differences = compute_differences(
+    comparison.designs[i].differences = compute_measure_differences(
         {*designs[0].system, comparison.designs[0].estimates, blocks[0]},
         {*designs[i].system, comparison.designs[i].estimates, blocks[i]}, rounded.confidence);
   }
-  unify_rate_basis(comparison.designs);
+  use_same_rate_basis(comparison.designs);
   return comparison;
 }
 

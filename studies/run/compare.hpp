@@ -1,4 +1,5 @@
-// Compares designs under common random numbers, with confidence intervals for their differences.
+// Compares designs under common random numbers. Gives a confidence interval for how much each
+// measure (such as unavailability or cost) differs between a design and the baseline.
 #pragma once
 
 #include <functional>
@@ -17,7 +18,6 @@ enum class ComparedMeasure : unsigned char {
   cost_per_year
 };
 inline constexpr std::size_t kComparedMeasureCount = 5;
-/// Returns the key of the measure, such as "unavailability".
 const char* name_of(ComparedMeasure measure);
 
 /// Returns the yearly capital and running costs, which do not depend on failures.
@@ -30,28 +30,31 @@ std::optional<double> variance_reduction(const std::vector<double>& baseline,
                                          const std::vector<double>& alternative);
 
 /// The mean of each compared measure in each block of runs. Costs exclude the fixed costs.
-class BlockSeries {
+class BlockMeanSeries {
  public:
-  void add_plain(const System& system, const RunsSummary& block);
-  /// Adds a block of rare-event sampling. Its trunks repeat the plain block with the same number.
-  void add_branches(const System& system, const RunsSummary& block);
-  /// Makes `preferred_means` return the blocks of rare-event sampling once there are any.
-  void prefer_branches() { prefers_branches_ = true; }
-  bool has_branches() const { return prefers_branches_ && !branch_means_.empty(); }
-  /// Returns the block means of rare-event sampling if `has_branches`, otherwise of plain runs.
-  const std::vector<double>& preferred_means(std::size_t service, ComparedMeasure measure) const;
+  void add_plain_block(const System& system, const RunsSummary& block);
+  /// Adds a block of rare-event sampling, whose runs repeat the plain block with the same number.
+  void add_rare_event_block(const System& system, const RunsSummary& block);
+  /// Makes `rare_event_or_plain_means` return the blocks of rare-event sampling once there are any.
+  void prefer_rare_event_blocks() { prefers_rare_event_blocks_ = true; }
+  bool uses_rare_event_blocks() const {
+    return prefers_rare_event_blocks_ && !rare_event_means_.empty();
+  }
+  /// Returns the block means of rare-event sampling if it is used, otherwise those of plain runs.
+  const std::vector<double>& rare_event_or_plain_means(std::size_t service,
+                                                       ComparedMeasure measure) const;
   const std::vector<double>& plain_means(std::size_t service, ComparedMeasure measure) const;
 
  private:
-  void update_branch_costs();
+  void update_rare_event_costs();
 
-  bool prefers_branches_ = false;
-  // Both are indexed by `series_index(service, measure)`, then by block.
+  bool prefers_rare_event_blocks_ = false;
+  // The block means are indexed by `series_index(service, measure)`, then by block.
   std::vector<std::vector<double>> plain_means_;
-  std::vector<std::vector<double>> branch_means_;
+  std::vector<std::vector<double>> rare_event_means_;
   // Yearly costs, one value per block.
-  std::vector<double> upkeep_costs_;  ///< repairs and rents, from plain runs
-  std::vector<double> harm_costs_;    ///< downtime and lost writes, from rare-event sampling
+  std::vector<double> repair_and_autoscaling_costs_;  ///< from plain Monte Carlo runs
+  std::vector<double> downtime_and_loss_costs_;       ///< from rare-event sampling
 };
 
 /// The difference in one measure between a design and the baseline, which is the first design.
@@ -88,22 +91,23 @@ struct DesignToCompare {
   const Topology* topology = nullptr;  ///< for checks against cut sets; may be null
 };
 
-/// References to the results of one design.
 struct DesignResultView {
   const System& system;
   const Estimates& estimates;
-  const BlockSeries& blocks;
+  const BlockMeanSeries& blocks;
 };
 /// Returns the estimate of `measure` for a service, or nullopt if the design lacks the measure.
 std::optional<Estimate> compared_estimate(const Estimates& estimates, std::size_t service,
                                           ComparedMeasure measure);
 /// Returns the services of `baseline` that `alternative` lacks, and that cannot be compared.
-std::vector<std::string> missing_services(const Topology& baseline, const Topology& alternative);
-/// Returns the differences between two designs, paired over the blocks that both have. Confidence
-/// intervals are widened for harm that the blocks have missed, and for sampling warnings.
-std::vector<DesignDifference> compute_differences(const DesignResultView& baseline,
-                                                  const DesignResultView& alternative,
-                                                  double confidence);
+std::vector<std::string> services_missing_from_alternative(const Topology& baseline,
+                                                           const Topology& alternative);
+/// Returns the difference in each compared measure between two designs, paired over the blocks that
+/// both have. Confidence intervals are widened for downtime and losses that the runs missed, and
+/// for sampling warnings.
+std::vector<DesignDifference> compute_measure_differences(const DesignResultView& baseline,
+                                                          const DesignResultView& alternative,
+                                                          double confidence);
 
 /// Simulates all designs with the same seed, so that components with the same name get the same
 /// random numbers. Designs alternate block by block, so after an interrupt all have equally many

@@ -14,15 +14,17 @@
 namespace nines {
 namespace {
 
-constexpr double kMaxPlainCpu_s = 5.0;         // CPU budget if the user gives no number of runs
-constexpr double kMinRareCauseBudget_s = 1.0;  // CPU time that the rare-cause check may always use
+constexpr double kMaxPlainCpu_s = 5.0;  // CPU budget if the user gives no number of runs
+// CPU time that the check for missed rare causes may always use.
+constexpr double kMinRareCauseCpuBudget_s = 1.0;
 constexpr std::uint64_t kMinRunsForRareCauseCheck = 1000;
 constexpr double kMinCpuForRareCauseCheck_s = 1.0;
 
-bool has_seen_harm(const RunsSummary& summary) {
-  return std::ranges::any_of(
-             summary.services,
-             [](const auto& s) { return s.downtime.x > 0 || s.failed_requests.x > 0; }) ||
+bool has_seen_downtime_or_loss(const RunsSummary& summary) {
+  return std::ranges::any_of(summary.services,
+                             [](const auto& s) {
+                               return s.downtime_and_outage_sums.x > 0 || s.failed_requests.x > 0;
+                             }) ||
          std::ranges::any_of(summary.groups,
                              [](const auto& g) { return g.write_loss_events.x > 0; });
 }
@@ -38,42 +40,45 @@ class CampaignRunner {
         outcome_(outcome) {}
 
   void run() {
-    outcome_.warm_up = prepare_campaign(system_, campaign_);
+    outcome_.warm_up = check_campaign_and_find_warm_up(system_, campaign_);
     outcome_.summary.services.resize(system_.services.size());
     outcome_.summary.groups.resize(system_.groups.size());
     outcome_.needs_rare_cause_check =
-        samples_rare_events(campaign_.sampling) && campaign_.branch_blocks == 0;
+        samples_rare_events(campaign_.sampling) && campaign_.rare_event_blocks == 0;
     if (campaign_.sampling == Sampling::as_needed ||
         campaign_.sampling == Sampling::plain_as_needed)
-      return run_as_needed();
-    if (campaign_.precision || campaign_.time_limit_s) return run_until_stopped();
-    run_plain(campaign_.runs, [] { return false; });
-    if (!is_cut_short() && samples_rare_events(campaign_.sampling)) add_branches();
+      return run_until_default_precision();
+    if (campaign_.precision || campaign_.time_limit_s) return run_until_precision_or_time_limit();
+    run_plain_blocks(campaign_.runs, [] { return false; });
+    if (!is_interrupted_or_timed_out() && samples_rare_events(campaign_.sampling))
+      add_rare_event_sampling();
   }
 
   /// Runs rare-event sampling. Returns false if the method does not apply to the model.
-  bool add_branches() {
-    const Deadline deadline(campaign_.interrupted, time_left_s());
-    plan_ = plan_branches(system_, campaign_, outcome_.warm_up, topology_, deadline.cancelled());
+  bool add_rare_event_sampling() {
+    const CancellationWatchdog deadline(campaign_.interrupted, time_left_s());
+    branch_plan_ =
+        plan_branches(system_, campaign_, outcome_.warm_up, topology_, deadline.cancelled());
     if (deadline.cancelled()) {
-      const bool by_time = deadline.reason() == Deadline::Reason::time_limit;
+      const bool by_time = deadline.reason() == CancellationWatchdog::Reason::time_limit;
       outcome_.stop_reason = by_time ? StopReason::time_limit : StopReason::interrupt;
       return true;
     }
-    if (!plan_) {
+    if (!branch_plan_) {
       outcome_.needs_rare_cause_check =
           outcome_.needs_rare_cause_check && !can_sample_rare_events(system_, campaign_);
-      report_branches({});
+      report_rare_event_progress({});
       return false;
     }
-    if (campaign_.branch_blocks > 0) {
-      run_branches(campaign_.branch_blocks * kRunsPerBlock, [] { return false; });
+    if (campaign_.rare_event_blocks > 0) {
+      run_rare_event_blocks(campaign_.rare_event_blocks * kRunsPerBlock, [] { return false; });
     } else if (samples_rare_events(campaign_.sampling)) {
-      follow_stopping_rule();
+      sample_until_stopping_rule_met();
     } else {
       const double budget_s =
-          std::max(kMinRareCauseBudget_s, estimated_cpu_s(system_, outcome_.summary));
-      run_branches(kMaxRuns, [&] { return !should_continue_rare_cause_check(outcome_, budget_s); });
+          std::max(kMinRareCauseCpuBudget_s, estimated_cpu_s(system_, outcome_.summary));
+      run_rare_event_blocks(kMaxRuns,
+                            [&] { return !should_continue_rare_cause_check(outcome_, budget_s); });
     }
     return true;
   }
@@ -81,7 +86,7 @@ class CampaignRunner {
  private:
   using Clock = std::chrono::steady_clock;
 
-  void follow_stopping_rule() {
+  void sample_until_stopping_rule_met() {
     const StopReason plain_stop_reason = outcome_.stop_reason;
     NextSampler next = NextSampler::rare_events;
     do {
@@ -89,95 +94,98 @@ class CampaignRunner {
         return (next = choose_next_sampler(system_, campaign_, outcome_)) != kind;
       };
       if (next == NextSampler::rare_events) {
-        run_branches(kMaxRuns - outcome_.branch_blocks * kRunsPerBlock, should_switch);
+        run_rare_event_blocks(kMaxRuns - outcome_.rare_event_blocks * kRunsPerBlock, should_switch);
       } else {
-        run_plain(campaign_.runs - outcome_.summary.runs, should_switch);
+        run_plain_blocks(campaign_.runs - outcome_.summary.runs, should_switch);
       }
     } while (next != NextSampler::none && outcome_.stop_reason == StopReason::precision);
-    if (!campaign_.precision && !is_cut_short()) outcome_.stop_reason = plain_stop_reason;
+    if (!campaign_.precision && !is_interrupted_or_timed_out())
+      outcome_.stop_reason = plain_stop_reason;
   }
 
-  /// Runs until the precision or the time limit is reached.
-  void run_until_stopped() {
+  void run_until_precision_or_time_limit() {
     const RunsSummary& summary = outcome_.summary;
     if (samples_rare_events(campaign_.sampling)) {
-      run_plain(campaign_.runs, [&] {
-        return can_start_branches(system_, summary) ||
+      run_plain_blocks(campaign_.runs, [&] {
+        return are_initial_plain_runs_done(system_, summary) ||
                (campaign_.precision &&
                 are_plain_runs_precise(system_, campaign_, summary, topology_));
       });
-      if (is_cut_short() || add_branches()) return;
+      if (is_interrupted_or_timed_out() || add_rare_event_sampling()) return;
       outcome_.stop_reason = StopReason::precision;
       if (is_outcome_precise(system_, campaign_, outcome_, topology_)) return;
     }
-    run_plain(campaign_.runs - summary.runs,
-              [&] { return is_outcome_precise(system_, campaign_, outcome_, topology_); });
+    run_plain_blocks(campaign_.runs - summary.runs,
+                     [&] { return is_outcome_precise(system_, campaign_, outcome_, topology_); });
   }
 
-  void run_as_needed() {
+  void run_until_default_precision() {
     Campaign with_precision = campaign_;
     with_precision.precision = kDefaultPrecision;
     const RunsSummary& summary = outcome_.summary;
     const auto is_precise_now = [&] {
       return are_plain_runs_precise(system_, with_precision, summary, topology_);
     };
-    run_plain(campaign_.runs, [&] {
-      return summary.runs < campaign_.runs && can_start_branches(system_, summary);
+    run_plain_blocks(campaign_.runs, [&] {
+      return summary.runs < campaign_.runs && are_initial_plain_runs_done(system_, summary);
     });
-    if (is_cut_short()) return;
+    if (is_interrupted_or_timed_out()) return;
     if (!is_precise_now()) outcome_.stop_reason = StopReason::run_limit;
-    if (samples_rare_events(campaign_.sampling) && add_branches()) return;
-    while (!is_cut_short() && !is_precise_now()) {
+    if (samples_rare_events(campaign_.sampling) && add_rare_event_sampling()) return;
+    while (!is_interrupted_or_timed_out() && !is_precise_now()) {
       // Exceed `campaign_.runs` only if the precision is within reach of the CPU budget.
       const auto runs = static_cast<double>(summary.runs);
       const double needed = std::max(
           1.5 * runs, runs_for_default_precision(system_, with_precision, summary, topology_));
       if (summary.runs < campaign_.runs) {
-        run_plain(campaign_.runs - summary.runs, is_precise_now);
+        run_plain_blocks(campaign_.runs - summary.runs, is_precise_now);
       } else if (needed / runs * estimated_cpu_s(system_, summary) <= kMaxPlainCpu_s) {
-        run_plain(static_cast<std::uint64_t>(needed - runs), is_precise_now);
-        if (!is_cut_short() && is_precise_now()) outcome_.stop_reason = StopReason::precision;
+        run_plain_blocks(static_cast<std::uint64_t>(needed - runs), is_precise_now);
+        if (!is_interrupted_or_timed_out() && is_precise_now())
+          outcome_.stop_reason = StopReason::precision;
       } else {
         break;
       }
     }
   }
 
-  void run_plain(std::uint64_t extra_runs, const std::function<bool()>& should_stop) {
-    const BlocksPlan plan = make_blocks_plan(outcome_.summary.runs, extra_runs);
+  void run_plain_blocks(std::uint64_t extra_runs, const std::function<bool()>& should_stop) {
+    const RunBlocksOptions plan = make_run_blocks_options(outcome_.summary.runs, extra_runs);
     const auto merge = [&](const BlockSummary& block, std::uint32_t) {
       const auto& block_summary = static_cast<const RunsSummary&>(block);
       outcome_.summary.merge(block_summary);
-      if (progress_)
+      if (progress_) {
         progress_({outcome_.summary.runs, plan.first_run + extra_runs, &outcome_.summary,
                    &block_summary});
+      }
     };
     outcome_.stop_reason =
         run_blocks(
-            plan, [&] { return make_worker(system_, campaign_, outcome_.warm_up); }, merge,
-            [&](std::uint64_t) { return should_stop(); })
+            plan, [&] { return make_plain_run_worker(system_, campaign_, outcome_.warm_up); },
+            merge, [&](std::uint64_t) { return should_stop(); })
             .stop_reason;
   }
 
-  void run_branches(std::uint64_t runs, const std::function<bool()>& should_stop) {
+  void run_rare_event_blocks(std::uint64_t runs, const std::function<bool()>& should_stop) {
     const auto merge = [&](const BlockSummary& block, std::uint32_t) {
       merge_branch_block(outcome_, static_cast<const RunsSummary&>(block));
-      report_branches(static_cast<const RunsSummary&>(block));
+      report_rare_event_progress(static_cast<const RunsSummary&>(block));
     };
     outcome_.stop_reason =
         run_blocks(
-            make_blocks_plan(outcome_.branch_blocks * kRunsPerBlock, runs),
-            [&] { return make_branch_worker(system_, campaign_, outcome_.warm_up, plan_); }, merge,
-            [&](std::uint64_t) { return should_stop(); })
+            make_run_blocks_options(outcome_.rare_event_blocks * kRunsPerBlock, runs),
+            [&] { return make_branch_worker(system_, campaign_, outcome_.warm_up, branch_plan_); },
+            merge, [&](std::uint64_t) { return should_stop(); })
             .stop_reason;
   }
 
-  void report_branches(const RunsSummary& block) const {
+  void report_rare_event_progress(const RunsSummary& block) const {
     const std::uint64_t runs = outcome_.summary.runs;
-    const std::uint64_t trunks = outcome_.branches ? outcome_.branches->runs : 0;
+    const std::uint64_t trunks =
+        outcome_.rare_event_summary ? outcome_.rare_event_summary->runs : 0;
     if (progress_) progress_({runs, runs, &outcome_.summary, &block, trunks});
   }
-  bool is_cut_short() const {
+  bool is_interrupted_or_timed_out() const {
     return outcome_.stop_reason == StopReason::time_limit ||
            outcome_.stop_reason == StopReason::interrupt;
   }
@@ -186,7 +194,7 @@ class CampaignRunner {
     const std::chrono::duration<double> spent = Clock::now() - start_time_;
     return std::max(0.0, *campaign_.time_limit_s - spent.count());
   }
-  BlocksPlan make_blocks_plan(std::uint64_t first_run, std::uint64_t runs) const {
+  RunBlocksOptions make_run_blocks_options(std::uint64_t first_run, std::uint64_t runs) const {
     return {runs, first_run, campaign_.threads, campaign_.interrupted, time_left_s()};
   }
 
@@ -195,7 +203,7 @@ class CampaignRunner {
   const Topology* topology_;
   const std::function<void(const Progress&)>& progress_;
   CampaignOutcome& outcome_;
-  std::shared_ptr<const BranchPlan> plan_;
+  std::shared_ptr<const BranchPlan> branch_plan_;
   Clock::time_point start_time_ = Clock::now();
 };
 
@@ -209,25 +217,27 @@ CampaignOutcome run_campaign(const System& system, const Campaign& campaign,
   return outcome;
 }
 
-void add_branches(const System& system, const Campaign& campaign, const Topology* topology,
-                  CampaignOutcome& outcome, const std::function<void(const Progress&)>& progress) {
-  CampaignRunner(system, campaign, topology, progress, outcome).add_branches();
+void add_rare_event_sampling(const System& system, const Campaign& campaign,
+                             const Topology* topology, CampaignOutcome& outcome,
+                             const std::function<void(const Progress&)>& progress) {
+  CampaignRunner(system, campaign, topology, progress, outcome).add_rare_event_sampling();
 }
 
 void warn_of_rare_causes(const Topology& topology, const System& system, const Campaign& campaign,
                          const CampaignOutcome& outcome, Estimates& estimates) {
-  warn_from_cut_sets(topology, system, campaign, outcome.summary, estimates);
-  const bool is_cut_short = outcome.stop_reason == StopReason::interrupt || campaign.time_limit_s;
+  warn_of_undersampled_cut_sets(topology, system, campaign, outcome.summary, estimates);
+  const bool is_interrupted_or_timed_out =
+      outcome.stop_reason == StopReason::interrupt || campaign.time_limit_s;
   // After only a few quick runs, the rare-cause check would take many times as long as they did.
   const bool is_quick = outcome.summary.runs < kMinRunsForRareCauseCheck &&
                         estimated_cpu_s(system, outcome.summary) < kMinCpuForRareCauseCheck_s;
   if (samples_rare_events(campaign.sampling) || campaign.measure_options.until_first_outage ||
-      is_quick || is_cut_short || !has_seen_harm(outcome.summary)) {
+      is_quick || is_interrupted_or_timed_out || !has_seen_downtime_or_loss(outcome.summary)) {
     return;
   }
   CampaignOutcome checked = outcome;
-  add_branches(system, campaign, &topology, checked);
-  if (checked.branches) warn_of_undersampled(system, campaign, checked, estimates);
+  add_rare_event_sampling(system, campaign, &topology, checked);
+  if (checked.rare_event_summary) warn_of_undersampled_causes(system, campaign, checked, estimates);
 }
 
 }  // namespace nines

@@ -41,7 +41,7 @@ class ChartDataCodec {
     if constexpr (kIsWriter) {
       bytes_.write_varint(size);
     } else {
-      size = bytes_.read_length();
+      size = bytes_.read_item_count();
     }
     return size;
   }
@@ -68,7 +68,7 @@ class ChartDataCodec {
             s.outage_duration_quantiles_s, s.downtime_by_cause, s.downtime_by_category,
             s.downtime_by_crew_phase, s.name);
   }
-  void transfer(RunResult& r) {
+  void transfer(CampaignResult& r) {
     Campaign& campaign = r.campaign;
     (*this)(campaign.horizon_s, campaign.confidence,
             campaign.measure_options.availability_objective, campaign.measure_options.rto_s);
@@ -81,10 +81,11 @@ class ChartDataCodec {
 
 }  // namespace
 
-std::string serialize_chart_data(const RunResult& result) {
+std::string serialize_chart_data(const CampaignResult& result) {
   const RunsSummary& full_summary = result.outcome.summary;
-  RunResult chart_data{result.topology_name,        result.campaign, {}, {}, result.group_names,
-                       {result.convergence.front()}};
+  CampaignResult chart_data{
+      result.topology_name,        result.campaign, {}, {}, result.group_names,
+      {result.convergence.front()}};
   chart_data.estimates.rate_basis = result.estimates.rate_basis;
   chart_data.estimates.services = {result.estimates.services.front()};
   chart_data.estimates.groups = result.estimates.groups;
@@ -96,16 +97,16 @@ std::string serialize_chart_data(const RunResult& result) {
   summary.runs = full_summary.runs;
   summary.services = {full_summary.services.front()};
   for (const GroupSummary& group : full_summary.groups)
-    summary.groups.emplace_back().loss_sizes = group.loss_sizes;
+    summary.groups.emplace_back().writes_per_loss = group.writes_per_loss;
   ByteWriter bytes;
   ChartDataCodec<ByteWriter>{bytes}(chart_data);
   bytes.write_string(serialize_summary(summary));
   return bytes.take_bytes();
 }
 
-RunResult deserialize_chart_data(std::string_view bytes) {
+CampaignResult deserialize_chart_data(std::string_view bytes) {
   ByteReader reader(bytes);
-  RunResult result;
+  CampaignResult result;
   ChartDataCodec<ByteReader>{reader}(result);
   result.outcome.summary = deserialize_summary(reader.read_string());
   reader.expect_end();

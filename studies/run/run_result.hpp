@@ -9,14 +9,13 @@
 
 namespace nines {
 
-/// The availability estimate of one service after `runs` runs.
 struct ConvergencePoint {
   double runs = 0.0;
   Estimate availability;
 };
 
 /// The final or intermediate result of a campaign.
-struct RunResult {
+struct CampaignResult {
   std::string topology_name;
   Campaign campaign;
   CampaignOutcome outcome;
@@ -27,8 +26,8 @@ struct RunResult {
 };
 
 /// Serialises the data for the charts of the first service, for the program that draws them.
-std::string serialize_chart_data(const RunResult& result);
+std::string serialize_chart_data(const CampaignResult& result);
 /// Returns a result with only the chart data. Throws std::runtime_error if `bytes` is corrupt.
-RunResult deserialize_chart_data(std::string_view bytes);
+CampaignResult deserialize_chart_data(std::string_view bytes);
 
 }  // namespace nines

@@ -27,21 +27,22 @@ void check_campaign(const Campaign& campaign) {
 }
 
 /// Records how the estimates converge, and turns an outcome into a result.
-class ResultBuilder {
+class CampaignResultBuilder {
  public:
-  ResultBuilder(const Topology& topology, const System& system, const Campaign& campaign)
+  CampaignResultBuilder(const Topology& topology, const System& system, const Campaign& campaign)
       : system_(system) {
     result_.topology_name = topology.name;
     result_.campaign = campaign;
     result_.campaign.interrupted = nullptr;
     for (const CompiledGroup& group : system.groups) result_.group_names.push_back(group.name);
-    result_.convergence.resize(std::min(campaign.charted_services, system.services.size()));
+    result_.convergence.resize(std::min(campaign.charted_service_count, system.services.size()));
   }
 
   /// Adds a point to each convergence chart whenever the number of runs has grown by 4 %.
   void record_convergence(const RunsSummary& summary) {
-    if (summary.runs < next_point_at_runs_) return;
-    next_point_at_runs_ = summary.runs + std::max<std::uint64_t>(kRunsPerBlock, summary.runs / 25);
+    if (summary.runs < next_convergence_point_at_runs_) return;
+    next_convergence_point_at_runs_ =
+        summary.runs + std::max<std::uint64_t>(kRunsPerBlock, summary.runs / 25);
     Campaign downtime_campaign = result_.campaign;
     downtime_campaign.precision_measure = "unavailability";
     for (std::size_t s = 0; s < result_.convergence.size(); ++s) {
@@ -54,8 +55,8 @@ class ResultBuilder {
     }
   }
 
-  RunResult build_result(CampaignOutcome outcome) const {
-    RunResult result = result_;
+  CampaignResult build_result(CampaignOutcome outcome) const {
+    CampaignResult result = result_;
     result.outcome = std::move(outcome);
     result.estimates = estimate(system_, result.campaign, result.outcome);
     const auto runs = static_cast<double>(result.outcome.summary.runs);
@@ -70,17 +71,17 @@ class ResultBuilder {
 
  private:
   const System& system_;
-  RunResult result_;
-  std::uint64_t next_point_at_runs_ = 0;
+  CampaignResult result_;
+  std::uint64_t next_convergence_point_at_runs_ = 0;
 };
 
 }  // namespace
 
-RunResult simulate(const PreparedTopology& topology, const Campaign& campaign,
-                   const OnProgress& on_progress) {
+CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& campaign,
+                        const OnProgress& on_progress) {
   check_campaign(campaign);
   const System& system = topology.system(campaign.distribution_form);
-  ResultBuilder builder(topology, system, campaign);
+  CampaignResultBuilder builder(topology, system, campaign);
   const auto after_block = [&](const Progress& progress) {
     builder.record_convergence(*progress.summary_so_far);
     if (!on_progress) return;
@@ -90,10 +91,11 @@ RunResult simulate(const PreparedTopology& topology, const Campaign& campaign,
       return builder.build_result(std::move(so_far));
     });
   };
-  RunResult result = builder.build_result(run_campaign(system, campaign, after_block, &topology));
+  CampaignResult result =
+      builder.build_result(run_campaign(system, campaign, after_block, &topology));
   warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
   if (!campaign.measure_options.until_first_outage)
-    add_single_failures(topology, result.estimates, campaign.interrupted);
+    add_single_failure_analysis(topology, result.estimates, campaign.interrupted);
   return result;
 }
 

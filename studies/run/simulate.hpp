@@ -13,14 +13,14 @@ namespace nines {
 /// Called after each block of runs. `result_so_far` computes estimates from the finished plain
 /// runs; it is slow, and valid only during the call.
 using OnProgress =
-    std::function<void(const Progress&, const std::function<RunResult()>& result_so_far)>;
+    std::function<void(const Progress&, const std::function<CampaignResult()>& result_so_far)>;
 
 /// Runs the campaign, estimates every measure, and warns of undersampled causes. An interrupted
 /// campaign returns the runs that had finished, possibly none.
 ///
 /// Throws std::invalid_argument if the campaign is invalid or does not suit the topology, and
-/// `EndlessLoop` if simulated time stops advancing.
-RunResult simulate(const PreparedTopology& topology, const Campaign& campaign,
-                   const OnProgress& on_progress = {});
+/// `EndlessEventLoop` if simulated time stops advancing.
+CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& campaign,
+                        const OnProgress& on_progress = {});
 
 }  // namespace nines

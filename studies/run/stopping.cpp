@@ -17,24 +17,26 @@ namespace nines {
 namespace {
 
 constexpr std::uint64_t kMinRunsWithOutage = 100;  // needed before the precision is judged
-constexpr double kMinEffectiveRuns = 100.0;  // with fewer, one more run may outweigh all others
-constexpr double kFinePrecision = 0.05;      // relative half-width
+// With a lower effective sample size, one more run may outweigh all others.
+constexpr double kMinEffectiveRuns = 100.0;
+constexpr double kFinePrecision = 0.05;  // relative half-width
 // Limits on estimated CPU time. docs/trust/rare-outages.md explains them.
-constexpr double kInitialPlainBudget_s = 1.2;
-constexpr double kMinBranchCpu_s = 0.08;
-constexpr double kFinePrecisionBudget_s = 0.6;
-constexpr double kLossPrecisionBudget_s = 1.2;
-constexpr double kBranchBudget_s = 3.0;
-constexpr double kExtendedBranchBudget_s = 12.0;  // used if likely to reach the precision
+constexpr double kInitialPlainCpuBudget_s = 1.2;
+constexpr double kMinRareEventCpu_s = 0.08;
+constexpr double kFinePrecisionCpuBudget_s = 0.6;
+constexpr double kLossPrecisionCpuBudget_s = 1.2;
+constexpr double kRareEventCpuBudget_s = 3.0;
+// Replaces `kRareEventCpuBudget_s` if the extra time is likely to be enough to reach the precision.
+constexpr double kExtendedRareEventCpuBudget_s = 12.0;
 
-bool is_estimated_by_branches(const std::string& measure) {
+bool is_estimated_by_rare_event_sampling(const std::string& measure) {
   constexpr std::array kKeys{"unavailability", "downtime_per_year_s", "outages_per_year",
                              "outage_duration_s", "failed_requests_per_year"};
-  return is_loss_measure(measure) || std::ranges::find(kKeys, measure) != kKeys.end();
+  return is_data_loss_measure(measure) || std::ranges::find(kKeys, measure) != kKeys.end();
 }
 
-double branch_cpu_s(const CampaignOutcome& outcome) {
-  return 1e-6 * static_cast<double>(outcome.branches->events);
+double rare_event_cpu_s(const CampaignOutcome& outcome) {
+  return 1e-6 * static_cast<double>(outcome.rare_event_summary->event_count);
 }
 
 bool all_reach_precision(const Estimates& estimates, const std::string& measure, double precision) {
@@ -51,79 +53,81 @@ bool all_reach_precision(const Estimates& estimates, const std::string& measure,
 bool may_destroy_data(const CompiledGroup& group) {
   for (const CompiledGroup::Member& member : group.members) {
     for (const CompiledComponent* leaf : leaf_components(member)) {
-      const auto destroys = [](const CompiledMode& mode) { return mode.destroys_data; };
-      if (std::ranges::any_of(leaf->modes, destroys)) return true;
+      const auto destroys = [](const CompiledFailureMode& mode) { return mode.destroys_data; };
+      if (std::ranges::any_of(leaf->failure_modes, destroys)) return true;
     }
   }
   return false;
 }
 
-/// Returns the factor by which the number of branches must grow for downtime to reach `precision`.
-double required_growth_factor(const Estimates& estimates, double precision) {
+/// Returns the factor by which rare-event sampling must grow for downtime to reach `precision`.
+double required_sample_growth_factor(const Estimates& estimates, double precision) {
   double growth = 0.0;
   for (const ServiceEstimates& s : estimates.services) {
     if (s.no_downtime_seen) continue;
-    const bool by_branches = s.runs_with_branches > 0;
+    const bool by_rare_events = s.rare_event_runs > 0;
     const double width_ratio =
-        relative_half_width(s.unavailability) / (by_branches ? precision : kDefaultPrecision);
+        relative_half_width(s.unavailability) / (by_rare_events ? precision : kDefaultPrecision);
     growth = std::max({growth, width_ratio * width_ratio,
-                       by_branches ? kMinEffectiveRuns / s.effective_runs : 0.0});
+                       by_rare_events ? kMinEffectiveRuns / s.effective_runs : 0.0});
   }
   return growth;
 }
 
-/// True if all losses and failed requests that the branches saw have reached `kDefaultPrecision`.
-bool are_losses_precise(const System& system, const RunsSummary& branches,
-                        const Estimates& estimates) {
-  const auto is_precise = [](const PairSums& sums, const Estimate& e) {
+/// True if all losses and failed requests seen by rare-event sampling reach `kDefaultPrecision`.
+bool are_losses_and_failed_requests_precise(const System& system,
+                                            const RunsSummary& rare_event_summary,
+                                            const Estimates& estimates) {
+  const auto is_precise = [](const BivariateRunSums& sums, const Estimate& e) {
     return sums.x == 0 || relative_half_width(e) <= kDefaultPrecision;
   };
   for (std::size_t s = 0; s < system.services.size(); ++s) {
     const std::optional<Estimate>& failed = estimates.services[s].failed_requests_per_year;
-    if (failed && !is_precise(branches.services[s].failed_requests, *failed)) return false;
+    if (failed && !is_precise(rare_event_summary.services[s].failed_requests, *failed))
+      return false;
   }
   for (std::size_t g = 0, next_group = 0; g < system.groups.size(); ++g) {
     if (!system.groups[g].has_measures()) continue;
     const std::optional<LossEstimates>& losses = estimates.groups[next_group++].losses;
     if (!losses) continue;
-    const GroupSummary& sums = branches.groups[g];
-    if (!is_precise(sums.data_losses, losses->data_losses_per_year)) return false;
+    const GroupSummary& sums = rare_event_summary.groups[g];
+    if (!is_precise(sums.total_data_losses, losses->data_losses_per_year)) return false;
     if (losses->has_write_rate && !is_precise(sums.lost_writes, losses->lost_writes_per_year))
       return false;
   }
   return true;
 }
 
-bool has_disagreement(const Estimates& estimates) {
+bool do_estimators_disagree(const Estimates& estimates) {
   const auto contains_disagreement = [](const std::vector<SamplingWarning>& warnings) {
     return std::ranges::count(warnings, SamplingWarning::Reason::disagreement,
                               &SamplingWarning::reason) > 0;
   };
   return std::ranges::any_of(estimates.services, contains_disagreement,
                              &ServiceEstimates::warnings) ||
-         std::ranges::any_of(estimates.groups, contains_disagreement, warnings_of);
+         std::ranges::any_of(estimates.groups, contains_disagreement, sampling_warnings_of);
 }
 
 /// Removes the services that cannot go down, because their downtime is exactly 0.
 void drop_never_down_services(const System& system, Estimates& estimates) {
   std::vector<ServiceEstimates>& services = estimates.services;
   for (std::size_t s = services.size(); s-- > 0;) {
-    if (services[s].no_downtime_seen && is_never_down(system, s))
+    if (services[s].no_downtime_seen && can_never_go_down(system, s))
       services.erase(services.begin() + static_cast<std::ptrdiff_t>(s));
   }
 }
 
 bool reaches_precision(const System& system, const Campaign& campaign,
                        const CampaignOutcome& outcome, Estimates estimates) {
-  const bool is_outage_measure = is_estimated_by_branches(campaign.precision_measure) &&
-                                 !is_loss_measure(campaign.precision_measure);
+  const bool is_outage_measure = is_estimated_by_rare_event_sampling(campaign.precision_measure) &&
+                                 !is_data_loss_measure(campaign.precision_measure);
   for (std::size_t s = 0; s < estimates.services.size() && is_outage_measure; ++s) {
     const ServiceEstimates& service = estimates.services[s];
     const bool has_few_samples =
-        service.runs_with_branches > 0
+        service.rare_event_runs > 0
             ? service.effective_runs < kMinEffectiveRuns
             : outcome.summary.services[s].runs_with_outage < kMinRunsWithOutage;
-    if (has_few_samples && !service.no_downtime_seen && !service.parent) return false;
+    if (has_few_samples && !service.no_downtime_seen && !service.parent_service_index) return false;
   }
   if (is_outage_measure) drop_never_down_services(system, estimates);
   return estimates.services.empty() ||
@@ -133,15 +137,16 @@ bool reaches_precision(const System& system, const Campaign& campaign,
 /// Returns the sampler that narrows the widest confidence interval with less CPU time.
 NextSampler more_efficient_sampler(const System& system, const Campaign& campaign,
                                    const CampaignOutcome& outcome, const Estimates& estimates) {
-  if (!is_estimated_by_branches(campaign.precision_measure)) return NextSampler::plain;
-  const SeparateEstimates both = estimate_separately(system, campaign, outcome, Detail::means);
+  if (!is_estimated_by_rare_event_sampling(campaign.precision_measure)) return NextSampler::plain;
+  const PlainAndRareEventEstimates both =
+      estimate_separately(system, campaign, outcome, EstimateDetail::means);
   const auto plain = estimates_for_measure(both.plain, campaign.precision_measure);
-  const auto rare = estimates_for_measure(both.from_branches, campaign.precision_measure);
+  const auto rare = estimates_for_measure(both.from_rare_events, campaign.precision_measure);
   const auto used = estimates_for_measure(estimates, campaign.precision_measure);
   const auto half_width_of = [](const std::optional<Estimate>& e) {
     return e ? relative_half_width(*e) : kNever;
   };
-  const double cpu_ratio = estimated_cpu_s(system, outcome.summary) / branch_cpu_s(outcome);
+  const double cpu_ratio = estimated_cpu_s(system, outcome.summary) / rare_event_cpu_s(outcome);
   double widest = 0.0;
   NextSampler next = NextSampler::rare_events;
   for (std::size_t i = 0; i < std::min({plain.size(), rare.size(), used.size()}); ++i) {
@@ -150,7 +155,7 @@ NextSampler more_efficient_sampler(const System& system, const Campaign& campaig
     const double plain_width = half_width_of(plain[i]);
     const bool is_cheaper =
         plain_width < 1.0 && plain_width * std::sqrt(cpu_ratio) < half_width_of(rare[i]);
-    // Related measures share one estimator, so results of the cheaper sampler may go unused.
+    // Related measures must come from one sampler, so results of the cheaper one may go unused.
     next = is_cheaper && (widest == plain_width || cpu_ratio < 2.0) ? NextSampler::plain
                                                                     : NextSampler::rare_events;
   }
@@ -160,16 +165,16 @@ NextSampler more_efficient_sampler(const System& system, const Campaign& campaig
 /// The stopping rule for rare-event sampling if there is neither a precision nor a time limit.
 bool meets_default_stopping_rule(const System& system, const CampaignOutcome& outcome,
                                  Estimates estimates) {
-  const double spent_s = branch_cpu_s(outcome);
-  if (spent_s < kBranchBudget_s && has_disagreement(estimates)) return false;
+  const double spent_s = rare_event_cpu_s(outcome);
+  if (spent_s < kRareEventCpuBudget_s && do_estimators_disagree(estimates)) return false;
   drop_never_down_services(system, estimates);
-  if (spent_s < kFinePrecisionBudget_s) {
+  if (spent_s < kFinePrecisionCpuBudget_s) {
     if (std::ranges::any_of(estimates.services, &ServiceEstimates::no_downtime_seen)) return false;
-    if (required_growth_factor(estimates, kFinePrecision) > 1.0) return false;
+    if (required_sample_growth_factor(estimates, kFinePrecision) > 1.0) return false;
   }
-  const double growth = required_growth_factor(estimates, kDefaultPrecision);
+  const double growth = required_sample_growth_factor(estimates, kDefaultPrecision);
   return growth <= 1.0 ||
-         (spent_s >= kBranchBudget_s && growth * spent_s > kExtendedBranchBudget_s);
+         (spent_s >= kRareEventCpuBudget_s && growth * spent_s > kExtendedRareEventCpuBudget_s);
 }
 
 }  // namespace
@@ -186,11 +191,11 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
                summary.services,
                [&](const ServiceSummary& service) {
                  const auto s = static_cast<std::size_t>(&service - summary.services.data());
-                 if (service.runs_with_downtime == 0 && is_never_down(system, s)) return true;
+                 if (service.runs_with_downtime == 0 && can_never_go_down(system, s)) return true;
                  return service.runs_with_outage >= kMinRunsWithOutage &&
                         is_narrow(estimate_precision_measure(system, campaign, summary, service));
                }) &&
-           (topology == nullptr || campaign.uses_legacy_stopping ||
+           (topology == nullptr || campaign.stops_despite_undersampling ||
             runs_to_clear_warnings(*topology, system, campaign, summary) == 0);
   }
   return all_reach_precision(estimate(system, campaign, summary), measure, *campaign.precision);
@@ -212,55 +217,57 @@ double runs_for_default_precision(const System& system, const Campaign& campaign
   return runs;
 }
 
-bool is_loss_measure(const std::string& measure) {
+bool is_data_loss_measure(const std::string& measure) {
   return measure == "lost_writes_per_year" || measure == "losses_per_year" ||
          measure == "data_losses_per_year";
 }
 
-bool has_rare_losses(const System& system, const RunsSummary& summary) {
+bool has_undersampled_data_losses(const System& system, const RunsSummary& summary) {
   // This many losses give a relative half-width of about `kDefaultPrecision`.
   const double min_effective_runs = std::min(4.0 / (kDefaultPrecision * kDefaultPrecision),
                                              0.04 * static_cast<double>(summary.runs));
   for (std::size_t g = 0; g < system.groups.size(); ++g) {
     const CompiledGroup& group = system.groups[g];
-    if (!group.replication) continue;
+    if (!group.replication_measures) continue;
     const GroupSummary& sums = summary.groups[g];
-    if (group.replication->has_workload() &&
+    if (group.replication_measures->has_workload() &&
         effective_sample_size(sums.lost_writes) < min_effective_runs)
       return true;
-    if (may_destroy_data(group) && effective_sample_size(sums.data_losses) < min_effective_runs)
+    if (may_destroy_data(group) &&
+        effective_sample_size(sums.total_data_losses) < min_effective_runs)
       return true;
   }
   return false;
 }
 
-bool can_start_branches(const System& system, const RunsSummary& summary) {
+bool are_initial_plain_runs_done(const System& system, const RunsSummary& summary) {
   return summary.runs >= kMaxInitialPlainRuns ||
-         estimated_cpu_s(system, summary) >= kInitialPlainBudget_s;
+         estimated_cpu_s(system, summary) >= kInitialPlainCpuBudget_s;
 }
 
 bool is_outcome_precise(const System& system, const Campaign& campaign,
                         const CampaignOutcome& outcome, const Topology* topology) {
   if (!campaign.precision) return false;
-  if (!outcome.branches) {
+  if (!outcome.rare_event_summary) {
     if (!are_plain_runs_precise(system, campaign, outcome.summary, topology)) return false;
     if (!outcome.needs_rare_cause_check) return true;
   }
   return reaches_precision(system, campaign, outcome,
-                           estimate(system, campaign, outcome, Detail::means));
+                           estimate(system, campaign, outcome, EstimateDetail::means));
 }
 
 bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max_cpu_s) {
-  return !are_rare_causes_checked(outcome) && branch_cpu_s(outcome) < max_cpu_s;
+  return !are_all_rare_causes_covered(outcome) && rare_event_cpu_s(outcome) < max_cpu_s;
 }
 
 NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
                                 const CampaignOutcome& outcome) {
-  const double spent_s = branch_cpu_s(outcome);
-  if (spent_s < kMinBranchCpu_s || should_continue_rare_cause_check(outcome))
+  const double spent_s = rare_event_cpu_s(outcome);
+  if (spent_s < kMinRareEventCpu_s || should_continue_rare_cause_check(outcome))
     return NextSampler::rare_events;
-  const Estimates estimates = estimate(system, campaign, outcome, Detail::means);
-  if (spent_s < kLossPrecisionBudget_s && !are_losses_precise(system, *outcome.branches, estimates))
+  const Estimates estimates = estimate(system, campaign, outcome, EstimateDetail::means);
+  if (spent_s < kLossPrecisionCpuBudget_s &&
+      !are_losses_and_failed_requests_precise(system, *outcome.rare_event_summary, estimates))
     return NextSampler::rare_events;
   if (!campaign.precision && !campaign.time_limit_s) {
     return meets_default_stopping_rule(system, outcome, estimates) ? NextSampler::none
@@ -268,8 +275,10 @@ NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
   }
   if (campaign.precision && reaches_precision(system, campaign, outcome, estimates))
     return NextSampler::none;
-  // Trunks are plain runs, so with enough of them the branches see what the plain runs saw.
-  if (has_disagreement(estimates) && outcome.branches->runs < 4 * outcome.summary.runs)
+  // Each rare-event run contains an unbiased run (trunk), so with enough of them the disagreement
+  // between the two estimators should vanish.
+  if (do_estimators_disagree(estimates) &&
+      outcome.rare_event_summary->runs < 4 * outcome.summary.runs)
     return NextSampler::rare_events;
   return more_efficient_sampler(system, campaign, outcome, estimates);
 }

@@ -1,5 +1,5 @@
 // Stopping rules: when to stop, and which kind of run comes next. Evaluate them only at the block
-// counts of `next_precision_check`, so that results do not depend on the number of threads.
+// counts of `next_precision_check_block`, so that results do not depend on the number of threads.
 // `topology` may be null; its cut sets reveal failures that the plain runs have missed.
 #pragma once
 
@@ -7,7 +7,8 @@
 
 namespace nines {
 
-inline constexpr std::uint64_t kMaxInitialPlainRuns = 10'000;  ///< before rare-event sampling
+/// Plain Monte Carlo runs before rare-event sampling starts.
+inline constexpr std::uint64_t kMaxInitialPlainRuns = 10'000;
 
 /// True if every estimate of `campaign.precision_measure` has reached `campaign.precision`. An
 /// undersampled service is not precise. Throws std::invalid_argument if nothing has the measure.
@@ -18,24 +19,24 @@ bool are_plain_runs_precise(const System& system, const Campaign& campaign,
 double runs_for_default_precision(const System& system, const Campaign& campaign,
                                   const RunsSummary& summary, const Topology* topology);
 /// True if the measure with this key counts lost writes or loss events.
-bool is_loss_measure(const std::string& measure);
+bool is_data_loss_measure(const std::string& measure);
 /// True if some group can lose writes or all data, and the runs have seen too few such losses.
-bool has_rare_losses(const System& system, const RunsSummary& summary);
+bool has_undersampled_data_losses(const System& system, const RunsSummary& summary);
 
 /// True once the plain runs have reached `kMaxInitialPlainRuns` or used up their CPU budget.
-bool can_start_branches(const System& system, const RunsSummary& summary);
+bool are_initial_plain_runs_done(const System& system, const RunsSummary& summary);
 
 /// True if `outcome` has reached `campaign.precision`, including any allowance for rare causes.
 bool is_outcome_precise(const System& system, const Campaign& campaign,
                         const CampaignOutcome& outcome, const Topology* topology);
 
-/// True if the check of rare causes needs more branches and has used less than `max_cpu_s`.
+/// True if rare-event sampling has not covered all rare causes, and has used under `max_cpu_s`.
 bool should_continue_rare_cause_check(const CampaignOutcome& outcome, double max_cpu_s = 60.0);
 
 enum class NextSampler : unsigned char { none, plain, rare_events };
-/// Decides how to continue an outcome that has branches. Rare causes are always checked first. With
-/// a precision or a time limit, the more efficient estimator then continues. Otherwise rare-event
-/// sampling continues until downtime and losses are precise, or for a few seconds.
+/// Decides how to continue once rare-event sampling has begun. It first covers all rare causes.
+/// With a precision or a time limit, the more efficient sampler then continues. Otherwise
+/// rare-event sampling continues until downtime and losses are precise, or for a few seconds.
 NextSampler choose_next_sampler(const System& system, const Campaign& campaign,
                                 const CampaignOutcome& outcome);
 

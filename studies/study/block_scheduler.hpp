@@ -11,22 +11,22 @@
 namespace nines {
 
 /// A range of consecutive blocks of one design, for one worker to simulate.
-struct Assignment {
-  std::uint32_t design = 0;
+struct BlockAssignment {
+  std::uint32_t design_index = 0;
   std::uint32_t first_block = 0;
   std::uint32_t block_count = 0;
 };
 
 /// Hands out blocks to workers and receives the results. Callers must serialise all calls. Its
 /// decisions depend neither on the number of workers nor on the order in which they finish.
-class BlockScheduler {
+class RunBlockScheduler {
  public:
-  virtual ~BlockScheduler() = default;
+  virtual ~RunBlockScheduler() = default;
   /// Returns up to `max_blocks` blocks to simulate, or nullopt if there is no work until the next
-  /// call of `add_blocks`.
-  virtual std::optional<Assignment> next_assignment(std::uint32_t max_blocks) = 0;
+  /// call of `accept_simulated_blocks`.
+  virtual std::optional<BlockAssignment> next_assignment(std::uint32_t max_blocks) = 0;
   /// Receives the simulated blocks of one assignment, in order.
-  virtual void add_blocks(std::vector<StoredBlock> blocks) = 0;
+  virtual void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) = 0;
   virtual bool is_done() const = 0;
 };
 

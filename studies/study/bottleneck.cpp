@@ -15,22 +15,23 @@ namespace nines {
 namespace {
 
 /// Returns the members that the group's scaling schedule allows just before `t_s`.
-std::span<const EntityRef> members_at(const TopologyGroup& group, double t_s) {
+std::span<const ComponentOrGroupRef> scheduled_members_at(const TopologyGroup& group, double t_s) {
   if (!group.settings.has("scaling") || !scales_by_schedule(group.settings.map("scaling")))
     return group.members;
   return first_n(group.members,
                  max_scheduled_members(group.settings.map("scaling"), group.members.size(), t_s));
 }
 
-std::optional<double> capacity_of(const Topology& topology, EntityRef ref, double t_s = 0.0) {
+std::optional<double> capacity_of(const Topology& topology, ComponentOrGroupRef ref,
+                                  double t_s = 0.0) {
   if (!ref.is_group) {
     const Settings& settings = *topology.components[ref.index].settings;
     return settings.has("capacity") ? std::optional(settings.number("capacity")) : std::nullopt;
   }
   const TopologyGroup& group = topology.groups[ref.index];
-  if (group.policy->has_roles) return std::nullopt;
+  if (group.policy->has_active_standby_roles) return std::nullopt;
   double sum = 0.0;
-  for (const EntityRef member : members_at(group, t_s)) {
+  for (const ComponentOrGroupRef member : scheduled_members_at(group, t_s)) {
     const std::optional<double> member_capacity = capacity_of(topology, member, t_s);
     if (!member_capacity) return std::nullopt;
     sum += *member_capacity;
@@ -38,10 +39,11 @@ std::optional<double> capacity_of(const Topology& topology, EntityRef ref, doubl
   return sum;
 }
 
-std::vector<std::size_t> leaf_components_at(const Topology& topology, EntityRef ref, double t_s) {
+std::vector<std::size_t> leaf_components_at(const Topology& topology, ComponentOrGroupRef ref,
+                                            double t_s) {
   if (!ref.is_group) return {ref.index};
   std::vector<std::size_t> leaves;
-  for (const EntityRef member : members_at(topology.groups[ref.index], t_s))
+  for (const ComponentOrGroupRef member : scheduled_members_at(topology.groups[ref.index], t_s))
     append(leaves, leaf_components_at(topology, member, t_s));
   return leaves;
 }
@@ -51,7 +53,7 @@ double peak_load_factor(const TopologyService& service) {
   if (profile.empty()) return 1.0;
   std::optional<ProfileOverlap> overlap;
   const WeeklyProfile week = make_weekly_profile(profile, overlap);
-  return *std::max_element(week.levels.begin(), week.levels.end());
+  return *std::max_element(week.distinct_levels.begin(), week.distinct_levels.end());
 }
 
 std::vector<double> peak_loads_by_group(const Topology& topology, double horizon_s) {
@@ -59,9 +61,9 @@ std::vector<double> peak_loads_by_group(const Topology& topology, double horizon
   for (const TopologyService& service : topology.services) {
     const double factor = peak_load_factor(service) * growth_factor_at(service.settings, horizon_s);
     for (const RequestPath& path : service.paths) {
-      double flow_per_s = path.offered_per_s * factor;
+      double flow_per_s = path.requests_per_s * factor;
       for (std::size_t i = 0; i < path.steps.size(); ++i) {
-        if (path.cache && path.cache->steps_before == i) {
+        if (path.cache && path.cache->steps_before_cache == i) {
           flow_per_s *= 1.0 - topology.groups[path.cache->group].settings.number("hit_ratio");
         }
         const RequestStep& step = path.steps[i];
@@ -76,10 +78,11 @@ std::vector<double> peak_loads_by_group(const Topology& topology, double horizon
 }
 
 /// Returns the best-case capacity of the active members of a group with standbys.
-std::optional<double> active_capacity(const Topology& topology, const TopologyGroup& group) {
+std::optional<double> active_members_capacity(const Topology& topology,
+                                              const TopologyGroup& group) {
   if (!group.settings.has("active")) return std::nullopt;
   double largest = 0.0;
-  for (const EntityRef member : group.members) {
+  for (const ComponentOrGroupRef member : group.members) {
     const std::optional<double> capacity = capacity_of(topology, member);
     if (!capacity) return std::nullopt;
     largest = std::max(largest, *capacity);
@@ -107,8 +110,8 @@ std::string unit_of_load(const Topology& topology, std::size_t group) {
 }  // namespace
 
 std::string Bottleneck::describe() const {
-  return fmt::format("{} against {} in '{}'", format_rate(load_per_s, unit),
-                     format_rate(capacity_per_s, unit), group);
+  return fmt::format("{} against {} in '{}'", format_rate(load_per_s, load_unit),
+                     format_rate(capacity_per_s, load_unit), group_name);
 }
 
 std::optional<Bottleneck> find_bottleneck(const Topology& topology, double horizon_s) {
@@ -124,7 +127,8 @@ std::optional<Bottleneck> find_bottleneck(const Topology& topology, double horiz
   return worst;
 }
 
-std::optional<CapacityShortfall> find_shortfall(const Topology& topology, double horizon_s) {
+std::optional<CapacityShortfall> find_capacity_shortfall(const Topology& topology,
+                                                         double horizon_s) {
   const std::vector<double> load_per_s = peak_loads_by_group(topology, horizon_s);
   std::vector<std::vector<std::size_t>> domains_of(topology.components.size());
   for (const auto& [domain, members] : topology.members_by_domain()) {
@@ -132,7 +136,7 @@ std::optional<CapacityShortfall> find_shortfall(const Topology& topology, double
   }
   std::optional<CapacityShortfall> worst;
   const auto sort_key = [](const CapacityShortfall& s) {
-    return std::pair(!s.lost_component.empty(),
+    return std::pair(!s.failed_domain_or_member.empty(),
                      s.bottleneck.capacity_per_s / s.bottleneck.load_per_s);
   };
   for (std::size_t g = 0; g < load_per_s.size(); ++g) {
@@ -144,18 +148,18 @@ std::optional<CapacityShortfall> find_shortfall(const Topology& topology, double
           remaining_per_s > 1e-9 * load_per_s[g] && remaining_per_s < (1.0 - 1e-9) * load_per_s[g];
       if (too_small && (!worst || sort_key(found) < sort_key(*worst))) worst = found;
     };
-    if (group.policy->is_look_aside) continue;
+    if (group.policy->is_look_aside_cache) continue;
     const std::optional<double> total_per_s = capacity_of(topology, {true, g}, horizon_s);
-    consider(total_per_s.value_or(active_capacity(topology, group).value_or(0.0)), "");
+    consider(total_per_s.value_or(active_members_capacity(topology, group).value_or(0.0)), "");
     if (!total_per_s) continue;
-    std::map<std::size_t, double> lost_per_s;  // capacity lost with each domain or member
+    std::map<std::size_t, double> lost_per_s;  // capacity lost if each domain or member fails
     for (const std::size_t c : leaf_components_at(topology, {true, g}, horizon_s)) {
       const double member_per_s = capacity_of(topology, {false, c}).value_or(0.0);
       lost_per_s[c] += member_per_s;
       for (const std::size_t domain : domains_of[c]) lost_per_s[domain] += member_per_s;
     }
     for (const auto& [c, per_s] : lost_per_s)
-      consider(*total_per_s - per_s, topology.components[c].short_name());
+      consider(*total_per_s - per_s, topology.components[c].declared_name());
   }
   return worst;
 }
@@ -163,10 +167,10 @@ std::optional<CapacityShortfall> find_shortfall(const Topology& topology, double
 std::optional<Bottleneck> find_unstable_queue(const Topology& topology, double horizon_s) {
   std::vector<double> arrivals_per_s(topology.groups.size(), 0.0);
   for (const TopologyService& service : topology.services) {
-    const double factor = mean_load(service.settings.table("profile")) *
+    const double factor = mean_load_factor(service.settings.table("profile")) *
                           growth_factor_at(service.settings, horizon_s);
     for (const RequestPath& path : service.paths) {
-      if (path.queue) arrivals_per_s[path.queue->group] += path.offered_per_s * factor;
+      if (path.queue) arrivals_per_s[path.queue->group] += path.requests_per_s * factor;
     }
   }
   for (std::size_t g = 0; g < arrivals_per_s.size(); ++g) {

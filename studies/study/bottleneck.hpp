@@ -9,10 +9,10 @@
 namespace nines {
 
 struct Bottleneck {
-  std::string group;
+  std::string group_name;
   double load_per_s = 0.0;  ///< in the busiest hour of the last month, without surges
   double capacity_per_s = 0.0;
-  std::string unit = {};  ///< the unit of the load; empty: requests
+  std::string load_unit = {};  ///< the unit of the load; empty: requests
   /// Returns a text such as "290/s against 90/s in 'web'".
   std::string describe() const;
 };
@@ -24,11 +24,12 @@ std::optional<Bottleneck> find_bottleneck(const Topology& topology, double horiz
 /// A group whose capacity is below its load.
 struct CapacityShortfall {
   Bottleneck bottleneck;
-  std::string lost_component;  ///< the failed domain or member; empty: all are up
+  std::string failed_domain_or_member;  ///< the failed domain or member; empty: all are up
 };
 /// Returns the group that serves the smallest share of its load with all components up or, if all
 /// groups suffice, after the loss of one domain or member. Ignores a loss of all capacity.
-std::optional<CapacityShortfall> find_shortfall(const Topology& topology, double horizon_s);
+std::optional<CapacityShortfall> find_capacity_shortfall(const Topology& topology,
+                                                         double horizon_s);
 
 /// Returns a queue whose mean arrival rate in the last month is at least its drain rate, or
 /// nullopt. Such a queue grows without limit, though no member in front of it is ever saturated.

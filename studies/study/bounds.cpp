@@ -24,7 +24,7 @@ void add_objective_bounds(const Topology& topology, double tolerance,
       const std::optional<double> service_target = service.objectives().*share;
       if (!service_target) continue;
       bound.service_overrides.push_back(make_min_share_bound(measure, *service_target, tolerance));
-      bound.service_overrides.back().service = service.name;
+      bound.service_overrides.back().service_name = service.name;
     }
     const auto existing = std::ranges::find(bounds, measure, &MeasureBound::measure);
     if (existing != bounds.end()) {
@@ -38,12 +38,12 @@ void add_objective_bounds(const Topology& topology, double tolerance,
       std::ranges::count(bounds, "unavailability", &MeasureBound::measure) == 0;
   add(uses_service_hours ? std::string(kAvailabilityInServiceHours.key) : "unavailability",
       &ServiceObjectives::availability);
-  add("request_availability", &ServiceObjectives::served_share);
+  add("request_availability", &ServiceObjectives::min_served_share);
 }
 
-std::vector<BoundEstimate> estimates_for_bound(const MeasureBound& bound,
-                                               const Estimates& estimates) {
-  std::vector<BoundEstimate> results;
+std::vector<EstimateWithBound> estimates_for_bound(const MeasureBound& bound,
+                                                   const Estimates& estimates) {
+  std::vector<EstimateWithBound> results;
   const auto add = [&](const MeasureBound& applicable, const Estimates& subset) {
     for (const auto& estimate : estimates_for_measure(subset, bound.measure))
       results.push_back({&applicable, estimate});

@@ -6,19 +6,19 @@
 
 namespace nines {
 
-/// Adds the bounds on availability and request availability. An existing entry of `bounds`
-/// overrides the topology's objective, but not a service's. `tolerance` is a share of 1 - target.
+/// Adds the bounds on availability and request availability. An entry already in `bounds` overrides
+/// the topology-wide objective, but not a service's own. `tolerance` is a share of 1 - target.
 void add_objective_bounds(const Topology& topology, double tolerance,
                           std::vector<MeasureBound>& bounds);
 
 /// An estimate, paired with the bound that applies to it.
-struct BoundEstimate {
+struct EstimateWithBound {
   const MeasureBound* bound = nullptr;
   std::optional<Estimate> estimate;
 };
 /// Returns one entry for each service or group that has the measure of `bound`. Measures that count
 /// events of groups are summed over the groups of each service.
-std::vector<BoundEstimate> estimates_for_bound(const MeasureBound& bound,
-                                               const Estimates& estimates);
+std::vector<EstimateWithBound> estimates_for_bound(const MeasureBound& bound,
+                                                   const Estimates& estimates);
 
 }  // namespace nines

@@ -58,7 +58,7 @@ std::string interpolate_value(const LevelRange& range, double position) {
   if (position == 0.0) return range.from;
   if (position == 1.0) return range.to;
   if (from.dimension == Dimension::fraction && value > 0.5 && value < 1.0) {
-    // Keep six digits of the distance to 100 %, so that no nines are rounded away.
+    // Keep six digits of the distance to 100 %, so that an availability keeps all its nines.
     const double percent_left = 100.0 * (1.0 - value);
     const int decimals =
         std::clamp(5 - static_cast<int>(std::floor(std::log10(percent_left))), 0, 15);
@@ -67,7 +67,7 @@ std::string interpolate_value(const LevelRange& range, double position) {
     if (text.ends_with('.')) text.pop_back();
     return text + unit_suffix(range.from);
   }
-  // Use the unit of `range.from` and six significant digits, as a person would.
+  // For a readable label, print the value in the unit of `range.from`, to six significant digits.
   const double written_from =
       *parse_number(range.from.substr(0, range.from.size() - unit_suffix(range.from).size())).value;
   const double unit_scale = from.value == 0.0 ? 0.0 : written_from / from.value;
@@ -98,16 +98,16 @@ std::vector<std::string> expand_range(const LevelRange& range, std::string& prob
     return {};
   }
   std::vector<std::string> values;
-  for (std::size_t i = 0; i < range.steps; ++i) {
-    std::string value =
-        interpolate_value(range, static_cast<double>(i) / static_cast<double>(range.steps - 1));
+  for (std::size_t i = 0; i < range.value_count; ++i) {
+    std::string value = interpolate_value(
+        range, static_cast<double>(i) / static_cast<double>(range.value_count - 1));
     if (values.empty() || values.back() != value) values.push_back(std::move(value));
   }
   return values;
 }
 
-FactorLevel make_count_level(const std::vector<std::string>& range_path,
-                             const std::string& range_end, double count) {
+FactorLevel make_component_count_level(const std::vector<std::string>& range_path,
+                                       const std::string& range_end, double count) {
   const std::string& name = range_path.back();
   const std::size_t bracket = name.find("[1..");
   return {range_end,

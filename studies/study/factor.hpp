@@ -11,14 +11,14 @@ namespace nines {
 
 struct FactorLevel {
   std::string label;
-  std::vector<DocumentChange> changes;
+  std::vector<DocumentChange> topology_changes;
   std::optional<double> numeric_value;  ///< in SI units; nullopt if the level is not a number
 };
 
 /// Returns the level that resizes a component range to end at `range_end`. `range_path` holds the
 /// section and the name, such as {"components", "web-[1..4]"}.
-FactorLevel make_count_level(const std::vector<std::string>& range_path,
-                             const std::string& range_end, double count);
+FactorLevel make_component_count_level(const std::vector<std::string>& range_path,
+                                       const std::string& range_end, double count);
 
 struct Factor {
   std::string name;
@@ -26,11 +26,11 @@ struct Factor {
   std::vector<FactorLevel> levels;
 };
 
-/// `steps` values from `from` to `to`, which are quantities of one dimension in YAML notation.
+/// `value_count` values between `from` and `to`: YAML quantities of one dimension, such as "30d".
 struct LevelRange {
   std::string from;
   std::string to;
-  std::size_t steps = 0;
+  std::size_t value_count = 0;
   bool is_logarithmic = false;
   bool is_integer = false;
 };

@@ -6,7 +6,7 @@
 
 namespace nines {
 
-struct MergedStore {
+struct StoreMergeResult {
   StudyProgress progress;
   /// Designs for which a shard had results that this build does not reproduce. These were archived.
   std::vector<std::uint32_t> restarted_designs;
@@ -15,7 +15,7 @@ struct MergedStore {
 /// Creates a store from `shards`, including their archives. If one build wrote all blocks, they are
 /// copied unchecked; otherwise only results that this build reproduces are merged. Throws
 /// `StoreError` if the shards belong to different studies, and `ReplayInterrupted`.
-MergedStore merge_stores(const std::string& path, const std::vector<Store>& shards,
-                         const ReplayOptions& options);
+StoreMergeResult merge_stores(const std::string& path, const std::vector<Store>& shards,
+                              const ReplayVerificationOptions& options);
 
 }  // namespace nines

@@ -12,10 +12,11 @@
 namespace nines {
 namespace {
 
-const InputRange* find_input_range(const Topology& topology, const InputValue& input) {
-  const auto it = std::ranges::find(topology.input_ranges, input.span.begin,
-                                    [](const InputRange& d) { return d.span.begin; });
-  return it == topology.input_ranges.end() ? nullptr : &*it;
+const UncertaintyRange* find_uncertainty_range(const Topology& topology,
+                                               const NumericModelInput& input) {
+  const auto it = std::ranges::find(topology.uncertainty_ranges, input.span.begin,
+                                    [](const UncertaintyRange& d) { return d.span.begin; });
+  return it == topology.uncertainty_ranges.end() ? nullptr : &*it;
 }
 
 std::string scale_leading_number(const std::string& text, double multiplier) {
@@ -39,59 +40,61 @@ std::string scale_durations(const std::string& text, double multiplier) {
 }
 
 /// Replaces scalars by path, since all values of a catalogue entry share one source position.
-void replace_by_path(YamlValue& node, const std::string& path,
-                     const std::map<std::string, std::string>& texts) {
+void replace_scalars_by_path(YamlValue& node, const std::string& path,
+                             const std::map<std::string, std::string>& texts) {
   if (const auto it = texts.find(path); it != texts.end() && node.kind == YamlValue::Kind::scalar) {
     node.text = it->second;
   }
-  for (YamlValue& item : node.items) replace_by_path(item, path, texts);
+  for (YamlValue& item : node.items) replace_scalars_by_path(item, path, texts);
   for (auto& [key, value] : node.entries) {
-    replace_by_path(value, path.empty() ? key.text : path + "." + key.text, texts);
+    replace_scalars_by_path(value, path.empty() ? key.text : path + "." + key.text, texts);
   }
 }
 
 }  // namespace
 
-std::string design_independent_path(const std::string& path) {
+std::string path_with_range_wildcard(const std::string& path) {
   const std::size_t open = path.find('[');
   const std::size_t close = path.find(']', open);
   return close == std::string::npos ? path : path.substr(0, open) + "*" + path.substr(close + 1);
 }
 
-std::string perturbed_input_text(const Topology& topology, const InputValue& input,
+std::string perturbed_input_text(const Topology& topology, const NumericModelInput& input,
                                  double multiplier) {
-  const InputRange* const range = find_input_range(topology, input);
+  const UncertaintyRange* const range = find_uncertainty_range(topology, input);
   if (range != nullptr) {
-    return range->prefix +
-           scale_leading_number(range->value_text,
-                                (multiplier < 1 ? range->low : range->high) / range->value) +
-           range->suffix;
+    return range->text_before_value +
+           scale_leading_number(range->nominal_text,
+                                (multiplier < 1 ? range->low : range->high) / range->nominal) +
+           range->text_after_value;
   }
   const Parameter& p = *input.parameter;
-  if (p.type == ValueType::distribution) return scale_durations(input.text, multiplier);
+  if (p.type == ValueType::distribution) return scale_durations(input.text_as_written, multiplier);
   const bool is_share = p.type == ValueType::quantity && p.dimension == Dimension::fraction &&
                         p.max <= 1.0 && (multiplier <= 0.5 || multiplier >= 2.0);
-  const double share = is_share ? parse_quantity(input.text, p.dimension).value.value_or(0.0) : 0.0;
-  return scale_leading_number(input.text, multiplier / (1.0 + (multiplier - 1.0) * share));
+  const double share =
+      is_share ? parse_quantity(input.text_as_written, p.dimension).value.value_or(0.0) : 0.0;
+  return scale_leading_number(input.text_as_written,
+                              multiplier / (1.0 + (multiplier - 1.0) * share));
 }
 
 LoadResult apply_perturbation(LoadResult loaded, const InputPerturbation& perturbation) {
-  const Topology* const topology = loaded.topology ? loaded.topology.get()
-                                   : loaded.draft  ? &*loaded.draft
-                                                   : nullptr;
-  if (topology == nullptr || !topology->resolved) return loaded;
+  const Topology* const topology = loaded.topology           ? loaded.topology.get()
+                                   : loaded.partial_topology ? &*loaded.partial_topology
+                                                             : nullptr;
+  if (topology == nullptr || !topology->resolved_document) return loaded;
   std::map<std::string, std::string> by_path;
   std::map<std::uint32_t, std::string> by_offset;
-  for (const InputValue& input : topology->resolved->inputs) {
-    if (design_independent_path(input.path) != perturbation.path) continue;
-    by_offset[input.span.begin] = by_path[input.path] =
+  for (const NumericModelInput& input : topology->resolved_document->inputs) {
+    if (path_with_range_wildcard(input.key_path) != perturbation.input_path) continue;
+    by_offset[input.span.begin] = by_path[input.key_path] =
         perturbed_input_text(*topology, input, perturbation.multiplier);
   }
   if (by_path.empty()) return loaded;
-  if (perturbation.path.starts_with("parts."))
+  if (perturbation.input_path.starts_with("parts."))
     return loaded.topology ? with_input_values(loaded, by_offset) : loaded;
-  replace_by_path(loaded.root, "", by_path);
-  return load_topology(loaded.source, std::move(loaded.root), loaded.files);
+  replace_scalars_by_path(loaded.root, "", by_path);
+  return load_topology(loaded.source, std::move(loaded.root), loaded.data_files);
 }
 
 }  // namespace nines

@@ -29,23 +29,26 @@ bool buys_spares(const TopologyCrew& crew) {
 
 }  // namespace
 
-void PlanHorizon::add_design(const Topology& topology) {
+void PlanHorizon::update_from_design(const Topology& topology) {
   const auto any_component = [&](auto predicate) {
     return std::ranges::any_of(topology.components, predicate);
   };
-  lifetime_s_ = std::max(lifetime_s_, topology.costs.asset_lifetime_s);
-  changes_over_time_ = changes_over_time_ || has_load_growth(topology) ||
-                       has_scaling_stages(topology) || any_component(has_ageing);
+  max_asset_lifetime_s_ = std::max(max_asset_lifetime_s_, topology.costs.asset_lifetime_s);
+  varies_by_year_ = varies_by_year_ || has_load_growth(topology) ||
+                    has_scheduled_scale_out(topology) || any_component(has_ageing);
   has_capital_cost_ = has_capital_cost_ || any_component(has_purchase_price) ||
                       std::ranges::any_of(topology.crews, buys_spares);
-  has_one_off_event_ = has_one_off_event_ || has_one_off_event(topology) ||
-                       std::ranges::any_of(topology.faults, [](const TopologyFault& fault) {
-                         return schedule_of(fault.settings).is_one_off();
-                       });
+  has_one_off_event_ =
+      has_one_off_event_ || has_one_off_event(topology) ||
+      std::ranges::any_of(topology.scripted_faults, [](const TopologyScriptedFault& fault) {
+        return schedule_of(fault.settings).is_one_off();
+      });
 }
 
 double PlanHorizon::length_s() const {
-  return explicit_length_s_ ? *explicit_length_s_ : spans_lifetime() ? lifetime_s_ : kYear_s;
+  return explicit_length_s_       ? *explicit_length_s_
+         : spans_asset_lifetime() ? max_asset_lifetime_s_
+                                  : kYear_s;
 }
 
 double PlanHorizon::year_count() const { return std::max(1.0, std::floor(length_s() / kYear_s)); }

@@ -1,4 +1,4 @@
-// Chooses the length of a plan's runs, which is the same for all its designs.
+// Chooses the simulated time of each run in `nines plan`, which is the same for all designs.
 #pragma once
 
 #include "studies/study/study.hpp"
@@ -10,27 +10,28 @@ namespace nines {
 /// so it keeps the horizon at one year unless something grows or ages.
 class PlanHorizon {
  public:
-  void add_design(const Topology& topology);
-  /// Overrides the rule above with an explicit length.
+  void update_from_design(const Topology& topology);
+  /// Sets the length of a run explicitly, instead of deriving it from the designs.
   void set_length(double length_s) { explicit_length_s_ = length_s; }
 
   double length_s() const;
-  bool spans_lifetime() const {
-    return !explicit_length_s_ &&
-           (changes_over_time_ || (has_capital_cost_ && !has_one_off_event_));
+  bool spans_asset_lifetime() const {
+    return !explicit_length_s_ && (varies_by_year_ || (has_capital_cost_ && !has_one_off_event_));
   }
   /// True if the years of a run differ: a load grows, a group scales in stages, or a component
   /// ages.
-  bool changes_over_time() const { return changes_over_time_; }
+  bool varies_by_year() const { return varies_by_year_; }
   /// True if an event occurs at one fixed time and a run is longer than a year.
-  bool has_one_off_in_multi_year_run() const { return has_one_off_event_ && length_s() > kYear_s; }
+  bool has_one_off_event_in_multi_year_run() const {
+    return has_one_off_event_ && length_s() > kYear_s;
+  }
   /// Returns the number of whole years in a run, and at least 1.
   double year_count() const;
 
  private:
   std::optional<double> explicit_length_s_;
-  double lifetime_s_ = 0.0;  ///< the longest asset lifetime of any design
-  bool changes_over_time_ = false;
+  double max_asset_lifetime_s_ = 0.0;  ///< the longest asset lifetime of any design
+  bool varies_by_year_ = false;
   bool has_capital_cost_ = false;
   bool has_one_off_event_ = false;
 };

@@ -14,70 +14,72 @@
 namespace nines {
 namespace {
 
-/// Number of plain blocks to compare between different builds. One is not enough, because a changed
+/// Number of Monte Carlo blocks to compare between two builds. One is not enough, because a changed
 /// rate of a rare failure leaves many blocks unchanged.
-constexpr std::size_t kBlocksBetweenBuilds = 8;
+constexpr std::size_t kBlocksComparedAcrossBuilds = 8;
 
-std::vector<StoredBlock> blocks_to_replay(const StoredResults& results) {
-  std::vector<BlockInfo> stored = results.store.list_blocks(results.stored_index);
+std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& results) {
+  std::vector<StoredBlockMetadata> stored = results.store.list_blocks(results.stored_design_index);
   std::ranges::sort(stored, std::greater{},
-                    [](const BlockInfo& b) { return std::pair(b.size_bytes, b.index); });
+                    [](const StoredBlockMetadata& b) { return std::pair(b.size_bytes, b.index); });
   const bool is_this_build =
-      results.store.find_design(results.stored_index).value().build == build_id();
-  std::size_t plain_left = is_this_build ? 1 : kBlocksBetweenBuilds;
+      results.store.find_design(results.stored_design_index).value().last_build_id == build_id();
+  std::size_t plain_left = is_this_build ? 1 : kBlocksComparedAcrossBuilds;
   std::size_t rare_left = 1;
-  std::vector<StoredBlock> blocks;
-  for (const BlockInfo& info : stored) {
-    std::size_t& left = info.index >= kFirstLegacyBranchBlock ? rare_left : plain_left;
-    if (left == 0 || (results.filter && !results.filter(info))) continue;
+  std::vector<SerializedBlockResult> blocks;
+  for (const StoredBlockMetadata& info : stored) {
+    std::size_t& left = info.index >= kFirstLegacyRareEventBlock ? rare_left : plain_left;
+    if (left == 0 || (results.block_filter && !results.block_filter(info))) continue;
     --left;
-    blocks.push_back(results.store.find_block(results.stored_index, info.index).value());
+    blocks.push_back(results.store.find_block(results.stored_design_index, info.index).value());
   }
   return blocks;
 }
 
-bool is_reproduced(DesignCache& designs, std::uint32_t design, const StoredBlock& stored,
-                   const std::atomic<bool>& interrupted) {
-  const bool is_legacy_branch_block =
-      stored.index >= kFirstLegacyBranchBlock && stored.index < kFirstBranchBlock;
-  if (is_legacy_branch_block) return false;
+bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
+                                 const SerializedBlockResult& stored,
+                                 const std::atomic<bool>& interrupted) {
+  const bool is_legacy_rare_event_block =
+      stored.block_index >= kFirstLegacyRareEventBlock && stored.block_index < kFirstRareEventBlock;
+  if (is_legacy_rare_event_block) return false;
   try {
-    const std::vector<StoredBlock> replayed =
-        StudyWorker(designs).simulate_blocks(design, stored.index, 1, interrupted);
+    const std::vector<SerializedBlockResult> replayed =
+        StudyWorker(designs).simulate_blocks(design, stored.block_index, 1, interrupted);
     return !replayed.empty() && replayed.front().runs == stored.runs &&
-           replayed.front().summary == stored.summary;
-  } catch (const InvalidDesign&) {
+           replayed.front().serialized_summary == stored.serialized_summary;
+  } catch (const InvalidDesignError&) {
     return false;
   }
 }
 
-// Sentinels that `compute_fingerprint` returns instead of a hash.
-constexpr std::uint64_t kWasInterrupted = 0;
-constexpr std::uint64_t kInvalidDesign = 1;
+// Sentinels that `hash_simulated_blocks` returns instead of a hash.
+constexpr std::uint64_t kInterruptedHash = 0;
+constexpr std::uint64_t kInvalidDesignHash = 1;
 
-/// Returns a hash of a design's first block or, if `between_builds`, of several blocks.
-std::uint64_t compute_fingerprint(DesignCache& designs, std::uint32_t design, bool between_builds,
-                                  const std::atomic<bool>& interrupted) {
+/// Returns a hash of a design's first block or, if `across_builds`, of several blocks.
+std::uint64_t hash_simulated_blocks(DesignCache& designs, std::uint32_t design, bool across_builds,
+                                    const std::atomic<bool>& interrupted) {
   try {
     const auto compiled = designs.get(design);
     std::vector<std::uint32_t> blocks{0};
-    while (between_builds && blocks.size() < kBlocksBetweenBuilds &&
+    while (across_builds && blocks.size() < kBlocksComparedAcrossBuilds &&
            blocks.size() * kRunsPerBlock < designs.max_runs()) {
       blocks.push_back(static_cast<std::uint32_t>(blocks.size()));
     }
-    if (between_builds && samples_rare_events(compiled->campaign.sampling)) {
-      blocks.push_back(kFirstBranchBlock);
+    if (across_builds && samples_rare_events(compiled->campaign.sampling)) {
+      blocks.push_back(kFirstRareEventBlock);
     }
     StudyWorker worker(designs);
     std::string bytes;
     for (const std::uint32_t block : blocks) {
-      for (const StoredBlock& simulated : worker.simulate_blocks(design, block, 1, interrupted)) {
-        bytes += simulated.summary;
+      for (const SerializedBlockResult& simulated :
+           worker.simulate_blocks(design, block, 1, interrupted)) {
+        bytes += simulated.serialized_summary;
       }
     }
-    return interrupted ? kWasInterrupted : stable_hash(bytes);
-  } catch (const InvalidDesign&) {
-    return kInvalidDesign;
+    return interrupted ? kInterruptedHash : stable_hash(bytes);
+  } catch (const InvalidDesignError&) {
+    return kInvalidDesignHash;
   }
 }
 
@@ -90,8 +92,9 @@ std::size_t first_rank_that_differs(const std::vector<std::uint64_t>& values) {
 
 }  // namespace
 
-std::vector<bool> replay_blocks(DesignCache& designs, const std::vector<StoredResults>& results,
-                                const ReplayOptions& options) {
+std::vector<bool> verify_by_replay(DesignCache& designs,
+                                   const std::vector<StoredDesignLocation>& results,
+                                   const ReplayVerificationOptions& options) {
   const std::atomic<bool> never_interrupted = false;
   const std::atomic<bool>& interrupted =
       options.interrupted != nullptr ? *options.interrupted : never_interrupted;
@@ -102,10 +105,11 @@ std::vector<bool> replay_blocks(DesignCache& designs, const std::vector<StoredRe
   const auto work = [&] {
     for (std::unique_lock lock(mutex); next < results.size() && !interrupted;) {
       const std::size_t i = next++;
-      const std::vector<StoredBlock> blocks = blocks_to_replay(results[i]);
+      const std::vector<SerializedBlockResult> blocks = blocks_to_replay(results[i]);
       lock.unlock();
-      const bool is_equal = std::ranges::all_of(blocks, [&](const StoredBlock& block) {
-        return is_reproduced(designs, results[i].current_index, block, interrupted);
+      const bool is_equal = std::ranges::all_of(blocks, [&](const SerializedBlockResult& block) {
+        return replay_matches_stored_block(designs, results[i].current_design_index, block,
+                                           interrupted);
       });
       lock.lock();
       reproduced[i] = is_equal;
@@ -121,22 +125,23 @@ std::vector<bool> replay_blocks(DesignCache& designs, const std::vector<StoredRe
   return reproduced;
 }
 
-RankComparison compare_ranks(DesignCache& designs, const AllGatherFunction& gather,
-                             const std::atomic<bool>& interrupted) {
+MpiRankConsistencyResult check_mpi_ranks_agree(DesignCache& designs,
+                                               const AllGatherFunction& gather,
+                                               const std::atomic<bool>& interrupted) {
   const std::uint64_t build = stable_hash(build_id() + designs.base_topology().input_hash);
   const bool is_one_build = first_rank_that_differs(gather(build)) == 0;
   for (std::uint32_t d = 0; d < designs.size(); ++d) {
     const std::vector<std::uint64_t> fingerprints =
-        gather(compute_fingerprint(designs, d, !is_one_build, interrupted));
-    if (contains(fingerprints, kWasInterrupted))
+        gather(hash_simulated_blocks(designs, d, !is_one_build, interrupted));
+    if (contains(fingerprints, kInterruptedHash))
       return {.mismatch_message = {}, .was_interrupted = true};
     if (const std::size_t rank = first_rank_that_differs(fingerprints); rank != 0) {
       return {
           fmt::format("rank {} simulates design {} ({}) differently from rank 0\n"
                       "hint: install the same build of nines on all nodes",
-                      rank, d + 1, designs.study().label(d))};
+                      rank, d + 1, designs.study().design_label(d))};
     }
-    if (is_one_build && fingerprints.front() != kInvalidDesign) break;
+    if (is_one_build && fingerprints.front() != kInvalidDesignHash) break;
   }
   return {};
 }

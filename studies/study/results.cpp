@@ -10,49 +10,53 @@
 
 namespace nines {
 
-DesignResult::DesignResult(std::shared_ptr<const CompiledDesign> compiled)
-    : DesignResult(std::move(compiled), 0) {
-  max_runs_ = compiled_->campaign.runs;
+DesignResultAccumulator::DesignResultAccumulator(std::shared_ptr<const CompiledDesign> compiled)
+    : DesignResultAccumulator(std::move(compiled), 0) {
+  max_runs_ = compiled_design_->campaign.runs;
   applies_stopping_rule_ = true;
-  outcome_.needs_rare_cause_check = samples_rare_events(compiled_->campaign.sampling);
-  series_.prefer_branches();
-  request_blocks(compiled_->campaign.precision ? 1 : max_blocks());
+  outcome_.needs_rare_cause_check = samples_rare_events(compiled_design_->campaign.sampling);
+  per_block_means_.prefer_rare_event_blocks();
+  request_blocks_up_to(compiled_design_->campaign.precision ? 1 : max_blocks());
 }
 
-DesignResult::DesignResult(std::shared_ptr<const CompiledDesign> compiled, std::uint64_t max_runs)
-    : compiled_(std::move(compiled)), max_runs_(max_runs) {
-  outcome_.summary.services.resize(compiled_->system->services.size());
-  outcome_.summary.groups.resize(compiled_->system->groups.size());
+DesignResultAccumulator::DesignResultAccumulator(std::shared_ptr<const CompiledDesign> compiled,
+                                                 std::uint64_t max_runs)
+    : compiled_design_(std::move(compiled)), max_runs_(max_runs) {
+  outcome_.summary.services.resize(compiled_design_->system->services.size());
+  outcome_.summary.groups.resize(compiled_design_->system->groups.size());
 }
 
-std::uint32_t DesignResult::max_blocks() const {
+std::uint32_t DesignResultAccumulator::max_blocks() const {
   return static_cast<std::uint32_t>((max_runs_ + kRunsPerBlock - 1) / kRunsPerBlock);
 }
 
-void DesignResult::request_blocks(std::uint32_t total_blocks) {
-  plain_blocks_.requested = std::max(plain_blocks_.requested, std::min(total_blocks, max_blocks()));
-  if (follows_branches_ && branch_blocks_.requested > 0)
-    branch_blocks_.requested = std::max(branch_blocks_.requested, plain_blocks_.requested);
+void DesignResultAccumulator::request_blocks_up_to(std::uint32_t total_blocks) {
+  monte_carlo_blocks_.requested =
+      std::max(monte_carlo_blocks_.requested, std::min(total_blocks, max_blocks()));
+  if (uses_rare_event_sampling_ && rare_event_blocks_.requested > 0) {
+    rare_event_blocks_.requested =
+        std::max(rare_event_blocks_.requested, monte_carlo_blocks_.requested);
+  }
 }
 
-void DesignResult::check_rare_causes() {
-  if (std::exchange(has_started_rare_check_, true)) return;
+void DesignResultAccumulator::request_rare_event_check() {
+  if (std::exchange(has_started_rare_event_check_, true)) return;
   outcome_.needs_rare_cause_check = true;
-  branch_blocks_.requested = 1;
+  rare_event_blocks_.requested = 1;
 }
 
-void DesignResult::follow_branches() {
-  check_rare_causes();
-  follows_branches_ = true;
-  series_.prefer_branches();
-  request_blocks(plain_blocks_.requested);
+void DesignResultAccumulator::use_rare_event_sampling() {
+  request_rare_event_check();
+  uses_rare_event_sampling_ = true;
+  per_block_means_.prefer_rare_event_blocks();
+  request_blocks_up_to(monte_carlo_blocks_.requested);
 }
 
-std::optional<Assignment> DesignResult::next_assignment(std::uint32_t design,
-                                                        std::uint32_t block_limit) {
-  for (BlockSequence* const sequence : {&plain_blocks_, &branch_blocks_}) {
-    // Assign the first branch block alone: its worker builds the `BranchPlan` that all reuse.
-    const std::uint32_t limit = sequence == &branch_blocks_ && sequence->merged == 0
+std::optional<BlockAssignment> DesignResultAccumulator::next_assignment(std::uint32_t design,
+                                                                        std::uint32_t block_limit) {
+  for (BlockCounters* const sequence : {&monte_carlo_blocks_, &rare_event_blocks_}) {
+    // Assign the first rare-event block alone: its worker does set-up that the others then reuse.
+    const std::uint32_t limit = sequence == &rare_event_blocks_ && sequence->merged == 0
                                     ? std::min(1U, sequence->requested)
                                     : sequence->requested;
     const auto has_arrived = [&] {
@@ -60,7 +64,7 @@ std::optional<Assignment> DesignResult::next_assignment(std::uint32_t design,
     };
     sequence->assigned = std::max(sequence->assigned, sequence->merged);
     while (sequence->assigned < limit && has_arrived()) ++sequence->assigned;
-    Assignment assignment{design, sequence->first_block + sequence->assigned, 0};
+    BlockAssignment assignment{design, sequence->first_block + sequence->assigned, 0};
     for (; sequence->assigned < limit && assignment.block_count < block_limit && !has_arrived();
          ++sequence->assigned) {
       ++assignment.block_count;
@@ -71,32 +75,35 @@ std::optional<Assignment> DesignResult::next_assignment(std::uint32_t design,
 }
 
 /// Removes and returns the next block of `sequence`; null if it is missing or not requested.
-std::shared_ptr<const RunsSummary> DesignResult::pop_next_block(BlockSequence& sequence) {
+std::shared_ptr<const RunsSummary> DesignResultAccumulator::pop_next_block(
+    BlockCounters& sequence) {
   if (sequence.merged >= sequence.requested) return nullptr;
   const auto next = unmerged_blocks_.extract(sequence.first_block + sequence.merged);
   if (!next) return nullptr;
   ++sequence.merged;
-  const StoredBlock& block = next.mapped();
+  const SerializedBlockResult& block = next.mapped();
   return block.parsed_summary
              ? block.parsed_summary
-             : std::make_shared<const RunsSummary>(deserialize_summary(block.summary));
+             : std::make_shared<const RunsSummary>(deserialize_summary(block.serialized_summary));
 }
 
-void DesignResult::add_block(const StoredBlock& block) {
-  if (!block.new_distributions.empty())
-    decode_responses(block.new_distributions, compiled_->system->services);
-  unmerged_blocks_.emplace(block.index, block);
+void DesignResultAccumulator::add_block(const SerializedBlockResult& block) {
+  if (!block.new_response_time_distributions.empty()) {
+    decode_response_distributions(block.new_response_time_distributions,
+                                  compiled_design_->system->services);
+  }
+  unmerged_blocks_.emplace(block.block_index, block);
   merge_ready_blocks();
 }
 
-void DesignResult::merge_ready_blocks() {
-  const System& system = *compiled_->system;
+void DesignResultAccumulator::merge_ready_blocks() {
+  const System& system = *compiled_design_->system;
   while (!is_done_) {
-    if (const auto plain_block = pop_next_block(plain_blocks_)) {
-      outcome_.summary.merge(*plain_block);
-      series_.add_plain(system, *plain_block);
-    } else if (const auto branch_block = pop_next_block(branch_blocks_)) {
-      add_branch_block(*branch_block);
+    if (const auto monte_carlo_block = pop_next_block(monte_carlo_blocks_)) {
+      outcome_.summary.merge(*monte_carlo_block);
+      per_block_means_.add_plain_block(system, *monte_carlo_block);
+    } else if (const auto rare_event_block = pop_next_block(rare_event_blocks_)) {
+      add_rare_event_block(*rare_event_block);
     } else {
       return;
     }
@@ -104,86 +111,92 @@ void DesignResult::merge_ready_blocks() {
   }
 }
 
-void DesignResult::add_branch_block(const RunsSummary& block) {
-  const System& system = *compiled_->system;
+void DesignResultAccumulator::add_rare_event_block(const RunsSummary& block) {
+  const System& system = *compiled_design_->system;
   if (block.runs == 0) {
-    branch_blocks_.requested = 0;
-    outcome_.needs_rare_cause_check =
-        outcome_.needs_rare_cause_check && !can_sample_rare_events(system, compiled_->campaign);
+    rare_event_blocks_.requested = 0;
+    outcome_.needs_rare_cause_check = outcome_.needs_rare_cause_check &&
+                                      !can_sample_rare_events(system, compiled_design_->campaign);
     return;
   }
   merge_branch_block(outcome_, block);
-  series_.add_branches(system, block);
-  if (outcome_.needs_rare_cause_check && branch_blocks_.merged == branch_blocks_.requested &&
+  per_block_means_.add_rare_event_block(system, block);
+  if (outcome_.needs_rare_cause_check &&
+      rare_event_blocks_.merged == rare_event_blocks_.requested &&
       should_continue_rare_cause_check(outcome_)) {
-    branch_blocks_.requested =
-        static_cast<std::uint32_t>(next_precision_check(branch_blocks_.merged));
+    rare_event_blocks_.requested =
+        static_cast<std::uint32_t>(next_precision_check_block(rare_event_blocks_.merged));
   }
 }
 
-void DesignResult::add_stored_blocks(const Store& store, std::uint32_t design) {
-  store.for_each_distribution(design, [&](const std::string& encoded) {
-    decode_responses(encoded, compiled_->system->services);
+void DesignResultAccumulator::add_stored_blocks(const Store& store, std::uint32_t design) {
+  store.for_each_response_time_distribution(design, [&](const std::string& encoded) {
+    decode_response_distributions(encoded, compiled_design_->system->services);
   });
   const std::optional<std::string> stored_stop_reason =
-      store.find_design(design).value_or(StoredDesign{}).stop_reason;
+      store.find_design(design).value_or(StoredDesignMetadata{}).stop_reason;
   if (stored_stop_reason && outcome_.needs_rare_cause_check &&
-      !store.find_block(design, kFirstBranchBlock)) {
+      !store.find_block(design, kFirstRareEventBlock)) {
     // An earlier release finished this design with its legacy method of rare-event sampling.
     applies_stopping_rule_ = outcome_.needs_rare_cause_check = false;
-    branch_blocks_.first_block = kFirstLegacyBranchBlock;
+    rare_event_blocks_.first_block = kFirstLegacyRareEventBlock;
   }
-  store.for_each_block(design, [&](const StoredBlock& block) { add_block(block); });
+  store.for_each_block(design, [&](const SerializedBlockResult& block) { add_block(block); });
   if (is_done_ || !stored_stop_reason) return;
-  // Another release's stopping rule finished the design, so merge all its blocks.
+  // Another version of nines finished the design by its own stopping rule, so merge all blocks.
   applies_stopping_rule_ = false;
-  plain_blocks_.requested = max_blocks();
-  branch_blocks_.requested = kFirstLegacyBranchBlock;
+  monte_carlo_blocks_.requested = max_blocks();
+  rare_event_blocks_.requested = kFirstLegacyRareEventBlock;
   merge_ready_blocks();
-  plain_blocks_.requested = branch_blocks_.requested = 0;
+  monte_carlo_blocks_.requested = rare_event_blocks_.requested = 0;
   outcome_.stop_reason =
       stored_stop_reason == "precision" ? StopReason::precision : StopReason::run_limit;
-  is_done_ = plain_blocks_.merged > 0;
+  is_done_ = monte_carlo_blocks_.merged > 0;
 }
 
-void DesignResult::apply_plain_stopping_rule() {
-  const auto& [topology, system, campaign, warm_up] = *compiled_;
-  std::uint64_t checkpoint = next_precision_check(0);
-  while (checkpoint < plain_blocks_.merged) checkpoint = next_precision_check(checkpoint);
-  const bool is_at_checkpoint = campaign.precision && checkpoint == plain_blocks_.merged;
-  if (outcome_.needs_rare_cause_check && !has_started_rare_check_) {
+void DesignResultAccumulator::apply_monte_carlo_stopping_rule() {
+  const auto& [topology, system, campaign, warm_up] = *compiled_design_;
+  std::uint64_t checkpoint = next_precision_check_block(0);
+  while (checkpoint < monte_carlo_blocks_.merged)
+    checkpoint = next_precision_check_block(checkpoint);
+  const bool is_at_checkpoint = campaign.precision && checkpoint == monte_carlo_blocks_.merged;
+  if (outcome_.needs_rare_cause_check && !has_started_rare_event_check_) {
     const bool is_pilot_done =
-        plain_blocks_.merged == max_blocks() || can_start_branches(*system, summary()) ||
+        monte_carlo_blocks_.merged == max_blocks() ||
+        are_initial_plain_runs_done(*system, summary()) ||
         (is_at_checkpoint && are_plain_runs_precise(*system, campaign, summary(), topology.get()));
-    if (is_pilot_done) return check_rare_causes();
+    if (is_pilot_done) return request_rare_event_check();
   } else if (is_at_checkpoint && is_outcome_precise(*system, campaign, outcome_, topology.get())) {
     outcome_.stop_reason = StopReason::precision;
     return;
   }
-  request_blocks(static_cast<std::uint32_t>(next_precision_check(plain_blocks_.merged)));
+  request_blocks_up_to(
+      static_cast<std::uint32_t>(next_precision_check_block(monte_carlo_blocks_.merged)));
 }
 
 /// Requests more blocks or finishes the design, by the same rules as `run_campaign`.
-void DesignResult::apply_stopping_rule() {
-  const Campaign& campaign = compiled_->campaign;
-  if (!outcome_.branches) {
-    apply_plain_stopping_rule();
-  } else if (const NextSampler next = choose_next_sampler(*compiled_->system, campaign, outcome_);
+void DesignResultAccumulator::apply_stopping_rule() {
+  const Campaign& campaign = compiled_design_->campaign;
+  if (!outcome_.rare_event_summary) {
+    apply_monte_carlo_stopping_rule();
+  } else if (const NextSampler next =
+                 choose_next_sampler(*compiled_design_->system, campaign, outcome_);
              next == NextSampler::plain) {
-    request_blocks(static_cast<std::uint32_t>(next_precision_check(plain_blocks_.merged)));
+    request_blocks_up_to(
+        static_cast<std::uint32_t>(next_precision_check_block(monte_carlo_blocks_.merged)));
   } else if (next == NextSampler::rare_events) {
-    branch_blocks_.requested =
-        static_cast<std::uint32_t>(next_precision_check(branch_blocks_.merged));
+    rare_event_blocks_.requested =
+        static_cast<std::uint32_t>(next_precision_check_block(rare_event_blocks_.merged));
     if (campaign.precision)
-      branch_blocks_.requested = std::min(branch_blocks_.requested, max_blocks());
+      rare_event_blocks_.requested = std::min(rare_event_blocks_.requested, max_blocks());
   } else if (campaign.precision) {
     outcome_.stop_reason = StopReason::precision;
   }
   is_done_ = !has_pending_blocks();
 }
 
-Estimates DesignResult::estimates(Detail detail) const {
-  return estimate(*compiled_->system, compiled_->campaign, outcome_, detail);
+Estimates DesignResultAccumulator::estimates(EstimateDetail detail) const {
+  return estimate(*compiled_design_->system, compiled_design_->campaign, outcome_, detail);
 }
 
 }  // namespace nines

@@ -8,74 +8,75 @@
 
 #include "studies/run/compare.hpp"
 #include "studies/study/block_scheduler.hpp"
-#include "studies/study/compiled.hpp"
+#include "studies/study/design_cache.hpp"
 
 namespace nines {
 
 /// The results of one design so far. Blocks may arrive in any order, but are merged in index order.
-class DesignResult {
+class DesignResultAccumulator {
  public:
-  explicit DesignResult(std::shared_ptr<const CompiledDesign> compiled);
+  explicit DesignResultAccumulator(std::shared_ptr<const CompiledDesign> compiled_design);
   /// Creates a result with no stopping rule; the caller requests the blocks that it needs.
-  DesignResult(std::shared_ptr<const CompiledDesign> compiled, std::uint64_t max_runs);
+  DesignResultAccumulator(std::shared_ptr<const CompiledDesign> compiled_design,
+                          std::uint64_t max_runs);
 
   /// Buffers `block`, and merges all requested blocks that are now next in order.
-  void add_block(const StoredBlock& block);
+  void add_block(const SerializedBlockResult& block);
 
   void add_stored_blocks(const Store& store, std::uint32_t design);
 
-  const CompiledDesign& compiled() const { return *compiled_; }
-  std::shared_ptr<const CompiledDesign> compiled_shared() const { return compiled_; }
-  /// Returns the number of plain blocks merged so far.
-  std::uint32_t merged_blocks() const { return plain_blocks_.merged; }
+  const CompiledDesign& compiled_design() const { return *compiled_design_; }
+  std::shared_ptr<const CompiledDesign> compiled_design_ptr() const { return compiled_design_; }
+  /// Returns the number of plain Monte Carlo blocks merged so far.
+  std::uint32_t merged_block_count() const { return monte_carlo_blocks_.merged; }
   const CampaignOutcome& outcome() const { return outcome_; }
   const RunsSummary& summary() const { return outcome_.summary; }
-  const BlockSeries& series() const { return series_; }
-  Estimates estimates(Detail detail = Detail::all) const;
-  /// True once the stopping rule is met. It is checked at the counts of `next_precision_check`.
+  const BlockMeanSeries& per_block_means() const { return per_block_means_; }
+  Estimates estimates(EstimateDetail detail = EstimateDetail::all) const;
+  /// True once the stopping rule is met. The rule is checked only at certain block counts.
   bool is_done() const { return is_done_; }
   StopReason stop_reason() const { return is_done_ ? outcome_.stop_reason : StopReason::interrupt; }
   std::uint32_t max_blocks() const;
 
   /// Returns up to `block_limit` requested blocks that no worker has been assigned yet, or nullopt.
-  std::optional<Assignment> next_assignment(std::uint32_t design, std::uint32_t block_limit);
+  std::optional<BlockAssignment> next_assignment(std::uint32_t design, std::uint32_t block_limit);
   bool has_pending_blocks() const {
-    return plain_blocks_.merged < plain_blocks_.requested ||
-           branch_blocks_.merged < branch_blocks_.requested;
+    return monte_carlo_blocks_.merged < monte_carlo_blocks_.requested ||
+           rare_event_blocks_.merged < rare_event_blocks_.requested;
   }
-  /// Raises the target to `total_blocks` plain blocks and, after `follow_branches`, branch blocks.
-  void request_blocks(std::uint32_t total_blocks);
-  /// Requests branch blocks until rare-event sampling has checked the rare causes of harm.
-  void check_rare_causes();
-  bool has_started_rare_check() const { return has_started_rare_check_; }
-  /// Makes `series()` use the branch blocks, whose number then keeps up with the plain blocks.
-  void follow_branches();
-  bool follows_branches() const { return follows_branches_; }
+  /// Raises the requested Monte Carlo blocks, and rare-event blocks if used, to `total_blocks`.
+  void request_blocks_up_to(std::uint32_t total_blocks);
+  /// Requests enough rare-event blocks to tell whether rare failures affect the estimates.
+  void request_rare_event_check();
+  bool has_started_rare_event_check() const { return has_started_rare_event_check_; }
+  /// Requests as many rare-event blocks as Monte Carlo blocks, and uses them in `per_block_means`.
+  void use_rare_event_sampling();
+  bool uses_rare_event_sampling() const { return uses_rare_event_sampling_; }
 
  private:
-  /// Block counts of one kind (plain or branch). Its blocks are numbered from `first_block`.
-  struct BlockSequence {
+  /// Counts the blocks of one sampler (Monte Carlo or rare-event), numbered from `first_block`.
+  struct BlockCounters {
     std::uint32_t first_block = 0;
     std::uint32_t merged = 0;
     std::uint32_t assigned = 0;
     std::uint32_t requested = 0;
   };
-  std::shared_ptr<const RunsSummary> pop_next_block(BlockSequence& sequence);
-  void add_branch_block(const RunsSummary& block);
+  std::shared_ptr<const RunsSummary> pop_next_block(BlockCounters& sequence);
+  void add_rare_event_block(const RunsSummary& block);
   void merge_ready_blocks();
   void apply_stopping_rule();
-  void apply_plain_stopping_rule();
+  void apply_monte_carlo_stopping_rule();
 
-  std::shared_ptr<const CompiledDesign> compiled_;
+  std::shared_ptr<const CompiledDesign> compiled_design_;
   std::uint64_t max_runs_;
   bool applies_stopping_rule_ = false;
   CampaignOutcome outcome_;
-  BlockSeries series_;
-  BlockSequence plain_blocks_;
-  BlockSequence branch_blocks_{.first_block = kFirstBranchBlock};
-  std::map<std::uint32_t, StoredBlock> unmerged_blocks_;
-  bool has_started_rare_check_ = false;
-  bool follows_branches_ = false;
+  BlockMeanSeries per_block_means_;
+  BlockCounters monte_carlo_blocks_;
+  BlockCounters rare_event_blocks_{.first_block = kFirstRareEventBlock};
+  std::map<std::uint32_t, SerializedBlockResult> unmerged_blocks_;
+  bool has_started_rare_event_check_ = false;
+  bool uses_rare_event_sampling_ = false;
   bool is_done_ = false;
 };
 

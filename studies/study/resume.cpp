@@ -9,17 +9,17 @@
 namespace nines {
 
 LoadedStudy load_stored_study(const Store& store) {
-  LoadedStudy loaded = load_study(store.texts());
+  LoadedStudy loaded = load_study(store.study_source_texts());
   if (loaded.texts.plan_seed) {
     throw StoreError(fmt::format("{}: is the store of a plan\nhint: nines plan {} --store {}",
-                                 store.path(), shell_quote_path(loaded.texts.path),
+                                 store.path(), shell_quote_path(loaded.texts.study_path),
                                  shell_quote_path(store.path())));
   }
   if (!loaded.study) {
     throw StoreError(fmt::format("{}: its study no longer loads:\n{}", store.path(),
                                  format_study_errors(loaded)));
   }
-  const std::vector<StoredDesign> stored = store.designs();
+  const std::vector<StoredDesignMetadata> stored = store.designs();
   const std::size_t count = loaded.study->designs.size();
   if (stored.empty() || stored.back().index >= count ||
       (store.archive_number() == 0 && stored.size() != count)) {
@@ -34,25 +34,28 @@ bool is_store_finished(Store& store, DesignCache& designs) {
   return StudyScheduler(designs, &store, store.shard(), {}).is_done();
 }
 
-StudyTexts with_current_rules(StudyTexts texts) {
-  // Releases with the old stopping rule had no rare-event sampling, so `--plain` was not a choice.
-  if (texts.uses_legacy_stopping) texts.plain_runs_only = false;
-  texts.uses_legacy_stopping = false;
-  texts.warnings_widen_differences = true;
+StudySourceTexts with_current_sampling_rules(StudySourceTexts texts) {
+  // In a store with legacy stopping, rare-event sampling is off only because its release lacked it.
+  if (texts.stops_despite_sampling_warnings) texts.rare_event_sampling_disabled = false;
+  texts.stops_despite_sampling_warnings = false;
+  texts.undersampling_widens_differences = true;
   return texts;
 }
 
-bool is_from_this_build(const Store& store, const StoredDesign& design, const LoadedStudy& study) {
-  return design.build == build_id() && store.input_hash() == study.base->topology->input_hash;
+bool is_design_verified_by_this_build(const Store& store, const StoredDesignMetadata& design,
+                                      const LoadedStudy& study) {
+  return design.last_build_id == build_id() &&
+         store.topology_hash() == study.base_topology->topology->input_hash;
 }
 
-std::optional<Store> move_to_archive(Store& store, const std::vector<std::uint32_t>& designs) {
+std::optional<Store> archive_design_results(Store& store,
+                                            const std::vector<std::uint32_t>& designs) {
   std::optional<Store> archive;
   store.in_transaction([&] {
     for (const std::uint32_t design : designs) {
       if (!archive) archive = store.create_archive(store);
       archive->copy_design(store, design, design);
-      store.clear_design(design);
+      store.delete_design_results(design);
     }
   });
   return archive;
@@ -60,29 +63,29 @@ std::optional<Store> move_to_archive(Store& store, const std::vector<std::uint32
 
 std::optional<Store> restart_unreproducible_designs(Store& store, const LoadedStudy& study,
                                                     DesignCache& designs,
-                                                    const ReplayOptions& options) {
-  std::vector<StoredResults> results;
-  std::vector<std::uint32_t> previously_invalid;  // this release may accept them
-  for (const StoredDesign& design : store.designs()) {
-    if (design.releases.empty()) {
+                                                    const ReplayVerificationOptions& options) {
+  std::vector<StoredDesignLocation> results;
+  std::vector<std::uint32_t> previously_invalid;  // this version may find these designs valid
+  for (const StoredDesignMetadata& design : store.designs()) {
+    if (design.simulator_versions.empty()) {
       if (design.stop_reason) previously_invalid.push_back(design.index);
-    } else if (!design.stop_reason || !is_from_this_build(store, design, study)) {
+    } else if (!design.stop_reason || !is_design_verified_by_this_build(store, design, study)) {
       results.push_back({store, design.index, design.index});
     }
   }
-  const std::vector<bool> reproduced = replay_blocks(designs, results, options);
+  const std::vector<bool> reproduced = verify_by_replay(designs, results, options);
   std::optional<Store> archive;
   store.in_transaction([&] {
     std::vector<std::uint32_t> differing;
     for (std::size_t i = 0; i < results.size(); ++i) {
       if (reproduced[i]) {
-        store.reopen_design(results[i].stored_index);
+        store.mark_design_verified_and_unfinished(results[i].stored_design_index);
       } else {
-        differing.push_back(results[i].stored_index);
+        differing.push_back(results[i].stored_design_index);
       }
     }
-    archive = move_to_archive(store, differing);
-    for (const std::uint32_t design : previously_invalid) store.clear_design(design);
+    archive = archive_design_results(store, differing);
+    for (const std::uint32_t design : previously_invalid) store.delete_design_results(design);
     store.set_study(study, store.shard());
   });
   return archive;

@@ -14,21 +14,23 @@ LoadedStudy load_stored_study(const Store& store);
 /// `designs` are those of the store's own study.
 bool is_store_finished(Store& store, DesignCache& designs);
 
-/// Returns the texts of a stored study with the stopping rules and the sampling of this release, so
-/// that it ends as a new study would.
-StudyTexts with_current_rules(StudyTexts texts);
+/// Returns `texts` with the compatibility flags of older stores reset, so that a resumed study
+/// samples and stops as a new one would.
+StudySourceTexts with_current_sampling_rules(StudySourceTexts texts);
 
 /// True if this build wrote or replayed the design, and the topology's `input_hash` is unchanged.
-bool is_from_this_build(const Store& store, const StoredDesign& design, const LoadedStudy& study);
+bool is_design_verified_by_this_build(const Store& store, const StoredDesignMetadata& design,
+                                      const LoadedStudy& study);
 
 /// Moves the results of `designs` to a new archive and returns it; nullopt if `designs` is empty.
-std::optional<Store> move_to_archive(Store& store, const std::vector<std::uint32_t>& designs);
+std::optional<Store> archive_design_results(Store& store,
+                                            const std::vector<std::uint32_t>& designs);
 
 /// Prepares a store for more blocks of `study`, which must have the store's designs. Replays each
 /// design that has blocks, unless this build finished it. Returns the archive of the designs that
 /// were not reproduced, or nullopt if all were. Throws `ReplayInterrupted` before any change.
 std::optional<Store> restart_unreproducible_designs(Store& store, const LoadedStudy& study,
                                                     DesignCache& designs,
-                                                    const ReplayOptions& options);
+                                                    const ReplayVerificationOptions& options);
 
 }  // namespace nines

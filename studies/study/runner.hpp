@@ -1,4 +1,4 @@
-// Runners: simulate the blocks that a `BlockScheduler` assigns, on threads or on MPI ranks.
+// Runners: simulate the blocks that a `RunBlockScheduler` assigns, on threads or on MPI ranks.
 #pragma once
 
 #include <atomic>
@@ -6,23 +6,23 @@
 #include <string>
 
 #include "studies/study/block_scheduler.hpp"
-#include "studies/study/compiled.hpp"
+#include "studies/study/design_cache.hpp"
 
 namespace nines {
 
 /// Simulates blocks until `scheduler` is done. If `interrupted` becomes true, drops the blocks in
 /// progress and returns false. Rethrows the first exception of a worker or the scheduler.
-bool run_on_threads(BlockScheduler& scheduler, DesignCache& designs, unsigned threads,
+bool run_on_threads(RunBlockScheduler& scheduler, DesignCache& designs, unsigned threads,
                     const std::atomic<bool>& interrupted);
 
 /// Chooses how many blocks a worker requests: about 50 ms of work, at the speed of the last batch.
-class BatchSizer {
+class BlockBatchSizer {
  public:
-  std::uint32_t batch_size() const { return batch_size_; }
-  void record_batch(std::uint32_t block_count, double elapsed_s);
+  std::uint32_t blocks_per_batch() const { return blocks_per_batch_; }
+  void record_batch_duration(std::uint32_t block_count, double elapsed_s);
 
  private:
-  std::uint32_t batch_size_ = 1;
+  std::uint32_t blocks_per_batch_ = 1;
 };
 
 // ---- MPI (runner_mpi.cpp). A build without MPI has a single rank.
@@ -45,7 +45,7 @@ class MpiSession {
   /// Returns every rank's `value` on every rank, in rank order.
   std::vector<std::uint64_t> all_gather(std::uint64_t value) const;
   /// On rank 0: hands out blocks to the worker ranks. Returns false if interrupted.
-  bool run_coordinator(BlockScheduler& scheduler, const std::atomic<bool>& interrupted) const;
+  bool run_coordinator(RunBlockScheduler& scheduler, const std::atomic<bool>& interrupted) const;
   /// On the other ranks: simulates assigned blocks until rank 0 sends the stop message.
   void run_worker(DesignCache& designs, const std::atomic<bool>& interrupted) const;
   /// Terminates all ranks at once. Report the error before calling it.

@@ -15,7 +15,7 @@
 namespace nines {
 
 bool is_mpi_job() {
-  // Read the environment that mpirun and srun set. Initialising MPI just to ask would take 0.1 s,
+  // Read the rank count that mpirun and srun export. Initialising MPI just to ask would take 0.1 s,
   // and fails where networking is not allowed.
   for (const char* name : {"OMPI_COMM_WORLD_SIZE", "PMI_SIZE"}) {
     if (const char* size = std::getenv(name)) return std::string_view(size) != "1";
@@ -28,14 +28,16 @@ bool is_mpi_job() {
 
 #ifndef NINES_WITH_MPI
 
-bool knows_ranks() { return false; }
-MpiRanks::MpiRanks() = default;
-MpiRanks::~MpiRanks() = default;
-std::string MpiRanks::shared(const std::string& said) const { return said; }
-std::vector<std::uint64_t> MpiRanks::gathered(std::uint64_t value) const { return {value}; }
-bool MpiRanks::lead(Leader&, const std::atomic<bool>&) const { return false; }
-void MpiRanks::follow(CompiledDesigns&, const std::atomic<bool>&) const {}
-void MpiRanks::abort(int exit_code) const { std::exit(exit_code); }
+bool has_mpi_support() { return false; }
+MpiSession::MpiSession() = default;
+MpiSession::~MpiSession() = default;
+std::string MpiSession::broadcast(const std::string& message) const { return message; }
+std::vector<std::uint64_t> MpiSession::all_gather(std::uint64_t value) const { return {value}; }
+bool MpiSession::run_coordinator(RunBlockScheduler&, const std::atomic<bool>&) const {
+  return false;
+}
+void MpiSession::run_worker(DesignCache&, const std::atomic<bool>&) const {}
+void MpiSession::abort(int exit_code) const { std::exit(exit_code); }
 
 #else
 
@@ -66,50 +68,52 @@ void send_message(const std::string& bytes, int destination_rank, int tag) {
 
 /// A worker's message to rank 0: the results of its last assignment, and a request for the next.
 struct WorkerReport {
-  std::vector<StoredBlock> blocks;
-  std::uint32_t next_batch_size = 1;
+  std::vector<SerializedBlockResult> blocks;
+  std::uint32_t requested_block_count = 1;
   bool was_interrupted = false;
 };
 
 std::string serialize_report(const WorkerReport& report) {
-  const std::vector<StoredBlock>& blocks = report.blocks;
+  const std::vector<SerializedBlockResult>& blocks = report.blocks;
   ByteWriter bytes;
-  bytes.write_varint(report.next_batch_size);
+  bytes.write_varint(report.requested_block_count);
   bytes.write_varint(report.was_interrupted ? 1 : 0);
   bytes.write_varint(blocks.size());
-  for (const StoredBlock& block : blocks) {
-    for (const std::uint32_t field : {block.design, block.index, block.runs})
+  for (const SerializedBlockResult& block : blocks) {
+    for (const std::uint32_t field : {block.design_index, block.block_index, block.runs})
       bytes.write_varint(field);
-    bytes.write_varint(block.summary.size());
-    bytes.write_varint(block.new_distributions.size());
+    bytes.write_varint(block.serialized_summary.size());
+    bytes.write_varint(block.new_response_time_distributions.size());
   }
   std::string out = bytes.take_bytes();
-  for (const StoredBlock& block : blocks) out += block.summary + block.new_distributions;
+  for (const SerializedBlockResult& block : blocks)
+    out += block.serialized_summary + block.new_response_time_distributions;
   return out;
 }
 
 WorkerReport deserialize_report(const std::string& text) {
   ByteReader bytes(text);
   WorkerReport report;
-  report.next_batch_size = static_cast<std::uint32_t>(bytes.read_varint());
+  report.requested_block_count = static_cast<std::uint32_t>(bytes.read_varint());
   report.was_interrupted = bytes.read_varint() != 0;
-  std::vector<StoredBlock>& blocks = report.blocks;
-  blocks.resize(bytes.read_length());
+  std::vector<SerializedBlockResult>& blocks = report.blocks;
+  blocks.resize(bytes.read_item_count());
   std::vector<std::pair<std::size_t, std::size_t> > sizes;
   std::size_t payload_size = 0;
-  for (StoredBlock& block : blocks) {
-    for (std::uint32_t* field : {&block.design, &block.index, &block.runs}) {
+  for (SerializedBlockResult& block : blocks) {
+    for (std::uint32_t* field : {&block.design_index, &block.block_index, &block.runs}) {
       *field = static_cast<std::uint32_t>(bytes.read_varint());
     }
-    const std::size_t summary_size = bytes.read_length();
-    sizes.emplace_back(summary_size, bytes.read_length());
+    const std::size_t summary_size = bytes.read_item_count();
+    sizes.emplace_back(summary_size, bytes.read_item_count());
     payload_size += sizes.back().first + sizes.back().second;
   }
   if (payload_size > text.size()) ByteReader::throw_corrupt();
   std::size_t offset = text.size() - payload_size;
   for (std::size_t i = 0; i < blocks.size(); ++i) {
-    blocks[i].summary = text.substr(offset, sizes[i].first);
-    blocks[i].new_distributions = text.substr(offset + sizes[i].first, sizes[i].second);
+    blocks[i].serialized_summary = text.substr(offset, sizes[i].first);
+    blocks[i].new_response_time_distributions =
+        text.substr(offset + sizes[i].first, sizes[i].second);
     offset += sizes[i].first + sizes[i].second;
   }
   return report;
@@ -120,7 +124,7 @@ WorkerReport deserialize_report(const std::string& text) {
 bool has_mpi_support() { return true; }
 
 MpiSession::MpiSession() {
-  int provided = 0;  // a single rank may use threads, but only this one calls MPI
+  int provided = 0;  // a lone rank may use threads, but only this thread calls MPI
   MPI_Init_thread(nullptr, nullptr, MPI_THREAD_FUNNELED, &provided);
   MPI_Comm_rank(MPI_COMM_WORLD, &rank_);
   MPI_Comm_size(MPI_COMM_WORLD, &size_);
@@ -148,19 +152,19 @@ std::vector<std::uint64_t> MpiSession::all_gather(std::uint64_t value) const {
   return values;
 }
 
-bool MpiSession::run_coordinator(BlockScheduler& scheduler,
+bool MpiSession::run_coordinator(RunBlockScheduler& scheduler,
                                  const std::atomic<bool>& interrupted) const {
   std::vector<std::pair<int, std::uint32_t> > idle_workers;  // (rank, requested batch size)
   int active_workers = size_ - 1;                            // ranks not yet told to stop
   bool stopped = false;  // an interrupt on any rank stops all ranks
   const auto try_assign = [&](int rank, std::uint32_t max_blocks) {
-    const std::optional<Assignment> next =
+    const std::optional<BlockAssignment> next =
         stopped ? std::nullopt : scheduler.next_assignment(max_blocks);
     const bool should_stop = stopped || (!next && scheduler.is_done());
     if (!next && !should_stop) return false;
     ByteWriter bytes;
     if (next) {
-      for (const std::uint32_t field : {next->design, next->first_block, next->block_count}) {
+      for (const std::uint32_t field : {next->design_index, next->first_block, next->block_count}) {
         bytes.write_varint(field);
       }
     }
@@ -179,18 +183,18 @@ bool MpiSession::run_coordinator(BlockScheduler& scheduler,
     }
     WorkerReport report = deserialize_report(receive_message(status));
     stopped = stopped || report.was_interrupted;
-    scheduler.add_blocks(std::move(report.blocks));
-    idle_workers.emplace_back(status.MPI_SOURCE, report.next_batch_size);
+    scheduler.accept_simulated_blocks(std::move(report.blocks));
+    idle_workers.emplace_back(status.MPI_SOURCE, report.requested_block_count);
   }
   return scheduler.is_done();
 }
 
 void MpiSession::run_worker(DesignCache& designs, const std::atomic<bool>& interrupted) const {
   StudyWorker worker(designs);
-  BatchSizer sizer;
+  BlockBatchSizer sizer;
   WorkerReport report;
   while (true) {
-    report.next_batch_size = sizer.batch_size();
+    report.requested_block_count = sizer.blocks_per_batch();
     report.was_interrupted = interrupted.load();
     send_message(serialize_report(report), 0, kReportTag);
     MPI_Status status;
@@ -206,7 +210,7 @@ void MpiSession::run_worker(DesignCache& designs, const std::atomic<bool>& inter
     const auto start_time = std::chrono::steady_clock::now();
     report.blocks = worker.simulate_blocks(design, first_block, block_count, interrupted);
     const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start_time;
-    sizer.record_batch(block_count, elapsed.count());
+    sizer.record_batch_duration(block_count, elapsed.count());
   }
 }
 

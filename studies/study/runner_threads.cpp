@@ -11,13 +11,13 @@
 
 namespace nines {
 
-void BatchSizer::record_batch(std::uint32_t block_count, double elapsed_s) {
+void BlockBatchSizer::record_batch_duration(std::uint32_t block_count, double elapsed_s) {
   constexpr double kTargetBatchTime_s = 0.05;
   const double ideal_size = kTargetBatchTime_s * block_count / std::max(1e-9, elapsed_s);
-  batch_size_ = static_cast<std::uint32_t>(std::clamp(ideal_size, 1.0, 256.0));
+  blocks_per_batch_ = static_cast<std::uint32_t>(std::clamp(ideal_size, 1.0, 256.0));
 }
 
-bool run_on_threads(BlockScheduler& scheduler, DesignCache& designs, unsigned threads,
+bool run_on_threads(RunBlockScheduler& scheduler, DesignCache& designs, unsigned threads,
                     const std::atomic<bool>& interrupted) {
   const unsigned thread_count = threads == 0 ? usable_cores() : threads;
   std::mutex mutex;
@@ -27,11 +27,12 @@ bool run_on_threads(BlockScheduler& scheduler, DesignCache& designs, unsigned th
 
   const auto work = [&] {
     StudyWorker worker(designs);
-    BatchSizer sizer;
+    BlockBatchSizer sizer;
     std::unique_lock lock(mutex);
     try {
       while (!stopped && !scheduler.is_done()) {
-        const std::optional<Assignment> next = scheduler.next_assignment(sizer.batch_size());
+        const std::optional<BlockAssignment> next =
+            scheduler.next_assignment(sizer.blocks_per_batch());
         if (!next) {
           if (scheduler.is_done()) break;
           state_changed.wait(lock);
@@ -39,13 +40,13 @@ bool run_on_threads(BlockScheduler& scheduler, DesignCache& designs, unsigned th
         }
         lock.unlock();
         const auto start_time = std::chrono::steady_clock::now();
-        std::vector<StoredBlock> blocks =
-            worker.simulate_blocks(next->design, next->first_block, next->block_count, stopped);
+        std::vector<SerializedBlockResult> blocks = worker.simulate_blocks(
+            next->design_index, next->first_block, next->block_count, stopped);
         const std::chrono::duration<double> elapsed = std::chrono::steady_clock::now() - start_time;
-        sizer.record_batch(next->block_count, elapsed.count());
+        sizer.record_batch_duration(next->block_count, elapsed.count());
         lock.lock();
         if (failure) break;
-        scheduler.add_blocks(std::move(blocks));
+        scheduler.accept_simulated_blocks(std::move(blocks));
         state_changed.notify_all();
       }
     } catch (...) {

@@ -11,29 +11,30 @@
 
 namespace nines {
 
-struct InputEffect {
-  InputValue input;
-  bool has_range = false;
+struct InputSensitivity {
+  NumericModelInput input;
+  bool has_uncertainty_range = false;
   /// Total downtime relative to the baseline, with the input at the low and high end of its range
   /// or, without a range, halved and doubled (for a probability, its odds). 1: no significant
   /// difference. Nullopt: not tested, or the topology becomes invalid.
-  std::array<std::optional<double>, 2> downtime_ratios = {};
+  std::array<std::optional<double>, 2> low_and_high_downtime_ratios = {};
 
-  /// Returns the larger |log ratio| of the two `downtime_ratios`.
+  /// Returns the larger |log ratio| of the two downtime ratios.
   double magnitude() const;
 };
 
-struct InputEffects {
-  Estimates baseline;                ///< with the inputs as written; empty if nothing was simulated
-  std::vector<InputEffect> effects;  ///< by decreasing `magnitude()`
+struct InputSensitivityResults {
+  Estimates baseline;  ///< with the inputs as written; empty if nothing was simulated
+  std::vector<InputSensitivity> effects;  ///< by decreasing `magnitude()`
 };
 
 /// Returns the inputs that the topology uses, in file order, with no effects measured yet.
-InputEffects list_input_effects(const Topology& topology);
+InputSensitivityResults list_inputs_to_vary(const Topology& topology);
 
 /// Varies each input in turn, under common random numbers. Tests at most the first 60 inputs; an
 /// interrupt leaves the remaining ones untested.
-InputEffects measure_input_effects(const LoadResult& loaded, const Campaign& campaign,
-                                   const std::function<void(double share)>& progress = {});
+InputSensitivityResults measure_input_effects(
+    const LoadResult& loaded, const Campaign& campaign,
+    const std::function<void(double share)>& progress = {});
 
 }  // namespace nines

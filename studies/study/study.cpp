@@ -29,22 +29,22 @@ std::string format_inline_yaml(const YamlValue& node) {
   return "{" + join(node.entries, ", ", entry_text) + "}";
 }
 
-/// Moves the spans of a value from another document past the end of any possible study file.
-void offset_spans_past_study(YamlValue& node) {
+/// Shifts the source positions of YAML from another file, so that none falls in the study file.
+void shift_source_spans_past_study_file(YamlValue& node) {
   node.span.begin += kMaxDocumentBytes;
   node.span.end += kMaxDocumentBytes;
-  for (YamlValue& item : node.items) offset_spans_past_study(item);
-  for (MapEntry& entry : node.entries) offset_spans_past_study(entry.value);
+  for (YamlValue& item : node.items) shift_source_spans_past_study_file(item);
+  for (MapEntry& entry : node.entries) shift_source_spans_past_study_file(entry.value);
 }
 
 /// Reads the sections of a study file, in dependency order.
 class StudyReader {
  public:
   StudyReader(LoadedStudy& loaded, const YamlValue& root, Diagnostics& diagnostics)
-      : loaded_(loaded),
+      : loaded_study_(loaded),
         root_(root),
         diagnostics_(diagnostics),
-        checker_(diagnostics, rejecting_file_reader()) {}
+        checker_(diagnostics, always_failing_file_reader()) {}
 
   std::optional<Study> read() {
     // Factor names are column titles and may contain spaces, so `read_factors` checks them.
@@ -54,23 +54,23 @@ class StudyReader {
       p.type = ValueType::any;
       p.is_required = false;
     }
-    settings_ = checker_.check_map(with_flattened_parts(root_), schema, "a study");
-    for (const auto& [offset, range] : checker_.input_ranges()) {
-      if (offset >= kMaxDocumentBytes) continue;  // inherited from a type of the topology
+    settings_ = checker_.check_map(with_part_inheritance_resolved(root_), schema, "a study");
+    for (const auto& [offset, range] : checker_.uncertainty_ranges()) {
+      if (offset >= kMaxDocumentBytes) continue;  // this range comes from the topology file
       diagnostics_.add_error(range.span,
                              "a range of doubt in a study; expected it in the topology");
     }
     Study study;
-    // "-" (standard input) would be a poor store name
-    const std::string& path = loaded_.texts.path;
+    // The store file is named after the study, so do not use "-" (standard input) as its name.
+    const std::string& path = loaded_study_.texts.study_path;
     study.name = path == "-" ? "study" : std::filesystem::path(path).stem().string();
     if (settings_.has("title")) study.title = settings_.text("title");
-    read_parts();
+    read_catalogue_parts();
     if (base_topology() != nullptr) {
       read_factors(study);
       read_measures(study);
-      read_campaign(study);
-      read_plan(study);
+      read_simulation_settings(study);
+      read_plan_settings(study);
     }
     if (!diagnostics_.empty() || base_topology() == nullptr) return std::nullopt;
     make_designs(study);
@@ -81,12 +81,14 @@ class StudyReader {
  private:
   /// Returns the base topology, or its draft if it has errors, because designs may still be valid.
   const Topology* base_topology() const {
-    if (!loaded_.base) return nullptr;
-    const LoadResult& base = *loaded_.base;
-    return base.topology ? &*base.topology : base.draft ? &*base.draft : nullptr;
+    if (!loaded_study_.base_topology) return nullptr;
+    const LoadResult& base = *loaded_study_.base_topology;
+    return base.topology           ? &*base.topology
+           : base.partial_topology ? &*base.partial_topology
+                                   : nullptr;
   }
 
-  static FileReader rejecting_file_reader() {
+  static FileReader always_failing_file_reader() {
     return [](const std::string&, std::string& error) -> std::optional<std::string> {
       error = "a study reads none";
       return std::nullopt;
@@ -95,15 +97,16 @@ class StudyReader {
 
   /// Returns the `types` section of the base topology, or null if it has none.
   const YamlValue* base_types() const {
-    return loaded_.base ? loaded_.base->root.find("types") : nullptr;
+    return loaded_study_.base_topology ? loaded_study_.base_topology->root.find("types") : nullptr;
   }
 
   /// Returns `root` with each entry of `parts` merged with the type that its `like` names. If that
   /// type is unknown or invalid, the entry is emptied, and is checked later with its designs.
-  YamlValue with_flattened_parts(YamlValue root) const {
+  YamlValue with_part_inheritance_resolved(YamlValue root) const {
     YamlValue inherited_types;
-    if (base_types() != nullptr && loaded_.base->topology) inherited_types = *base_types();
-    offset_spans_past_study(inherited_types);
+    if (base_types() != nullptr && loaded_study_.base_topology->topology)
+      inherited_types = *base_types();
+    shift_source_spans_past_study_file(inherited_types);
     for (MapEntry& section : root.entries) {
       if (section.key.text != "parts") continue;
       for (MapEntry& part : section.value.entries) {
@@ -115,38 +118,38 @@ class StudyReader {
     return root;
   }
 
-  /// Collects the `parts` of the study and of its catalogue.
-  void read_parts() {
+  /// Collects the catalogue entries (`parts`) in the study file and in its catalogue file.
+  void read_catalogue_parts() {
     const auto add = [&](const YamlValue& table) {
-      for (const MapEntry& entry : table.entries) parts_[entry.key.text] = &entry.value;
+      for (const MapEntry& entry : table.entries) catalogue_parts_[entry.key.text] = &entry.value;
     };
     if (const YamlValue* study_parts = root_.find("parts");
         study_parts != nullptr && study_parts->kind == YamlValue::Kind::map) {
       add(*study_parts);
     }
-    if (!loaded_.catalogue) return;
+    if (!loaded_study_.catalogue) return;
     Diagnostics diagnostics;
-    catalogue_ = parse_yaml(*loaded_.catalogue, diagnostics);
+    catalogue_ = parse_yaml(*loaded_study_.catalogue, diagnostics);
     MapSchema schema{
         "catalogue", "Parts with their prices.", {*find_parameter(study_file_schema(), "parts")}};
     schema.parameters[0].is_required = true;
     if (diagnostics.empty()) {
-      SchemaChecker(diagnostics, rejecting_file_reader())
-          .check_map(with_flattened_parts(catalogue_), schema, "a catalogue");
+      SchemaChecker(diagnostics, always_failing_file_reader())
+          .check_map(with_part_inheritance_resolved(catalogue_), schema, "a catalogue");
     }
-    loaded_.catalogue_diagnostics = diagnostics.sorted();
+    loaded_study_.catalogue_diagnostics = diagnostics.sorted();
     if (!diagnostics.empty()) {
       diagnostics_.add_error(
-          settings_.has("catalogue") ? settings_.at("catalogue").span : root_.span,
+          settings_.has("catalogue") ? settings_.at("catalogue").value_span : root_.span,
           "the catalogue has errors");
       has_catalogue_errors_ = true;
       return;
     }
     const YamlValue* table = catalogue_.find("parts");
     for (const MapEntry& entry : table->entries) {
-      if (parts_.count(entry.key.text) == 0) continue;
+      if (catalogue_parts_.count(entry.key.text) == 0) continue;
       diagnostics_.add_error(
-          settings_.at("catalogue").span,
+          settings_.at("catalogue").value_span,
           fmt::format("part '{}' is in the study and in its catalogue", entry.key.text));
     }
     add(*table);
@@ -161,13 +164,13 @@ class StudyReader {
           table->span,
           fmt::format("'factors' is {}; expected a map of names",
                       table->kind == YamlValue::Kind::map ? "empty" : table->describe()),
-          fmt::format("write {{{}}}", example_of_factor(loaded_.base->root)));
+          fmt::format("write {{{}}}", example_factor_yaml(loaded_study_.base_topology->root)));
     }
     // A factor's name becomes a column title, so it must differ from the fixed columns.
     static const std::set<std::string> reserved_names{
         "",     "design",  "runs",   "subject",  "measure",       "value",         "low",
         "high", "verdict", "chosen", "on_front", "cost_per_year", "unavailability"};
-    const MapSchema& schema = *find_parameter(study_file_schema(), "factors")->schema;
+    const MapSchema& schema = *find_parameter(study_file_schema(), "factors")->nested_schema;
     for (const MapEntry& entry : table->entries) {
       if (reserved_names.count(entry.key.text) != 0) {
         diagnostics_.add_error(
@@ -186,8 +189,8 @@ class StudyReader {
     for (const Factor& factor : study.factors) {
       std::set<std::string> changed_paths;
       for (const FactorLevel& level : factor.levels) {
-        for (const DocumentChange& change : level.changes) {
-          if (!change.new_key.empty()) resized_ranges.insert(change.path.back());
+        for (const DocumentChange& change : level.topology_changes) {
+          if (!change.rename_last_key_to.empty()) resized_ranges.insert(change.path.back());
           changed_paths.insert(join(change.path, "."));
         }
       }
@@ -198,10 +201,10 @@ class StudyReader {
                                                         it->second, factor.name, path));
       }
     }
-    // One factor must not change a key inside a value that another replaces, because the outer
-    // label would then be wrong. Replaced types and resized ranges are exceptions.
+    // No factor may change a key inside a value that another factor replaces, whose level label
+    // would then be wrong. Keys inside replaced types and resized ranges are allowed.
     for (const auto& [outer, name] : factor_by_path) {
-      if (replaced_types_.count(outer) != 0 ||
+      if (replaced_type_paths_.count(outer) != 0 ||
           resized_ranges.count(outer.substr(outer.find('.') + 1)) != 0) {
         continue;
       }
@@ -217,11 +220,13 @@ class StudyReader {
     }
   }
 
-  std::vector<DocumentPath> resolve_paths(const std::vector<LocatedName>& names,
-                                          NewNames new_names = NewNames::reject) {
+  std::vector<DocumentPath> resolve_paths(
+      const std::vector<LocatedName>& names,
+      UndeclaredNamePolicy new_names = UndeclaredNamePolicy::reject) {
     std::vector<DocumentPath> paths;
     for (const LocatedName& name : names) {
-      const PathMatches found = find_paths(loaded_.base->root, name.name, new_names);
+      const KeyPathMatches found =
+          find_document_paths(loaded_study_.base_topology->root, name.name, new_names);
       paths.insert(paths.end(), found.paths.begin(), found.paths.end());
       if (found.paths.empty())
         diagnostics_.add_error(name.span, found.error.message, found.error.hint);
@@ -233,7 +238,7 @@ class StudyReader {
     Factor factor;
     factor.name = entry.key.text;
     factor.span = entry.key.span;
-    if (!s.invalid.empty()) return;
+    if (!s.invalid_values.empty()) return;
     int kind_count = 0;
     for (const char* key : {"path", "count", "part", "choices"}) kind_count += s.has(key) ? 1 : 0;
     if (kind_count != 1) return;  // the schema check has reported this error
@@ -241,7 +246,7 @@ class StudyReader {
       if (!s.has("values") && !s.has("range")) {
         diagnostics_.add_error(
             factor.span, fmt::format("factor '{}' has neither 'values' nor 'range'", factor.name),
-            values_hint(s));
+            example_values_hint(s));
         return;
       }
       if (s.has("values") && s.has("range")) {
@@ -266,9 +271,9 @@ class StudyReader {
       return;
     }
     const std::size_t errors_before = diagnostics_.size();
-    if (s.has("count")) read_count_factor(factor, entry.value, s);
+    if (s.has("count")) read_component_count_factor(factor, entry.value, s);
     if (s.has("path")) read_path_factor(factor, entry.value, s);
-    if (s.has("part")) read_part_factor(factor, s);
+    if (s.has("part")) read_catalogue_part_factor(factor, s);
     if (s.has("choices")) read_choices_factor(factor, *entry.value.find("choices"));
     if (diagnostics_.size() != errors_before) return;
     std::set<std::string> labels;
@@ -281,14 +286,15 @@ class StudyReader {
     study.factors.push_back(std::move(factor));
   }
 
-  std::string values_hint(const Settings& factor) const {
+  std::string example_values_hint(const Settings& factor) const {
     const Parameter* parameter = nullptr;
     if (factor.has("path")) {
-      const PathMatches found = find_paths(loaded_.base->root, factor.name("path").name);
+      const KeyPathMatches found =
+          find_document_paths(loaded_study_.base_topology->root, factor.name("path").name);
       if (!found.paths.empty()) parameter = found.paths.front().parameter;
       if (parameter == nullptr) return {};
     }
-    const std::string values = example_of_values(parameter);
+    const std::string values = example_factor_values_yaml(parameter);
     return values.empty() ? values : "write " + values;
   }
 
@@ -303,7 +309,7 @@ class StudyReader {
             list.span,
             fmt::format("'values' is {}; expected a list of values",
                         list.kind == YamlValue::Kind::sequence ? "an empty list" : list.describe()),
-            values_hint(s));
+            example_values_hint(s));
         return {};
       }
       return list.items;
@@ -319,18 +325,18 @@ class StudyReader {
     std::string hint;
     std::vector<std::string> texts = expand_range(level_range, problem, hint);
     if (!problem.empty()) {
-      diagnostics_.add_error(s.at("range").span, problem, hint);
+      diagnostics_.add_error(s.at("range").value_span, problem, hint);
       return {};
     }
-    if (!is_latin_hypercube() && texts.size() < level_range.steps) {
+    if (!is_latin_hypercube() && texts.size() < level_range.value_count) {
       diagnostics_.add_error(
-          s.at("range").span,
+          s.at("range").value_span,
           fmt::format("a range of {} steps from {} to {}, with only {} values in it",
-                      level_range.steps, level_range.from, level_range.to, texts.size()));
+                      level_range.value_count, level_range.from, level_range.to, texts.size()));
       return {};
     }
     if (is_latin_hypercube()) {
-      // Give each design its own value: the midpoint of its stratum.
+      // Split the range into one stratum per design, and use the midpoints as the levels.
       texts.clear();
       const std::size_t designs = latin_hypercube_size();
       for (std::size_t i = 0; i < designs; ++i) {
@@ -340,7 +346,8 @@ class StudyReader {
       }
     }
     for (const std::string& value_text : texts) {
-      values.emplace_back(YamlValue{YamlValue::Kind::scalar, value_text}).span = s.at("range").span;
+      values.emplace_back(YamlValue{YamlValue::Kind::scalar, value_text}).span =
+          s.at("range").value_span;
     }
     return values;
   }
@@ -354,25 +361,25 @@ class StudyReader {
     const bool is_percentage =
         s.has("range") && s.map("range").has("from") && s.map("range").text("from").ends_with('%');
     const bool is_integer =
-        type == ValueType::count || (type == ValueType::how_many && !is_percentage);
+        type == ValueType::count || (type == ValueType::member_count_or_share && !is_percentage);
     for (const YamlValue& value : read_level_values(node, s, is_integer)) {
       if (value.kind == YamlValue::Kind::null) {
         diagnostics_.add_error(value.span, "a level has no value; `none` removes a key of a type");
         continue;
       }
       factor.levels.push_back(
-          {format_inline_yaml(value), make_changes(paths, value),
+          {format_inline_yaml(value), make_document_changes(paths, value),
            value.kind == YamlValue::Kind::scalar ? parse_si_value(value.text) : std::nullopt});
     }
   }
 
   /// Reads a `count` factor, whose levels are sizes of a component range.
-  void read_count_factor(Factor& factor, const YamlValue& node, const Settings& s) {
+  void read_component_count_factor(Factor& factor, const YamlValue& node, const Settings& s) {
     const LocatedName& name = s.name("count");
     std::vector<std::string> ranges;
     std::string range_section;
     for (const char* section : {"components", "domains", "links"}) {
-      const YamlValue* table = loaded_.base->root.find(section);
+      const YamlValue* table = loaded_study_.base_topology->root.find(section);
       if (table == nullptr) continue;
       for (const MapEntry& entry : table->entries) {
         if (entry.key.text.find("[1..") == std::string::npos) continue;
@@ -397,15 +404,15 @@ class StudyReader {
         continue;
       }
       factor.levels.push_back(
-          make_count_level({range_section, name.name}, value.text, *number.value));
+          make_component_count_level({range_section, name.name}, value.text, *number.value));
     }
   }
 
-  bool is_base_type(const std::string& name) const {
+  bool is_type_of_base_topology(const std::string& name) const {
     return base_types() != nullptr && base_types()->find(name) != nullptr;
   }
 
-  void read_part_factor(Factor& factor, const Settings& s) {
+  void read_catalogue_part_factor(Factor& factor, const Settings& s) {
     const std::size_t errors_before = diagnostics_.size();
     const std::vector<DocumentPath> paths = resolve_paths(s.names("part"));
     if (diagnostics_.size() != errors_before) return;
@@ -413,7 +420,7 @@ class StudyReader {
       if (paths[i].keys.size() == 2 && paths[i].keys[0] == "types") continue;
       const LocatedName& name = s.names("part")[std::min(i, s.names("part").size() - 1)];
       std::vector<std::string> type_paths;
-      const YamlValue* const table = loaded_.base->root.find("types");
+      const YamlValue* const table = loaded_study_.base_topology->root.find("types");
       for (const MapEntry& type : table == nullptr ? std::vector<MapEntry>{} : table->entries) {
         type_paths.push_back("types." + type.key.text);
       }
@@ -424,22 +431,24 @@ class StudyReader {
       return;
     }
     std::vector<std::string> unused_parts;
-    for (const auto& [name, node] : parts_) {
+    for (const auto& [name, node] : catalogue_parts_) {
       if (std::ranges::count(s.names("of"), name, &LocatedName::name) == 0)
         unused_parts.push_back(name);
     }
     for (const LocatedName& name : s.names("of")) {
-      const auto it = parts_.find(name.name);
-      if (it == parts_.end() && has_catalogue_errors_) continue;
-      if (it == parts_.end()) {
+      const auto it = catalogue_parts_.find(name.name);
+      if (it == catalogue_parts_.end() && has_catalogue_errors_) continue;
+      if (it == catalogue_parts_.end()) {
         diagnostics_.add_error(
             name.span, fmt::format("no part is called '{}'", name.name),
-            parts_.empty() ? fmt::format("write parts: {{{}: {{}}}} in the study", name.name)
-                           : suggestion_for(name.name, unused_parts));
+            catalogue_parts_.empty()
+                ? fmt::format("write parts: {{{}: {{}}}} in the study", name.name)
+                : suggestion_for(name.name, unused_parts));
         continue;
       }
       if (const YamlValue* like = it->second->find("like");
-          like != nullptr && parts_.count(like->text) != 0 && !is_base_type(like->text)) {
+          like != nullptr && catalogue_parts_.count(like->text) != 0 &&
+          !is_type_of_base_topology(like->text)) {
         diagnostics_.add_error(
             name.span,
             fmt::format("part '{}' is like part '{}'; parts may be like types of the "
@@ -448,12 +457,12 @@ class StudyReader {
             "copy the keys of the other part into this one");
         continue;
       }
-      for (const LocatedName& part : s.names("part")) replaced_types_.insert(part.name);
+      for (const LocatedName& part : s.names("part")) replaced_type_paths_.insert(part.name);
       FactorLevel level{name.name, {}, std::nullopt};
       const YamlValue* const like = it->second->find("like");
       for (const DocumentPath& path : paths) {
         const bool extends_type = like != nullptr && like->text == path.keys.back();
-        level.changes.push_back({path.keys, *it->second, {}, extends_type});
+        level.topology_changes.push_back({path.keys, *it->second, {}, extends_type});
       }
       factor.levels.push_back(std::move(level));
     }
@@ -478,10 +487,11 @@ class StudyReader {
         continue;
       }
       for (const MapEntry& change : choice.value.entries) {
-        const std::vector<DocumentPath> paths = resolve_paths(
-            {{change.key.text, change.key.span}},
-            change.value.kind == YamlValue::Kind::map ? NewNames::allow : NewNames::reject);
-        append(level.changes, make_changes(paths, change.value));
+        const std::vector<DocumentPath> paths =
+            resolve_paths({{change.key.text, change.key.span}},
+                          change.value.kind == YamlValue::Kind::map ? UndeclaredNamePolicy::allow
+                                                                    : UndeclaredNamePolicy::reject);
+        append(level.topology_changes, make_document_changes(paths, change.value));
       }
       factor.levels.push_back(std::move(level));
     }
@@ -492,19 +502,20 @@ class StudyReader {
       if (!contains(known_measure_keys(), name.name)) {
         diagnostics_.add_error(name.span, fmt::format("there is no measure '{}'", name.name),
                                suggestion_for(name.name, known_measure_keys()));
-      } else if (contains(study.measures, name.name)) {
+      } else if (contains(study.reported_measures, name.name)) {
         diagnostics_.add_error(name.span, fmt::format("measure '{}' is listed twice", name.name));
       }
-      study.measures.push_back(name.name);
+      study.reported_measures.push_back(name.name);
     }
   }
 
-  void read_campaign(Study& study) {
+  void read_simulation_settings(Study& study) {
     Campaign& campaign = study.campaign;
     campaign = default_campaign(*base_topology());
-    campaign.uses_legacy_stopping = loaded_.texts.uses_legacy_stopping;
+    campaign.stops_despite_undersampling = loaded_study_.texts.stops_despite_sampling_warnings;
     const Settings& s = settings_;
-    if (!loaded_.texts.plain_runs_only && !s.has("runs") && !s.has("experiment")) {
+    if (!loaded_study_.texts.rare_event_sampling_disabled && !s.has("runs") &&
+        !s.has("experiment")) {
       campaign.sampling = Sampling::with_rare_events;
     }
     if (s.has("runs")) campaign.runs = static_cast<std::uint64_t>(s.number("runs"));
@@ -521,30 +532,31 @@ class StudyReader {
     // Round up to whole blocks, so that all blocks have equal weight in paired differences.
     campaign.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
     if (s.has("horizon")) campaign.horizon_s = s.number("horizon");
-    read_trim_options(study);
+    read_event_selection(study);
     if (s.has("seed")) campaign.seed = static_cast<std::uint64_t>(s.number("seed"));
     if (s.has("confidence")) campaign.confidence = s.number("confidence");
     campaign.steady_state = s.boolean("steady_state");
   }
 
-  void read_trim_options(Study& study) {
-    study.trim.failures_only = settings_.boolean("untouched");
+  void read_event_selection(Study& study) {
+    study.event_selection.failures_only = settings_.boolean("untouched");
     if (!settings_.has("experiment")) return;
     const LocatedName& name = settings_.name("experiment");
     try {
-      study.campaign.horizon_s =
-          experiment_horizon_s(*base_topology(), study.trim.experiment = name.name);
+      study.campaign.horizon_s = experiment_horizon_s(
+          *base_topology(), study.event_selection.only_experiment_name = name.name);
     } catch (const std::invalid_argument& error) {
       const std::string message = error.what();
       const std::size_t hint = message.find("\nhint: ");
       diagnostics_.add_error(name.span, message.substr(0, hint),
                              hint == std::string::npos ? "" : message.substr(hint + 7));
     }
-    diagnostics_.add_no_effect(settings_, "horizon", "the experiment says how long a run is");
+    diagnostics_.add_ineffective_key_error(settings_, "horizon",
+                                           "the experiment says how long a run is");
   }
 
-  void read_plan(Study& study) {
-    PlanSettings& plan = study.plan;
+  void read_plan_settings(Study& study) {
+    PlanSettings& plan = study.plan_settings;
     const Topology& base = *base_topology();
     const Settings plan_keys = settings_.has("plan") ? settings_.map("plan") : Settings{};
     const double tolerance = plan_keys.number_or("tolerance", 0.05);
@@ -569,25 +581,26 @@ class StudyReader {
     }
     add_objective_bounds(base, tolerance, plan.bounds);
     if (settings_.is_explicit("horizon")) plan.horizon_s = settings_.number("horizon");
-    if (!study.trim.experiment.empty()) plan.horizon_s = study.campaign.horizon_s;
-    plan.tolerance = tolerance;
-    plan.min_violation_free_share =
-        plan_keys.number_or("lifetimes_without_violation", plan.min_violation_free_share);
+    if (!study.event_selection.only_experiment_name.empty())
+      plan.horizon_s = study.campaign.horizon_s;
+    plan.relative_tolerance = tolerance;
+    plan.min_lifetime_rto_and_rpo_met_probability = plan_keys.number_or(
+        "lifetimes_without_violation", plan.min_lifetime_rto_and_rpo_met_probability);
     plan.confidence = plan_keys.number_or("confidence", plan.confidence);
-    plan.max_runs = static_cast<std::uint64_t>(plan_keys.number_or("runs_at_most", 1e7));
+    plan.max_runs_per_design = static_cast<std::uint64_t>(plan_keys.number_or("runs_at_most", 1e7));
     if (!plan_keys.has("cost_tolerance")) return;
-    plan.cost_tolerance = plan_keys.number("cost_tolerance") * kYear_s;
-    plan.cost_tolerance_text = plan_keys.at("cost_tolerance").text;
+    plan.cost_tolerance_per_year = plan_keys.number("cost_tolerance") * kYear_s;
+    plan.cost_tolerance_text = plan_keys.at("cost_tolerance").source_text;
     if (plan.cost_tolerance_text.find(base.costs.currency) != std::string::npos) return;
     diagnostics_.add_error(
-        plan_keys.at("cost_tolerance").span,
+        plan_keys.at("cost_tolerance").value_span,
         fmt::format("'cost_tolerance' is \"{}\", and prices of the topology are in "
                     "{}; expected one currency",
                     plan.cost_tolerance_text, base.costs.currency));
   }
 
   bool is_latin_hypercube() const {
-    return settings_.has("sweep") && settings_.chosen_key("sweep") == "latin_hypercube";
+    return settings_.has("sweep") && settings_.chosen_alternative("sweep") == "latin_hypercube";
   }
   std::size_t latin_hypercube_size() const {
     const Settings& sweep = settings_.map("sweep").map("latin_hypercube");
@@ -604,38 +617,41 @@ class StudyReader {
           "write sweep: {latin_hypercube: {designs: 200}} in the study");
       return true;
     };
-    if (settings_.has("sweep") && settings_.chosen_key("sweep") != "full" && factor_count == 0) {
-      diagnostics_.add_error(
-          settings_.at("sweep").span,
-          fmt::format("there are no factors to go through by '{}'", settings_.chosen_key("sweep")),
-          fmt::format("write factors: {{{}}} in the study", example_of_factor(loaded_.base->root)));
+    if (settings_.has("sweep") && settings_.chosen_alternative("sweep") != "full" &&
+        factor_count == 0) {
+      diagnostics_.add_error(settings_.at("sweep").value_span,
+                             fmt::format("there are no factors to go through by '{}'",
+                                         settings_.chosen_alternative("sweep")),
+                             fmt::format("write factors: {{{}}} in the study",
+                                         example_factor_yaml(loaded_study_.base_topology->root)));
       return;
     }
     if (is_latin_hypercube()) {
       study.sweep = SweepKind::latin_hypercube;
-      add_latin_hypercube(study, latin_hypercube_size());
+      add_latin_hypercube_designs(study, latin_hypercube_size());
       return;
     }
-    if (settings_.has("sweep") && settings_.chosen_key("sweep") == "one_at_a_time") {
+    if (settings_.has("sweep") && settings_.chosen_alternative("sweep") == "one_at_a_time") {
       study.sweep = SweepKind::one_at_a_time;
       std::size_t levels = 1;
       for (const Factor& factor : study.factors) levels += factor.levels.size();
-      if (!reject_if_too_many(static_cast<double>(levels))) add_one_at_a_time(study);
+      if (!reject_if_too_many(static_cast<double>(levels))) add_one_at_a_time_designs(study);
       return;
     }
     double designs = 1.0;
     for (const Factor& factor : study.factors) designs *= static_cast<double>(factor.levels.size());
-    if (!reject_if_too_many(designs)) add_full_factorial(study, static_cast<std::size_t>(designs));
+    if (!reject_if_too_many(designs))
+      add_full_factorial_designs(study, static_cast<std::size_t>(designs));
   }
 
-  LoadedStudy& loaded_;
+  LoadedStudy& loaded_study_;
   const YamlValue& root_;
   Diagnostics& diagnostics_;
   SchemaChecker checker_;
   Settings settings_;
   YamlValue catalogue_;
-  std::map<std::string, const YamlValue*> parts_;
-  std::set<std::string> replaced_types_;  ///< paths of the types that a `part` factor replaces
+  std::map<std::string, const YamlValue*> catalogue_parts_;
+  std::set<std::string> replaced_type_paths_;  ///< paths of the types that a `part` factor replaces
   bool has_catalogue_errors_ = false;
 };
 

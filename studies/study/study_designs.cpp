@@ -18,9 +18,9 @@ namespace {
 std::vector<DocumentChange> changes_of_design(const Study& study, std::size_t design) {
   std::vector<DocumentChange> changes;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const auto& level = study.designs[design].levels[f];
+    const auto& level = study.designs[design].level_index_by_factor[f];
     if (!level) continue;
-    for (const DocumentChange& change : study.factors[f].levels[*level].changes)
+    for (const DocumentChange& change : study.factors[f].levels[*level].topology_changes)
       changes.push_back(change);
   }
   return changes;
@@ -43,7 +43,8 @@ std::vector<std::string> removed_names(const std::vector<DocumentChange>& change
     if (!is_removal(change)) continue;
     std::string key = change.path.back();
     for (const DocumentChange& other : changes) {
-      if (!other.new_key.empty() && other.path == change.path) key = other.new_key;
+      if (!other.rename_last_key_to.empty() && other.path == change.path)
+        key = other.rename_last_key_to;
     }
     std::string problem;
     for (const std::string& name : expand_name_range(key, problem)) {
@@ -53,7 +54,7 @@ std::vector<std::string> removed_names(const std::vector<DocumentChange>& change
   return names;
 }
 
-/// Removes the entries that a level leaves unused, so that they are not paid for. If the design is
+/// Removes unused components and other entries, so that they add no cost. If the design is
 /// still invalid without them, returns it unchanged with its original errors.
 LoadResult remove_unused_entries(LoadResult design) {
   const auto has_only_unused = [](const LoadResult& loaded) {
@@ -62,32 +63,33 @@ LoadResult remove_unused_entries(LoadResult design) {
   if (!has_only_unused(design)) return design;
   LoadResult reduced = design;
   std::vector<std::string> removed;
-  while (has_only_unused(reduced) && remove_ineffective(reduced, removed))
-    reduced = load_topology(reduced.source, std::move(reduced.root), reduced.files);
+  while (has_only_unused(reduced) && remove_unused_keys_and_entries(reduced, removed))
+    reduced = load_topology(reduced.source, std::move(reduced.root), reduced.data_files);
   return reduced.topology ? std::move(reduced) : std::move(design);
 }
 
-LoadResult load_without_removals(const LoadResult& base, std::vector<DocumentChange> changes) {
+LoadResult load_skipping_removal_changes(const LoadResult& base,
+                                         std::vector<DocumentChange> changes) {
   std::erase_if(changes, is_removal);
   if (changes.empty()) {
     LoadResult as_written = base;
-    // If the base has errors, `topology` is that of a substitute design; see `load_study`.
+    // `load_study` gave an invalid base the topology of a valid design; drop that substitute.
     if (!base.errors.empty()) as_written.topology.reset();
     return as_written;
   }
   YamlValue root = base.root;
   // Apply outer paths before the keys inside them, and renames last, since paths use the old names.
   std::ranges::stable_sort(changes, [](const DocumentChange& a, const DocumentChange& b) {
-    return std::pair(!a.new_key.empty(), a.path.size()) <
-           std::pair(!b.new_key.empty(), b.path.size());
+    return std::pair(!a.rename_last_key_to.empty(), a.path.size()) <
+           std::pair(!b.rename_last_key_to.empty(), b.path.size());
   });
   apply_changes(changes, root);
-  return load_topology(base.source, std::move(root), base.files);
+  return load_topology(base.source, std::move(root), base.data_files);
 }
 
 LoadResult load_with_changes(const Study& study, const LoadResult& base,
                              const std::vector<DocumentChange>& changes) {
-  LoadResult loaded = load_without_removals(base, changes);
+  LoadResult loaded = load_skipping_removal_changes(base, changes);
   const std::vector<std::string> removed = removed_names(changes);
   if (removed.empty() && !changes.empty()) loaded = remove_unused_entries(std::move(loaded));
   if (study.perturbation) loaded = apply_perturbation(std::move(loaded), *study.perturbation);
@@ -96,22 +98,24 @@ LoadResult load_with_changes(const Study& study, const LoadResult& base,
 
 /// True if the design becomes valid with all `count` factors at their largest level, or with one of
 /// them at any other level.
-bool is_valid_at_another_count(const Study& study, const LoadResult& base, std::size_t design) {
+bool is_valid_with_other_component_count(const Study& study, const LoadResult& base,
+                                         std::size_t design) {
   const auto is_valid = [&](const std::vector<const FactorLevel*>& levels) {
     std::vector<DocumentChange> changes;
-    for (const FactorLevel* level : levels) append(changes, level->changes);
+    for (const FactorLevel* level : levels) append(changes, level->topology_changes);
     return load_with_changes(study, base, changes).topology != nullptr;
   };
   std::vector<const FactorLevel*> design_levels;
   std::vector<const FactorLevel*> largest_levels;
-  // (position in `design_levels`, factor)
+  // Each factor that varies a component count, with its position in `design_levels`.
   std::vector<std::pair<std::size_t, const Factor*>> count_factors;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const auto& level_index = study.designs[design].levels[f];
+    const auto& level_index = study.designs[design].level_index_by_factor[f];
     if (!level_index) continue;
     const std::vector<FactorLevel>& levels = study.factors[f].levels;
     const FactorLevel& level = levels[*level_index];
-    const bool is_count = !level.changes.empty() && !level.changes.front().new_key.empty();
+    const bool is_count = !level.topology_changes.empty() &&
+                          !level.topology_changes.front().rename_last_key_to.empty();
     if (is_count) count_factors.emplace_back(design_levels.size(), &study.factors[f]);
     design_levels.push_back(&level);
     largest_levels.push_back(
@@ -130,10 +134,10 @@ bool is_valid_at_another_count(const Study& study, const LoadResult& base, std::
 
 }  // namespace
 
-std::string Study::label(std::size_t design) const {
+std::string Study::design_label(std::size_t design) const {
   std::string out;
   for (std::size_t f = 0; f < factors.size(); ++f) {
-    const auto& level = designs[design].levels[f];
+    const auto& level = designs[design].level_index_by_factor[f];
     if (!level) continue;
     out += fmt::format("{}{} = {}", out.empty() ? "" : ", ", factors[f].name,
                        factors[f].levels[*level].label);
@@ -141,18 +145,18 @@ std::string Study::label(std::size_t design) const {
   return out.empty() ? "as it is" : out;
 }
 
-void add_one_at_a_time(Study& study) {
+void add_one_at_a_time_designs(Study& study) {
   const std::size_t factor_count = study.factors.size();
   study.designs.push_back({std::vector<std::optional<std::size_t>>(factor_count)});
   for (std::size_t f = 0; f < factor_count; ++f) {
     for (std::size_t l = 0; l < study.factors[f].levels.size(); ++l) {
       study.designs.push_back({std::vector<std::optional<std::size_t>>(factor_count)});
-      study.designs.back().levels[f] = l;
+      study.designs.back().level_index_by_factor[f] = l;
     }
   }
 }
 
-void add_full_factorial(Study& study, std::size_t design_count) {
+void add_full_factorial_designs(Study& study, std::size_t design_count) {
   std::vector<std::size_t> level_indices(study.factors.size(), 0);
   for (std::size_t d = 0; d < design_count; ++d) {
     study.designs.push_back({{level_indices.begin(), level_indices.end()}});
@@ -163,7 +167,7 @@ void add_full_factorial(Study& study, std::size_t design_count) {
   }
 }
 
-void add_latin_hypercube(Study& study, std::size_t design_count) {
+void add_latin_hypercube_designs(Study& study, std::size_t design_count) {
   study.designs.resize(design_count);
   for (const Factor& factor : study.factors) {
     std::vector<std::size_t> permutation(design_count);
@@ -176,7 +180,8 @@ void add_latin_hypercube(Study& study, std::size_t design_count) {
                 permutation[static_cast<std::size_t>(u * static_cast<double>(i + 1))]);
     }
     for (std::size_t d = 0; d < design_count; ++d) {
-      study.designs[d].levels.emplace_back(permutation[d] * factor.levels.size() / design_count);
+      study.designs[d].level_index_by_factor.emplace_back(permutation[d] * factor.levels.size() /
+                                                          design_count);
     }
   }
 }
@@ -185,40 +190,42 @@ LoadResult load_design_topology(const Study& study, const LoadResult& base, std:
   return load_with_changes(study, base, changes_of_design(study, design));
 }
 
-LoadResult load_design_before_removals(const Study& study, const LoadResult& base,
-                                       std::size_t design) {
-  return load_without_removals(base, changes_of_design(study, design));
+LoadResult load_design_keeping_removed_entries(const Study& study, const LoadResult& base,
+                                               std::size_t design) {
+  return load_skipping_removal_changes(base, changes_of_design(study, design));
 }
 
-std::optional<Diagnostic> find_design_error(const Study& study, const LoadResult& base,
-                                            std::size_t design) {
+std::optional<Diagnostic> find_non_capacity_design_error(const Study& study, const LoadResult& base,
+                                                         std::size_t design) {
   const std::vector<DocumentChange> changes = changes_of_design(study, design);
   const LoadResult loaded = load_with_changes(study, base, changes);
-  if (loaded.topology || loaded.is_never_available) return std::nullopt;
-  const auto error = std::ranges::find(loaded.errors, false, &Diagnostic::is_capacity_error);
+  if (loaded.topology || loaded.is_valid_but_down_with_all_components_up) return std::nullopt;
+  const auto error = std::ranges::find(loaded.errors, false, &Diagnostic::is_host_capacity_error);
   if (error == loaded.errors.end()) return std::nullopt;
   const auto has_error = [&](const std::vector<DocumentChange>& others) {
     return std::ranges::count(load_with_changes(study, base, others).errors, error->message,
                               &Diagnostic::message) > 0;
   };
-  // A per-member list whose length does not match a varied count is an input error, not a shortage.
+  // A per-member list of the wrong length is an input error, even if another member count fits it.
   const bool is_list_length_error = error->message.find(" number") != std::string::npos;
-  if (!is_list_length_error && is_valid_at_another_count(study, base, design)) return std::nullopt;
+  if (!is_list_length_error && is_valid_with_other_component_count(study, base, design))
+    return std::nullopt;
   Diagnostic diagnostic{study.factors.empty() ? SourceSpan{} : study.factors.front().span,
                         fmt::format("design {} ({}) is no valid topology: {}", design + 1,
-                                    study.label(design), error->message),
+                                    study.design_label(design), error->message),
                         error->hint};
   std::size_t next = 0;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const auto& level = study.designs[design].levels[f];
+    const auto& level = study.designs[design].level_index_by_factor[f];
     const Factor& factor = study.factors[f];
-    for (std::size_t i = 0; level && i < factor.levels[*level].changes.size(); ++i, ++next) {
+    for (std::size_t i = 0; level && i < factor.levels[*level].topology_changes.size();
+         ++i, ++next) {
       std::vector<DocumentChange> others = changes;
       others.erase(others.begin() + static_cast<std::ptrdiff_t>(next));
       if (has_error(others)) continue;
       const DocumentChange& change = changes[next];
-      const bool is_in_factor =
-          change.new_key.empty() && !(change.path.size() == 2 && change.path[0] == "types");
+      const bool is_in_factor = change.rename_last_key_to.empty() &&
+                                !(change.path.size() == 2 && change.path[0] == "types");
       diagnostic.span = is_in_factor ? change.value.span : factor.span;
       if (error->message.find(change.value.text) != std::string::npos && !change.value.text.empty())
         return diagnostic;
@@ -231,7 +238,7 @@ std::string validate_designs(LoadedStudy& loaded_study,
                              const std::function<void(std::size_t)>& progress,
                              std::size_t* invalid_count) {
   const Study& study = *loaded_study.study;
-  LoadResult& base = *loaded_study.base;
+  LoadResult& base = *loaded_study.base_topology;
   constexpr std::size_t kMaxErrorsShown = 5;
   std::string out;
   std::size_t invalid = 0;
@@ -239,13 +246,14 @@ std::string validate_designs(LoadedStudy& loaded_study,
   for (std::size_t d = 0; d < study.designs.size(); ++d) {
     if (progress) progress(d);
     const LoadResult loaded = load_design_topology(study, base, d);
-    base.files.contents.insert(loaded.files.contents.begin(), loaded.files.contents.end());
+    base.data_files.contents.insert(loaded.data_files.contents.begin(),
+                                    loaded.data_files.contents.end());
     if (loaded.topology && currency.empty()) currency = loaded.topology->costs.currency;
     if (loaded.topology && !loaded.topology->costs.currency.empty() &&
         loaded.topology->costs.currency != currency) {
       if (++invalid > kMaxErrorsShown) continue;
       out += fmt::format("design {} ({}) has prices in {}, others in {}; expected one currency\n",
-                         d + 1, study.label(d), loaded.topology->costs.currency, currency);
+                         d + 1, study.design_label(d), loaded.topology->costs.currency, currency);
       continue;
     }
     if (loaded.topology) {
@@ -258,13 +266,13 @@ std::string validate_designs(LoadedStudy& loaded_study,
       if (std::ranges::all_of(services, has_service)) continue;
     }
     if (++invalid > kMaxErrorsShown) continue;
-    out += fmt::format("design {} ({}) is no valid topology:\n", d + 1, study.label(d));
+    out += fmt::format("design {} ({}) is no valid topology:\n", d + 1, study.design_label(d));
     out += format_diagnostics(loaded.errors, loaded.source);
   }
   if (invalid > kMaxErrorsShown)
     out += fmt::format("and {} designs more\n", invalid - kMaxErrorsShown);
   if (invalid_count != nullptr) *invalid_count = invalid;
-  loaded_study.texts.files = base.files;
+  loaded_study.texts.data_files = base.data_files;
   return out;
 }
 

@@ -18,9 +18,9 @@ namespace {
 Estimates without_warnings(Estimates estimates) {
   for (ServiceEstimates& service : estimates.services) {
     service.warnings.clear();
-    service.all_causes_checked = true;
+    service.are_all_causes_sampled = true;
     service.effective_runs = kNever;
-    service.unlisted_downtime_share = {0.0, 0.0, 0.0};
+    service.unforeseen_cut_set_downtime_share = {0.0, 0.0, 0.0};
   }
   for (GroupEstimates& group : estimates.groups) {
     if (group.losses) group.losses->warnings.clear();
@@ -32,28 +32,30 @@ Estimates without_warnings(Estimates estimates) {
 
 StudyEstimates estimate_study(
     DesignCache& designs, const Store& store,
-    const std::function<void(const EstimatedDesign&, const DesignResult&)>& on_design) {
+    const std::function<void(const EstimatedDesign&, const DesignResultAccumulator&)>& on_design) {
   if (const StoreShard shard = store.shard(); shard.count > 1) {
     throw StoreError(fmt::format(
         "{}: has part {} of {} of its study\nhint: nines study merge all.db {} … puts the parts "
         "together",
         store.path(), shard.number, shard.count, shell_quote_path(store.path())));
   }
-  // Checking for rare causes takes a few tenths of a second per design, at every export.
-  constexpr std::size_t kMaxCheckedDesigns = 16;
-  const bool keeps_warnings = store.texts().warnings_widen_differences;
+  // Larger studies skip the check for rare causes, which takes tenths of a second per design at
+  // every export.
+  constexpr std::size_t kMaxDesignsForRareCauseCheck = 16;
+  const bool keeps_warnings = store.study_source_texts().undersampling_widens_differences;
   StudyEstimates study_estimates;
-  std::unique_ptr<DesignResult> reference;
+  std::unique_ptr<DesignResultAccumulator> reference;
   Estimates reference_estimates;
-  for (const StoredDesign& stored : store.designs()) {
+  for (const StoredDesignMetadata& stored : store.designs()) {
     const std::size_t d = stored.index;
     EstimatedDesign& design = study_estimates.designs.emplace_back();
     design.index = d;
-    if (stored.releases != version_with_commit()) design.other_releases = stored.releases;
-    std::unique_ptr<DesignResult> result;
+    if (stored.simulator_versions != version_with_commit())
+      design.other_simulator_versions = stored.simulator_versions;
+    std::unique_ptr<DesignResultAccumulator> result;
     try {
-      result = std::make_unique<DesignResult>(designs.get(d));
-    } catch (const InvalidDesign& error) {
+      result = std::make_unique<DesignResultAccumulator>(designs.get(d));
+    } catch (const InvalidDesignError& error) {
       design.invalid_reason = error.reason();
       design.is_complete = true;
       continue;
@@ -64,22 +66,22 @@ StudyEstimates estimate_study(
     design.stop_reason = result->stop_reason();
     study_estimates.is_complete = study_estimates.is_complete && design.is_complete;
     if (design.runs > 0) {
-      const CompiledDesign& compiled = result->compiled();
+      const CompiledDesign& compiled = result->compiled_design();
       design.estimates = result->estimates();
-      if (keeps_warnings && design.is_complete && designs.size() <= kMaxCheckedDesigns) {
+      if (keeps_warnings && design.is_complete && designs.size() <= kMaxDesignsForRareCauseCheck) {
         warn_of_rare_causes(*compiled.topology, *compiled.system, compiled.campaign,
                             result->outcome(), design.estimates);
       } else {
-        warn_from_cut_sets(*compiled.topology, *compiled.system, compiled.campaign,
-                           result->summary(), design.estimates);
+        warn_of_undersampled_cut_sets(*compiled.topology, *compiled.system, compiled.campaign,
+                                      result->summary(), design.estimates);
       }
     }
     const Estimates compared =
         keeps_warnings ? design.estimates : without_warnings(design.estimates);
-    if (reference && design.runs > 0 && reference->merged_blocks() > 0) {
-      design.differences = compute_differences(
-          {*reference->compiled().system, reference_estimates, reference->series()},
-          {*result->compiled().system, compared, result->series()},
+    if (reference && design.runs > 0 && reference->merged_block_count() > 0) {
+      design.differences_from_reference = compute_measure_differences(
+          {*reference->compiled_design().system, reference_estimates, reference->per_block_means()},
+          {*result->compiled_design().system, compared, result->per_block_means()},
           designs.study().campaign.confidence);
     }
     if (on_design) on_design(design, *result);
@@ -88,20 +90,20 @@ StudyEstimates estimate_study(
       reference_estimates = compared;
     }
   }
-  unify_rate_basis(study_estimates.designs);
+  use_same_rate_basis(study_estimates.designs);
   return study_estimates;
 }
 
-std::size_t StudyEstimates::reference_design() const {
+std::size_t StudyEstimates::reference_design_index() const {
   const auto first = std::ranges::find_if(
       designs, [](const EstimatedDesign& d) { return d.invalid_reason.empty(); });
   return first == designs.end() ? 0 : first->index;
 }
 
-std::string StudyEstimates::format_other_releases() const {
+std::string StudyEstimates::format_other_simulator_versions() const {
   std::vector<std::string> names;
   for (const EstimatedDesign& design : designs) {
-    const std::string& name = design.other_releases;
+    const std::string& name = design.other_simulator_versions;
     if (!name.empty() && !contains(names, name)) names.push_back(name);
   }
   return fmt::format("{}", fmt::join(names, "; "));
@@ -112,8 +114,8 @@ bool reports_measure(const Study& study, const std::string& measure) {
     return measure == selected || measure == selected + "_p50" || measure == selected + "_p95" ||
            measure == selected + "_p99" || measure.starts_with(selected + ":");
   };
-  return study.measures.empty() || matches(kSamplingWarningKey) ||
-         std::ranges::any_of(study.measures, [&](const std::string& selected) {
+  return study.reported_measures.empty() || matches(kSamplingWarningKey) ||
+         std::ranges::any_of(study.reported_measures, [&](const std::string& selected) {
            return matches(selected) || matches(per_run_key(selected).value_or(selected));
          });
 }
@@ -121,7 +123,7 @@ bool reports_measure(const Study& study, const std::string& measure) {
 std::vector<std::optional<std::string>> level_labels(const Study& study, std::size_t design) {
   std::vector<std::optional<std::string>> labels;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const auto& level = study.designs[design].levels[f];
+    const auto& level = study.designs[design].level_index_by_factor[f];
     labels.push_back(level ? std::optional(study.factors[f].levels[*level].label) : std::nullopt);
   }
   return labels;
@@ -135,9 +137,9 @@ std::vector<TornadoBar> make_tornado_bars(const Study& study, const StudyEstimat
     const TornadoBar::BarEnd no_change{"as it is", {0.0, 0.0, 0.0}};
     TornadoBar bar{study.factors[f].name, no_change, no_change};
     for (const EstimatedDesign& design : estimates.designs) {
-      const auto& level = study.designs[design.index].levels[f];
+      const auto& level = study.designs[design.index].level_index_by_factor[f];
       if (!level) continue;
-      for (const DesignDifference& d : design.differences) {
+      for (const DesignDifference& d : design.differences_from_reference) {
         if (d.measure != measure || (d.service != service && !d.service.empty())) continue;
         const TornadoBar::BarEnd end{study.factors[f].levels[*level].label, d.difference};
         if (d.difference.value < bar.low.difference.value) bar.low = end;

@@ -14,30 +14,32 @@ struct EstimatedDesign {
   std::size_t index = 0;  ///< zero-based index in the study
   std::uint64_t runs = 0;
   std::string invalid_reason;  ///< empty if the design is valid
-  std::string other_releases;  ///< the releases that simulated the design; empty if only this one
+  std::string
+      other_simulator_versions;  ///< empty if only this version of nines simulated the design
   bool is_complete = false;
   StopReason stop_reason = StopReason::interrupt;
   Estimates estimates;
   /// Paired differences from the reference design. Empty for that design, and if there are no runs.
-  std::vector<DesignDifference> differences;
+  std::vector<DesignDifference> differences_from_reference;
 };
 
 struct StudyEstimates {
   std::vector<EstimatedDesign> designs;  ///< all designs of the study or archive, in order
   bool is_complete = true;
-  /// Returns the index of the first valid design, against which `differences` are taken.
-  std::size_t reference_design() const;
-  /// Returns the distinct values of `other_releases`, separated by semicolons.
-  std::string format_other_releases() const;
+  /// Returns the index of the first valid design, with which all others are compared.
+  std::size_t reference_design_index() const;
+  /// Returns the other versions of nines that simulated any design, separated by semicolons.
+  std::string format_other_simulator_versions() const;
 };
 
 /// Merges the blocks of each design in a store. Calls `on_design` while that design's
-/// `DesignResult` still exists. Throws `StoreError` if the store holds only one shard.
+/// `DesignResultAccumulator` still exists. Throws `StoreError` if the store holds only one shard.
 StudyEstimates estimate_study(
     DesignCache& designs, const Store& store,
-    const std::function<void(const EstimatedDesign&, const DesignResult&)>& on_design = {});
+    const std::function<void(const EstimatedDesign&, const DesignResultAccumulator&)>& on_design =
+        {});
 
-/// True if the study's `measures` select `measure`. Selecting a measure includes its quantiles.
+/// True if the study is to report `measure`. Selecting a measure includes its quantiles.
 bool reports_measure(const Study& study, const std::string& measure);
 
 /// Returns the label of each factor's level in a design; nullopt where the base value is kept.
@@ -45,7 +47,7 @@ std::vector<std::optional<std::string>> level_labels(const Study& study, std::si
 
 /// One bar of a tornado chart: the extreme effects of one factor in a one-at-a-time study.
 struct TornadoBar {
-  std::string factor;
+  std::string factor_name;
   struct BarEnd {
     std::string level_label;
     Estimate difference;

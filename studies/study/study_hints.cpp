@@ -4,20 +4,21 @@
 
 namespace nines {
 
-std::string example_of_factor(const YamlValue& topology) {
+std::string example_factor_yaml(const YamlValue& topology) {
   const YamlValue* const groups = topology.find("groups");
   const std::string group =
       groups == nullptr || groups->entries.empty() ? "web" : groups->entries.front().key.text;
   return fmt::format("need: {{path: groups.{}.need, values: [1, 2]}}", group);
 }
 
-std::string example_of_values(const Parameter* parameter) {
+std::string example_factor_values_yaml(const Parameter* parameter) {
   if (parameter == nullptr || parameter->type == ValueType::count ||
-      parameter->type == ValueType::how_many || parameter->type == ValueType::number) {
+      parameter->type == ValueType::member_count_or_share || parameter->type == ValueType::number) {
     return "values: [1, 2]";
   }
-  if (parameter->keywords.size() > 1) {
-    return fmt::format("values: [{}, {}]", parameter->keywords[0], parameter->keywords[1]);
+  if (parameter->allowed_keywords.size() > 1) {
+    return fmt::format("values: [{}, {}]", parameter->allowed_keywords[0],
+                       parameter->allowed_keywords[1]);
   }
   const bool is_time =
       parameter->type == ValueType::distribution || parameter->type == ValueType::mean_time ||

@@ -9,9 +9,9 @@
 namespace nines {
 
 /// Returns a sample factor, such as "need: {path: groups.web.need, values: [1, 2]}".
-std::string example_of_factor(const YamlValue& topology);
+std::string example_factor_yaml(const YamlValue& topology);
 
 /// Returns sample levels for `parameter` (null for a `count` factor), such as "values: [1, 2]".
-std::string example_of_values(const Parameter* parameter);
+std::string example_factor_values_yaml(const Parameter* parameter);
 
 }  // namespace nines

@@ -20,7 +20,7 @@ std::string read_document_text(const std::string& path) {
 }
 
 /// Resolves the file name `name` relative to the folder of the study file.
-std::string resolve_beside_study(const std::string& study_path, const std::string& name) {
+std::string resolve_relative_to_study_file(const std::string& study_path, const std::string& name) {
   const std::filesystem::path path(name);
   if (path.is_absolute()) return name;
   return (std::filesystem::path(study_path).parent_path() / path).string();
@@ -34,7 +34,7 @@ const YamlValue* find_top_level_scalar(const YamlValue& root, const char* key) {
 
 /// Replaces an invalid base topology with the first valid design, since the study may vary the very
 /// value that is wrong. Tries up to 500 evenly spaced designs; returns false if none is valid.
-bool substitute_valid_design(const Study& study, LoadResult& base) {
+bool replace_base_with_valid_design(const Study& study, LoadResult& base) {
   constexpr std::size_t kMaxDesignsTried = 500;
   const std::size_t step = 1 + study.designs.size() / kMaxDesignsTried;
   for (std::size_t d = 0; d < study.designs.size(); d += step) {
@@ -50,32 +50,33 @@ bool substitute_valid_design(const Study& study, LoadResult& base) {
 
 LoadedStudy load_study_file(const std::string& path) {
   LoadedStudy failed;
-  StudyTexts texts;
-  texts.path = path;
-  texts.text = read_document_text(path);
-  SourceText source(path, texts.text);
+  StudySourceTexts texts;
+  texts.study_path = path;
+  texts.study_text = read_document_text(path);
+  SourceText source(path, texts.study_text);
   Diagnostics diagnostics;
   const YamlValue root = parse_yaml(source, diagnostics);
   if (const YamlValue* topology = find_top_level_scalar(root, "topology")) {
-    std::string resolved_path = resolve_beside_study(path, topology->text);
+    std::string resolved_path = resolve_relative_to_study_file(path, topology->text);
     std::error_code error;
     const bool is_bare_name = topology->text.find('/') == std::string::npos &&
                               !topology->text.ends_with(".yaml") &&
                               !topology->text.ends_with(".json");
     if (is_bare_name && !std::filesystem::exists(resolved_path, error)) {
-      resolved_path = library_path(topology->text);
+      resolved_path = library_topology_path(topology->text);
       if (resolved_path.empty()) {
         diagnostics.add_error(
             topology->span,
             fmt::format("no file and no topology of the library is called '{}'", topology->text),
-            suggestion_for(topology->text, library_names()));
+            suggestion_for(topology->text, library_topology_names()));
       }
     }
     if (!resolved_path.empty()) {
       try {
         texts.topology_text = read_document_text(resolved_path);
         texts.topology_path = resolved_path;
-        texts.files.directory = std::filesystem::absolute(resolved_path).parent_path().string();
+        texts.data_files.directory =
+            std::filesystem::absolute(resolved_path).parent_path().string();
       } catch (const std::runtime_error& failure) {
         diagnostics.add_error(topology->span,
                               fmt::format("the topology cannot be read: {}", failure.what()));
@@ -84,7 +85,7 @@ LoadedStudy load_study_file(const std::string& path) {
   }
   if (const YamlValue* catalogue = find_top_level_scalar(root, "catalogue")) {
     try {
-      texts.catalogue_path = resolve_beside_study(path, catalogue->text);
+      texts.catalogue_path = resolve_relative_to_study_file(path, catalogue->text);
       texts.catalogue_text = read_document_text(texts.catalogue_path);
     } catch (const std::runtime_error& failure) {
       texts.catalogue_path.clear();
@@ -101,10 +102,10 @@ LoadedStudy load_study_file(const std::string& path) {
   return load_study(std::move(texts));
 }
 
-LoadedStudy load_study(StudyTexts texts, std::optional<LoadResult> base) {
+LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base) {
   LoadedStudy loaded;
   loaded.texts = std::move(texts);
-  loaded.source = SourceText(loaded.texts.path, loaded.texts.text);
+  loaded.source = SourceText(loaded.texts.study_path, loaded.texts.study_text);
   if (!loaded.texts.catalogue_path.empty()) {
     loaded.catalogue.emplace(loaded.texts.catalogue_path, loaded.texts.catalogue_text);
   }
@@ -122,14 +123,15 @@ LoadedStudy load_study(StudyTexts texts, std::optional<LoadResult> base) {
     return loaded;
   }
   if (!loaded.texts.topology_path.empty()) {
-    loaded.base = base ? std::move(*base)
-                       : load_topology(loaded.texts.topology_path, loaded.texts.topology_text,
-                                       loaded.texts.files);
-    loaded.texts.files = loaded.base->files;
+    loaded.base_topology = base
+                               ? std::move(*base)
+                               : load_topology(loaded.texts.topology_path,
+                                               loaded.texts.topology_text, loaded.texts.data_files);
+    loaded.texts.data_files = loaded.base_topology->data_files;
   }
   loaded.study = read_study(loaded, root, diagnostics);
-  if (loaded.base && !loaded.base->topology &&
-      !(loaded.study && substitute_valid_design(*loaded.study, *loaded.base))) {
+  if (loaded.base_topology && !loaded.base_topology->topology &&
+      !(loaded.study && replace_base_with_valid_design(*loaded.study, *loaded.base_topology))) {
     const YamlValue* topology = find_top_level_scalar(root, "topology");
     diagnostics.add_error(topology != nullptr ? topology->span : root.span,
                           "the topology has errors");
@@ -142,7 +144,8 @@ LoadedStudy load_study(StudyTexts texts, std::optional<LoadResult> base) {
 std::string format_study_errors(const LoadedStudy& loaded) {
   std::string out = format_diagnostics(loaded.diagnostics, loaded.source);
   if (loaded.catalogue) out += format_diagnostics(loaded.catalogue_diagnostics, *loaded.catalogue);
-  if (loaded.base) out += format_diagnostics(loaded.base->errors, loaded.base->source);
+  if (loaded.base_topology)
+    out += format_diagnostics(loaded.base_topology->errors, loaded.base_topology->source);
   return out;
 }
 

@@ -14,38 +14,39 @@ constexpr std::uint32_t kBlocksPerStripe = 16;  // consecutive blocks that go to
 StudyScheduler::StudyScheduler(
     DesignCache& designs, Store* store, const StoreShard& shard,
     std::function<void(const StudyProgress&)> on_progress,
-    std::function<void(std::size_t, std::unique_ptr<DesignResult>)> on_design_done)
+    std::function<void(std::size_t, std::unique_ptr<DesignResultAccumulator>)> on_design_done)
     : designs_(designs), store_(store), shard_(shard), on_design_done_(std::move(on_design_done)) {
   const Campaign& campaign = designs_.study().campaign;
-  states_.resize(designs_.size());
+  design_states_.resize(designs_.size());
   max_blocks_per_design_ =
       static_cast<std::uint32_t>((campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock);
   // If the number of runs depends on their results, one shard must simulate the whole design.
   is_sharded_by_block_ =
       shard_.count > 1 && !campaign.precision && !samples_rare_events(campaign.sampling);
   std::uint64_t total_blocks = 0;
-  for (std::uint32_t d = 0; d < states_.size(); ++d) {
+  for (std::uint32_t d = 0; d < design_states_.size(); ++d) {
     for (std::uint32_t b = 0; is_sharded_by_block_ && b < max_blocks_per_design_; ++b) {
-      states_[d].blocks_left += is_in_shard(d, b) ? 1 : 0;
+      design_states_[d].blocks_left += is_in_shard(d, b) ? 1 : 0;
     }
-    if (is_sharded_by_block_) total_blocks += states_[d].blocks_left;
-    states_[d].is_done = is_sharded_by_block_ ? states_[d].blocks_left == 0 : !is_in_shard(d, 0);
-    progress_.designs += states_[d].is_done ? 0 : 1;
+    if (is_sharded_by_block_) total_blocks += design_states_[d].blocks_left;
+    design_states_[d].is_done =
+        is_sharded_by_block_ ? design_states_[d].blocks_left == 0 : !is_in_shard(d, 0);
+    progress_.total_designs += design_states_[d].is_done ? 0 : 1;
   }
   if (!is_sharded_by_block_)
-    total_blocks = std::uint64_t{max_blocks_per_design_} * progress_.designs;
-  if (!campaign.precision) progress_.max_blocks = total_blocks;
+    total_blocks = std::uint64_t{max_blocks_per_design_} * progress_.total_designs;
+  if (!campaign.precision) progress_.total_blocks = total_blocks;
   // Count the stored results now, so that a status query needs no simulation.
-  for (const StoredDesign& stored :
-       store_ != nullptr ? store_->designs() : std::vector<StoredDesign>()) {
-    if (stored.index >= states_.size() || states_[stored.index].is_done) continue;
+  for (const StoredDesignMetadata& stored :
+       store_ != nullptr ? store_->designs() : std::vector<StoredDesignMetadata>()) {
+    if (stored.index >= design_states_.size() || design_states_[stored.index].is_done) continue;
     if (stored.stop_reason) {
-      count_finished_design(stored.index);
-    } else if (!stored.releases.empty()) {
+      add_finished_design_to_progress(stored.index);
+    } else if (!stored.simulator_versions.empty()) {
       start_design(stored.index);
     }
   }
-  // Set the callback last: the time estimate starts from the first report, with all stored blocks.
+  // Set the callback last, so that the ETA does not count stored blocks as just simulated.
   on_progress_ = std::move(on_progress);
   if (on_progress_ && progress_.blocks_done > 0) on_progress_(progress_);
 }
@@ -58,33 +59,35 @@ bool StudyScheduler::is_in_shard(std::uint32_t design, std::uint32_t block) cons
 }
 
 void StudyScheduler::start_design(std::uint32_t d) {
-  DesignProgress& design = states_[d];
+  DesignProgress& design = design_states_[d];
   design.is_started = true;
   try {
     auto compiled = designs_.get(d);
-    if (!is_sharded_by_block_) design.result = std::make_unique<DesignResult>(std::move(compiled));
-  } catch (const InvalidDesign&) {
+    if (!is_sharded_by_block_)
+      design.result = std::make_unique<DesignResultAccumulator>(std::move(compiled));
+  } catch (const InvalidDesignError&) {
     skip_invalid_design(d);
     return;
   }
   if (store_ == nullptr) return;
   if (design.result) design.result->add_stored_blocks(*store_, d);
-  store_->for_each_block(d, [&](const StoredBlock& block) {
-    if (block.index >= max_blocks_per_design_) return;
-    design.is_stored.resize(std::max<std::size_t>(design.is_stored.size(), block.index + 1));
-    design.is_stored[block.index] = true;
+  store_->for_each_block(d, [&](const SerializedBlockResult& block) {
+    if (block.block_index >= max_blocks_per_design_) return;
+    design.is_block_stored.resize(
+        std::max<std::size_t>(design.is_block_stored.size(), block.block_index + 1));
+    design.is_block_stored[block.block_index] = true;
     ++progress_.blocks_done;
     progress_.runs_done += block.runs;
-    if (is_sharded_by_block_) design.blocks_left -= is_in_shard(d, block.index) ? 1 : 0;
+    if (is_sharded_by_block_) design.blocks_left -= is_in_shard(d, block.block_index) ? 1 : 0;
   });
   if (design.result ? design.result->is_done() : design.blocks_left == 0) finish_design(d);
 }
 
-/// Counts a design that the store marks as finished, even if this release would simulate more.
-void StudyScheduler::count_finished_design(std::uint32_t d) {
-  const std::vector<BlockInfo> blocks = store_->list_blocks(d);
+/// Trusts the store's mark that a design is finished, even if this version would simulate more.
+void StudyScheduler::add_finished_design_to_progress(std::uint32_t d) {
+  const std::vector<StoredBlockMetadata> blocks = store_->list_blocks(d);
   if (blocks.empty()) return skip_invalid_design(d);
-  for (const BlockInfo& block : blocks) {
+  for (const StoredBlockMetadata& block : blocks) {
     if (block.index >= max_blocks_per_design_) continue;
     ++progress_.blocks_done;
     progress_.runs_done += block.runs;
@@ -94,15 +97,16 @@ void StudyScheduler::count_finished_design(std::uint32_t d) {
 
 /// Finishes an invalid design with no runs. The other designs continue.
 void StudyScheduler::skip_invalid_design(std::uint32_t d) {
-  if (progress_.max_blocks) {
-    *progress_.max_blocks -= is_sharded_by_block_ ? states_[d].blocks_left : max_blocks_per_design_;
+  if (progress_.total_blocks) {
+    *progress_.total_blocks -=
+        is_sharded_by_block_ ? design_states_[d].blocks_left : max_blocks_per_design_;
   }
   if (store_ != nullptr && store_->is_writable()) store_->finish_design(d, "does not work", {});
   finish_design(d);
 }
 
 void StudyScheduler::finish_design(std::uint32_t d) {
-  DesignProgress& design = states_[d];
+  DesignProgress& design = design_states_[d];
   design.is_done = true;
   ++progress_.designs_done;
   if (design.result && store_ != nullptr && store_->is_writable()) {
@@ -112,15 +116,17 @@ void StudyScheduler::finish_design(std::uint32_t d) {
   }
   if (design.result && on_design_done_) on_design_done_(d, std::move(design.result));
   design.result.reset();
-  design.is_stored.clear();
-  while (first_unfinished_ < states_.size() && states_[first_unfinished_].is_done)
-    ++first_unfinished_;
+  design.is_block_stored.clear();
+  while (first_unfinished_design_ < design_states_.size() &&
+         design_states_[first_unfinished_design_].is_done)
+    ++first_unfinished_design_;
   if (on_progress_) on_progress_(progress_);
 }
 
-std::optional<Assignment> StudyScheduler::next_assignment(std::uint32_t max_blocks) {
-  for (std::uint32_t d = static_cast<std::uint32_t>(first_unfinished_); d < states_.size(); ++d) {
-    DesignProgress& design = states_[d];
+std::optional<BlockAssignment> StudyScheduler::next_assignment(std::uint32_t max_blocks) {
+  for (std::uint32_t d = static_cast<std::uint32_t>(first_unfinished_design_);
+       d < design_states_.size(); ++d) {
+    DesignProgress& design = design_states_[d];
     if (!design.is_started && !design.is_done) start_design(d);
     if (design.is_done) continue;
     if (design.result) {
@@ -129,12 +135,12 @@ std::optional<Assignment> StudyScheduler::next_assignment(std::uint32_t max_bloc
     }
     const std::uint32_t limit = max_blocks_per_design_;
     const auto is_needed = [&](std::uint32_t block) {
-      const bool is_stored = block < design.is_stored.size() && design.is_stored[block];
+      const bool is_stored = block < design.is_block_stored.size() && design.is_block_stored[block];
       return !is_stored && is_in_shard(d, block);
     };
     while (design.next_block < limit && !is_needed(design.next_block)) ++design.next_block;
     if (design.next_block >= limit) continue;
-    Assignment assignment{d, design.next_block, 0};
+    BlockAssignment assignment{d, design.next_block, 0};
     while (design.next_block < limit && assignment.block_count < max_blocks &&
            is_needed(design.next_block)) {
       ++design.next_block;
@@ -145,14 +151,14 @@ std::optional<Assignment> StudyScheduler::next_assignment(std::uint32_t max_bloc
   return std::nullopt;
 }
 
-void StudyScheduler::add_blocks(std::vector<StoredBlock> blocks) {
+void StudyScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) {
   if (blocks.empty()) return;
   if (store_ != nullptr) store_->add_blocks(blocks);
-  const std::uint32_t d = blocks.front().design;
-  DesignProgress& design = states_[d];
+  const std::uint32_t d = blocks.front().design_index;
+  DesignProgress& design = design_states_[d];
   CHECK(design.is_started && !design.is_done, "block of design {}", d);
-  for (const StoredBlock& block : blocks) {
-    progress_.blocks_done += block.index < kFirstBranchBlock ? 1 : 0;
+  for (const SerializedBlockResult& block : blocks) {
+    progress_.blocks_done += block.block_index < kFirstRareEventBlock ? 1 : 0;
     progress_.runs_done += block.runs;
     if (design.result) {
       design.result->add_block(block);

@@ -12,37 +12,39 @@ namespace nines {
 
 struct StudyProgress {
   std::size_t designs_done = 0;
-  std::size_t designs = 0;
+  std::size_t total_designs = 0;
   std::uint64_t blocks_done = 0;
   std::uint64_t runs_done = 0;
-  std::optional<std::uint64_t> max_blocks = {};  ///< nullopt if a `precision` decides when to stop
+  std::optional<std::uint64_t> total_blocks =
+      {};  ///< nullopt if a `precision` decides when to stop
 };
 
-class StudyScheduler final : public BlockScheduler {
+class StudyScheduler final : public RunBlockScheduler {
  public:
   /// Resumes from `store`, which may be null. `on_design_done` receives each design's final result.
-  StudyScheduler(
-      DesignCache& designs, Store* store, const StoreShard& shard,
-      std::function<void(const StudyProgress&)> on_progress,
-      std::function<void(std::size_t design, std::unique_ptr<DesignResult>)> on_design_done = {});
+  StudyScheduler(DesignCache& designs, Store* store, const StoreShard& shard,
+                 std::function<void(const StudyProgress&)> on_progress,
+                 std::function<void(std::size_t design, std::unique_ptr<DesignResultAccumulator>)>
+                     on_design_done = {});
 
-  std::optional<Assignment> next_assignment(std::uint32_t max_blocks) override;
-  void add_blocks(std::vector<StoredBlock> blocks) override;
-  bool is_done() const override { return progress_.designs_done == progress_.designs; }
+  std::optional<BlockAssignment> next_assignment(std::uint32_t max_blocks) override;
+  void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override;
+  bool is_done() const override { return progress_.designs_done == progress_.total_designs; }
   const StudyProgress& progress() const { return progress_; }
 
  private:
   struct DesignProgress {
-    std::unique_ptr<DesignResult> result;  ///< set while in progress, unless sharded by block
-    std::uint32_t next_block = 0;          ///< the first block not assigned yet
-    std::uint32_t blocks_left = 0;         ///< if sharded by block: this shard's remaining blocks
-    std::vector<bool> is_stored;           ///< by block index: the store already had the block
+    std::unique_ptr<DesignResultAccumulator>
+        result;                         ///< set while in progress, unless sharded by block
+    std::uint32_t next_block = 0;       ///< the first block not assigned yet
+    std::uint32_t blocks_left = 0;      ///< if sharded by block: this shard's remaining blocks
+    std::vector<bool> is_block_stored;  ///< by block index: the store already had the block
     bool is_started = false;
     bool is_done = false;
   };
   bool is_in_shard(std::uint32_t design, std::uint32_t block) const;
   void start_design(std::uint32_t design);
-  void count_finished_design(std::uint32_t design);
+  void add_finished_design_to_progress(std::uint32_t design);
   void skip_invalid_design(std::uint32_t design);
   void finish_design(std::uint32_t design);
 
@@ -50,12 +52,12 @@ class StudyScheduler final : public BlockScheduler {
   Store* store_;
   StoreShard shard_;
   std::function<void(const StudyProgress&)> on_progress_;
-  std::function<void(std::size_t, std::unique_ptr<DesignResult>)> on_design_done_;
+  std::function<void(std::size_t, std::unique_ptr<DesignResultAccumulator>)> on_design_done_;
   StudyProgress progress_;
-  std::vector<DesignProgress> states_;
+  std::vector<DesignProgress> design_states_;
   std::uint32_t max_blocks_per_design_ = 0;
-  bool is_sharded_by_block_ = false;  ///< false: each shard gets whole designs
-  std::size_t first_unfinished_ = 0;  ///< all designs before this index are done
+  bool is_sharded_by_block_ = false;         ///< false: each shard gets whole designs
+  std::size_t first_unfinished_design_ = 0;  ///< all designs before this index are done
 };
 
 }  // namespace nines

@@ -38,7 +38,7 @@ std::shared_ptr<const MapSchema> make_factor_schema() {
       names("count", "range of components",
             "Range of components, as the topology writes it: web-[1..4]. The "
             "factor varies its size, wherever the range is mentioned.")
-          .single(),
+          .single_name(),
       names("part", "type", "Types that a part replaces, such as types.small-server."),
       parameter(
           "choices", ValueType::any,
@@ -47,12 +47,12 @@ std::shared_ptr<const MapSchema> make_factor_schema() {
       parameter("values", ValueType::any, "Levels, in order."),
       map_of("range", range, "Levels as a range: {from: 30d, to: 1y, steps: 5}."),
       names("of", "part", "Parts to choose from.")};
-  schema->exactly_one_of = {{"path", "count", "part", "choices"}};
+  schema->exactly_one_of_keys = {{"path", "count", "part", "choices"}};
   return schema;
 }
 
 /// Returns the values that `precision_of` accepts: all measure keys, and two short aliases.
-std::vector<std::string> measure_keywords() {
+std::vector<std::string> precision_measure_keywords() {
   std::vector<std::string> keywords{"unavailability", "outages", "outage-duration"};
   for (const Measure* const measure : all_measures()) {
     if (measure->key != "unavailability") keywords.emplace_back(measure->key);
@@ -125,14 +125,14 @@ MapSchema make_study_schema() {
   return {
       "study",
       "A study: many designs made from one topology, and what is asked of them.",
-      {language_version("nines-study", "Version of the language of studies: 1."),
+      {language_version_key("nines-study", "Version of the language of studies: 1."),
        parameter("title", ValueType::text, "Title of the study, in one line."),
        parameter("topology", ValueType::text,
                  "Topology that the study varies: a file, relative to the study, or "
                  "a name of the library.")
            .required(),
        factors,
-       table("parts", std::make_shared<const MapSchema>(type_schema()),
+       table("parts", std::make_shared<const MapSchema>(component_type_schema()),
              "Parts to choose from. Each has the keys of a type, and a `cost`."),
        parameter("catalogue", ValueType::text, "File with `parts` that several studies share."),
        choice_of(
@@ -149,7 +149,8 @@ MapSchema make_study_schema() {
              "Number of runs of each design, in blocks of 64; with `precision` the "
              "largest number. Default: up to 10,000, then rare-event sampling."),
        precision,
-       keyword("precision_of", measure_keywords(), "Measure that `precision` applies to."),
+       keyword("precision_of", precision_measure_keywords(),
+               "Measure that `precision` applies to."),
        quantity("horizon", Dimension::duration,
                 "Length of a run. `nines plan` takes the lifetime of what is bought unless it is "
                 "given.")
@@ -163,7 +164,7 @@ MapSchema make_study_schema() {
                "Whether planned work, mistakes, surges and growth are left out: failures alone."),
        names("experiment", "experiment",
              "Name of the one experiment of the topology that is simulated, once a run.")
-           .single(),
+           .single_name(),
        names("measures", "measure", "Measures in the result. Default: all."),
        map_of("objectives", make_objectives_schema(),
               "Objectives that a design must meet to be chosen. Default: the availability "
@@ -186,7 +187,7 @@ std::string study_json_schema() {
   return make_json_schema(study_file_schema(), "A nines study", "parts");
 }
 
-std::vector<std::string> study_library_names() { return list_yaml_names(studies_folder()); }
+std::vector<std::string> study_library_names() { return list_yaml_file_stems(studies_folder()); }
 
 std::string study_library_path(const std::string& name) {
   return find_yaml_file(studies_folder(), name);

@@ -25,11 +25,11 @@ void replace_inputs(YamlValue& node, const std::map<std::uint32_t, std::string>&
 LoadResult with_input_values(const LoadResult& loaded,
                              const std::map<std::uint32_t, std::string>& text_by_offset) {
   // Values from catalogue entries appear only in the expanded document.
-  YamlValue root = loaded.topology->resolved->catalogue_uses.empty()
+  YamlValue root = loaded.topology->resolved_document->part_reference_by_catalogue_offset.empty()
                        ? loaded.root
                        : to_expanded_document(*loaded.topology);
   replace_inputs(root, text_by_offset);
-  return load_topology(loaded.source, std::move(root), loaded.files);
+  return load_topology(loaded.source, std::move(root), loaded.data_files);
 }
 
 Campaign scaled_down_campaign(const System& system, Campaign campaign,
@@ -37,31 +37,35 @@ Campaign scaled_down_campaign(const System& system, Campaign campaign,
   const auto scale_blocks = [&](double blocks) {
     return static_cast<std::uint64_t>(std::ceil(fraction * blocks));
   };
-  const bool has_rare_harm = uses_branches(estimate(system, campaign, outcome, Detail::means));
+  const bool needs_rare_event_sampling =
+      uses_rare_event_sampling(estimate(system, campaign, outcome, EstimateDetail::means));
   campaign.runs =
       kRunsPerBlock * scale_blocks(static_cast<double>(outcome.summary.runs) / kRunsPerBlock);
-  campaign.branch_blocks =
-      has_rare_harm ? scale_blocks(static_cast<double>(outcome.branch_blocks)) : 0;
-  campaign.sampling = Sampling::fixed;
+  campaign.rare_event_blocks =
+      needs_rare_event_sampling ? scale_blocks(static_cast<double>(outcome.rare_event_blocks)) : 0;
+  campaign.sampling = Sampling::fixed_run_count;
   campaign.precision.reset();
   campaign.time_limit_s.reset();
   campaign.measure_options.record_each_run = false;
   return campaign;
 }
 
-CampaignOutcome run_scaled_campaign(const PreparedTopology& topology, const Campaign& campaign,
+CampaignOutcome run_scaled_campaign(const LazilyCompiledTopology& topology,
+                                    const Campaign& campaign,
                                     const std::function<void(const Progress&)>& progress) {
   CampaignOutcome outcome = run_campaign(topology.system(), campaign, progress);
-  if (campaign.branch_blocks > 0 && outcome.stop_reason == StopReason::run_limit) {
-    add_branches(topology.system(), campaign, &topology, outcome, progress);
+  if (campaign.rare_event_blocks > 0 && outcome.stop_reason == StopReason::run_limit) {
+    add_rare_event_sampling(topology.system(), campaign, &topology, outcome, progress);
   }
   return outcome;
 }
 
 double estimated_cpu_s(const System& system, const CampaignOutcome& outcome) {
-  // For branches, `events` holds the CPU time in microseconds.
+  // For rare-event sampling, `events` holds the CPU time in microseconds.
   return estimated_cpu_s(system, outcome.summary) +
-         (outcome.branches ? 1e-6 * static_cast<double>(outcome.branches->events) : 0.0);
+         (outcome.rare_event_summary
+              ? 1e-6 * static_cast<double>(outcome.rare_event_summary->event_count)
+              : 0.0);
 }
 
 }  // namespace nines

@@ -19,10 +19,11 @@ Campaign scaled_down_campaign(const System& system, Campaign campaign,
                               const CampaignOutcome& outcome, double fraction);
 
 /// Runs a campaign from `scaled_down_campaign`: plain runs, then rare-event sampling.
-CampaignOutcome run_scaled_campaign(const PreparedTopology& topology, const Campaign& campaign,
+CampaignOutcome run_scaled_campaign(const LazilyCompiledTopology& topology,
+                                    const Campaign& campaign,
                                     const std::function<void(const Progress&)>& progress = {});
 
-/// Returns the approximate CPU time of `outcome`, including its rare-event sampling.
+/// Includes the CPU time of the rare-event sampling in `outcome`.
 double estimated_cpu_s(const System& system, const CampaignOutcome& outcome);
 
 }  // namespace nines

@@ -16,9 +16,10 @@ namespace nines {
 /// Splits the variation of one measure into simulation noise and input uncertainty.
 struct MeasureUncertainty {
   double mean = 0.0;
-  double standard_error = 0.0;  ///< of `mean`, from both sources
-  double simulation_sd = 0.0;   ///< standard deviation from simulation noise in one sample
-  double input_sd = 0.0;        ///< standard deviation of the true value over the input ranges
+  /// Standard error of `mean`, from noise and input uncertainty together.
+  double standard_error = 0.0;
+  double simulation_sd = 0.0;  ///< standard deviation from simulation noise in one sample
+  double input_sd = 0.0;       ///< standard deviation of the true value over the input ranges
   double p05 = 0.0, p50 = 0.0, p95 = 0.0;  ///< quantiles of the true value over the input ranges
 };
 
@@ -27,7 +28,7 @@ struct ServiceUncertainty {
   MeasureUncertainty unavailability;
   MeasureUncertainty outages_per_year;
   /// Source offsets of up to three inputs that explain most of the downtime variance, best first.
-  std::vector<std::uint32_t> dominant_inputs = {};
+  std::vector<std::uint32_t> dominant_input_offsets = {};
 };
 
 struct InputUncertainty {
@@ -35,13 +36,13 @@ struct InputUncertainty {
   std::uint64_t runs_per_sample = 0;
   std::vector<ServiceUncertainty> services;  ///< top-level services only
   /// Probability of meeting each of `Estimates::objectives`, averaged over all samples.
-  std::vector<double> objective_probabilities = {};
+  std::vector<double> objective_met_probabilities = {};
 };
 
 /// Draws `samples` sets of inputs as a Latin hypercube (McKay, Beckman, Conover, Technometrics 21,
 /// 1979), and simulates each with its own seed after applying `trim`. An input is triangular over
 /// its range on a log scale (log-odds for fractions), with the mode at its nominal value.
-/// `campaign.runs` is divided among the samples in whole blocks; each gets all `branch_blocks`.
+/// `campaign.runs` is divided among the samples in whole blocks; each gets all `rare_event_blocks`.
 ///
 /// An analysis of variance separates input uncertainty from noise (Sun, Apley, Staum, "Efficient
 /// nested simulation for estimating the variance of a conditional expectation", Operations Research
@@ -50,13 +51,13 @@ struct InputUncertainty {
 InputUncertainty propagate_uncertainty(const LoadResult& loaded, const Campaign& campaign,
                                        std::size_t samples,
                                        const std::function<void(std::size_t sample)>& progress = {},
-                                       const TrimOptions& trim = {});
+                                       const SimulatedEventFilter& trim = {});
 
 /// Runs `propagate_uncertainty` for an existing outcome, within a small CPU budget. Returns nullopt
 /// if no input has a range, it would take too long, a sample is invalid, or it is interrupted.
-std::optional<InputUncertainty> propagate_uncertainty_quickly(
+std::optional<InputUncertainty> propagate_uncertainty_within_cpu_budget(
     const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& outcome,
-    const std::function<void(double share)>& progress = {}, const TrimOptions& trim = {});
+    const std::function<void(double share)>& progress = {}, const SimulatedEventFilter& trim = {});
 
 /// Reloads the topology with the inputs of sample number `sample` out of `samples`.
 LoadResult with_sampled_inputs(const LoadResult& loaded, std::uint64_t seed, std::size_t sample,

@@ -1,4 +1,4 @@
-// Prints docs/trust/three-answers.md: the library's unavailabilities by three methods.
+// Prints docs/trust/three-answers.md: unavailabilities of the example topologies by three methods.
 #include <atomic>
 #include <chrono>
 #include <csignal>
@@ -39,21 +39,21 @@ check that the methods agree.
 
 std::atomic<bool> timed_out = false;  // set by the SIGALRM handler
 
-struct ChainResult {
+struct ExactSolutionOrError {
   std::optional<ExactSolution> exact;
   std::string failure_reason;
 };
 
-ChainResult try_solve(const Topology& topology, const System& system) {
-  if (system.has_scripted_events) return {{}, "scripted faults"};
-  ExactRequest request;
+ExactSolutionOrError try_solve(const Topology& topology, const System& system) {
+  if (system.has_scripted_faults_growth_or_one_offs) return {{}, "scripted faults"};
+  ExactSolverOptions request;
   request.max_states = 300'000;
   request.interrupted = &timed_out;
   timed_out = false;
   alarm(60);
   for (const bool use_lumping : {false, true}) {
     if (use_lumping) {
-      request.interchangeable_sets = find_interchangeable(topology, system);
+      request.interchangeable_sets = find_interchangeable_components(topology, system);
       request.max_states = 5'000'000;
     }
     try {
@@ -70,8 +70,8 @@ ChainResult try_solve(const Topology& topology, const System& system) {
   return {{}, "too many states"};
 }
 
-void print_rows(const std::string& name) {
-  const LoadResult loaded = load_topology_file(library_path(name));
+void print_topology_rows(const std::string& name) {
+  const LoadResult loaded = load_topology_file(library_topology_path(name));
   const Topology& topology = *loaded.topology;
   const auto system = compile(topology, DistributionForm::memoryless);
   Campaign campaign;
@@ -79,10 +79,10 @@ void print_rows(const std::string& name) {
   campaign.horizon_s = 50 * kYear_s;
   campaign.confidence = 0.999;
   const Estimates estimates = estimate(*system, campaign, run_campaign(*system, campaign));
-  const ChainResult chain = try_solve(topology, *system);
+  const ExactSolutionOrError chain = try_solve(topology, *system);
   std::size_t system_index = 0;
   for (std::size_t s = 0; s < topology.services.size(); ++s, ++system_index) {
-    while (system->services[system_index].parent) ++system_index;
+    while (system->services[system_index].parent_service_index) ++system_index;
     const Estimate& u = estimates.services[system_index].unavailability;
     const std::string simulated =
         estimates.services[system_index].no_downtime_seen
@@ -90,7 +90,7 @@ void print_rows(const std::string& name) {
             : fmt::format("{:.4g} ({:.4g} … {:.4g})", u.value, u.low, u.high);
     const StructuralAnalysis structure = analyse_structure(topology, s, {.max_cut_order = 1});
     const std::string by_structure =
-        !structure.no_probability_reasons.empty() ? structure.no_probability_reasons.front()
+        !structure.why_no_probabilities.empty() ? structure.why_no_probabilities.front()
         : structure.is_exact() ? fmt::format("{:.10g}", structure.unavailability_low)
                                : fmt::format("{:.4g} … {:.4g}", structure.unavailability_low,
                                              structure.unavailability_high);
@@ -116,11 +116,11 @@ int main(int argc, char** argv) {
   std::signal(SIGALRM, [](int) { nines::timed_out = true; });
   if (argc > 1) {
     for (const char* name : std::span(argv + 1, static_cast<std::size_t>(argc - 1))) {
-      nines::print_rows(name);
+      nines::print_topology_rows(name);
     }
     return 0;
   }
   fmt::print("{}", nines::kPageHeader);
-  for (const std::string& name : nines::library_names()) nines::print_rows(name);
+  for (const std::string& name : nines::library_topology_names()) nines::print_topology_rows(name);
   return 0;
 }

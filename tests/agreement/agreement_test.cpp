@@ -26,7 +26,7 @@ constexpr double kConfidence = 0.999;
 
 /// Counts how often confidence intervals miss the exact value, and tracks the mean error of the
 /// estimates in standard errors.
-class CoverageTally {
+class IntervalCoverageTally {
  public:
   void record(const Estimate& e, double exact, const std::string& label) {
     if (!(e.high > e.low)) {
@@ -35,21 +35,21 @@ class CoverageTally {
     }
     ++interval_count_;
     if (exact < e.low || exact > e.high) {
-      misses_.push_back(
+      missed_interval_messages_.push_back(
           fmt::format("{}: {:.6g} … {:.6g}, exact {:.6g}", label, e.low, e.high, exact));
     }
     constexpr double kQuantile = 3.2905;  // two-sided 99.9 % quantile of the standard normal
     z_score_sum_ += (e.value - exact) / ((e.high - e.low) / (2.0 * kQuantile));
   }
-  /// Expects one miss in 1,000. A correct estimator exceeds the bound about once in 10,000 tests.
+  /// Expects about 1 interval in 1,000 to miss. A correct estimator fails about 1 test in 10,000.
   void expect_coverage(const std::string& label) const {
     const double expected = (1.0 - kConfidence) * interval_count_;
     const double max_misses = expected + 4.0 * std::sqrt(expected) + 2.0;
     const double mean = z_score_sum_ / std::max(interval_count_, 1);
     fmt::print("{}: {} intervals of 99.9 %, {} missed ({:.1f} expected), mean error {:+.3f}\n",
-               label, interval_count_, misses_.size(), expected, mean);
-    EXPECT_LE(static_cast<double>(misses_.size()), max_misses)
-        << fmt::format("{}", fmt::join(misses_, "\n"));
+               label, interval_count_, missed_interval_messages_.size(), expected, mean);
+    EXPECT_LE(static_cast<double>(missed_interval_messages_.size()), max_misses)
+        << fmt::format("{}", fmt::join(missed_interval_messages_, "\n"));
     EXPECT_LT(std::abs(mean), 5.0 / std::sqrt(std::max(interval_count_, 1))) << label;
   }
   int interval_count() const { return interval_count_; }
@@ -57,11 +57,12 @@ class CoverageTally {
  private:
   int interval_count_ = 0;
   double z_score_sum_ = 0.0;
-  std::vector<std::string> misses_;
+  std::vector<std::string> missed_interval_messages_;
 };
 
-void record_steady_state(CoverageTally& tally, const System& system, const ExactSolution& exact,
-                         const Campaign& campaign, const std::string& label) {
+void record_steady_state_coverage(IntervalCoverageTally& tally, const System& system,
+                                  const ExactSolution& exact, const Campaign& campaign,
+                                  const std::string& label) {
   const CampaignOutcome outcome = run_campaign(system, campaign);
   const Estimates estimates = estimate(system, campaign, outcome);
   for (std::size_t s = 0; s < exact.services.size(); ++s) {
@@ -111,13 +112,14 @@ void record_steady_state(CoverageTally& tally, const System& system, const Exact
 }
 
 /// Records the metrics over a finite horizon, and the point availability at each sample time.
-void record_transient(CoverageTally& tally, const System& system, const ExactSolution& exact,
-                      const Campaign& campaign, const std::string& label) {
+void record_transient_coverage(IntervalCoverageTally& tally, const System& system,
+                               const ExactSolution& exact, const Campaign& campaign,
+                               const std::string& label) {
   const Estimates estimates = estimate(system, campaign, run_campaign(system, campaign));
   for (std::size_t s = 0; s < exact.services.size(); ++s) {
     const ExactService& expected = exact.services[s];
     const ServiceEstimates& simulated = estimates.services[s];
-    if (simulated.no_downtime_seen || simulated.parent || !expected.horizon) continue;
+    if (simulated.no_downtime_seen || simulated.parent_service_index || !expected.horizon) continue;
     const std::string name = label + " " + expected.name;
     tally.record(simulated.unavailability, expected.horizon->unavailability,
                  name + " unavailability");
@@ -133,12 +135,12 @@ void record_transient(CoverageTally& tally, const System& system, const ExactSol
   }
 }
 
-/// Compares transient results of small topologies of every policy, because some of them take years
-/// to approach their steady state.
+/// Uses small topologies of every policy. It compares transient rather than steady-state results,
+/// because some of the topologies take years to approach their steady state.
 TEST(Agreement, SimulationMatchesMarkovChainForAllMechanisms) {
   const int kTopologies = quick_or_long(12, 500);
   constexpr double kHorizon_s = 200 * kHour_s;
-  CoverageTally tally;
+  IntervalCoverageTally tally;
   int solved = 0;
   std::uint64_t seed = 0;
   for (; solved < kTopologies; ++seed) {
@@ -147,14 +149,14 @@ TEST(Agreement, SimulationMatchesMarkovChainForAllMechanisms) {
     const auto system = compile(generated.topology(), DistributionForm::memoryless);
     // The cost of a transient solution grows with the horizon divided by the shortest mean time.
     const auto is_costly = [](const DistributionPtr& distribution) {
-      return distribution->follows_calendar() ||
+      return distribution->depends_on_start_time() ||
              (distribution->mean() > 0 && distribution->mean() < 30.0);
     };
     const std::vector<DistributionPtr>& distributions = system->model->distributions;
-    if (system->has_scripted_events ||
+    if (system->has_scripted_faults_growth_or_one_offs ||
         std::any_of(distributions.begin(), distributions.end(), is_costly))
       continue;
-    ExactRequest request;
+    ExactSolverOptions request;
     request.max_states = request.max_single_chain_states = 1'500;
     request.horizon_s = kHorizon_s;
     request.time_points_s = {0.01 * kHorizon_s, 0.9 * kHorizon_s};
@@ -170,8 +172,8 @@ TEST(Agreement, SimulationMatchesMarkovChainForAllMechanisms) {
     campaign.runs = 2'560;
     campaign.horizon_s = kHorizon_s;
     campaign.confidence = kConfidence;
-    campaign.measure_options.sample_times_s = request.time_points_s;
-    record_transient(tally, *system, *exact, campaign, fmt::format("seed {}", seed));
+    campaign.measure_options.point_availability_times_s = request.time_points_s;
+    record_transient_coverage(tally, *system, *exact, campaign, fmt::format("seed {}", seed));
   }
   tally.expect_coverage(fmt::format("{} topologies of {} with all mechanisms", solved, seed));
   EXPECT_GT(tally.interval_count(), 3 * kTopologies);
@@ -179,15 +181,15 @@ TEST(Agreement, SimulationMatchesMarkovChainForAllMechanisms) {
 
 TEST(Agreement, SimulationMatchesMarkovChainOnGeneratedTopologies) {
   const int kTopologies = quick_or_long(12, 500);
-  CoverageTally tally;
+  IntervalCoverageTally tally;
   int solved = 0;
   int too_large = 0;
   std::uint64_t seed = 1;
   for (; solved < kTopologies; ++seed) {
-    const std::string text = FailoverTopology(seed, 3, 2).text(true);
+    const std::string text = FailoverTopologyGenerator(seed, 3, 2).generate_yaml(true);
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
     const auto system = compile(topology_from_yaml(text), DistributionForm::memoryless);
-    ExactRequest request;
+    ExactSolverOptions request;
     request.max_states = 12'000;
     request.max_single_chain_states = 12'000;
     std::optional<ExactSolution> exact;
@@ -203,33 +205,33 @@ TEST(Agreement, SimulationMatchesMarkovChainOnGeneratedTopologies) {
     campaign.runs = 64;
     campaign.horizon_s = 8'000 * kHour_s;  // long against the MTTF of 100 h
     campaign.confidence = kConfidence;
-    record_steady_state(tally, *system, *exact, campaign, fmt::format("seed {}", seed));
+    record_steady_state_coverage(tally, *system, *exact, campaign, fmt::format("seed {}", seed));
   }
   tally.expect_coverage(
       fmt::format("{} topologies of seeds 1 to {}, {} too large", solved, seed - 1, too_large));
   EXPECT_GT(tally.interval_count(), 3 * kTopologies);
 }
 
-/// Quick mode checks every fourth topology; the recorded results cover both methods for all.
-TEST(Agreement, SimulationMatchesMarkovChainOnTheLibrary) {
-  CoverageTally tally;
+/// Quick mode checks only every fourth example; the recorded results of both methods cover all.
+TEST(Agreement, SimulationMatchesMarkovChainOnExampleTopologies) {
+  IntervalCoverageTally tally;
   int solved = 0;
   std::vector<std::string> not_solved;
-  const std::vector<std::string> names = library_names();
+  const std::vector<std::string> names = library_topology_names();
   for (std::size_t i = 0; i < names.size(); i += quick_or_long<std::size_t>(4, 1)) {
     const std::string& name = names[i];
-    const LoadResult loaded = load_topology_file(library_path(name));
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
     ASSERT_TRUE(loaded.topology);
-    if (!loaded.topology->faults.empty()) {
+    if (!loaded.topology->scripted_faults.empty()) {
       not_solved.push_back(name + " (scripted)");
       continue;
     }
     const auto system = compile(*loaded.topology, DistributionForm::memoryless);
-    ExactRequest request;
+    ExactSolverOptions request;
     // This topology has 942,432 lumped states. Raising the limit for all would take too long.
     const std::size_t state_limit = name == "kubernetes-one-control-node" ? 1'000'000 : 300'000;
     request.max_states = quick_or_long<std::size_t>(20'000, state_limit);
-    request.interchangeable_sets = find_interchangeable(*loaded.topology, *system);
+    request.interchangeable_sets = find_interchangeable_components(*loaded.topology, *system);
     try {
       const ExactSolution exact = solve_exact(*system, request);
       ++solved;
@@ -237,13 +239,13 @@ TEST(Agreement, SimulationMatchesMarkovChainOnTheLibrary) {
       campaign.runs = quick_or_long<std::uint64_t>(320, 640);
       campaign.horizon_s = quick_or_long(25, 50) * kYear_s;
       campaign.confidence = kConfidence;
-      record_steady_state(tally, *system, exact, campaign, name);
+      record_steady_state_coverage(tally, *system, exact, campaign, name);
     } catch (const TooManyStates&) {
       not_solved.push_back(name + " (too many states)");
     } catch (const TooManyCombinations&) {
       not_solved.push_back(name + " (too many combinations)");
     } catch (const NotMarkovian& error) {
-      // With exponential times, the solver may reject only a finite bandwidth.
+      // All times are exponential here, so only a bandwidth limit may make the model non-Markovian.
       EXPECT_NE(std::string(error.what()).find("hangs on a level"), std::string::npos);
       not_solved.push_back(fmt::format("{} ({})", name, error.what()));
     }
@@ -253,7 +255,7 @@ TEST(Agreement, SimulationMatchesMarkovChainOnTheLibrary) {
   EXPECT_GE(solved, quick_or_long(9, 33));
 }
 
-TEST(Agreement, StructureMatchesMarkovChainOnGeneratedGraphs) {
+TEST(Agreement, StructuralAnalysisMatchesMarkovChainOnGeneratedGraphs) {
   const int kGraphs = quick_or_long(80, 500);
   int compared = 0;
   std::uint64_t seed = 1;
@@ -266,8 +268,7 @@ TEST(Agreement, StructureMatchesMarkovChainOnGeneratedGraphs) {
     const auto system = compile(*loaded.topology);
     const ExactSolution exact = solve_exact(*system, {});
     const StructuralAnalysis structure = analyse_structure(*loaded.topology, 0, {});
-    ASSERT_TRUE(structure.no_probability_reasons.empty())
-        << structure.no_probability_reasons.front();
+    ASSERT_TRUE(structure.why_no_probabilities.empty()) << structure.why_no_probabilities.front();
     ASSERT_TRUE(structure.is_exact());
     const double u = exact.services[0].unavailability;
     ASSERT_NEAR(structure.unavailability_low, u, 1e-10 * u);
@@ -280,7 +281,7 @@ TEST(Agreement, StructureMatchesMarkovChainOnGeneratedGraphs) {
              total_unavailability / compared);
 }
 
-TEST(Agreement, StructureMatchesMarkovChainWithGroupDependencies) {
+TEST(Agreement, StructuralAnalysisMatchesMarkovChainWithGroupDependencies) {
   const std::string network =
       "nines: 1\n"
       "domains: {power: {failures: {cut: {mttf: 1000h, mttr: 10h}}}}\n"
@@ -323,18 +324,18 @@ TEST(Agreement, StructureMatchesMarkovChainWithGroupDependencies) {
   }
 }
 
-TEST(Agreement, StructureMatchesMarkovChainOnTheLibrary) {
+TEST(Agreement, StructuralAnalysisMatchesMarkovChainOnExampleTopologies) {
   std::vector<std::string> compared;
-  for (const std::string& name : library_names()) {
-    const LoadResult loaded = load_topology_file(library_path(name));
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
     const auto system = compile(*loaded.topology, DistributionForm::memoryless);
     std::size_t system_index = 0;
     for (std::size_t s = 0; s < loaded.topology->services.size(); ++s, ++system_index) {
-      while (system->services[system_index].parent) ++system_index;
+      while (system->services[system_index].parent_service_index) ++system_index;
       const StructuralAnalysis structure =
           analyse_structure(*loaded.topology, s, {.max_cut_order = 1});
-      if (!structure.no_probability_reasons.empty()) continue;
-      ExactRequest request;
+      if (!structure.why_no_probabilities.empty()) continue;
+      ExactSolverOptions request;
       request.max_states = quick_or_long<std::size_t>(20'000, 300'000);
       std::optional<ExactSolution> exact;
       try {
@@ -352,7 +353,7 @@ TEST(Agreement, StructureMatchesMarkovChainOnTheLibrary) {
 }
 
 /// Expects equal metrics, except for the attribution of downtime to named components.
-void expect_same(const ExactSolution& actual, const ExactSolution& expected) {
+void expect_same_solution(const ExactSolution& actual, const ExactSolution& expected) {
   const auto expect_near = [](double a, double b, const char* label) {
     EXPECT_NEAR(a, b, 1e-9 * std::abs(b)) << label;
   };
@@ -361,8 +362,8 @@ void expect_same(const ExactSolution& actual, const ExactSolution& expected) {
     const ExactService& b = expected.services[s];
     expect_near(a.unavailability, b.unavailability, "unavailability");
     expect_near(a.outages_per_s, b.outages_per_s, "outages");
-    if (b.mean_time_to_outage_s && a.mean_time_to_outage_s)
-      expect_near(*a.mean_time_to_outage_s, *b.mean_time_to_outage_s, "first");
+    if (b.mean_time_to_first_outage_s && a.mean_time_to_first_outage_s)
+      expect_near(*a.mean_time_to_first_outage_s, *b.mean_time_to_first_outage_s, "first");
     if (b.load) {
       expect_near(a.load->failed_requests_per_s, b.load->failed_requests_per_s, "failed");
       expect_near(a.load->degraded_fraction, b.load->degraded_fraction, "degraded");
@@ -382,9 +383,9 @@ TEST(Agreement, IndependentModulesMatchTheSingleChain) {
   for (const char* name : {"web-shop", "capacity-n-plus-1", "three-of-everything", "spof-moved",
                            "raid-1", "raid-5", "dns-two-sites", "two-and-two"}) {
     SCOPED_TRACE(name);
-    const LoadResult loaded = load_topology_file(library_path(name));
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
     const auto system = compile(*loaded.topology, DistributionForm::memoryless);
-    ExactRequest request;
+    ExactSolverOptions request;
     request.max_states = 30'000;
     request.max_single_chain_states = 1;
     request.time_points_s = {10 * kHour_s};
@@ -393,7 +394,7 @@ TEST(Agreement, IndependentModulesMatchTheSingleChain) {
     const ExactSolution single_chain = solve_exact(*system, request);
     EXPECT_FALSE(modules.is_single_chain);
     EXPECT_TRUE(single_chain.is_single_chain);
-    expect_same(modules, single_chain);
+    expect_same_solution(modules, single_chain);
     for (std::size_t s = 0; s < single_chain.services.size(); ++s) {
       const ExactService& x = modules.services[s];
       const ExactService& y = single_chain.services[s];
@@ -412,18 +413,18 @@ TEST(Agreement, IndependentModulesMatchTheSingleChain) {
 }
 
 /// Checks that lumping changes no result. Returns the state counts with and without lumping.
-std::pair<std::size_t, std::size_t> check_lumping(const std::string& text) {
+std::pair<std::size_t, std::size_t> lumped_and_full_state_counts(const std::string& text) {
   const Topology topology = topology_from_yaml(text);
   const auto system = compile(topology, DistributionForm::memoryless);
-  ExactRequest request;
+  ExactSolverOptions request;
   request.max_states = 30'000;
   request.max_single_chain_states = 30'000;
   const ExactSolution unlumped = solve_exact(*system, request);
-  request.interchangeable_sets = find_interchangeable(topology, *system);
+  request.interchangeable_sets = find_interchangeable_components(topology, *system);
   const ExactSolution lumped = solve_exact(*system, request);
   if (request.interchangeable_sets.empty()) return {unlumped.state_count, unlumped.state_count};
   EXPECT_TRUE(lumped.is_lumped) << "what looked interchangeable was not";
-  expect_same(lumped, unlumped);
+  expect_same_solution(lumped, unlumped);
   return {lumped.state_count, unlumped.state_count};
 }
 
@@ -453,17 +454,18 @@ std::string six_node_yaml(const std::string& discipline, const std::string& grou
 TEST(Lumping, PreservesResultsForEveryCrewDiscipline) {
   for (const char* discipline : {"fcfs", "random", "shared", "priority", "preemptive"}) {
     SCOPED_TRACE(discipline);
-    const auto [lumped, unlumped] = check_lumping(six_node_yaml(discipline, ", sessions: sticky"));
+    const auto [lumped, unlumped] =
+        lumped_and_full_state_counts(six_node_yaml(discipline, ", sessions: sticky"));
     EXPECT_LT(3 * lumped, unlumped) << discipline;
   }
   // Without a crew, five identical nodes and one other have 2^6 states, or 6 * 2 when lumped.
-  const auto plain = check_lumping(six_node_yaml("", ", sessions: sticky"));
+  const auto plain = lumped_and_full_state_counts(six_node_yaml("", ", sessions: sticky"));
   EXPECT_LT(plain.first, plain.second / 4);
 }
 
 TEST(Lumping, PreservesResultsWithDetectionDelaysAndLinks) {
-  const auto with_detection =
-      check_lumping(six_node_yaml("", ", sessions: sticky, detection: {delay: {down: 1min}}"));
+  const auto with_detection = lumped_and_full_state_counts(
+      six_node_yaml("", ", sessions: sticky, detection: {delay: {down: 1min}}"));
   EXPECT_LT(10 * with_detection.first, with_detection.second);
   const char* const network = R"(nines: 1
 components:
@@ -478,7 +480,7 @@ links:
 groups: {g: {policy: active_active, members: n-*, need: 2}}
 services: {s: {from: users, through: g}}
 )";
-  const auto linked = check_lumping(network);
+  const auto linked = lumped_and_full_state_counts(network);
   EXPECT_LT(3 * linked.first, linked.second);
 }
 
@@ -500,7 +502,7 @@ TEST(Lumping, PreservesResultsWithHosts) {
   };
   for (const auto& [workers, pods] : {std::pair{2, 2}, {3, 2}, {2, 3}}) {
     SCOPED_TRACE(fmt::format("{} workers, {} pods", workers, pods));
-    const auto [lumped, unlumped] = check_lumping(hosted(workers, pods));
+    const auto [lumped, unlumped] = lumped_and_full_state_counts(hosted(workers, pods));
     EXPECT_LT(2 * lumped, unlumped);
     fmt::print("{} workers, {} pods: {} states of {}\n", workers, pods, lumped, unlumped);
   }
@@ -516,8 +518,8 @@ TEST(Lumping, GivesMeanTimeToOutageOfSixtyIdenticalNodes) {
       "groups: {g: {policy: active_active, members: n-*, need: 57}}\n"
       "services: {s: {from: users, through: g}}\n");
   const auto system = compile(topology);
-  ExactRequest request;
-  request.interchangeable_sets = find_interchangeable(topology, *system);
+  ExactSolverOptions request;
+  request.interchangeable_sets = find_interchangeable_components(topology, *system);
   request.avoid_lumping_if_small = true;
   const ExactSolution exact = solve_exact(*system, request);
   EXPECT_TRUE(exact.is_single_chain);
@@ -530,7 +532,7 @@ TEST(Lumping, GivesMeanTimeToOutageOfSixtyIdenticalNodes) {
     step_h = 1.0 / failures_per_h + k / failures_per_h * step_h;
     mttf_h += step_h;
   }
-  EXPECT_NEAR(*exact.services[0].mean_time_to_outage_s / kHour_s, mttf_h, 1e-10 * mttf_h);
+  EXPECT_NEAR(*exact.services[0].mean_time_to_first_outage_s / kHour_s, mttf_h, 1e-10 * mttf_h);
 }
 
 TEST(Lumping, PreservesResultsOnGeneratedTopologies) {
@@ -538,13 +540,14 @@ TEST(Lumping, PreservesResultsOnGeneratedTopologies) {
   int lumped = 0;
   std::uint64_t seed = 1;
   for (; lumped < topologies && seed < 2'000; ++seed) {
-    const std::string text = FailoverTopology(seed, 3, 2).text(true);
+    const std::string text = FailoverTopologyGenerator(seed, 3, 2).generate_yaml(true);
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
     const Topology topology = topology_from_yaml(text);
-    if (find_interchangeable(topology, *compile(topology, DistributionForm::memoryless)).empty())
+    if (find_interchangeable_components(topology, *compile(topology, DistributionForm::memoryless))
+            .empty())
       continue;
     try {
-      const auto [lumped_states, unlumped_states] = check_lumping(text);
+      const auto [lumped_states, unlumped_states] = lumped_and_full_state_counts(text);
       EXPECT_LT(lumped_states, unlumped_states);
       ++lumped;
     } catch (const TooManyStates&) {
@@ -564,7 +567,7 @@ TEST(Lumping, IsNotAppliedWhenMemberOrderMatters) {
       "groups: {g: {policy: active_standby, members: n-*}}\n"
       "services: {s: {from: users, through: g}}\n";
   const Topology topology = topology_from_yaml(text);
-  EXPECT_TRUE(find_interchangeable(topology, *compile(topology)).empty());
+  EXPECT_TRUE(find_interchangeable_components(topology, *compile(topology)).empty());
 }
 
 TEST(Lumping, DetectsComponentsWronglyDeclaredInterchangeable) {
@@ -578,10 +581,10 @@ TEST(Lumping, DetectsComponentsWronglyDeclaredInterchangeable) {
       "groups: {g: {policy: active_active, members: [a, b]}}\n"
       "services: {s: {from: users, through: g}}\n");
   const auto system = compile(topology);
-  ExactRequest request;
+  ExactSolverOptions request;
   request.max_single_chain_states = 100;
   const ExactSolution unlumped = solve_exact(*system, request);
-  InterchangeableSet wrong_set;
+  InterchangeableUnitSet wrong_set;
   wrong_set.units = {{{ComponentId(0)}, {}, {}, {}}, {{ComponentId(1)}, {}, {}, {}}};
   for (const CompiledComponent& component : system->components) {
     if (component.name == "a") wrong_set.units[0].components = {component.id};
@@ -592,13 +595,13 @@ TEST(Lumping, DetectsComponentsWronglyDeclaredInterchangeable) {
   class NullVisitor final : public StateVisitor {
    public:
     void visit(StateId, const StateView&,
-               const std::function<std::span<const double>(EvaluationId)>&) override {}
+               const std::function<std::span<const double>(SignalFunctionId)>&) override {}
   } visitor;
   ExploreOptions options;
   options.interchangeable_sets = {wrong_set};
-  EXPECT_THROW(
-      explore_module(*system->model, modules, modules.active_modules().front(), options, visitor),
-      NotInterchangeable);
+  EXPECT_THROW(explore_module(*system->model, modules, modules.modules_with_events().front(),
+                              options, visitor),
+               NotInterchangeable);
   request.interchangeable_sets = {wrong_set};  // the solver falls back to the unlumped chain
   EXPECT_NEAR(solve_exact(*system, request).services[0].unavailability,
               unlumped.services[0].unavailability, 1e-15);

@@ -16,7 +16,7 @@
 #include "studies/estimate/estimates.hpp"
 #include "studies/rare_events/combine.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "tests/bench/hand_written.hpp"
+#include "tests/bench/baselines.hpp"
 #include "tests/bench/large_model.hpp"
 #include "tests/paths.hpp"
 #include "topologies/compiling/compile.hpp"
@@ -49,7 +49,7 @@ void through_nines(benchmark::State& state, const std::string& yaml, double hori
     ++campaign.seed;
     const CampaignOutcome outcome = run_campaign(*system, campaign);
     benchmark::DoNotOptimize(estimate(*system, campaign, outcome));
-    events += outcome.summary.events;
+    events += outcome.summary.event_count;
   }
   state.counters["events/s"] =
       benchmark::Counter(static_cast<double>(events), benchmark::Counter::kIsRate);
@@ -58,7 +58,7 @@ void through_nines(benchmark::State& state, const std::string& yaml, double hori
                          benchmark::Counter::kIsRate | benchmark::Counter::kInvert);
 }
 
-void report_event_rate(benchmark::State& state, const Totals& totals) {
+void report_event_rate(benchmark::State& state, const BaselineRunTotals& totals) {
   benchmark::DoNotOptimize(totals.downtime_s);
   state.counters["events/s"] =
       benchmark::Counter(static_cast<double>(totals.events), benchmark::Counter::kIsRate);
@@ -74,7 +74,7 @@ void run_k_of_n_baseline(benchmark::State& state, Queue queue, std::size_t compo
   std::vector<std::uint8_t> failed;
   std::vector<int> down_count;
   std::vector<double> outage_start_s(groups);
-  Totals totals;
+  BaselineRunTotals totals;
   std::uint64_t seed = 1;
   for (auto _ : state) {
     ExponentialSampler sampler(++seed);
@@ -103,8 +103,8 @@ BENCHMARK_CAPTURE(through_nines, small_100_years, read_bench_file("small.yaml"),
     ->Unit(benchmark::kMillisecond);
 
 void medium_by_hand(benchmark::State& state, double horizon_s, std::uint64_t runs) {
-  MediumBaseline model;
-  Totals totals;
+  MediumModelBaselineSimulator model;
+  BaselineRunTotals totals;
   std::uint64_t seed = 1;
   for (auto _ : state) {
     model.reseed(++seed);
@@ -124,8 +124,8 @@ BENCHMARK_CAPTURE(through_nines, medium_1_year, read_bench_file("medium.yaml"), 
 
 template <class Queue>
 void run_large_baseline(benchmark::State& state, Queue queue) {
-  LargeBaseline<Queue> model(std::move(queue));
-  Totals totals;
+  LargeModelBaselineSimulator<Queue> model(std::move(queue));
+  BaselineRunTotals totals;
   std::uint64_t seed = 1;
   for (auto _ : state) {
     ExponentialSampler sampler(++seed);
@@ -148,7 +148,8 @@ BENCHMARK_CAPTURE(through_nines, large_1_year, large_model_yaml(), kYear_s, kLar
 /// Measures simulated years per second for the two-rack web shop (failover, sessions, a replica)
 /// on one core and on two. The ratio of the rates per core is the parallel efficiency.
 void web_shop(benchmark::State& state) {
-  const auto system = compile(*load_topology_file(library_path("web-shop-two-racks")).topology);
+  const auto system =
+      compile(*load_topology_file(library_topology_path("web-shop-two-racks")).topology);
   Campaign campaign;
   campaign.horizon_s = kYear_s;
   campaign.runs = 2'000;
@@ -191,7 +192,7 @@ class DownStateCollector final : public StateVisitor {
  public:
   explicit DownStateCollector(SignalId available) : available_(available) {}
   void visit(StateId, const StateView& view,
-             const std::function<std::span<const double>(EvaluationId)>&) override {
+             const std::function<std::span<const double>(SignalFunctionId)>&) override {
     down.push_back(view.value(available_) ? 0 : 1);
   }
   std::vector<std::uint8_t> down;
@@ -213,15 +214,15 @@ void explore_and_solve(benchmark::State& state) {
     modules.merge_all();
     DownStateCollector visitor(system->services[0].available);
     const auto start_time = Clock::now();
-    const auto explored = explore_module(*system->model, modules, modules.active_modules().front(),
-                                         ExploreOptions{}, visitor);
+    const auto explored = explore_module(
+        *system->model, modules, modules.modules_with_events().front(), ExploreOptions{}, visitor);
     const auto explored_time = Clock::now();
     benchmark::DoNotOptimize(solve_steady_state(explored->chain, visitor.down));
     const auto solved_time = Clock::now();
     explore_s += std::chrono::duration<double>(explored_time - start_time).count();
     solve_s += std::chrono::duration<double>(solved_time - explored_time).count();
     states = explored->chain.size();
-    transitions = explored->chain.outgoing.column.size();
+    transitions = explored->chain.outgoing_rates.column.size();
   }
   const auto iterations = static_cast<double>(state.iterations());
   rusage usage{};

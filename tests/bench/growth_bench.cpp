@@ -20,7 +20,7 @@ constexpr int kServersPerRack = 24;
 
 /// Returns a data centre that lists every server and cable separately, as an inventory does. Each
 /// rack has a switch, linked to both core switches, and a service that needs 20 of its servers.
-std::string inventory_yaml(std::int64_t servers) {
+std::string data_centre_yaml(std::int64_t servers) {
   const char* const failures_yaml = "failures: {f: {mttf: 10000h, mttr: 8h}}";
   std::string components = fmt::format(
       "nines: 1\ncomponents:\n  users: {{kind: client}}\n  core-[1..2]: {{kind: switch, {}}}\n",
@@ -41,7 +41,7 @@ std::string inventory_yaml(std::int64_t servers) {
   return components + links + groups + services;
 }
 
-/// Returns the servers and services of inventory_yaml() with no network, so groups are independent.
+/// Returns the servers and services of data_centre_yaml() with no network: independent groups.
 std::string independent_pools_yaml(std::int64_t servers) {
   std::string components = "nines: 1\ncomponents:\n  users: {kind: client}\n";
   std::string groups = "groups:\n";
@@ -61,13 +61,13 @@ Topology load_from_yaml(const std::string& text) {
 }
 
 void grow_load(benchmark::State& state) {
-  const std::string text = inventory_yaml(state.range(0));
+  const std::string text = data_centre_yaml(state.range(0));
   for (auto _ : state) benchmark::DoNotOptimize(load_from_yaml(text));
   state.SetComplexityN(state.range(0));
 }
 
 void grow_run_a_year(benchmark::State& state) {
-  const auto system = compile(load_from_yaml(inventory_yaml(state.range(0))));
+  const auto system = compile(load_from_yaml(data_centre_yaml(state.range(0))));
   Campaign campaign;
   campaign.runs = 1;
   campaign.threads = 1;
@@ -78,8 +78,8 @@ void grow_run_a_year(benchmark::State& state) {
 void grow_single_points(benchmark::State& state) {
   const Topology topology = load_from_yaml(independent_pools_yaml(state.range(0)));
   for (auto _ : state) {
-    StructureOptions options;
-    options.wiring = std::make_shared<const Wiring>(topology);
+    StructuralAnalysisOptions options;
+    options.wiring = std::make_shared<const TopologyStructureIndex>(topology);
     for (std::size_t s = 0; s < topology.services.size(); ++s) {
       benchmark::DoNotOptimize(analyse_structure(topology, s, options));
     }
@@ -93,15 +93,15 @@ void grow_solve(benchmark::State& state) {
   state.SetComplexityN(state.range(0));
 }
 
-void add_server_counts(benchmark::internal::Benchmark* benchmark) {
+void add_server_count_args(benchmark::internal::Benchmark* benchmark) {
   benchmark->Arg(1000)->Arg(3000)->Arg(10'000)->Arg(30'000);
   benchmark->Unit(benchmark::kMillisecond)->Complexity();
 }
 
-BENCHMARK(grow_load)->Apply(add_server_counts);
-BENCHMARK(grow_run_a_year)->Apply(add_server_counts);
-BENCHMARK(grow_single_points)->Apply(add_server_counts);
-BENCHMARK(grow_solve)->Apply(add_server_counts);
+BENCHMARK(grow_load)->Apply(add_server_count_args);
+BENCHMARK(grow_run_a_year)->Apply(add_server_count_args);
+BENCHMARK(grow_single_points)->Apply(add_server_count_args);
+BENCHMARK(grow_solve)->Apply(add_server_count_args);
 
 }  // namespace
 }  // namespace nines::bench

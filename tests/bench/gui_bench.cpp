@@ -30,24 +30,24 @@ int main(int argc, char** argv) {
     timer.start();
     component_count == 10
         ? void(window.open_library_topology("web-shop"))
-        : window.document().open_copy(
+        : window.document().open_text_as_unmodified(
               QString::fromStdString(test::rack_network_yaml(component_count)), "large.yaml");
     window.canvas().viewport()->repaint();
-    std::printf("%zu parts on the screen after %lld ms\n", window.scene().components().size(),
+    std::printf("%zu parts on the screen after %lld ms\n", window.scene().component_items().size(),
                 static_cast<long long>(timer.elapsed()));
   }
-  window.document().open_unsaved(QString::fromStdString(test::rack_network_yaml(500)), {},
-                                 "large.yaml");
+  window.document().open_text_as_modified(QString::fromStdString(test::rack_network_yaml(500)), {},
+                                          "large.yaml");
   // Expand all collapsed stacks, so that every component is drawn.
   for (const char* key : {"domain:rack*", "web"}) window.scene().toggle_expanded(key);
-  const bool valid = window.document().topology() != nullptr;
-  std::printf("%zu components drawn\n", window.scene().components().size());
+  const bool valid = window.document().validated_topology() != nullptr;
+  std::printf("%zu components drawn\n", window.scene().component_items().size());
   CanvasView& view = window.canvas();
   int status = valid ? 0 : 1;
   for (const double zoom : {0.0, 0.5, 1.0}) {
-    view.fit_all();
+    view.zoom_to_whole_diagram();
     if (zoom > 0) view.zoom_by(zoom / view.transform().m11());
-    window.results_page().start(2'000'000'000, "1y", 1);
+    window.results_page().start_simulation(2'000'000'000, "1y", 1);
     QTest::qWait(500);
     std::vector<double> frame_times_ms;
     for (int i = 0; i < frames; ++i) {
@@ -61,7 +61,7 @@ int main(int argc, char** argv) {
       QTest::qWait(2);
     }
     const bool running = window.results_page().job().state() == SimulationJob::State::running;
-    window.results_page().job().stop();
+    window.results_page().job().stop_with_partial_result();
     if (!QTest::qWaitFor(
             [&] { return window.results_page().job().state() == SimulationJob::State::idle; })) {
       status = 1;

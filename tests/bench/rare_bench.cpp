@@ -16,16 +16,17 @@
 namespace nines::bench {
 namespace {
 
-/// Returns a service that depends on `groups` groups, each needing `need` of its `nodes` nodes.
-std::string k_of_n_groups_yaml(int groups, int nodes, int need, const std::string& failure_mode) {
+/// Returns a service that depends on `groups` groups, each needing `min_healthy` of `nodes` nodes.
+std::string k_of_n_groups_yaml(int groups, int nodes, int min_healthy,
+                               const std::string& failure_mode) {
   std::string components = "nines: 1\ncomponents:\n  users: {kind: client}\n";
   std::string groups_yaml = "groups:\n";
   std::string group_names;
   for (int g = 0; g < groups; ++g) {
     components += fmt::format("  n-{}-[1..{}]: {{kind: node, failures: {{f: {{{}}}}}}}\n", g, nodes,
                               failure_mode);
-    groups_yaml +=
-        fmt::format("  g-{0}: {{policy: active_active, members: n-{0}-*, need: {1}}}\n", g, need);
+    groups_yaml += fmt::format("  g-{0}: {{policy: active_active, members: n-{0}-*, need: {1}}}\n",
+                               g, min_healthy);
     group_names += fmt::format("{}g-{}", g == 0 ? "" : ", ", g);
   }
   return components + groups_yaml + "services: {s: {from: users, through: [" + group_names +
@@ -33,13 +34,13 @@ std::string k_of_n_groups_yaml(int groups, int nodes, int need, const std::strin
 }
 
 /// Returns medium.yaml with `zeros` appended to each time to failure: "00" multiplies it by 100.
-std::string scaled_medium_yaml(const std::string& zeros) {
+std::string medium_yaml_with_longer_mttf(const std::string& zeros) {
   std::ifstream file(nines::test::source_path("tests/bench/medium.yaml"));
   const std::string text{std::istreambuf_iterator<char>(file), {}};
   return std::regex_replace(text, std::regex("(mttf: |scale=)([0-9]+)h"), "$1$02" + zeros + "h");
 }
 
-void known_to_one_percent(benchmark::State& state, const std::string& text) {
+void time_until_known_to_one_percent(benchmark::State& state, const std::string& text) {
   const LoadResult loaded = load_topology("bench.yaml", text, "");
   const auto system = compile(*loaded.topology);
   Campaign campaign;
@@ -57,20 +58,20 @@ void known_to_one_percent(benchmark::State& state, const std::string& text) {
   }
 }
 
-BENCHMARK_CAPTURE(known_to_one_percent, three_of_five_1e8,
+BENCHMARK_CAPTURE(time_until_known_to_one_percent, three_of_five_1e8,
                   k_of_n_groups_yaml(1, 5, 3, "mttf: 10000h, mttr: 10h"))
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(known_to_one_percent, three_of_five_1e11,
+BENCHMARK_CAPTURE(time_until_known_to_one_percent, three_of_five_1e11,
                   k_of_n_groups_yaml(1, 5, 3, "mttf: 100000h, mttr: 10h"))
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(known_to_one_percent, three_of_five_1e14,
+BENCHMARK_CAPTURE(time_until_known_to_one_percent, three_of_five_1e14,
                   k_of_n_groups_yaml(1, 5, 3, "mttf: 1000000h, mttr: 10h"))
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(known_to_one_percent, medium_10, scaled_medium_yaml("0"))
+BENCHMARK_CAPTURE(time_until_known_to_one_percent, medium_10, medium_yaml_with_longer_mttf("0"))
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(known_to_one_percent, medium_100, scaled_medium_yaml("00"))
+BENCHMARK_CAPTURE(time_until_known_to_one_percent, medium_100, medium_yaml_with_longer_mttf("00"))
     ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(known_to_one_percent, fifty_groups,
+BENCHMARK_CAPTURE(time_until_known_to_one_percent, fifty_groups,
                   k_of_n_groups_yaml(50, 4, 2, "mttf: 10000h, mttr: 10h"))
     ->Unit(benchmark::kMillisecond);
 

@@ -43,29 +43,30 @@ LoadedStudy load_study_or_exit(const std::string& path) {
   return loaded;
 }
 
-// ---- plan: how often the planner chooses correctly, and how many runs it needs ------------------
+// ---- How often the search for the cheapest design is right, and how many runs it needs ----------
 
-struct ExactDesign {
+struct ExactlySolvedDesign {
   double unavailability = 0.0;
   double cost = 0.0;
 };
 
 /// Returns true if the chosen design exceeds the bound by at most the tolerance, and no cheaper
 /// design is below the bound by more than the tolerance.
-bool is_correct_choice(const std::vector<ExactDesign>& exact_designs, const MeasureBound& bound,
-                       const std::optional<std::size_t>& chosen) {
+bool is_correct_design_choice(const std::vector<ExactlySolvedDesign>& exact_designs,
+                              const MeasureBound& bound, const std::optional<std::size_t>& chosen) {
   if (!chosen) return false;
   if (exact_designs[*chosen].unavailability > bound.limit + bound.tolerance) return false;
-  return std::none_of(exact_designs.begin(), exact_designs.end(), [&](const ExactDesign& other) {
-    return other.cost < exact_designs[*chosen].cost &&
-           other.unavailability < bound.limit - bound.tolerance;
-  });
+  return std::none_of(exact_designs.begin(), exact_designs.end(),
+                      [&](const ExactlySolvedDesign& other) {
+                        return other.cost < exact_designs[*chosen].cost &&
+                               other.unavailability < bound.limit - bound.tolerance;
+                      });
 }
 
 /// Returns the runs per design that equal allocation needs to choose correctly with probability
 /// `confidence`, if it picks the cheapest design whose sample mean meets the bound. Assumes normal
 /// means with known variances, which favours equal allocation.
-double equal_allocation_runs_per_design(const std::vector<ExactDesign>& exact_designs,
+double equal_allocation_runs_per_design(const std::vector<ExactlySolvedDesign>& exact_designs,
                                         const std::vector<double>& std_dev,
                                         const MeasureBound& bound, double confidence) {
   std::vector<std::size_t> by_cost(exact_designs.size());
@@ -81,7 +82,8 @@ double equal_allocation_runs_per_design(const std::vector<ExactDesign>& exact_de
       const double z =
           (bound.limit - exact_designs[i].unavailability) / (std_dev[i] / std::sqrt(runs));
       const double p_meets_bound = boost::math::cdf(normal, z);
-      if (is_correct_choice(exact_designs, bound, i)) p_correct += p_none_chosen * p_meets_bound;
+      if (is_correct_design_choice(exact_designs, bound, i))
+        p_correct += p_none_chosen * p_meets_bound;
       p_none_chosen *= 1.0 - p_meets_bound;
     }
     return p_correct;
@@ -96,22 +98,23 @@ double equal_allocation_runs_per_design(const std::vector<ExactDesign>& exact_de
   return high;
 }
 
-int plan(const std::string& folder) {
+int benchmark_design_selection(const std::string& folder) {
   LoadedStudy loaded = load_study_or_exit(folder + "/plan_bench.yaml");
   Study& study = *loaded.study;
-  const MeasureBound& bound = study.plan.bounds[0];
-  std::vector<ExactDesign> exact_designs;
+  const MeasureBound& bound = study.plan_settings.bounds[0];
+  std::vector<ExactlySolvedDesign> exact_designs;
   const double solving_s = elapsed_s([&] {
     DesignCache designs(loaded);
     for (std::size_t d = 0; d < designs.size(); ++d) {
       const auto design = designs.get(d);
-      ExactRequest request;
+      ExactSolverOptions request;
       request.horizon_s = study.campaign.horizon_s;
-      request.interchangeable_sets = find_interchangeable(*design->topology, *design->system);
+      request.interchangeable_sets =
+          find_interchangeable_components(*design->topology, *design->system);
       const ExactSolution exact = solve_exact(*design->system, request);
       const CompiledCosts& costs = design->system->costs;
       exact_designs.push_back({exact.services[0].horizon->unavailability,
-                               (costs.capital_per_s + costs.running_per_s) * kYear_s});
+                               (costs.capital_cost_per_s + costs.running_cost_per_s) * kYear_s});
     }
   });
   std::printf("%zu designs, solved exactly in %.1f s; at most %.3g unavailable, tolerance %.2g\n",
@@ -142,10 +145,12 @@ int plan(const std::string& folder) {
       PlanScheduler scheduler(designs, {});
       run_on_threads(scheduler, designs, 0, kNotCancelled);
       const PlanResult result = scheduler.result();
-      correct_count +=
-          result.is_conclusive && is_correct_choice(exact_designs, bound, result.chosen) ? 1 : 0;
-      mean_runs += static_cast<double>(result.runs) / kSeeds;
-      if (result.chosen) ++choice_counts[*result.chosen];
+      correct_count += result.is_conclusive &&
+                               is_correct_design_choice(exact_designs, bound, result.chosen_index)
+                           ? 1
+                           : 0;
+      mean_runs += static_cast<double>(result.total_runs) / kSeeds;
+      if (result.chosen_index) ++choice_counts[*result.chosen_index];
       for (std::size_t d = 0; d < exact_designs.size(); ++d) {
         variance[d] += scheduler.unavailability_variance(d) / kSeeds;
       }
@@ -154,13 +159,14 @@ int plan(const std::string& folder) {
   std::vector<double> std_dev;
   for (const double v : variance) std_dev.push_back(std::sqrt(v));
   const double equal_allocation_runs =
-      equal_allocation_runs_per_design(exact_designs, std_dev, bound, study.plan.confidence) *
+      equal_allocation_runs_per_design(exact_designs, std_dev, bound,
+                                       study.plan_settings.confidence) *
       static_cast<double>(exact_designs.size());
   std::printf("right in %d of %d seeds at %.0f %% stated confidence (%.1f s)\n", correct_count,
-              kSeeds, 100.0 * study.plan.confidence, spent_s);
+              kSeeds, 100.0 * study.plan_settings.confidence, spent_s);
   for (const auto& [d, times] : choice_counts) {
     std::printf("  chosen %d times: %s, %.0f a year, %+.1f %% of the bound\n", times,
-                study.label(d).c_str(), exact_designs[d].cost,
+                study.design_label(d).c_str(), exact_designs[d].cost,
                 100.0 * (exact_designs[d].unavailability / bound.limit - 1.0));
   }
   std::printf(
@@ -169,17 +175,17 @@ int plan(const std::string& folder) {
   return correct_count >= 90 && mean_runs <= 0.2 * equal_allocation_runs ? 0 : 1;
 }
 
-// ---- luck: variance reduction from common random numbers ----------------------------------------
+// ---- Variance reduction from common random numbers (subcommand `luck`) --------------------------
 
-int luck() {
+int benchmark_common_random_numbers() {
   int exit_code = 0;
   for (const std::string& name : study_library_names()) {
-    if (name == "cheapest-web-shop") continue;  // too many pairs; same base topology
+    if (name == "cheapest-web-shop") continue;  // too many design pairs; other studies cover it
     const LoadedStudy loaded = load_study_or_exit(study_library_path(name));
     DesignCache designs(loaded);
-    std::vector<std::unique_ptr<DesignResult>> results(designs.size());
+    std::vector<std::unique_ptr<DesignResultAccumulator>> results(designs.size());
     StudyScheduler scheduler(designs, nullptr, {}, {},
-                             [&](std::size_t d, std::unique_ptr<DesignResult> result) {
+                             [&](std::size_t d, std::unique_ptr<DesignResultAccumulator> result) {
                                results[d] = std::move(result);
                              });
     run_on_threads(scheduler, designs, 0, kNotCancelled);
@@ -187,10 +193,12 @@ int luck() {
     std::size_t constant_pairs = 0;  // pairs whose difference is the same in every block
     for (std::size_t a = 0; a < results.size(); ++a) {
       for (std::size_t b = a + 1; b < results.size(); ++b) {
-        for (std::size_t s = 0; s < results[a]->compiled().system->services.size(); ++s) {
-          const auto factor = variance_reduction(
-              results[a]->series().preferred_means(s, ComparedMeasure::unavailability),
-              results[b]->series().preferred_means(s, ComparedMeasure::unavailability));
+        for (std::size_t s = 0; s < results[a]->compiled_design().system->services.size(); ++s) {
+          const auto factor =
+              variance_reduction(results[a]->per_block_means().rare_event_or_plain_means(
+                                     s, ComparedMeasure::unavailability),
+                                 results[b]->per_block_means().rare_event_or_plain_means(
+                                     s, ComparedMeasure::unavailability));
           if (factor) {
             reductions.push_back(*factor);
           } else {
@@ -207,7 +215,7 @@ int luck() {
         "unavailability down to 1/%.2f at the median, 1/%.2f at the least, 1/%.1f at the most\n",
         name.c_str(), results.size(), reductions.size() + constant_pairs, constant_pairs,
         reductions[reductions.size() / 2], reductions.front(), reductions.back());
-    // Only these two studies must meet the claim. The others are printed for information.
+    // Only these two studies must halve the median variance. The others are only printed.
     const bool must_meet_claim = name == "health-check-interval" || name == "what-matters";
     if (must_meet_claim && (reductions[reductions.size() / 2] < 2.0 || reductions.front() < 0.9))
       exit_code = 1;
@@ -217,7 +225,7 @@ int luck() {
 
 // ---- threads and store: speed-up on two cores, and overhead of the result store -----------------
 
-/// Returns the median seconds of five calls each of `a` and `b`, alternated to even out load.
+/// Returns the median seconds of five calls each of `a` and `b`, alternated to cancel machine load.
 std::array<double, 2> median_times_s(const std::function<void()>& a,
                                      const std::function<void()>& b) {
   std::array<std::vector<double>, 2> times_s;
@@ -229,20 +237,21 @@ std::array<double, 2> median_times_s(const std::function<void()>& a,
   return {times_s[0][2], times_s[1][2]};
 }
 
-/// Runs the study. Computes the estimates even with no store, as a store does, for a fair timing.
-void run_study(const LoadedStudy& loaded, unsigned threads, Store* store) {
+/// Runs the study. A store computes the estimates of each result, so without a store this function
+/// computes them itself, to keep the two timings comparable.
+void run_study(const LoadedStudy& loaded, unsigned thread_count, Store* result_store) {
   DesignCache designs(loaded);
   std::size_t estimate_count = 0;
-  StudyScheduler scheduler(designs, store, {}, {},
-                           [&](std::size_t, std::unique_ptr<DesignResult> result) {
-                             if (store == nullptr) {
+  StudyScheduler scheduler(designs, result_store, {}, {},
+                           [&](std::size_t, std::unique_ptr<DesignResultAccumulator> result) {
+                             if (result_store == nullptr) {
                                estimate_count += flatten_estimates(result->estimates()).size();
                              }
                            });
-  run_on_threads(scheduler, designs, threads, kNotCancelled);
+  run_on_threads(scheduler, designs, thread_count, kNotCancelled);
 }
 
-int threads() {
+int benchmark_two_core_speedup() {
   const LoadedStudy loaded = load_study_or_exit(study_library_path("how-many-web-servers"));
   const auto [one_core_s, two_cores_s] = median_times_s([&] { run_study(loaded, 1, nullptr); },
                                                         [&] { run_study(loaded, 2, nullptr); });
@@ -251,7 +260,7 @@ int threads() {
   return one_core_s / two_cores_s >= 1.7 ? 0 : 1;
 }
 
-int store() {
+int benchmark_store_overhead() {
   const LoadedStudy loaded = load_study_or_exit(study_library_path("how-many-web-servers"));
   const std::string path = (fs::temp_directory_path() / "nines-bench.db").string();
   const auto [without_store_s, with_store_s] =
@@ -274,10 +283,11 @@ int store() {
 
 int main(int argc, char** argv) try {
   const std::string command = argc > 1 ? argv[1] : "";
-  if (command == "plan") return nines::plan(nines::test::source_path("tests/bench"));
-  if (command == "luck") return nines::luck();
-  if (command == "threads") return nines::threads();
-  if (command == "store") return nines::store();
+  if (command == "plan")
+    return nines::benchmark_design_selection(nines::test::source_path("tests/bench"));
+  if (command == "luck") return nines::benchmark_common_random_numbers();
+  if (command == "threads") return nines::benchmark_two_core_speedup();
+  if (command == "store") return nines::benchmark_store_overhead();
   std::fprintf(stderr, "usage: nines_study_bench plan | luck | threads | store\n");
   return 2;
 } catch (const std::exception& error) {

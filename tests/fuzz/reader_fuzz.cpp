@@ -5,6 +5,6 @@
 
 extern "C" int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
   const std::string text(reinterpret_cast<const char*>(data), size);
-  if (!nines::test::check_round_trip(text).empty()) __builtin_trap();
+  if (!nines::test::find_round_trip_bug(text).empty()) __builtin_trap();
   return 0;
 }

@@ -11,7 +11,7 @@
 namespace nines::test {
 
 /// Returns a description of the bug that `text` exposes, or "" if there is none.
-inline std::string check_round_trip(const std::string& text) {
+inline std::string find_round_trip_bug(const std::string& text) {
   constexpr std::size_t kMaxComponents = 1000;  // larger topologies take too long
   const LoadResult loaded = load_topology("any.yaml", text, "");
   if (!loaded.topology) {
@@ -20,14 +20,15 @@ inline std::string check_round_trip(const std::string& text) {
                                                                     : "";
   }
   if (loaded.topology->components.size() > kMaxComponents) return "";
-  const LoadResult reloaded = load_topology("again.yaml", write_yaml(*loaded.topology), "");
+  const LoadResult reloaded =
+      load_topology("again.yaml", to_expanded_yaml_text(*loaded.topology), "");
   if (!reloaded.topology || reloaded.topology->input_hash != loaded.topology->input_hash) {
     return "written back it is another topology";
   }
   try {
     (void)compile(*loaded.topology);
   } catch (const std::invalid_argument&) {
-    return "";  // duplicate random stream names: a reported input error
+    return "";  // not a bug: nines reports duplicate random stream names as an input error
   }
   return "";
 }

@@ -77,12 +77,12 @@ TEST_F(Korean, TranslationFilesAreComplete) {
 void collect_schema_texts(const MapSchema& schema, std::set<const MapSchema*>& visited,
                           std::set<std::string>& out) {
   for (const Parameter& p : schema.parameters) {
-    if (!p.missing_feature.empty()) continue;
+    if (!p.unimplemented_feature.empty()) continue;
     out.insert(p.help);
-    out.insert(describe_expected(p));
-    if (!p.default_source.empty()) out.insert(p.default_source);
-    if (p.schema && visited.insert(p.schema.get()).second)
-      collect_schema_texts(*p.schema, visited, out);
+    out.insert(describe_expected_value(p));
+    if (!p.default_rationale.empty()) out.insert(p.default_rationale);
+    if (p.nested_schema && visited.insert(p.nested_schema.get()).second)
+      collect_schema_texts(*p.nested_schema, visited, out);
   }
 }
 
@@ -90,7 +90,7 @@ TEST_F(Korean, TranslatesEverySchemaText) {
   std::set<std::string> schema_texts;
   std::set<const MapSchema*> visited;
   collect_schema_texts(document_schema(), visited, schema_texts);
-  for (const ComponentKind& kind : all_kinds()) {
+  for (const ComponentKind& kind : all_component_kinds()) {
     schema_texts.insert({kind.schema.name, kind.schema.help});
     collect_schema_texts(kind.schema, visited, schema_texts);
   }
@@ -117,8 +117,8 @@ TEST_F(Korean, TranslatesPlaybackTracesAndLibraryDescriptions) {
   window().set_language("ko");
   // Collect the format strings of the trace lines from playing back each library topology.
   std::set<std::string> patterns;
-  for (const std::string& name : library_names()) {
-    LoadResult loaded = load_topology_file(library_path(name));
+  for (const std::string& name : library_topology_names()) {
+    LoadResult loaded = load_topology_file(library_topology_path(name));
     Playback playback(*loaded.topology, 1, 0, 3 * kYear_s);
     for (int i = 0; i < 400 && playback.step(); ++i) {
     }
@@ -127,7 +127,7 @@ TEST_F(Korean, TranslatesPlaybackTracesAndLibraryDescriptions) {
       for (const TraceLine::Argument& a : line.arguments) {
         const QString word = QCoreApplication::translate("Story", a.text.c_str());
         if (word != to_qstring(a.text)) continue;
-        EXPECT_TRUE(!word.contains(' ') || translate_phrase(word)) << a.text;
+        EXPECT_TRUE(!word.contains(' ') || translate_by_template(word)) << a.text;
       }
     }
   }
@@ -137,10 +137,12 @@ TEST_F(Korean, TranslatesPlaybackTracesAndLibraryDescriptions) {
     const QString translated = QCoreApplication::translate("Story", pattern.c_str());
     EXPECT_NE(translated.toStdString(), pattern);
   }
-  for (const std::string& name : library_names()) {
-    const LibraryDescription in_korean = read_library_description(QString::fromStdString(name));
+  for (const std::string& name : library_topology_names()) {
+    const LibraryTopologyDescription in_korean =
+        read_library_description(QString::fromStdString(name));
     window().set_language("en");
-    const LibraryDescription in_english = read_library_description(QString::fromStdString(name));
+    const LibraryTopologyDescription in_english =
+        read_library_description(QString::fromStdString(name));
     window().set_language("ko");
     EXPECT_NE(in_korean.title.toStdString(), in_english.title.toStdString()) << name;
     EXPECT_TRUE(in_korean.description != in_english.description) << name;
@@ -148,7 +150,7 @@ TEST_F(Korean, TranslatesPlaybackTracesAndLibraryDescriptions) {
 }
 
 TEST_F(Korean, UnsavedChangesDialogLabelsDiscardAsDontSave) {
-  MainWindow fresh(file("fresh"));
+  MainWindow fresh(path_in_home("fresh"));
   fresh.set_language("ko");
   QTest::qWait(50);  // let the language change reach every widget
   QString button_text;
@@ -184,13 +186,13 @@ TEST_F(Korean, TranslatesEveryDiagnostic) {
 
 TEST_F(Korean, TranslatesReasonsForSinglePointsOfFailure) {
   std::set<std::string> reasons;
-  for (const std::string& name : library_names()) {
-    const LoadResult loaded = load_topology_file(library_path(name));
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
     const StructuralAnalysis structure = analyse_structure(*loaded.topology, 0, {});
     for (const Spof& spof : structure.spofs) reasons.insert(spof.reason);
-    reasons.insert(structure.ignored_causes.begin(), structure.ignored_causes.end());
-    reasons.insert(structure.no_probability_reasons.begin(),
-                   structure.no_probability_reasons.end());
+    reasons.insert(structure.outage_causes_outside_analysis.begin(),
+                   structure.outage_causes_outside_analysis.end());
+    reasons.insert(structure.why_no_probabilities.begin(), structure.why_no_probabilities.end());
   }
   EXPECT_GT(reasons.size(), 20U);
   for (const std::string& reason : reasons)
@@ -231,12 +233,12 @@ TEST_F(Korean, ChoosesParticlesByThePrecedingSound) {
                                                         {"users와(과)", "users와"},
                                                         {"서울(으)로", "서울로"},
                                                         {"부산(으)로", "부산으로"}}) {
-    EXPECT_EQ(resolve_particles(QString::fromUtf8(unresolved)).toStdString(), expected);
+    EXPECT_EQ(resolve_korean_particles(QString::fromUtf8(unresolved)).toStdString(), expected);
   }
-  // After a number, the sound of its last digit decides: 영, 일, 이, 삼, 사, 오, 육, 칠, 팔, 구.
+  // The particle after a number depends on how its last digit is read aloud in Korean.
   QString digits;
   for (int n = 10; n < 20; ++n) digits += QString::fromUtf8("%1은(는) %1(으)로 ").arg(n);
-  EXPECT_EQ(resolve_particles(digits).toStdString(),
+  EXPECT_EQ(resolve_korean_particles(digits).toStdString(),
             "10은 10으로 11은 11로 12는 12로 13은 13으로 14는 14로 "
             "15는 15로 16은 16으로 17은 17로 18은 18로 19는 19로 ");
 }
@@ -284,9 +286,9 @@ void collect_schema_keywords(const MapSchema& schema, std::set<const MapSchema*>
   for (const Parameter& p : schema.parameters) {
     out.insert(to_qstring(p.key));
     out.insert(to_qstring(p.default_text));
-    for (const std::string& word : p.keywords) out.insert(to_qstring(word));
-    if (p.schema && visited.insert(p.schema.get()).second)
-      collect_schema_keywords(*p.schema, visited, out);
+    for (const std::string& word : p.allowed_keywords) out.insert(to_qstring(word));
+    if (p.nested_schema && visited.insert(p.nested_schema.get()).second)
+      collect_schema_keywords(*p.nested_schema, visited, out);
   }
 }
 
@@ -297,7 +299,7 @@ TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
                                      "ctrl",   "alt",  "shift", "enter"};
   std::set<const MapSchema*> visited;
   collect_schema_keywords(document_schema(), visited, never_translated);
-  for (const ComponentKind& kind : all_kinds()) {
+  for (const ComponentKind& kind : all_component_kinds()) {
     never_translated.insert(to_qstring(kind.schema.name));
     collect_schema_keywords(kind.schema, visited, never_translated);
   }
@@ -314,16 +316,16 @@ TEST_F(Korean, LeavesNoEnglishOnTheScreen) {
   for (const QString& text : never_translated) allow_words_in(text);
   w.open_library_topology("web-shop-two-racks");
   allow_words_in(to_qstring(document().text()));
-  for (const std::string& name : library_names()) allow_words_in(to_qstring(name));
-  w.results_page().start(640, "1y", 1);
+  for (const std::string& name : library_topology_names()) allow_words_in(to_qstring(name));
+  w.results_page().start_simulation(640, "1y", 1);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
-  w.structure_panel().start();
+  w.structure_panel().start_analysis();
   ASSERT_TRUE(wait_for([&] { return !w.structure_panel().analyses().empty(); }));
-  w.compare_page().add_open_design();
-  w.compare_page().add_open_design();
-  w.compare_page().set_runs(1'280);
-  w.compare_page().start();
+  w.compare_page().add_current_design();
+  w.compare_page().add_current_design();
+  w.compare_page().set_run_count(1'280);
+  w.compare_page().start_comparison();
   ASSERT_TRUE(wait_for([&] { return w.compare_page().comparison() != nullptr; }));
   ASSERT_TRUE(w.playback_panel().begin_playback());
   for (int i = 0; i < 60; ++i) w.playback_panel().step_forward();

@@ -22,12 +22,12 @@ namespace fs = std::filesystem;
 using Robustness = MainWindowTest;
 
 TEST_F(Robustness, OpensEveryTopologyOfTheLibrary) {
-  for (const std::string& name : library_names()) {
+  for (const std::string& name : library_topology_names()) {
     window().open_library_topology(QString::fromStdString(name));
-    EXPECT_TRUE(document().topology()) << name;
-    EXPECT_FALSE(window().scene().components().empty()) << name;
+    EXPECT_TRUE(document().validated_topology()) << name;
+    EXPECT_FALSE(window().scene().component_items().empty()) << name;
     window().canvas().grab();
-    window().property_sheet().show_element(window().scene().components().begin()->first);
+    window().property_sheet().show_element(window().scene().component_items().begin()->first);
     ASSERT_TRUE(window().playback_panel().begin_playback()) << name;
     for (int i = 0; i < 3; ++i) window().playback_panel().step_forward();
     window().playback_panel().end_playback();
@@ -35,7 +35,7 @@ TEST_F(Robustness, OpensEveryTopologyOfTheLibrary) {
 }
 
 TEST_F(Robustness, DrawsAReplicationEdgeBetweenOverlappingComponents) {
-  document().set_typed_text(
+  document().set_text_from_editor(
       "nines: 1\ncomponents: {a: {kind: node}, b: {kind: node}}\n"
       "groups: {db: {policy: primary_replica, members: [a, b]}}\n"
       "layout: {a: [0, 0], b: [20, 10]}\n");
@@ -64,17 +64,17 @@ TEST_F(Robustness, OpensMalformedFilesAndListsTheirProblems) {
     if (bad_files[i].find("/no-services.yaml") != std::string::npos) continue;
     ++opened;
     ASSERT_TRUE(window().open(QString::fromStdString(bad_files[i]))) << bad_files[i];
-    EXPECT_FALSE(document().topology()) << bad_files[i];
+    EXPECT_FALSE(document().validated_topology()) << bad_files[i];
     EXPECT_GT(window().problems_table().rowCount(), 0) << bad_files[i];
     window().canvas().grab();
     window().canvas().switch_to_table_layout();
-    if (document().topology()) continue;  // the only error was in the layout, now replaced
+    if (document().validated_topology()) continue;  // the switch replaced a bad `layout` section
     window().run_simulation();
     EXPECT_EQ(window().results_page().job().state(), SimulationJob::State::idle) << bad_files[i];
     Q_EMIT window().problems_table().cellActivated(0, 0);
   }
   EXPECT_GE(opened, 40u);
-  EXPECT_FALSE(window().open(file("there is no such file.yaml")));
+  EXPECT_FALSE(window().open(path_in_home("there is no such file.yaml")));
 }
 
 TEST_F(Robustness, EveryControlHasAnAccessibleName) {
@@ -169,11 +169,11 @@ TEST(Formatting, PercentagesNearOneHundredKeepEnoughDigits) {
 
 TEST(ChartOutput, SavesPngSvgPdfAndCsv) {
   QTemporaryDir folder;
-  LoadResult loaded = load_topology_file(library_path("web-shop"));
+  LoadResult loaded = load_topology_file(library_topology_path("web-shop"));
   Campaign campaign = default_campaign(*loaded.topology);
   campaign.runs = 640;
-  campaign.charted_services = SIZE_MAX;
-  const RunResult result = simulate(*loaded.topology, campaign);
+  campaign.charted_service_count = SIZE_MAX;
+  const CampaignResult result = simulate(*loaded.topology, campaign);
   for (const Chart& chart : make_result_charts(result, 0)) {
     for (const char* extension : {"png", "svg", "pdf", "csv"}) {
       const QString path =
@@ -211,25 +211,26 @@ TEST(ChartOutput, ScalesTheObjectiveLineToTheRunLength) {
   Campaign campaign = default_campaign(*loaded.topology);
   campaign.runs = 128;
   campaign.horizon_s = 10 * 86400.0;
-  campaign.charted_services = SIZE_MAX;
-  const RunResult result = simulate(*loaded.topology, campaign);
-  for (const Chart& chart : {make_convergence_chart(result, 0), make_downtime_chart(result, 0)}) {
+  campaign.charted_service_count = SIZE_MAX;
+  const CampaignResult result = simulate(*loaded.topology, campaign);
+  for (const Chart& chart :
+       {make_convergence_chart(result, 0), make_downtime_histogram_chart(result, 0)}) {
     ASSERT_EQ(chart.reference_lines.size(), 1U) << chart.file_stem;
-    EXPECT_NEAR(chart.reference_lines[0].position, 0.1 * 86400.0, 1e-6) << chart.file_stem;
+    EXPECT_NEAR(chart.reference_lines[0].axis_value, 0.1 * 86400.0, 1e-6) << chart.file_stem;
   }
 }
 
 TEST(ChartOutput, RepeatedSimulationGivesAnIdenticalImage) {
   QTemporaryDir folder;
-  LoadResult loaded = load_topology_file(library_path("etcd-three"));
+  LoadResult loaded = load_topology_file(library_topology_path("etcd-three"));
   Campaign campaign = default_campaign(*loaded.topology);
   campaign.runs = 640;
   QByteArray images[2];
   for (QByteArray& image : images) {
-    campaign.charted_services = SIZE_MAX;
-    const RunResult result = simulate(*loaded.topology, campaign);
+    campaign.charted_service_count = SIZE_MAX;
+    const CampaignResult result = simulate(*loaded.topology, campaign);
     const QString path = folder.path() + "/a.png";
-    save_chart(make_causes_chart(result, 0), light_theme(), path);
+    save_chart(make_downtime_by_cause_chart(result, 0), light_theme(), path);
     image = read_file_bytes(path);
   }
   EXPECT_EQ(images[0], images[1]);
@@ -242,7 +243,7 @@ TEST(GuiCommandLine, WritesChartsWithoutADisplay) {
   environment.remove("DISPLAY");
   environment.remove("QT_QPA_PLATFORM");
   program.setProcessEnvironment(environment);
-  program.start(QString::fromStdString(nines::test::nines_gui_program()),
+  program.start(QString::fromStdString(nines::test::nines_gui_executable_path()),
                 {"--export", "two-sites-asynchronous", "--charts", folder.path() + "/figures"});
   ASSERT_TRUE(program.waitForFinished(120'000));
   EXPECT_EQ(program.exitCode(), 0) << program.readAllStandardError().toStdString();
@@ -250,15 +251,15 @@ TEST(GuiCommandLine, WritesChartsWithoutADisplay) {
                            "shop-lost-writes.pdf", "shop-convergence.svg"}) {
     EXPECT_TRUE(QFile::exists(folder.path() + "/figures/" + name)) << name;
   }
-  program.start(QString::fromStdString(nines::test::nines_gui_program()),
+  program.start(QString::fromStdString(nines::test::nines_gui_executable_path()),
                 {"--export", "there-is-none"});
   ASSERT_TRUE(program.waitForFinished(10'000));
   EXPECT_EQ(program.exitCode(), 2);
-  program.start(QString::fromStdString(nines::test::nines_gui_program()),
+  program.start(QString::fromStdString(nines::test::nines_gui_executable_path()),
                 {"--export", "there-is-none", "--charts", folder.path()});
   ASSERT_TRUE(program.waitForFinished(10'000));
   EXPECT_EQ(program.exitCode(), 3);
-  program.start(QString::fromStdString(nines::test::nines_gui_program()), {"--help"});
+  program.start(QString::fromStdString(nines::test::nines_gui_executable_path()), {"--help"});
   ASSERT_TRUE(program.waitForFinished(10'000));
   EXPECT_EQ(program.exitCode(), 0);
 }

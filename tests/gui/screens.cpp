@@ -17,12 +17,12 @@ void wait_until_idle(const MainWindow& window) {
   if (!QTest::qWaitFor([&] { return !window.is_busy(); }, 120'000)) qFatal("the window stays busy");
 }
 
-void visit_designs(MainWindow& w, const ScreenCallback& on_screen) {
+void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.new_document();
   on_screen("empty");
   for (const char* palette_entry :
        {"part:load-balancer-pair", "part:web-servers", "part:database-pair", "rack", "rack"})
-    w.canvas().add_from_palette(palette_entry);
+    w.canvas().add_palette_entry_to_design(palette_entry);
   w.scene().select({"web-2"});
   on_screen("design");
   w.scene().select({"db-2"});
@@ -33,9 +33,11 @@ void visit_designs(MainWindow& w, const ScreenCallback& on_screen) {
   w.open_library_topology("kubernetes-autoscaling");
   w.scene().toggle_expanded("workers");
   on_screen("stacks");
-  w.document().open_copy(to_qstring(nines::test::rack_network_yaml(100)), "hundred.yaml");
+  w.document().open_text_as_unmodified(to_qstring(nines::test::rack_network_yaml(100)),
+                                       "hundred.yaml");
   on_screen("hundred");
-  w.document().open_copy(to_qstring(nines::test::rack_network_yaml(1000)), "thousand.yaml");
+  w.document().open_text_as_unmodified(to_qstring(nines::test::rack_network_yaml(1000)),
+                                       "thousand.yaml");
   on_screen("thousand");
   w.open_library_topology("web-shop-two-racks");
   w.scene().select({"web-1"});
@@ -53,11 +55,11 @@ void visit_designs(MainWindow& w, const ScreenCallback& on_screen) {
   w.close_bottom_panel();
 }
 
-void visit_results(MainWindow& w, const ScreenCallback& on_screen) {
+void visit_result_screens(MainWindow& w, const ScreenCallback& on_screen) {
   using View = ResultsPage::View;
   w.open_library_topology("web-shop-in-use");
   w.show_page(MainWindow::Page::results);
-  w.results_page().start(640, "1y", 1);
+  w.results_page().start_simulation(640, "1y", 1);
   for (const auto& [view, name] :
        {std::pair(View::summary, "results"), std::pair(View::estimates, "figures"),
         std::pair(View::load, "load"), std::pair(View::downtime_shares, "shares")}) {
@@ -72,7 +74,7 @@ void visit_results(MainWindow& w, const ScreenCallback& on_screen) {
   w.set_presentation_mode(false);
   QMenu menu;
   w.add_what_if_actions(menu, "db-2");
-  w.compare_page().set_runs(640);
+  w.compare_page().set_run_count(640);
   menu.actions().front()->trigger();
   on_screen("comparison");
   menu.actions().back()->trigger();
@@ -85,8 +87,8 @@ void visit_results(MainWindow& w, const ScreenCallback& on_screen) {
   w.results_page().show_view(View::summary);
 }
 
-void visit_plan(MainWindow& w, const ScreenCallback& on_screen) {
-  w.document().open_copy(R"(nines: 1
+void visit_planning_screens(MainWindow& w, const ScreenCallback& on_screen) {
+  w.document().open_text_as_unmodified(R"(nines: 1
 title: Web shop
 types:
   server:
@@ -104,15 +106,15 @@ services:
   shop: {from: users, through: [web, db], objectives: {availability: 99.98 %}}
 costs: {lifetime: 5y}
 )",
-                         "shop.yaml");
+                                       "shop.yaml");
   w.show_page(MainWindow::Page::plan);
   on_screen("question");
-  w.plan_page().start();
+  w.plan_page().start_cheapest_design_search();
   on_screen("plan");
 }
 
-void visit_exercise(MainWindow& w, const ScreenCallback& on_screen) {
-  w.begin_lesson(lesson_paths()[11]);
+void visit_exercise_screens(MainWindow& w, const ScreenCallback& on_screen) {
+  w.begin_lesson(lesson_paths_for_ui_language()[11]);
   while (w.lesson_panel().progress().step_index + 1 < w.lesson_panel().lesson().steps.size())
     w.lesson_panel().next_step();
   w.scene().select({"lb-1"});
@@ -125,32 +127,33 @@ void visit_exercise(MainWindow& w, const ScreenCallback& on_screen) {
 
 }  // namespace
 
-QString Appearance::name() const {
+QString WindowAppearance::name() const {
   return QStringLiteral("%1-%2-%3-%4")
       .arg(language, dark ? "dark" : "light")
       .arg(size.width())
-      .arg(text_percent);
+      .arg(text_scale_percent);
 }
 
-void Appearance::apply_to(MainWindow& window) const {
+void WindowAppearance::apply_to(MainWindow& window) const {
   if (is_korean_ui() != (language == "ko")) window.set_language(language);
-  if (window.is_dark() != dark) window.set_dark(dark);
+  if (window.is_dark() != dark) window.set_dark_theme(dark);
   window.setWindowState({});
   // `size` includes the title bar, which the window manager draws outside the widget.
   constexpr int kTitleBarHeight_px = 24;
   const bool text_size_changes =
-      !window.action(QStringLiteral("text-size-%1").arg(text_percent))->isChecked();
-  if (text_size_changes) window.set_text_size(text_percent);
+      !window.action(QStringLiteral("text-size-%1").arg(text_scale_percent))->isChecked();
+  if (text_size_changes) window.set_text_size_percent(text_scale_percent);
   for (int round = 0; round < 3; ++round) {
     window.resize(size - QSize(0, kTitleBarHeight_px));
     QTest::qWait(1);
   }
-  if (text_size_changes) window.set_text_size(text_percent);  // fit the panels to the new size
+  if (text_size_changes)
+    window.set_text_size_percent(text_scale_percent);  // fit the panels to the new size
   QTest::qWait(1);
 }
 
-std::vector<Appearance> all_appearances() {
-  std::vector<Appearance> all;
+std::vector<WindowAppearance> all_appearances() {
+  std::vector<WindowAppearance> all;
   for (const char* language : {"en", "ko"}) {
     for (const bool dark : {false, true}) {
       for (const int percent : {100, 200}) {
@@ -171,24 +174,24 @@ void visit_screens(MainWindow& w, const QString& folder, const ScreenCallback& o
   w.save_as(folder + "/new-office.yaml");
   w.show_start_page();
   when_ready("start");
-  visit_designs(w, when_ready);
-  visit_results(w, when_ready);
-  visit_plan(w, when_ready);
+  visit_design_screens(w, when_ready);
+  visit_result_screens(w, when_ready);
+  visit_planning_screens(w, when_ready);
   w.show_page(MainWindow::Page::lessons);
-  w.lessons_page().gallery()->setCurrentRow(0);
+  w.lessons_page().topology_gallery()->setCurrentRow(0);
   QTest::qWait(300);  // wait for the gallery's first thumbnails
   when_ready("gallery");
-  w.begin_lesson(lesson_paths()[2]);
+  w.begin_lesson(lesson_paths_for_ui_language()[2]);
   when_ready("lesson");
   w.lesson_panel().end_lesson();
-  visit_exercise(w, when_ready);
+  visit_exercise_screens(w, when_ready);
   QFile configuration(folder + "/haproxy.cfg");
   if (configuration.open(QIODevice::WriteOnly)) {
     configuration.write(
         "listen shop :80\n  server web-1 10.0.0.1:80\n  server web-2 10.0.0.2:80\n");
   }
   configuration.close();
-  w.import_config(configuration.fileName());
+  w.import_third_party_config(configuration.fileName());
   when_ready("dialog");
   delete w.findChild<QMessageBox*>();
 }

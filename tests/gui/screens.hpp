@@ -9,16 +9,16 @@
 
 namespace nines::gui::test {
 
-struct Appearance {
+struct WindowAppearance {
   QString language = "en";
   bool dark = false;
   QSize size{1366, 768};
-  int text_percent = 100;
+  int text_scale_percent = 100;
   QString name() const;  ///< for example "en-light-1366-100"
   void apply_to(MainWindow& window) const;
 };
 /// Returns all 16 combinations of language, light or dark theme, window size and text size.
-std::vector<Appearance> all_appearances();
+std::vector<WindowAppearance> all_appearances();
 
 /// Shows each screen in turn and calls `on_screen` with its name. The callback may change the
 /// appearance. Scratch files are written to `folder`.

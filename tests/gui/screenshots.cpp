@@ -30,8 +30,8 @@ void save_screenshot(MainWindow& window, const QString& path) {
 /// Saves numbered frames of each lesson from its first step to its last page, every half second
 /// during playback. Picks the first answer to each question. In an exercise, duplicates the first
 /// component, checks the design, and opens every hint and the solution.
-void record_lessons(MainWindow& window, const QString& folder,
-                    const std::vector<QString>& lessons) {
+void save_lesson_frames(MainWindow& window, const QString& folder,
+                        const std::vector<QString>& lessons) {
   int frame = 0;
   const auto save_frame = [&] {
     QTest::qWait(100);
@@ -56,7 +56,7 @@ void record_lessons(MainWindow& window, const QString& folder,
       if (!step.answers.empty()) window.lesson_panel().select_answer(0);
       press("deed");
       if (is_exercise(step.action))
-        window.scene().select({window.scene().components().begin()->first});
+        window.scene().select({window.scene().component_items().begin()->first});
       press("exercise-twin");
       press("check");
       for (std::size_t i = 0; i < step.hints.size(); ++i) press("hint");
@@ -81,19 +81,19 @@ int main(int argc, char** argv) {
   window.ask_about_changes = [] { return MainWindow::SaveChoice::discard; };
   window.show();
   if (arguments.value(1) == "film") {
-    gui::test::Appearance{arguments.value(2, "en")}.apply_to(window);
-    record_lessons(window, folder,
-                   arguments.size() > 3 ? std::vector(arguments.begin() + 3, arguments.end())
-                                        : lesson_paths());
+    gui::test::WindowAppearance{arguments.value(2, "en")}.apply_to(window);
+    save_lesson_frames(window, folder,
+                       arguments.size() > 3 ? std::vector(arguments.begin() + 3, arguments.end())
+                                            : lesson_paths_for_ui_language());
     return 0;
   }
   gui::test::visit_screens(window, settings.path(), [&](const QString& screen) {
-    for (const gui::test::Appearance& appearance : gui::test::all_appearances()) {
+    for (const gui::test::WindowAppearance& appearance : gui::test::all_appearances()) {
       if (arguments.size() > 1 && !arguments.contains(appearance.name())) continue;
       appearance.apply_to(window);
       if (screen == "dialog") {  // a dialog keeps the language in which it was opened
         delete window.findChild<QDialog*>();
-        window.import_config(settings.filePath("haproxy.cfg"));
+        window.import_third_party_config(settings.filePath("haproxy.cfg"));
         QTest::qWait(1);
       }
       if (screen == "gallery") QTest::qWait(1000);  // wait for the thumbnails to be redrawn

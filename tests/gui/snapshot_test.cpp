@@ -14,15 +14,17 @@ class WindowSnapshot : public testing::TestWithParam<const char*> {};
 
 TEST_P(WindowSnapshot, MatchesTheRecordedOutput) {
   const QString path = kSnapshotFolder + GetParam() + ".txt";
-  const QString recorded = QString::fromUtf8(read_file_bytes(path));
+  const QString expected_output = QString::fromUtf8(read_file_bytes(path));
   const auto run_line = make_window_driver({.input = kSnapshotFolder, .output = {}});
-  QString actual;
-  for (const QString& line : recorded.split('\n')) {
-    if (line.startsWith('#')) actual += line + "\n";  // keep the script's comments
-    if (line.startsWith("$ ")) actual += line + run_line(line.mid(2)) + "\n";
+  QString actual_output;
+  for (const QString& line : expected_output.split('\n')) {
+    if (line.startsWith('#')) actual_output += line + "\n";  // keep the script's comments
+    if (line.startsWith("$ ")) actual_output += line + run_line(line.mid(2)) + "\n";
   }
-  if (qEnvironmentVariableIsSet("NINES_ACCEPT")) return write_file_bytes(path, actual.toUtf8());
-  EXPECT_TRUE(actual == recorded) << to_utf8(diff_lines(recorded, actual).join('\n'));
+  if (qEnvironmentVariableIsSet("NINES_ACCEPT"))
+    return write_file_bytes(path, actual_output.toUtf8());
+  EXPECT_TRUE(actual_output == expected_output)
+      << to_utf8(diff_lines(expected_output, actual_output).join('\n'));
 }
 
 INSTANTIATE_TEST_SUITE_P(, WindowSnapshot,

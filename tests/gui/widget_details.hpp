@@ -25,8 +25,8 @@ inline QString describe_properties(const QObject& object) {
   return line;
 }
 
-inline void append_cells(QStringList& out, const QAbstractItemView& view,
-                         const QModelIndex& parent) {
+inline void append_item_view_rows(QStringList& out, const QAbstractItemView& view,
+                                  const QModelIndex& parent) {
   const auto* tree = qobject_cast<const QTreeView*>(&view);
   const QAbstractItemModel& model = *view.model();
   for (int row = 0; row < model.rowCount(parent); ++row) {
@@ -40,8 +40,9 @@ inline void append_cells(QStringList& out, const QAbstractItemView& view,
               (cell.flags().testFlag(Qt::ItemIsEditable) ? " editable " : " ") +
               cell.data(Qt::ToolTipRole).toString();
     }
-    append_list(out, tree != nullptr && tree->isExpanded(first) ? "open" : "", {line.simplified()});
-    if (tree != nullptr) append_cells(out, view, first);
+    append_wrapped_list(out, tree != nullptr && tree->isExpanded(first) ? "open" : "",
+                        {line.simplified()});
+    if (tree != nullptr) append_item_view_rows(out, view, first);
   }
 }
 
@@ -49,7 +50,7 @@ inline void append_series(QStringList& out, const QXYSeries& series) {
   QStringList points;
   for (const QPointF& point : series.points())
     points << QString::asprintf("%.4g,%.4g", point.x(), point.y());
-  append_list(
+  append_wrapped_list(
       out,
       color_name(series.pen().color()) + (series.pen().style() == Qt::DashLine ? " dashed" : ""),
       points, 40);
@@ -93,13 +94,13 @@ inline void append_widget_details(QStringList& out, const QWidget& widget) {
     for (int column = 0; column < items->model()->columnCount(); ++column) {
       out.back() += " | " + items->model()->headerData(column, Qt::Horizontal).toString();
     }
-    append_cells(out, *items, {});
+    append_item_view_rows(out, *items, {});
   } else if (const auto* tabs = qobject_cast<const QTabBar*>(&widget)) {
     for (int i = 0; i < tabs->count(); ++i)
       out << tabs->tabText(i) + (tabs->tabIcon(i).isNull() ? "" : " !");
     return;
   }
-  out += recorder.exact_log;
+  out += recorder.draw_call_log;
   for (const QWidget* child_widget : widget.findChildren<QWidget*>(Qt::FindDirectChildrenOnly)) {
     const bool is_shown = !child_widget->isHidden() && !child_widget->isWindow() &&
                           !child_widget->inherits("QHeaderView");

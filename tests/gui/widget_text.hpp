@@ -17,29 +17,33 @@
 namespace nines::gui::test {
 
 /// Replaces the light theme's hex colours in `text` with role names, such as "accent" or "bad".
-inline QString replace_theme_colors(QString text) {
+inline QString replace_colors_with_role_names(QString text) {
   const Theme theme = light_theme();
-  const QColor colors[] = {theme.surface, theme.text,       theme.muted_text, theme.divider,
-                           theme.accent,  theme.good,       theme.warning,    theme.bad,
-                           theme.border,  theme.domain_fill};
+  const QColor colors[] = {theme.panel_background, theme.text,
+                           theme.muted_text,       theme.divider,
+                           theme.accent,           theme.good,
+                           theme.warning,          theme.bad,
+                           theme.border,           theme.failure_domain_fill};
   const char* const names[] = {"surface", "text", "faint", "line", "accent",
                                "good",    "warm", "bad",   "edge", "place"};
   for (std::size_t i = 0; i < std::size(colors); ++i) text.replace(colors[i].name(), names[i]);
   return text;
 }
-inline QString color_name(const QColor& color) { return replace_theme_colors(color.name()); }
+inline QString color_name(const QColor& color) {
+  return replace_colors_with_role_names(color.name());
+}
 
 /// Strips HTML tags and extra whitespace. Coloured text keeps its colour as a prefix: "bad:text".
 inline QString to_plain_text(QString text) {
   static const QRegularExpression color_tag("(<[^>]*color:\\s?(#\\w{6})[^>]*>)");
   if (!Qt::mightBeRichText(text)) return text.simplified();
   text = QTextDocumentFragment::fromHtml(text.replace(color_tag, "\\1\\2:")).toPlainText();
-  return replace_theme_colors(text.simplified());
+  return replace_colors_with_role_names(text.simplified());
 }
 
 /// Appends `line` and `items`, wrapped, with long decimals rounded. Samples long lists evenly.
-inline void append_list(QStringList& out, QString line, const QStringList& items,
-                        qsizetype max_items = 99) {
+inline void append_wrapped_list(QStringList& out, QString line, const QStringList& items,
+                                qsizetype max_items = 99) {
   constexpr qsizetype kMaxLineLength = 180;
   static const QRegularExpression long_decimal("\\d+\\.\\d{5,}(e-?\\d+)?");
   if (items.size() > max_items) line += QStringLiteral(" %1 in all:").arg(items.size());
@@ -55,7 +59,7 @@ inline void append_list(QStringList& out, QString line, const QStringList& items
   out << line;
 }
 
-/// Formats to one decimal. The offset moves common values, such as 0.25, off rounding boundaries.
+/// Formats to one decimal. Adds 0.0013 so that ties such as 0.25 always round the same way.
 inline QByteArray format_pixels(double pixels) {
   return QByteArray::number(pixels + 0.0013, 'f', 1);
 }
@@ -73,10 +77,10 @@ class PaintRecorder final : public QPaintDevice, public QPaintEngine {
   Type type() const override { return User; }
   void updateState(const QPaintEngineState&) override {}
   void drawPixmap(const QRectF& at, const QPixmap&, const QRectF&) override {
-    log_exact(at, "picture");
+    log_draw_call(at, "picture");
   }
   void drawPoints(const QPointF* points, int count) override {
-    log_exact({*points, *points}, QString::number(count) + " points");
+    log_draw_call({*points, *points}, QString::number(count) + " points");
   }
   void drawPath(const QPainterPath& path) override { record_path(path); }
   void drawPolygon(const QPointF* points, int count, PolygonDrawMode) override {
@@ -84,24 +88,25 @@ class PaintRecorder final : public QPaintDevice, public QPaintEngine {
     path.addPolygon(QList<QPointF>(points, points + count));
     record_path(path);
   }
-  /// Records a text. Non-theme colours (group titles, elided by font width) go to `exact_log` only.
+  /// Logs a text. Lists it in `painted_items_by_style` only if it has a theme colour, which leaves
+  /// out group titles, whose elision depends on their width.
   void drawTextItem(const QPointF& at, const QTextItem& item) override {
     const QFont font = item.font();
-    log_exact({at, at},
-              item.text() + (font.bold() ? " bold " : " ") + QString::number(font.pixelSize()));
+    log_draw_call({at, at},
+                  item.text() + (font.bold() ? " bold " : " ") + QString::number(font.pixelSize()));
     const QString color = color_name(state->pen().color());
-    if (!color.startsWith('#')) items_by_style["  text " + color + ":"] << item.text();
+    if (!color.startsWith('#')) painted_items_by_style["  text " + color + ":"] << item.text();
   }
-  std::map<QString, QStringList> items_by_style;
-  QStringList exact_log;  ///< every drawing call, in order; depends on the fonts
+  std::map<QString, QStringList> painted_items_by_style;
+  QStringList draw_call_log;  ///< every drawing call, in order; depends on the fonts
 
  private:
-  void log_exact(const QRectF& local_rect, const QString& description) {
+  void log_draw_call(const QRectF& local_rect, const QString& description) {
     const QRectF box = state->transform().mapRect(local_rect);
     const QPen& pen = state->pen();
     const QBrush& brush = state->brush();
-    exact_log << description +
-                     QString::asprintf(" at %s,%s %sx%s pen %d %.2f %08x brush %08x",
+    draw_call_log << description + QString::asprintf(
+                                       " at %s,%s %sx%s pen %d %.2f %08x brush %08x",
                                        format_pixels(box.x()).data(), format_pixels(box.y()).data(),
                                        format_pixels(box.width()).data(),
                                        format_pixels(box.height()).data(), pen.style(),
@@ -110,35 +115,37 @@ class PaintRecorder final : public QPaintDevice, public QPaintEngine {
   }
 
   void record_path(const QPainterPath& path) {
-    log_exact(path.boundingRect(), "line of " + format_pixels(path.length()));
+    log_draw_call(path.boundingRect(), "line of " + format_pixels(path.length()));
     const QRectF box = state->transform().mapRect(path.boundingRect());
     const QPen& pen = state->pen();
     const QBrush& brush = state->brush();
     const bool has_outline = pen.style() != Qt::NoPen;
-    if (!has_outline && brush.color() == light_theme().surface) return;  // the background of a text
+    if (!has_outline && brush.color() == light_theme().panel_background)
+      return;  // the background of a text
     const auto format_rounded = [](double value) { return QString::number(std::lround(value)); };
     QString style_key = has_outline ? "  drawn " + color_name(pen.color()) : "  drawn";
     if (pen.style() > Qt::SolidLine) style_key += " dashed";
     if (pen.widthF() > 2.0) style_key += " thick";
     if (brush.style() != Qt::NoBrush) style_key += " on " + color_name(brush.color());
-    items_by_style[style_key + ":"] << format_rounded(box.center().x()) + "," +
-                                           format_rounded(box.center().y()) + " " +
-                                           (has_outline ? format_rounded(box.width()) + "x" : "") +
-                                           format_rounded(box.height());
+    painted_items_by_style[style_key + ":"]
+        << format_rounded(box.center().x()) + "," + format_rounded(box.center().y()) + " " +
+               (has_outline ? format_rounded(box.width()) + "x" : "") +
+               format_rounded(box.height());
   }
 };
 
-inline void append_painted(QStringList& out, const std::function<void(QPainter&)>& paint) {
+inline void append_paint_description(QStringList& out,
+                                     const std::function<void(QPainter&)>& paint) {
   PaintRecorder recorder;
   QPainter painter(&recorder);
   paint(painter);
   painter.end();
-  for (auto& [style_key, items] : recorder.items_by_style)
-    items.sort(), append_list(out, style_key, items, 16);
+  for (auto& [style_key, items] : recorder.painted_items_by_style)
+    items.sort(), append_wrapped_list(out, style_key, items, 16);
 }
 
 /// Appends a chart's title, axes, legend and data, and its overlay painted at a fixed plot size.
-inline void append_chart(QStringList& out, const ChartView& view) {
+inline void append_chart_description(QStringList& out, const ChartView& view) {
   QChart& chart = *view.chart();
   out << "chart " + to_qstring(view.chart_data().file_stem) + ": " + to_plain_text(chart.title());
   for (QAbstractAxis* axis : chart.axes()) {
@@ -149,15 +156,16 @@ inline void append_chart(QStringList& out, const ChartView& view) {
   for (const QLegendMarker* marker : chart.legend()->markers()) {
     if (marker->isVisible()) legend << marker->label() + " " + color_name(marker->brush().color());
   }
-  if (chart.legend()->isVisible()) append_list(out, "  legend:", legend);
+  if (chart.legend()->isVisible()) append_wrapped_list(out, "  legend:", legend);
   QStringList data =
       to_qstring(format_chart_csv(view.chart_data())).split("\r\n", Qt::SkipEmptyParts).mid(1);
-  append_list(out, "  data:", data.replaceInStrings(QRegularExpression(",*$"), ""), 12);
+  append_wrapped_list(out, "  data:", data.replaceInStrings(QRegularExpression(",*$"), ""), 12);
   chart.setPlotArea({0, 0, 400, 200});
   chart.layout()->activate();
   for (QGraphicsItem* child : chart.childItems()) {
     if (child->zValue() != 20) continue;
-    append_painted(out, [&](QPainter& painter) { child->paint(&painter, nullptr, nullptr); });
+    append_paint_description(out,
+                             [&](QPainter& painter) { child->paint(&painter, nullptr, nullptr); });
   }
 }
 
@@ -189,8 +197,8 @@ inline QStringList describe_model_rows(const QAbstractItemModel& model,
 /// Returns "a and b" for each pair of visible components whose boxes overlap.
 inline QStringList overlapping_components(const Diagram& scene) {
   QStringList pairs;
-  for (const auto& [name, item] : scene.components()) {
-    for (const auto& [other_name, other_item] : scene.components()) {
+  for (const auto& [name, item] : scene.component_items()) {
+    for (const auto& [other_name, other_item] : scene.component_items()) {
       const bool overlaps =
           item->box().translated(item->pos() - other_item->pos()).intersects(other_item->box());
       if (name < other_name && overlaps && item->isVisible() && other_item->isVisible())
@@ -200,17 +208,17 @@ inline QStringList overlapping_components(const Diagram& scene) {
   return pairs;
 }
 
-inline void append_canvas(QStringList& out, const DiagramView& view) {
+inline void append_canvas_description(QStringList& out, const DiagramView& view) {
   auto* scene = static_cast<Diagram*>(view.scene());
   QStringList positions;
-  for (const auto& [name, item] : scene->components()) {
+  for (const auto& [name, item] : scene->component_items()) {
     positions << QStringLiteral("%1 %2,%3").arg(name).arg(item->x()).arg(item->y());
   }
-  if (positions.size() < 20) append_list(out, "parts:", positions);
+  if (positions.size() < 20) append_wrapped_list(out, "parts:", positions);
   const QStringList overlaps = overlapping_components(*scene);
-  if (!overlaps.isEmpty()) append_list(out, "on top of each other:", overlaps, 12);
+  if (!overlaps.isEmpty()) append_wrapped_list(out, "on top of each other:", overlaps, 12);
   const QRectF box = scene->content_rect().adjusted(-20, -20, 20, 20);
-  append_painted(out, [&](QPainter& painter) { scene->render(&painter, box, box); });
+  append_paint_description(out, [&](QPainter& painter) { scene->render(&painter, box, box); });
 }
 
 /// Returns the name, bounding box and tooltip of each component, edge and area in the diagram.
@@ -228,9 +236,9 @@ inline QStringList describe_scene_items(const Diagram& scene) {
                    item->toolTip().simplified();
     }
   };
-  add(scene.components());
+  add(scene.component_items());
   add(scene.edges());
-  add(scene.areas());
+  add(scene.area_items());
   return lines;
 }
 
@@ -244,19 +252,22 @@ inline QStringList describe_widget(const QWidget& widget) {
     out << (button->isEnabled() ? "[" : "[-") + caption.simplified().remove('&') +
                (button->isChecked() ? "]*" : "]");
   } else if (const auto* chart = qobject_cast<const ChartView*>(&widget)) {
-    if (!chart->chart_data().title.empty()) append_chart(out, *chart);
+    if (!chart->chart_data().title.empty()) append_chart_description(out, *chart);
   } else if (const auto* canvas = qobject_cast<const DiagramView*>(&widget)) {
-    append_canvas(out, *canvas);
+    append_canvas_description(out, *canvas);
   } else if (const auto* page_view = qobject_cast<const PaintedPageView*>(&widget)) {
-    if (!page_view->page().texts().isEmpty()) append_list(out, "", page_view->page().texts());
+    if (!page_view->page().screen_reader_texts().isEmpty())
+      append_wrapped_list(out, "", page_view->page().screen_reader_texts());
   } else if (const auto* yaml = qobject_cast<const YamlEditor*>(&widget)) {
     out << "selected: " + yaml->textCursor().selectedText();
     for (const auto& highlight : yaml->extraSelections()) out << highlight.cursor.selectedText();
   } else if (const auto* timeline = qobject_cast<const Timeline*>(&widget)) {
-    append_painted(out, [&](QPainter& p) { timeline->paint(p, {700, 300}, light_theme()); });
+    append_paint_description(out, [&](QPainter& p) {
+      timeline->paint(p, {700, 300}, light_theme());
+    });
   } else if (const auto* items = qobject_cast<const QAbstractItemView*>(&widget)) {
     const QStringList rows = describe_model_rows(*items->model());
-    items->inherits("QTableView") ? append_list(out, "", rows) : void(out = rows);
+    items->inherits("QTableView") ? append_wrapped_list(out, "", rows) : void(out = rows);
   } else if (const auto* menu = qobject_cast<const QMenu*>(&widget)) {
     for (const QAction* action : menu->actions()) {
       const QString caption = (action->isEnabled() ? "" : "-") + action->text();

@@ -47,11 +47,11 @@ class MainWindowTest : public ::testing::Test {
  protected:
   /// `home` is the folder for settings and saved files. If it is empty, a temporary folder is used.
   explicit MainWindowTest(const QString& home = {})
-      : home_(home.isEmpty() ? folder_.path() : home) {}
+      : home_folder_(home.isEmpty() ? temp_folder_.path() : home) {}
 
   void SetUp() override {
-    const bool is_first_start = !QFile::exists(file("nines-gui.ini"));
-    window_ = std::make_unique<MainWindow>(home_);
+    const bool is_first_start = !QFile::exists(path_in_home("nines-gui.ini"));
+    window_ = std::make_unique<MainWindow>(home_folder_);
     if (is_first_start) window_->set_language("en");
     original_save_prompt_ =
         std::exchange(window_->ask_about_changes, [] { return MainWindow::SaveChoice::discard; });
@@ -62,12 +62,12 @@ class MainWindowTest : public ::testing::Test {
 
   MainWindow& window() { return *window_; }
   Document& document() { return window_->document(); }
-  QString file(const QString& name) const { return home_ + "/" + name; }
+  QString path_in_home(const QString& name) const { return home_folder_ + "/" + name; }
 
   /// Simulates dropping a palette entry of this `kind` at a scene position on the canvas.
   void drop_from_palette(const QString& kind, QPointF at) {
     QMimeData mime;
-    mime.setData(CanvasView::kMimeType, kind.toUtf8());
+    mime.setData(CanvasView::kPaletteDragMimeType, kind.toUtf8());
     QTest::qWait(1);  // the bar above the canvas may have appeared or disappeared
     CanvasView& view = window_->canvas();
     const QPoint where = view.mapFromScene(at);
@@ -104,13 +104,13 @@ class MainWindowTest : public ::testing::Test {
   }
 
   QPointF component_position(const QString& name) {
-    ComponentItem* item = window_->scene().component(name);
+    ComponentItem* item = window_->scene().find_component_item(name);
     EXPECT_NE(item, nullptr) << name.toStdString();
     return item == nullptr ? QPointF() : item->pos();
   }
 
-  QTemporaryDir folder_;
-  QString home_;
+  QTemporaryDir temp_folder_;
+  QString home_folder_;
   std::unique_ptr<MainWindow> window_;
   std::function<MainWindow::SaveChoice()> original_save_prompt_;  ///< the window's own prompt
 };

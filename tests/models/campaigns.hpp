@@ -12,8 +12,8 @@ inline Campaign fixed_runs(double horizon_s, std::uint64_t runs) {
   return campaign;
 }
 
-/// Returns a campaign of one-year runs that start in the steady state.
-inline Campaign steady_runs(std::uint64_t runs) {
+/// Returns the settings for `runs` one-year simulation runs that start in the steady state.
+inline Campaign one_year_steady_state_campaign(std::uint64_t runs) {
   Campaign campaign = fixed_runs(kYear_s, runs);
   campaign.steady_state = true;
   campaign.pilot_event_budget = quick_or_long(2e5, 5e6);
@@ -21,14 +21,14 @@ inline Campaign steady_runs(std::uint64_t runs) {
 }
 
 /// Rescales a per-year estimate and its confidence interval to one run of length `horizon_s`.
-inline Estimate per_run(const Estimate& per_year, double horizon_s) {
+inline Estimate rescale_to_one_run(const Estimate& per_year, double horizon_s) {
   const double years = horizon_s / kYear_s;
   return {per_year.value * years, per_year.low * years, per_year.high * years};
 }
 
-/// Expects the confidence interval to contain `exact` and be narrower than the relative limit.
-inline void expect_covers(const Estimate& estimate, double exact, double max_relative_width,
-                          const char* label = "") {
+/// Expects the confidence interval to contain `exact`, with width / value < `max_relative_width`.
+inline void expect_interval_covers(const Estimate& estimate, double exact,
+                                   double max_relative_width, const char* label = "") {
   EXPECT_LE(estimate.low, exact) << label;
   EXPECT_GE(estimate.high, exact) << label;
   EXPECT_LT(estimate.high - estimate.low, max_relative_width * estimate.value)

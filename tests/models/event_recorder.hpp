@@ -9,15 +9,15 @@
 
 namespace nines::test {
 
-/// Records, in order, each event as (time, slot, -1) and each reward as (time, measure, amount).
+/// Records, in order, events as (time, source, -1) and measured amounts as (time, id, amount).
 class EventRecorder final : public EventObserver, public Observer {
  public:
-  std::vector<std::tuple<double, std::uint32_t, double>> lines;
-  void on_event(double t_s, SlotId slot, const StateView&) override {
-    lines.emplace_back(t_s, static_cast<std::uint32_t>(slot), -1.0);
+  std::vector<std::tuple<double, std::uint32_t, double>> trace;
+  void on_event(double t_s, EventSourceId slot, const StateView&) override {
+    trace.emplace_back(t_s, static_cast<std::uint32_t>(slot), -1.0);
   }
-  void on_reward(const Snapshot& snapshot, MeasureId measure, double amount) override {
-    lines.emplace_back(snapshot.time_s, static_cast<std::uint32_t>(measure), amount);
+  void on_reward(const ObserverRunView& snapshot, MeasureId measure, double amount) override {
+    trace.emplace_back(snapshot.time_s, static_cast<std::uint32_t>(measure), amount);
   }
 };
 

@@ -19,7 +19,7 @@ ServiceEstimates simulate_one_hour(const std::string& components, const std::str
   return result.service();
 }
 
-double service_downtime_s(const ServiceEstimates& service) {
+double downtime_in_one_hour_s(const ServiceEstimates& service) {
   return (1.0 - service.availability.value) * kHour_s;
 }
 
@@ -43,7 +43,7 @@ TEST(MySql, SemiSynchronousPrimaryWaitsForOnlyOneReplica) {
 /// Ceph 17, OSDMonitor.cc, `prepare_pool_size`: a 4 + 2 erasure-coded pool needs five chunks.
 TEST(Ceph, ErasureCodedPoolStopsAtTheSecondLostChunk) {
   const auto downtime_s = [](const char* need) {
-    return service_downtime_s(
+    return downtime_in_one_hour_s(
         simulate_one_hour("  part-[1..6]: {kind: node, failures: {disk: {time_to_failure: never, "
                           "time_to_repair: 1h, destroys_data: true}}}\n",
                           fmt::format("policy: raid, parity: 2, rebuild: 1h, restore: 1h, members: "
@@ -60,7 +60,7 @@ TEST(Ceph, ErasureCodedPoolStopsAtTheSecondLostChunk) {
 /// NGINX 1.22, ngx_http_upstream_module: "If there is only a single server in a group, max_fails …
 /// parameters are ignored".
 TEST(Nginx, NeverMarksItsOnlyServerAsDown) {
-  EXPECT_NEAR(service_downtime_s(simulate_one_hour(
+  EXPECT_NEAR(downtime_in_one_hour_s(simulate_one_hour(
                   "  web: {kind: node}\n",
                   "policy: active_active, members: web, redispatch: each, detection: "
                   "passive",
@@ -102,7 +102,7 @@ TEST(LostWrites, OfOnePartitionCountAsOneIncident) {
 /// (5 min) before it releases the leader key. A silent host loses the key when its TTL expires.
 TEST(Patroni, RestartsACrashedPrimaryBeforeFailingOver) {
   const auto downtime_s = [](const char* extra_keys, const char* fault) {
-    return service_downtime_s(simulate_one_hour(
+    return downtime_in_one_hour_s(simulate_one_hour(
         "  db-[1..2]: {kind: node}\n",
         fmt::format("policy: active_standby, members: db-*, takeover: 0s, "
                     "detection: {{heartbeat: {{interval: 10s, misses: 3{}}}}}",
@@ -126,7 +126,7 @@ TEST(Failback, WorksInAGroupThatRequiresAQuorum) {
                         "failback: automatic, failback_takes: 10s",
                         "", "  - {at: 10min, component: db-1, for: 10min}\n");
   // Detection takes 2 to 3 s, and the failback takes 10 s.
-  EXPECT_NEAR(service_downtime_s(service), 12.5, 0.1);
+  EXPECT_NEAR(downtime_in_one_hour_s(service), 12.5, 0.1);
 }
 
 }  // namespace

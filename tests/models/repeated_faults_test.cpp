@@ -45,7 +45,7 @@ TEST(Retries, RedispatchIsTooLateIfEarlierTriesExceedTheClientTimeout) {
   // Redispatch would follow three 10 s tries, after the client's 25 s timeout. Detection needs
   // three checks: the first starts within 60 s, each takes 60 s, and they are 60 s apart.
   const double undetected_s = 30.0 + 60.0 + 2 * 120.0;
-  expect_agrees(per_run(*result.service().failed_requests_per_year, kHour_s),
+  expect_agrees(rescale_to_one_run(*result.service().failed_requests_per_year, kHour_s),
                 10.0 / 3.0 * undetected_s, "failed requests");
 }
 
@@ -68,11 +68,12 @@ TEST(SplitBrain, DurationIsCountedUntilTheEndOfTheRun) {
       fixed_runs(kHour_s, 128));
   // VRRP waits 3 intervals plus a skew of 157/256 s from the last advertisement, 0 to 1 s earlier.
   const double detection_s = 3.0 + 157.0 / 256.0 - 0.5;
-  EXPECT_NEAR(per_run(result.estimates.groups.front().split_brain_per_year_s, kHour_s).value,
-              3000.0 - detection_s, 0.5);
+  EXPECT_NEAR(
+      rescale_to_one_run(result.estimates.groups.front().split_brain_per_year_s, kHour_s).value,
+      3000.0 - detection_s, 0.5);
 }
 
-TEST(Failback, CountIncludesAllBlocksOfRuns) {
+TEST(Failback, CountIsMergedOverAllRunBatches) {
   const SimulatedTopology result = run_topology(
       "nines: 1\n"
       "components: {users: {kind: client}, \"n-[1..2]\": {kind: node}}\n"
@@ -80,8 +81,8 @@ TEST(Failback, CountIncludesAllBlocksOfRuns) {
       "services: {s: {from: users, through: g}}\n"
       "faults: [{at: 10min, component: n-1, for: 5min}]\n",
       fixed_runs(kHour_s, 256));
-  EXPECT_NEAR(per_run(result.estimates.groups.front().failbacks_per_year, kHour_s).value, 1.0,
-              1e-9);
+  EXPECT_NEAR(rescale_to_one_run(result.estimates.groups.front().failbacks_per_year, kHour_s).value,
+              1.0, 1e-9);
 }
 
 TEST(TimeBetweenOutages, MedianIsUnbiasedDespiteCensoring) {
@@ -110,43 +111,45 @@ TEST(Sessions, AreLostInProportionToEachGroupsShare) {
       "faults: [{at: 10min, component: r-1, for: 10min}]\n",
       fixed_runs(kHour_s, 64));
   // Each group holds half of the sessions. One of its six server pairs is entirely in rack r-1.
-  EXPECT_NEAR(result.service().max_session_loss, 1200.0 / 6.0, 1e-6);
+  EXPECT_NEAR(result.service().max_sessions_lost_at_once, 1200.0 / 6.0, 1e-6);
 }
 
 TEST(RepeatedFaults, DegradeTimeoutRestartsAfterTheReplicaReturns) {
-  const ReplicaRun run = replica_run(
-      database_pair("replication: {mode: synchronous, degrade_after: 10s}, detection: perfect",
-                    fault("db-2", 100, 100) + fault("db-2", 300, 100)));
-  EXPECT_NEAR(run.rejected, 2 * 10.0 * 200.0, 1e-6);
+  const ReplicationRunResult run = simulate_replica_run(primary_replica_yaml(
+      "replication: {mode: synchronous, degrade_after: 10s}, detection: perfect",
+      scripted_fault_yaml("db-2", 100, 100) + scripted_fault_yaml("db-2", 300, 100)));
+  EXPECT_NEAR(run.rejected_requests, 2 * 10.0 * 200.0, 1e-6);
 }
 
-TEST(RepeatedFaults, ReplicaLevelWithTheNewPrimaryNeedsNoResync) {
+TEST(RepeatedFaults, ReplicaInSyncWithTheNewPrimaryNeedsNoResync) {
   // If db-3 had diverged, its 1,000 s resync would block the second failover.
-  const ReplicaRun run = replica_run(
-      database_pair("replication: {lag: 1s, data: 100GB, resync: 100MB/s}, detection: perfect",
-                    fault("db-1", 100, 5'000) + fault("db-2", 200, 5'000), {}, "writes: 200/s", 3));
+  const ReplicationRunResult run = simulate_replica_run(primary_replica_yaml(
+      "replication: {lag: 1s, data: 100GB, resync: 100MB/s}, detection: perfect",
+      scripted_fault_yaml("db-1", 100, 5'000) + scripted_fault_yaml("db-2", 200, 5'000), {},
+      "writes: 200/s", 3));
   EXPECT_NEAR(run.down_s, 0.0, 1e-6);
 }
 
 TEST(RepeatedFaults, StalePromotionDelayRestartsAtEachFailure) {
-  const ReplicaRun run =
-      replica_run(database_pair("replication: {lag: 1s}, stale_promotion: {after: 60s}, "
-                                "detection: perfect",
-                                fault("db-2", 100, 100) + fault("db-1", 150, 1'000) +
-                                    fault("db-1", 2'000, 100) + fault("db-2", 2'050, 1'000)),
-                  3'600);
+  const ReplicationRunResult run = simulate_replica_run(
+      primary_replica_yaml(
+          "replication: {lag: 1s}, stale_promotion: {after: 60s}, "
+          "detection: perfect",
+          scripted_fault_yaml("db-2", 100, 100) + scripted_fault_yaml("db-1", 150, 1'000) +
+              scripted_fault_yaml("db-1", 2'000, 100) + scripted_fault_yaml("db-2", 2'050, 1'000)),
+      3'600);
   // Twice: both members are down for 50 s, then the stale replica waits 60 s for the newer one.
   EXPECT_NEAR(run.down_s, 2 * (50.0 + 60.0), 1e-6);
 }
 
 TEST(Backups, OfAQuorumGroupAreSkippedWhileAllMembersAreDown) {
-  const std::string all_lose_disks = fault("n-1", 1'000, 100, ", mode: burn") +
-                                     fault("n-2", 1'000, 100, ", mode: burn") +
-                                     fault("n-3", 1'000, 100, ", mode: burn");
-  const std::string all_silent = fault("n-1", 700, 200, ", effect: silent") +
-                                 fault("n-2", 700, 200, ", effect: silent") +
-                                 fault("n-3", 700, 200, ", effect: silent");
-  const ReplicaRun run = replica_run(
+  const std::string all_lose_disks = scripted_fault_yaml("n-1", 1'000, 100, ", mode: burn") +
+                                     scripted_fault_yaml("n-2", 1'000, 100, ", mode: burn") +
+                                     scripted_fault_yaml("n-3", 1'000, 100, ", mode: burn");
+  const std::string all_silent = scripted_fault_yaml("n-1", 700, 200, ", effect: silent") +
+                                 scripted_fault_yaml("n-2", 700, 200, ", effect: silent") +
+                                 scripted_fault_yaml("n-3", 700, 200, ", effect: silent");
+  const ReplicationRunResult run = simulate_replica_run(
       "nines: 1\n"
       "types: {disk: {failures: {burn: {mttf: 100000y, mttr: 100s, destroys_data: true}}}}\n"
       "components: {users: {kind: client}, \"n-[1..3]\": {kind: node, type: disk}}\n"
@@ -157,8 +160,8 @@ TEST(Backups, OfAQuorumGroupAreSkippedWhileAllMembersAreDown) {
           all_silent + all_lose_disks,
       1'200);
   // All members are down for the backup at 800 s, so the latest backup is from 400 s.
-  ASSERT_EQ(run.data_losses, 1);
-  EXPECT_NEAR(run.lost(), (300.0 + 100.0) * 10.0, 1e-6);
+  ASSERT_EQ(run.total_data_loss_count, 1);
+  EXPECT_NEAR(run.total_lost_writes(), (300.0 + 100.0) * 10.0, 1e-6);
 }
 
 /// Returns a topology of three machines whose disks fail only through scripted faults.
@@ -178,29 +181,34 @@ const std::string kDiskLoss = ", mode: burn";
 
 TEST(RepeatedFaults, ResyncRestartsAfterAllItsSourcesFail) {
   // The 1,000 s resync starts at 200 s and restarts at 600 s, so it is unfinished at 1,300 s.
-  const ReplicaRun run = replica_run(
+  const ReplicationRunResult run = simulate_replica_run(
       three_disks_yaml(
           "policy: quorum, members: n-*, election: none, replication: {data: 100GB, resync: "
           "100MB/s}",
           "writes: 10/s",
-          fault("n-1", 100, 100, kDiskLoss) + fault("n-2", 500, 100, kSilent) +
-              fault("n-3", 500, 100, kSilent) + fault("n-2", 1'300, 50, kSilent)),
+          scripted_fault_yaml("n-1", 100, 100, kDiskLoss) +
+              scripted_fault_yaml("n-2", 500, 100, kSilent) +
+              scripted_fault_yaml("n-3", 500, 100, kSilent) +
+              scripted_fault_yaml("n-2", 1'300, 50, kSilent)),
       2'000);
   EXPECT_NEAR(run.down_s, 100.0 + 50.0, 1e-6);
 }
 
 TEST(RepeatedFaults, TotalDataLossDoesNotRecountEarlierLostWrites) {
-  const ReplicaRun run = replica_run(three_disks_yaml(
+  const ReplicationRunResult run = simulate_replica_run(three_disks_yaml(
       "policy: quorum, members: n-*, election: none, write_quorum: 1", "writes: 10/s",
-      fault("n-2", 100, 100, kSilent) + fault("n-3", 100, 100, kSilent) +
-          fault("n-1", 190, 500, kDiskLoss) + fault("n-1", 800, 100, kDiskLoss) +
-          fault("n-2", 800, 100, kDiskLoss) + fault("n-3", 800, 100, kDiskLoss)));
+      scripted_fault_yaml("n-2", 100, 100, kSilent) +
+          scripted_fault_yaml("n-3", 100, 100, kSilent) +
+          scripted_fault_yaml("n-1", 190, 500, kDiskLoss) +
+          scripted_fault_yaml("n-1", 800, 100, kDiskLoss) +
+          scripted_fault_yaml("n-2", 800, 100, kDiskLoss) +
+          scripted_fault_yaml("n-3", 800, 100, kDiskLoss)));
   // Every acknowledged write is lost. None were accepted from 190 s to 200 s.
-  EXPECT_NEAR(run.lost(), (800.0 - 10.0) * 10.0, 1e-6);
+  EXPECT_NEAR(run.total_lost_writes(), (800.0 - 10.0) * 10.0, 1e-6);
 }
 
 TEST(RepeatedFaults, HostFailureAbortsAStartUpInProgress) {
-  const ReplicaRun run = replica_run(
+  const ReplicationRunResult run = simulate_replica_run(
       "nines: 1\n"
       "components:\n"
       "  users: {kind: client}\n"
@@ -209,69 +217,73 @@ TEST(RepeatedFaults, HostFailureAbortsAStartUpInProgress) {
       "groups: {g: {policy: active_active, members: app}}\n"
       "services: {s: {from: users, through: g, workload: {reads: 10/s}}}\n"
       "faults:\n" +
-          fault("h-1", 100, 100) + fault("h-2", 300, 5'000),
+          scripted_fault_yaml("h-1", 100, 100) + scripted_fault_yaml("h-2", 300, 5'000),
       2'000);
   // The app moves to h-2 at 110 s and back to h-1 at 310 s, where it takes 600 s to start.
   EXPECT_NEAR(run.down_s, 910.0 - 100.0, 1e-6);
 }
 
 TEST(RepeatedFaults, WriteConflictsRecurInASecondPartitionWithAMemberDown) {
-  const ReplicaRun run = replica_run(
+  const ReplicationRunResult run = simulate_replica_run(
       "nines: 1\n"
       "components: {users: {kind: client}, \"n-[1..3]\": {kind: node}}\n"
       "streams: {s-1: {to: n-1}, s-2: {to: n-2}, s-3: {to: n-3}}\n"
       "groups: {g: {policy: multi_primary, members: n-*, replication: {conflicts: 10 %}}}\n"
       "services: {s: {from: users, through: g, workload: {writes: 200/s}}}\n"
       "faults:\n" +
-      fault("s-1", 100, 100) + fault("s-2", 100, 100) + fault("s-3", 100, 100) +
-      fault("n-3", 300, 5'000) + fault("s-1", 400, 100));
-  ASSERT_EQ(run.amounts.size(), 2U);
-  for (const double amount : run.amounts) EXPECT_NEAR(amount, 0.1 * 100 * 200, 1e-6);
+      scripted_fault_yaml("s-1", 100, 100) + scripted_fault_yaml("s-2", 100, 100) +
+      scripted_fault_yaml("s-3", 100, 100) + scripted_fault_yaml("n-3", 300, 5'000) +
+      scripted_fault_yaml("s-1", 400, 100));
+  ASSERT_EQ(run.writes_per_loss.size(), 2U);
+  for (const double amount : run.writes_per_loss) EXPECT_NEAR(amount, 0.1 * 100 * 200, 1e-6);
 }
 
 TEST(RepeatedFaults, MaxLagTimerRestartsAfterTheReplicaReturns) {
-  const ReplicaRun run = replica_run(
-      database_pair("replication: {lag: 1s, min_replicas: 1, max_lag: 10s}, detection: perfect",
-                    fault("db-2", 100, 6) + fault("db-2", 108, 6)));
-  EXPECT_EQ(run.rejected, 0.0);
+  const ReplicationRunResult run = simulate_replica_run(primary_replica_yaml(
+      "replication: {lag: 1s, min_replicas: 1, max_lag: 10s}, detection: perfect",
+      scripted_fault_yaml("db-2", 100, 6) + scripted_fault_yaml("db-2", 108, 6)));
+  EXPECT_EQ(run.rejected_requests, 0.0);
 }
 
 TEST(RepeatedFaults, HintedHandoffCoversTwoShortOutages) {
-  const ReplicaRun run = replica_run(
-      three_disks_yaml("policy: quorum, members: n-*, election: none, read_quorum: 1, "
-                       "replication: {catch_up: 100s, hint_window: 100s, repair: 5000s}",
-                       "reads: 300/s, writes: 10/s",
-                       fault("n-1", 100, 60, kSilent) + fault("n-1", 170, 60, kSilent)));
+  const ReplicationRunResult run = simulate_replica_run(three_disks_yaml(
+      "policy: quorum, members: n-*, election: none, read_quorum: 1, "
+      "replication: {catch_up: 100s, hint_window: 100s, repair: 5000s}",
+      "reads: 300/s, writes: 10/s",
+      scripted_fault_yaml("n-1", 100, 60, kSilent) + scripted_fault_yaml("n-1", 170, 60, kSilent)));
   // n-1 answers a third of the reads, and is stale from 160 s to 170 s and from 230 s to 330 s.
-  EXPECT_NEAR(run.stale, (10.0 + 100.0) * 100.0, 1e-6);
+  EXPECT_NEAR(run.stale_reads, (10.0 + 100.0) * 100.0, 1e-6);
 }
 
 TEST(RepeatedFaults, DegradeTimeoutRestartsOnTheNewPrimary) {
-  const ReplicaRun run = replica_run(
-      database_pair("replication: {mode: synchronous, degrade_after: 10s}, detection: perfect",
-                    fault("db-3", 100, 5'000) + fault("db-1", 150, 5'000), {}, "writes: 200/s", 3));
-  EXPECT_NEAR(run.rejected, 2 * 10.0 * 200.0, 1e-6);
+  const ReplicationRunResult run = simulate_replica_run(primary_replica_yaml(
+      "replication: {mode: synchronous, degrade_after: 10s}, detection: perfect",
+      scripted_fault_yaml("db-3", 100, 5'000) + scripted_fault_yaml("db-1", 150, 5'000), {},
+      "writes: 200/s", 3));
+  EXPECT_NEAR(run.rejected_requests, 2 * 10.0 * 200.0, 1e-6);
 }
 
 TEST(Backups, OfAPrimaryReplicaGroupAreSkippedWithoutAPrimary) {
   std::string faults;
   for (const char* const member : {"n-1", "n-2", "n-3"}) {
-    faults += fault(member, 700, 200, kSilent) + fault(member, 1'000, 100, kDiskLoss);
+    faults += scripted_fault_yaml(member, 700, 200, kSilent) +
+              scripted_fault_yaml(member, 1'000, 100, kDiskLoss);
   }
-  const ReplicaRun run =
-      replica_run(three_disks_yaml("policy: primary_replica, members: n-*, detection: perfect, "
-                                   "replication: {lag: 0s}, backup: {every: 400s, restore: 60s}",
-                                   "writes: 200/s", faults),
-                  1'500);
-  ASSERT_FALSE(run.amounts.empty());
-  EXPECT_NEAR(run.amounts.front(), (300.0 + 100.0) * 200.0, 1e-6);
+  const ReplicationRunResult run = simulate_replica_run(
+      three_disks_yaml("policy: primary_replica, members: n-*, detection: perfect, "
+                       "replication: {lag: 0s}, backup: {every: 400s, restore: 60s}",
+                       "writes: 200/s", faults),
+      1'500);
+  ASSERT_FALSE(run.writes_per_loss.empty());
+  EXPECT_NEAR(run.writes_per_loss.front(), (300.0 + 100.0) * 200.0, 1e-6);
 }
 
 TEST(RepeatedFaults, MaxStalenessTimerRestartsAfterTheReplicaCatchesUp) {
-  const ReplicaRun run = replica_run(database_pair(
+  const ReplicationRunResult run = simulate_replica_run(primary_replica_yaml(
       "replication: {lag: 0s}, reads: any, max_staleness: 100s, detection: perfect",
-      fault("wan", 100, 60) + fault("wan", 190, 60), kStream, "reads: 200/s, writes: 10/s"));
-  EXPECT_NEAR(run.stale, 2 * 60.0 * 100.0, 1e-6);
+      scripted_fault_yaml("wan", 100, 60) + scripted_fault_yaml("wan", 190, 60), kStream,
+      "reads: 200/s, writes: 10/s"));
+  EXPECT_NEAR(run.stale_reads, 2 * 60.0 * 100.0, 1e-6);
 }
 
 /// Simulates one hour of a group with scripted faults, and returns the group's estimates.
@@ -288,34 +300,35 @@ GroupEstimates simulate_group(const std::string& keys, const std::string& faults
 }
 
 TEST(FailoverCount, ManualFailoverFailsIfTheStandbyFailsFirst) {
-  const GroupEstimates group =
-      simulate_group("policy: active_standby, detection: perfect, automatic: 0 %, otherwise: 10min",
-                     fault("n-1", 600, 3'600) + fault("n-2", 900, 3'600));
-  EXPECT_NEAR(per_run(group.failed_failovers_per_year, kHour_s).value, 1.0, 1e-9);
+  const GroupEstimates group = simulate_group(
+      "policy: active_standby, detection: perfect, automatic: 0 %, otherwise: 10min",
+      scripted_fault_yaml("n-1", 600, 3'600) + scripted_fault_yaml("n-2", 900, 3'600));
+  EXPECT_NEAR(rescale_to_one_run(group.failed_failovers_per_year, kHour_s).value, 1.0, 1e-9);
 }
 
 TEST(FailoverCount, ExcludesARestartAfterAllMembersWereDown) {
-  const GroupEstimates group = simulate_group("policy: active_standby, detection: perfect",
-                                              fault("n-1", 600, 1'200) + fault("n-2", 900, 1'200));
-  EXPECT_NEAR(per_run(group.failovers_per_year, kHour_s).value, 1.0, 1e-9);
+  const GroupEstimates group = simulate_group(
+      "policy: active_standby, detection: perfect",
+      scripted_fault_yaml("n-1", 600, 1'200) + scripted_fault_yaml("n-2", 900, 1'200));
+  EXPECT_NEAR(rescale_to_one_run(group.failovers_per_year, kHour_s).value, 1.0, 1e-9);
 }
 
 TEST(RepeatedFaults, FailbackDelayRestartsAfterEachRecovery) {
   const GroupEstimates group = simulate_group(
       "policy: active_standby, detection: perfect, failback: automatic, failback_after: 40min",
-      fault("n-1", 600, 300) + fault("n-1", 1'200, 60));
+      scripted_fault_yaml("n-1", 600, 300) + scripted_fault_yaml("n-1", 1'200, 60));
   EXPECT_EQ(group.failbacks_per_year.value, 0.0);
 }
 
 TEST(FailoverCount, ElectionFailsIfTheMajorityIsLost) {
-  const GroupEstimates group =
-      simulate_group("policy: quorum, election: {delay: {takes: 60s}}",
-                     fault("n-1", 100, 7'200) + fault("n-2", 130, 7'200), 3);
-  EXPECT_NEAR(per_run(group.failed_failovers_per_year, kHour_s).value, 1.0, 1e-9);
+  const GroupEstimates group = simulate_group(
+      "policy: quorum, election: {delay: {takes: 60s}}",
+      scripted_fault_yaml("n-1", 100, 7'200) + scripted_fault_yaml("n-2", 130, 7'200), 3);
+  EXPECT_NEAR(rescale_to_one_run(group.failed_failovers_per_year, kHour_s).value, 1.0, 1e-9);
 }
 
 TEST(RepeatedFaults, LeaderStepDownTimerRestartsWhenTheMajorityReturns) {
-  const ReplicaRun run = replica_run(
+  const ReplicationRunResult run = simulate_replica_run(
       "nines: 1\n"
       "components: {users: {kind: client}, sw: {kind: switch}, \"n-[1..3]\": {kind: node}}\n"
       "links: {u: {between: [users, sw]}, l-1: {between: [n-1, sw]}, l-2: {between: [n-2, sw]},\n"
@@ -324,12 +337,12 @@ TEST(RepeatedFaults, LeaderStepDownTimerRestartsWhenTheMajorityReturns) {
       "1s}}}}\n"
       "services: {s: {from: users, through: g, workload: {writes: 10/s}}}\n"
       "faults:\n" +
-      fault("sw", 100, 60) + fault("sw", 180, 60));
+      scripted_fault_yaml("sw", 100, 60) + scripted_fault_yaml("sw", 180, 60));
   EXPECT_NEAR(run.down_s, 2 * 60.0, 1e-6);
 }
 
 TEST(RepeatedFaults, CacheWarmUpRestartsAfterEachFailure) {
-  const ReplicaRun run = replica_run(
+  const ReplicationRunResult run = simulate_replica_run(
       "nines: 1\n"
       "components: {users: {kind: client}, c: {kind: node}, db: {kind: node}}\n"
       "groups:\n"
@@ -337,13 +350,14 @@ TEST(RepeatedFaults, CacheWarmUpRestartsAfterEachFailure) {
       "  store: {policy: active_active, members: db}\n"
       "services: {s: {from: users, through: [cache, store], workload: {reads: 200/s}}}\n"
       "faults:\n" +
-      fault("c", 100, 10) + fault("c", 150, 10) + fault("db", 215, 40));
-  EXPECT_NEAR(run.rejected, 40.0 * 200.0, 1e-6);
+      scripted_fault_yaml("c", 100, 10) + scripted_fault_yaml("c", 150, 10) +
+      scripted_fault_yaml("db", 215, 40));
+  EXPECT_NEAR(run.rejected_requests, 40.0 * 200.0, 1e-6);
 }
 
-TEST(PointAvailability, IncludesAllBlocksOfRuns) {
+TEST(PointAvailability, IsMergedOverAllRunBatches) {
   Campaign campaign = fixed_runs(kHour_s, 256);
-  campaign.measure_options.sample_times_s = {900.0};
+  campaign.measure_options.point_availability_times_s = {900.0};
   const SimulatedTopology result = run_topology(
       "nines: 1\n"
       "components: {users: {kind: client}, n: {kind: node}}\n"
@@ -365,7 +379,7 @@ TEST(StructuralAnalysis, TreatsRepairsAsIndependentIfTheCrewIsLargeEnough) {
           "groups: {g: {policy: active_active, members: a-*}}\n"
           "services: {app: {from: users, through: [g]}}\n"),
       0, {});
-  EXPECT_TRUE(analysis.no_probability_reasons.empty());
+  EXPECT_TRUE(analysis.why_no_probabilities.empty());
   EXPECT_NEAR(analysis.unavailability_low, std::pow(10.0 / 730.0, 2), 1e-12);
 }
 

@@ -41,9 +41,9 @@ FLOORS = ("engine", "models", "topologies", "studies", "gui")
 # Which tests of which programs look: those that take seconds.
 SUITES = {
     "engine_tests": "*", "solver_tests": "*",
-    "models_tests": "-Generated*:Textbook*:ReplicationExact*:*SimulationAndChainAgree*:HealthCheckDelay*", "exact_tests": "-Bdd*",
+    "models_tests": "-Generated*:Textbook*:ReplicationExact*:*SimulationAgreesWithTheMarkovChain*:HealthCheckDelay*", "exact_tests": "-Bdd*",
     "topologies_tests": "*", "study_tests": "-Docs*",
-    "estimate_tests": "-*/Library.*:Library/*:*TheLibrary*:Robustness*:Memory*:*Cover*:Undersampled*:InputUncertainty*:Dormancy*",
+    "estimate_tests": "-*/LibraryTopologySimulation.*:Library/*:*TheLibrary*:Robustness*:Memory*:*Cover*:Undersampled*:InputUncertainty*:Dormancy*",
     "cli_tests": "*", "lesson_tests": "*", "purchase_tests": "*", "editing_tests": "*",
     "gui_tests": "-SimulationRun*:EventLoop*:GuiCommandLine*",
 }

@@ -18,41 +18,41 @@
 namespace nines::test {
 
 /// The exact values of one reference case, by measure name.
-class ReferenceValues {
+class ReferenceCaseValues {
  public:
-  explicit ReferenceValues(const std::string& id) : id_("P-" + id) {
+  explicit ReferenceCaseValues(const std::string& id) : case_id_("P-" + id) {
     std::ifstream file(source_path("tests/reference/public.json"));
     const auto all = nlohmann::json::parse(file);
     for (const auto& entry : all.at("cases")) {
-      if (entry.at("id") != id_) continue;
+      if (entry.at("id") != case_id_) continue;
       for (const auto& measure : entry.at("measures")) {
         if (measure.at("value").is_number()) {
           values_[measure.at("measure")] = measure.at("value").get<double>();
         }
       }
     }
-    EXPECT_FALSE(values_.empty()) << id_ << " is not in public.json";
+    EXPECT_FALSE(values_.empty()) << case_id_ << " is not in public.json";
   }
 
   double exact_value(const std::string& measure) const { return values_.at(measure); }
 
   /// `unit` converts the reference value to the estimate's unit, such as 3600 for hours to seconds.
   void expect_estimate(const Estimate& e, const std::string& measure, double unit = 1.0) const {
-    expect_agrees(e, exact_value(measure) * unit, id_ + " " + measure);
+    expect_agrees(e, exact_value(measure) * unit, case_id_ + " " + measure);
   }
   void expect_probability(const Estimate& e, const std::string& measure) const {
-    expect_agrees(e, exact_value(measure), id_ + " " + measure, true);
+    expect_agrees(e, exact_value(measure), case_id_ + " " + measure, true);
   }
 
  private:
-  std::string id_;
+  std::string case_id_;
   std::map<std::string, double> values_;
 };
 
 /// The raw measures of one reference case, including non-numeric ones such as cut sets.
-class ReferenceTable {
+class ReferenceCaseJson {
  public:
-  explicit ReferenceTable(const std::string& id) {
+  explicit ReferenceCaseJson(const std::string& id) {
     std::ifstream file(source_path("tests/reference/public.json"));
     const auto all = nlohmann::json::parse(file);
     for (const auto& entry : all.at("cases")) {
@@ -67,14 +67,14 @@ class ReferenceTable {
     return at != values_.end() && at->second.is_number();
   }
   /// Returns the number of numeric measures whose name contains `substring`.
-  int count_names_containing(const std::string& substring) const {
+  int count_measures_containing(const std::string& substring) const {
     int count = 0;
     for (const auto& [name, value] : values_) {
       count += value.is_number() && name.find(substring) != std::string::npos ? 1 : 0;
     }
     return count;
   }
-  std::set<std::set<std::string>> name_sets(const std::string& measure) const {
+  std::set<std::set<std::string>> component_name_sets(const std::string& measure) const {
     std::set<std::set<std::string>> all_sets;
     for (const auto& set : values_.at(measure)) {
       all_sets.insert(set.get<std::set<std::string>>());
@@ -86,21 +86,25 @@ class ReferenceTable {
   std::map<std::string, nlohmann::json> values_;
 };
 
-/// Returns `runs` in long mode and a quarter of them in quick mode. That doubles the standard
+/// Returns `runs` in the long test suite and a quarter in the quick one. That doubles the standard
 /// errors, so a five-sigma bound is as reliable but detects only errors twice as large.
-inline std::uint64_t scaled_runs(std::uint64_t runs) { return quick_or_long((runs + 3) / 4, runs); }
+inline std::uint64_t runs_for_test_mode(std::uint64_t runs) {
+  return quick_or_long((runs + 3) / 4, runs);
+}
 
-/// Equals `scaled_runs`. Marks cases whose standard errors are well below the required limit.
-inline std::uint64_t scaled_ample_runs(std::uint64_t runs) { return scaled_runs(runs); }
+/// Same as `runs_for_test_mode`; marks cases whose standard error is far below the allowed one.
+inline std::uint64_t runs_for_low_variance_case(std::uint64_t runs) {
+  return runs_for_test_mode(runs);
+}
 
 inline Campaign campaign_of_years(double horizon_y, std::uint64_t runs) {
   Campaign e;
   e.horizon_s = horizon_y * kYear_s;
-  e.runs = scaled_runs(runs);
+  e.runs = runs_for_test_mode(runs);
   return e;
 }
 
-inline Campaign steady_campaign(double horizon_y, std::uint64_t runs) {
+inline Campaign steady_state_campaign(double horizon_y, std::uint64_t runs) {
   Campaign e = campaign_of_years(horizon_y, runs);
   e.steady_state = true;
   e.pilot_event_budget = quick_or_long(2e5, 5e6);
@@ -109,7 +113,7 @@ inline Campaign steady_campaign(double horizon_y, std::uint64_t runs) {
 
 inline Campaign first_outage_campaign(std::uint64_t runs) {
   Campaign e;
-  e.runs = scaled_runs(runs);
+  e.runs = runs_for_test_mode(runs);
   e.horizon_s = std::numeric_limits<double>::infinity();
   e.measure_options.until_first_outage = true;
   return e;
@@ -122,12 +126,12 @@ inline Campaign bounded_first_outage_campaign(double horizon_s, std::uint64_t ru
   return e;
 }
 
-inline Campaign sampling_campaign(const std::vector<double>& hours, double horizon_h,
-                                  std::uint64_t runs) {
+inline Campaign point_availability_campaign(const std::vector<double>& hours, double horizon_h,
+                                            std::uint64_t runs) {
   Campaign e;
-  e.runs = scaled_runs(runs);
+  e.runs = runs_for_test_mode(runs);
   e.horizon_s = horizon_h * kHour_s;
-  for (const double h : hours) e.measure_options.sample_times_s.push_back(h * kHour_s);
+  for (const double h : hours) e.measure_options.point_availability_times_s.push_back(h * kHour_s);
   return e;
 }
 
@@ -153,7 +157,7 @@ inline Estimate downtime_cdf(double hours, const SimulatedTopology& result) {
 }
 
 /// Checks steady-state availability and unavailability, which nearly every case lists.
-inline void expect_steady_availability(const ReferenceValues& c, const SimulatedTopology& a,
+inline void expect_steady_availability(const ReferenceCaseValues& c, const SimulatedTopology& a,
                                        std::size_t service = 0) {
   const ServiceEstimates& s = a.service(service);
   c.expect_estimate(s.unavailability, "steady_unavailability");

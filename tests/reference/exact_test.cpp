@@ -14,28 +14,28 @@ namespace {
 
 constexpr double kRelativeTolerance = 1e-9;
 
-ExactSolution solve_yaml(const std::string& text, const ExactRequest& request = {},
+ExactSolution solve_yaml(const std::string& text, const ExactSolverOptions& request = {},
                          DistributionForm form = DistributionForm::as_written) {
   const auto system = compile(topology_from_yaml(text), form);
   return solve_exact(*system, request);
 }
 
-ExactRequest request_at_hours(const std::vector<double>& hours) {
-  ExactRequest request;
+ExactSolverOptions exact_request_at_hours(const std::vector<double>& hours) {
+  ExactSolverOptions request;
   for (const double h : hours) request.time_points_s.push_back(h * kHour_s);
   return request;
 }
 
-ExactRequest request_with_horizon(double hours) {
-  ExactRequest request;
+ExactSolverOptions exact_request_with_horizon(double hours) {
+  ExactSolverOptions request;
   request.horizon_s = hours * kHour_s;
   return request;
 }
 
 /// Compares solver results with a reference case. `unit` converts the reference to our unit.
-class SolverCase : public ReferenceValues {
+class ExactSolutionChecker : public ReferenceCaseValues {
  public:
-  using ReferenceValues::ReferenceValues;
+  using ReferenceCaseValues::ReferenceCaseValues;
   void expect_value(double actual, const std::string& measure, double unit = 1.0,
                     double tolerance = kRelativeTolerance) const {
     const double expected = exact_value(measure) * unit;
@@ -49,7 +49,7 @@ class SolverCase : public ReferenceValues {
     expect_value(s.outages_per_s * kYear_s, "outage_frequency_per_year");
   }
   void expect_time_to_first_outage(const ExactService& s) const {
-    expect_value(*s.mean_time_to_outage_s, "MTTFF_h", kHour_s);
+    expect_value(*s.mean_time_to_first_outage_s, "MTTFF_h", kHour_s);
   }
 };
 
@@ -60,7 +60,7 @@ double cut_set_unavailability(const ExactService& s, const std::vector<std::stri
   return 0.0;
 }
 
-TEST(SharedCrew, RepairsAsManyComponentsAsItHasMembers) {
+TEST(ProcessorSharingCrew, RepairsAsManyComponentsAsItHasMembers) {
   // Machine-repairman model with four machines and two repairers; the service is down once two
   // machines have failed (Kleinrock, "Queueing Systems", volume 1, 1975, section 3.8).
   const ExactService s =
@@ -86,31 +86,33 @@ TEST(SharedCrew, RepairsAsManyComponentsAsItHasMembers) {
 }
 
 TEST(ExactCase, A01_SingleRepairableNode) {
-  const SolverCase c("A01");
+  const ExactSolutionChecker c("A01");
   const std::string text = one_node_yaml("mttf: 1000h, mttr: 4h");
-  const ExactService s = solve_yaml(text, request_at_hours({10})).services[0];
+  const ExactService s = solve_yaml(text, exact_request_at_hours({10})).services[0];
   c.expect_steady_state(s);
   c.expect_outage_frequency(s);
   c.expect_value(-std::log10(s.unavailability), "nines");
   c.expect_value(s.unavailability * kYear_s, "downtime_min_per_year", 60.0);
   c.expect_value(1.0 - s.point_unavailability[0], "A(t=10h)");
-  const ExactService day = solve_yaml(text, request_with_horizon(24)).services[0];
+  const ExactService day = solve_yaml(text, exact_request_with_horizon(24)).services[0];
   c.expect_value(1.0 - day.horizon->unavailability, "mean_interval_availability[0,24h]");
-  const ExactService year = solve_yaml(text, request_with_horizon(8760)).services[0];
+  const ExactService year = solve_yaml(text, exact_request_with_horizon(8760)).services[0];
   c.expect_value(1.0 - year.horizon->unavailability, "mean_interval_availability[0,8760h]");
   c.expect_value(1.0 - year.horizon->outage_probability, "P(no outage in [0,8760h])");
 }
 
 /// The Markov chain of a single-service topology, and the states in which the service is down.
-struct OutageChain final : StateVisitor {
-  explicit OutageChain(const std::string& text) : system(compile(topology_from_yaml(text))) {
+struct MarkovChainWithDownStates final : StateVisitor {
+  explicit MarkovChainWithDownStates(const std::string& text)
+      : system(compile(topology_from_yaml(text))) {
     ModulePartition modules(*system->model);
     modules.merge_all();
     chain =
-        explore_module(*system->model, modules, modules.active_modules().front(), {}, *this)->chain;
+        explore_module(*system->model, modules, modules.modules_with_events().front(), {}, *this)
+            ->chain;
   }
   void visit(StateId, const StateView& state,
-             const std::function<std::span<const double>(EvaluationId)>&) override {
+             const std::function<std::span<const double>(SignalFunctionId)>&) override {
     is_down.push_back(state.value(system->services[0].available) ? 0 : 1);
   }
   std::unique_ptr<System> system;
@@ -119,8 +121,8 @@ struct OutageChain final : StateVisitor {
 };
 
 TEST(ExactCase, A03_DistributionOfTheOutageCount) {
-  const SolverCase c("A03");
-  const OutageChain down(one_node_yaml("mttf: 2190h, mttr: 24h"));
+  const ExactSolutionChecker c("A03");
+  const MarkovChainWithDownStates down(one_node_yaml("mttf: 2190h, mttr: 24h"));
   const Vector distribution = entry_count_distribution(down.chain, down.is_down, kYear_s, 40);
   double up_to_4 = 0.0;
   double mean = 0.0;
@@ -140,8 +142,8 @@ TEST(ExactCase, A03_DistributionOfTheOutageCount) {
 }
 
 TEST(ExactCase, A04_DistributionOfTheYearlyDowntime) {
-  const SolverCase c("A04");
-  const OutageChain down(one_node_yaml("mttf: 2190h, mttr: 2h"));
+  const ExactSolutionChecker c("A04");
+  const MarkovChainWithDownStates down(one_node_yaml("mttf: 2190h, mttr: 2h"));
   const std::pair<const char*, double> quantiles[] = {{"downtime_quantile_0.5", 0.5},
                                                       {"downtime_quantile_0.9", 0.9},
                                                       {"downtime_quantile_0.95", 0.95},
@@ -154,16 +156,16 @@ TEST(ExactCase, A04_DistributionOfTheYearlyDowntime) {
   c.expect_value(distribution[2], "P(D<=8.76 h)");
   c.expect_value(distribution[3], "P(D<=20 h)");
   for (std::size_t k = 0; k < 4; ++k) EXPECT_NEAR(distribution[4 + k], quantiles[k].second, 1e-9);
-  ExactRequest year = request_with_horizon(8760);
+  ExactSolverOptions year = exact_request_with_horizon(8760);
   year.availability_objective = 0.999;
   const ExactService s = solve_yaml(one_node_yaml("mttf: 2190h, mttr: 2h"), year).services[0];
   c.expect_value(s.horizon->unavailability * kYear_s, "E[D]", kHour_s);
-  c.expect_value(*s.horizon->objective_probability, "P(D<=8.76 h)");
+  c.expect_value(*s.horizon->objective_met_probability, "P(D<=8.76 h)");
 }
 
 TEST(ExactCase, B01_SeriesOfThreeNodes) {
-  const SolverCase c("B01");
-  ExactRequest request = request_at_hours({2});
+  const ExactSolutionChecker c("B01");
+  ExactSolverOptions request = exact_request_at_hours({2});
   request.horizon_s = kYear_s;
   const ExactService s = solve_yaml(b01_series(), request).services[0];
   c.expect_steady_state(s);
@@ -176,8 +178,9 @@ TEST(ExactCase, B01_SeriesOfThreeNodes) {
 }
 
 TEST(ExactCase, B02_TwoNodesInParallel) {
-  const SolverCase c("B02");
-  const ExactService s = solve_yaml(b02_parallel_pair(), request_with_horizon(8760)).services[0];
+  const ExactSolutionChecker c("B02");
+  const ExactService s =
+      solve_yaml(b02_parallel_pair(), exact_request_with_horizon(8760)).services[0];
   c.expect_steady_state(s);
   c.expect_outage_frequency(s);
   c.expect_time_to_first_outage(s);
@@ -191,12 +194,12 @@ TEST(ExactCase, B03_B04_B08_B11_C01_C05_CommonMeasures) {
   for (const auto& [id, text] : {std::pair{"B03", b03_shared_crew()},
                                  {"B04", b04_cold_standby()},
                                  {"B08", b08_cold_spare()},
-                                 {"B11", b11_imperfect_switch()},
-                                 {"C01", c01_bridge()},
+                                 {"B11", b11_imperfect_switchover()},
+                                 {"C01", c01_bridge_network()},
                                  {"C05", c05_three_tier_network()}}) {
     SCOPED_TRACE(id);
-    const SolverCase c(id);
-    const ReferenceTable table(id);
+    const ExactSolutionChecker c(id);
+    const ReferenceCaseJson table(id);
     const ExactService s = solve_yaml(text).services[0];
     c.expect_steady_state(s);
     c.expect_outage_frequency(s);
@@ -210,7 +213,7 @@ TEST(ExactCase, B03_B04_B08_B11_C01_C05_CommonMeasures) {
 /// Trivedi allows no failure or repair during a failover. Our model does, which changes the results
 /// by up to 1.4e-4 (relative). published_chains_test.cpp checks his own chain to 1e-9.
 TEST(ExactCase, B05_ActiveActiveWithImperfectCoverage) {
-  const SolverCase c("B05");
+  const ExactSolutionChecker c("B05");
   const ExactService s = solve_yaml(b05_imperfect_coverage()).services[0];
   constexpr double kModelTolerance = 1.5e-4;
   c.expect_value(s.unavailability, "steady_unavailability", 1.0, kModelTolerance);
@@ -224,7 +227,7 @@ TEST(ExactCase, B05_ActiveActiveWithImperfectCoverage) {
 }
 
 TEST(ExactCase, B07_FailbackCausesAnOutage) {
-  const SolverCase c("B07");
+  const ExactSolutionChecker c("B07");
   const ExactService s = solve_yaml(b07_failback()).services[0];
   c.expect_steady_state(s);
   c.expect_outage_frequency(s);
@@ -234,7 +237,7 @@ TEST(ExactCase, B07_FailbackCausesAnOutage) {
 }
 
 TEST(ExactCase, B09_WorkstationsAndFileServer) {
-  const SolverCase c("B09");
+  const ExactSolutionChecker c("B09");
   const ExactSolution exact = solve_yaml(b09_workstations());
   c.expect_steady_state(exact.services[0]);
   c.expect_time_to_first_outage(exact.services[0]);
@@ -242,7 +245,7 @@ TEST(ExactCase, B09_WorkstationsAndFileServer) {
 }
 
 TEST(ExactCase, B10_OneCrewByOrderOfArrivalOrPriority) {
-  const SolverCase c("B10");
+  const ExactSolutionChecker c("B10");
   const auto unavailability = [](const std::string& crew, const char* a, const char* b) {
     return solve_yaml(b10_crew_priority(crew, a, b)).services[0].unavailability;
   };
@@ -256,32 +259,32 @@ TEST(ExactCase, B10_OneCrewByOrderOfArrivalOrPriority) {
 }
 
 TEST(ExactCase, C02_CompleteGraphOfFour) {
-  const SolverCase c("C02");
+  const ExactSolutionChecker c("C02");
   const ExactService s = solve_yaml(c02_complete_graph()).services[0];
   c.expect_value(s.unavailability, "two_terminal_unreliability");
   c.expect_value(1.0 - s.unavailability, "two_terminal_reliability");
 }
 
 TEST(ExactCase, C03_LadderNetwork) {
-  const SolverCase c("C03");
+  const ExactSolutionChecker c("C03");
   for (const char* to : {"b4", "a4", "b0"}) {
-    c.expect_value(solve_yaml(c03_ladder(to)).services[0].unavailability,
+    c.expect_value(solve_yaml(c03_ladder_network(to)).services[0].unavailability,
                    std::string("two_terminal_unreliability(a0,") + to + ")");
   }
 }
 
 /// The components are never repaired. The fault tree's unit of time is taken as one hour.
 TEST(ExactCase, C06_PublishedFaultTree) {
-  const SolverCase c("C06");
-  ExactRequest request = request_at_hours({1});
+  const ExactSolutionChecker c("C06");
+  ExactSolverOptions request = exact_request_at_hours({1});
   const ExactService s = solve_yaml(c06_fault_tree(), request).services[0];
   c.expect_value(s.point_unavailability[0], "P(failed by t=1)");
-  c.expect_value(*s.mean_time_to_outage_s, "MTTF", kHour_s);
+  c.expect_value(*s.mean_time_to_first_outage_s, "MTTF", kHour_s);
   EXPECT_NEAR(s.unavailability, 1.0, 1e-12);
 }
 
 TEST(ExactCase, D01_BetaFactor) {
-  const SolverCase c("D01");
+  const ExactSolutionChecker c("D01");
   const ExactSolution exact = solve_yaml(d01_beta_factor());
   c.expect_steady_state(exact.services[0]);
   c.expect_outage_frequency(exact.services[0]);
@@ -290,7 +293,7 @@ TEST(ExactCase, D01_BetaFactor) {
 }
 
 TEST(ExactCase, D02_TwoRacks) {
-  const SolverCase c("D02");
+  const ExactSolutionChecker c("D02");
   for (const int k : {1, 2, 3}) {
     const ExactService s = solve_yaml(d02_two_racks(k)).services[0];
     const std::string suffix = "(k=" + std::to_string(k) + ")";
@@ -300,7 +303,7 @@ TEST(ExactCase, D02_TwoRacks) {
 }
 
 TEST(ExactCase, D03_ZonesAndShocks) {
-  const SolverCase c("D03");
+  const ExactSolutionChecker c("D03");
   const ExactSolution exact = solve_yaml(d03_three_zones());
   c.expect_steady_state(exact.services[0]);
   c.expect_outage_frequency(exact.services[0]);
@@ -309,7 +312,7 @@ TEST(ExactCase, D03_ZonesAndShocks) {
 }
 
 TEST(ExactCase, E01_CapacityOfFiveServers) {
-  const SolverCase c("E01");
+  const ExactSolutionChecker c("E01");
   const auto service = [](const std::string& at_least) {
     return solve_yaml(std::string(kFiveServersYaml) +
                       "services:\n  s: {from: users, through: web, " +
@@ -331,7 +334,7 @@ TEST(ExactCase, E01_CapacityOfFiveServers) {
 /// The load profile is independent of the failures, so joint time fractions are products, whatever
 /// the distribution of the step lengths. Exponential steps therefore give the exact result.
 TEST(ExactCase, E02_DailyProfile) {
-  const SolverCase c("E02");
+  const ExactSolutionChecker c("E02");
   const auto service = [](const std::string& extra_keys) {
     return solve_yaml(std::string(kFiveServersYaml) +
                           "services:\n  s: {from: users, through: web, workload: {reads: 1000/s},\n"
@@ -349,43 +352,43 @@ TEST(ExactCase, E02_DailyProfile) {
 
 /// The tolerance is wider because, unlike the reference, our model allows events during a failover.
 TEST(ExactCase, E03_ThreeTiersWithImperfectCoverage) {
-  const SolverCase c("E03");
+  const ExactSolutionChecker c("E03");
   const ExactService s = solve_yaml(e03_three_tiers()).services[0];
   constexpr double kModelTolerance = 1.5e-4;
   c.expect_value(s.unavailability, "steady_unavailability", 1.0, kModelTolerance);
   c.expect_value(s.outages_per_s * kYear_s, "outage_frequency_per_year", 1.0, kModelTolerance);
   c.expect_value(s.mean_outage_s(), "mean_outage_duration_h", kHour_s, kModelTolerance);
-  c.expect_value(*s.mean_time_to_outage_s, "MTTFF_h", kHour_s, kModelTolerance);
+  c.expect_value(*s.mean_time_to_first_outage_s, "MTTFF_h", kHour_s, kModelTolerance);
 }
 
-TEST(ExactCase, E04_StalePool) {
-  const SolverCase c("E04");
-  const ExactService s = solve_yaml(e04_stale_pool()).services[0];
+TEST(ExactCase, E04_PoolWithDetectionDelay) {
+  const ExactSolutionChecker c("E04");
+  const ExactService s = solve_yaml(e04_pool_with_detection_delay()).services[0];
   c.expect_value(s.load->unserved_fraction, "failed_request_fraction");
   c.expect_value(s.load->failed_requests_per_s * kYear_s, "failed_requests_per_year");
 }
 
-TEST(ExactCase, G05_Mirror) {
-  const SolverCase c("G05");
+TEST(ExactCase, G05_Raid1Mirror) {
+  const ExactSolutionChecker c("G05");
   const ExactService s =
       solve_yaml(raid_yaml(2, "1000000h", "level: 1, rebuild: exponential(mean=24h)"),
-                 request_with_horizon(87600))
+                 exact_request_with_horizon(87600))
           .services[0];
-  c.expect_value(*s.mean_time_to_outage_s, "MTTDL_h", kHour_s);
+  c.expect_value(*s.mean_time_to_first_outage_s, "MTTDL_h", kHour_s);
   c.expect_value(s.horizon->outage_probability, "P(data loss in 10 years)");
 }
 
 TEST(ExactCase, G06_RaidSix) {
-  const SolverCase c("G06");
+  const ExactSolutionChecker c("G06");
   for (const char* rebuild_order : {"serial", "parallel"}) {
     const std::string rebuilds =
         rebuild_order == std::string("serial") ? "one_at_a_time" : "parallel";
     const ExactService s =
         solve_yaml(raid_yaml(8, "500000h",
                              "level: 6, rebuild: exponential(mean=30h), rebuilds: " + rebuilds),
-                   request_with_horizon(43800))
+                   exact_request_with_horizon(43800))
             .services[0];
-    c.expect_value(*s.mean_time_to_outage_s, std::string("MTTDL_h(") + rebuild_order + ")",
+    c.expect_value(*s.mean_time_to_first_outage_s, std::string("MTTDL_h(") + rebuild_order + ")",
                    kHour_s);
     c.expect_value(s.horizon->outage_probability,
                    std::string("P(data loss in 5 years)(") + rebuild_order + ")");
@@ -393,20 +396,20 @@ TEST(ExactCase, G06_RaidSix) {
 }
 
 TEST(ExactCase, G07_ReadErrorsWhileRebuilding) {
-  const SolverCase c("G07");
+  const ExactSolutionChecker c("G07");
   const std::string keys = "level: 5, rebuilds: one_at_a_time, rebuild: exponential(mean=24h)";
   const ExactService s =
       solve_yaml(raid_yaml(8, "1000000h", keys + ", read_errors: 1e-15, disk_size: 4TB"),
-                 request_with_horizon(43800))
+                 exact_request_with_horizon(43800))
           .services[0];
-  c.expect_value(*s.mean_time_to_outage_s, "MTTDL_h", kHour_s);
+  c.expect_value(*s.mean_time_to_first_outage_s, "MTTDL_h", kHour_s);
   c.expect_value(s.horizon->outage_probability, "P(data loss in 5 years)");
   const ExactService without_errors = solve_yaml(raid_yaml(8, "1000000h", keys)).services[0];
-  c.expect_value(*without_errors.mean_time_to_outage_s, "MTTDL_without_UER_h", kHour_s);
+  c.expect_value(*without_errors.mean_time_to_first_outage_s, "MTTDL_without_UER_h", kHour_s);
 }
 
 TEST(ExactCase, G03_SynchronousPairStrictAndDegrading) {
-  const SolverCase c("G03");
+  const ExactSolutionChecker c("G03");
   const auto pair = [](const char* keys) {
     return solve_yaml(
         replica_pair_yaml("mttf: 1000h, mttr: 4h",
@@ -424,7 +427,7 @@ TEST(ExactCase, G03_SynchronousPairStrictAndDegrading) {
 
 /// Case G01 with an exponential lag of the same mean. At write rate w, a failure loses at most the
 /// writes since the last promotion: w E[min(lag, uptime)] = w / (1/lag + 1/MTTF).
-TEST(ExactCase, G01_WithAnExponentialLag) {
+TEST(ExactCase, G01_AsynchronousReplicaWithAnExponentialLag) {
   const ExactSolution exact =
       solve_yaml(replica_pair_yaml("mttf: 1000h, mttr: 1s",
                                    "replication: {lag: exponential(mean=5s)}, "
@@ -436,7 +439,7 @@ TEST(ExactCase, G01_WithAnExponentialLag) {
 }
 
 TEST(ExactCase, G04_QuorumsOfReadsAndWrites) {
-  const SolverCase c("G04");
+  const ExactSolutionChecker c("G04");
   struct QuorumSizes {
     int nodes, write_quorum, read_quorum;
   };
@@ -457,7 +460,7 @@ TEST(ExactCase, G04_QuorumsOfReadsAndWrites) {
 }
 
 TEST(ExactCase, G08_ThreeRegions) {
-  const SolverCase c("G08");
+  const ExactSolutionChecker c("G08");
   const ExactSolution exact = solve_yaml(kThreeRegionsYaml);
   c.expect_value(exact.services[1].unavailability, "read_unavailability");
   c.expect_value(exact.services[2].unavailability, "write_unavailability");
@@ -467,7 +470,7 @@ TEST(ExactCase, G08_ThreeRegions) {
 }
 
 TEST(ExactCase, G09_LeaderElection) {
-  const SolverCase c("G09");
+  const ExactSolutionChecker c("G09");
   const ExactService s =
       solve_yaml(quorum_yaml(3, "mttf: 200h, mttr: 2h",
                              "election: {delay: {takes: exponential(mean=2s)}}", ""))
@@ -479,15 +482,16 @@ TEST(ExactCase, G09_LeaderElection) {
 }
 
 TEST(ExactCase, H01_FourReplicas) {
-  const SolverCase c("H01");
-  const ExactService s = solve_yaml(h01_four_replicas(), request_with_horizon(8760)).services[0];
+  const ExactSolutionChecker c("H01");
+  const ExactService s =
+      solve_yaml(h01_four_replicas(), exact_request_with_horizon(8760)).services[0];
   c.expect_value(s.unavailability, "steady_unavailability");
   c.expect_value(-std::log10(s.unavailability), "nines");
   c.expect_outage_frequency(s);
   c.expect_time_to_first_outage(s);
   c.expect_value(s.horizon->outage_probability, "P(outage in [0,8760h])");
   // Solving the four replicas as independent modules must give the same result.
-  ExactRequest split_request;
+  ExactSolverOptions split_request;
   split_request.max_single_chain_states = 1;
   const ExactSolution modules = solve_yaml(h01_four_replicas(), split_request);
   EXPECT_EQ(modules.module_count, 4U);
@@ -497,7 +501,7 @@ TEST(ExactCase, H01_FourReplicas) {
 }
 
 TEST(ExactCase, H02_LargeHighlyReliableSystem) {
-  const SolverCase c("H02");
+  const ExactSolutionChecker c("H02");
   for (const int s : {1, 100}) {
     const ExactSolution exact = solve_yaml(h02_large_system(s));
     EXPECT_EQ(exact.module_count, 32U);
@@ -509,8 +513,8 @@ TEST(ExactCase, H02_LargeHighlyReliableSystem) {
 }
 
 TEST(ExactCase, H03_OneSharedCrew) {
-  const SolverCase c("H03");
-  const ExactService s = solve_yaml(h03_shared_crew(), request_with_horizon(100)).services[0];
+  const ExactSolutionChecker c("H03");
+  const ExactService s = solve_yaml(h03_shared_crew(), exact_request_with_horizon(100)).services[0];
   c.expect_value(s.unavailability, "steady_unavailability");
   c.expect_outage_frequency(s);
   c.expect_time_to_first_outage(s);
@@ -518,13 +522,13 @@ TEST(ExactCase, H03_OneSharedCrew) {
 }
 
 TEST(ExactCase, J01_StickySessionsOfAConstantPopulation) {
-  const SolverCase c("J01");
+  const ExactSolutionChecker c("J01");
   c.expect_value(*solve_yaml(j01_sticky_sessions()).services[0].lost_sessions_per_s * kYear_s,
                  "lost_sessions_per_year");
 }
 
 TEST(ExactCase, J02_SessionsPinnedToServers) {
-  const SolverCase c("J02");
+  const ExactSolutionChecker c("J02");
   const ExactService s = solve_yaml(j02_expiring_sessions()).services[0];
   c.expect_value(*s.lost_sessions_per_s * kYear_s, "lost_sessions_per_year");
   c.expect_value(*s.session_loss_probability, "P(session lost)");
@@ -535,12 +539,13 @@ TEST(ExactCase, J02_SessionsPinnedToServers) {
 
 /// Closed form for a cold spare and one repairer. An outage is the rest of a repair when the other
 /// node fails, so only the repair time's mean and Laplace transform at the failure rate matter.
-double cold_pair_unavailability(double failures_per_h, double repair_h, double laplace_transform) {
+double cold_standby_pair_unavailability(double failures_per_h, double repair_h,
+                                        double laplace_transform) {
   const double outage_per_cycle_h = repair_h - (1.0 - laplace_transform) / failures_per_h;
   return outage_per_cycle_h / (repair_h + laplace_transform / failures_per_h);
 }
 
-std::string cold_pair_yaml(const std::string& repair) {
+std::string cold_standby_pair_yaml(const std::string& repair) {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -583,7 +588,7 @@ TEST(IndependentModules, GiveTheSameResultsAsWhenSolvedAlone) {
         "  a-[1..2]: {kind: node, failures: {crash: {mttf: 120d, mttr: 5min}}}\n"
         "  b-[1..2]: {kind: node, failures: {crash: {mttf: 120d, mttr: 5min}}}\n" +
         groups + services);
-    return solve_exact(*compile(topology, DistributionForm::memoryless), ExactRequest{});
+    return solve_exact(*compile(topology, DistributionForm::memoryless), ExactSolverOptions{});
   };
   const std::string keys =
       "{policy: primary_replica, detection: perfect, replication: {lag: 300ms}, members: ";
@@ -616,8 +621,8 @@ TEST(IndependentModules, FiftyPairsInSeriesMatchTheProductForm) {
       "  b-[1..50]: {kind: node, failures: {own: {mttf: 99999h, mttr: 1h}}}\ngroups:\n" +
       groups + "services: {s: {from: users, through: [" + through + "]}}\n");
   const auto system = compile(topology);
-  ExactRequest request;
-  request.interchangeable_sets = find_interchangeable(topology, *system);
+  ExactSolverOptions request;
+  request.interchangeable_sets = find_interchangeable_components(topology, *system);
   request.avoid_lumping_if_small = true;
   const double exact = -std::expm1(50 * std::log1p(-1e-10));
   EXPECT_NEAR(solve_exact(*system, request).services[0].unavailability, exact, 1e-9 * exact);
@@ -632,8 +637,8 @@ TEST(LumpedPool, MatchesTheBinomialDistribution) {
       "groups: {g: {policy: active_active, members: a-*, need: 390}}\n"
       "services: {s: {from: users, through: g}}\n");
   const auto system = compile(topology);
-  ExactRequest request;
-  request.interchangeable_sets = find_interchangeable(topology, *system);
+  ExactSolverOptions request;
+  request.interchangeable_sets = find_interchangeable_components(topology, *system);
   const ExactSolution exact = solve_exact(*system, request);
   EXPECT_EQ(exact.state_count, 401U);
   // binomial probability that `down` members are down
@@ -648,26 +653,28 @@ TEST(LumpedPool, MatchesTheBinomialDistribution) {
 
 TEST(PhaseType, IsExactForErlangAndHyperexponential) {
   const auto unavailability_with = [](const std::string& repair) {
-    return solve_exact(*compile(topology_from_yaml(cold_pair_yaml(repair))), {})
+    return solve_exact(*compile(topology_from_yaml(cold_standby_pair_yaml(repair))), {})
         .services[0]
         .unavailability;
   };
-  const double erlang = cold_pair_unavailability(1e-3, 100.0, std::pow(1.0 + 0.1 / 3.0, -3));
+  const double erlang =
+      cold_standby_pair_unavailability(1e-3, 100.0, std::pow(1.0 + 0.1 / 3.0, -3));
   EXPECT_NEAR(unavailability_with("erlang(k=3 mean=100h)"), erlang, 1e-11 * erlang);
   const double mixed =
-      cold_pair_unavailability(1e-3, 0.9 * 20 + 0.1 * 820, 0.9 / 1.02 + 0.1 / 1.82);
+      cold_standby_pair_unavailability(1e-3, 0.9 * 20 + 0.1 * 820, 0.9 / 1.02 + 0.1 / 1.82);
   EXPECT_NEAR(unavailability_with("hyperexponential(90%=20h 10%=820h)"), mixed, 1e-11 * mixed);
 }
 
 TEST(PhaseType, ApproximationImprovesWithMorePhases) {
   const auto relative_error = [](const std::string& repair, double mean_h, double laplace_transform,
                                  int phases) {
-    ExactRequest request;
-    request.max_phases = phases;
-    const double u = solve_exact(*compile(topology_from_yaml(cold_pair_yaml(repair))), request)
-                         .services[0]
-                         .unavailability;
-    return std::abs(u / cold_pair_unavailability(1e-3, mean_h, laplace_transform) - 1.0);
+    ExactSolverOptions request;
+    request.max_fitted_phases = phases;
+    const double u =
+        solve_exact(*compile(topology_from_yaml(cold_standby_pair_yaml(repair))), request)
+            .services[0]
+            .unavailability;
+    return std::abs(u / cold_standby_pair_unavailability(1e-3, mean_h, laplace_transform) - 1.0);
   };
   // Laplace transform of the lognormal distribution, by numerical integration.
   const double sigma = std::sqrt(std::log(1.0 + 1.2 * 1.2));

@@ -12,13 +12,13 @@ namespace {
 Estimate unavailability_due_to(const SimulatedTopology& a, const std::string& cause,
                                std::size_t service = 0) {
   const ServiceSummary& s = a.summary(service);
-  const auto& waits = a.system->services[service].waits;
-  PairSums sums;
+  const auto& waits = a.system->services[service].downtime_phases;
+  BivariateRunSums sums;
   for (const auto& [set, pair] : s.downtime_by_cut_set) {
     std::string label;
     for (const std::uint32_t item : set) {
-      if (item >= kFirstWait) {
-        label = waits[item - kFirstWait].label;
+      if (item >= kFirstPhaseElement) {
+        label = waits[item - kFirstPhaseElement].label;
       } else {
         label += (label.empty() ? "" : "+") + a.system->model->components[item].name;
       }
@@ -26,7 +26,7 @@ Estimate unavailability_due_to(const SimulatedTopology& a, const std::string& ca
     if (label == cause) sums.merge(pair);
   }
   const auto runs = static_cast<double>(a.outcome.summary.runs);
-  const double horizon_s = a.outcome.summary.observed_s / runs;
+  const double horizon_s = a.outcome.summary.total_simulated_s / runs;
   const double mean = sums.x / runs;
   const double error = std::sqrt((sums.xx / runs - mean * mean) / runs);
   constexpr double kZ = 1.959963985;
@@ -34,8 +34,9 @@ Estimate unavailability_due_to(const SimulatedTopology& a, const std::string& ca
 }
 
 TEST(ReferenceCase, B05_ActiveActiveWithImperfectCoverage) {
-  const ReferenceValues c("B05");
-  const SimulatedTopology a = run_topology(b05_imperfect_coverage(), steady_campaign(10, 20'000));
+  const ReferenceCaseValues c("B05");
+  const SimulatedTopology a =
+      run_topology(b05_imperfect_coverage(), steady_state_campaign(10, 20'000));
   expect_steady_availability(c, a);
   c.expect_estimate(a.service().downtime_per_year_s, "downtime_min_per_year", 60.0);
   c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
@@ -45,9 +46,9 @@ TEST(ReferenceCase, B05_ActiveActiveWithImperfectCoverage) {
 }
 
 TEST(ReferenceCase, B06_FixedFailoverTime) {
-  const ReferenceValues c("B06");
-  const SimulatedTopology a =
-      run_topology(b06_fixed_failover(), steady_campaign(10, scaled_ample_runs(20'000)));
+  const ReferenceCaseValues c("B06");
+  const SimulatedTopology a = run_topology(
+      b06_fixed_failover(), steady_state_campaign(10, runs_for_low_variance_case(20'000)));
   expect_steady_availability(c, a);
   c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
   c.expect_estimate(*a.service().outage_duration_s, "mean_outage_duration_h", kHour_s);
@@ -56,9 +57,9 @@ TEST(ReferenceCase, B06_FixedFailoverTime) {
 }
 
 TEST(ReferenceCase, B07_FailbackCausesAnOutage) {
-  const ReferenceValues c("B07");
+  const ReferenceCaseValues c("B07");
   const SimulatedTopology a =
-      run_topology(b07_failback(), steady_campaign(20, scaled_ample_runs(40'000)));
+      run_topology(b07_failback(), steady_state_campaign(20, runs_for_low_variance_case(40'000)));
   expect_steady_availability(c, a);
   c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
   c.expect_estimate(unavailability_due_to(a, "g: failback"), "P(failback in progress)");
@@ -66,29 +67,32 @@ TEST(ReferenceCase, B07_FailbackCausesAnOutage) {
   c.expect_estimate(unavailability_due_to(a, "p+s"), "P(both nodes down)");
 }
 
-TEST(ReferenceCase, B11_ImperfectSwitch) {
-  const ReferenceValues c("B11");
-  const SimulatedTopology a = run_topology(b11_imperfect_switch(), steady_campaign(10, 20'000));
+TEST(ReferenceCase, B11_ImperfectSwitchover) {
+  const ReferenceCaseValues c("B11");
+  const SimulatedTopology a =
+      run_topology(b11_imperfect_switchover(), steady_state_campaign(10, 20'000));
   expect_steady_availability(c, a);
   c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
   c.expect_estimate(*a.service().outage_duration_s, "mean_outage_duration_h", kHour_s);
 }
 
 TEST(ReferenceCase, E03_ThreeTiersWithImperfectCoverage) {
-  const ReferenceValues c("E03");
+  const ReferenceCaseValues c("E03");
   const std::string text = e03_three_tiers();
-  const SimulatedTopology a = run_topology(text, steady_campaign(10, 5'000));
+  const SimulatedTopology a = run_topology(text, steady_state_campaign(10, 5'000));
   expect_steady_availability(c, a);
   c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
   c.expect_estimate(*a.service().outage_duration_s, "mean_outage_duration_h", kHour_s);
   c.expect_estimate(a.service().downtime_per_year_s, "downtime_min_per_year", 60.0);
-  c.expect_estimate(*run_topology(text, first_outage_campaign(20'000)).service().first_outage_s,
-                    "MTTFF_h", kHour_s);
+  c.expect_estimate(
+      *run_topology(text, first_outage_campaign(20'000)).service().time_to_first_outage_s,
+      "MTTFF_h", kHour_s);
 }
 
-TEST(ReferenceCase, E04_StalePool) {
-  const ReferenceValues c("E04");
-  const SimulatedTopology a = run_topology(e04_stale_pool(), steady_campaign(1, 20'000));
+TEST(ReferenceCase, E04_PoolWithDetectionDelay) {
+  const ReferenceCaseValues c("E04");
+  const SimulatedTopology a =
+      run_topology(e04_pool_with_detection_delay(), steady_state_campaign(1, 20'000));
   const Estimate& served = *a.service().request_availability;
   const Estimate failed{1.0 - served.value, 1.0 - served.high, 1.0 - served.low};
   c.expect_estimate(failed, "failed_request_fraction");
@@ -98,12 +102,12 @@ TEST(ReferenceCase, E04_StalePool) {
 }
 
 TEST(ReferenceCase, F01_HealthCheckLatency) {
-  const ReferenceValues c("F01");
+  const ReferenceCaseValues c("F01");
   HealthCheck check;
-  check.interval_s = check.fast_interval_s = check.down_interval_s = 10.0;
+  check.interval_s = check.interval_while_transitioning_s = check.interval_while_down_s = 10.0;
   check.timeout_s = 2.0;
-  check.paced_by_start = true;
-  const DistributionPtr latency = check.detection_delay(ObservedSign::silent);
+  check.interval_from_check_start = true;
+  const DistributionPtr latency = check.detection_delay(ObservedSymptom::silent);
   EXPECT_NEAR(latency->mean(), c.exact_value("mean_latency_s"), 1e-9);
   EXPECT_NEAR(latency->quantile(1e-12), c.exact_value("min_latency_s"), 1e-9);
   EXPECT_NEAR(latency->inverse_survival(1e-12), c.exact_value("max_latency_s"), 1e-9);
@@ -112,14 +116,14 @@ TEST(ReferenceCase, F01_HealthCheckLatency) {
   EXPECT_NEAR(latency->survival(30.0), c.exact_value("P(latency>30s)"), 1e-9);
 }
 
-/// The reference standby never fails. Ours is under repair at one failover in 120,000.
+/// In the reference case the standby never fails. Here it is down at 1 failover in 120,000.
 TEST(ReferenceCase, F02_HealthChecksThenPromotion) {
-  const ReferenceValues c("F02");
-  const std::string text = pair_yaml(
+  const ReferenceCaseValues c("F02");
+  const std::string text = node_pair_yaml(
       "effect: silent, mttf: 2000h, time_to_repair: 1min",
       "policy: active_standby, takeover: 15s, detection: {health_check: {interval: 10s, fall: 3, "
       "timeout: 2s, paced: start}}");
-  const SimulatedTopology a = run_topology(text, steady_campaign(1, 20'000));
+  const SimulatedTopology a = run_topology(text, steady_state_campaign(1, 20'000));
   c.expect_estimate(*a.service().outage_duration_s, "mean_outage_s");
   c.expect_estimate(a.service().unavailability, "steady_unavailability");
   c.expect_estimate(a.service().outages_per_year, "outage_frequency_per_year");
@@ -129,7 +133,7 @@ TEST(ReferenceCase, F02_HealthChecksThenPromotion) {
 }
 
 TEST(ReferenceCase, F03_VrrpTimers) {
-  const ReferenceValues c("F03");
+  const ReferenceCaseValues c("F03");
   struct VrrpConfig {
     std::string suffix;
     int version;
@@ -142,8 +146,8 @@ TEST(ReferenceCase, F03_VrrpTimers) {
     Vrrp vrrp;
     vrrp.version = row.version;
     vrrp.advertisement_interval_s = row.advertisement_s;
-    EXPECT_NEAR(vrrp.skew_s(row.priority), c.exact_value("skew_s" + row.suffix), 1e-12);
-    EXPECT_NEAR(vrrp.master_down_s(row.priority),
+    EXPECT_NEAR(vrrp.skew_time_s(row.priority), c.exact_value("skew_s" + row.suffix), 1e-12);
+    EXPECT_NEAR(vrrp.master_down_interval_s(row.priority),
                 c.exact_value("master_down_interval_s" + row.suffix), 1e-12);
     const DistributionPtr outage = vrrp.detection_delay(row.priority);
     EXPECT_NEAR(outage->mean(), c.exact_value("mean_outage_s" + row.suffix), 1e-12);
@@ -151,11 +155,11 @@ TEST(ReferenceCase, F03_VrrpTimers) {
     EXPECT_NEAR(outage->inverse_survival(1e-12), c.exact_value("max_outage_s" + row.suffix), 1e-9);
     // Also simulate a pair of routers with these timers and a repair time of one minute.
     const SimulatedTopology a = run_topology(
-        pair_yaml("effect: silent, mttf: 4380h, time_to_repair: 1min",
-                  "policy: active_standby, detection: {vrrp: {preempt: false, version: " +
-                      std::to_string(row.version) +
-                      ", advertisement: " + (row.version == 2 ? "1s" : "100ms") +
-                      ", priorities: [255, " + std::to_string(row.priority) + "]}}"),
+        node_pair_yaml("effect: silent, mttf: 4380h, time_to_repair: 1min",
+                       "policy: active_standby, detection: {vrrp: {preempt: false, version: " +
+                           std::to_string(row.version) +
+                           ", advertisement: " + (row.version == 2 ? "1s" : "100ms") +
+                           ", priorities: [255, " + std::to_string(row.priority) + "]}}"),
         campaign_of_years(1, 20'000));
     if (row.priority != 100) continue;
     // Without pre-emption the routers alternate as master, so the mean outage lies between the
@@ -165,10 +169,10 @@ TEST(ReferenceCase, F03_VrrpTimers) {
     EXPECT_LT(a.service().outage_duration_s->value, first);
   }
   // With pre-emption, the first router is nearly always the master.
-  const SimulatedTopology a =
-      run_topology(pair_yaml("effect: silent, mttf: 4380h, time_to_repair: 1min",
-                             "policy: active_standby, detection: {vrrp: {priorities: [150, 100]}}"),
-                   campaign_of_years(1, 200'000));
+  const SimulatedTopology a = run_topology(
+      node_pair_yaml("effect: silent, mttf: 4380h, time_to_repair: 1min",
+                     "policy: active_standby, detection: {vrrp: {priorities: [150, 100]}}"),
+      campaign_of_years(1, 200'000));
   expect_agrees(*a.service().outage_duration_s, c.exact_value("mean_outage_s(v2,adv=1,prio=100)"),
                 "mean outage through the simulator");
   c.expect_estimate(a.service().unavailability,
@@ -176,18 +180,18 @@ TEST(ReferenceCase, F03_VrrpTimers) {
 }
 
 /// Estimates the mean of `sums.x` per run, with a 95 % confidence interval.
-Estimate mean_per_run(const PairSums& sums, const SimulatedTopology& answer) {
-  const std::uint64_t runs = answer.outcome.summary.runs;
+Estimate mean_per_run(const BivariateRunSums& sums, const SimulatedTopology& result) {
+  const std::uint64_t runs = result.outcome.summary.runs;
   return estimate_mean(sums.x, sums.xx, sums.max_x, sums.runs_added, runs, 0.95);
 }
 
 TEST(ReferenceCase, J01_StickySessionsOfAConstantPopulation) {
-  const ReferenceValues c("J01");
-  const SimulatedTopology a = run_topology(j01_sticky_sessions(), steady_campaign(1, 20'000));
+  const ReferenceCaseValues c("J01");
+  const SimulatedTopology a = run_topology(j01_sticky_sessions(), steady_state_campaign(1, 20'000));
   const ServiceSummary& s = a.summary();
   c.expect_estimate(mean_per_run(s.lost_sessions, a), "lost_sessions_per_year");
   c.expect_estimate(estimate_ratio(s.lost_sessions, 0.95), "mean_lost_per_failure");
-  PairSums failures = s.lost_sessions;
+  BivariateRunSums failures = s.lost_sessions;
   failures.x = failures.y;
   failures.xx = failures.yy;
   failures.max_x = 60;
@@ -202,13 +206,14 @@ TEST(ReferenceCase, J01_StickySessionsOfAConstantPopulation) {
 }
 
 TEST(ReferenceCase, J02_SessionsPinnedToServers) {
-  const ReferenceValues c("J02");
-  const SimulatedTopology a = run_topology(j02_expiring_sessions(), steady_campaign(1, 20'000));
+  const ReferenceCaseValues c("J02");
+  const SimulatedTopology a =
+      run_topology(j02_expiring_sessions(), steady_state_campaign(1, 20'000));
   const ServiceSummary& s = a.summary();
   const Estimate lost = mean_per_run(s.lost_sessions, a);
   c.expect_estimate(lost, "lost_sessions_per_year");
   const double sessions_started =
-      20.0 * s.sessions_open_s / static_cast<double>(a.outcome.summary.runs);
+      20.0 * s.time_accepting_sessions_s / static_cast<double>(a.outcome.summary.runs);
   const double factor = 1.0 / sessions_started;
   c.expect_estimate({lost.value * factor, lost.low * factor, lost.high * factor},
                     "P(session lost)");

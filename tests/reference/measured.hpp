@@ -18,9 +18,9 @@
 namespace nines::test {
 
 /// The measured and the simulated values of one quantity in one scenario.
-struct TrialComparison {
-  std::string scenario;  ///< such as "HAProxy, killed"
-  std::string quantity;  ///< such as "until marked down"
+struct MeasuredVsSimulatedSamples {
+  std::string scenario;       ///< such as "HAProxy, killed"
+  std::string quantity_name;  ///< such as "until marked down"
   enum class MeasuredUnit { seconds, requests, writes };
   MeasuredUnit unit = MeasuredUnit::seconds;
   std::vector<double> measured;
@@ -32,7 +32,9 @@ struct TrialComparison {
   /// request that may have been in flight at each fault.
   double ks_tolerance() const { return is_count() ? faults_per_trial : 0.020; }
   double ks_statistic() const { return ks_distance(measured, simulated, ks_tolerance()); }
-  double ks_critical_value() const { return ks_critical(measured.size(), simulated.size(), 0.01); }
+  double ks_critical_value() const {
+    return test::ks_critical_value(measured.size(), simulated.size(), 0.01);
+  }
   /// Returns 10 % of the measured median, but at least 60 ms, 2 requests or 5 writes.
   double median_tolerance() const {
     return std::max(0.1 * median(measured), unit == MeasuredUnit::writes     ? 5.0
@@ -70,7 +72,7 @@ inline std::vector<double> read_csv_column(const std::string& file,
   return values;
 }
 
-struct TrialResult {
+struct FaultTrialResult {
   double down_detection_s = 0.0;  ///< from the fault until it was detected
   double up_detection_s = 0.0;    ///< from the end of the fault until the recovery was detected
   double failed_requests = 0.0;
@@ -80,16 +82,17 @@ struct TrialResult {
   double lost_writes = 0.0;  ///< acknowledged writes only
 };
 
-class TrialObserver final : public Observer {
+class FaultTrialObserver final : public Observer {
  public:
-  explicit TrialObserver(const System& system) : system_(system) {}
-  TrialResult trial;
+  explicit FaultTrialObserver(const System& system) : system_(system) {}
+  FaultTrialResult result;
 
-  void on_run_begin(const Snapshot&) override {
-    trial = {};
-    failed_per_s_ = last_update_s_ = down_since_s_ = 0.0;
+  void on_run_begin(const ObserverRunView&) override {
+    result = {};
+    failed_requests_per_s_ = last_update_s_ = down_since_s_ = 0.0;
   }
-  void on_signal_change(const Snapshot& snapshot, SignalId signal, bool value, SlotId) override {
+  void on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool value,
+                        EventSourceId) override {
     const CompiledGroup& group = system_.groups.front();
     const auto time_first_interval = [&](SignalId watched, double& start_s, double& length_s) {
       if (signal != watched) return;
@@ -99,42 +102,46 @@ class TrialObserver final : public Observer {
         length_s = snapshot.time_s - start_s;
       }
     };
-    time_first_interval(group.waits[0].first, detection_since_s_, trial.down_detection_s);
-    if (group.waits.size() > 1)
-      time_first_interval(group.waits[1].first, recovery_since_s_, trial.up_detection_s);
-    time_first_interval(system_.services.front().available, down_since_s_, trial.outage_s);
-    trial.failover_s = trial.down_detection_s;
+    time_first_interval(group.downtime_phases[0].first, detection_start_s_,
+                        result.down_detection_s);
+    if (group.downtime_phases.size() > 1)
+      time_first_interval(group.downtime_phases[1].first, recovery_start_s_, result.up_detection_s);
+    time_first_interval(system_.services.front().available, down_since_s_, result.outage_s);
+    result.failover_s = result.down_detection_s;
   }
-  void on_numbers_change(const Snapshot& snapshot, EvaluationId,
-                         std::span<const double> numbers) override {
+  void on_numeric_outputs_change(const ObserverRunView& snapshot, SignalFunctionId,
+                                 std::span<const double> numbers) override {
     add_failed_requests(snapshot.time_s);
-    const ServiceNumbers now = ServiceNumbers::read(numbers.data());
-    failed_per_s_ = now.offered_per_s - now.served_per_s;
+    const ServiceStateMetrics now = ServiceStateMetrics::read(numbers.data());
+    failed_requests_per_s_ = now.offered_per_s - now.served_per_s;
   }
-  void on_reward(const Snapshot&, MeasureId measure, double amount) override {
+  void on_reward(const ObserverRunView&, MeasureId measure, double amount) override {
     if (system_.model->measure_names[index(measure)].ends_with("/lost writes"))
-      trial.lost_writes += amount;
+      result.lost_writes += amount;
     if (system_.model->measure_names[index(measure)].ends_with("/split votes"))
-      trial.split_votes += 1.0;
+      result.split_votes += 1.0;
   }
-  void on_run_end(const Snapshot& snapshot) override { add_failed_requests(snapshot.time_s); }
+  void on_run_end(const ObserverRunView& snapshot) override {
+    add_failed_requests(snapshot.time_s);
+  }
 
  private:
   void add_failed_requests(double t_s) {
-    trial.failed_requests += failed_per_s_ * (t_s - last_update_s_);
+    result.failed_requests += failed_requests_per_s_ * (t_s - last_update_s_);
     last_update_s_ = t_s;
   }
   const System& system_;
-  double failed_per_s_ = 0.0;
+  double failed_requests_per_s_ = 0.0;
   double last_update_s_ = 0.0;
-  double detection_since_s_ = 0.0;
-  double recovery_since_s_ = 0.0;
+  double detection_start_s_ = 0.0;
+  double recovery_start_s_ = 0.0;
   double down_since_s_ = 0.0;
 };
 
 /// Simulates `count` trials of a topology file. A non-empty `effect` replaces the fault's effect.
-inline std::vector<TrialResult> simulate_trials(const std::string& file, const std::string& effect,
-                                                std::uint32_t count) {
+inline std::vector<FaultTrialResult> simulate_trials(const std::string& file,
+                                                     const std::string& effect,
+                                                     std::uint32_t count) {
   std::ifstream in(file);
   std::string text(std::istreambuf_iterator<char>(in), {});
   const std::string key = "effect: ";
@@ -144,29 +151,29 @@ inline std::vector<TrialResult> simulate_trials(const std::string& file, const s
   const LoadResult loaded = load_topology(file, text, directory);
   if (!loaded.topology) throw std::runtime_error(format_diagnostics(loaded.errors, loaded.source));
   const auto system = compile(*loaded.topology);
-  TrialObserver observer(*system);
+  FaultTrialObserver observer(*system);
   Simulator simulator(*system->model, {}, {&observer});
-  std::vector<TrialResult> all;
+  std::vector<FaultTrialResult> all;
   for (std::uint32_t run = 0; run < count; ++run) {
     simulator.begin_run(run);
     simulator.advance(60.0);
     simulator.end_run();
-    all.push_back(observer.trial);
+    all.push_back(observer.result);
   }
   return all;
 }
 
-inline std::vector<double> extract_field(const std::vector<TrialResult>& trials,
-                                         double TrialResult::*field) {
+inline std::vector<double> extract_field(const std::vector<FaultTrialResult>& trials,
+                                         double FaultTrialResult::*field) {
   std::vector<double> values;
-  for (const TrialResult& trial : trials) values.push_back(trial.*field);
+  for (const FaultTrialResult& trial : trials) values.push_back(trial.*field);
   return values;
 }
 
 /// Returns the comparisons for all scenarios whose measurements and topologies are in `directory`.
-inline std::vector<TrialComparison> compare_with_measured(const std::string& directory) {
-  using MeasuredUnit = TrialComparison::MeasuredUnit;
-  std::vector<TrialComparison> all;
+inline std::vector<MeasuredVsSimulatedSamples> compare_with_measured(const std::string& directory) {
+  using MeasuredUnit = MeasuredVsSimulatedSamples::MeasuredUnit;
+  std::vector<MeasuredVsSimulatedSamples> all;
   constexpr std::uint32_t kTrials = 20'000;
   struct HaproxyScenario {
     std::string config, fault, topology, effect, name;
@@ -178,18 +185,19 @@ inline std::vector<TrialComparison> compare_with_measured(const std::string& dir
       {"rr200_fast", "kill", "haproxy-rr200-fast", "crash", "HAProxy with fastinter, one killed"},
       {"bk200", "kill", "haproxy-bk200", "crash", "HAProxy with a backup, the other killed"}};
   for (const HaproxyScenario& h : haproxy) {
-    const std::vector<TrialResult> simulated =
+    const std::vector<FaultTrialResult> simulated =
         simulate_trials(directory + "/" + h.topology + ".yaml", h.effect, kTrials);
     const auto measured = [&](const char* name) {
       return read_csv_column(directory + "/haproxy.csv", {h.config, h.fault}, name);
     };
     all.push_back({h.name, "until marked down, s", MeasuredUnit::seconds, measured("detect_down_s"),
-                   extract_field(simulated, &TrialResult::down_detection_s)});
-    const std::vector<double> requests = extract_field(simulated, &TrialResult::failed_requests);
+                   extract_field(simulated, &FaultTrialResult::down_detection_s)});
+    const std::vector<double> requests =
+        extract_field(simulated, &FaultTrialResult::failed_requests);
     all.push_back(
         {h.name, "failed requests", MeasuredUnit::requests, measured("n_fail"), requests});
     all.push_back({h.name, "until marked up, s", MeasuredUnit::seconds, measured("up_detect_s"),
-                   extract_field(simulated, &TrialResult::up_detection_s)});
+                   extract_field(simulated, &FaultTrialResult::up_detection_s)});
   }
   for (const auto& [action, mode] : {std::pair{"killed", "plain"}, {"drained", "drain"}}) {
     all.push_back({fmt::format("HAProxy, four servers {} in turn", action), "failed requests",
@@ -197,30 +205,30 @@ inline std::vector<TrialComparison> compare_with_measured(const std::string& dir
                    read_csv_column(directory + "/haproxy-rolling.csv", {mode}, "failed"),
                    extract_field(simulate_trials(directory + "/haproxy-rolling-" + action + ".yaml",
                                                  "", kTrials),
-                                 &TrialResult::failed_requests),
+                                 &FaultTrialResult::failed_requests),
                    4});
   }
   all.push_back({"keepalived, link cut", "outage, s", MeasuredUnit::seconds,
                  read_csv_column(directory + "/keepalived.csv", {"v2_adv1_link"}, "outage_s"),
                  extract_field(simulate_trials(directory + "/keepalived.yaml", "", kTrials),
-                               &TrialResult::outage_s)});
+                               &FaultTrialResult::outage_s)});
   all.push_back({"keepalived, daemon killed", "until the backup is master, s",
                  MeasuredUnit::seconds,
                  read_csv_column(directory + "/keepalived.csv", {"v2_adv1_kill"}, "b_master_log_s"),
                  extract_field(simulate_trials(directory + "/keepalived-daemon.yaml", "", kTrials),
-                               &TrialResult::failover_s)});
+                               &FaultTrialResult::failover_s)});
   all.push_back(
       {"etcd, leader killed", "no write is taken, s", MeasuredUnit::seconds,
        read_csv_column(directory + "/etcd.csv", {"kill", "100", "1000"}, "write_unavail_s"),
        extract_field(simulate_trials(directory + "/etcd.yaml", "", kTrials),
-                     &TrialResult::outage_s)});
+                     &FaultTrialResult::outage_s)});
   for (const auto& [fault, effect, action] :
        {std::tuple{"kill", "crash", "killed"}, {"stop", "hang", "stopped"}}) {
     all.push_back({fmt::format("Redis with Sentinel, master {}", action),
                    "until Sentinel names the new one, s", MeasuredUnit::seconds,
                    read_csv_column(directory + "/redis.csv", {fault}, "told_s"),
                    extract_field(simulate_trials(directory + "/redis.yaml", effect, kTrials),
-                                 &TrialResult::outage_s)});
+                                 &FaultTrialResult::outage_s)});
   }
   struct PostgresqlScenario {
     std::string csv_key, topology, name;
@@ -236,7 +244,7 @@ inline std::vector<TrialComparison> compare_with_measured(const std::string& dir
                    read_csv_column(directory + "/postgresql.csv", {p.csv_key}, "lost_acked"),
                    extract_field(simulate_trials(directory + "/postgresql-" + p.topology + ".yaml",
                                                  "", kTrials),
-                                 &TrialResult::lost_writes)});
+                                 &FaultTrialResult::lost_writes)});
   }
   return all;
 }

@@ -28,21 +28,22 @@ class AlertSimulator {
     if (!loaded.topology)
       throw std::runtime_error(format_diagnostics(loaded.errors, loaded.source));
     system_ = compile(*loaded.topology);
-    for (std::uint32_t i = 0; i < system_->model->cells.size(); ++i) {
-      if (system_->model->cells[i].name == "alert/down/s-2/told") notified_cell_ = CellId(i);
+    for (std::uint32_t i = 0; i < system_->model->variables.size(); ++i) {
+      if (system_->model->variables[i].name == "alert/down/s-2/told")
+        notified_variable_ = VariableId(i);
     }
   }
 
   /// Fails the second server in mode `fault` for `draw_duration_s()` seconds. If that function is
   /// empty, the fault ends 0.2 s to 15 s after the notification, as in the real trials. With
-  /// `group_is_firing`, the first server has failed long before.
-  std::vector<AlertTimes> run_trials(const std::string& fault, bool group_is_firing,
+  /// `alert_group_is_firing`, the first server has failed long before.
+  std::vector<AlertTimes> run_trials(const std::string& fault, bool alert_group_is_firing,
                                      const std::function<double()>& draw_duration_s) {
     Simulator simulator(*system_->model, {});
     std::vector<AlertTimes> all;
     for (std::uint32_t run = 0; run < 20'000; ++run) {
       simulator.begin_run(run);
-      if (group_is_firing) {
+      if (alert_group_is_firing) {
         simulator.advance(uniform_(random_) * 60.0);
         simulator.inject_failure(find_mode("s-1/kill"));
       }
@@ -51,7 +52,8 @@ class AlertSimulator {
       simulator.inject_failure(find_mode("s-2/" + fault));
       AlertTimes trial;
       const auto run_until = [&](bool notified, double until_s) {
-        while ((simulator.cell(notified_cell_) != 0) != notified && simulator.step(until_s)) {
+        while ((simulator.variable(notified_variable_) != 0) != notified &&
+               simulator.process_next_instant(until_s)) {
         }
         return simulator.current_state().now_s;
       };
@@ -59,12 +61,13 @@ class AlertSimulator {
       const double notified_at_s =
           run_until(true, draw_duration_s ? fault_end_s : fault_start_s + 60.0);
       if (!draw_duration_s) fault_end_s = notified_at_s + 0.2 + 14.8 * uniform_(random_);
-      if (simulator.cell(notified_cell_) != 0) trial.notified_s = notified_at_s - fault_start_s;
+      if (simulator.variable(notified_variable_) != 0)
+        trial.notified_s = notified_at_s - fault_start_s;
       simulator.advance(fault_end_s);
       simulator.finish_repair(find_mode("s-2/" + fault));
       if (!trial.notified_s) {  // a notification may still be pending
         const double late_notification_s = run_until(true, fault_end_s + 30.0);
-        if (simulator.cell(notified_cell_) != 0)
+        if (simulator.variable(notified_variable_) != 0)
           trial.notified_s = late_notification_s - fault_start_s;
       }
       trial.resolved_s = run_until(false, fault_end_s + 60.0) - fault_end_s;
@@ -75,27 +78,28 @@ class AlertSimulator {
   }
 
  private:
-  ModeId find_mode(const std::string& name) const {
-    const std::vector<Mode>& modes = system_->model->modes;
+  FailureModeId find_mode(const std::string& name) const {
+    const std::vector<FailureMode>& modes = system_->model->failure_modes;
     const auto at = std::find_if(modes.begin(), modes.end(),
-                                 [&](const Mode& mode) { return mode.name == name; });
-    return ModeId(static_cast<std::uint32_t>(at - modes.begin()));
+                                 [&](const FailureMode& mode) { return mode.name == name; });
+    return FailureModeId(static_cast<std::uint32_t>(at - modes.begin()));
   }
 
   std::unique_ptr<System> system_;
-  CellId notified_cell_{};
+  VariableId notified_variable_{};
   std::mt19937_64 random_{1};
   std::uniform_real_distribution<double> uniform_{0.0, 1.0};
 };
 
-inline std::vector<TrialComparison> compare_alerts(const std::string& directory) {
+inline std::vector<MeasuredVsSimulatedSamples> compare_with_measured_alerts(
+    const std::string& directory) {
   struct AlertScenario {
     const char* csv_key;
     const char* fault;
     const char* description;
   };
   AlertSimulator trials(directory + "/prometheus.yaml");
-  std::vector<TrialComparison> all;
+  std::vector<MeasuredVsSimulatedSamples> all;
   for (const AlertScenario& scenario :
        {AlertScenario{"new_group", "kill", "Prometheus, one server killed"},
         AlertScenario{"new_group", "hang", "Prometheus, one server stopped"},
@@ -111,7 +115,7 @@ inline std::vector<TrialComparison> compare_alerts(const std::string& directory)
       return read_csv_column(directory + "/prometheus.csv", {scenario.csv_key, scenario.fault},
                              name);
     };
-    const auto unit = TrialComparison::MeasuredUnit::seconds;
+    const auto unit = MeasuredVsSimulatedSamples::MeasuredUnit::seconds;
     all.push_back({scenario.description, "until the notice, s", unit, measured("notice_s"),
                    notification_delays});
     all.push_back({scenario.description, "until the notice of its end, s", unit,
@@ -122,7 +126,7 @@ inline std::vector<TrialComparison> compare_alerts(const std::string& directory)
   std::vector<double> firing_delays = all.front().simulated;
   for (double& delay_s : firing_delays) delay_s -= 1.0;  // subtract `group_wait`
   all.push_back({"Prometheus, the same server killed again", "until the alert fires, s",
-                 TrialComparison::MeasuredUnit::seconds,
+                 MeasuredVsSimulatedSamples::MeasuredUnit::seconds,
                  read_csv_column(directory + "/prometheus.csv", {"again", "kill"}, "fired_s"),
                  firing_delays});
   return all;

@@ -32,9 +32,9 @@ detected between 0.38 s and 0.45 s. One median is therefore 63 ms off.
              "| range measured | simulated | distance | with tolerance | limit |\n"
              "|---|---|---|---|---|---|---|---|---|---|\n");
   const std::string directory = source_path("tests/reference/measured");
-  std::vector<TrialComparison> all = compare_with_measured(directory);
-  std::ranges::copy(compare_alerts(directory), std::back_inserter(all));
-  for (const TrialComparison& c : all) {
+  std::vector<MeasuredVsSimulatedSamples> all = compare_with_measured(directory);
+  std::ranges::copy(compare_with_measured_alerts(directory), std::back_inserter(all));
+  for (const MeasuredVsSimulatedSamples& c : all) {
     const auto range = [&](const std::vector<double>& values) {
       const auto [low, high] = std::minmax_element(values.begin(), values.end());
       return c.is_count() ? fmt::format("{:.0f} – {:.0f}", *low, *high)
@@ -44,7 +44,7 @@ detected between 0.38 s and 0.45 s. One median is therefore 63 ms off.
       return c.is_count() ? fmt::format("{:.0f}", value) : fmt::format("{:.3f}", value);
     };
     fmt::print("| {} | {} | {} | {} | {} | {} | {} | {:.3f} | {:.3f} | {:.3f} |\n", c.scenario,
-               c.quantity, c.measured.size(), number(median(c.measured)),
+               c.quantity_name, c.measured.size(), number(median(c.measured)),
                number(median(c.simulated)), range(c.measured), range(c.simulated),
                ks_distance(c.measured, c.simulated), c.ks_statistic(), c.ks_critical_value());
   }

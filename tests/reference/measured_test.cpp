@@ -10,18 +10,18 @@ namespace {
 
 TEST(MeasuredSoftware, SimulatedDistributionsMatchTheMeasurements) {
   const std::string directory = source_path("tests/reference/measured");
-  std::vector<TrialComparison> all = compare_with_measured(directory);
+  std::vector<MeasuredVsSimulatedSamples> all = compare_with_measured(directory);
   ASSERT_EQ(all.size(), 27U);
-  std::ranges::copy(compare_alerts(directory), std::back_inserter(all));
+  std::ranges::copy(compare_with_measured_alerts(directory), std::back_inserter(all));
   ASSERT_EQ(all.size(), 34U);
-  for (const TrialComparison& c : all) {
+  for (const MeasuredVsSimulatedSamples& c : all) {
     ASSERT_GE(c.measured.size(), 15U) << c.scenario;
-    EXPECT_LE(c.ks_statistic(), c.ks_critical_value()) << c.scenario << ", " << c.quantity;
+    EXPECT_LE(c.ks_statistic(), c.ks_critical_value()) << c.scenario << ", " << c.quantity_name;
     // The packet-drop faults did not end at a random phase of the health checks: none of 59
     // recoveries was detected between 0.38 s and 0.45 s, which has a probability below 1 in 60,000
     // at a random phase. Skip this median, which is 63 ms off.
     if (c.scenario.find("dropped") != std::string::npos &&
-        c.quantity.find("up") != std::string::npos) {
+        c.quantity_name.find("up") != std::string::npos) {
       EXPECT_EQ(std::count_if(c.measured.begin(), c.measured.end(),
                               [](double s) { return s > 0.38 && s < 0.45; }),
                 0);
@@ -29,7 +29,7 @@ TEST(MeasuredSoftware, SimulatedDistributionsMatchTheMeasurements) {
       continue;
     }
     EXPECT_NEAR(median(c.measured), median(c.simulated), c.median_tolerance())
-        << c.scenario << ", " << c.quantity;
+        << c.scenario << ", " << c.quantity_name;
   }
 }
 
@@ -42,8 +42,10 @@ TEST(MeasuredSoftware, SplitVoteFrequencyMatches) {
   const double measured = static_cast<double>(
       std::count_if(terms.begin(), terms.end(), [](double n) { return n > 1; }));
   double second_term_count = 0.0;
-  const std::vector<TrialResult> simulated = simulate_trials(directory + "/etcd.yaml", "", 20'000);
-  for (const TrialResult& trial : simulated) second_term_count += trial.split_votes > 0 ? 1.0 : 0.0;
+  const std::vector<FaultTrialResult> simulated =
+      simulate_trials(directory + "/etcd.yaml", "", 20'000);
+  for (const FaultTrialResult& trial : simulated)
+    second_term_count += trial.split_votes > 0 ? 1.0 : 0.0;
   const double share = second_term_count / static_cast<double>(simulated.size());
   double at_least = 0.0;
   double at_most = 0.0;
@@ -85,9 +87,9 @@ TEST(MeasuredSoftware, FractionOfUnnotifiedShortFaultsMatches) {
 }
 
 /// If keepalived dies but its host stays up, the host keeps the virtual IP address.
-TEST(MeasuredSoftware, NoOutageWhenOnlyTheDaemonDies) {
+TEST(MeasuredSoftware, NoOutageWhenKeepalivedDiesButItsHostStaysUp) {
   const std::string directory = source_path("tests/reference/measured");
-  for (const TrialResult& trial :
+  for (const FaultTrialResult& trial :
        simulate_trials(directory + "/keepalived-daemon.yaml", "", 1'000)) {
     EXPECT_EQ(trial.outage_s, 0.0);
   }

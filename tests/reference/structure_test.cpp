@@ -22,7 +22,7 @@ struct AnalysedTopology {
   StructuralAnalysis structure;
 
   std::string element_name(std::uint32_t element) const {
-    return topology.components[structure.elements[element].component].name;
+    return topology.components[structure.basic_events[element].component].name;
   }
   std::set<std::set<std::string>> to_name_sets(const std::vector<ElementSet>& sets) const {
     std::set<std::set<std::string>> result;
@@ -34,24 +34,25 @@ struct AnalysedTopology {
     return result;
   }
   const Importance& importance(const std::string& component_name) const {
-    for (std::uint32_t i = 0; i < structure.failing_element_count; ++i) {
+    for (std::uint32_t i = 0; i < structure.events_with_failure_data_count; ++i) {
       if (element_name(i) == component_name) return structure.importance.at(i);
     }
     throw std::out_of_range(component_name);
   }
 };
 
-AnalysedTopology load_and_analyse(const std::string& text, const StructureOptions& options = {}) {
+AnalysedTopology load_and_analyse(const std::string& text,
+                                  const StructuralAnalysisOptions& options = {}) {
   Topology topology = topology_from_yaml(text);
   StructuralAnalysis structure = analyse_structure(topology, 0, options);
-  EXPECT_TRUE(structure.no_probability_reasons.empty())
-      << (structure.no_probability_reasons.empty() ? "" : structure.no_probability_reasons.front());
+  EXPECT_TRUE(structure.why_no_probabilities.empty())
+      << (structure.why_no_probabilities.empty() ? "" : structure.why_no_probabilities.front());
   return {std::move(topology), std::move(structure)};
 }
 
-class StructureCase : public ReferenceValues {
+class StructuralAnalysisChecker : public ReferenceCaseValues {
  public:
-  explicit StructureCase(const std::string& id) : ReferenceValues(id), table_(id) {}
+  explicit StructuralAnalysisChecker(const std::string& id) : ReferenceCaseValues(id), table_(id) {}
   void expect_value(double actual, const std::string& measure, double unit = 1.0) const {
     const double expected = exact_value(measure) * unit;
     EXPECT_NEAR(actual, expected, kRelativeTolerance * std::abs(expected)) << measure;
@@ -63,7 +64,7 @@ class StructureCase : public ReferenceValues {
   /// Checks every importance measure that the case lists, for every component.
   void expect_importances(const AnalysedTopology& r) const {
     int compared = 0;
-    for (const StructureElement& element : r.structure.elements) {
+    for (const BasicEvent& element : r.structure.basic_events) {
       const std::string name = r.topology.components[element.component].name;
       const Importance& i = r.importance(name);
       const auto compare = [&](const std::string& measure, double actual) {
@@ -80,18 +81,18 @@ class StructureCase : public ReferenceValues {
       if (i.fussell_vesely) compare("FussellVesely", *i.fussell_vesely);
       if (i.barlow_proschan) compare("BarlowProschan", *i.barlow_proschan);
     }
-    EXPECT_EQ(compared, table_.count_names_containing("["));
+    EXPECT_EQ(compared, table_.count_measures_containing("["));
   }
-  std::set<std::set<std::string>> name_sets(const std::string& measure) const {
-    return table_.name_sets(measure);
+  std::set<std::set<std::string>> reference_name_sets(const std::string& measure) const {
+    return table_.component_name_sets(measure);
   }
 
  private:
-  ReferenceTable table_;
+  ReferenceCaseJson table_;
 };
 
-TEST(StructuralCase, A02_OnlyMeansMatter) {
-  const StructureCase c("A02");
+TEST(StructuralCase, A02_SteadyStateDependsOnlyOnMeanTimes) {
+  const StructuralAnalysisChecker c("A02");
   const AnalysedTopology r =
       load_and_analyse(one_node_yaml("time_to_failure: weibull(shape=0.7 scale=4000h), "
                                      "time_to_repair: lognormal(median=2h sigma=1.2)"));
@@ -103,7 +104,7 @@ TEST(StructuralCase, B01_B02_H01_SeriesAndParallel) {
   for (const auto& [id, text] : {std::pair<std::string, std::string>{"B01", b01_series()},
                                  {"B02", b02_parallel_pair()},
                                  {"H01", h01_four_replicas()}}) {
-    const StructureCase c(id);
+    const StructuralAnalysisChecker c(id);
     const AnalysedTopology r = load_and_analyse(text);
     c.expect_steady_state(r);
     c.expect_value(*r.structure.outages_per_s * kYear_s, "outage_frequency_per_year");
@@ -111,11 +112,11 @@ TEST(StructuralCase, B01_B02_H01_SeriesAndParallel) {
 }
 
 TEST(StructuralCase, C01_BridgeNetwork) {
-  const StructureCase c("C01");
-  StructureOptions options;
+  const StructuralAnalysisChecker c("C01");
+  StructuralAnalysisOptions options;
   options.max_cut_order = 5;
   options.list_path_sets = true;
-  const AnalysedTopology r = load_and_analyse(c01_bridge(), options);
+  const AnalysedTopology r = load_and_analyse(c01_bridge_network(), options);
   c.expect_steady_state(r);
   c.expect_value(*r.structure.outages_per_s * kYear_s, "outage_frequency_per_year");
   c.expect_value(r.structure.unavailability_low / *r.structure.outages_per_s,
@@ -123,26 +124,27 @@ TEST(StructuralCase, C01_BridgeNetwork) {
   c.expect_value(r.structure.cut_probability_sum, "rare_event_approximation_U");
   c.expect_value(r.structure.min_cut_upper_bound, "min_cut_upper_bound_U");
   EXPECT_TRUE(r.structure.cut_sets.is_complete);
-  EXPECT_EQ(r.to_name_sets(r.structure.cut_sets.sets), c.name_sets("minimal_cut_sets"));
-  EXPECT_EQ(r.to_name_sets(r.structure.path_sets->sets), c.name_sets("minimal_path_sets"));
+  EXPECT_EQ(r.to_name_sets(r.structure.cut_sets.sets), c.reference_name_sets("minimal_cut_sets"));
+  EXPECT_EQ(r.to_name_sets(r.structure.path_sets->sets),
+            c.reference_name_sets("minimal_path_sets"));
   c.expect_importances(r);
 }
 
 TEST(StructuralCase, C02_C03_CompleteGraphAndLadder) {
-  const StructureCase k4("C02");
+  const StructuralAnalysisChecker k4("C02");
   k4.expect_value(load_and_analyse(c02_complete_graph()).structure.unavailability_low,
                   "two_terminal_unreliability");
-  const StructureCase ladder("C03");
+  const StructuralAnalysisChecker ladder("C03");
   for (const char* to : {"b4", "a4", "b0"}) {
-    ladder.expect_value(load_and_analyse(c03_ladder(to)).structure.unavailability_low,
+    ladder.expect_value(load_and_analyse(c03_ladder_network(to)).structure.unavailability_low,
                         std::string("two_terminal_unreliability(a0,") + to + ")");
   }
 }
 
 TEST(StructuralCase, C04_Dodecahedron) {
-  const StructureCase c("C04");
+  const StructuralAnalysisChecker c("C04");
   const auto unreliability = [](const char* failure) {
-    return load_and_analyse(c04_dodecahedron(failure)).structure.unavailability_low;
+    return load_and_analyse(c04_dodecahedron_network(failure)).structure.unavailability_low;
   };
   c.expect_value(unreliability("mttf: 9h, mttr: 1h"), "two_terminal_unreliability(q=0.1)");
   c.expect_value(unreliability("mttf: 99h, mttr: 1h"), "two_terminal_unreliability(q=0.01)");
@@ -151,27 +153,28 @@ TEST(StructuralCase, C04_Dodecahedron) {
 }
 
 TEST(StructuralCase, C05_ThreeTierTopology) {
-  const StructureCase c("C05");
-  StructureOptions options;
+  const StructuralAnalysisChecker c("C05");
+  StructuralAnalysisOptions options;
   options.max_cut_order = 14;
   options.list_path_sets = true;
   const AnalysedTopology r = load_and_analyse(c05_three_tier_network(), options);
   c.expect_steady_state(r);
   c.expect_value(*r.structure.outages_per_s * kYear_s, "outage_frequency_per_year");
   EXPECT_TRUE(r.structure.cut_sets.is_complete);
-  EXPECT_EQ(r.to_name_sets(r.structure.cut_sets.sets), c.name_sets("minimal_cut_sets"));
-  EXPECT_EQ(r.to_name_sets(r.structure.path_sets->sets), c.name_sets("minimal_path_sets"));
+  EXPECT_EQ(r.to_name_sets(r.structure.cut_sets.sets), c.reference_name_sets("minimal_cut_sets"));
+  EXPECT_EQ(r.to_name_sets(r.structure.path_sets->sets),
+            c.reference_name_sets("minimal_path_sets"));
   ASSERT_EQ(r.structure.spofs.size(), 1U);
-  EXPECT_EQ(r.element_name(r.structure.spofs[0].element), "core");
+  EXPECT_EQ(r.element_name(r.structure.spofs[0].basic_event_index), "core");
   EXPECT_EQ(r.structure.spofs[0].reason, "no path from 'client' through all groups is left");
   c.expect_importances(r);
 }
 
 TEST(StructuralCase, C06_PublishedFaultTree) {
-  const StructureCase c("C06");
-  StructureOptions options;
+  const StructuralAnalysisChecker c("C06");
+  StructuralAnalysisOptions options;
   options.max_cut_order = 6;
-  options.at_s = kHour_s;
+  options.evaluation_time_s = kHour_s;
   const AnalysedTopology r = load_and_analyse(c06_fault_tree(), options);
   c.expect_value(r.structure.unavailability_low, "P(failed by t=1)");
   c.expect_importances(r);
@@ -179,7 +182,7 @@ TEST(StructuralCase, C06_PublishedFaultTree) {
 }
 
 TEST(StructuralCase, D02_TwoRacks) {
-  const StructureCase c("D02");
+  const StructuralAnalysisChecker c("D02");
   for (const int k : {1, 2, 3}) {
     const AnalysedTopology r = load_and_analyse(d02_two_racks(k));
     const std::string suffix = "(k=" + std::to_string(k) + ")";
@@ -189,7 +192,7 @@ TEST(StructuralCase, D02_TwoRacks) {
 }
 
 TEST(StructuralCase, H02_LargeHighlyReliableSystem) {
-  const StructureCase c("H02");
+  const StructuralAnalysisChecker c("H02");
   for (const int scale : {1, 100}) {
     const AnalysedTopology r = load_and_analyse(h02_large_system(scale));
     const std::string suffix = "(s=" + std::to_string(scale) + ")";
@@ -248,7 +251,7 @@ TEST(CommonCauseFailure, HitsOnlyComponentsWithTheNamedMode) {
   const auto spof_names = [](const std::string& text) {
     const StructuralAnalysis s = analyse_structure(topology_from_yaml(text), 0, {});
     std::vector<std::string> names;
-    for (const Spof& point : s.spofs) names.push_back(s.elements[point.element].name);
+    for (const Spof& point : s.spofs) names.push_back(s.basic_events[point.basic_event_index].name);
     return names;
   };
   EXPECT_EQ(spof_names(pair_yaml("m", "m")), std::vector<std::string>{"domain:z/shock"});
@@ -288,7 +291,7 @@ TEST(StructuralAnalysis, ListsTheOutageCausesThatItIgnores) {
                "}}}\n"
                "groups: {g: {members: a-*, " +
                group + "}}\nservices: {v: {from: users, through: g" + service + "}}\n")
-        .ignored_causes;
+        .outage_causes_outside_analysis;
   };
   EXPECT_TRUE(ignored_with("policy: active_active", "").empty());
   EXPECT_EQ(
@@ -396,7 +399,7 @@ TEST(CutSets, OfIdenticalMembersAreAllCombinations) {
   };
   EXPECT_EQ(cut_set_count(4, 5), 10U);
   EXPECT_EQ(cut_set_count(48, 50), 19'600U);
-  // its cut sets have 6 members; only those of up to 3 are listed
+  // 95-out-of-100 has cut sets of 6 members, and only those of up to 3 are listed.
   EXPECT_EQ(cut_set_count(95, 100), 0U);
   EXPECT_EQ(cut_set_count(100, 100), 100U);
 }
@@ -432,7 +435,7 @@ TEST(Bdd, SolvesAnElevenByElevenGrid) {
     }
   }
   ASSERT_EQ(links.size(), 220U);
-  StructureOptions options;
+  StructuralAnalysisOptions options;
   options.max_cut_order = 2;
   const AnalysedTopology r = load_and_analyse(
       network_yaml(
@@ -500,7 +503,7 @@ TEST(Bdd, PoolBehindSwitchesMatchesAConvolutionOfBinomials) {
 TEST(CutSets, OfIdenticalRacksMatchTheCombinatorialCount) {
   // Losing 26 of the 100 servers is an outage. The cut sets up to order 2 are the core (1), two of
   // the four racks (6), and a rack with a server of another rack (4 × 75).
-  StructureOptions options;
+  StructuralAnalysisOptions options;
   options.max_cut_order = 2;
   const AnalysedTopology r = load_and_analyse(racks_yaml(4, 25, 75), options);
   EXPECT_EQ(r.structure.cut_sets.sets.size(), 1U + 6U + 4U * 75U);
@@ -540,15 +543,15 @@ std::string random_network_yaml(std::uint32_t seed) {
 
 TEST(CutSets, OfRandomNetworksMatchBruteForce) {
   for (std::uint32_t seed = 0; seed < 300; ++seed) {
-    StructureOptions options;
+    StructuralAnalysisOptions options;
     options.max_cut_order = 20;
     const AnalysedTopology r = load_and_analyse(random_network_yaml(seed), options);
     const StructureFunction structure_function(r.topology, 0);
-    const std::size_t n = r.structure.failing_element_count;
+    const std::size_t n = r.structure.events_with_failure_data_count;
     const auto is_up_without = [&](std::size_t set) {
       ComponentStates up(r.topology.components.size(), 1);
       for (std::size_t i = 0; i < n; ++i) {
-        if ((set >> i & 1U) != 0) up[r.structure.elements[i].component] = 0;
+        if ((set >> i & 1U) != 0) up[r.structure.basic_events[i].component] = 0;
       }
       return structure_function.is_available(up);
     };
@@ -570,12 +573,12 @@ TEST(CutSets, OfRandomNetworksMatchBruteForce) {
 }
 
 TEST(Bdd, TruncationGivesBoundsAroundTheExactValue) {
-  StructureOptions options;
+  StructuralAnalysisOptions options;
   const double exact =
-      load_and_analyse(c04_dodecahedron("mttf: 9h, mttr: 1h")).structure.unavailability_low;
+      load_and_analyse(c04_dodecahedron_network("mttf: 9h, mttr: 1h")).structure.unavailability_low;
   options.max_bdd_nodes = 150;
   const AnalysedTopology truncated =
-      load_and_analyse(c04_dodecahedron("mttf: 9h, mttr: 1h"), options);
+      load_and_analyse(c04_dodecahedron_network("mttf: 9h, mttr: 1h"), options);
   EXPECT_FALSE(truncated.structure.is_exact());
   EXPECT_LE(truncated.structure.unavailability_low, exact);
   EXPECT_GE(truncated.structure.unavailability_high, exact);
@@ -609,7 +612,7 @@ TEST(Importance, NinesGainedMatchTheModifiedTopology) {
               1e-10);
   std::string faster = chain("1", "10h");
   faster.replace(faster.find("mttr: 4h"), 8, "mttr: 2h");
-  EXPECT_NEAR(r.importance("lb-1").nines_gained_half_mttr, nines(faster) - before, 1e-10);
+  EXPECT_NEAR(r.importance("lb-1").nines_gained_if_mttr_halved, nines(faster) - before, 1e-10);
 }
 
 }  // namespace

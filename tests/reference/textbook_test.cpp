@@ -18,7 +18,7 @@ struct TextbookProblem {
   const char* name;
   std::string yaml;
   const char* metric;
-  double solution;
+  double expected_value;
 };
 
 std::string node_yaml(const std::string& name, const std::string& mode,
@@ -42,8 +42,8 @@ std::string topology_yaml(const std::string& components, const std::vector<std::
          "]}}\n" + extra_yaml;
 }
 
-double parallel(double a, double b) { return 1 - (1 - a) * (1 - b); }
-double k_out_of_n(int k, int n, double a) {
+double parallel_availability(double a, double b) { return 1 - (1 - a) * (1 - b); }
+double k_out_of_n_availability(int k, int n, double a) {
   double sum = 0.0;
   double combinations = 1.0;
   for (int down = 0; down <= n - k; combinations *= (n - down) / (down + 1.0), ++down)
@@ -90,27 +90,30 @@ std::vector<TextbookProblem> block_diagram_problems() {
       {"outage of a pair", pair, "mttr", 5 * kHour_s},
       {"MTBF of a pair", pair, "mtbf", (1000 + 1000.0 * 1000 / (2 * 10)) * kHour_s},
       {"a pair and one in series", topology_yaml(abc, {"[a, b]", "c"}), "availability",
-       parallel(0.95, 0.9) * 0.99},
+       parallel_availability(0.95, 0.9) * 0.99},
       {"each part doubled", topology_yaml(four, {"a-*", "b-*"}), "availability", 0.99 * 0.96},
       {"the chain doubled",
        topology_yaml(four, {"[g2, g3]", "[a-1, b-1], need: 2", "[a-2, b-2], need: 2"}, "", 1),
-       "availability", parallel(0.72, 0.72)},
+       "availability", parallel_availability(0.72, 0.72)},
       {"two of three", k_out_of_n_yaml(2, 3, "95"), "availability",
        3 * 0.95 * 0.95 - 2 * 0.95 * 0.95 * 0.95},
       {"two of three unlike", topology_yaml(abc, {"[a, b, c], need: 2"}), "availability",
        0.95 * 0.9 + 0.95 * 0.99 + 0.9 * 0.99 - 2 * 0.95 * 0.9 * 0.99},
       {"three of five", k_out_of_n_yaml(3, 5, "90"), "availability", 0.99144},
-      {"eight of ten", k_out_of_n_yaml(8, 10, "97"), "availability", k_out_of_n(8, 10, 0.97)},
+      {"eight of ten", k_out_of_n_yaml(8, 10, "97"), "availability",
+       k_out_of_n_availability(8, 10, 0.97)},
       {"two of three with a voter",
        topology_yaml(node_with_availability("a-[1..3]", "95") + node_with_availability("v", "99.9"),
                      {"a-*, need: 2", "v"}),
-       "availability", 0.999 * k_out_of_n(2, 3, 0.95)},
+       "availability", 0.999 * k_out_of_n_availability(2, 3, 0.95)},
       {"three tiers",
        topology_yaml(node_with_availability("l-[1..2]", "99.9") +
                          node_with_availability("w-[1..4]", "98") +
                          node_with_availability("d-[1..2]", "99.5"),
                      {"l-*", "w-*, need: 3", "d-*"}),
-       "availability", parallel(0.999, 0.999) * k_out_of_n(3, 4, 0.98) * parallel(0.995, 0.995)}};
+       "availability",
+       parallel_availability(0.999, 0.999) * k_out_of_n_availability(3, 4, 0.98) *
+           parallel_availability(0.995, 0.995)}};
 }
 
 std::vector<TextbookProblem> dependency_problems() {
@@ -133,11 +136,11 @@ std::vector<TextbookProblem> dependency_problems() {
       {"a feed for each",
        topology_yaml(node_with_availability("a-[1..2]", "99", ", domain: {spread: [p-1, p-2]}"),
                      {"a-*"}, feeds("p-[1..2]")),
-       "availability", parallel(0.998 * 0.99, 0.998 * 0.99)},
+       "availability", parallel_availability(0.998 * 0.99, 0.998 * 0.99)},
       {"either of two feeds",
        topology_yaml(node_with_availability("a", "99", ", needs_any: [p-1, p-2]"), {"a"},
                      feeds("p-[1..2]")),
-       "availability", 0.99 * parallel(0.998, 0.998)},
+       "availability", 0.99 * parallel_availability(0.998, 0.998)},
       {"the bridge",
        topology_yaml("  a: {kind: node}\n  x: {kind: switch}\n  y: {kind: switch}\n", {"a"},
                      bridge),
@@ -156,12 +159,12 @@ TEST(Textbook, ExercisesAreSolvedExactly) {
   append(all, block_diagram_problems());
   append(all, dependency_problems());
   EXPECT_EQ(all.size(), 30U);
-  for (const auto& [name, yaml, metric, solution] : all) {
+  for (const auto& [name, yaml, metric, expected_value] : all) {
     const LoadResult loaded = load_topology(name, yaml, {});
     ASSERT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
-    const StepResult result = compute_steady_state_result(*loaded.topology, false);
+    const LessonStepResult result = compute_least_available_service_result(*loaded.topology, false);
     EXPECT_FALSE(result.simulated_availability) << name;
-    EXPECT_NEAR(result.metrics.at(metric), solution, 1e-9 * solution) << name;
+    EXPECT_NEAR(result.metrics.at(metric), expected_value, 1e-9 * expected_value) << name;
   }
 }
 

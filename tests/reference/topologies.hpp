@@ -88,8 +88,8 @@ services:
   region: {from: users, through: region-1}
 )";
 
-inline std::string pair_yaml(const std::string& failure_keys, const std::string& group_keys,
-                             const std::string& extra_sections = {}) {
+inline std::string node_pair_yaml(const std::string& failure_keys, const std::string& group_keys,
+                                  const std::string& extra_sections = {}) {
   return "nines: 1\n" + extra_sections +
          "components:\n"
          "  users: {kind: client}\n"
@@ -285,7 +285,7 @@ services:
 )";
 }
 
-inline std::string c01_bridge() {
+inline std::string c01_bridge_network() {
   const char* const failures[] = {"mttf: 1000h, mttr: 10h", "mttf: 800h, mttr: 20h",
                                   "mttf: 500h, mttr: 50h", "mttf: 1200h, mttr: 8h",
                                   "mttf: 900h, mttr: 15h"};
@@ -302,7 +302,7 @@ inline std::string c02_complete_graph() {
 }
 
 /// Returns a ladder network of five rungs, whose terminals are node a0 and `to`.
-inline std::string c03_ladder(const std::string& to) {
+inline std::string c03_ladder_network(const std::string& to) {
   std::vector<std::string> nodes;
   std::vector<std::pair<std::string, std::string>> links;
   for (int i = 0; i < 5; ++i) {
@@ -318,7 +318,7 @@ inline std::string c03_ladder(const std::string& to) {
       nodes, links, [](std::size_t) { return "mttf: 95h, mttr: 5h"; }, "a0", to);
 }
 
-inline std::string c04_dodecahedron(const std::string& failure_keys) {
+inline std::string c04_dodecahedron_network(const std::string& failure_keys) {
   std::vector<std::string> nodes;
   std::vector<std::pair<std::string, std::string>> links;
   const auto name = [](int i) { return "n" + std::to_string(i); };
@@ -373,8 +373,8 @@ inline std::string b10_crew_priority(const std::string& crew_keys, const std::st
 }
 
 inline std::string b05_imperfect_coverage() {
-  return pair_yaml("mttf: 1000h, mttr: 5h, repair: {crew: ops}", kImperfectCoverageKeys,
-                   "crews: {ops: {size: 1}}\n");
+  return node_pair_yaml("mttf: 1000h, mttr: 5h, repair: {crew: ops}", kImperfectCoverageKeys,
+                        "crews: {ops: {size: 1}}\n");
 }
 
 inline std::string b07_failback() {
@@ -390,13 +390,13 @@ inline std::string b07_failback() {
          "services: {s: {from: users, through: g}}\n";
 }
 
-inline std::string b11_imperfect_switch() {
-  return pair_yaml("mttf: 700h, mttr: 12h",
-                   "policy: active_standby, automatic: 98 %, "
-                   "otherwise: exponential(mean=1h)");
+inline std::string b11_imperfect_switchover() {
+  return node_pair_yaml("mttf: 700h, mttr: 12h",
+                        "policy: active_standby, automatic: 98 %, "
+                        "otherwise: exponential(mean=1h)");
 }
 
-inline std::string e04_stale_pool() {
+inline std::string e04_pool_with_detection_delay() {
   return "nines: 1\n"
          "components:\n"
          "  users: {kind: client}\n"
@@ -427,8 +427,8 @@ inline std::string j02_expiring_sessions() {
 }
 
 inline std::string b06_fixed_failover() {
-  return pair_yaml("mttf: 500h, mttr: 8h",
-                   "policy: active_standby, detection: perfect, takeover: 3min");
+  return node_pair_yaml("mttf: 500h, mttr: 8h",
+                        "policy: active_standby, detection: perfect, takeover: 3min");
 }
 
 /// Returns a published fault tree without repair, taking its unit of time as one hour.

@@ -10,7 +10,7 @@
 namespace nines::test {
 
 /// Returns the YAML text of each topology. Its first line is a comment with the topology's name.
-inline std::vector<std::string> recorded_topologies() {
+inline std::vector<std::string> regression_topology_yamls() {
   std::vector<std::string> texts;
   for (const char* path : {"tests/snapshots/written.yaml", "tests/snapshots/generated.yaml"}) {
     const std::string text = file_contents(source_path(path));

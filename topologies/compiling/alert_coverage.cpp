@@ -8,7 +8,7 @@ namespace nines {
 namespace {
 
 /// Returns `topology` without crews and with constant workloads (no profile, surges or growth).
-Topology without_crews(Topology topology) {
+Topology without_crews_or_load_changes(Topology topology) {
   topology.crews.clear();
   for (TopologyService& service : topology.services) {
     for (const char* key : {"profile", "surges", "growth"}) service.settings.values.erase(key);
@@ -18,65 +18,67 @@ Topology without_crews(Topology topology) {
 
 /// Returns the minimum number of members on the bad version when the rollout ends or stalls. It
 /// stalls if members crash or never get ready, because too many of them are then unavailable.
-std::size_t min_members_reached(const PlannedWork& release, std::size_t members) {
+std::size_t min_members_on_bad_release(const PlannedWork& release, std::size_t member_count) {
   const Settings& settings = release.settings;
-  const auto rollout_size = static_cast<std::size_t>(members_per_rollout(settings, members));
+  const auto rollout_size = static_cast<std::size_t>(members_per_rollout(settings, member_count));
   const std::string& symptom = settings.map("bad").text("shows");
   if (symptom == "errors" || !settings.boolean("waits")) return rollout_size;
   const bool has_surge =
-      settings.has("rolling") && settings.map("rolling").how_many("max_surge").number > 0;
+      settings.has("rolling") && settings.map("rolling").count_or_share("max_surge").value > 0;
   const int unavailable =
-      max_unavailable_members(settings, members) + (has_surge && symptom == "crash" ? 1 : 0);
+      max_unavailable_members(settings, member_count) + (has_surge && symptom == "crash" ? 1 : 0);
   return std::min(rollout_size, static_cast<std::size_t>(unavailable));
 }
 
 }  // namespace
 
-AlertCoverage::AlertCoverage(const Topology& topology)
-    : topology_(without_crews(topology)), system_(compile(topology_)) {
-  const std::function<SignalId(EntityRef)> availability_of = [&](EntityRef ref) {
-    return ref.is_group ? system_->groups[ref.index].is_available
-                        : system_->components[ref.index].usable;
-  };
+AlertDetectionChecker::AlertDetectionChecker(const Topology& topology)
+    : topology_(without_crews_or_load_changes(topology)), system_(compile(topology_)) {
+  const std::function<SignalId(ComponentOrGroupRef)> availability_of =
+      [&](ComponentOrGroupRef ref) {
+        return ref.is_group ? system_->groups[ref.index].is_available
+                            : system_->components[ref.index].usable;
+      };
   for (const TopologyAlert& alert : topology_.alerts) {
     targets_by_alert_.push_back(alert_targets(topology_, alert, availability_of, *system_));
   }
 }
 
-bool AlertCoverage::condition_holds(std::size_t alert, const WhatIfState& state) const {
+bool AlertDetectionChecker::condition_holds(std::size_t alert, const WhatIfState& state) const {
   return std::ranges::any_of(targets_by_alert_[alert], [&](const AlertTarget& target) {
-    return target.watched.is_met(state);
+    return target.condition.is_met(state);
   });
 }
 
-bool AlertCoverage::detects_failure(std::size_t alert, std::size_t component,
-                                    const std::string& mode) {
-  // Lag builds up over time, so assume that any fault on the network path causes it.
+bool AlertDetectionChecker::detects_failure(std::size_t alert, std::size_t component,
+                                            const std::string& mode) {
+  // Replication lag builds up over time, so assume that any fault on the network path causes it.
   if (topology_.alerts[alert].settings.has("lag_above")) {
-    return carries_replication(topology_.components[component]);
+    return can_carry_replication_traffic(topology_.components[component]);
   }
   const auto [cached, is_new] = detects_failure_cache_.try_emplace({alert, mode});
   if (!is_new) return cached->second;
   WhatIfState state(*system_->model);
   for (const AlertTarget& target : targets_by_alert_[alert]) {
     for (const CompiledComponent* dependency : target.dependencies.components) {
-      const auto failure = std::ranges::find_if(dependency->modes, [&](const auto& candidate) {
-        return candidate.name == mode && !candidate.takes_down();
-      });
-      if (failure != dependency->modes.end()) state.fail(failure->id);
+      const auto failure =
+          std::ranges::find_if(dependency->failure_modes, [&](const auto& candidate) {
+            return candidate.name == mode && !candidate.takes_component_down();
+          });
+      if (failure != dependency->failure_modes.end()) state.fail(failure->id);
     }
   }
   return cached->second = condition_holds(alert, state);
 }
 
-bool AlertCoverage::detects_bad_release(std::size_t alert, const PlannedWork& release) {
-  const CompiledGroup& group = system_->groups[*release.group];
+bool AlertDetectionChecker::detects_bad_release(std::size_t alert, const PlannedWork& release) {
+  const CompiledGroup& group = system_->groups[*release.target_group];
   const bool gets_ready = release.settings.map("bad").text("shows") != "never_ready";
   WhatIfState state(*system_->model);
-  // Use the last members of the group, because those with a role are updated last.
-  for (std::size_t i = min_members_reached(release, group.members.size()); i > 0; --i) {
+  // Take the last members of the group, because a rollout updates primaries and leaders last.
+  for (std::size_t i = min_members_on_bad_release(release, group.members.size()); i > 0; --i) {
     const CompiledComponent& member = *group.members[group.members.size() - i].component;
-    for (const CompiledComponent::ErrorSource& errors : member.error_sources) {
+    for (const CompiledComponent::BadReleaseErrors& errors : member.bad_release_errors) {
       if (gets_ready && errors.release == release.name) state.clear_flag(errors.is_ok);
     }
     if (!gets_ready) state.clear_flag(member.in_service);

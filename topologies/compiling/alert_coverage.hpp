@@ -13,11 +13,11 @@ namespace nines {
 
 /// Evaluates alert conditions on a copy of the model without crews, in the worst state that a
 /// single cause can produce. If the condition is false even then, the alert misses that cause.
-class AlertCoverage {
+class AlertDetectionChecker {
  public:
-  explicit AlertCoverage(const Topology& topology);
+  explicit AlertDetectionChecker(const Topology& topology);
 
-  /// True if `alert` fires when all that it watches has the non-fatal failure mode `mode`.
+  /// True if `alert` fires when every component that it watches has the non-fatal failure `mode`.
   bool detects_failure(std::size_t alert, std::size_t component, const std::string& mode);
   /// True if `alert` fires once the bad release has spread as far as it can.
   bool detects_bad_release(std::size_t alert, const PlannedWork& release);

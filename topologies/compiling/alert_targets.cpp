@@ -11,15 +11,15 @@ namespace {
 class AlertTargetBuilder {
  public:
   AlertTargetBuilder(const Topology& topology, const TopologyAlert& alert,
-                     const std::function<SignalId(EntityRef)>& availability_of,
+                     const std::function<SignalId(ComponentOrGroupRef)>& availability_of,
                      const System& system)
       : topology_(topology), alert_(alert), availability_of_(availability_of), system_(system) {}
 
   std::vector<AlertTarget> build() const {
     std::vector<AlertTarget> targets;
-    for (const EntityRef ref : alert_.watched_entities) {
+    for (const ComponentOrGroupRef ref : alert_.watched_components_and_groups) {
       if (alert_.settings.has("lag_above")) {
-        add_replica_targets(ref, targets);
+        add_replication_lag_targets(ref, targets);
       } else if (ref.is_group) {
         targets.push_back(group_target(ref));
       } else if (system_.components[ref.index].id != kNone<ComponentId>) {  // clients never fail
@@ -31,44 +31,44 @@ class AlertTargetBuilder {
   }
 
  private:
-  AlertTarget component_target(EntityRef ref) const {
+  AlertTarget component_target(ComponentOrGroupRef ref) const {
     const CompiledComponent& component = system_.components[ref.index];
     AlertTarget target;
-    add_support(&component, target.dependencies.components);
-    AlertCondition& watched = target.watched;
-    watched.name = component.name;
-    watched.is_healthy = availability_of_(ref);
-    watched.up = component.up;
-    for (const CompiledMode& mode : component.modes) {
-      using Shows = CompiledMode::FailureSign;
-      const bool times_out = mode.sign == Shows::hangs || mode.sign == Shows::silent;
-      if (times_out && mode.takes_down()) watched.timeout_modes.push_back(mode.id);
+    add_with_dependencies(&component, target.dependencies.components);
+    AlertCondition& watched = target.condition;
+    watched.target_name = component.name;
+    watched.target_healthy = availability_of_(ref);
+    watched.component_up = component.up;
+    for (const CompiledFailureMode& mode : component.failure_modes) {
+      using Shows = CompiledFailureMode::FailureSymptom;
+      const bool times_out = mode.symptom == Shows::hangs || mode.symptom == Shows::silent;
+      if (times_out && mode.takes_component_down()) watched.scrape_timeout_modes.push_back(mode.id);
     }
-    for (const SignalId signal : {component.is_present, component.in_service}) {
-      if (signal != kNone<SignalId>) watched.expected_up.push_back(signal);
+    for (const SignalId signal : {component.is_provisioned, component.in_service}) {
+      if (signal != kNone<SignalId>) watched.not_silenced_signals.push_back(signal);
     }
     return target;
   }
 
-  AlertTarget group_target(EntityRef ref) const {
+  AlertTarget group_target(ComponentOrGroupRef ref) const {
     const CompiledGroup& group = system_.groups[ref.index];
     AlertTarget target;
     target.dependencies.add(group);
-    AlertCondition& watched = target.watched;
-    watched.name = group.name;
+    AlertCondition& watched = target.condition;
+    watched.target_name = group.name;
     if (!alert_.settings.has("utilisation_above")) {
-      watched.is_healthy = availability_of_(ref);
+      watched.target_healthy = availability_of_(ref);
       return target;
     }
     const double threshold = alert_.settings.number("utilisation_above");
     for (const CompiledService& service : system_.services) {
-      for (const auto& [used_group, first] : service.group_usages) {
+      for (const auto& [used_group, first] : service.group_usage_offsets) {
         if (used_group != &group) continue;
-        watched.evaluation = service.evaluation;
-        watched.exceeds_threshold = [evaluation = service.evaluation, first_number = first,
+        watched.metric_source = service.metrics_source;
+        watched.exceeds_threshold = [evaluation = service.metrics_source, first_number = first,
                                      threshold](const StateView& state) {
-          const GroupUsage use = GroupUsage::read(state, evaluation, first_number);
-          return use.busy > threshold * use.serving;
+          const GroupUsage use = GroupUsage::read_from_state(state, evaluation, first_number);
+          return use.busy_member_equivalents > threshold * use.up_member_count;
         };
         return target;
       }
@@ -76,21 +76,22 @@ class AlertTargetBuilder {
     return target;
   }
 
-  /// Adds a target for each replica that can lag. Each also depends on the whole network.
-  void add_replica_targets(EntityRef ref, std::vector<AlertTarget>& targets) const {
+  /// Adds an alert target for each replica that can lag. Each depends on the whole network too.
+  void add_replication_lag_targets(ComponentOrGroupRef ref,
+                                   std::vector<AlertTarget>& targets) const {
     const CompiledGroup& group = system_.groups[ref.index];
     DependencySet dependencies;
     dependencies.add(group);
     for (std::size_t c = 0; c < topology_.components.size(); ++c) {
-      if (carries_replication(topology_.components[c]))
-        add_support(&system_.components[c], dependencies.components);
+      if (can_carry_replication_traffic(topology_.components[c]))
+        add_with_dependencies(&system_.components[c], dependencies.components);
     }
     const std::size_t old_size = targets.size();
     for (const CompiledGroup::Member& member : group.members) {
-      if (member.is_lagging == kNone<CellId>) continue;
+      if (member.is_lagging == kNone<VariableId>) continue;
       targets.push_back({{}, dependencies});
-      targets.back().watched.name = member.name();
-      targets.back().watched.missing_writes = member.is_lagging;
+      targets.back().condition.target_name = member.name();
+      targets.back().condition.replica_is_behind = member.is_lagging;
     }
     if (targets.size() > old_size) return;
     throw std::invalid_argument(
@@ -99,30 +100,34 @@ class AlertTargetBuilder {
                     alert_.name, group.name));
   }
 
-  AlertTarget service_target(std::size_t s) const {
+  AlertTarget service_target(std::size_t service_index) const {
     const CompiledService& service =
         *std::ranges::find_if(system_.services, [&](const auto& compiled) {
-          return !compiled.parent && compiled.name == topology_.services[s].name;
+          return !compiled.parent_service_index &&
+                 compiled.name == topology_.services[service_index].name;
         });
     AlertTarget target;
     target.dependencies = dependencies_of(topology_, system_, service);
-    AlertCondition& watched = target.watched;
-    watched.name = service.name;
+    AlertCondition& watched = target.condition;
+    watched.target_name = service.name;
     const bool is_latency = alert_.settings.has("latency_above");
     if (!is_latency && !alert_.settings.has("failing_above")) {
-      watched.is_healthy = service.available;
+      watched.target_healthy = service.available;
       return target;
     }
     const double threshold = alert_.settings.number(is_latency ? "latency_above" : "failing_above");
-    watched.evaluation = service.evaluation;
-    watched.exceeds_threshold = [evaluation = service.evaluation,
-                                 first_number = service.first_number, is_latency,
+    watched.metric_source = service.metrics_source;
+    watched.exceeds_threshold = [evaluation = service.metrics_source,
+                                 first_number = service.metrics_offset, is_latency,
                                  threshold](const StateView& state) {
-      const double offered = state.number(evaluation, first_number);
-      const double served = state.number(evaluation, first_number + ServiceNumbers::kServed);
-      if (is_latency)
+      const double offered = state.numeric_output(evaluation, first_number);
+      const double served =
+          state.numeric_output(evaluation, first_number + ServiceStateMetrics::kServedRateOffset);
+      if (is_latency) {
         return served > 0 &&
-               state.number(evaluation, first_number + ServiceNumbers::kResponse) > threshold;
+               state.numeric_output(
+                   evaluation, first_number + ServiceStateMetrics::kMeanResponseOffset) > threshold;
+      }
       return offered - served > threshold * offered;
     };
     return target;
@@ -130,13 +135,13 @@ class AlertTargetBuilder {
 
   const Topology& topology_;
   const TopologyAlert& alert_;
-  const std::function<SignalId(EntityRef)>& availability_of_;
+  const std::function<SignalId(ComponentOrGroupRef)>& availability_of_;
   const System& system_;
 };
 
 }  // namespace
 
-bool carries_replication(const TopologyComponent& component) {
+bool can_carry_replication_traffic(const TopologyComponent& component) {
   return component.has_network_role(NetworkRole::link) ||
          component.has_network_role(NetworkRole::forwarder) ||
          component.has_network_role(NetworkRole::stream);
@@ -145,10 +150,11 @@ bool carries_replication(const TopologyComponent& component) {
 DependencySet dependencies_of(const Topology& topology, const System& system,
                               const CompiledService& service) {
   DependencySet dependencies;
-  const SupportSet::ComponentList components = service.support.in_name_order();
+  const RelevantComponents::ComponentList components = service.relevant_components.in_name_order();
   dependencies.components.insert(components.begin(), components.end());
-  const std::string& parent_name =
-      service.parent ? system.services[*service.parent].name : service.name;
+  const std::string& parent_name = service.parent_service_index
+                                       ? system.services[*service.parent_service_index].name
+                                       : service.name;
   for (const TopologyService& config : topology.services) {
     if (config.name != parent_name) continue;
     for (const std::size_t g : config.groups()) dependencies.add(system.groups[g]);
@@ -156,9 +162,9 @@ DependencySet dependencies_of(const Topology& topology, const System& system,
   return dependencies;
 }
 
-std::vector<AlertTarget> alert_targets(const Topology& topology, const TopologyAlert& alert,
-                                       const std::function<SignalId(EntityRef)>& availability_of,
-                                       const System& system) {
+std::vector<AlertTarget> alert_targets(
+    const Topology& topology, const TopologyAlert& alert,
+    const std::function<SignalId(ComponentOrGroupRef)>& availability_of, const System& system) {
   return AlertTargetBuilder(topology, alert, availability_of, system).build();
 }
 

@@ -1,11 +1,11 @@
-// Resolves what an alert watches to signals and numbers of the compiled model.
+// Resolves what an alert watches to conditions on the state of the compiled model.
 #pragma once
 
 #include <functional>
 #include <set>
 #include <vector>
 
-#include "models/compiled/support.hpp"
+#include "models/compiled/relevant_components.hpp"
 #include "models/mechanisms/alerts.hpp"
 #include "topologies/compiling/compile.hpp"
 
@@ -17,7 +17,7 @@ struct DependencySet {
   std::set<const CompiledGroup*> groups;
 
   void add(const CompiledGroup& group) {
-    add_support(&group, components);
+    add_with_dependencies(&group, components);
     groups.insert(&group);
   }
 };
@@ -26,18 +26,18 @@ struct DependencySet {
 DependencySet dependencies_of(const Topology& topology, const System& system,
                               const CompiledService& service);
 
-/// True for links, forwarders and replication streams: replicated writes may pass through them.
-bool carries_replication(const TopologyComponent& component);
+/// True for links, network devices and replication streams: replicated writes may pass them.
+bool can_carry_replication_traffic(const TopologyComponent& component);
 
 /// One component, group, replica or service that an alert watches.
 struct AlertTarget {
-  AlertCondition watched;
+  AlertCondition condition;
   DependencySet dependencies;
 };
 
-/// Returns the targets of `alert`. `availability_of` returns the signal of a component or group.
-std::vector<AlertTarget> alert_targets(const Topology& topology, const TopologyAlert& alert,
-                                       const std::function<SignalId(EntityRef)>& availability_of,
-                                       const System& system);
+/// Returns what `alert` watches. `availability_of` gives a component's or group's "is up" signal.
+std::vector<AlertTarget> alert_targets(
+    const Topology& topology, const TopologyAlert& alert,
+    const std::function<SignalId(ComponentOrGroupRef)>& availability_of, const System& system);
 
 }  // namespace nines

@@ -1,6 +1,6 @@
 // Compiles a validated `Topology` into a `System`: the engine's `Model`, plus the components,
-// groups and services that give its signals a meaning. Start reading at `Compiler::compile` in
-// compile.cpp. Most other files of this folder compile one feature each.
+// groups and services that give its signals a meaning. Start reading at `TopologyCompiler::compile`
+// in compile.cpp. Most other files of this folder compile one feature each.
 #pragma once
 
 #include <deque>
@@ -15,12 +15,12 @@ namespace nines {
 
 enum class DistributionForm : unsigned char {
   as_written,
-  memoryless,  ///< each is replaced by an exponential distribution with the same mean
+  memoryless,  ///< every distribution is replaced by an exponential with the same mean
 };
 
 /// Whether each component except clients gets an extra failure mode, `kManualFaultMode`, which only
 /// the caller triggers and repairs. The random streams of all other modes are unaffected.
-enum class ManualFaults : unsigned char { no, yes };
+enum class AddManualFaultMode : unsigned char { no, yes };
 inline constexpr const char* kManualFaultMode = "by hand";
 
 /// Whether an overloaded service counts as degraded or as down. A service that sets
@@ -28,7 +28,7 @@ inline constexpr const char* kManualFaultMode = "by hand";
 enum class OverloadEffect : unsigned char { degrades, is_downtime };
 
 /// Network connectivity between two members of a group whose policy depends on it.
-struct MemberConnectivity {
+struct MemberPairConnectivity {
   std::size_t group;
   std::size_t member_a;
   std::size_t member_b;
@@ -43,22 +43,22 @@ struct System {
   std::shared_ptr<const Model> model;
   DistributionForm distribution_form = DistributionForm::as_written;
   CompiledCosts costs;
-  std::vector<MemberConnectivity> member_connectivity;
-  /// Scripted faults, load growth, scaling stages or one-off events.
-  bool has_scripted_events = false;
-  bool has_planned_events = false;  ///< maintenance or chaos experiments
+  std::vector<MemberPairConnectivity> member_connectivity;
+  /// True if there are scripted faults, load growth, scheduled scale-outs or one-off events.
+  bool has_scripted_faults_growth_or_one_offs = false;
+  bool has_maintenance_or_experiments = false;
   /// Longest period of any scheduled event. Infinity: a one-off event. 0: nothing is scheduled.
-  double longest_period_s = 0.0;
-  /// Longest mean time from a fault to recovery (repair plus restart, or a wait for a group or for
-  /// operators). Infinity if some failure is never repaired.
-  double longest_mean_repair_s = 0.0;
+  double longest_schedule_period_s = 0.0;
+  /// Longest mean time from a fault to recovery (repair plus restart, a group's failover or
+  /// restore, operator response). Infinity if some failure is never repaired.
+  double longest_mean_recovery_s = 0.0;
 };
 
 /// Compiles `topology`. Throws std::invalid_argument if two random streams have the same name.
 std::unique_ptr<System> compile(const Topology& topology,
                                 DistributionForm distribution_form = DistributionForm::as_written,
-                                ManualFaults manual_faults = ManualFaults::no,
-                                NetworkThresholds size_limits = {},
+                                AddManualFaultMode manual_faults = AddManualFaultMode::no,
+                                LargeNetworkThresholds network_thresholds = {},
                                 OverloadEffect overload = OverloadEffect::degrades);
 
 }  // namespace nines

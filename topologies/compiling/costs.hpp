@@ -8,7 +8,7 @@ namespace nines {
 
 /// Returns the fixed costs per second, and the prices of repairs, downtime and failed requests.
 CompiledCosts compile_costs(const Topology& topology, const System& system);
-/// Sets `priced_hours` of each service whose downtime costs money only during service hours.
-void set_priced_hours(const Topology& topology, System& system);
+/// Records the service hours in each service whose downtime costs money only during those hours.
+void set_downtime_cost_hours(const Topology& topology, System& system);
 
 }  // namespace nines

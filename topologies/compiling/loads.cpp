@@ -8,17 +8,18 @@
 
 namespace nines {
 
-void add_loads(const TopologyService& service, ServiceSpec& spec, ModelBuilder& model) {
-  spec.load_factors = compile_load_factors(service.name, service.settings, model);
+void add_time_varying_load(const TopologyService& service, ServiceSpec& spec, ModelBuilder& model) {
+  spec.surge_and_growth_factors = compile_surges_and_growth(service.name, service.settings, model);
   const std::vector<TableEntry>& profile = service.settings.table("profile");
   if (profile.empty()) return;
   std::optional<ProfileOverlap> overlap;
   const WeeklyProfile week = make_weekly_profile(profile, overlap);
-  const CellId level =
-      compile_profile(service.name, week, "the load of " + service.name + " changes", model);
-  spec.hourly_load = week.hourly_means();
-  for (std::size_t k = 0; k < week.levels.size(); ++k) {
-    spec.load_levels.emplace_back(model.equals_signal(level, static_cast<int>(k)), week.levels[k]);
+  const VariableId level =
+      compile_weekly_profile(service.name, week, "the load of " + service.name + " changes", model);
+  spec.hourly_load_factors = week.hourly_mean_levels();
+  for (std::size_t k = 0; k < week.distinct_levels.size(); ++k) {
+    spec.load_profile_levels.emplace_back(model.equals_signal(level, static_cast<int>(k)),
+                                          week.distinct_levels[k]);
   }
 }
 
@@ -28,7 +29,7 @@ bool has_load_growth(const Topology& topology) {
   });
 }
 
-bool has_scaling_stages(const Topology& topology) {
+bool has_scheduled_scale_out(const Topology& topology) {
   return std::ranges::any_of(topology.groups, [](const TopologyGroup& group) {
     return group.settings.has("scaling") && !group.settings.map("scaling").table("stages").empty();
   });
@@ -38,9 +39,10 @@ bool has_one_off_event(const Topology& topology) {
   const auto is_one_off = [](const Settings& event) { return schedule_of(event).is_one_off(); };
   return std::ranges::any_of(topology.planned_work,
                              [&](const PlannedWork& work) { return is_one_off(work.settings); }) ||
-         std::ranges::any_of(topology.experiments,
+         std::ranges::any_of(topology.chaos_experiments,
                              [&](const PlannedWork& experiment) {
-                               return is_one_off(experiment.settings) && !experiment.is_selected;
+                               return is_one_off(experiment.settings) &&
+                                      !experiment.is_selected_experiment;
                              }) ||
          std::ranges::any_of(topology.services, [&](const TopologyService& service) {
            const std::vector<TableEntry>& surges = service.settings.table("surges");

@@ -7,12 +7,12 @@
 namespace nines {
 
 /// Adds the weekly load profile, growth and surges of `service` to `spec`.
-void add_loads(const TopologyService& service, ServiceSpec& spec, ModelBuilder& model);
+void add_time_varying_load(const TopologyService& service, ServiceSpec& spec, ModelBuilder& model);
 
 // A topology has no steady state if any of these three functions returns true.
 bool has_load_growth(const Topology& topology);
 /// True if a group gains members at a scheduled time.
-bool has_scaling_stages(const Topology& topology);
+bool has_scheduled_scale_out(const Topology& topology);
 /// True if maintenance, an experiment or a surge is scheduled to happen only once.
 bool has_one_off_event(const Topology& topology);
 

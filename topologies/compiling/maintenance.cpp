@@ -17,56 +17,57 @@ void prepare_maintenance(CompiledComponent& component,
       component, propagation_delay_s(std::ranges::max(entries, {}, propagation_delay_s)), model);
   usable.push_back(component.in_service);
   for (const PlannedWork* const work : entries) {
-    prepare_release(component, work->name, work->settings, usable, model);
-    prepare_resize(component, work->name, work->settings, model);
+    prepare_bad_release(component, work->name, work->settings, usable, model);
+    prepare_capacity_resize(component, work->name, work->settings, model);
     prepare_stale_endpoints(component, work->name, work->settings, model);
   }
 }
 
-CompiledGroup& reporting_group(const PlannedWork& work, System& system) {
-  if (work.group) return system.groups[*work.group];
+CompiledGroup& get_or_add_maintenance_target_group(const PlannedWork& work, System& system) {
+  if (work.target_group) return system.groups[*work.target_group];
   const bool is_name_taken = std::ranges::count(system.groups, work.name, &CompiledGroup::name) > 0;
   CompiledGroup& group = system.groups.emplace_back();
   group.name = is_name_taken ? work.name + " on " + work.target_names() : work.name;
-  group.is_target_list = true;
-  for (const std::vector<std::size_t>& member : work.members) {
+  group.only_lists_maintenance_targets = true;
+  for (const std::vector<std::size_t>& member : work.components_by_target) {
     const CompiledComponent& component = system.components[member.front()];
     group.members.push_back({&component, nullptr, component.usable});
   }
   return group;
 }
 
-std::optional<RollbackTimers> compile_maintenance(const PlannedWork& work, const Topology& topology,
-                                                  System& system, ModelBuilder& model) {
+std::optional<NoticeAndRollbackTimers> compile_maintenance(const PlannedWork& work,
+                                                           const Topology& topology, System& system,
+                                                           ModelBuilder& model) {
   std::map<const CompiledComponent*, MaintainedComponent> memberships;
   std::vector<std::vector<MaintainedComponent>> members;
-  // in order of first appearance in the shards
+  // The target components, in order of their first appearance in the shards.
   std::vector<const CompiledComponent*> ordered_components;
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const auto& shard = topology.groups[g].shard;
-    if (work.group && *work.group != g - (shard ? shard->index : 0)) continue;
+    if (work.target_group && *work.target_group != g - (shard ? shard->index : 0)) continue;
     for (const CompiledGroup::Member& member : system.groups[g].members) {
       const auto [entry, is_new] =
           memberships.try_emplace(member.component, MaintainedComponent{member.component, {}});
       if (is_new) ordered_components.push_back(member.component);
-      entry->second.memberships.emplace_back(&system.groups[g], &member);
+      entry->second.group_memberships.emplace_back(&system.groups[g], &member);
     }
   }
-  if (work.group) {
+  if (work.target_group) {
     for (const CompiledComponent* component : ordered_components)
       members.push_back({memberships.at(component)});
-    return compile_maintenance(work.name, system.groups[*work.group], members, work.settings,
-                               topology.offered_per_s(*work.group), model);
+    return compile_maintenance(work.name, system.groups[*work.target_group], members, work.settings,
+                               topology.requests_per_s_through(*work.target_group), model);
   }
-  for (const std::vector<std::size_t>& member : work.members) {
+  for (const std::vector<std::size_t>& member : work.components_by_target) {
     members.emplace_back();
     for (const std::size_t c : member) {
       members.back().push_back(
-          {&system.components[c], memberships[&system.components[c]].memberships});
+          {&system.components[c], memberships[&system.components[c]].group_memberships});
     }
   }
-  return compile_maintenance(work.name, reporting_group(work, system), members, work.settings, 0.0,
-                             model);
+  return compile_maintenance(work.name, get_or_add_maintenance_target_group(work, system), members,
+                             work.settings, 0.0, model);
 }
 
 }  // namespace nines

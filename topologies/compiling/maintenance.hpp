@@ -8,17 +8,18 @@
 
 namespace nines {
 
-/// Adds the cells and signals that `component` needs for all its maintenance `entries`. Call this
-/// before building its `usable` gate: it appends inputs for that gate to `usable`.
+/// Adds the state variables and signals that `component` needs for its maintenance `entries`. Call
+/// this before building its `usable` gate: it appends inputs for that gate to `usable`.
 void prepare_maintenance(CompiledComponent& component,
                          const std::vector<const PlannedWork*>& entries,
                          std::vector<SignalId>& usable, ModelBuilder& model);
 
 /// Returns the group under which `work` is reported. Creates one unless `work` targets a group.
-CompiledGroup& reporting_group(const PlannedWork& work, System& system);
+CompiledGroup& get_or_add_maintenance_target_group(const PlannedWork& work, System& system);
 
-/// Compiles one entry of `work`. Returns its rollback timers if it may be a bad release.
-std::optional<RollbackTimers> compile_maintenance(const PlannedWork& work, const Topology& topology,
-                                                  System& system, ModelBuilder& model);
+/// Compiles one maintenance or deployment. Returns its rollback timers if it may be a bad release.
+std::optional<NoticeAndRollbackTimers> compile_maintenance(const PlannedWork& work,
+                                                           const Topology& topology, System& system,
+                                                           ModelBuilder& model);
 
 }  // namespace nines

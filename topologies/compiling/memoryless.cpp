@@ -25,7 +25,7 @@ DistributionPtr to_exponential(const DistributionPtr& distribution) {
 void make_memoryless(ModelBuilder& model) {
   // Cache the replacements, so that shared distributions stay shared and are sampled in batches.
   auto replacements = std::make_shared<std::map<DistributionPtr, DistributionPtr>>();
-  model.set_distribution_filter([replacements](const DistributionPtr& distribution) {
+  model.set_distribution_transform([replacements](const DistributionPtr& distribution) {
     DistributionPtr& replacement = (*replacements)[distribution];
     if (!replacement) replacement = to_exponential(distribution);
     return replacement;

@@ -5,10 +5,10 @@
 namespace nines {
 
 NetworkGraph build_network_graph(const Topology& topology, const System& system, bool has_network,
-                                 NetworkThresholds size_limits) {
+                                 LargeNetworkThresholds thresholds) {
   NetworkGraph graph;
   graph.has_network = has_network;
-  graph.thresholds = size_limits;
+  graph.size_thresholds = thresholds;
   std::vector<std::size_t> vertex_of(topology.components.size(), 0);
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     if (!topology.components[c].is_network_node()) continue;
@@ -16,18 +16,18 @@ NetworkGraph build_network_graph(const Topology& topology, const System& system,
     graph.vertices.push_back(&system.components[c]);
   }
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
-    const std::vector<std::size_t>& ends = topology.components[c].link_ends;
+    const std::vector<std::size_t>& ends = topology.components[c].link_end_components;
     if (ends.empty()) continue;
     graph.links.push_back({&system.components[c], vertex_of[ends[0]], vertex_of[ends[1]]});
   }
   return graph;
 }
 
-NetworkGraph restrict_graph(const NetworkGraph& graph, const System& system,
-                            const std::vector<std::size_t>& forwarders) {
+NetworkGraph restrict_to_forwarders(const NetworkGraph& graph, const System& system,
+                                    const std::vector<std::size_t>& forwarders) {
   const auto is_excluded = [&](std::size_t vertex) {
     const CompiledComponent* component = graph.vertices[vertex];
-    return component->forwards && std::ranges::none_of(forwarders, [&](std::size_t c) {
+    return component->forwards_traffic && std::ranges::none_of(forwarders, [&](std::size_t c) {
              return &system.components[c] == component;
            });
   };

@@ -9,10 +9,10 @@
 namespace nines {
 
 NetworkGraph build_network_graph(const Topology& topology, const System& system, bool has_network,
-                                 NetworkThresholds size_limits);
+                                 LargeNetworkThresholds thresholds);
 
-/// Returns `graph` without the links that end at a forwarder not listed in `forwarders`.
-NetworkGraph restrict_graph(const NetworkGraph& graph, const System& system,
-                            const std::vector<std::size_t>& forwarders);
+/// Returns `graph` without the links that end at a switch or router not listed in `forwarders`.
+NetworkGraph restrict_to_forwarders(const NetworkGraph& graph, const System& system,
+                                    const std::vector<std::size_t>& forwarders);
 
 }  // namespace nines

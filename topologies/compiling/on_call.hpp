@@ -12,15 +12,15 @@
 namespace nines {
 
 /// Each deployment that may be a bad release, with the timers for detecting and rolling it back.
-using ReleaseRollbacks = std::vector<std::pair<const PlannedWork*, RollbackTimers>>;
+using ReleaseRollbacks = std::vector<std::pair<const PlannedWork*, NoticeAndRollbackTimers>>;
 
 /// Marks the groups whose utilisation an alert watches. Call this before compiling the services.
-void prepare_alerts(const Topology& topology, System& system);
+void mark_groups_with_utilisation_alerts(const Topology& topology, System& system);
 
-/// Compiles the alerts, and the crews that must be paged or do more than `repairs`.
+/// Compiles the alerts, and the crews that are paged or also do failovers and rollbacks.
 /// `availability_of` returns the signal that a component is usable or that a group is available.
 void compile_on_call(const Topology& topology,
-                     const std::function<SignalId(EntityRef)>& availability_of,
+                     const std::function<SignalId(ComponentOrGroupRef)>& availability_of,
                      const std::vector<CrewJob>& repairs, const ReleaseRollbacks& rollbacks,
                      System& system, ModelBuilder& model);
 

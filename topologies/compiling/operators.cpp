@@ -2,27 +2,27 @@
 
 #include <algorithm>
 
+#include "models/mechanisms/delayed_repair.hpp"
 #include "models/mechanisms/experiment.hpp"
 #include "models/mechanisms/human_error.hpp"
-#include "models/mechanisms/repair_start.hpp"
 #include "topologies/compiling/maintenance.hpp"
 
 namespace nines {
 
-std::map<std::size_t, std::vector<std::pair<std::string, Settings>>> operator_failure_modes(
-    const Topology& topology) {
+std::map<std::size_t, std::vector<std::pair<std::string, Settings>>>
+human_error_and_chaos_failure_modes(const Topology& topology) {
   std::map<std::size_t, std::vector<std::pair<std::string, Settings>>> modes;
   for (const TopologyGroup& group : topology.groups) {
     if (!group.settings.has("mistakes")) continue;
-    for (const EntityRef member : group.members) {
+    for (const ComponentOrGroupRef member : group.members) {
       modes[member.index].emplace_back(human_error_mode_name(group.name),
                                        human_error_mode_settings(group.settings.map("mistakes")));
     }
   }
-  for (const PlannedWork& experiment : topology.experiments) {
-    for (const std::vector<std::size_t>& member : experiment.members) {
-      modes[member.front()].emplace_back(experiment_mode_name(experiment.name),
-                                         experiment_mode_settings(experiment.settings));
+  for (const PlannedWork& experiment : topology.chaos_experiments) {
+    for (const std::vector<std::size_t>& member : experiment.components_by_target) {
+      modes[member.front()].emplace_back(experiment_failure_mode_name(experiment.name),
+                                         experiment_failure_mode_settings(experiment.settings));
     }
   }
   return modes;
@@ -31,7 +31,7 @@ std::map<std::size_t, std::vector<std::pair<std::string, Settings>>> operator_fa
 namespace {
 
 /// Returns the mean response time plus the mean diagnosis time of the crew called `name`.
-double crew_delay_s(const Topology& topology, const std::string& name) {
+double mean_response_and_diagnosis_s(const Topology& topology, const std::string& name) {
   double wait_s = 0.0;
   for (const TopologyCrew& crew : topology.crews) {
     for (const char* key : {"response", "diagnosis"}) {
@@ -44,13 +44,14 @@ double crew_delay_s(const Topology& topology, const std::string& name) {
 
 }  // namespace
 
-double longest_operator_wait_s(const Topology& topology) {
+double longest_mean_wait_before_repair_s(const Topology& topology) {
   double longest_s = 0.0;
   for (const TopologyComponent& component : topology.components) {
     const std::vector<TableEntry>& failures = component.failure_modes();
-    for (std::size_t m = 0; m < failures.size() && component.index_in_range == 0; ++m) {
+    for (std::size_t m = 0; m < failures.size() && component.index_in_name_range == 0; ++m) {
       const Settings& mode = failures[m].settings;
-      longest_s = std::max(longest_s, crew_delay_s(topology, crew_of(mode)));
+      longest_s =
+          std::max(longest_s, mean_response_and_diagnosis_s(topology, repair_crew_name(mode)));
       if (!mode.has("repair_starts")) continue;
       const Settings& start_settings = mode.map("repair_starts");
       const bool is_plain_delay = !start_settings.has("needs") &&
@@ -63,44 +64,44 @@ double longest_operator_wait_s(const Topology& topology) {
   return longest_s;
 }
 
-void compile_operator_faults(const Topology& topology, System& system, ModelBuilder& model) {
+void compile_human_error_and_chaos(const Topology& topology, System& system, ModelBuilder& model) {
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const Settings& settings = topology.groups[g].settings;
     if (!settings.has("mistakes")) continue;
     compile_human_error(system.groups[g], settings.map("mistakes"), model);
   }
-  for (const PlannedWork& experiment : topology.experiments) {
+  for (const PlannedWork& experiment : topology.chaos_experiments) {
     std::vector<const CompiledService*> services;
-    CompiledGroup& group = reporting_group(experiment, system);
+    CompiledGroup& group = get_or_add_maintenance_target_group(experiment, system);
     for (const CompiledService& service : system.services) {
-      const SupportSet::ComponentList support = service.support.in_name_order();
+      const RelevantComponents::ComponentList support = service.relevant_components.in_name_order();
       const bool depends_on_group = std::ranges::any_of(group.members, [&](const auto& m) {
         return std::ranges::find(support, m.component) != support.end();
       });
-      if (!service.parent && depends_on_group) services.push_back(&service);
+      if (!service.parent_service_index && depends_on_group) services.push_back(&service);
     }
     compile_experiment(experiment.name, group, experiment.settings, services, model);
   }
 }
 
-void compile_repair_starts(const Topology& topology,
-                           const std::function<SignalId(EntityRef)>& availability_of,
-                           const System& system, ModelBuilder& model) {
+void compile_repair_preconditions(
+    const Topology& topology, const std::function<SignalId(ComponentOrGroupRef)>& availability_of,
+    const System& system, ModelBuilder& model) {
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& config = topology.components[c];
-    for (const auto& [m, start] : config.repair_conditions) {
-      const auto signals_of = [&](const std::vector<EntityRef>& refs) {
+    for (const auto& [m, start] : config.repair_preconditions_by_mode) {
+      const auto signals_of = [&](const std::vector<ComponentOrGroupRef>& refs) {
         std::vector<SignalId> result;
-        for (const EntityRef ref : refs) result.push_back(availability_of(ref));
+        for (const ComponentOrGroupRef ref : refs) result.push_back(availability_of(ref));
         return result;
       };
       const TableEntry& entry = config.settings->table("failures")[m];
-      // A scripted fault has the same repair preconditions as the mode that it imitates.
-      for (const CompiledMode& mode : system.components[c].modes) {
-        if (mode.behaves_like != entry.name.name) continue;
-        compile_repair_start(config.name + "/" + mode.name, mode.id,
-                             signals_of(start.prerequisites), signals_of(start.revealed_by),
-                             entry.settings.map("repair_starts"), model);
+      // A scripted fault has the same repair preconditions as the failure mode that it imitates.
+      for (const CompiledFailureMode& mode : system.components[c].failure_modes) {
+        if (mode.effective_mode_name != entry.name.name) continue;
+        compile_delayed_repair(
+            config.name + "/" + mode.name, mode.id, signals_of(start.prerequisites),
+            signals_of(start.revealed_by_outage_of), entry.settings.map("repair_starts"), model);
       }
     }
   }

@@ -7,6 +7,6 @@ namespace nines {
 
 /// Returns the longest period of any scripted fault, maintenance, experiment, surge or load
 /// profile. Returns infinity if an event happens only once, and 0 if no event has a fixed schedule.
-double longest_period_s(const Topology& topology);
+double longest_schedule_period_s(const Topology& topology);
 
 }  // namespace nines

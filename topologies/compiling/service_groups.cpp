@@ -7,16 +7,16 @@ namespace {
 
 /// Returns the groups on the paths of `service`, and the groups that it depends on transitively.
 std::vector<std::size_t> groups_used_by(const Topology& topology, const TopologyService& service) {
-  std::vector<EntityRef> pending;
+  std::vector<ComponentOrGroupRef> pending;
   const auto add = [&](const std::vector<AnyOfDependency>& clauses) {
     for (const AnyOfDependency& clause : clauses)
       pending.insert(pending.end(), clause.begin(), clause.end());
   };
   for (const std::size_t g : service.groups()) pending.push_back({true, g});
   add(service.dependencies);
-  std::set<EntityRef> visited;
+  std::set<ComponentOrGroupRef> visited;
   while (!pending.empty()) {
-    const EntityRef ref = pending.back();
+    const ComponentOrGroupRef ref = pending.back();
     pending.pop_back();
     if (!visited.insert(ref).second) continue;
     if (ref.is_group) {
@@ -27,12 +27,12 @@ std::vector<std::size_t> groups_used_by(const Topology& topology, const Topology
         pending.push_back({true, ref.index + 1});
     } else {
       const TopologyComponent& component = topology.components[ref.index];
-      for (const std::size_t host : component.hosts) pending.push_back({false, host});
+      for (const std::size_t host : component.candidate_hosts) pending.push_back({false, host});
       add(component.dependencies);
     }
   }
   std::vector<std::size_t> groups;
-  for (const EntityRef ref : visited) {
+  for (const ComponentOrGroupRef ref : visited) {
     if (ref.is_group) groups.push_back(ref.index);
   }
   return groups;
@@ -40,19 +40,19 @@ std::vector<std::size_t> groups_used_by(const Topology& topology, const Topology
 
 }  // namespace
 
-void set_service_groups(const Topology& topology, System& system) {
+void record_groups_used_by_services(const Topology& topology, System& system) {
   auto movable = std::make_shared<std::vector<const CompiledComponent*>>();
   for (const CompiledComponent& component : system.components) {
-    if (!component.placed_on.empty() || component.is_present != kNone<SignalId>)
+    if (!component.placed_on_host_signals.empty() || component.is_provisioned != kNone<SignalId>)
       movable->push_back(&component);
   }
   const bool any_group_has_measures =
       std::ranges::any_of(system.groups, &CompiledGroup::has_measures);
   auto config = topology.services.begin();
   for (CompiledService& service : system.services) {
-    service.movable_components = movable;
-    if (service.parent) continue;
-    if (any_group_has_measures) service.groups = groups_used_by(topology, *config);
+    service.hosted_or_scaled_components = movable;
+    if (service.parent_service_index) continue;
+    if (any_group_has_measures) service.group_indices = groups_used_by(topology, *config);
     ++config;
   }
 }

@@ -1,11 +1,11 @@
-// Records for each compiled service which groups it uses and which components can move.
+// Records for each compiled service which groups it uses and which components can change hosts.
 #pragma once
 
 #include "topologies/compiling/compile.hpp"
 
 namespace nines {
 
-/// Sets the list of used groups and the list of movable components in every `CompiledService`.
-void set_service_groups(const Topology& topology, System& system);
+/// Gives each service a list of the groups it uses and one of all hosted or autoscaled components.
+void record_groups_used_by_services(const Topology& topology, System& system);
 
 }  // namespace nines

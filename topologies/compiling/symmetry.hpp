@@ -13,10 +13,10 @@ namespace nines {
 /// of the topology as a coloured graph. They have equal kind, settings, domains and dependencies,
 /// belong to the same groups (which must ignore member order), and link to the same neighbours.
 ///
-/// Cells, timers and fluids belong to the component whose name appears in theirs. A set is omitted
-/// if these do not correspond one to one, or if a component owns a fluid (such as sessions with a
-/// length), because fluid levels are not part of a Markov state.
-std::vector<InterchangeableSet> find_interchangeable(const Topology& topology,
-                                                     const System& system);
+/// A variable or timer belongs to the component that its name mentions. A set is omitted unless all
+/// its components have matching variables and timers. It is also omitted if a component has a fluid
+/// (a continuous level, such as sessions with a length), which a Markov state cannot represent.
+std::vector<InterchangeableUnitSet> find_interchangeable_components(const Topology& topology,
+                                                                    const System& system);
 
 }  // namespace nines

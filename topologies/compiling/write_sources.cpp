@@ -14,21 +14,21 @@ double write_fraction(const TopologyService& service) {
 
 }  // namespace
 
-std::string consumer_name(const Topology& topology, const TopologyService& service,
-                          const RequestPath& path) {
+std::string queue_consumer_service_name(const Topology& topology, const TopologyService& service,
+                                        const RequestPath& path) {
   const std::size_t last_slash = path.name.rfind('/');
   return service.name + "/" +
          (last_slash == std::string::npos ? "" : path.name.substr(0, last_slash + 1)) +
          topology.groups[path.queue->group].name;
 }
 
-void add_write_sources(const Topology& topology, const System& system, std::size_t g,
-                       PolicyInputs& view) {
+void add_services_writing_to_group(const Topology& topology, const System& system, std::size_t g,
+                                   PolicyInputs& inputs) {
   for (const CompiledService& service : system.services) {
-    for (const auto& [used_group, first] : service.group_usages) {
+    for (const auto& [used_group, first] : service.group_usage_offsets) {
       if (used_group != &system.groups[g]) continue;
-      view.usage_evaluation = service.evaluation;
-      view.first_usage_number = first;
+      inputs.group_usage_function = service.metrics_source;
+      inputs.group_usage_output_offset = first;
     }
   }
   const auto passes_group = [&](const std::vector<RequestStep>& steps) {
@@ -42,13 +42,14 @@ void add_write_sources(const Topology& topology, const System& system, std::size
                                        [&](const CompiledService& s) { return s.name == name; });
     if (compiled == system.services.end()) return;  // this request class has no load
     WriteSource writes;
-    writes.available = compiled->available;
+    writes.service_available = compiled->available;
     writes.offered_per_s = offered_per_s;
     writes.write_share = share;
     if (compiled->has_load) {
-      writes.evaluation = compiled->evaluation;
-      writes.rate_number = compiled->first_number + ServiceNumbers::kServed;
-      writes.former_primary_number = compiled->first_number + ServiceNumbers::kToOldPrimary;
+      writes.rate_source = compiled->metrics_source;
+      writes.served_rate_index = compiled->metrics_offset + ServiceStateMetrics::kServedRateOffset;
+      writes.former_primary_rate_index =
+          compiled->metrics_offset + ServiceStateMetrics::kOldPrimaryRateOffset;
     }
     out.push_back(writes);
   };
@@ -58,18 +59,19 @@ void add_write_sources(const Topology& topology, const System& system, std::size
       const std::string name =
           service.paths.size() > 1 ? service.name + "/" + path.name : service.name;
       const double share = path.request_class == RequestClass::all ? write_fraction(service) : 1.0;
-      if (passes_group(path.steps)) add(name, path.offered_per_s, share, view.writes);
+      if (passes_group(path.steps)) add(name, path.requests_per_s, share, inputs.write_sources);
       if (!path.queue) continue;
-      const std::string consumer = consumer_name(topology, service, path);
-      if (path.queue->group == g) add(consumer, path.offered_per_s, 1.0, view.consumer_writes);
+      const std::string consumer = queue_consumer_service_name(topology, service, path);
+      if (path.queue->group == g)
+        add(consumer, path.requests_per_s, 1.0, inputs.queue_consumer_writes);
       if (passes_group(path.queue->downstream_steps))
-        add(consumer, path.offered_per_s, 1.0, view.writes);
+        add(consumer, path.requests_per_s, 1.0, inputs.write_sources);
     }
   }
   // Sources without a workload have no known rate, so drop them if another source has one.
   const auto has_rate = [](const WriteSource& w) { return w.offered_per_s > 0; };
-  if (std::none_of(view.writes.begin(), view.writes.end(), has_rate)) return;
-  std::erase_if(view.writes, [&](const WriteSource& w) { return !has_rate(w); });
+  if (std::none_of(inputs.write_sources.begin(), inputs.write_sources.end(), has_rate)) return;
+  std::erase_if(inputs.write_sources, [&](const WriteSource& w) { return !has_rate(w); });
 }
 
 }  // namespace nines

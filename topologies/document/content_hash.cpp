@@ -19,24 +19,24 @@ std::string hex_bits(double value) {
 }
 
 /// Converts settings to a text that is equal exactly if the settings are equivalent.
-class CanonicalFormatter {
+class CanonicalSettingsFormatter {
  public:
-  explicit CanonicalFormatter(const std::vector<InputRange>& input_ranges) {
-    for (const InputRange& range : input_ranges) {
-      range_text_by_offset_.emplace(
+  explicit CanonicalSettingsFormatter(const std::vector<UncertaintyRange>& uncertainty_ranges) {
+    for (const UncertaintyRange& range : uncertainty_ranges) {
+      uncertainty_text_by_offset_.emplace(
           range.span.begin, fmt::format("~{},{},{}", hex_bits(range.low), hex_bits(range.high),
-                                        range_text_by_offset_.size()));
+                                        uncertainty_text_by_offset_.size()));
     }
   }
 
-  explicit CanonicalFormatter(const std::vector<std::string>& ignored_keys)
+  explicit CanonicalSettingsFormatter(const std::vector<std::string>& ignored_keys)
       : ignored_keys_(&ignored_keys) {}
 
-  std::string to_text(const ResolvedMap& map) {
+  std::string to_text(const ResolvedEntry& map) {
     std::string out = map.name.name + "{";
     for (const auto& [key, setting] : map.derived_settings) append_setting(out, key, setting);
     if (cached_settings_ !=
-        map.settings.get()) {  // a range shares its settings, so reuse their text
+        map.settings.get()) {  // components of a name range share their settings
       cached_settings_ = map.settings.get();
       cached_text_.clear();
       for (const auto& [key, setting] : map.settings->values) {
@@ -59,13 +59,13 @@ class CanonicalFormatter {
     if (table != nullptr && table->empty()) return;
     if (ignored_keys_ != nullptr && (is_inheritance_key(key) || contains(*ignored_keys_, key)))
       return;
-    // A default can act unlike the same explicit value: `serves_at_least`, heartbeat `interval`.
+    // "?" marks a default, as writing the same value can change results (`serves_at_least`).
     out += key + (setting.is_default && ignored_keys_ == nullptr ? "?" : "=");
     if (!setting.crew.name.empty()) out += "by(" + setting.crew.name + " ";
     std::visit([&](const auto& value) { append_value(out, value); }, setting.value);
     if (!setting.crew.name.empty()) out += ")";
-    const auto range = range_text_by_offset_.find(setting.span.begin);
-    if (range != range_text_by_offset_.end() && !setting.is_default) out += range->second;
+    const auto range = uncertainty_text_by_offset_.find(setting.value_span.begin);
+    if (range != uncertainty_text_by_offset_.end() && !setting.is_default) out += range->second;
     out += ";";
   }
 
@@ -97,7 +97,7 @@ class CanonicalFormatter {
     }
   }
 
-  std::map<std::uint32_t, std::string> range_text_by_offset_;
+  std::map<std::uint32_t, std::string> uncertainty_text_by_offset_;
   const std::vector<std::string>* ignored_keys_ = nullptr;  ///< null when computing the hash
   const Settings* cached_settings_ = nullptr;
   std::string cached_text_;  ///< the non-derived keys of `cached_settings_`
@@ -106,19 +106,19 @@ class CanonicalFormatter {
 }  // namespace
 
 std::string canonical_text(const Settings& settings, const std::vector<std::string>& ignored_keys) {
-  return CanonicalFormatter(ignored_keys).to_text(settings);
+  return CanonicalSettingsFormatter(ignored_keys).to_text(settings);
 }
 
 std::string compute_content_hash(const std::vector<ResolvedSection>& sections,
-                                 const std::vector<InputRange>& input_ranges,
+                                 const std::vector<UncertaintyRange>& uncertainty_ranges,
                                  const std::string& currency) {
-  CanonicalFormatter formatter(input_ranges);
+  CanonicalSettingsFormatter formatter(uncertainty_ranges);
   std::string text;
   for (const ResolvedSection& section : sections) {
-    text += section.declaration->key + ":";
-    for (const ResolvedMap& map : section.maps) text += formatter.to_text(map);
+    text += section.schema_parameter->key + ":";
+    for (const ResolvedEntry& map : section.entries) text += formatter.to_text(map);
   }
-  text += currency;  // amounts of money do not carry their currency
+  text += currency;  // hashed separately: prices are stored as plain numbers
   return fmt::format("{:016x}", stable_hash(text));
 }
 

@@ -7,10 +7,10 @@
 
 namespace nines {
 
-/// Returns 16 hexadecimal digits. Comments, spelling, titles, the use of types and `layout` do not
-/// affect them.
+/// Returns a hash of 16 hexadecimal digits. Comments, spelling, titles, the use of types and
+/// `layout` do not affect the hash.
 std::string compute_content_hash(const std::vector<ResolvedSection>& sections,
-                                 const std::vector<InputRange>& input_ranges,
+                                 const std::vector<UncertaintyRange>& uncertainty_ranges,
                                  const std::string& currency);
 
 /// Returns a text that is equal for two maps exactly if their values, explicit or default, are

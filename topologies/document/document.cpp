@@ -17,36 +17,39 @@ void add_missing_keys(MapSchema& into, const MapSchema& from) {
   for (const Parameter& p : from.parameters) {
     if (find_parameter(into, p.key) != nullptr) continue;
     into.parameters.push_back(p);
-    into.parameters.back().is_required = false;  // only some kinds or policies may require it
+    into.parameters.back().is_required = false;  // not every kind or policy requires the key
   }
 }
 
-Parameter reference_key(std::string key, std::string refers_to, std::string help, bool required) {
+Parameter make_reference_parameter(std::string key, std::string refers_to, std::string help,
+                                   bool required) {
   Parameter p = names(std::move(key), std::move(refers_to), std::move(help));
   p.is_required = required;
-  p.is_single = p.refers_to != "group";
+  p.takes_single_name = p.referenced_kinds != "group";
   return p;
 }
 
-Parameter type_key() {
-  return reference_key("type", "type",
-                       "Name of a type. The component takes all of its keys, map by map; the value "
-                       "`none` removes a key.",
-                       false);
+Parameter make_type_reference_parameter() {
+  return make_reference_parameter(
+      "type", "type",
+      "Name of a type. The component takes all of its keys, map by map; the value "
+      "`none` removes a key.",
+      false);
 }
 
-Parameter part_key() {
-  return reference_key(
+Parameter make_catalogue_part_parameter() {
+  return make_reference_parameter(
       "part", "part",
       "Name of a part of the catalogue, which `nines sources --parts` lists. The "
       "component takes its failure modes; those of a type and its own are laid over them.",
       false);
 }
 
-/// Returns a schema with the keys of all kinds, or only of the kinds allowed under `components`.
-MapSchema union_of_kind_keys(const char* name, const char* help, bool in_components_only) {
+/// Returns the keys of all component kinds. `in_components_only` omits links, domains and streams.
+MapSchema merge_component_kind_schemas(const char* name, const char* help,
+                                       bool in_components_only) {
   MapSchema schema{name, help, {}};
-  for (const ComponentKind& kind : all_kinds()) {
+  for (const ComponentKind& kind : all_component_kinds()) {
     if (!in_components_only || section_for_kind(kind) == "components")
       add_missing_keys(schema, kind.schema);
   }
@@ -54,30 +57,31 @@ MapSchema union_of_kind_keys(const char* name, const char* help, bool in_compone
 }
 
 /// Returns the schema of links, domains or streams. The section implies the kind: no `kind` key.
-MapSchema make_section_schema(const ComponentKind& kind) {
+MapSchema make_link_domain_or_stream_schema(const ComponentKind& kind) {
   MapSchema schema = kind.schema;
-  schema.parameters.push_back(type_key());
-  schema.parameters.push_back(part_key());
+  schema.parameters.push_back(make_type_reference_parameter());
+  schema.parameters.push_back(make_catalogue_part_parameter());
   return schema;
 }
 
 MapSchema make_component_schema() {
   MapSchema schema{"component", "Components: anything that can fail, and clients.", {}};
   std::vector<std::string> kinds;
-  for (const ComponentKind& kind : all_kinds()) {
+  for (const ComponentKind& kind : all_component_kinds()) {
     if (section_for_kind(kind) == "components") kinds.push_back(kind.schema.name);
   }
-  schema.parameters = {keyword("kind", kinds, "Kind of the component.").required(), type_key(),
-                       part_key()};
-  add_missing_keys(schema, union_of_kind_keys("", "", true));
+  schema.parameters = {keyword("kind", kinds, "Kind of the component.").required(),
+                       make_type_reference_parameter(), make_catalogue_part_parameter()};
+  add_missing_keys(schema, merge_component_kind_schemas("", "", true));
   return schema;
 }
 
-MapSchema make_type_schema() {
-  MapSchema schema = union_of_kind_keys("type", "What several components have in common.", false);
+MapSchema make_component_type_schema() {
+  MapSchema schema =
+      merge_component_kind_schemas("type", "What several components have in common.", false);
   schema.parameters.push_back(
-      reference_key("like", "type", "Name of a type that this one extends.", false));
-  schema.parameters.push_back(part_key());
+      make_reference_parameter("like", "type", "Name of a type that this one extends.", false));
+  schema.parameters.push_back(make_catalogue_part_parameter());
   return schema;
 }
 
@@ -112,38 +116,41 @@ MapSchema make_service_schema() {
        parameter("unit", ValueType::text,
                  "Name of what the load counts, if not requests: with `machines`, a plan calls "
                  "640/s 640 machines.")}});
-  return {
-      "service",
-      "An ordered chain of groups that serves a class of requests from a client.",
-      {reference_key("from", "client", "Name of the client that sends the requests.", true),
-       tagged_names("through", "group", {"all", "any", "shards"},
-                    "Groups that a request passes, in order. {all: [a, b]}: it passes both. {any: "
-                    "[a, b]}: it passes one of them. {shards: [a, b]}: each has an equal part of "
-                    "the keys. Each group is reached from the one before."),
-       tagged_names("reads", "group", {"all", "any", "shards"}, "Path of reads, if it differs."),
-       tagged_names("writes", "group", {"all", "any", "shards"}, "Path of writes, if it differs."),
-       map_of("workload", workload, "Requests and sessions that the clients bring."),
-       table("profile", profile_schema(),
-             "Load profile: how the workload changes over day and week."),
-       load_keys()[0], load_keys()[1],
-       quantity(
-           "serves_at_least", Dimension::fraction,
-           "Share of the offered reads, and of the offered writes, that the service must serve "
-           "to count as up. Default with shards: all shards are needed.")
-           .by_default("0 %", "a slow or overloaded service is degraded, not down"),
-       names("needs", "component, group or domain",
-             "Components, groups or domains that must be available to the client, in addition "
-             "to the path."),
-       quantity("downtime_cost", Dimension::money_rate, "Cost of downtime of the service."),
-       keyword("downtime_cost_in", {"all_hours", "service_hours"},
-               "Hours in which downtime costs `downtime_cost`. service_hours: only in the "
-               "`service_hours` of the objectives, and not in their `maintenance` window. "
-               "Default: all_hours."),
-       quantity("request_cost", Dimension::money,
-                "Cost of each request that is not served: a price of downtime that follows "
-                "the load. It is added to `downtime_cost`."),
-       map_of("objectives", service_objective_keys("the service"),
-              "Objectives of the service. Each replaces that of the topology.")}};
+  return {"service",
+          "An ordered chain of groups that serves a class of requests from a client.",
+          {make_reference_parameter("from", "client", "Name of the client that sends the requests.",
+                                    true),
+           tagged_names_key(
+               "through", "group", {"all", "any", "shards"},
+               "Groups that a request passes, in order. {all: [a, b]}: it passes both. {any: "
+               "[a, b]}: it passes one of them. {shards: [a, b]}: each has an equal part of "
+               "the keys. Each group is reached from the one before."),
+           tagged_names_key("reads", "group", {"all", "any", "shards"},
+                            "Path of reads, if it differs."),
+           tagged_names_key("writes", "group", {"all", "any", "shards"},
+                            "Path of writes, if it differs."),
+           map_of("workload", workload, "Requests and sessions that the clients bring."),
+           table("profile", load_profile_schema(),
+                 "Load profile: how the workload changes over day and week."),
+           surge_and_growth_keys()[0], surge_and_growth_keys()[1],
+           quantity(
+               "serves_at_least", Dimension::fraction,
+               "Share of the offered reads, and of the offered writes, that the service must serve "
+               "to count as up. Default with shards: all shards are needed.")
+               .by_default("0 %", "a slow or overloaded service is degraded, not down"),
+           names("needs", "component, group or domain",
+                 "Components, groups or domains that must be available to the client, in addition "
+                 "to the path."),
+           quantity("downtime_cost", Dimension::money_rate, "Cost of downtime of the service."),
+           keyword("downtime_cost_in", {"all_hours", "service_hours"},
+                   "Hours in which downtime costs `downtime_cost`. service_hours: only in the "
+                   "`service_hours` of the objectives, and not in their `maintenance` window. "
+                   "Default: all_hours."),
+           quantity("request_cost", Dimension::money,
+                    "Cost of each request that is not served: a price of downtime that follows "
+                    "the load. It is added to `downtime_cost`."),
+           map_of("objectives", service_objective_keys("the service"),
+                  "Objectives of the service. Each replaces that of the topology.")}};
 }
 
 MapSchema make_group_schema() {
@@ -186,17 +193,19 @@ MapSchema make_document_schema() {
   return {
       "topology",
       "The whole document.",
-      {language_version("nines", "Version of the language: 1."),
+      {language_version_key("nines", "Version of the language: 1."),
        parameter("title", ValueType::text, "Title of the topology, in one line."),
-       table("types", to_shared(type_schema()), "Reusable component types."),
-       table("domains", to_shared(make_section_schema(*find_kind("domain"))),
+       table("types", to_shared(component_type_schema()), "Reusable component types."),
+       table("domains",
+             to_shared(make_link_domain_or_stream_schema(*find_component_kind("domain"))),
              "Failure domains: racks, power feeds, zones."),
        table("components", to_shared(component_schema()),
              "Components: anything that can fail, and clients.")
            .required(),
-       table("links", to_shared(make_section_schema(*find_kind("link"))),
+       table("links", to_shared(make_link_domain_or_stream_schema(*find_component_kind("link"))),
              "Network connections. Without any link all components reach one another."),
-       table("streams", to_shared(make_section_schema(*find_kind("stream"))),
+       table("streams",
+             to_shared(make_link_domain_or_stream_schema(*find_component_kind("stream"))),
              "Replication streams that differ from the settings of their group."),
        table("groups", to_shared(group_schema()), "Groups: components that do one job together.")
            .required(),
@@ -205,10 +214,10 @@ MapSchema make_document_schema() {
        table("crews", crew_schema(), "Repair crews that several components share."),
        table("alerts", alert_schema(), "Alerts: what monitoring watches, and whom it calls."),
        table("work", maintenance_schema(), "Planned work: patches, restarts, releases.")
-           .non_failure_event(),
+           .operator_or_load_event(),
        table("experiments", experiment_schema(),
              "Chaos experiments: faults on purpose, with a hypothesis.")
-           .non_failure_event(),
+           .operator_or_load_event(),
        map_of("objectives", objectives, "Objectives of the topology."),
        map_of("costs", costs,
               "Settings that all prices share. The prices stand under `cost` of components, "
@@ -244,8 +253,8 @@ const MapSchema& component_schema() {
   return schema;
 }
 
-const MapSchema& type_schema() {
-  static const MapSchema schema = make_type_schema();
+const MapSchema& component_type_schema() {
+  static const MapSchema schema = make_component_type_schema();
   return schema;
 }
 

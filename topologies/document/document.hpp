@@ -5,7 +5,7 @@
 
 namespace nines {
 
-/// Returns the section for this kind: `components`, `links`, `domains` or `streams`.
+/// Returns the YAML section for a component kind: `components`, `links`, `domains` or `streams`.
 std::string section_for_kind(const ComponentKind& kind);
 /// Returns "link", "domain" or "stream" for those kinds, and "component" for any other or null.
 std::string noun_for_kind(const ComponentKind* kind);
@@ -14,7 +14,7 @@ const MapSchema& document_schema();
 /// Returns the keys that an entry of `components` may have, whatever its kind.
 const MapSchema& component_schema();
 /// Returns the keys that an entry of `types` may have: those of all kinds, `like` and `part`.
-const MapSchema& type_schema();
+const MapSchema& component_type_schema();
 const MapSchema& service_schema();
 /// Returns the keys that a group may have, whatever its policy.
 const MapSchema& group_schema();

@@ -10,76 +10,77 @@
 namespace nines {
 namespace {
 
-bool is_input_type(const Parameter& p) {
+bool is_numeric_or_distribution(const Parameter& p) {
   return p.type == ValueType::quantity || p.type == ValueType::distribution ||
          p.type == ValueType::mean_time || p.type == ValueType::number;
 }
 
-/// Returns the policy's schema if `entry` is a group, since the type of a key depends on the
-/// policy.
+/// Returns `table_schema` or, for a group, the schema of its policy, which determines key types.
 const MapSchema& schema_for_entry(const YamlValue& entry, const MapSchema& table_schema) {
   const YamlValue* const policy_name = entry.find("policy");
   const Policy* const policy = policy_name != nullptr ? find_policy(policy_name->text) : nullptr;
   return policy != nullptr ? policy->schema : table_schema;
 }
 
-class InputFinder {
+class InputValueCollector {
  public:
-  InputFinder(std::string path, Diagnostics& warnings)
-      : path_(std::move(path)), warnings_(warnings) {}
+  InputValueCollector(std::string path, Diagnostics& warnings)
+      : key_path_(std::move(path)), warnings_(warnings) {}
 
-  void visit_map(const YamlValue& map, const MapSchema& schema, const std::string& inherited) {
+  void visit_map(const YamlValue& map, const MapSchema& schema,
+                 const std::string& inherited_citation) {
     static const YamlValue kNoSource;
-    const YamlValue* const source_value = map.find(kSourceKey);
+    const YamlValue* const source_value = map.find(kCitationKey);
     const YamlValue& source = source_value != nullptr ? *source_value : kNoSource;
-    if (!source.is_overridden) warn_unmatched_keys(source, map);
+    if (!source.is_set_by_option_or_sweep) warn_about_citations_of_absent_keys(source, map);
     for (const auto& [key, value] : map.entries) {
       const Parameter* const p = find_parameter(schema, key.text);
       if (p == nullptr || p->key == "objectives" || p->key == "faults") continue;
       const YamlValue* const citation =
           source.kind == YamlValue::Kind::scalar ? &source : source.find(key.text);
-      const std::size_t path_length = push_key(key.text);
+      const std::size_t path_length = append_key_to_path(key.text);
       visit_value(value, *p,
-                  value.is_overridden   ? ""
-                  : citation != nullptr ? citation->text
-                                        : inherited);
-      path_.resize(path_length);
+                  value.is_set_by_option_or_sweep ? ""
+                  : citation != nullptr           ? citation->text
+                                                  : inherited_citation);
+      key_path_.resize(path_length);
     }
   }
 
-  std::vector<InputValue> take_inputs() { return std::move(inputs_); }
+  std::vector<NumericModelInput> take_inputs() { return std::move(inputs_); }
 
  private:
-  void visit_value(const YamlValue& value, const Parameter& p, const std::string& source) {
-    if (is_input_type(p) && value.kind == YamlValue::Kind::scalar) {
-      inputs_.push_back({value.span, &p, path_, value.text, source == "none" ? "" : source});
+  void visit_value(const YamlValue& value, const Parameter& p, const std::string& citation) {
+    if (is_numeric_or_distribution(p) && value.kind == YamlValue::Kind::scalar) {
+      inputs_.push_back(
+          {value.span, &p, key_path_, value.text, citation == "none" ? "" : citation});
       std::ranges::replace_if(
           inputs_.back().citation, [](unsigned char c) { return c < ' ' || c == 0x7F; }, ' ');
     }
     if (p.type == ValueType::map || p.type == ValueType::choice)
-      visit_map(value, *p.schema, source);
+      visit_map(value, *p.nested_schema, citation);
     if (p.type != ValueType::table && p.type != ValueType::list) return;
-    for (const YamlValue& item : value.items) visit_map(item, *p.schema, source);
+    for (const YamlValue& item : value.items) visit_map(item, *p.nested_schema, citation);
     for (const auto& [name, entry] : value.entries) {
-      const std::size_t path_length = push_key(name.text);
-      visit_map(entry, schema_for_entry(entry, *p.schema), source);
-      path_.resize(path_length);
+      const std::size_t path_length = append_key_to_path(name.text);
+      visit_map(entry, schema_for_entry(entry, *p.nested_schema), citation);
+      key_path_.resize(path_length);
     }
   }
 
-  /// Appends `key` to `path_`, and returns the previous length so that the caller can undo it.
-  std::size_t push_key(const std::string& key) {
-    const std::size_t path_length = path_.size();
-    path_.append(path_length > 0 ? "." : "").append(key);
+  /// Returns the previous length of `key_path_`, so that the caller can undo the append.
+  std::size_t append_key_to_path(const std::string& key) {
+    const std::size_t path_length = key_path_.size();
+    key_path_.append(path_length > 0 ? "." : "").append(key);
     return path_length;
   }
 
-  void warn_unmatched_keys(const YamlValue& source, const YamlValue& map) {
-    for (const auto& [key, text] : source.entries) {
+  void warn_about_citations_of_absent_keys(const YamlValue& citations, const YamlValue& map) {
+    for (const auto& [key, text] : citations.entries) {
       if (map.find(key.text) != nullptr) continue;
       std::vector<std::string> keys;
       for (const auto& [other, value] : map.entries) {
-        if (other.text != kSourceKey) keys.push_back(other.text);
+        if (other.text != kCitationKey) keys.push_back(other.text);
       }
       warnings_.add_warning(key.span,
                             fmt::format("'source' names '{}', which is not beside it", key.text),
@@ -87,34 +88,35 @@ class InputFinder {
     }
   }
 
-  std::string path_;
+  std::string key_path_;
   Diagnostics& warnings_;
-  std::vector<InputValue> inputs_;
+  std::vector<NumericModelInput> inputs_;
 };
 
 YamlValue quoted_scalar(std::string text) {
   return {YamlValue::Kind::scalar, std::move(text), true};
 }
 
-void add_sources_to_map(YamlValue& map,
-                        const std::map<std::uint32_t, const InputValue*>& by_offset) {
-  // No warning if the cited keys are removed later.
-  YamlValue sources{.kind = YamlValue::Kind::map, .is_overridden = true};
-  for (YamlValue& item : map.items) add_sources_to_map(item, by_offset);
+void add_citations_to_map(YamlValue& map,
+                          const std::map<std::uint32_t, const NumericModelInput*>& by_offset) {
+  // Set `is_set_by_option_or_sweep`, so that removing a cited key later causes no "unused citation"
+  // warning.
+  YamlValue sources{.kind = YamlValue::Kind::map, .is_set_by_option_or_sweep = true};
+  for (YamlValue& item : map.items) add_citations_to_map(item, by_offset);
   for (auto& [key, value] : map.entries) {
-    add_sources_to_map(value, by_offset);
+    add_citations_to_map(value, by_offset);
     const auto input = by_offset.find(value.span.begin);
     if (input == by_offset.end() || input->second->parameter->key != key.text) continue;
     sources.entries.push_back({key, quoted_scalar(input->second->citation)});
   }
   if (!sources.entries.empty())
-    map.entries.push_back({quoted_scalar(kSourceKey), std::move(sources)});
+    map.entries.push_back({quoted_scalar(kCitationKey), std::move(sources)});
 }
 
 }  // namespace
 
-std::string InputValue::display_name() const {
-  std::string words = path.substr(path.find('.') + 1);
+std::string NumericModelInput::display_name() const {
+  std::string words = key_path.substr(key_path.find('.') + 1);
   for (const std::string_view filler : {".failures", ".workload"}) {
     if (const auto at = words.find(filler); at != std::string::npos) words.erase(at, filler.size());
   }
@@ -124,23 +126,23 @@ std::string InputValue::display_name() const {
   return words;
 }
 
-std::vector<InputValue> collect_inputs(const YamlValue& map, const MapSchema& schema,
-                                       const std::string& path, Diagnostics& warnings) {
-  InputFinder finder(path, warnings);
+std::vector<NumericModelInput> collect_inputs(const YamlValue& map, const MapSchema& schema,
+                                              const std::string& path, Diagnostics& warnings) {
+  InputValueCollector finder(path, warnings);
   finder.visit_map(map, schema, "");
   return finder.take_inputs();
 }
 
-void add_source_keys(YamlValue& root, const std::vector<InputValue>& inputs,
-                     const std::string& default_source) {
-  std::map<std::uint32_t, const InputValue*> by_offset;
-  for (const InputValue& input : inputs) {
-    if (input.citation != default_source) by_offset.emplace(input.span.begin, &input);
+void add_citation_keys(YamlValue& root, const std::vector<NumericModelInput>& inputs,
+                       const std::string& default_citation) {
+  std::map<std::uint32_t, const NumericModelInput*> by_offset;
+  for (const NumericModelInput& input : inputs) {
+    if (input.citation != default_citation) by_offset.emplace(input.span.begin, &input);
   }
-  if (!by_offset.empty()) add_sources_to_map(root, by_offset);
-  if (default_source.empty()) return;
+  if (!by_offset.empty()) add_citations_to_map(root, by_offset);
+  if (default_citation.empty()) return;
   const auto after_title = root.entries.begin() + (root.find("title") != nullptr ? 2 : 1);
-  root.entries.insert(after_title, {quoted_scalar(kSourceKey), quoted_scalar(default_source)});
+  root.entries.insert(after_title, {quoted_scalar(kCitationKey), quoted_scalar(default_citation)});
 }
 
 }  // namespace nines

@@ -12,7 +12,7 @@
 namespace nines {
 namespace {
 
-std::filesystem::path topologies_folder() {
+std::filesystem::path bundled_topologies_folder() {
   return find_data_folder("NINES_LIBRARY", "topologies/library");
 }
 
@@ -32,7 +32,7 @@ std::filesystem::path find_data_folder(const char* env_variable, const char* fol
   return fs::path(NINES_DATA_DIRECTORY) / folder;
 }
 
-std::vector<std::string> list_yaml_names(const std::filesystem::path& folder) {
+std::vector<std::string> list_yaml_file_stems(const std::filesystem::path& folder) {
   std::vector<std::string> names;
   std::error_code error;
   for (const auto& entry : std::filesystem::directory_iterator(folder, error)) {
@@ -48,10 +48,12 @@ std::string find_yaml_file(const std::filesystem::path& folder, const std::strin
   return std::filesystem::exists(path, error) ? path.string() : std::string();
 }
 
-std::vector<std::string> library_names() { return list_yaml_names(topologies_folder()); }
+std::vector<std::string> library_topology_names() {
+  return list_yaml_file_stems(bundled_topologies_folder());
+}
 
-std::string library_path(const std::string& name) {
-  return find_yaml_file(topologies_folder(), name);
+std::string library_topology_path(const std::string& name) {
+  return find_yaml_file(bundled_topologies_folder(), name);
 }
 
 std::string resolve_topology_path(const std::string& path_or_name) {
@@ -59,11 +61,11 @@ std::string resolve_topology_path(const std::string& path_or_name) {
   const bool is_bare_name = path_or_name != "-" && path_or_name.find('/') == std::string::npos &&
                             !path_or_name.ends_with(".yaml") && !path_or_name.ends_with(".json");
   if (!is_bare_name || std::filesystem::exists(path_or_name, error)) return path_or_name;
-  std::string path = library_path(path_or_name);
+  std::string path = library_topology_path(path_or_name);
   if (!path.empty()) return path;
   throw std::runtime_error(
       fmt::format("no file and no topology of the library is called '{}'\nhint: {}", path_or_name,
-                  suggestion_for(path_or_name, library_names())));
+                  suggestion_for(path_or_name, library_topology_names())));
 }
 
 }  // namespace nines

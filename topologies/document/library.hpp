@@ -11,13 +11,13 @@ namespace nines {
 /// variable `env_variable` is set, returns its value instead.
 std::filesystem::path find_data_folder(const char* env_variable, const char* folder);
 /// Returns the sorted names of the YAML files in `folder`; empty if the folder does not exist.
-std::vector<std::string> list_yaml_names(const std::filesystem::path& folder);
+std::vector<std::string> list_yaml_file_stems(const std::filesystem::path& folder);
 /// Returns the path of `name`.yaml in `folder`, or "" if there is no such file.
 std::string find_yaml_file(const std::filesystem::path& folder, const std::string& name);
 
-/// Returns the names of the bundled topologies. `library_path` returns "" for any other name.
-std::vector<std::string> library_names();
-std::string library_path(const std::string& name);
+/// Returns the names of the bundled topologies. `library_topology_path` gives "" for others.
+std::vector<std::string> library_topology_names();
+std::string library_topology_path(const std::string& name);
 
 /// Returns the path of a topology given as a path or as a library name. Throws std::runtime_error,
 /// with the closest name, for a bare name that is neither a file nor in the library.

@@ -49,7 +49,7 @@ std::vector<std::string> expand_name_range(const std::string& text, std::string&
   return names;
 }
 
-bool matches_pattern(std::string_view pattern, std::string_view name) {
+bool matches_glob(std::string_view pattern, std::string_view name) {
   std::size_t star = pattern.find('*');
   if (star == std::string_view::npos) return pattern == name;
   if (!name.starts_with(pattern.substr(0, star))) return false;

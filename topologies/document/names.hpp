@@ -12,6 +12,6 @@ namespace nines {
 std::vector<std::string> expand_name_range(const std::string& text, std::string& error);
 
 /// Returns true if `name` matches `pattern`, in which `*` matches any text.
-bool matches_pattern(std::string_view pattern, std::string_view name);
+bool matches_glob(std::string_view pattern, std::string_view name);
 
 }  // namespace nines

@@ -10,16 +10,16 @@
 namespace nines {
 namespace {
 
-std::vector<CatalogueEntry> parse_catalogue() {
+std::vector<PartsCatalogueEntry> parse_catalogue() {
   Diagnostics errors;
   YamlValue root = parse_yaml(SourceText("parts.yaml", kPartsYaml), errors);
   root.shift_spans(kCatalogueOffset);
-  std::vector<CatalogueEntry> parts;
+  std::vector<PartsCatalogueEntry> parts;
   for (auto& [name, keys] : root.entries) {
-    CatalogueEntry& part =
-        parts.emplace_back(CatalogueEntry{name.text, keys.find("about")->text, {}, {}});
+    PartsCatalogueEntry& part =
+        parts.emplace_back(PartsCatalogueEntry{name.text, keys.find("about")->text, {}, {}});
     std::erase_if(keys.entries, [](const MapEntry& entry) { return entry.key.text == "about"; });
-    part.inputs = collect_inputs(keys, type_schema(), "parts." + name.text, errors);
+    part.inputs = collect_inputs(keys, component_type_schema(), "parts." + name.text, errors);
     part.definition = std::move(keys);
   }
   CHECK(errors.empty(), "parts.yaml: {}", errors.sorted().front().message);
@@ -28,13 +28,13 @@ std::vector<CatalogueEntry> parse_catalogue() {
 
 }  // namespace
 
-const std::vector<CatalogueEntry>& catalogue_entries() {
-  static const std::vector<CatalogueEntry> parts = parse_catalogue();
+const std::vector<PartsCatalogueEntry>& catalogue_entries() {
+  static const std::vector<PartsCatalogueEntry> parts = parse_catalogue();
   return parts;
 }
 
-const CatalogueEntry* find_catalogue_entry(const std::string& name) {
-  const auto it = std::ranges::find(catalogue_entries(), name, &CatalogueEntry::name);
+const PartsCatalogueEntry* find_catalogue_entry(const std::string& name) {
+  const auto it = std::ranges::find(catalogue_entries(), name, &PartsCatalogueEntry::name);
   return it == catalogue_entries().end() ? nullptr : &*it;
 }
 

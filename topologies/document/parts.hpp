@@ -8,19 +8,19 @@
 
 namespace nines {
 
-struct CatalogueEntry {
+struct PartsCatalogueEntry {
   std::string name;
   std::string description;
   YamlValue definition;  ///< a map with the same keys as an entry of `types`
-  std::vector<InputValue> inputs;
+  std::vector<NumericModelInput> inputs;
 };
 
-const std::vector<CatalogueEntry>& catalogue_entries();
+const std::vector<PartsCatalogueEntry>& catalogue_entries();
 /// Returns null if the catalogue has no entry called `name`.
-const CatalogueEntry* find_catalogue_entry(const std::string& name);
+const PartsCatalogueEntry* find_catalogue_entry(const std::string& name);
 
 /// Source offsets in the catalogue start here, so that they cannot collide with a document's.
 inline constexpr std::uint32_t kCatalogueOffset = 0x80000000U;
-inline bool is_in_catalogue(SourceSpan span) { return span.begin >= kCatalogueOffset; }
+inline bool is_span_in_parts_catalogue(SourceSpan span) { return span.begin >= kCatalogueOffset; }
 
 }  // namespace nines

@@ -7,7 +7,7 @@
 
 namespace nines {
 
-std::map<std::string, const Setting*> ResolvedMap::effective_settings() const {
+std::map<std::string, const Setting*> ResolvedEntry::effective_settings() const {
   std::map<std::string, const Setting*> result;
   for (const auto& [key, setting] : derived_settings) result.emplace(key, &setting);
   for (const auto& [key, setting] : settings->values) {
@@ -16,32 +16,34 @@ std::map<std::string, const Setting*> ResolvedMap::effective_settings() const {
   return result;
 }
 
-const std::vector<ResolvedMap>& ResolvedDocument::maps(const std::string& section) const {
-  const auto it = std::ranges::find(sections, section, [](auto& s) { return s.declaration->key; });
+const std::vector<ResolvedEntry>& ResolvedDocument::section_entries(
+    const std::string& section) const {
+  const auto it =
+      std::ranges::find(sections, section, [](auto& s) { return s.schema_parameter->key; });
   CHECK(it != sections.end(), "no section '{}'", section);
-  return it->maps;
+  return it->entries;
 }
 
-std::vector<ResolvedMap>& ResolvedDocument::maps(const std::string& section) {
-  return const_cast<std::vector<ResolvedMap>&>(std::as_const(*this).maps(section));
+std::vector<ResolvedEntry>& ResolvedDocument::section_entries(const std::string& section) {
+  return const_cast<std::vector<ResolvedEntry>&>(std::as_const(*this).section_entries(section));
 }
 
 void ResolvedDocument::for_each_setting(
     const std::function<void(const std::string&, const Setting&)>& visit) const {
   for (const ResolvedSection& section : sections) {
-    for (const ResolvedMap& map : section.maps) {
-      if (map.index_in_range == 0) map.settings->for_each_key(visit);
+    for (const ResolvedEntry& map : section.entries) {
+      if (map.index_in_name_range == 0) map.settings->for_each_key(visit);
     }
   }
 }
 
-std::vector<InputValue> ResolvedDocument::inputs_in_use() const {
+std::vector<NumericModelInput> ResolvedDocument::inputs_in_use() const {
   std::unordered_set<std::uint32_t> offsets;
   for_each_setting([&](const std::string&, const Setting& setting) {
-    if (!setting.is_default) offsets.insert(setting.span.begin);
+    if (!setting.is_default) offsets.insert(setting.value_span.begin);
   });
-  std::vector<InputValue> used;
-  for (const InputValue& input : inputs) {
+  std::vector<NumericModelInput> used;
+  for (const NumericModelInput& input : inputs) {
     if (offsets.erase(input.span.begin) > 0) used.push_back(input);
   }
   return used;

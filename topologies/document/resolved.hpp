@@ -17,12 +17,12 @@ namespace nines {
 /// Returns true for `type` and `part`, which only name where inherited keys come from.
 inline bool is_inheritance_key(const std::string& key) { return key == "type" || key == "part"; }
 
-/// One map of the document: an entry of a section, or a whole section such as `costs`.
-struct ResolvedMap {
+/// One YAML map of the document: an entry of a section, or a whole section such as `costs`.
+struct ResolvedEntry {
   LocatedName name;                          ///< empty for a list item or a whole section
-  std::shared_ptr<const Settings> settings;  ///< includes inherited keys; shared within a range
-  const ComponentKind* kind = nullptr;       ///< null unless the map is a component
-  std::size_t index_in_range = 0;
+  std::shared_ptr<const Settings> settings;  ///< includes inherited keys; shared in a name range
+  const ComponentKind* kind = nullptr;       ///< null unless the entry is a component
+  std::size_t index_in_name_range = 0;
   /// Keys computed from the whole topology. They override or extend `settings`.
   std::map<std::string, Setting> derived_settings = {};
 
@@ -31,31 +31,31 @@ struct ResolvedMap {
 };
 
 struct ResolvedSection {
-  const Parameter* declaration = nullptr;
-  std::vector<ResolvedMap> maps = {};
+  const Parameter* schema_parameter = nullptr;
+  std::vector<ResolvedEntry> entries = {};
 };
 
 struct ResolvedDocument {
   std::vector<ResolvedSection> sections;  ///< sections that affect results, in declared order
   std::string title;
-  std::vector<InputRange> input_ranges;
-  /// The document's own inputs, then those of the catalogue entries that it uses.
-  std::vector<InputValue> inputs;
-  std::string default_source;  ///< citation for inputs that have no `source` of their own
-  std::vector<Diagnostic> unused_source_warnings;
+  std::vector<UncertaintyRange> uncertainty_ranges;
+  /// The document's own input values, then those of the catalogue entries that it uses.
+  std::vector<NumericModelInput> inputs;
+  std::string default_citation;  ///< citation for inputs that have no `source` of their own
+  std::vector<Diagnostic> unused_citation_warnings;
   /// Maps the offset of each catalogue entry in use to the `part` value that names it.
-  std::map<std::uint32_t, SourceSpan> catalogue_uses;
-  std::vector<LocatedName> layout_names;  ///< the names listed under `layout`
-  std::vector<std::string> group_names;   ///< includes invalid groups, which have no map
-  bool has_invalid_components = false;    ///< invalid components have no map
+  std::map<std::uint32_t, SourceSpan> part_reference_by_catalogue_offset;
+  std::vector<LocatedName> names_in_layout_section;
+  std::vector<std::string> declared_group_names;  ///< includes invalid groups, unlike `sections`
+  bool has_invalid_components = false;            ///< those components are not in `sections`
 
-  const std::vector<ResolvedMap>& maps(const std::string& section) const;
-  std::vector<ResolvedMap>& maps(const std::string& section);
-  /// Calls `visit` for every key at every depth. Settings shared by a range are visited once.
+  const std::vector<ResolvedEntry>& section_entries(const std::string& section) const;
+  std::vector<ResolvedEntry>& section_entries(const std::string& section);
+  /// Calls `visit` for every key at every depth. Settings of a name range are visited once.
   void for_each_setting(
       const std::function<void(const std::string& key, const Setting&)>& visit) const;
-  /// Returns the inputs that some map uses. Omits a type's value if all components override it.
-  std::vector<InputValue> inputs_in_use() const;
+  /// Returns the inputs that some entry uses. Omits a type's value if all components override it.
+  std::vector<NumericModelInput> inputs_in_use() const;
 };
 
 /// Pairs of key and setting in document order, except that `kind` comes first.

@@ -21,13 +21,13 @@ std::string quantity_regex(Dimension dimension) {
 }
 
 /// Returns a regex for a quantity with an optional uncertainty range, e.g. "90d (60d..150d)".
-std::string ranged_quantity_regex(Dimension dimension) {
+std::string quantity_with_uncertainty_regex(Dimension dimension) {
   return quantity_regex(dimension) + "( *\\(.+\\.\\..+\\))?";
 }
 
 std::string distribution_regex() {
   std::string names;
-  for (const DistributionSyntax& syntax : distribution_syntaxes()) {
+  for (const DistributionSyntaxHelp& syntax : distribution_syntaxes()) {
     if (syntax.name != "never") names += (names.empty() ? "" : "|") + std::string(syntax.name);
   }
   return fmt::format("^ *(never|{}|({})\\(.*\\)) *$", quantity_regex(Dimension::duration), names);
@@ -35,7 +35,9 @@ std::string distribution_regex() {
 
 Json to_json_schema(const MapSchema& map_schema);
 
-Json allow_none(Json schema) { return {{"anyOf", {std::move(schema), {{"const", "none"}}}}}; }
+Json allow_none_keyword(Json schema) {
+  return {{"anyOf", {std::move(schema), {{"const", "none"}}}}};
+}
 
 Json item_or_list_schema(const Json& item) {
   return {{"anyOf", {item, {{"type", "array"}, {"minItems", 1}, {"items", item}}}}};
@@ -48,7 +50,8 @@ Json tagged_names_schema(const Parameter& p) {
                  {"minProperties", 1},
                  {"maxProperties", 1},
                  {"additionalProperties", false}};
-  for (const std::string& word : p.keywords) tagged["properties"][word] = item_or_list_schema(name);
+  for (const std::string& word : p.allowed_keywords)
+    tagged["properties"][word] = item_or_list_schema(name);
   const Json item = {{"anyOf", {name, tagged}}};
   return {{"anyOf", {name, tagged, {{"type", "array"}, {"minItems", 1}, {"items", item}}}}};
 }
@@ -56,13 +59,13 @@ Json tagged_names_schema(const Parameter& p) {
 /// Accepts a map, or the bare name of a choice that has no required keys.
 Json choice_schema(const Parameter& p) {
   Json words = Json::array();
-  for (const Parameter& choice : p.schema->parameters) {
+  for (const Parameter& choice : p.nested_schema->parameters) {
     const bool all_defaults =
-        choice.schema != nullptr &&
-        std::ranges::none_of(choice.schema->parameters, &Parameter::is_required);
+        choice.nested_schema != nullptr &&
+        std::ranges::none_of(choice.nested_schema->parameters, &Parameter::is_required);
     if (all_defaults) words.push_back(choice.key);
   }
-  return {{"anyOf", {{{"enum", words}}, to_json_schema(*p.schema)}}};
+  return {{"anyOf", {{{"enum", words}}, to_json_schema(*p.nested_schema)}}};
 }
 
 Json regex_schema(const std::string& pattern) { return {{"type", "string"}, {"pattern", pattern}}; }
@@ -72,14 +75,14 @@ Json value_schema(const Parameter& p) {
   Json bounded = {{"type", "number"}, {p.min_exclusive ? "exclusiveMinimum" : "minimum", p.min}};
   switch (p.type) {
     case ValueType::quantity:
-      return regex_schema("^ *" + ranged_quantity_regex(p.dimension) + " *$");
+      return regex_schema("^ *" + quantity_with_uncertainty_regex(p.dimension) + " *$");
     case ValueType::mean_time:
-      return regex_schema("^ *" + ranged_quantity_regex(Dimension::duration) + " *$");
+      return regex_schema("^ *" + quantity_with_uncertainty_regex(Dimension::duration) + " *$");
     case ValueType::distribution:
       return regex_schema(distribution_regex());
     case ValueType::count:
       return {{"type", "integer"}, {"minimum", p.min}, {"maximum", p.max}};
-    case ValueType::how_many:
+    case ValueType::member_count_or_share:
       return {{"type", Json::array({"integer", "string"})},
               {"minimum", p.min_exclusive ? 1 : 0},
               {"pattern", "^(all|[0-9]+|(up to )?[0-9.]+ *%)$"}};
@@ -88,11 +91,12 @@ Json value_schema(const Parameter& p) {
     case ValueType::numbers:
       return {{"type", "array"}, {"minItems", 1}, {"items", bounded}};
     case ValueType::keyword:
-      return {{"enum", p.keywords}};
+      return {{"enum", p.allowed_keywords}};
     case ValueType::text:
       return {{"type", Json::array({"string", "number", "boolean"})}};
     case ValueType::names:
-      return p.is_single ? Json{{"type", "string"}} : item_or_list_schema({{"type", "string"}});
+      return p.takes_single_name ? Json{{"type", "string"}}
+                                 : item_or_list_schema({{"type", "string"}});
     case ValueType::boolean:
       return {{"type", "boolean"}};
     case ValueType::hours:
@@ -102,14 +106,14 @@ Json value_schema(const Parameter& p) {
     case ValueType::tagged_names:
       return tagged_names_schema(p);
     case ValueType::map:
-      return to_json_schema(*p.schema);
+      return to_json_schema(*p.nested_schema);
     case ValueType::choice:
       return choice_schema(p);
     case ValueType::list:
-      return {{"type", "array"}, {"items", to_json_schema(*p.schema)}};
+      return {{"type", "array"}, {"items", to_json_schema(*p.nested_schema)}};
     case ValueType::table:
       return {{"type", Json::array({"object", "null"})},
-              {"additionalProperties", to_json_schema(*p.schema)}};
+              {"additionalProperties", to_json_schema(*p.nested_schema)}};
     case ValueType::positions:
       return {{"type", "object"},
               {"additionalProperties",
@@ -125,7 +129,7 @@ Json to_json_schema(const Parameter& p) {
   if (!p.help.empty()) schema["description"] = p.help;
   if (!p.default_text.empty()) {
     schema["description"] =
-        fmt::format("{} Default: {} ({}).", p.help, p.default_text, p.default_source);
+        fmt::format("{} Default: {} ({}).", p.help, p.default_text, p.default_rationale);
   }
   return schema;
 }
@@ -133,11 +137,11 @@ Json to_json_schema(const Parameter& p) {
 Json property_schemas(const MapSchema& map_schema) {
   Json properties = Json::object();
   for (const Parameter& p : map_schema.parameters) {
-    if (!p.missing_feature.empty()) continue;
+    if (!p.unimplemented_feature.empty()) continue;
     properties[p.key] = to_json_schema(p);
     if (!p.replaced_by.empty()) properties[p.key]["deprecated"] = true;
   }
-  properties[kSourceKey] = {{"type", Json::array({"string", "number", "object"})}};
+  properties[kCitationKey] = {{"type", Json::array({"string", "number", "object"})}};
   return properties;
 }
 
@@ -158,7 +162,7 @@ Json to_json_schema(const MapSchema& map_schema) {
                  {"additionalProperties", false}};
   if (const Json required = required_keys(map_schema); !required.empty())
     schema["required"] = required;
-  for (const auto& alternatives : map_schema.exactly_one_of) {
+  for (const auto& alternatives : map_schema.exactly_one_of_keys) {
     Json choices = Json::array();
     for (const std::string& key : alternatives) choices.push_back({{"required", {key}}});
     schema["allOf"].push_back({{"oneOf", choices}});
@@ -173,10 +177,11 @@ Json make_keys_optional(Json schema) {
   schema.erase("required");
   if (schema.contains("properties")) {
     for (auto& [key, value] : schema["properties"].members())
-      value = allow_none(make_keys_optional(value));
+      value = allow_none_keyword(make_keys_optional(value));
   }
   if (schema.contains("additionalProperties") && schema["additionalProperties"].is_object()) {
-    schema["additionalProperties"] = allow_none(make_keys_optional(schema["additionalProperties"]));
+    schema["additionalProperties"] =
+        allow_none_keyword(make_keys_optional(schema["additionalProperties"]));
   }
   return schema;
 }
@@ -214,9 +219,9 @@ std::string topology_json_schema() {
   for (auto& [key, value] : document.members()) root[key] = value;
 
   Json parts = Json::array({"none"});
-  for (const CatalogueEntry& part : catalogue_entries()) parts.push_back(part.name);
+  for (const PartsCatalogueEntry& part : catalogue_entries()) parts.push_back(part.name);
   std::vector<std::pair<std::string, Json>> kinds;
-  for (const ComponentKind& kind : all_kinds()) {
+  for (const ComponentKind& kind : all_component_kinds()) {
     Json body = make_keys_optional(to_json_schema(kind.schema));
     body["properties"]["kind"] = Json::object();
     body["properties"]["type"] = {{"type", "string"}};
@@ -226,7 +231,8 @@ std::string topology_json_schema() {
   Json& properties = root["properties"];
   properties["components"]["additionalProperties"] = tagged_union_schema(
       "kind", kinds, to_json_schema(*find_parameter(component_schema(), "kind")));
-  properties["types"]["additionalProperties"] = make_keys_optional(to_json_schema(type_schema()));
+  properties["types"]["additionalProperties"] =
+      make_keys_optional(to_json_schema(component_type_schema()));
 
   std::vector<std::pair<std::string, Json>> policies;
   for (const Policy& policy : all_policies()) {

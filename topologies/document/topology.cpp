@@ -10,7 +10,7 @@ namespace nines {
 std::map<std::size_t, std::vector<const PlannedWork*>> Topology::planned_work_by_component() const {
   std::map<std::size_t, std::vector<const PlannedWork*>> by_component;
   for (const PlannedWork& entry : planned_work) {
-    for (const std::vector<std::size_t>& member : entry.members) {
+    for (const std::vector<std::size_t>& member : entry.components_by_target) {
       for (const std::size_t c : member) by_component[c].push_back(&entry);
     }
   }
@@ -21,15 +21,16 @@ std::string PlannedWork::target_names() const {
   return join(settings.names("of"), ", ", &LocatedName::name);
 }
 
-std::vector<std::size_t> Topology::leaf_components(EntityRef ref) const {
+std::vector<std::size_t> Topology::leaf_components(ComponentOrGroupRef ref) const {
   if (!ref.is_group) return {ref.index};
   std::vector<std::size_t> leaves;
-  for (const EntityRef member : groups[ref.index].members) append(leaves, leaf_components(member));
+  for (const ComponentOrGroupRef member : groups[ref.index].members)
+    append(leaves, leaf_components(member));
   return leaves;
 }
 
-std::map<std::size_t, Topology::ScalingRole> Topology::autoscaled_components() const {
-  std::map<std::size_t, ScalingRole> roles;
+std::map<std::size_t, Topology::AutoscaledComponentInfo> Topology::autoscaled_components() const {
+  std::map<std::size_t, AutoscaledComponentInfo> roles;
   for (const TopologyGroup& group : groups) {
     const bool is_provisioned = group.settings.has("provisioning");
     if (!is_provisioned && !group.settings.has("scaling")) continue;
@@ -44,12 +45,12 @@ std::map<std::size_t, Topology::ScalingRole> Topology::autoscaled_components() c
   return roles;
 }
 
-double Topology::offered_per_s(std::size_t group) const {
+double Topology::requests_per_s_through(std::size_t group) const {
   double offered_per_s = 0.0;
   for (const TopologyService& service : services) {
     for (const RequestPath& path : service.paths) {
       const bool is_cache = path.cache && path.cache->group == group;
-      if (!is_cache && contains(path.groups(), group)) offered_per_s += path.offered_per_s;
+      if (!is_cache && contains(path.groups(), group)) offered_per_s += path.requests_per_s;
     }
   }
   return offered_per_s;
@@ -59,11 +60,11 @@ std::map<std::size_t, std::vector<std::size_t>> Topology::members_by_domain() co
   std::map<std::size_t, std::vector<std::size_t>> members;
   for (std::size_t c = 0; c < components.size(); ++c) {
     std::set<std::size_t> visited;
-    std::vector<std::size_t> pending = components[c].domains;
+    std::vector<std::size_t> pending = components[c].failure_domains;
     while (!pending.empty()) {
       const std::size_t domain = pending.back();
       pending.pop_back();
-      if (visited.insert(domain).second) append(pending, components[domain].domains);
+      if (visited.insert(domain).second) append(pending, components[domain].failure_domains);
     }
     for (const std::size_t domain : visited) members[domain].push_back(c);
   }
@@ -89,14 +90,14 @@ std::vector<std::size_t> TopologyService::groups() const {
 
 std::vector<std::size_t> TopologyGroup::component_members() const {
   std::vector<std::size_t> result;
-  for (const EntityRef member : members) {
+  for (const ComponentOrGroupRef member : members) {
     if (!member.is_group) result.push_back(member.index);
   }
   return result;
 }
 
-std::set<EntityRef> Topology::dependency_targets() const {
-  std::set<EntityRef> targets;
+std::set<ComponentOrGroupRef> Topology::depended_on_components_and_groups() const {
+  std::set<ComponentOrGroupRef> targets;
   const auto add = [&](const auto& entries) {
     for (const auto& entry : entries) {
       for (const AnyOfDependency& clause : entry.dependencies)
@@ -108,7 +109,8 @@ std::set<EntityRef> Topology::dependency_targets() const {
 }
 
 bool TopologyService::has_workload() const {
-  return std::ranges::any_of(paths, [](const RequestPath& path) { return path.offered_per_s > 0; });
+  return std::ranges::any_of(paths,
+                             [](const RequestPath& path) { return path.requests_per_s > 0; });
 }
 
 ServiceObjectives TopologyService::objectives() const {
@@ -119,7 +121,7 @@ ServiceObjectives TopologyService::objectives() const {
 bool Topology::has_objectives() const {
   return !objectives.settings.values.empty() ||
          std::ranges::any_of(services,
-                             [](const auto& service) { return service.objectives().any(); });
+                             [](const auto& service) { return service.objectives().any_set(); });
 }
 
 bool TopologyService::has_sessions() const {
@@ -137,7 +139,7 @@ std::vector<std::size_t> Topology::session_holding_groups(const TopologyService&
     for (const RequestStep& step : path.steps) {
       for (const std::size_t g : step.groups) {
         if (add(g)) continue;
-        for (const EntityRef member : groups[g].members) {
+        for (const ComponentOrGroupRef member : groups[g].members) {
           if (member.is_group) add(member.index);
         }
       }
@@ -149,7 +151,7 @@ std::vector<std::size_t> Topology::session_holding_groups(const TopologyService&
 std::set<std::size_t> Topology::link_endpoints() const {
   std::set<std::size_t> endpoints;
   for (const TopologyComponent& link : components)
-    endpoints.insert(link.link_ends.begin(), link.link_ends.end());
+    endpoints.insert(link.link_end_components.begin(), link.link_end_components.end());
   return endpoints;
 }
 

@@ -19,14 +19,14 @@
 namespace nines {
 
 /// Refers to a component or a group by its index in `Topology::components` or `Topology::groups`.
-struct EntityRef {
+struct ComponentOrGroupRef {
   bool is_group = false;
   std::size_t index = 0;
-  bool operator==(const EntityRef&) const = default;
-  auto operator<=>(const EntityRef&) const = default;
+  bool operator==(const ComponentOrGroupRef&) const = default;
+  auto operator<=>(const ComponentOrGroupRef&) const = default;
 };
 /// A dependency that is met while at least one of these components or groups is available.
-using AnyOfDependency = std::vector<EntityRef>;
+using AnyOfDependency = std::vector<ComponentOrGroupRef>;
 
 /// A component, link, failure domain or replication stream. A domain's name has a prefix, as in
 /// "domain:rack-a", so that a component may also be called "rack-a".
@@ -35,26 +35,27 @@ struct TopologyComponent {
   const ComponentKind* kind = nullptr;
   std::shared_ptr<const Settings> settings;  ///< its own keys merged over those of its type
   SourceSpan span;                           ///< location of the component's name
-  std::size_t index_in_range = 0;            ///< 0-based position in a name range like web-[1..4]
+  std::size_t index_in_name_range = 0;       ///< 0-based position in a name range like web-[1..4]
   bool forwards_traffic = false;
-  std::vector<std::size_t> domains;  ///< failure domains that directly contain the component
+  std::vector<std::size_t>
+      failure_domains;  ///< failure domains that directly contain the component
   std::vector<AnyOfDependency> dependencies;
-  /// A failure mode's `repair_starts`. `repair_conditions` is keyed by the index of the mode.
-  struct RepairConditions {
-    std::vector<EntityRef> prerequisites;
-    std::vector<EntityRef> revealed_by;
+  /// The conditions under which the repair of a failure mode can begin (`repair_starts`).
+  struct RepairPreconditions {
+    std::vector<ComponentOrGroupRef> prerequisites;
+    std::vector<ComponentOrGroupRef> revealed_by_outage_of;
   };
-  std::map<std::size_t, RepairConditions> repair_conditions;
-  std::vector<std::size_t> link_ends;
-  std::vector<std::size_t> hosts;              ///< components that can host this one
-  std::size_t initial_host = 0;                ///< index into `hosts`
-  std::optional<std::size_t> scheduler_group;  ///< must be available to move to a new host
-  std::optional<std::size_t> stream_target;    ///< replication stream only: receiving replica
-  std::optional<std::size_t> stream_source;    ///< sending replica; nullopt: the primary
+  std::map<std::size_t, RepairPreconditions> repair_preconditions_by_mode;
+  std::vector<std::size_t> link_end_components;
+  std::vector<std::size_t> candidate_hosts;       ///< components that can host this one
+  std::size_t initial_host_index = 0;             ///< index into `candidate_hosts`
+  std::optional<std::size_t> scheduler_group;     ///< a move to another host needs this group
+  std::optional<std::size_t> replication_target;  ///< replication stream only: receiving replica
+  std::optional<std::size_t> replication_source;  ///< sending replica; nullopt: the primary
   bool has_network_role(NetworkRole role) const { return kind != nullptr && kind->role == role; }
   const std::vector<TableEntry>& failure_modes() const { return settings->table("failures"); }
   /// Returns the name as written in the document, without the "domain:" prefix.
-  std::string short_name() const {
+  std::string declared_name() const {
     return has_network_role(NetworkRole::domain) ? name.substr(7) : name;
   }
   bool is_network_node() const {
@@ -63,10 +64,10 @@ struct TopologyComponent {
   }
 };
 
-/// Placement for a sharded group in which any members may hold the replicas of a key. The replicas
-/// go to different racks or, if there are too few racks, to all of them.
+/// Describes a sharded group in which a key's replicas may be on any members, not on a fixed set.
+/// The replicas of a key go to different racks or, if there are too few racks, to every rack.
 struct ShardKeyPlacement {
-  std::vector<EntityRef> members;
+  std::vector<ComponentOrGroupRef> members;
   std::vector<std::size_t> rack_of_member;
   std::size_t rack_count = 1;
   std::size_t replication_factor = 1;
@@ -76,28 +77,31 @@ struct TopologyGroup {
   std::string name;
   const Policy* policy = nullptr;
   Settings settings;
-  std::vector<EntityRef> members;  ///< in declared order
+  std::vector<ComponentOrGroupRef> members;  ///< in declared order
   std::vector<AnyOfDependency> dependencies;
-  std::optional<std::size_t> witness;  ///< index of a component that votes but holds no data
-  std::optional<EntityRef> backed_up_by;
-  std::vector<std::size_t> heartbeat_switches;  ///< component indices; empty: any route
-  std::optional<std::size_t> session_store;     ///< index of the group that stores the sessions
+  std::optional<std::size_t> quorum_witness;  ///< index of a component that votes but holds no data
+  std::optional<ComponentOrGroupRef> backed_up_by;
+  std::vector<std::size_t> heartbeat_switches;     ///< component indices; empty: any network path
+  std::optional<std::size_t> session_store_group;  ///< index of the group that stores the sessions
   /// A sharded group becomes one `TopologyGroup` per shard, each with a subset of the members.
   struct Shard {
     std::size_t index = 0;  ///< 0-based; the shards are adjacent in `Topology::groups`
     std::size_t shard_count = 0;
-    std::string group_name;              ///< name of the sharded group in the document
-    std::vector<EntityRef> all_members;  ///< members of all shards; set in shard 0 only
+    std::string group_name;  ///< name of the sharded group in the document
+    std::vector<ComponentOrGroupRef>
+        members_across_shards;    ///< members of all shards; set in shard 0 only
     bool primaries_vote = false;  ///< the primaries of all shards vote on this shard's failover
     /// Null if the shard's keys are stored only on its own members.
     std::shared_ptr<const ShardKeyPlacement> key_placement = {};
   };
   std::optional<Shard> shard;
   const std::string& declared_name() const { return shard ? shard->group_name : name; }
-  const std::vector<EntityRef>& all_members() const { return shard ? shard->all_members : members; }
+  const std::vector<ComponentOrGroupRef>& members_across_shards() const {
+    return shard ? shard->members_across_shards : members;
+  }
   /// Returns the indices of the direct members that are components, not nested groups.
   std::vector<std::size_t> component_members() const;
-  GroupStructure structure;  ///< derived from the policy; unset in an invalid topology
+  GroupCutSetModel cut_set_model;  ///< k-out-of-n form of the policy; unset if there are errors
   SourceSpan span;
 };
 
@@ -109,33 +113,33 @@ struct RequestStep {
 
 enum class RequestClass : unsigned char { all, reads, writes };
 
-/// The groups that one class of requests passes through. A sharded step yields one path per shard,
-/// in which that step is the shard alone.
+/// The groups that one class of requests (reads, writes or all) passes through. If one of them is
+/// sharded, there is a separate path for each shard.
 struct RequestPath {
   std::string name;  ///< e.g. "reads", "writes", "db.1/reads"; empty: all requests
   RequestClass request_class = RequestClass::all;
   std::vector<RequestStep> steps;
-  double offered_per_s = 0.0;  ///< request rate; 0 if the service has no workload
-  /// A cache on the path. A hit takes the first `steps_before` steps and ends at `group`.
-  struct Cache {
-    std::size_t steps_before = 0;
+  double requests_per_s = 0.0;  ///< request rate; 0 if the service has no workload
+  /// A cache on the path. A hit takes the first `steps_before_cache` steps and ends at `group`.
+  struct CacheStep {
+    std::size_t steps_before_cache = 0;
     std::size_t group = 0;
   };
-  std::optional<Cache> cache = {};
+  std::optional<CacheStep> cache = {};
   /// A queue that is the last of `steps`. Acknowledged writes later take `downstream_steps`.
-  struct Queue {
+  struct QueueStep {
     std::size_t group = 0;
     std::vector<RequestStep> downstream_steps;
   };
-  std::optional<Queue> queue = {};
+  std::optional<QueueStep> queue = {};
   /// Returns the index of every group on the path, including the cache and those after the queue.
   std::vector<std::size_t> groups() const;
 };
 
 struct TopologyService {
   std::string name;
-  std::size_t client = 0;          ///< index of the component that sends the requests
-  std::vector<RequestPath> paths;  ///< one per request class and shard
+  std::size_t client_component = 0;  ///< index of the component that sends the requests
+  std::vector<RequestPath> paths;    ///< one per request class and shard
   std::vector<AnyOfDependency> dependencies;
   bool has_workload() const;  ///< true if the request rate is above 0; sessions do not count
   bool has_sessions() const;
@@ -149,38 +153,40 @@ struct TopologyCrew {
   std::string name;
   Settings settings;
   SourceSpan span;
-  bool is_on_call = false;  ///< must be paged first, or has duties besides repairs
+  bool is_paged_or_has_non_repair_tasks =
+      false;  ///< the crew must be paged, or does more than repairs
 };
 
 struct TopologyAlert {
   std::string name;
   Settings settings;
   SourceSpan span;
-  std::vector<EntityRef> watched_entities;
+  std::vector<ComponentOrGroupRef> watched_components_and_groups;
   std::vector<std::size_t> watched_services;
-  std::vector<EntityRef> dependencies;
+  std::vector<ComponentOrGroupRef> dependencies;
 };
 
 /// Planned maintenance or a deployment (an entry of `work`), or a chaos experiment.
 struct PlannedWork {
   std::string name;
-  /// The target if it is exactly one group (its first shard, if sharded); otherwise nullopt.
-  std::optional<std::size_t> group;
+  /// Index of the group worked on (its first shard, if sharded); nullopt for any other target.
+  std::optional<std::size_t> target_group;
   /// For each target, the components that go out of service together. A domain is listed first,
-  /// then its components that can hand over their roles; the rest go down with the domain.
-  std::vector<std::vector<std::size_t>> members;
+  /// then those of its components that can be drained; the rest go down with the domain.
+  std::vector<std::vector<std::size_t>> components_by_target;
   Settings settings;
-  bool is_selected = false;  ///< the experiment chosen by `TrimOptions`, which overrides its time
+  bool is_selected_experiment =
+      false;  ///< the only experiment to run (see `SimulatedEventFilter`); runs once
   /// Returns the targets as written under `of`, e.g. "web" or "rack-a, rack-b".
   std::string target_names() const;
 };
 
 /// A scripted fault, and the failure mode that it adds to its component.
-struct TopologyFault {
+struct TopologyScriptedFault {
   std::size_t component = 0;
   Settings settings;
   Settings failure_mode;
-  bool same_entry_as_previous = false;  ///< true if one entry of `faults` produced both
+  bool shares_schedule_with_previous_fault = false;  ///< same `faults` entry as the previous fault
 };
 
 struct TopologyObjectives {
@@ -188,7 +194,7 @@ struct TopologyObjectives {
   std::optional<double> rto_s;
   std::optional<double> rpo_writes;
   std::optional<double> rpo_s;
-  std::optional<double> served_fraction;
+  std::optional<double> min_served_request_fraction;
   Settings settings;
 };
 
@@ -203,22 +209,23 @@ struct CostSettings {
 struct Topology {
   std::string name;  ///< file name without directory and extension
   std::string title;
-  std::shared_ptr<const ResolvedDocument> resolved;  ///< the other fields are built from this
+  std::shared_ptr<const ResolvedDocument> resolved_document;  ///< source of all other fields
   std::vector<TopologyComponent> components;
   std::vector<TopologyGroup> groups;
   std::vector<TopologyService> services;
   std::vector<TopologyCrew> crews;
   std::vector<TopologyAlert> alerts;
   std::vector<PlannedWork> planned_work;
-  std::vector<PlannedWork> experiments;
-  std::vector<TopologyFault> faults;
+  std::vector<PlannedWork> chaos_experiments;
+  std::vector<TopologyScriptedFault> scripted_faults;
   TopologyObjectives objectives;
   CostSettings costs;
-  std::vector<InputRange> input_ranges;  ///< in the order in which `write_yaml` emits them
-  bool has_objectives() const;           ///< true if the topology or any service has objectives
+  std::vector<UncertaintyRange>
+      uncertainty_ranges;       ///< in the order in which `to_expanded_yaml_text` emits them
+  bool has_objectives() const;  ///< true if the topology or any service has objectives
   bool has_links() const;
   std::set<std::size_t> link_endpoints() const;  ///< components at either end of any link
-  const std::string& name_of(EntityRef ref) const {
+  const std::string& name_of(ComponentOrGroupRef ref) const {
     return ref.is_group ? groups[ref.index].name : components[ref.index].name;
   }
   /// Returns the groups with a `sessions` key that are on the paths of `service`, or that are
@@ -229,26 +236,26 @@ struct Topology {
   /// Maps each component that planned work takes out of service to the entries that do so.
   std::map<std::size_t, std::vector<const PlannedWork*>> planned_work_by_component() const;
   /// Returns the components in group `ref` at any depth, in order, or `ref` if it is a component.
-  std::vector<std::size_t> leaf_components(EntityRef ref) const;
+  std::vector<std::size_t> leaf_components(ComponentOrGroupRef ref) const;
   /// Returns every component and group that a component, group or service depends on.
-  std::set<EntityRef> dependency_targets() const;
+  std::set<ComponentOrGroupRef> depended_on_components_and_groups() const;
   /// Describes a component that autoscaling can add and remove.
-  struct ScalingRole {
+  struct AutoscaledComponentInfo {
     bool is_host = false;  ///< scaled by the demand for hosts (`provisioning`), not by load
     bool initially_present = true;
   };
-  std::map<std::size_t, ScalingRole> autoscaled_components() const;
+  std::map<std::size_t, AutoscaledComponentInfo> autoscaled_components() const;
   /// Returns the request rate that all services send through `group` at 100 % of the load profile.
-  double offered_per_s(std::size_t group) const;
+  double requests_per_s_through(std::size_t group) const;
   /// Hash of the topology's content. Comments, spelling, key order and `layout` do not affect it.
   std::string input_hash;
 };
 
 /// The data files that a document refers to, such as the samples of `empirical(file=…)`.
-struct DataFiles {
-  DataFiles() = default;
-  DataFiles(std::string folder) : directory(std::move(folder)) {}  // NOLINT: most have no more
-  DataFiles(const char* folder) : directory(folder) {}             // NOLINT
+struct ReferencedDataFiles {
+  ReferencedDataFiles() = default;
+  ReferencedDataFiles(std::string folder) : directory(std::move(folder)) {}  // NOLINT: implicit
+  ReferencedDataFiles(const char* folder) : directory(folder) {}             // NOLINT
 
   std::string directory;  ///< base of relative paths; empty: use only `contents`
   /// Cache of file contents by name. It is searched before the disk, and filled on each read.

@@ -48,7 +48,7 @@ YamlValue to_yaml_list(const std::vector<Item>& items, SourceSpan span) {
   YamlValue list{.kind = YamlValue::Kind::sequence, .span = span};
   for (const Item& item : items) {
     list.items.push_back(to_yaml(item));
-    // Derived items have no span of their own.
+    // Items that are not in the source text take the source span of their list.
     if (list.items.back().span.end == 0) list.items.back().span = span;
   }
   return list;
@@ -65,19 +65,20 @@ void add_entry(YamlValue& parent, const LocatedName& name, YamlValue map) {
 YamlValue to_yaml(const Setting& setting) {
   const auto& value = setting.value;
   if (const auto* nested = std::get_if<Settings>(&value))
-    return to_yaml(in_document_order(*nested), setting.span);
+    return to_yaml(in_document_order(*nested), setting.value_span);
   if (const auto* numbers = std::get_if<std::vector<double>>(&value))
-    return to_yaml_list(*numbers, setting.span);
+    return to_yaml_list(*numbers, setting.value_span);
   if (const auto* tagged_list = std::get_if<std::vector<TaggedNames>>(&value))
-    return to_yaml_list(*tagged_list, setting.span);
+    return to_yaml_list(*tagged_list, setting.value_span);
   if (const auto* names = std::get_if<std::vector<LocatedName>>(&value)) {
-    const bool is_scalar = names->size() == 1 && !setting.text.empty();  // written without brackets
-    return is_scalar ? make_scalar(names->front().name, setting.span)
-                     : to_yaml_list(*names, setting.span);
+    const bool is_scalar =
+        names->size() == 1 && !setting.source_text.empty();  // written without brackets
+    return is_scalar ? make_scalar(names->front().name, setting.value_span)
+                     : to_yaml_list(*names, setting.value_span);
   }
   const auto* entries = std::get_if<std::vector<TableEntry>>(&value);
-  if (entries == nullptr) return make_scalar(setting.text, setting.span);
-  YamlValue table{.span = setting.span};
+  if (entries == nullptr) return make_scalar(setting.source_text, setting.value_span);
+  YamlValue table{.span = setting.value_span};
   for (const auto& [name, settings] : *entries)
     add_entry(table, name, to_yaml(in_document_order(settings), settings.span));
   return table;
@@ -95,8 +96,9 @@ YamlValue to_yaml(const OrderedSettings& keys, SourceSpan span) {
 
 class YamlWriter {
  public:
-  YamlWriter(const Topology& topology, const DataFiles& files) : files_(files) {
-    for (const InputRange& range : topology.input_ranges) anchors_[range.span.begin];
+  YamlWriter(const Topology& topology, const ReferencedDataFiles& files) : files_(files) {
+    for (const UncertaintyRange& range : topology.uncertainty_ranges)
+      anchor_name_by_offset_[range.span.begin];
   }
 
   /// Formats a map or list in block style, with one key or item per line.
@@ -115,7 +117,7 @@ class YamlWriter {
 
  private:
   std::string format_value(const YamlValue& node, const std::string& indent) {
-    // Lists stay on one line unless they hold maps with several keys, unlike {any: [a, b]}.
+    // Maps take several lines. A list does only if one of its items is a map with several keys.
     const bool is_multiline =
         !node.entries.empty() || std::ranges::any_of(node.items, [](const YamlValue& item) {
           return item.entries.size() > 1;
@@ -131,18 +133,18 @@ class YamlWriter {
     if (node.kind == YamlValue::Kind::map) return fmt::format("{{{}}}", fmt::join(parts, ", "));
     if (node.kind == YamlValue::Kind::sequence) return fmt::format("[{}]", fmt::join(parts, ", "));
     if (node.is_quoted) return quote_if_needed(node.text);
-    const auto anchor = anchors_.find(node.span.begin);
-    if (anchor == anchors_.end() || node.text.find("..") == std::string::npos) {
-      return quote_if_needed(inline_samples(node.text));
+    const auto anchor = anchor_name_by_offset_.find(node.span.begin);
+    if (anchor == anchor_name_by_offset_.end() || node.text.find("..") == std::string::npos) {
+      return quote_if_needed(inline_sample_files(node.text));
     }
-    // Use an anchor, so that a value with a range stays one input when components share it.
+    // Use a YAML anchor, so that an uncertainty range that components share stays one input.
     if (!anchor->second.empty()) return "*" + anchor->second;
     anchor->second = fmt::format("input-{}", ++anchor_count_);
-    return "&" + anchor->second + " " + quote_if_needed(inline_samples(node.text));
+    return "&" + anchor->second + " " + quote_if_needed(inline_sample_files(node.text));
   }
 
   /// Replaces each `empirical(file=…)` with its samples, so that the text is self-contained.
-  std::string inline_samples(const std::string& text) const {
+  std::string inline_sample_files(const std::string& text) const {
     static const std::regex file_regex("empirical\\( *file=([^ )]*) *\\)");
     std::smatch match;
     if (text.find("file=") == std::string::npos || !std::regex_search(text, match, file_regex)) {
@@ -155,11 +157,12 @@ class YamlWriter {
     };
     const DistributionPtr samples = parse_distribution(match.str(), read_cached).distribution;
     return match.prefix().str() + (samples ? samples->to_string() : match.str()) +
-           inline_samples(match.suffix().str());
+           inline_sample_files(match.suffix().str());
   }
 
-  const DataFiles& files_;
-  std::map<std::uint32_t, std::string> anchors_;  ///< by source offset; empty until written
+  const ReferencedDataFiles& files_;
+  std::map<std::uint32_t, std::string>
+      anchor_name_by_offset_;  ///< YAML anchors; "" until the value is first written
   int anchor_count_ = 0;
 };
 
@@ -171,18 +174,19 @@ YamlValue to_expanded_document(const Topology& topology) {
   if (!topology.title.empty()) add_entry(root, {"title", {}}, make_scalar(topology.title, {}));
   for (const auto& [declaration, maps] : sections_with_derived_keys(topology)) {
     YamlValue section;
-    for (const ResolvedMap& map : maps) {
+    for (const ResolvedEntry& map : maps) {
       add_entry(section, map.name,
                 to_yaml(in_document_order(map.effective_settings()), map.settings->span));
     }
     add_entry(root, {declaration->key, {}},
               std::move(declaration->type == ValueType::map ? section.items.front() : section));
   }
-  add_source_keys(root, topology.resolved->inputs, topology.resolved->default_source);
+  add_citation_keys(root, topology.resolved_document->inputs,
+                    topology.resolved_document->default_citation);
   return root;
 }
 
-std::string write_yaml(const Topology& topology, const DataFiles& files) {
+std::string to_expanded_yaml_text(const Topology& topology, const ReferencedDataFiles& files) {
   std::string out = YamlWriter(topology, files).format_block(to_expanded_document(topology), "");
   if (out.size() > kMaxDocumentBytes) {
     throw std::runtime_error(

@@ -11,31 +11,31 @@ namespace {
 constexpr const char* kHostFailureMode =
     "host:     {effect: silent, mttf: 2y, time_to_repair: lognormal(mean=8h cv=0.8)}";
 
-struct TypeDefaults {
-  DraftType type;
+struct ComponentTypeDefaults {
+  DraftComponentType type;
   const char* name;
-  const char* kind;
+  const char* component_kind;
   std::vector<const char*> failure_modes;
 };
 
 // Values from the library topologies web-shop and postgresql-patroni, which cite their sources.
-const std::vector<TypeDefaults>& all_type_defaults() {
-  static const std::vector<TypeDefaults> defaults{
-      {DraftType::balancer,
+const std::vector<ComponentTypeDefaults>& all_type_defaults() {
+  static const std::vector<ComponentTypeDefaults> defaults{
+      {DraftComponentType::balancer,
        "balancer",
        "load_balancer",
        {"software: {mttf: 180d, mttr: 5min}", kHostFailureMode}},
-      {DraftType::server,
+      {DraftComponentType::server,
        "server",
        "node",
        {"software: {mttf: 60d, time_to_repair: lognormal(median=3min p95=20min)}",
         "hang:     {effect: hang, mttf: 120d, mttr: 15min}", kHostFailureMode}},
-      {DraftType::database,
+      {DraftComponentType::database,
        "database",
        "node",
        {"software: {mttf: 120d, time_to_repair: lognormal(median=3min p95=20min)}",
         "host:     {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}"}},
-      {DraftType::process,
+      {DraftComponentType::process,
        "process",
        "node",
        {"software: {mttf: 60d, time_to_repair: lognormal(median=3min p95=20min)}",
@@ -43,7 +43,7 @@ const std::vector<TypeDefaults>& all_type_defaults() {
   return defaults;
 }
 
-const TypeDefaults& defaults_of(DraftType type) {
+const ComponentTypeDefaults& defaults_of(DraftComponentType type) {
   return all_type_defaults()[static_cast<std::size_t>(type)];
 }
 
@@ -62,17 +62,19 @@ std::string sanitize_name(const std::string& raw) {
 
 /// Formats a component as YAML. A balancer on a shared host gets only the software failure mode.
 std::string format_component(const DraftComponent& component) {
-  const TypeDefaults& type = defaults_of(component.type);
-  if (component.domain.empty()) return fmt::format("{{kind: {}, type: {}}}", type.kind, type.name);
-  if (component.type == DraftType::balancer) {
-    return fmt::format("{{kind: {}, domain: {}, failures: {{{}}}}}", type.kind, component.domain,
-                       type.failure_modes.front());
+  const ComponentTypeDefaults& type = defaults_of(component.type);
+  if (component.failure_domain.empty())
+    return fmt::format("{{kind: {}, type: {}}}", type.component_kind, type.name);
+  if (component.type == DraftComponentType::balancer) {
+    return fmt::format("{{kind: {}, domain: {}, failures: {{{}}}}}", type.component_kind,
+                       component.failure_domain, type.failure_modes.front());
   }
-  return fmt::format("{{kind: {}, type: {}, domain: {}}}", type.kind, type.name, component.domain);
+  return fmt::format("{{kind: {}, type: {}, domain: {}}}", type.component_kind, type.name,
+                     component.failure_domain);
 }
 
 /// Returns the offset and value of a name's trailing number; value -1 if none or zero-padded.
-std::pair<std::size_t, int> numeric_suffix(const std::string& name) {
+std::pair<std::size_t, int> numeric_suffix_offset_and_value(const std::string& name) {
   std::size_t start = name.size();
   while (start > 0 && name[start - 1] >= '0' && name[start - 1] <= '9') --start;
   const std::size_t digits = name.size() - start;
@@ -84,7 +86,7 @@ std::pair<std::size_t, int> numeric_suffix(const std::string& name) {
 std::string format_components(const std::vector<DraftComponent>& components) {
   std::string out;
   for (std::size_t i = 0; i < components.size();) {
-    const auto [suffix_start, first_number] = numeric_suffix(components[i].name);
+    const auto [suffix_start, first_number] = numeric_suffix_offset_and_value(components[i].name);
     const std::string stem = components[i].name.substr(0, suffix_start);
     std::size_t end = i + 1;
     while (first_number >= 0 && end < components.size() &&
@@ -111,7 +113,7 @@ std::string DraftGroup::to_inline_yaml() const {
   return out + "}";
 }
 
-std::string Draft::unique_name(const std::string& preferred) const {
+std::string TopologyDraft::unique_name(const std::string& preferred) const {
   const std::string name = sanitize_name(preferred);
   const auto is_taken = [&](const std::string& candidate) {
     const auto has_candidate = [&](const auto& list) {
@@ -119,14 +121,16 @@ std::string Draft::unique_name(const std::string& preferred) const {
                          [&](const auto& it) { return it.name == candidate; });
     };
     return candidate == "users" || has_candidate(components) || has_candidate(groups) ||
-           std::find(domains.begin(), domains.end(), candidate) != domains.end();
+           std::find(failure_domains.begin(), failure_domains.end(), candidate) !=
+               failure_domains.end();
   };
   std::string unique = name;
   for (int i = 2; is_taken(unique); ++i) unique = fmt::format("{}-{}", name, i);
   return unique;
 }
 
-void Draft::add_service(const std::string& name, std::string through, std::string workload) {
+void TopologyDraft::add_service(const std::string& name, std::string request_path_yaml,
+                                std::string workload) {
   const std::string base_name = sanitize_name(name);
   std::string unique = base_name;
   const auto is_taken = [&] {
@@ -134,23 +138,23 @@ void Draft::add_service(const std::string& name, std::string through, std::strin
                        [&](const DraftService& service) { return service.name == unique; });
   };
   for (int i = 2; is_taken(); ++i) unique = fmt::format("{}-{}", base_name, i);
-  services.push_back({unique, std::move(through), std::move(workload)});
+  services.push_back({unique, std::move(request_path_yaml), std::move(workload)});
 }
 
-std::string Draft::to_yaml() const {
+std::string TopologyDraft::to_yaml() const {
   std::string out = comment + "nines: 1\ntitle: " + title + "\n\ntypes:  # defaults: put yours\n";
-  for (const TypeDefaults& type : all_type_defaults()) {
+  for (const ComponentTypeDefaults& type : all_type_defaults()) {
     const bool is_used =
         std::any_of(components.begin(), components.end(), [&](const DraftComponent& component) {
           return component.type == type.type &&
-                 (component.domain.empty() || type.type != DraftType::balancer);
+                 (component.failure_domain.empty() || type.type != DraftComponentType::balancer);
         });
     if (!is_used) continue;
     out += fmt::format("  {}:\n    failures:\n", type.name);
     for (const char* mode : type.failure_modes) out += fmt::format("      {}\n", mode);
   }
-  if (!domains.empty()) out += "\ndomains:\n";
-  for (const std::string& domain : domains) {
+  if (!failure_domains.empty()) out += "\ndomains:\n";
+  for (const std::string& domain : failure_domains) {
     out += fmt::format(
         "  {}: {{failures: {{host: {{mttf: 2y, time_to_repair: lognormal(mean=8h cv=0.8)}}}}}}\n",
         domain);
@@ -165,7 +169,7 @@ std::string Draft::to_yaml() const {
   out += "\nservices:  # the rates are defaults, too\n";
   for (const DraftService& service : services) {
     out += fmt::format("  {}: {{from: users, through: {}, workload: {}}}\n", service.name,
-                       service.through, service.workload);
+                       service.request_path_yaml, service.workload_yaml);
   }
   return out;
 }

@@ -1,4 +1,4 @@
-// Draft: the topology that an importer builds, and its output as readable YAML.
+// TopologyDraft: the topology that an importer builds, and its output as readable YAML.
 #pragma once
 
 #include <string>
@@ -8,12 +8,13 @@
 namespace nines {
 
 /// Component type, which selects default failure modes. The YAML output marks them as defaults.
-enum class DraftType : unsigned char { balancer, server, database, process };
+enum class DraftComponentType : unsigned char { balancer, server, database, process };
 
 struct DraftComponent {
   std::string name;
-  DraftType type = DraftType::server;
-  std::string domain;  ///< the host that it shares with other processes; empty: a dedicated host
+  DraftComponentType type = DraftComponentType::server;
+  std::string
+      failure_domain;  ///< the host that it shares with other processes; empty: a dedicated host
 };
 
 struct DraftGroup {
@@ -29,14 +30,14 @@ struct DraftGroup {
 
 struct DraftService {
   std::string name;
-  std::string through;
-  std::string workload;
+  std::string request_path_yaml;
+  std::string workload_yaml;
 };
 
-struct Draft {
+struct TopologyDraft {
   std::string title;
   std::string comment;
-  std::vector<std::string> domains;
+  std::vector<std::string> failure_domains;
   std::vector<DraftComponent> components;  ///< excludes the implicit client, `users`
   std::vector<DraftGroup> groups;
   std::vector<DraftService> services;
@@ -45,7 +46,7 @@ struct Draft {
   /// characters become hyphens, and a duplicate gets "-2", "-3" and so on.
   std::string unique_name(const std::string& preferred) const;
   /// Adds a service, with a numeric suffix on `name` if another service already has that name.
-  void add_service(const std::string& name, std::string through, std::string workload);
+  void add_service(const std::string& name, std::string request_path_yaml, std::string workload);
   std::string to_yaml() const;
 };
 

@@ -14,42 +14,45 @@
 namespace nines {
 namespace {
 
-using PassingRole = HaproxyCheck::PassingRole;
+using RolePassingCheck = HaproxyHealthCheck::RolePassingCheck;
 
 /// Default failover settings of a database cluster. A haproxy.cfg does not describe the election.
-struct ElectionDefaults {
+struct DatabaseFailoverDefaults {
   const char* product_name;
-  const char* replication;
-  const char* detection;
+  const char* replication_yaml;
+  const char* failure_detection_yaml;
   double promotion_s;
 };
 // Patroni and Sentinel: from the library topologies postgresql-patroni and redis-sentinel, which
 // cite their sources. MongoDB 8.0, "Replica set configuration": 2 s heartbeats, 10 s timeout.
-constexpr ElectionDefaults kPatroniDefaults{
+constexpr DatabaseFailoverDefaults kPatroniDefaults{
     "Patroni", "{lag: 100ms}", "{heartbeat: {interval: 10s, misses: 3, process_ends: 5min}}", 2.0};
-constexpr ElectionDefaults kSentinelDefaults{
+constexpr DatabaseFailoverDefaults kSentinelDefaults{
     "Sentinel", "{lag: 10ms}", "{heartbeat: {interval: 1s, misses: 31, process_ends: 30s}}", 1.2};
-constexpr ElectionDefaults kMongoDefaults{"MongoDB", "{lag: 100ms}",
-                                          "{heartbeat: {interval: 2s, misses: 5}}", 2.0};
+constexpr DatabaseFailoverDefaults kMongoDefaults{"MongoDB", "{lag: 100ms}",
+                                                  "{heartbeat: {interval: 2s, misses: 5}}", 2.0};
 
-const ElectionDefaults& election_defaults_for(const EffectiveCheck& effective) {
-  using Product = HaproxyCheck::Product;
-  const Product checked_product = effective.check->product();
-  const Product product =
-      checked_product != Product::unknown ? checked_product : effective.section->product();
-  return product == Product::redis     ? kSentinelDefaults
-         : product == Product::mongodb ? kMongoDefaults
-                                       : kPatroniDefaults;
+const DatabaseFailoverDefaults& election_defaults_for(const EffectiveHealthCheck& effective) {
+  using CheckedSoftware = HaproxyHealthCheck::CheckedSoftware;
+  const CheckedSoftware checked_product = effective.check->guess_software();
+  const CheckedSoftware product = checked_product != CheckedSoftware::unknown
+                                      ? checked_product
+                                      : effective.section->guess_software();
+  return product == CheckedSoftware::redis     ? kSentinelDefaults
+         : product == CheckedSoftware::mongodb ? kMongoDefaults
+                                               : kPatroniDefaults;
 }
 
 /// Detects a Galera cluster, which replicates each write to all members and so loses none in a
 /// failover. The signs are a `clustercheck` response, a check on its port 9200 (Percona XtraDB
 /// Cluster, "Load balancing with HAProxy"; OpenStack High Availability Guide), or a telltale name.
-bool is_multi_primary(const HaproxySection& section, const BackendTranslator& translator) {
+bool is_multi_primary(const HaproxyProxySection& section,
+                      const BackendToGroupTranslator& translator) {
   std::string names = section.name.text;
   for (const HaproxyServer& server : section.servers) {
-    const EffectiveCheck effective = translator.effective_check(server);
-    if (effective.check->product() == HaproxyCheck::Product::galera) return true;
+    const EffectiveHealthCheck effective = translator.effective_health_check(server);
+    if (effective.check->guess_software() == HaproxyHealthCheck::CheckedSoftware::galera)
+      return true;
     if (effective.options->check_port == "9200" || effective.check->port == "9200") return true;
     names += " " + server.name.text;
   }
@@ -67,11 +70,11 @@ class HaproxyImporter {
 
   ImportResult import() {
     config_ = parse_haproxy(source_, diagnostics_, warnings_);
-    if (config_.placeholder) {
+    if (config_.template_placeholder) {
       Diagnostics errors;
-      errors.add_error(*config_.placeholder,
+      errors.add_error(*config_.template_placeholder,
                        fmt::format("this is a template that is not filled in: '{}'",
-                                   source_.text_at(*config_.placeholder)));
+                                   source_.text_at(*config_.template_placeholder)));
       return {source_, {}, errors.sorted()};
     }
     if (has_no_errors()) build_draft();
@@ -101,25 +104,27 @@ class HaproxyImporter {
                              "'frontend' or 'listen' with servers");
       return;
     }
-    machines_.emplace(config_.sections, *router_, draft_, warnings_);
+    machine_mapper_.emplace(config_.sections, *router_, draft_, warnings_);
     const std::string balancer = draft_.unique_name("haproxy");
-    draft_.components.push_back({balancer, DraftType::balancer, machines_->haproxy_domain()});
+    draft_.components.push_back(
+        {balancer, DraftComponentType::balancer, machine_mapper_->haproxy_failure_domain()});
     for (HaproxyRoute& route : routes) {
       add_group(*route.backend);
-      drop_overlapping_fallbacks(route);
-      for (const HaproxySection* fallback : route.fallbacks) add_group(*fallback);
+      drop_fallbacks_sharing_machines(route);
+      for (const HaproxyProxySection* fallback : route.fallbacks) add_group(*fallback);
     }
     const std::string edge = draft_.unique_name("edge");
     draft_.groups.insert(draft_.groups.begin(), {edge, "active_active", {balancer}, {}, ""});
     std::vector<std::string> group_names;
     for (const HaproxyRoute& route : routes) {
       const std::string group_name =
-          route.fallbacks.empty() ? group_of(*route.backend) : add_fallback_group(route);
+          route.fallbacks.empty() ? group_name_of(*route.backend) : add_fallback_group(route);
       if (group_name.empty()) continue;
       group_names.push_back(group_name);
-      draft_.add_service(
-          route.name, fmt::format("[{}, {}]", edge, group_name),
-          accepts_writes(*route.backend) ? "{reads: 100/s, writes: 10/s}" : "{reads: 100/s}");
+      draft_.add_service(route.name, fmt::format("[{}, {}]", edge, group_name),
+                         is_writable_database_backend(*route.backend)
+                             ? "{reads: 100/s, writes: 10/s}"
+                             : "{reads: 100/s}");
     }
     draft_.title = group_names.size() > 3
                        ? fmt::format("{} services behind one HAProxy", group_names.size())
@@ -132,13 +137,13 @@ class HaproxyImporter {
   }
 
   /// Drops fallbacks that share a machine with an earlier backend: a group lists a component once.
-  void drop_overlapping_fallbacks(HaproxyRoute& route) {
+  void drop_fallbacks_sharing_machines(HaproxyRoute& route) {
     std::set<std::string> used_machines;
-    const auto drop_if_overlapping = [&](const HaproxySection* section) {
+    const auto drop_if_overlapping = [&](const HaproxyProxySection* section) {
       std::set<std::string> machines;
       for (const HaproxyServer& server : section->servers) {
-        if (server.receives_traffic() && router_->listener_at(server) == nullptr)
-          machines.insert(machines_->component_key(server));
+        if (server.receives_traffic() && router_->section_listening_at(server) == nullptr)
+          machines.insert(machine_mapper_->component_key(server));
       }
       if (std::ranges::any_of(machines,
                               [&](const auto& key) { return used_machines.contains(key); })) {
@@ -157,81 +162,82 @@ class HaproxyImporter {
   /// Adds a group of the route's backend and its fallbacks, and returns the group's name.
   std::string add_fallback_group(const HaproxyRoute& route) {
     DraftGroup group;
-    group.members.push_back(group_of(*route.backend));
-    for (const HaproxySection* fallback : route.fallbacks)
-      group.members.push_back(group_of(*fallback));
+    group.members.push_back(group_name_of(*route.backend));
+    for (const HaproxyProxySection* fallback : route.fallbacks)
+      group.members.push_back(group_name_of(*fallback));
     std::erase(group.members, "");
-    if (group.members.size() < 2) return group_of(*route.backend);
+    if (group.members.size() < 2) return group_name_of(*route.backend);
     const std::vector<std::string> fallbacks(group.members.begin() + 1, group.members.end());
     group.name = draft_.unique_name(fmt::format("{}-or-{}", group.members[0], group.members[1]));
     group.policy = "active_active";
     group.settings = {
         {"backup", fmt::format("[{}]", fmt::join(fallbacks, ", "))},
-        {"detection",
-         translator_for(*route.backend).format_fallback_detection(route.backend->servers.front())}};
+        {"detection", translator_for(*route.backend)
+                          .format_fallback_failure_detection(route.backend->servers.front())}};
     draft_.groups.push_back(std::move(group));
     return draft_.groups.back().name;
   }
 
-  BackendTranslator translator_for(const HaproxySection& section) {
+  BackendToGroupTranslator translator_for(const HaproxyProxySection& section) {
     return {config_, section,
             [this](const std::string& name) { return router_->find_backend(name); }, warnings_};
   }
 
-  bool accepts_writes(const HaproxySection& section) {
-    const PassingRole passing_role = translator_for(section).passing_role(section.servers.front());
-    return passing_role != PassingRole::replicas &&
+  bool is_writable_database_backend(const HaproxyProxySection& section) {
+    const RolePassingCheck passing_role =
+        translator_for(section).role_that_passes_check(section.servers.front());
+    return passing_role != RolePassingCheck::replicas &&
            (is_database(section) ||
-            (passing_role == PassingRole::primary && section.settings.is_tcp_mode));
+            (passing_role == RolePassingCheck::primary && section.settings.is_tcp_mode));
   }
 
   // ---- Groups
 
   /// Returns the servers that receive traffic, backups last. A server that points to another
   /// section of this file is replaced by that section's group, or by its only server.
-  std::vector<HaproxyMember> members_of(const HaproxySection& section) {
-    std::vector<HaproxyMember> members;
+  std::vector<ServerWithTopologyName> members_of(const HaproxyProxySection& section) {
+    std::vector<ServerWithTopologyName> members;
     for (const HaproxyServer& server : section.servers) {
       if (!server.receives_traffic()) {
         warnings_.add(server.name.span, "no request goes to {}: left out", server.name.text);
         continue;
       }
-      const HaproxySection* const listener = router_->listener_at(server);
-      const HaproxySection* const target = router_->backend_behind(server);
+      const HaproxyProxySection* const listener = router_->section_listening_at(server);
+      const HaproxyProxySection* const target = router_->chained_backend_of(server);
       if (listener == nullptr || listener == &section) {
-        members.push_back({&server, machines_->find_or_add_component(section, server)});
+        members.push_back({&server, machine_mapper_->find_or_add_component(section, server)});
       } else if (target != nullptr && target != &section) {
-        const std::string name = resolve_member(*target);
+        const std::string name = server_or_group_name(*target);
         if (!name.empty()) members.push_back({&server, name});
       }
     }
-    std::stable_partition(members.begin(), members.end(), [](const HaproxyMember& member) {
+    std::stable_partition(members.begin(), members.end(), [](const ServerWithTopologyName& member) {
       return !member.server->options.is_backup;
     });
     return members;
   }
 
   /// Returns the section's only server, else its group; "" if sections forward in a cycle.
-  std::string resolve_member(const HaproxySection& section) {
+  std::string server_or_group_name(const HaproxyProxySection& section) {
     const auto is_serving = [](const HaproxyServer& server) { return server.receives_traffic(); };
     if (std::ranges::count_if(section.servers, is_serving) == 1) {
-      return machines_->find_or_add_component(section,
-                                              *std::ranges::find_if(section.servers, is_serving));
+      return machine_mapper_->find_or_add_component(
+          section, *std::ranges::find_if(section.servers, is_serving));
     }
     add_group(section);
-    return group_of(section);
+    return group_name_of(section);
   }
 
   /// Returns the name of the section's group, or "" if the group has not been added.
-  std::string group_of(const HaproxySection& section) const {
+  std::string group_name_of(const HaproxyProxySection& section) const {
     const auto found = group_by_section_.find(&section);
     return found == group_by_section_.end() ? "" : found->second;
   }
 
   /// Returns the member names without duplicates, and warns if a machine is listed twice.
-  std::vector<std::string> unique_member_names(const std::vector<HaproxyMember>& members) {
+  std::vector<std::string> unique_member_names(const std::vector<ServerWithTopologyName>& members) {
     std::vector<std::string> names;
-    for (const HaproxyMember& member : members) {
+    for (const ServerWithTopologyName& member : members) {
       if (std::ranges::find(names, member.name) == names.end()) {
         names.push_back(member.name);
       } else {
@@ -243,8 +249,8 @@ class HaproxyImporter {
     return names;
   }
 
-  /// Which members serve: all, a database's elected primary, a service's active node, or the first
-  /// server, which never receives the writes that a backup accepted in its absence.
+  /// Which servers of a backend take requests: all, a database's elected primary, a service's
+  /// active node, or a fixed primary whose `backup` server does not replicate writes back to it.
   enum class GroupKind : unsigned char {
     load_balanced,
     elected_primary,
@@ -252,18 +258,19 @@ class HaproxyImporter {
     primary_with_backup
   };
 
-  static GroupKind classify_group(const HaproxySection& section,
-                                  const BackendTranslator& translator,
-                                  const std::vector<HaproxyMember>& members,
+  static GroupKind classify_group(const HaproxyProxySection& section,
+                                  const BackendToGroupTranslator& translator,
+                                  const std::vector<ServerWithTopologyName>& members,
                                   std::size_t member_count) {
     if (member_count < 2) return GroupKind::load_balanced;
-    const PassingRole passing_role = translator.passing_role(*members.front().server);
+    const RolePassingCheck passing_role =
+        translator.role_that_passes_check(*members.front().server);
     const bool is_database_backend = is_database(section);
-    if (passing_role == PassingRole::primary) {
+    if (passing_role == RolePassingCheck::primary) {
       return is_database_backend || section.settings.is_tcp_mode ? GroupKind::elected_primary
                                                                  : GroupKind::active_standby;
     }
-    if (passing_role == PassingRole::active)
+    if (passing_role == RolePassingCheck::active)
       return is_database_backend ? GroupKind::elected_primary : GroupKind::active_standby;
     const auto active_count = std::ranges::count_if(
         members, [](const auto& member) { return !member.server->options.is_backup; });
@@ -278,19 +285,19 @@ class HaproxyImporter {
         a, [&](const std::string& name) { return std::ranges::find(b, name) != b.end(); });
   }
 
-  void add_group(const HaproxySection& section) {
+  void add_group(const HaproxyProxySection& section) {
     if (!group_by_section_.emplace(&section, "").second) return;
-    const std::vector<HaproxyMember> members = members_of(section);
+    const std::vector<ServerWithTopologyName> members = members_of(section);
     if (members.empty()) {
       group_by_section_.erase(&section);
       return;
     }
     DraftGroup group;
     group.members = unique_member_names(members);
-    const BackendTranslator translator = translator_for(section);
+    const BackendToGroupTranslator translator = translator_for(section);
     GroupKind kind = classify_group(section, translator, members, group.members.size());
     if (kind != GroupKind::load_balanced) {
-      // A component can be in only one group with roles, so backends of one cluster share it.
+      // A component can be in only one failover group, so backends of one cluster share a group.
       for (const DraftGroup& other : draft_.groups) {
         const bool has_roles =
             other.policy == "primary_replica" || other.policy == "active_standby";
@@ -307,7 +314,8 @@ class HaproxyImporter {
     }
     group.name = unique_group_name(section);
     group_by_section_[&section] = group.name;
-    const EffectiveCheck effective = translator.effective_check(*members.front().server);
+    const EffectiveHealthCheck effective =
+        translator.effective_health_check(*members.front().server);
     if (kind == GroupKind::elected_primary) configure_elected_primary(section, effective, group);
     if (kind == GroupKind::active_standby) configure_active_standby(section, effective, group);
     if (kind == GroupKind::primary_with_backup)
@@ -319,25 +327,25 @@ class HaproxyImporter {
   }
 
   /// Returns the section's name, with "-servers" appended if a component already has that name.
-  std::string unique_group_name(const HaproxySection& section) const {
+  std::string unique_group_name(const HaproxyProxySection& section) const {
     const bool is_taken = std::ranges::any_of(
         draft_.components, [&](const auto& it) { return it.name == section.name.text; });
     return draft_.unique_name(is_taken ? section.name.text + "-servers" : section.name.text);
   }
 
   /// Configures a cluster that elects its own primary, which HAProxy finds by health checks.
-  void configure_elected_primary(const HaproxySection& section, const EffectiveCheck& effective,
-                                 DraftGroup& group) {
-    const ElectionDefaults& election = election_defaults_for(effective);
+  void configure_elected_primary(const HaproxyProxySection& section,
+                                 const EffectiveHealthCheck& effective, DraftGroup& group) {
+    const DatabaseFailoverDefaults& election = election_defaults_for(effective);
     group.comment =
         fmt::format("only the primary passes the check: defaults of {} elect the next one",
                     election.product_name);
     group.policy = "primary_replica";
-    group.settings = {{"replication", election.replication},
-                      {"detection", election.detection},
+    group.settings = {{"replication", election.replication_yaml},
+                      {"detection", election.failure_detection_yaml},
                       {"takeover", format_exact_duration(election.promotion_s +
                                                          effective.options->rise *
-                                                             effective.options->interval_s)}};
+                                                             effective.options->check_interval_s)}};
     warnings_.add(
         section.name.span,
         "the checks of {} find the primary of a cluster: how that is elected is not in this file",
@@ -345,14 +353,14 @@ class HaproxyImporter {
   }
 
   /// Configures a service with one active node, such as Vault, HDFS, YARN or HBase.
-  void configure_active_standby(const HaproxySection& section, const EffectiveCheck& effective,
-                                DraftGroup& group) {
-    // The 10 s are the default of `ha.zookeeper.session-timeout.ms` in Hadoop 3.4.
+  void configure_active_standby(const HaproxyProxySection& section,
+                                const EffectiveHealthCheck& effective, DraftGroup& group) {
+    // The 10 s detection delay is the default of `ha.zookeeper.session-timeout.ms` in Hadoop 3.4.
     group.comment = "only the active one passes the check: after 10 s, a default, another one is";
     group.policy = "active_standby";
     group.settings = {{"detection", "{delay: {down: 10s}}"},
                       {"takeover", format_exact_duration(effective.options->rise *
-                                                         effective.options->interval_s)}};
+                                                         effective.options->check_interval_s)}};
     warnings_.add(section.name.span,
                   "the checks of {} find the one member that is active: how that is chosen is not "
                   "in this file",
@@ -360,14 +368,15 @@ class HaproxyImporter {
   }
 
   /// Configures a database with `backup` servers. Writes that a backup accepts count as lost.
-  void configure_primary_with_backup(const HaproxySection& section,
-                                     const BackendTranslator& translator,
-                                     const std::vector<HaproxyMember>& members, DraftGroup& group) {
+  void configure_primary_with_backup(const HaproxyProxySection& section,
+                                     const BackendToGroupTranslator& translator,
+                                     const std::vector<ServerWithTopologyName>& members,
+                                     DraftGroup& group) {
     group.policy = "primary_replica";
     group.settings = {{"replication", "{lag: 100ms}"},
                       {"promotion", "none"},
                       {"failback", "automatic"},
-                      {"detection", translator.format_detection(members)}};
+                      {"detection", translator.format_failure_detection(members)}};
     DraftGroup alternative = group;
     alternative.policy = "active_active";
     alternative.settings = translator.group_settings(members, group.members);
@@ -378,15 +387,17 @@ class HaproxyImporter {
                   fmt::format("write {} in the topology", alternative.to_inline_yaml()));
   }
 
-  void configure_load_balanced(const HaproxySection& section, const BackendTranslator& translator,
-                               const std::vector<HaproxyMember>& members, DraftGroup& group) {
+  void configure_load_balanced(const HaproxyProxySection& section,
+                               const BackendToGroupTranslator& translator,
+                               const std::vector<ServerWithTopologyName>& members,
+                               DraftGroup& group) {
     group.policy = "active_active";
     if (group.members.size() < 2) return;  // a single member needs no balancing settings
     std::set<std::string> active_members;
-    for (const HaproxyMember& member : members) {
+    for (const ServerWithTopologyName& member : members) {
       if (!member.server->options.is_backup) active_members.insert(member.name);
     }
-    const auto requested = static_cast<std::size_t>(router_->min_servers(section));
+    const auto requested = static_cast<std::size_t>(router_->min_servers_before_fallback(section));
     const std::size_t min_healthy = std::min(requested, active_members.size());
     if (min_healthy > 1) group.settings.emplace_back("need", std::to_string(min_healthy));
     if (requested > std::max<std::size_t>(1, min_healthy)) {
@@ -396,7 +407,7 @@ class HaproxyImporter {
     }
     for (auto& setting : translator.group_settings(members, group.members))
       group.settings.push_back(std::move(setting));
-    if (translator.passing_role(*members.front().server) == PassingRole::replicas) {
+    if (translator.role_that_passes_check(*members.front().server) == RolePassingCheck::replicas) {
       warnings_.add(section.name.span,
                     "only replicas pass the checks of {}: here the primary serves, too",
                     section.name.text);
@@ -407,11 +418,11 @@ class HaproxyImporter {
   Diagnostics diagnostics_;
   GroupedWarnings warnings_;
   HaproxyConfig config_;
-  std::optional<HaproxyRouter> router_;
-  std::optional<MachineMapper> machines_;
-  std::map<const HaproxySection*, std::string> group_by_section_;
-  Draft draft_;
-  bool has_no_routes_ = false;  ///< if true, the warnings are kept: they may explain the error
+  std::optional<HaproxyRouteFinder> router_;
+  std::optional<ServerToComponentMapper> machine_mapper_;
+  std::map<const HaproxyProxySection*, std::string> group_by_section_;
+  TopologyDraft draft_;
+  bool has_no_routes_ = false;  ///< an error that the warnings may explain, so they are kept
 };
 
 }  // namespace

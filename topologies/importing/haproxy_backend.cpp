@@ -14,25 +14,25 @@ namespace {
 
 constexpr double kLongSession_s = 300.0;
 
-bool uses_tls(const EffectiveCheck& effective) {
+bool uses_tls(const EffectiveHealthCheck& effective) {
   return effective.check->has_connect_rule ? effective.check->connects_over_tls
                                            : effective.options->is_checked_over_tls();
 }
 
 /// Returns the check's OSI layer: 4 for a TCP connect, 6 for a TLS handshake, 7 for an application
 /// response (Configuration Manual 2.6, `check`).
-int check_layer(const EffectiveCheck& effective) {
-  const HaproxyCheck& check = *effective.check;
+int check_osi_layer(const EffectiveHealthCheck& effective) {
+  const HaproxyHealthCheck& check = *effective.check;
   const bool expects_response = std::any_of(check.expect_rules.begin(), check.expect_rules.end(),
                                             [](const auto& rule) { return !rule.pattern.empty(); });
-  if (check.method >= HaproxyCheck::Method::http ||
-      (check.method == HaproxyCheck::Method::tcp && expects_response))
+  if (check.method >= HaproxyHealthCheck::Method::http ||
+      (check.method == HaproxyHealthCheck::Method::tcp && expects_response))
     return 7;
-  return uses_tls(effective) || check.method == HaproxyCheck::Method::tls ? 6 : 4;
+  return uses_tls(effective) || check.method == HaproxyHealthCheck::Method::tls ? 6 : 4;
 }
 
 /// Returns a hint that suggests a check able to detect a hung server; empty if none is known.
-std::string layer7_check_hint(const HaproxySection& section) {
+std::string layer7_check_hint(const HaproxyProxySection& section) {
   if (!section.settings.is_tcp_mode) return "write option httpchk in {}";
   const std::string port = section.servers.empty() ? "" : section.servers.front().address.port;
   if (port == "3306") return "write option mysql-check user haproxy in {}";
@@ -43,8 +43,8 @@ std::string layer7_check_hint(const HaproxySection& section) {
 }
 
 /// Returns how many consecutive request errors mark a server down under `observe`; 0 if they never
-/// do. The `on-error` default, `fail-check`, gives 30 (observed with HAProxy 2.6).
-int errors_until_down(const HaproxyServerOptions& options) {
+/// do. The defaults give 30: `fall` 3 times `error-limit` 10 (observed with HAProxy 2.6).
+int request_errors_until_down(const HaproxyServerOptions& options) {
   if (!options.has_check || options.observe_layer.empty() || options.on_error == "fastinter")
     return 0;
   const int failed_checks = options.on_error == "mark-down"      ? 1
@@ -55,14 +55,15 @@ int errors_until_down(const HaproxyServerOptions& options) {
 
 }  // namespace
 
-EffectiveCheck BackendTranslator::effective_check(const HaproxyServer& server) const {
-  const HaproxySection* section = &section_;
+EffectiveHealthCheck BackendToGroupTranslator::effective_health_check(
+    const HaproxyServer& server) const {
+  const HaproxyProxySection* section = &section_;
   const HaproxyServer* checked_server = &server;
   std::set<const HaproxyServer*> visited;  // `track` options may form a cycle
   while (!checked_server->options.tracked_server.empty() && visited.insert(checked_server).second) {
     const std::string& track = checked_server->options.tracked_server;
     const std::size_t slash = track.find('/');
-    const HaproxySection* const tracked_section =
+    const HaproxyProxySection* const tracked_section =
         slash == std::string::npos ? section : find_backend_(track.substr(0, slash));
     if (tracked_section == nullptr) break;
     const std::string name = slash == std::string::npos ? track : track.substr(slash + 1);
@@ -79,25 +80,29 @@ EffectiveCheck BackendTranslator::effective_check(const HaproxyServer& server) c
       named_check == config_.named_checks.end() ? &section->settings.check : &named_check->second};
 }
 
-HaproxyCheck::PassingRole BackendTranslator::passing_role(const HaproxyServer& server) const {
-  const EffectiveCheck effective = effective_check(server);
-  return effective.options->has_check ? effective.check->passing_role(effective.options->check_port)
-                                      : HaproxyCheck::PassingRole::all;
+HaproxyHealthCheck::RolePassingCheck BackendToGroupTranslator::role_that_passes_check(
+    const HaproxyServer& server) const {
+  const EffectiveHealthCheck effective = effective_health_check(server);
+  return effective.options->has_check
+             ? effective.check->role_that_passes(effective.options->check_port)
+             : HaproxyHealthCheck::RolePassingCheck::all;
 }
 
 // ---- Health checks
 
-const HaproxyServer& BackendTranslator::representative_server(
-    const std::vector<HaproxyMember>& members) const {
-  const auto found = std::find_if(members.begin(), members.end(), [&](const HaproxyMember& member) {
-    return effective_check(*member.server).options->has_check;
-  });
+const HaproxyServer& BackendToGroupTranslator::representative_health_checked_server(
+    const std::vector<ServerWithTopologyName>& members) const {
+  const auto found =
+      std::find_if(members.begin(), members.end(), [&](const ServerWithTopologyName& member) {
+        return effective_health_check(*member.server).options->has_check;
+      });
   const HaproxyServer& representative = *(found == members.end() ? members.front() : *found).server;
-  const HaproxyServerOptions& reference = *effective_check(representative).options;
-  for (const HaproxyMember& member : members) {
-    const HaproxyServerOptions& options = *effective_check(*member.server).options;
-    if (options.has_check == reference.has_check && options.interval_s == reference.interval_s &&
-        options.fall == reference.fall && options.rise == reference.rise) {
+  const HaproxyServerOptions& reference = *effective_health_check(representative).options;
+  for (const ServerWithTopologyName& member : members) {
+    const HaproxyServerOptions& options = *effective_health_check(*member.server).options;
+    if (options.has_check == reference.has_check &&
+        options.check_interval_s == reference.check_interval_s && options.fall == reference.fall &&
+        options.rise == reference.rise) {
       continue;
     }
     if (options.has_check) {
@@ -114,9 +119,10 @@ const HaproxyServer& BackendTranslator::representative_server(
   return representative;
 }
 
-std::string BackendTranslator::format_detection(const std::vector<HaproxyMember>& members,
-                                                bool observes_traffic) const {
-  const EffectiveCheck effective = effective_check(representative_server(members));
+std::string BackendToGroupTranslator::format_failure_detection(
+    const std::vector<ServerWithTopologyName>& members, bool observes_traffic) const {
+  const EffectiveHealthCheck effective =
+      effective_health_check(representative_health_checked_server(members));
   if (!effective.options->has_check) {
     warn(
         "no server of {} has 'check': none is ever taken for down, and each keeps its share of the "
@@ -125,26 +131,27 @@ std::string BackendTranslator::format_detection(const std::vector<HaproxyMember>
     return "{delay: {down: never}}";
   }
   return format_health_check(effective,
-                             observes_traffic ? errors_until_down(*effective.options) : 0);
+                             observes_traffic ? request_errors_until_down(*effective.options) : 0);
 }
 
-std::string BackendTranslator::format_fallback_detection(const HaproxyServer& server) const {
-  const HaproxyServerOptions& options = *effective_check(server).options;
-  const double fast_interval_s = options.fast_interval_s.value_or(options.interval_s);
+std::string BackendToGroupTranslator::format_fallback_failure_detection(
+    const HaproxyServer& server) const {
+  const HaproxyServerOptions& options = *effective_health_check(server).options;
+  const double fast_interval_s = options.fast_interval_s.value_or(options.check_interval_s);
   const auto uniform_delay = [&](int check_count, double first_interval_s) {
     const double min_s = (check_count - 1) * fast_interval_s;
     return fmt::format("uniform({} {})", min_s > 0 ? format_exact_duration(min_s) : "0s",
                        format_exact_duration(min_s + first_interval_s));
   };
   return fmt::format(
-      "{{delay: {{down: {}, up: {}}}}}", uniform_delay(options.fall, options.interval_s),
-      uniform_delay(options.rise, options.down_interval_s.value_or(options.interval_s)));
+      "{{delay: {{down: {}, up: {}}}}}", uniform_delay(options.fall, options.check_interval_s),
+      uniform_delay(options.rise, options.down_interval_s.value_or(options.check_interval_s)));
 }
 
-std::string BackendTranslator::format_health_check(const EffectiveCheck& effective,
-                                                   int observed_errors) const {
+std::string BackendToGroupTranslator::format_health_check(const EffectiveHealthCheck& effective,
+                                                          int observed_errors) const {
   const HaproxyServerOptions& options = *effective.options;
-  std::string fields = fmt::format("interval: {}", format_exact_duration(options.interval_s));
+  std::string fields = fmt::format("interval: {}", format_exact_duration(options.check_interval_s));
   const auto add = [&](const char* key, const std::string& value) {
     fields += fmt::format(", {}: {}", key, value);
   };
@@ -152,7 +159,7 @@ std::string BackendTranslator::format_health_check(const EffectiveCheck& effecti
     add("fast_interval", format_exact_duration(*options.fast_interval_s));
   if (options.down_interval_s)
     add("down_interval", format_exact_duration(*options.down_interval_s));
-  const int layer = check_layer(effective);
+  const int layer = check_osi_layer(effective);
   if (layer == 4) {
     warn("the checks of {} only connect: a server that hangs keeps its requests",
          layer7_check_hint(section_));
@@ -160,13 +167,14 @@ std::string BackendTranslator::format_health_check(const EffectiveCheck& effecti
   if (const auto response_timeout_s = effective.section->settings.timeout_s("check")) {
     // With `timeout check`, connecting (including the TLS handshake) may take up to min(`inter`,
     // `timeout connect`). Without it, `inter` limits the whole check (Configuration Manual 2.6).
-    const double connect_s =
-        std::min(options.interval_s,
-                 effective.section->settings.timeout_s("connect").value_or(options.interval_s));
-    const double hang_timeout_s = layer == 4            ? options.interval_s
+    const double connect_s = std::min(
+        options.check_interval_s,
+        effective.section->settings.timeout_s("connect").value_or(options.check_interval_s));
+    const double hang_timeout_s = layer == 4            ? options.check_interval_s
                                   : uses_tls(effective) ? connect_s
                                                         : *response_timeout_s;
-    if (hang_timeout_s != options.interval_s) add("timeout", format_exact_duration(hang_timeout_s));
+    if (hang_timeout_s != options.check_interval_s)
+      add("timeout", format_exact_duration(hang_timeout_s));
     if (connect_s != hang_timeout_s) add("connect_timeout", format_exact_duration(connect_s));
   }
   add("fall", std::to_string(options.fall));
@@ -181,7 +189,8 @@ std::string BackendTranslator::format_health_check(const EffectiveCheck& effecti
 
 // ---- Balancing and retries
 
-std::string BackendTranslator::balance_policy(const std::vector<HaproxyMember>& members) const {
+std::string BackendToGroupTranslator::balance_policy(
+    const std::vector<ServerWithTopologyName>& members) const {
   const bool is_weighted = std::any_of(members.begin(), members.end(), [&](const auto& member) {
     return member.server->options.weight != members.front().server->options.weight;
   });
@@ -197,18 +206,20 @@ std::string BackendTranslator::balance_policy(const std::vector<HaproxyMember>& 
 }
 
 /// Returns the members that receive requests only when no other member is up, in priority order.
-std::vector<std::string> BackendTranslator::backup_members(
-    const std::vector<HaproxyMember>& members, const std::vector<std::string>& names) const {
+std::vector<std::string> BackendToGroupTranslator::backup_members(
+    const std::vector<ServerWithTopologyName>& members,
+    const std::vector<std::string>& names) const {
   const bool only_backups = members.front().server->options.is_backup;
   // The first healthy server gets all requests (Manual 2.6, `option allbackups`, `balance first`).
-  if ((only_backups && !section_.settings.all_backups) || (!only_backups && balances_by("first"))) {
+  if ((only_backups && !section_.settings.uses_all_backups) ||
+      (!only_backups && balances_by("first"))) {
     return {names.begin() + 1, names.end()};
   }
   std::vector<std::string> backups;
   for (const std::string& name : names) {
     const auto found =
         std::find_if(members.begin(), members.end(),
-                     [&](const HaproxyMember& member) { return member.name == name; });
+                     [&](const ServerWithTopologyName& member) { return member.name == name; });
     if (!only_backups && found->server->options.is_backup) backups.push_back(name);
   }
   return backups;
@@ -218,30 +229,32 @@ std::vector<std::string> BackendTranslator::backup_members(
 /// with HAProxy 2.6: given `option redispatch` and two active servers, every retry does. With
 /// sticky sessions or a consistent hash, only the retries that the option selects do. Any other
 /// hash picks the same server again.
-int BackendTranslator::first_redispatched_retry(std::size_t active_count) const {
-  const HaproxySettings& settings = section_.settings;
-  if (settings.redispatch == 0 || settings.retries == 0 || active_count < 2) return 0;
+int BackendToGroupTranslator::first_redispatched_retry_number(std::size_t active_count) const {
+  const HaproxyInheritableSettings& settings = section_.settings;
+  if (settings.redispatch_every_nth_retry == 0 || settings.retries == 0 || active_count < 2)
+    return 0;
   const std::set<std::string, std::less<>> non_hash_algorithms{"roundrobin", "static-rr",
                                                                "leastconn", "first", "random"};
   const bool is_hashed = !non_hash_algorithms.contains(settings.balance);
   if (is_hashed && !settings.consistent_hash) return 0;
   if (!is_hashed && !section_.has_sticky_sessions()) return 1;
-  const int first_retry = settings.redispatch > 0
-                              ? settings.redispatch
-                              : std::max(1, settings.retries + 1 + settings.redispatch);
+  const int first_retry =
+      settings.redispatch_every_nth_retry > 0
+          ? settings.redispatch_every_nth_retry
+          : std::max(1, settings.retries + 1 + settings.redispatch_every_nth_retry);
   return first_retry <= settings.retries ? first_retry : 0;
 }
 
 /// Returns the group's retry and timeout settings. `active_count` excludes the backups.
-std::vector<std::pair<std::string, std::string>> BackendTranslator::retry_settings(
+std::vector<std::pair<std::string, std::string>> BackendToGroupTranslator::retry_settings(
     std::size_t active_count) const {
-  const HaproxySettings& settings = section_.settings;
+  const HaproxyInheritableSettings& settings = section_.settings;
   std::vector<std::pair<std::string, std::string>> entries;
-  const int first_redispatch = first_redispatched_retry(active_count);
-  // later retries have no effect
+  const int first_redispatch = first_redispatched_retry_number(active_count);
+  // Retries after the first one that goes to another server have no effect.
   const int retry_count = first_redispatch > 1 ? first_redispatch : settings.retries;
-  const bool redispatches = settings.redispatch != 0 && settings.retries > 0;
-  // Without `redispatch`, the model retries on the same server only if `retries` is explicit.
+  const bool redispatches = settings.redispatch_every_nth_retry != 0 && settings.retries > 0;
+  // In the topology, a group without `redispatch` retries only if it has a `retries` key.
   if (first_redispatch != 1 && (!redispatches || retry_count != 3)) {
     entries.emplace_back("retries", std::to_string(retry_count));
   }
@@ -250,7 +263,7 @@ std::vector<std::pair<std::string, std::string>> BackendTranslator::retry_settin
                                        : first_redispatch == 1 ? "each"
                                                                : "last");
   }
-  if (first_redispatch > 0 && settings.retries_responses && !settings.is_tcp_mode) {
+  if (first_redispatch > 0 && settings.retries_on_bad_response && !settings.is_tcp_mode) {
     warn(
         "requests to {} that got no good answer are not tried again here, as 'retry-on' does: more "
         "fail than with HAProxy");
@@ -263,7 +276,7 @@ std::vector<std::pair<std::string, std::string>> BackendTranslator::retry_settin
   const auto server_timeout_s = settings.timeout_s("server");
   const double until_connected_s =
       (first_redispatch > 0 ? first_redispatch : settings.retries + 1) * connect_s;
-  constexpr double kDefaultClientTimeout_s = 30.0;  // default of `gives_up_after`
+  constexpr double kDefaultClientTimeout_s = 30.0;  // the topology's default `gives_up_after`
   if (server_timeout_s || until_connected_s >= kDefaultClientTimeout_s) {
     const double base_timeout_s = server_timeout_s.value_or(kDefaultClientTimeout_s);
     const double extra_s = base_timeout_s > until_connected_s ? 0.0 : until_connected_s;
@@ -272,14 +285,15 @@ std::vector<std::pair<std::string, std::string>> BackendTranslator::retry_settin
   return entries;
 }
 
-std::vector<std::pair<std::string, std::string>> BackendTranslator::group_settings(
-    const std::vector<HaproxyMember>& members, const std::vector<std::string>& names) const {
+std::vector<std::pair<std::string, std::string>> BackendToGroupTranslator::group_settings(
+    const std::vector<ServerWithTopologyName>& members,
+    const std::vector<std::string>& names) const {
   std::vector<std::pair<std::string, std::string>> entries;
   const std::string balance = this->balance_policy(members);
   if (!balance.empty()) entries.emplace_back("balance", balance);
   if (balance == "weighted") {
     std::vector<int> weights(names.size(), 0);
-    for (const HaproxyMember& member : members) {
+    for (const ServerWithTopologyName& member : members) {
       const auto member_index = std::find(names.begin(), names.end(), member.name) - names.begin();
       weights[static_cast<std::size_t>(member_index)] += member.server->options.weight;
     }
@@ -288,8 +302,8 @@ std::vector<std::pair<std::string, std::string>> BackendTranslator::group_settin
   const std::vector<std::string> backups = this->backup_members(members, names);
   if (!backups.empty())
     entries.emplace_back("backup", fmt::format("[{}]", fmt::join(backups, ", ")));
-  const HaproxyServerOptions& options = *effective_check(*members.front().server).options;
-  const int observed_errors = errors_until_down(options);
+  const HaproxyServerOptions& options = *effective_health_check(*members.front().server).options;
+  const int observed_errors = request_errors_until_down(options);
   const bool observes_traffic = observed_errors > 0 && balance.empty() && backups.empty();
   if (observed_errors > 0 && !observes_traffic) {
     warn(
@@ -298,18 +312,19 @@ std::vector<std::pair<std::string, std::string>> BackendTranslator::group_settin
   }
   for (auto& entry : retry_settings(names.size() - backups.size()))
     entries.push_back(std::move(entry));
-  entries.emplace_back("detection", format_detection(members, observes_traffic));
+  entries.emplace_back("detection", format_failure_detection(members, observes_traffic));
   return entries;
 }
 
-void BackendTranslator::warn_of_stuck_sessions(const std::vector<HaproxyMember>& members) const {
-  const HaproxySettings& settings = section_.settings;
+void BackendToGroupTranslator::warn_of_stuck_sessions(
+    const std::vector<ServerWithTopologyName>& members) const {
+  const HaproxyInheritableSettings& settings = section_.settings;
   const auto server_timeout_s = settings.timeout_s("server");
   const bool sessions_stay =
       settings.is_tcp_mode && server_timeout_s.value_or(0.0) >= kLongSession_s &&
-      std::any_of(members.begin(), members.end(), [&](const HaproxyMember& member) {
-        return effective_check(*member.server).options->has_check &&
-               !member.server->options.shuts_down_sessions;
+      std::any_of(members.begin(), members.end(), [&](const ServerWithTopologyName& member) {
+        return effective_health_check(*member.server).options->has_check &&
+               !member.server->options.closes_sessions_when_down;
       });
   if (!sessions_stay) return;
   warn(fmt::format("open connections to {{}} stay on a server that hangs or is gone for up to {}: "

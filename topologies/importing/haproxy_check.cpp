@@ -12,8 +12,8 @@
 namespace nines {
 namespace {
 
-using Method = HaproxyCheck::Method;
-using PassingRole = HaproxyCheck::PassingRole;
+using Method = HaproxyHealthCheck::Method;
+using RolePassingCheck = HaproxyHealthCheck::RolePassingCheck;
 
 bool contains_any(const std::string& text, std::initializer_list<std::string_view> needles) {
   return std::any_of(needles.begin(), needles.end(), [&](std::string_view needle) {
@@ -22,7 +22,7 @@ bool contains_any(const std::string& text, std::initializer_list<std::string_vie
 }
 
 /// Converts to lower case, and removes blanks, quotes, backslashes, `*` and `+`.
-std::string normalize(const std::string& text) {
+std::string normalize_for_matching(const std::string& text) {
   std::string out;
   for (const char c : text) {
     if (std::string_view(" \t\\\"'*+").find(c) != std::string_view::npos) continue;
@@ -52,7 +52,7 @@ bool matches_status(const std::string& pattern, int code) {
     try {
       return std::regex_search(text, std::regex(pattern));
     } catch (const std::regex_error&) {
-      return code < 400;  // HAProxy may support this syntax: assume the default rule
+      return code < 400;  // a regex that only HAProxy may parse: pass 2xx and 3xx
     }
   }
   for (std::size_t from = 0; from < pattern.size();) {
@@ -67,9 +67,9 @@ bool matches_status(const std::string& pattern, int code) {
 }
 
 /// True if `code` passes `rules`; by default 200 to 399 do (Manual 2.6, `http-check expect`).
-bool accepts_status(const std::vector<HaproxyCheck::ExpectRule>& rules, int code) {
+bool accepts_status(const std::vector<HaproxyHealthCheck::ExpectRule>& rules, int code) {
   bool has_status_rule = false;
-  for (const HaproxyCheck::ExpectRule& rule : rules) {
+  for (const HaproxyHealthCheck::ExpectRule& rule : rules) {
     if (!rule.is_status_code) continue;
     has_status_rule = true;
     if (matches_status(rule.pattern, code) == rule.is_negated) return false;
@@ -77,77 +77,77 @@ bool accepts_status(const std::vector<HaproxyCheck::ExpectRule>& rules, int code
   return has_status_rule || code < 400;
 }
 
-/// An HTTP path that returns 200 on members with `role`, and `other_status` on all others.
-struct RoleEndpoint {
-  PassingRole role;
-  int other_status;
+/// An HTTP path that returns 200 on members with `role`, and another status on all others.
+struct RoleCheckEndpoint {
+  RolePassingCheck role;
+  int status_of_other_roles;
 };
-const std::map<std::string, RoleEndpoint>& role_endpoints() {
+const std::map<std::string, RoleCheckEndpoint>& role_check_endpoints() {
   // Sources: Patroni 4.0, "REST API"; HashiCorp Vault, "/sys/health"; Hadoop 3.4, "WebHDFS" and
   // `IsActiveServlet`. Paths that pass on every member, such as `/health`, are not listed.
-  static const std::map<std::string, RoleEndpoint> table{
-      {"/primary", {PassingRole::primary, 503}},
-      {"/master", {PassingRole::primary, 503}},
-      {"/leader", {PassingRole::primary, 503}},
-      {"/read-write", {PassingRole::primary, 503}},
-      {"/standby-leader", {PassingRole::primary, 503}},
-      {"/replica", {PassingRole::replicas, 503}},
-      {"/slave", {PassingRole::replicas, 503}},
-      {"/sync", {PassingRole::replicas, 503}},
-      {"/synchronous", {PassingRole::replicas, 503}},
-      {"/async", {PassingRole::replicas, 503}},
-      {"/asynchronous", {PassingRole::replicas, 503}},
-      {"/v1/sys/health", {PassingRole::active, 429}},
-      {"/webhdfs/v1", {PassingRole::active, 403}},
-      {"/isactive", {PassingRole::active, 405}}};
+  static const std::map<std::string, RoleCheckEndpoint> table{
+      {"/primary", {RolePassingCheck::primary, 503}},
+      {"/master", {RolePassingCheck::primary, 503}},
+      {"/leader", {RolePassingCheck::primary, 503}},
+      {"/read-write", {RolePassingCheck::primary, 503}},
+      {"/standby-leader", {RolePassingCheck::primary, 503}},
+      {"/replica", {RolePassingCheck::replicas, 503}},
+      {"/slave", {RolePassingCheck::replicas, 503}},
+      {"/sync", {RolePassingCheck::replicas, 503}},
+      {"/synchronous", {RolePassingCheck::replicas, 503}},
+      {"/async", {RolePassingCheck::replicas, 503}},
+      {"/asynchronous", {RolePassingCheck::replicas, 503}},
+      {"/v1/sys/health", {RolePassingCheck::active, 429}},
+      {"/webhdfs/v1", {RolePassingCheck::active, 403}},
+      {"/isactive", {RolePassingCheck::active, 405}}};
   return table;
 }
 
-/// Returns `path` as a key of `role_endpoints`: without the query and trailing slashes.
+/// Returns `path` as a key of `role_check_endpoints`: without the query and trailing slashes.
 std::string canonical_endpoint(const std::string& path) {
-  std::string endpoint = normalize(path.substr(0, path.find('?')));
+  std::string endpoint = normalize_for_matching(path.substr(0, path.find('?')));
   if (endpoint.starts_with("/webhdfs/v1")) return "/webhdfs/v1";
   while (endpoint.size() > 1 && endpoint.back() == '/') endpoint.pop_back();
   return endpoint;
 }
 
-PassingRole opposite_role(PassingRole role) {
-  return role == PassingRole::all        ? PassingRole::all
-         : role == PassingRole::replicas ? PassingRole::primary
-                                         : PassingRole::replicas;
+RolePassingCheck opposite_role(RolePassingCheck role) {
+  return role == RolePassingCheck::all        ? RolePassingCheck::all
+         : role == RolePassingCheck::replicas ? RolePassingCheck::primary
+                                              : RolePassingCheck::replicas;
 }
 
-/// Returns the role that answers `text` in Redis, MongoDB, PostgreSQL, HDFS, YARN or HBase.
-PassingRole role_in_response(const std::string& text) {
+/// Returns the role of a Redis, MongoDB, PostgreSQL, HDFS, YARN or HBase node that replies `text`.
+RolePassingCheck role_implied_by_response(const std::string& text) {
   // Hex patterns: PostgreSQL's one-byte reply to `select pg_is_in_recovery()`, f (66) or t (74),
   // and MongoDB's field "ismaster" with the value true.
   if (text.ends_with("0000000166") || text.find("69736d61737465720001") != std::string::npos) {
-    return PassingRole::primary;
+    return RolePassingCheck::primary;
   }
-  if (text.ends_with("0000000174")) return PassingRole::replicas;
+  if (text.ends_with("0000000174")) return RolePassingCheck::replicas;
   static const std::set<std::string, std::less<>> kPrimaryWords{"master", "primary", "leader"};
   static const std::set<std::string, std::less<>> kReplicaWords{"standby",   "slave",  "replica",
                                                                 "secondary", "backup", "passive"};
   if (kPrimaryWords.contains(text) ||
       contains_any(text, {"role:master", "role:primary", "role:leader", "ismaster:true",
                           "isleader:true", "in_recovery:false"})) {
-    return PassingRole::primary;
+    return RolePassingCheck::primary;
   }
   if (text == "active" || contains_any(text, {"standby:false", "state:active", "status:active",
                                               "isactivemaster:true", "active:true"})) {
-    return PassingRole::active;
+    return RolePassingCheck::active;
   }
   if (kReplicaWords.contains(text) ||
       contains_any(text, {"standby:true", "role:slave", "role:replica", "role:standby",
                           "state:standby", "ismaster:false", "isleader:false", "active:false"})) {
-    return PassingRole::replicas;
+    return RolePassingCheck::replicas;
   }
-  return PassingRole::all;
+  return RolePassingCheck::all;
 }
 
 }  // namespace
 
-bool HaproxyCheck::parse_option(const ConfigLine& line, std::size_t name_index) {
+bool HaproxyHealthCheck::parse_option(const ConfigLine& line, std::size_t name_index) {
   static const std::map<std::string, Method> kOptions{
       {"httpchk", Method::http},         {"mysqlchk", Method::http},
       {"tcp-check", Method::tcp},        {"ssl-hello-chk", Method::tls},
@@ -160,12 +160,12 @@ bool HaproxyCheck::parse_option(const ConfigLine& line, std::size_t name_index) 
   // Switching to another check method discards the earlier rules (observed with HAProxy 2.6).
   if (method != found->second) *this = {};
   method = found->second;
-  option = found->first;
-  if (method == Method::http) path = request_path(line, name_index + 1);
+  option_keyword = found->first;
+  if (method == Method::http) http_path = request_path(line, name_index + 1);
   return true;
 }
 
-void HaproxyCheck::parse_rule(const ConfigLine& line) {
+void HaproxyHealthCheck::parse_rule(const ConfigLine& line) {
   const std::string action = line.size() > 1 ? line[1].text : "";
   const auto value_of = [&](const char* key) -> std::string {
     for (std::size_t i = 2; i + 1 < line.size(); ++i) {
@@ -181,14 +181,14 @@ void HaproxyCheck::parse_rule(const ConfigLine& line) {
                                     [](const ConfigToken& token) { return token.text == "ssl"; });
   } else if (action.starts_with("send") && line[0].text == "tcp-check" && line.size() > 2) {
     const std::string& text = line[2].text;
-    sent_text += normalize(text);
+    tcp_send_payload += normalize_for_matching(text);
     // A `tcp-check` may send a raw HTTP request, such as "GET /primary HTTP/1.0".
     const std::size_t from = text.find(" /");
     if (from != std::string::npos && text.find(" HTTP/", from) != std::string::npos) {
-      path = text.substr(from + 1, text.find(' ', from + 1) - from - 1);
+      http_path = text.substr(from + 1, text.find(' ', from + 1) - from - 1);
     }
   } else if (action == "send" && !value_of("uri").empty()) {
-    path = value_of("uri");
+    http_path = value_of("uri");
   } else if (action == "expect") {
     static const std::set<std::string, std::less<>> kOptionsWithValue{
         "min-recv",    "comment",    "ok-status", "error-status",
@@ -205,61 +205,64 @@ void HaproxyCheck::parse_rule(const ConfigLine& line) {
     }
     rule.is_status_code = match_kind == "status" || match_kind == "rstatus";
     for (++i; i < line.size(); ++i)
-      rule.pattern += rule.is_status_code ? line[i].text : normalize(line[i].text);
+      rule.pattern += rule.is_status_code ? line[i].text : normalize_for_matching(line[i].text);
     expect_rules.push_back(std::move(rule));
   }
 }
 
-bool HaproxyCheck::accepts_rule(const ConfigLine& rule) const {
+bool HaproxyHealthCheck::is_rule_applicable(const ConfigLine& rule) const {
   return method == (rule[0].text == "http-check" ? Method::http : Method::tcp);
 }
 
-HaproxyCheck::Product HaproxyCheck::product() const {
-  if (option == "redis-check") return Product::redis;
-  if (option == "pgsql-check") return Product::postgresql;
-  if (option == "mysql-check") return Product::mysql;
-  if (method == Method::protocol && option != "external-check") return Product::other;
-  std::string exchange_text = sent_text;
+HaproxyHealthCheck::CheckedSoftware HaproxyHealthCheck::guess_software() const {
+  if (option_keyword == "redis-check") return CheckedSoftware::redis;
+  if (option_keyword == "pgsql-check") return CheckedSoftware::postgresql;
+  if (option_keyword == "mysql-check") return CheckedSoftware::mysql;
+  if (method == Method::protocol && option_keyword != "external-check")
+    return CheckedSoftware::other;
+  std::string exchange_text = tcp_send_payload;
   for (const ExpectRule& rule : expect_rules) exchange_text += " " + rule.pattern;
   // Galera's `clustercheck` script responds with "Percona XtraDB Cluster Node is synced."
-  if (contains_any(exchange_text + normalize(path),
+  if (contains_any(exchange_text + normalize_for_matching(http_path),
                    {"nodeissynced", "clustercheck", "galera", "wsrep"})) {
-    return Product::galera;
+    return CheckedSoftware::galera;
   }
-  if (!path.empty()) {
-    const auto known = role_endpoints().find(canonical_endpoint(path));
-    if (known == role_endpoints().end()) return Product::unknown;
-    return known->second.role == PassingRole::active ? Product::other : Product::postgresql;
+  if (!http_path.empty()) {
+    const auto known = role_check_endpoints().find(canonical_endpoint(http_path));
+    if (known == role_check_endpoints().end()) return CheckedSoftware::unknown;
+    return known->second.role == RolePassingCheck::active ? CheckedSoftware::other
+                                                          : CheckedSoftware::postgresql;
   }
   // The hex strings spell "ismaster", "isMaster" and, below, "pg_is_in_recovery".
   if (contains_any(exchange_text, {"69736d6173746572", "69734d6173746572", "ismaster"})) {
-    return Product::mongodb;
+    return CheckedSoftware::mongodb;
   }
   if (contains_any(exchange_text, {"70675f69735f696e5f7265636f76657279", "pg_is_in_recovery"})) {
-    return Product::postgresql;
+    return CheckedSoftware::postgresql;
   }
   return contains_any(exchange_text, {"inforeplication", "role:master", "role:slave", " pong"})
-             ? Product::redis
-             : Product::unknown;
+             ? CheckedSoftware::redis
+             : CheckedSoftware::unknown;
 }
 
-PassingRole HaproxyCheck::passing_role(const std::string& checked_port) const {
+RolePassingCheck HaproxyHealthCheck::role_that_passes(const std::string& checked_port) const {
   for (const ExpectRule& rule : expect_rules) {
     if (rule.is_status_code) continue;
-    const PassingRole role = role_in_response(rule.pattern);
-    if (role != PassingRole::all) return rule.is_negated ? opposite_role(role) : role;
+    const RolePassingCheck role = role_implied_by_response(rule.pattern);
+    if (role != RolePassingCheck::all) return rule.is_negated ? opposite_role(role) : role;
   }
-  if (path.empty()) return PassingRole::all;
-  if (path.find("standbyok", path.find('?')) != std::string::npos) return PassingRole::all;
-  std::string endpoint = canonical_endpoint(path);
+  if (http_path.empty()) return RolePassingCheck::all;
+  if (http_path.find("standbyok", http_path.find('?')) != std::string::npos)
+    return RolePassingCheck::all;
+  std::string endpoint = canonical_endpoint(http_path);
   // Port 8008 is Patroni's REST API, where "/" is an alias of "/primary".
   const std::string& effective_port = port.empty() ? checked_port : port;
   if (endpoint == "/" && effective_port == "8008") endpoint = "/primary";
-  const auto known = role_endpoints().find(endpoint);
-  if (known == role_endpoints().end()) return PassingRole::all;
+  const auto known = role_check_endpoints().find(endpoint);
+  if (known == role_check_endpoints().end()) return RolePassingCheck::all;
   const bool accepts_role = accepts_status(expect_rules, 200);
-  const bool accepts_others = accepts_status(expect_rules, known->second.other_status);
-  if (accepts_role == accepts_others) return PassingRole::all;
+  const bool accepts_others = accepts_status(expect_rules, known->second.status_of_other_roles);
+  if (accepts_role == accepts_others) return RolePassingCheck::all;
   return accepts_role ? known->second.role : opposite_role(known->second.role);
 }
 

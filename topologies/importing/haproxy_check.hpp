@@ -9,14 +9,15 @@
 namespace nines {
 
 /// A health check: `option httpchk` or a similar option, plus `http-check` or `tcp-check` rules.
-struct HaproxyCheck {
+struct HaproxyHealthCheck {
   /// `connection`, the default, only opens a TCP connection. `tls` is `option ssl-hello-chk`.
   enum class Method : unsigned char { connection, tcp, tls, http, protocol, database };
   Method method = Method::connection;
-  std::string option;     ///< the token after `option`, such as "httpchk"; empty: none
-  std::string path;       ///< request path of an HTTP check, else empty
-  std::string port;       ///< from `http-check connect port`; empty: not set
-  std::string sent_text;  ///< data of the `tcp-check send` rules, in lower case and without blanks
+  std::string option_keyword;  ///< the token after `option`, such as "httpchk"; empty: none
+  std::string http_path;       ///< request path of an HTTP check, else empty
+  std::string port;            ///< from `http-check connect port`; empty: not set
+  std::string
+      tcp_send_payload;  ///< data of the `tcp-check send` rules, in lower case and without blanks
   struct ExpectRule {
     bool is_negated = false;      ///< the rule has a "!"
     bool is_status_code = false;  ///< matches the HTTP status code instead of the response text
@@ -31,10 +32,10 @@ struct HaproxyCheck {
   /// Parses an `http-check …` or `tcp-check …` directive.
   void parse_rule(const ConfigLine& line);
   /// True if HAProxy 2.6 applies `rule`: `http-check` needs an HTTP check, `tcp-check` a TCP check.
-  bool accepts_rule(const ConfigLine& rule) const;
+  bool is_rule_applicable(const ConfigLine& rule) const;
 
   /// The software being checked. `other` is not a database: Vault or a mail server, for example.
-  enum class Product : unsigned char {
+  enum class CheckedSoftware : unsigned char {
     unknown,
     postgresql,
     mysql,
@@ -45,13 +46,13 @@ struct HaproxyCheck {
     other
   };
   /// Guesses which product the check is written for, from its option, path and expected response.
-  Product product() const;
+  CheckedSoftware guess_software() const;
 
   /// The members of a cluster that pass the check. `primary` is the database member that accepts
   /// writes; `active` is the one serving node of any other service.
-  enum class PassingRole : unsigned char { all, primary, active, replicas };
+  enum class RolePassingCheck : unsigned char { all, primary, active, replicas };
   /// Returns which members pass. `checked_port` is the server's `port` option, or empty.
-  PassingRole passing_role(const std::string& checked_port) const;
+  RolePassingCheck role_that_passes(const std::string& checked_port) const;
 };
 
 }  // namespace nines

@@ -28,11 +28,11 @@ ConditionValue logical_or(ConditionValue a, ConditionValue b) {
 class ConditionParser {
  public:
   ConditionParser(std::string text, bool has_variable)
-      : text_(std::move(text)), has_variable_(has_variable) {}
+      : text_(std::move(text)), uses_env_variable_(has_variable) {}
 
   /// Evaluates the whole condition. An empty condition is false.
   ConditionValue evaluate() {
-    if (text_.empty()) return {false, !has_variable_};
+    if (text_.empty()) return {false, !uses_env_variable_};
     return parse_or();
   }
 
@@ -94,30 +94,30 @@ class ConditionParser {
       const std::size_t comma = std::min(arguments.find(','), arguments.size());
       const bool equal =
           comma < arguments.size() && arguments.substr(0, comma) == arguments.substr(comma + 1);
-      return {equal == (name == "streq"), !has_variable_};
+      return {equal == (name == "streq"), !uses_env_variable_};
     }
     if (name == "defined") return {arguments.substr(0, 8) == "HAPROXY_", false};
     return {name != "version_before" && name != "openssl_version_before", false};
   }
 
   std::string text_;
-  bool has_variable_;
+  bool uses_env_variable_;
   std::size_t pos_ = 0;
   int depth_ = 0;
 };
 
 }  // namespace
 
-HaproxyCondition evaluate_haproxy_condition(const ConfigLine& line) {
+IfDirectiveResult evaluate_haproxy_condition(const ConfigLine& line) {
   std::string text;
   std::string display_text;
   bool has_variable = false;
   for (std::size_t i = 1; i < line.size(); ++i) {
     std::string token = line[i].text;
     display_text += (i > 1 ? " " : "") + token;
-    if (!line[i].unset_variable.empty()) {  // treat the variable as unset
+    if (!line[i].unset_env_variable.empty()) {  // treat the variable as unset
       has_variable = true;
-      token.erase(token.find(line[i].unset_variable), line[i].unset_variable.size());
+      token.erase(token.find(line[i].unset_env_variable), line[i].unset_env_variable.size());
     }
     if (!token.empty()) text += (text.empty() ? "" : " ") + token;
   }

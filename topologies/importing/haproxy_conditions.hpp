@@ -5,13 +5,13 @@
 
 namespace nines {
 
-struct HaproxyCondition {
+struct IfDirectiveResult {
   bool is_true = false;
   /// A warning if the result is a guess about HAProxy's build or environment; otherwise empty.
-  std::string assumption;
+  std::string assumption_warning;
 };
 
 /// Evaluates the condition of a `.if` or `.elif` line.
-HaproxyCondition evaluate_haproxy_condition(const ConfigLine& line);
+IfDirectiveResult evaluate_haproxy_condition(const ConfigLine& line);
 
 }  // namespace nines

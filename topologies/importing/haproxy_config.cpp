@@ -22,7 +22,8 @@ class HaproxyParser {
 
   HaproxyConfig parse() {
     for (const ConfigLine& line : tokenize_haproxy(source_, diagnostics_)) {
-      if (config_.placeholder = find_placeholder(source_.text(), line); config_.placeholder)
+      if (config_.template_placeholder = find_template_placeholder(source_.text(), line);
+          config_.template_placeholder)
         return std::move(config_);
       if (begin_section(line)) continue;
       if (section_type_ == SectionType::healthcheck) {
@@ -34,11 +35,11 @@ class HaproxyParser {
       }
     }
     end_section();
-    config_.placeholder = value_parser_.first_placeholder();
-    for (HaproxySection& section : config_.sections) {
+    config_.template_placeholder = value_parser_.first_template_placeholder();
+    for (HaproxyProxySection& section : config_.sections) {
       // `default_backend` acts as the last rule, wherever it appears in the section.
       const ConfigToken& default_backend = section.settings.default_backend;
-      if (!default_backend.text.empty() && section.kind != HaproxySection::Kind::backend) {
+      if (!default_backend.text.empty() && section.kind != HaproxyProxySection::Kind::backend) {
         section.backend_rules.push_back({default_backend, {}});
       }
       drop_unreachable_rules(section);
@@ -64,38 +65,38 @@ class HaproxyParser {
     }
     if (keyword == "healthcheck") {  // this section type is from HAProxy 3.4
       section_type_ = SectionType::healthcheck;
-      check_name_ = line.size() > 1 ? line[1].text : "";
+      healthcheck_section_name_ = line.size() > 1 ? line[1].text : "";
       return true;
     }
     if (keyword == "defaults") {
       section_type_ = SectionType::defaults;
       save_named_defaults();
-      defaults_ = inherited_settings(line).value_or(HaproxySettings{});
+      defaults_ = inherited_settings(line).value_or(HaproxyInheritableSettings{});
       defaults_name_ = line.size() > 1 && line[1].text != "from" ? line[1].text : "";
       return true;
     }
     section_type_ = SectionType::proxy;
     save_named_defaults();
-    HaproxySection section;
-    section.kind = is_frontend            ? HaproxySection::Kind::frontend
-                   : keyword == "backend" ? HaproxySection::Kind::backend
-                                          : HaproxySection::Kind::listen;
+    HaproxyProxySection section;
+    section.kind = is_frontend            ? HaproxyProxySection::Kind::frontend
+                   : keyword == "backend" ? HaproxyProxySection::Kind::backend
+                                          : HaproxyProxySection::Kind::listen;
     section.name = line.size() > 1 ? line[1] : line[0];
-    value_parser_.detect_placeholder(section.name);
+    value_parser_.detect_template_placeholder(section.name);
     section.settings = inherited_settings(line).value_or(defaults_);
     if (line.size() > 2 && line[2].text != "from") parse_binds(line[2], section);
     config_.sections.push_back(std::move(section));
     return true;
   }
 
-  /// Applies the check rules only now, as they may precede their `option`, and validates the mode.
+  /// Applies the check rules, which may precede their `option`; drops HTTP settings in TCP mode.
   void end_section() {
     if (section_type_ != SectionType::defaults && section_type_ != SectionType::proxy) return;
-    HaproxyCheck& check =
+    HaproxyHealthCheck& check =
         (section_type_ == SectionType::defaults ? defaults_ : config_.sections.back().settings)
             .check;
     for (const ConfigLine& rule : std::exchange(pending_check_rules_, {})) {
-      if (check.accepts_rule(rule)) {
+      if (check.is_rule_applicable(rule)) {
         check.parse_rule(rule);
         continue;
       }
@@ -111,9 +112,9 @@ class HaproxyParser {
   }
 
   /// Drops the rules after a catch-all, since the first match wins (Manual 2.6, `use_backend`).
-  void drop_unreachable_rules(HaproxySection& section) {
-    const auto catch_all =
-        std::ranges::find_if(section.backend_rules, &HaproxySection::BackendRule::matches_all);
+  void drop_unreachable_rules(HaproxyProxySection& section) {
+    const auto catch_all = std::ranges::find_if(
+        section.backend_rules, &HaproxyProxySection::BackendRule::matches_all_requests);
     if (catch_all == section.backend_rules.end()) return;
     for (auto rule = catch_all + 1; rule != section.backend_rules.end(); ++rule) {
       if (rule->backend.text == catch_all->backend.text) continue;
@@ -125,8 +126,8 @@ class HaproxyParser {
   }
 
   /// Drops `cookie` and URL or header balancing in TCP mode. HAProxy 2.6 warns and ignores them.
-  void drop_http_only_settings(HaproxySection& section) {
-    HaproxySettings& settings = section.settings;
+  void drop_http_only_settings(HaproxyProxySection& section) {
+    HaproxyInheritableSettings& settings = section.settings;
     if (!settings.is_tcp_mode || section.servers.empty()) return;
     const auto warn = [&](const char* setting) {
       warnings_.add(
@@ -134,8 +135,8 @@ class HaproxyParser {
           fmt::format("HAProxy ignores {} of {{}}, which is in TCP mode: left out", setting),
           section.name.text, "write mode http in {}");
     };
-    if (settings.cookie != HaproxySettings::CookieMode::none) {
-      settings.cookie = HaproxySettings::CookieMode::none;
+    if (settings.cookie != HaproxyInheritableSettings::CookieMode::none) {
+      settings.cookie = HaproxyInheritableSettings::CookieMode::none;
       warn("the 'cookie'");
     }
     if (settings.balance == "uri" || settings.balance == "url_param" || settings.balance == "hdr") {
@@ -152,7 +153,7 @@ class HaproxyParser {
       keyword += " " + line[keyword_index + 1].text;
     }
     const AllowedSections allowed = allowed_sections(keyword);
-    using Kind = HaproxySection::Kind;
+    using Kind = HaproxyProxySection::Kind;
     const bool is_allowed = section_type_ == SectionType::defaults ? allowed.defaults
                             : config_.sections.back().kind == Kind::frontend
                                 ? allowed.frontend
@@ -174,7 +175,7 @@ class HaproxyParser {
   }
 
   /// Returns the `defaults` that a header line ending in `from NAME` refers to, else nullopt.
-  std::optional<HaproxySettings> inherited_settings(const ConfigLine& line) {
+  std::optional<HaproxyInheritableSettings> inherited_settings(const ConfigLine& line) {
     if (line.size() < 3 || line[line.size() - 2].text != "from") return {};
     const auto found = named_defaults_.find(line.back().text);
     if (found != named_defaults_.end()) return found->second;
@@ -190,7 +191,7 @@ class HaproxyParser {
   // ---- Directives within a section
 
   void parse_healthcheck_line(const ConfigLine& line) {
-    HaproxyCheck& check = config_.named_checks[check_name_];
+    HaproxyHealthCheck& check = config_.named_checks[healthcheck_section_name_];
     if (line[0].text == "type") {
       check.parse_option(line, 1);
     } else if (line[0].text == "http-check" || line[0].text == "tcp-check") {
@@ -198,7 +199,7 @@ class HaproxyParser {
     }
   }
 
-  void parse_directive(const ConfigLine& line, HaproxySettings& settings) {
+  void parse_directive(const ConfigLine& line, HaproxyInheritableSettings& settings) {
     const std::string& keyword = line[0].text;
     const std::string value = line.size() > 1 ? line[1].text : "";
     if (keyword == "option" || keyword == "no") {
@@ -210,13 +211,13 @@ class HaproxyParser {
     } else if (keyword == "retries") {
       settings.retries = value_parser_.parse_integer(line, 1, 0).value_or(settings.retries);
     } else if (keyword == "redispatch") {
-      settings.redispatch = -1;
+      settings.redispatch_every_nth_retry = -1;
     } else if (keyword == "default-server") {
       settings.default_server.parse(line, 1, value_parser_, warnings_);
     } else if (keyword == "disabled" || keyword == "enabled") {
       settings.disabled = keyword == "disabled";
     } else if (keyword == "default_backend") {
-      if (line.size() > 1 && !value_parser_.detect_placeholder(line[1]))
+      if (line.size() > 1 && !value_parser_.detect_template_placeholder(line[1]))
         settings.default_backend = line[1];
     } else if (parse_balancing_directive(line, value, settings) ||
                (section_type_ == SectionType::proxy && parse_routing_directive(line))) {
@@ -228,7 +229,7 @@ class HaproxyParser {
 
   /// Parses `mode` and the balancing, stickiness and retry directives. Returns false for others.
   bool parse_balancing_directive(const ConfigLine& line, const std::string& value,
-                                 HaproxySettings& settings) {
+                                 HaproxyInheritableSettings& settings) {
     const std::string& keyword = line[0].text;
     const auto has_token = [&](const char* text) {
       return std::any_of(line.begin(), line.end(),
@@ -241,14 +242,14 @@ class HaproxyParser {
     } else if (keyword == "hash-type") {
       settings.consistent_hash = value == "consistent";
     } else if (keyword == "cookie") {
-      using Cookie = HaproxySettings::CookieMode;
+      using Cookie = HaproxyInheritableSettings::CookieMode;
       settings.cookie = has_token("dynamic") ? Cookie::dynamic : Cookie::by_server;
     } else if (keyword == "appsession" || keyword == "persist") {
       settings.has_stick_rule = true;
     } else if (keyword == "stick") {
       settings.has_stick_rule = settings.has_stick_rule || value == "on" || value == "match";
     } else if (keyword == "retry-on") {
-      settings.retries_responses =
+      settings.retries_on_bad_response =
           !has_token("none") && (line.size() > 2 || !has_token("conn-failure"));
     } else {
       return false;
@@ -256,7 +257,7 @@ class HaproxyParser {
     return true;
   }
 
-  void parse_timeout(const ConfigLine& line, HaproxySettings& settings) {
+  void parse_timeout(const ConfigLine& line, HaproxyInheritableSettings& settings) {
     const bool is_legacy = line[0].text != "timeout";
     const std::size_t value_index = is_legacy ? 1 : 2;
     const std::string name = line[0].text == "contimeout"   ? "connect"
@@ -264,8 +265,9 @@ class HaproxyParser {
                              : line.size() > 1              ? line[1].text
                                                             : "";
     if (name != "check" && name != "connect" && name != "server" && name != "tunnel") return;
-    // HAProxy also rejects "5 s"
-    if (line.size() > value_index + 1 && !value_parser_.detect_placeholder(line[value_index])) {
+    // Like HAProxy, reject a space between the number and the unit: "5 s".
+    if (line.size() > value_index + 1 &&
+        !value_parser_.detect_template_placeholder(line[value_index])) {
       const std::string joined = line[value_index].text + line[value_index + 1].text;
       diagnostics_.add_error({line[value_index].span.begin, line[value_index + 1].span.end},
                              fmt::format("expected a time such as 3s, but there is '{} {}'",
@@ -277,35 +279,35 @@ class HaproxyParser {
       settings.timeouts_s[name] = *time_s;
   }
 
-  void parse_option(const ConfigLine& line, HaproxySettings& settings) {
+  void parse_option(const ConfigLine& line, HaproxyInheritableSettings& settings) {
     const bool is_negated = line[0].text == "no";
     const std::size_t name_index = is_negated ? 2 : 1;
     const std::string option = line.size() > name_index ? line[name_index].text : "";
     if (option == "redispatch") {
       constexpr int kMinRedispatch = -1000;
-      settings.redispatch =
+      settings.redispatch_every_nth_retry =
           is_negated ? 0
           : line.size() > name_index + 1
               ? value_parser_.parse_integer(line, name_index + 1, kMinRedispatch).value_or(-1)
               : -1;
     } else if (option == "allbackups") {
-      settings.all_backups = !is_negated;
-    } else if (HaproxyCheck check = settings.check; check.parse_option(line, name_index)) {
-      settings.check = is_negated ? HaproxyCheck{} : std::move(check);
+      settings.uses_all_backups = !is_negated;
+    } else if (HaproxyHealthCheck check = settings.check; check.parse_option(line, name_index)) {
+      settings.check = is_negated ? HaproxyHealthCheck{} : std::move(check);
     }
   }
 
   /// Parses `bind`, `use_backend`, `acl` and the server directives. Returns false for others.
   bool parse_routing_directive(const ConfigLine& line) {
-    HaproxySection& section = config_.sections.back();
+    HaproxyProxySection& section = config_.sections.back();
     const std::string& keyword = line[0].text;
     if (keyword == "bind") {
       if (line.size() > 1) parse_binds(line[1], section);
     } else if (keyword == "use_backend") {
       if (line.size() < 2) return true;
       const bool is_computed = line[1].text.find("%[") != std::string::npos;
-      if (!is_computed && value_parser_.detect_placeholder(line[1])) return true;
-      HaproxySection::BackendRule rule{line[1], {}};
+      if (!is_computed && value_parser_.detect_template_placeholder(line[1])) return true;
+      HaproxyProxySection::BackendRule rule{line[1], {}};
       for (std::size_t i = 2; i < line.size(); ++i) rule.condition.push_back(line[i].text);
       section.backend_rules.push_back(std::move(rule));
     } else if (keyword == "acl") {
@@ -323,11 +325,11 @@ class HaproxyParser {
     return true;
   }
 
-  static void parse_binds(const ConfigToken& token, HaproxySection& section) {
+  static void parse_binds(const ConfigToken& token, HaproxyProxySection& section) {
     for (std::size_t from = 0; from <= token.text.size();) {
       const std::size_t comma = std::min(token.text.find(',', from), token.text.size());
       section.binds.push_back(HaproxyAddress::parse(
-          {token.text.substr(from, comma - from), token.span, token.unset_variable}));
+          {token.text.substr(from, comma - from), token.span, token.unset_env_variable}));
       from = comma + 1;
     }
   }
@@ -337,42 +339,43 @@ class HaproxyParser {
   GroupedWarnings& warnings_;
   HaproxyValueParser value_parser_;
   SectionType section_type_ = SectionType::other;
-  std::string check_name_;
+  std::string healthcheck_section_name_;
   /// `http-check` and `tcp-check` lines of this section.
   std::vector<ConfigLine> pending_check_rules_;
-  HaproxySettings defaults_;
+  HaproxyInheritableSettings defaults_;
   std::string defaults_name_;  ///< name of the latest `defaults` section; empty if unnamed
-  std::map<std::string, HaproxySettings> named_defaults_;
+  std::map<std::string, HaproxyInheritableSettings> named_defaults_;
   HaproxyConfig config_;
 };
 
 }  // namespace
 
-std::optional<double> HaproxySettings::timeout_s(const std::string& name) const {
+std::optional<double> HaproxyInheritableSettings::timeout_s(const std::string& name) const {
   const auto found = timeouts_s.find(name);
   if (found == timeouts_s.end() || !(found->second > 0)) return std::nullopt;
   return found->second;
 }
 
-HaproxyCheck::Product HaproxySection::product() const {
-  using Product = HaproxyCheck::Product;
-  if (const Product checked_product = settings.check.product(); checked_product != Product::unknown)
+HaproxyHealthCheck::CheckedSoftware HaproxyProxySection::guess_software() const {
+  using CheckedSoftware = HaproxyHealthCheck::CheckedSoftware;
+  if (const CheckedSoftware checked_product = settings.check.guess_software();
+      checked_product != CheckedSoftware::unknown)
     return checked_product;
-  static const std::map<std::string, Product> kByPort{{"1433", Product::sql_server},
-                                                      {"3306", Product::mysql},
-                                                      {"5432", Product::postgresql},
-                                                      {"6379", Product::redis},
-                                                      {"27017", Product::mongodb}};
+  static const std::map<std::string, CheckedSoftware> kByPort{{"1433", CheckedSoftware::sql_server},
+                                                              {"3306", CheckedSoftware::mysql},
+                                                              {"5432", CheckedSoftware::postgresql},
+                                                              {"6379", CheckedSoftware::redis},
+                                                              {"27017", CheckedSoftware::mongodb}};
   for (const HaproxyServer& server : servers) {
     if (const auto known = kByPort.find(server.address.port); known != kByPort.end())
       return known->second;
   }
-  return Product::unknown;
+  return CheckedSoftware::unknown;
 }
 
 /// `cookie` has no effect unless a server has a cookie value (observed with HAProxy 2.6).
-bool HaproxySection::has_sticky_sessions() const {
-  using Cookie = HaproxySettings::CookieMode;
+bool HaproxyProxySection::has_sticky_sessions() const {
+  using Cookie = HaproxyInheritableSettings::CookieMode;
   if (settings.has_stick_rule || settings.cookie == Cookie::dynamic) return true;
   return settings.cookie == Cookie::by_server &&
          std::any_of(servers.begin(), servers.end(),

@@ -13,7 +13,7 @@
 namespace nines {
 
 /// The settings that a frontend, backend or listen section can inherit from `defaults`.
-struct HaproxySettings {
+struct HaproxyInheritableSettings {
   bool is_tcp_mode = true;
   std::string balance = "roundrobin";
   bool consistent_hash = false;  ///< `hash-type consistent`
@@ -22,11 +22,12 @@ struct HaproxySettings {
   CookieMode cookie = CookieMode::none;
   bool has_stick_rule = false;  ///< `stick on`, `stick match`, `persist` or `appsession`
   int retries = 3;
-  int redispatch = 0;  ///< 0: off; N: on every Nth retry; -N: on the Nth retry from the end
-  bool retries_responses = false;  ///< `retry-on` covers more than connection failures
+  int redispatch_every_nth_retry =
+      0;  ///< 0: off; N: on every Nth retry; -N: on the Nth retry from the end
+  bool retries_on_bad_response = false;  ///< `retry-on` covers more than connection failures
   std::map<std::string, double> timeouts_s;
-  HaproxyCheck check;
-  bool all_backups = false;
+  HaproxyHealthCheck check;
+  bool uses_all_backups = false;
   bool disabled = false;
   ConfigToken default_backend;
   HaproxyServerOptions default_server;
@@ -35,18 +36,18 @@ struct HaproxySettings {
   std::optional<double> timeout_s(const std::string& name) const;
 };
 
-struct HaproxySection {
+struct HaproxyProxySection {
   enum class Kind : unsigned char { frontend, backend, listen };
   Kind kind = Kind::listen;
   ConfigToken name;
-  HaproxySettings settings;
+  HaproxyInheritableSettings settings;
   std::vector<HaproxyAddress> binds;
   struct BackendRule {
     ConfigToken backend;
     std::vector<std::string> condition;
 
     /// True if the rule matches every request. A computed name ("%[…]") may match no backend.
-    bool matches_all() const {
+    bool matches_all_requests() const {
       return condition.empty() && backend.text.find("%[") == std::string::npos;
     }
   };
@@ -56,16 +57,17 @@ struct HaproxySection {
 
   /// Guesses the product behind the section from its health check or, failing that, from a
   /// well-known database port.
-  HaproxyCheck::Product product() const;
+  HaproxyHealthCheck::CheckedSoftware guess_software() const;
   /// True if a cookie or a stick table binds each client to one server.
   bool has_sticky_sessions() const;
 };
 
 struct HaproxyConfig {
-  std::vector<HaproxySection> sections;  ///< frontend, backend and listen sections, in file order
-  std::map<std::string, HaproxyCheck> named_checks;  ///< `healthcheck` sections, by name
-  std::optional<SourceSpan>
-      placeholder;  ///< an unexpanded template placeholder; if set, the other fields are invalid
+  std::vector<HaproxyProxySection>
+      sections;  ///< frontend, backend and listen sections, in file order
+  std::map<std::string, HaproxyHealthCheck> named_checks;  ///< `healthcheck` sections, by name
+  std::optional<SourceSpan> template_placeholder;  ///< an unexpanded template placeholder; if set,
+                                                   ///< the other fields are invalid
 };
 
 HaproxyConfig parse_haproxy(const SourceText& source, Diagnostics& diagnostics,

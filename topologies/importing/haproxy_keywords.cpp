@@ -56,7 +56,7 @@ AllowedSections allowed_sections(const std::string& keyword) {
   return {.backend = keyword != "default_backend"};
 }
 
-int ignored_option_arity(const std::string& keyword) {
+int ignored_server_option_arity(const std::string& keyword) {
   static const KeywordSet no_argument = split_keywords(
       "allow-0rtt check-reuse-pool check-send-proxy check-sni-auto check-via-socks4 force-sslv3 "
       "force-tlsv10 force-tlsv11 force-tlsv12 force-tlsv13 no-agent-check no-check-reuse-pool "

@@ -8,7 +8,7 @@ namespace nines {
 /// True for a known directive that does not affect availability, such as `log`.
 bool is_ignored_directive(const std::string& keyword);
 /// Returns the number of arguments of a `server` option that the importer ignores; -1 if unknown.
-int ignored_option_arity(const std::string& keyword);
+int ignored_server_option_arity(const std::string& keyword);
 /// True for a section type that carries no traffic, such as `global` or `peers`.
 bool is_ignored_section(const std::string& keyword);
 

@@ -91,7 +91,7 @@ class LineLexer {
       }
     }
     token.text += name;
-    token.unset_variable = name;
+    token.unset_env_variable = name;
   }
 
   std::string_view text_;
@@ -126,7 +126,7 @@ class ConditionalBlocks {
     } else if (keyword == ".endif" && !open_blocks_.empty()) {
       open_blocks_.pop_back();
     } else if (keyword.front() != '.') {
-      if (affects_routing(keyword)) warn_of_assumptions();
+      if (affects_routing(keyword)) warn_of_guessed_conditions();
       return std::any_of(open_blocks_.begin(), open_blocks_.end(),
                          [](const Block& block) { return !block.is_active; });
     }
@@ -143,16 +143,16 @@ class ConditionalBlocks {
 
   void enter_branch(const ConfigLine& line) {
     Block& block = open_blocks_.back();
-    const HaproxyCondition condition = evaluate_haproxy_condition(line);
-    if (!block.any_branch_taken && !condition.assumption.empty()) {
-      block.assumptions.emplace_back(condition.assumption,
+    const IfDirectiveResult condition = evaluate_haproxy_condition(line);
+    if (!block.any_branch_taken && !condition.assumption_warning.empty()) {
+      block.assumptions.emplace_back(condition.assumption_warning,
                                      SourceSpan{line[1].span.begin, line.back().span.end});
     }
     block.is_active = condition.is_true && !block.any_branch_taken;
     block.any_branch_taken = block.any_branch_taken || condition.is_true;
   }
 
-  void warn_of_assumptions() {
+  void warn_of_guessed_conditions() {
     for (Block& block : open_blocks_) {
       for (const auto& [assumption, span] : block.assumptions) {
         const bool assumed_true = assumption.ends_with("true");

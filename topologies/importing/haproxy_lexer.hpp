@@ -14,7 +14,7 @@ struct ConfigToken {
   SourceSpan span;
   /// An environment variable without a default that the token uses; `text` contains its name in
   /// place of its value. Empty: none.
-  std::string unset_variable;
+  std::string unset_env_variable;
 };
 using ConfigLine = std::vector<ConfigToken>;
 

@@ -10,12 +10,12 @@ namespace nines {
 namespace {
 
 std::string listener_key(const HaproxyAddress& address) {
-  return address.is_socket()
+  return address.is_unix_socket()
              ? address.host
              : fmt::format("{}:{}", address.is_wildcard() ? "" : address.host, address.port);
 }
 
-bool is_serving_server(const HaproxyServer& server) { return server.receives_traffic(); }
+bool server_receives_traffic(const HaproxyServer& server) { return server.receives_traffic(); }
 
 /// Converts a computed backend name to a glob: "%[req.hdr(host)]-site" becomes "*-site".
 std::string to_glob(const std::string& computed_name) {
@@ -37,27 +37,29 @@ std::string to_glob(const std::string& computed_name) {
 
 }  // namespace
 
-HaproxyRouter::HaproxyRouter(const std::vector<HaproxySection>& sections, GroupedWarnings& warnings)
+HaproxyRouteFinder::HaproxyRouteFinder(const std::vector<HaproxyProxySection>& sections,
+                                       GroupedWarnings& warnings)
     : sections_(sections), warnings_(warnings) {
-  for (const HaproxySection& section : sections) {
+  for (const HaproxyProxySection& section : sections) {
     if (section.settings.disabled) continue;
-    if (section.kind != HaproxySection::Kind::frontend)
+    if (section.kind != HaproxyProxySection::Kind::frontend)
       backend_by_name_.emplace(section.name.text, &section);
     for (const HaproxyAddress& bind : section.binds)
       listener_by_address_.emplace(listener_key(bind), &section);
   }
-  for (const HaproxySection& section : sections) {
+  for (const HaproxyProxySection& section : sections) {
     for (const HaproxyServer& server : section.servers) {
-      const HaproxySection* const listener = listener_at(server);
+      const HaproxyProxySection* const listener = section_listening_at(server);
       if (listener != nullptr && listener != &section) chained_listeners_.insert(listener);
     }
   }
 }
 
-const HaproxySection* HaproxyRouter::listener_at(const HaproxyServer& server) const {
+const HaproxyProxySection* HaproxyRouteFinder::section_listening_at(
+    const HaproxyServer& server) const {
   const HaproxyAddress& address = server.address;
   if (!address.is_local() && !address.is_wildcard()) return nullptr;
-  if (address.port.empty() && !address.is_socket()) return nullptr;
+  if (address.port.empty() && !address.is_unix_socket()) return nullptr;
   for (const std::string& key : {listener_key(address), ":" + address.port}) {
     const auto found = listener_by_address_.find(key);
     if (found != listener_by_address_.end()) return found->second;
@@ -65,65 +67,67 @@ const HaproxySection* HaproxyRouter::listener_at(const HaproxyServer& server) co
   return nullptr;
 }
 
-const HaproxySection* HaproxyRouter::backend_behind(const HaproxyServer& server) const {
-  const HaproxySection* const listener = listener_at(server);
-  return listener == nullptr ? nullptr : final_backend(*listener, 0);
+const HaproxyProxySection* HaproxyRouteFinder::chained_backend_of(
+    const HaproxyServer& server) const {
+  const HaproxyProxySection* const listener = section_listening_at(server);
+  return listener == nullptr ? nullptr : backend_at_end_of_chain(*listener, 0);
 }
 
-const HaproxySection* HaproxyRouter::final_backend(const HaproxySection& section, int depth) const {
-  constexpr int kMaxDepth = 10;  // sections may forward in a cycle
+const HaproxyProxySection* HaproxyRouteFinder::backend_at_end_of_chain(
+    const HaproxyProxySection& section, int depth) const {
+  constexpr int kMaxDepth = 10;  // stops the recursion if sections forward in a cycle
   if (depth > kMaxDepth) return nullptr;
   if (!section.backend_rules.empty()) {
     if (section.backend_rules.size() > 1 || !section.backend_rules[0].condition.empty())
       return nullptr;
-    const HaproxySection* const target = find_backend(section.backend_rules[0].backend.text);
-    return target == nullptr ? nullptr : final_backend(*target, depth + 1);
+    const HaproxyProxySection* const target = find_backend(section.backend_rules[0].backend.text);
+    return target == nullptr ? nullptr : backend_at_end_of_chain(*target, depth + 1);
   }
-  if (std::count_if(section.servers.begin(), section.servers.end(), is_serving_server) == 0)
+  if (std::count_if(section.servers.begin(), section.servers.end(), server_receives_traffic) == 0)
     return nullptr;
   const HaproxyServer& server =
-      *std::find_if(section.servers.begin(), section.servers.end(), is_serving_server);
-  const HaproxySection* const listener = listener_at(server);
+      *std::find_if(section.servers.begin(), section.servers.end(), server_receives_traffic);
+  const HaproxyProxySection* const listener = section_listening_at(server);
   const bool is_pass_through =
       listener != nullptr &&
-      std::count_if(section.servers.begin(), section.servers.end(), is_serving_server) == 1;
-  return is_pass_through ? final_backend(*listener, depth + 1) : &section;
+      std::count_if(section.servers.begin(), section.servers.end(), server_receives_traffic) == 1;
+  return is_pass_through ? backend_at_end_of_chain(*listener, depth + 1) : &section;
 }
 
-const HaproxySection* HaproxyRouter::find_backend(const std::string& name) const {
+const HaproxyProxySection* HaproxyRouteFinder::find_backend(const std::string& name) const {
   const auto found = backend_by_name_.find(name);
   return found == backend_by_name_.end() ? nullptr : found->second;
 }
 
-int HaproxyRouter::min_servers(const HaproxySection& section) const {
-  const auto found = min_servers_.find(&section);
-  return found == min_servers_.end() ? 1 : found->second;
+int HaproxyRouteFinder::min_servers_before_fallback(const HaproxyProxySection& section) const {
+  const auto found = min_servers_before_fallback_.find(&section);
+  return found == min_servers_before_fallback_.end() ? 1 : found->second;
 }
 
-bool HaproxyRouter::is_internal(const HaproxySection& section) const {
+bool HaproxyRouteFinder::is_internal_listener(const HaproxyProxySection& section) const {
   return chained_listeners_.contains(&section) &&
          std::all_of(section.binds.begin(), section.binds.end(),
                      [](const HaproxyAddress& bind) { return bind.is_local(); });
 }
 
-std::vector<HaproxyRoute> HaproxyRouter::find_routes() {
+std::vector<HaproxyRoute> HaproxyRouteFinder::find_routes() {
   std::vector<HaproxyRoute> routes;
-  for (const HaproxySection& section : sections_) {
-    if (section.kind == HaproxySection::Kind::backend || section.settings.disabled ||
-        is_internal(section)) {
+  for (const HaproxyProxySection& section : sections_) {
+    if (section.kind == HaproxyProxySection::Kind::backend || section.settings.disabled ||
+        is_internal_listener(section)) {
       continue;
     }
-    Traversal traversal;
+    RouteTraversal traversal;
     follow_frontend(section, traversal);
     reached_sections_.insert(traversal.visited_backends.begin(), traversal.visited_backends.end());
     reached_sections_.insert(traversal.indirectly_used.begin(), traversal.indirectly_used.end());
-    for (const HaproxySection* target : traversal.destinations) {
+    for (const HaproxyProxySection* target : traversal.destinations) {
       HaproxyRoute route{section.name.text, target, {}};
       if (traversal.destinations.size() > 1) route.name += "-" + target->name.text;
       // A fallback may have fallbacks of its own.
-      std::vector<const HaproxySection*> chain{target};
+      std::vector<const HaproxyProxySection*> chain{target};
       for (std::size_t i = 0; i < chain.size(); ++i) {
-        for (const HaproxySection* fallback : traversal.fallbacks_by_backend[chain[i]]) {
+        for (const HaproxyProxySection* fallback : traversal.fallbacks_by_backend[chain[i]]) {
           if (std::find(chain.begin(), chain.end(), fallback) == chain.end())
             chain.push_back(fallback);
         }
@@ -136,80 +140,83 @@ std::vector<HaproxyRoute> HaproxyRouter::find_routes() {
       if (!is_duplicate) routes.push_back(std::move(route));
     }
   }
-  if (!routes.empty()) warn_of_unreached();
+  if (!routes.empty()) warn_of_unreachable_sections();
   return routes;
 }
 
-void HaproxyRouter::warn_of_unreached() const {
-  std::set<std::string> tracked_backends;  // may exist only for their health checks
-  for (const HaproxySection& section : sections_) {
+void HaproxyRouteFinder::warn_of_unreachable_sections() const {
+  std::set<std::string> tracked_backends;  // `track` targets, which need no traffic
+  for (const HaproxyProxySection& section : sections_) {
     for (const HaproxyServer& server : section.servers) {
       tracked_backends.insert(
           server.options.tracked_server.substr(0, server.options.tracked_server.find('/')));
     }
   }
-  for (const HaproxySection& section : sections_) {
+  for (const HaproxyProxySection& section : sections_) {
     const bool is_left_out =
-        !section.settings.disabled && !is_internal(section) &&
+        !section.settings.disabled && !is_internal_listener(section) &&
         !reached_sections_.contains(&section) && !tracked_backends.contains(section.name.text) &&
-        std::any_of(section.servers.begin(), section.servers.end(), is_serving_server);
+        std::any_of(section.servers.begin(), section.servers.end(), server_receives_traffic);
     if (!is_left_out) continue;
     warnings_.add(
         section.name.span,
-        section.kind == HaproxySection::Kind::backend
+        section.kind == HaproxyProxySection::Kind::backend
             ? "no request reaches {}: left out"
             : "HAProxy sends all requests of {} to another backend: its servers are left out",
         section.name.text);
   }
 }
 
-void HaproxyRouter::follow_backend(const HaproxySection& section, Traversal& traversal) {
+void HaproxyRouteFinder::follow_backend(const HaproxyProxySection& section,
+                                        RouteTraversal& traversal) {
   if (!traversal.visited_backends.insert(&section).second) return;
-  std::set<const HaproxySection*> inner_backends;
+  std::set<const HaproxyProxySection*> inner_backends;
   bool has_own_servers = false;
   bool all_resolved = true;  // every forwarding server leads to exactly one backend
-  const bool uses_cookies = section.settings.cookie == HaproxySettings::CookieMode::by_server;
+  const bool uses_cookies =
+      section.settings.cookie == HaproxyInheritableSettings::CookieMode::by_server;
   for (const HaproxyServer& server : section.servers) {
     if (!server.receives_traffic()) continue;
-    const HaproxySection* const listener = listener_at(server);
+    const HaproxyProxySection* const listener = section_listening_at(server);
     if (listener == nullptr || listener == &section) {
       has_own_servers = true;
     } else {
-      inner_backends.insert(backend_behind(server));
+      inner_backends.insert(chained_backend_of(server));
       // A client can select a backup server by its cookie, so that server is not a true backup.
       const bool is_selectable =
           uses_cookies && server.options.is_backup && server.options.has_cookie;
-      all_resolved = all_resolved && backend_behind(server) != nullptr && !is_selectable;
+      all_resolved = all_resolved && chained_backend_of(server) != nullptr && !is_selectable;
     }
   }
   // If the servers lead to several backends, those backends become members of this one's group.
   if (has_own_servers || (all_resolved && inner_backends.size() > 1))
     traversal.destinations.push_back(&section);
   for (const HaproxyServer& server : section.servers) {
-    const HaproxySection* const listener = listener_at(server);
+    const HaproxyProxySection* const listener = section_listening_at(server);
     if (listener == nullptr || listener == &section || !server.receives_traffic()) continue;
     if (all_resolved && (has_own_servers || inner_backends.size() > 1)) {
       traversal.indirectly_used.insert(listener);
-      traversal.indirectly_used.insert(backend_behind(server));
+      traversal.indirectly_used.insert(chained_backend_of(server));
     } else {
       follow_frontend(*listener, traversal);
     }
   }
 }
 
-void HaproxyRouter::follow_frontend(const HaproxySection& section, Traversal& traversal) {
+void HaproxyRouteFinder::follow_frontend(const HaproxyProxySection& section,
+                                         RouteTraversal& traversal) {
   if (!traversal.visited_frontends.insert(&section).second) return;
   const bool uses_own_servers = section.backend_rules.empty() ||
-                                !section.backend_rules.back().matches_all() ||
+                                !section.backend_rules.back().matches_all_requests() ||
                                 find_backend(section.backend_rules.back().backend.text) == nullptr;
   if (uses_own_servers) follow_backend(section, traversal);
   for (std::size_t i = 0; i < section.backend_rules.size(); ++i) {
-    const HaproxySection::BackendRule& rule = section.backend_rules[i];
+    const HaproxyProxySection::BackendRule& rule = section.backend_rules[i];
     if (rule.backend.text.find("%[") != std::string::npos) {
-      follow_computed_rule(rule, traversal);
+      follow_dynamic_backend_rule(rule, traversal);
       continue;
     }
-    const HaproxySection* const target = find_backend(rule.backend.text);
+    const HaproxyProxySection* const target = find_backend(rule.backend.text);
     if (target == nullptr) {
       std::vector<std::string> names;
       for (const auto& [name, candidate] : backend_by_name_) names.push_back(name);
@@ -218,50 +225,52 @@ void HaproxyRouter::follow_frontend(const HaproxySection& section, Traversal& tr
                     suggestion.empty() ? "" : "write " + suggestion);
       continue;
     }
-    const std::optional<ServerCountCondition> condition =
+    const std::optional<ServersUpAclCondition> condition =
         parse_server_count_condition(section, rule);
-    if (!condition || !covers_whole_backend(*condition)) {
+    if (!condition || !tests_all_servers_of_backend(*condition)) {
       follow_backend(*target, traversal);
-    } else if (condition->matches_below_min) {
+    } else if (condition->is_true_below_min_servers) {
       add_fallback(rule, *condition, traversal);
     } else {
       follow_backend(*target, traversal);
-      // The default backend is the fallback. Without other terms, no later rule gets requests.
-      const HaproxySection::BackendRule& default_rule = section.backend_rules.back();
+      // The default backend is the fallback. A rule that tests only the server count ends the scan.
+      const HaproxyProxySection::BackendRule& default_rule = section.backend_rules.back();
       if (i + 1 < section.backend_rules.size() && default_rule.condition.empty())
         add_fallback(default_rule, *condition, traversal);
-      if (condition->is_only_term) return;
+      if (condition->is_only_term_of_rule) return;
     }
   }
 }
 
 /// True for `nbsrv`, and for `srv_is_up` if the backend has only one server.
-bool HaproxyRouter::covers_whole_backend(const ServerCountCondition& condition) const {
+bool HaproxyRouteFinder::tests_all_servers_of_backend(
+    const ServersUpAclCondition& condition) const {
   if (condition.server.empty()) return true;
-  const HaproxySection* const tested_backend = find_backend(condition.backend);
+  const HaproxyProxySection* const tested_backend = find_backend(condition.backend);
   return tested_backend != nullptr &&
          std::count_if(tested_backend->servers.begin(), tested_backend->servers.end(),
-                       is_serving_server) == 1;
+                       server_receives_traffic) == 1;
 }
 
-void HaproxyRouter::follow_computed_rule(const HaproxySection::BackendRule& rule,
-                                         Traversal& traversal) {
+void HaproxyRouteFinder::follow_dynamic_backend_rule(const HaproxyProxySection::BackendRule& rule,
+                                                     RouteTraversal& traversal) {
   const std::string pattern = to_glob(rule.backend.text);
   warnings_.add(rule.backend.span,
                 "each request says to {} which backend it goes to: all that it may name are taken",
                 rule.backend.text);
-  for (const HaproxySection& other : sections_) {
-    if (other.kind == HaproxySection::Kind::backend && !other.settings.disabled &&
-        matches_pattern(pattern, other.name.text)) {
+  for (const HaproxyProxySection& other : sections_) {
+    if (other.kind == HaproxyProxySection::Kind::backend && !other.settings.disabled &&
+        matches_glob(pattern, other.name.text)) {
       follow_backend(other, traversal);
     }
   }
 }
 
-void HaproxyRouter::add_fallback(const HaproxySection::BackendRule& rule,
-                                 const ServerCountCondition& condition, Traversal& traversal) {
-  const HaproxySection* const target = find_backend(rule.backend.text);
-  const HaproxySection* const tested_backend = find_backend(condition.backend);
+void HaproxyRouteFinder::add_fallback(const HaproxyProxySection::BackendRule& rule,
+                                      const ServersUpAclCondition& condition,
+                                      RouteTraversal& traversal) {
+  const HaproxyProxySection* const target = find_backend(rule.backend.text);
+  const HaproxyProxySection* const tested_backend = find_backend(condition.backend);
   if (tested_backend == nullptr) {
     warnings_.add(rule.backend.span, "no backend is called {}", condition.backend);
     return;
@@ -269,13 +278,14 @@ void HaproxyRouter::add_fallback(const HaproxySection::BackendRule& rule,
   if (target == nullptr || target == tested_backend) return;
   traversal.indirectly_used.insert(target);
   // A backend without servers only returns an error page, which does not count as service.
-  if (std::none_of(target->servers.begin(), target->servers.end(), is_serving_server)) return;
+  if (std::none_of(target->servers.begin(), target->servers.end(), server_receives_traffic)) return;
   const bool has_checks = std::any_of(
       tested_backend->servers.begin(), tested_backend->servers.end(),
       [](const auto& s) { return s.options.has_check || !s.options.tracked_server.empty(); });
   if (has_checks) {
     traversal.fallbacks_by_backend[tested_backend].push_back(target);
-    min_servers_[tested_backend] = std::max(min_servers(*tested_backend), condition.min_servers);
+    min_servers_before_fallback_[tested_backend] =
+        std::max(min_servers_before_fallback(*tested_backend), condition.min_servers);
     return;
   }
   warnings_.add(

@@ -62,7 +62,7 @@ HaproxyAddress HaproxyAddress::parse(const ConfigToken& token) {
   return {text.substr(0, colon), text.substr(colon + 1)};
 }
 
-bool HaproxyAddress::is_socket() const {
+bool HaproxyAddress::is_unix_socket() const {
   return host.rfind("abns", 0) == 0 || host.rfind("unix@", 0) == 0;
 }
 
@@ -72,11 +72,11 @@ bool HaproxyAddress::is_wildcard() const {
 }
 
 bool HaproxyAddress::is_local() const {
-  return is_socket() || host == "::1" || host == "[::1]" || host == "localhost" ||
+  return is_unix_socket() || host == "::1" || host == "[::1]" || host == "localhost" ||
          host.rfind("127.", 0) == 0;
 }
 
-bool HaproxyAddress::is_masked() const {
+bool HaproxyAddress::is_redacted() const {
   int octet_count = 0;
   bool has_masked_octet = false;
   for (std::size_t from = 0; from <= host.size(); ++octet_count) {
@@ -123,7 +123,7 @@ bool HaproxyServerOptions::parse_valued_option(const ConfigLine& line, std::size
       {"fall", {&Options::fall, 1}},
       {"rise", {&Options::rise, 1}},
       {"weight", {&Options::weight, 0}},
-      {"error-limit", {&Options::error_limit, 1}}};  // the numbers are the minimum values
+      {"error-limit", {&Options::error_limit, 1}}};  // each number is the option's minimum
   static const std::map<std::string_view, std::string Options::*> kStringOptions{
       {"observe", &Options::observe_layer},
       {"on-error", &Options::on_error},
@@ -139,7 +139,7 @@ bool HaproxyServerOptions::parse_valued_option(const ConfigLine& line, std::size
   } else if (const auto text = kStringOptions.find(token); text != kStringOptions.end()) {
     this->*text->second = value;
   } else if (token == "inter") {
-    interval_s = value_parser.parse_time_s(line, value_index, 0.0).value_or(interval_s);
+    check_interval_s = value_parser.parse_time_s(line, value_index, 0.0).value_or(check_interval_s);
   } else if (token == "fastinter") {
     fast_interval_s = value_parser.parse_time_s(line, value_index, 0.0);
   } else if (token == "downinter") {
@@ -147,7 +147,7 @@ bool HaproxyServerOptions::parse_valued_option(const ConfigLine& line, std::size
   } else if (token == "cookie") {
     has_cookie = true;
   } else if (token == "on-marked-down") {
-    shuts_down_sessions = value == "shutdown-sessions";
+    closes_sessions_when_down = value == "shutdown-sessions";
   } else {
     return false;
   }
@@ -161,11 +161,11 @@ void HaproxyServerOptions::parse(const ConfigLine& line, std::size_t first_token
     if (parse_flag(token)) continue;
     if (parse_valued_option(line, i + 1, value_parser)) {
       ++i;
-    } else if (const int arity = ignored_option_arity(token); arity >= 0) {
+    } else if (const int arity = ignored_server_option_arity(token); arity >= 0) {
       i += static_cast<std::size_t>(arity);
     } else if (token == "agent-check") {
       warnings.add(line[i].span, "what agents say of their servers is not known here", "");
-    } else if (!value_parser.detect_placeholder(line[i])) {
+    } else if (!value_parser.detect_template_placeholder(line[i])) {
       warnings.add(line[i].span, "not known, and left out: {}", token);
     }
   }
@@ -191,10 +191,11 @@ std::vector<HaproxyServer> parse_servers(const ConfigLine& line, HaproxyServerOp
   server.name = line[address_index == 1 ? 0 : 1];
   server.address = HaproxyAddress::parse(line[address_index]);
   const ConfigToken address{strip_variable_syntax(line[address_index].text),
-                            line[address_index].span, line[address_index].unset_variable};
-  if (value_parser.detect_placeholder(server.name) || value_parser.detect_placeholder(address))
+                            line[address_index].span, line[address_index].unset_env_variable};
+  if (value_parser.detect_template_placeholder(server.name) ||
+      value_parser.detect_template_placeholder(address))
     return {};
-  if (server.address.is_masked()) {
+  if (server.address.is_redacted()) {
     diagnostics.add_error(
         line[address_index].span,
         fmt::format("'{}' is no address: a part of it is hidden", line[address_index].text));

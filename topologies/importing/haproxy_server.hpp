@@ -15,13 +15,13 @@ struct HaproxyAddress {
 
   /// Parses an address such as "10.0.0.1:80", "[::1]:80", "ipv4@db:5432", ":80" or "/run/a.sock".
   static HaproxyAddress parse(const ConfigToken& token);
-  bool is_socket() const;
+  bool is_unix_socket() const;
   /// True for "*", "0.0.0.0" and so on. On a `server` line this means the client's destination.
   bool is_wildcard() const;
   /// True for a loopback address or a local socket.
   bool is_local() const;
   /// True if the address has been redacted, as in "192.168.0.XXX".
-  bool is_masked() const;
+  bool is_redacted() const;
 };
 
 /// The options of a `server` line, including those inherited from earlier `default-server` lines.
@@ -30,7 +30,7 @@ struct HaproxyServerOptions {
   bool is_backup = false;
   bool disabled = false;
   int weight = 1;
-  double interval_s = 2.0;
+  double check_interval_s = 2.0;
   std::optional<double> fast_interval_s;
   std::optional<double> down_interval_s;
   int fall = 3;
@@ -45,7 +45,7 @@ struct HaproxyServerOptions {
   std::string healthcheck_name;  ///< the `healthcheck` section to use; empty: none
   std::string tracked_server;    ///< "backend/server" whose health this server copies
   bool has_cookie = false;
-  bool shuts_down_sessions = false;  ///< `on-marked-down shutdown-sessions`
+  bool closes_sessions_when_down = false;  ///< `on-marked-down shutdown-sessions`
 
   void parse(const ConfigLine& line, std::size_t first_token, HaproxyValueParser& value_parser,
              GroupedWarnings& warnings);

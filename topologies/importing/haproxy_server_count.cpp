@@ -11,7 +11,8 @@ namespace {
 constexpr int kMaxServers = 1000;
 
 /// True if `number` matches an ACL integer pattern such as "lt 2", "1:3" or "0".
-bool matches_integer(const std::vector<std::string>& tokens, std::size_t first_token, int number) {
+bool matches_acl_integer_pattern(const std::vector<std::string>& tokens, std::size_t first_token,
+                                 int number) {
   std::string comparison = "eq";
   for (std::size_t i = first_token; i < tokens.size() && tokens[i] != "}"; ++i) {
     const std::string& token = tokens[i];
@@ -39,7 +40,7 @@ bool matches_integer(const std::vector<std::string>& tokens, std::size_t first_t
 }
 
 /// Parses a single ACL test such as "nbsrv(web) lt 2". Returns nullopt for any other kind of test.
-std::optional<ServerCountCondition> parse_server_count_test(
+std::optional<ServersUpAclCondition> parse_server_count_test(
     const std::vector<std::string>& tokens) {
   for (std::size_t i = 0; i < tokens.size(); ++i) {
     const std::string& token = tokens[i];
@@ -48,7 +49,7 @@ std::optional<ServerCountCondition> parse_server_count_test(
         open_paren == std::string::npos
             ? ""
             : token.substr(open_paren + 1, token.find(')') - open_paren - 1);
-    ServerCountCondition condition;
+    ServersUpAclCondition condition;
     if (token.rfind("srv_is_up(", 0) == 0) {
       const std::size_t slash = argument.find('/');
       if (slash == std::string::npos) return std::nullopt;
@@ -58,14 +59,14 @@ std::optional<ServerCountCondition> parse_server_count_test(
     }
     if (token.rfind("nbsrv(", 0) != 0) continue;
     condition.backend = argument;
-    condition.matches_below_min = matches_integer(tokens, i + 1, 0);
+    condition.is_true_below_min_servers = matches_acl_integer_pattern(tokens, i + 1, 0);
     int count = 1;
     while (count <= kMaxServers &&
-           matches_integer(tokens, i + 1, count) == condition.matches_below_min)
+           matches_acl_integer_pattern(tokens, i + 1, count) == condition.is_true_below_min_servers)
       ++count;
     // Reject tests that are not a simple threshold, such as "eq 1".
-    if (count > kMaxServers ||
-        matches_integer(tokens, i + 1, kMaxServers) == condition.matches_below_min)
+    if (count > kMaxServers || matches_acl_integer_pattern(tokens, i + 1, kMaxServers) ==
+                                   condition.is_true_below_min_servers)
       return {};
     condition.min_servers = count;
     return condition;
@@ -75,9 +76,9 @@ std::optional<ServerCountCondition> parse_server_count_test(
 
 }  // namespace
 
-std::optional<ServerCountCondition> parse_server_count_condition(
-    const HaproxySection& section, const HaproxySection::BackendRule& rule) {
-  std::optional<ServerCountCondition> condition;
+std::optional<ServersUpAclCondition> parse_server_count_condition(
+    const HaproxyProxySection& section, const HaproxyProxySection::BackendRule& rule) {
+  std::optional<ServersUpAclCondition> condition;
   std::size_t term_count = 0;
   const std::vector<std::string>& condition_tokens = rule.condition;
   for (std::size_t i = 1; i < condition_tokens.size(); ++i) {
@@ -99,12 +100,13 @@ std::optional<ServerCountCondition> parse_server_count_condition(
     ++term_count;
     if (condition) continue;
     condition = parse_server_count_test(tokens);
-    if (condition && is_negated) condition->matches_below_min = !condition->matches_below_min;
+    if (condition && is_negated)
+      condition->is_true_below_min_servers = !condition->is_true_below_min_servers;
   }
   if (!condition) return std::nullopt;
   if (condition_tokens.front() == "unless")
-    condition->matches_below_min = !condition->matches_below_min;
-  condition->is_only_term = term_count == 1;
+    condition->is_true_below_min_servers = !condition->is_true_below_min_servers;
+  condition->is_only_term_of_rule = term_count == 1;
   return condition;
 }
 

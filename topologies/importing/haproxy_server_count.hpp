@@ -8,16 +8,16 @@
 
 namespace nines {
 
-struct ServerCountCondition {
+struct ServersUpAclCondition {
   std::string backend;
-  std::string server;              ///< the server that `srv_is_up` names; empty for `nbsrv`
-  bool matches_below_min = false;  ///< true: matches if servers up < `min_servers`; false: if >=
+  std::string server;                      ///< the server that `srv_is_up` names; empty for `nbsrv`
+  bool is_true_below_min_servers = false;  ///< false: holds if servers up >= `min_servers`
   int min_servers = 1;
-  bool is_only_term = false;  ///< the rule's condition has no other term
+  bool is_only_term_of_rule = false;  ///< the rule's condition has no other term
 };
 
 /// Returns the rule's first `nbsrv` or `srv_is_up` test, or nullopt if it has no usable one.
-std::optional<ServerCountCondition> parse_server_count_condition(
-    const HaproxySection& section, const HaproxySection::BackendRule& rule);
+std::optional<ServersUpAclCondition> parse_server_count_condition(
+    const HaproxyProxySection& section, const HaproxyProxySection::BackendRule& rule);
 
 }  // namespace nines

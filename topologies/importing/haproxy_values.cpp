@@ -23,9 +23,10 @@ constexpr std::array<HaproxyTimeUnit, 6> kTimeUnits{
 
 }  // namespace
 
-bool HaproxyValueParser::detect_placeholder(const ConfigToken& token) {
-  if (!token.unset_variable.empty() || !nines::is_placeholder(token.text)) return false;
-  if (!first_placeholder_) first_placeholder_ = token.span;
+bool HaproxyValueParser::detect_template_placeholder(const ConfigToken& token) {
+  if (!token.unset_env_variable.empty() || !nines::is_template_placeholder(token.text))
+    return false;
+  if (!first_template_placeholder_) first_template_placeholder_ = token.span;
   return true;
 }
 
@@ -35,11 +36,11 @@ bool HaproxyValueParser::check_has_value(const ConfigLine& line, std::size_t ind
     diagnostics_.add_error(line.back().span, fmt::format("'{}' has no value", line.back().text));
     return false;
   }
-  if (line[index].unset_variable.empty()) return !detect_placeholder(line[index]);
+  if (line[index].unset_env_variable.empty()) return !detect_template_placeholder(line[index]);
   warnings_.add(line[index].span,
                 "the value of {} is not in this file: what it stands for has its default",
-                line[index].unset_variable,
-                fmt::format("write \"${{{}-{}}}\"", line[index].unset_variable, example));
+                line[index].unset_env_variable,
+                fmt::format("write \"${{{}-{}}}\"", line[index].unset_env_variable, example));
   return false;
 }
 

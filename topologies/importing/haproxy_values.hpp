@@ -19,9 +19,11 @@ class HaproxyValueParser {
   std::optional<double> parse_time_s(const ConfigLine& line, std::size_t index,
                                      double exclusive_min_s);
   /// Returns the location of the first template placeholder found in place of a value, if any.
-  const std::optional<SourceSpan>& first_placeholder() const { return first_placeholder_; }
+  const std::optional<SourceSpan>& first_template_placeholder() const {
+    return first_template_placeholder_;
+  }
   /// True if `token` is a template placeholder. Records the location of the first one.
-  bool detect_placeholder(const ConfigToken& token);
+  bool detect_template_placeholder(const ConfigToken& token);
 
  private:
   /// False if the token is missing, a placeholder or an unset variable. `example` is for the hint.
@@ -29,7 +31,7 @@ class HaproxyValueParser {
 
   Diagnostics& diagnostics_;
   GroupedWarnings& warnings_;
-  std::optional<SourceSpan> first_placeholder_;
+  std::optional<SourceSpan> first_template_placeholder_;
 };
 
 }  // namespace nines

@@ -1,6 +1,6 @@
 // Importing: builds a topology from the configuration file of a real product. Start here, then read
 // haproxy.cpp, which parses the file (haproxy_config.hpp), traces its routes (haproxy_routes.hpp)
-// and fills a `Draft` (draft.hpp).
+// and fills a `TopologyDraft` (draft.hpp).
 #pragma once
 
 #include <string>

@@ -33,7 +33,7 @@ std::optional<std::pair<std::size_t, std::size_t>> find_delimited_name(std::stri
 
 }  // namespace
 
-bool is_placeholder(std::string_view token) {
+bool is_template_placeholder(std::string_view token) {
   if (token.empty()) return false;
   if (token.find_first_of("{}<>`") != std::string_view::npos) return true;
   const std::size_t dollar = token.find('$');
@@ -49,7 +49,8 @@ bool is_placeholder(std::string_view token) {
          (token.substr(0, 2) == "__" && find_delimited_name(token, "__"));
 }
 
-std::optional<SourceSpan> find_placeholder(const std::string& text, const ConfigLine& line) {
+std::optional<SourceSpan> find_template_placeholder(const std::string& text,
+                                                    const ConfigLine& line) {
   const std::uint32_t begin = line.front().span.begin;
   const std::string_view line_text =
       std::string_view(text).substr(begin, line.back().span.end - begin);
@@ -64,18 +65,18 @@ std::optional<SourceSpan> find_placeholder(const std::string& text, const Config
     if (from == std::string_view::npos) continue;
     const std::size_t to = line_text.find(close, from + open.size());
     if (to != std::string_view::npos) return span_of(from, to + close.size());
-    if (from == 0) return span_of(0, line_text.size());  // the tag continues on the next line
+    if (from == 0) return span_of(0, line_text.size());  // a multi-line template tag
   }
   if (const auto found = find_delimited_name(line_text, "%%"))
     return span_of(found->first, found->second);
-  // No directive starts like "$SERVERS", "<servers>", "@SERVERS@" or "{# a comment #}".
+  // A first token like "$SERVERS", "<servers>", "@SERVERS@" or "{#" is template syntax.
   const std::string& first_token = line.front().text;
   const bool is_upper_case_word =
-      line.size() == 1 && first_token.size() > 3 &&  // excludes "EOF"
+      line.size() == 1 && first_token.size() > 3 &&  // the "EOF" of a here-document is too short
       std::all_of(first_token.begin(), first_token.end(), [](char c) {
         return c == '_' || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9');
       });
-  if (is_placeholder(first_token) || is_upper_case_word) return line.front().span;
+  if (is_template_placeholder(first_token) || is_upper_case_word) return line.front().span;
   return std::nullopt;
 }
 

@@ -11,9 +11,10 @@ namespace nines {
 
 /// True if a name, address or number looks like a template placeholder: "{{ip}}", "<%=", "@IP@",
 /// "__IP__", "<ip>", "${IP}", "$(ip)", "%(ip)s", "%IP%", "{ip}".
-bool is_placeholder(std::string_view token);
+bool is_template_placeholder(std::string_view token);
 
 /// Finds unmistakable template syntax in a line: "{{ ip }}", "{% for", "<%= ip %>", "%%IP%%".
-std::optional<SourceSpan> find_placeholder(const std::string& text, const ConfigLine& line);
+std::optional<SourceSpan> find_template_placeholder(const std::string& text,
+                                                    const ConfigLine& line);
 
 }  // namespace nines

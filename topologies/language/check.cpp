@@ -37,9 +37,9 @@ std::string format_bound(double value_si, const Parameter& p) {
 }
 
 bool is_valid_member_count(const std::string& text, const Parameter& p) {
-  const std::optional<HowMany> count = parse_how_many(text);
-  return count && (count->number > 0 || !p.min_exclusive) &&
-         (!count->is_upper_bound || !p.keywords.empty());
+  const std::optional<CountOrShare> count = parse_count_or_share(text);
+  return count && (count->value > 0 || !p.min_exclusive) &&
+         (!count->is_max_of_random_share || !p.allowed_keywords.empty());
 }
 
 constexpr std::string_view kForbiddenInNames = " \t\n/:*?[]{},#\"'\\";
@@ -54,7 +54,7 @@ YamlValue to_single_line(const YamlValue& node) {
 
 }  // namespace
 
-std::string describe_expected(const Parameter& p) {
+std::string describe_expected_value(const Parameter& p) {
   switch (p.type) {
     case ValueType::quantity:
       return std::string(describe_dimension(p.dimension));
@@ -64,19 +64,21 @@ std::string describe_expected(const Parameter& p) {
       return "a duration";
     case ValueType::count:
       return "a whole number";
-    case ValueType::how_many:
+    case ValueType::member_count_or_share:
       return "a whole number, a percentage or all";
     case ValueType::number:
       return "a number";
     case ValueType::numbers:
       return "a list of numbers";
     case ValueType::keyword:
-      return p.keywords.size() == 1 ? p.keywords[0] : "one of " + format_list(p.keywords);
+      return p.allowed_keywords.size() == 1 ? p.allowed_keywords[0]
+                                            : "one of " + format_list(p.allowed_keywords);
     case ValueType::text:
       return "a text";
     case ValueType::names:
-      return p.is_single ? fmt::format("the name of a {}", p.refers_to)
-                         : fmt::format("a name or a list of names of {}", pluralise(p.refers_to));
+      return p.takes_single_name
+                 ? fmt::format("the name of a {}", p.referenced_kinds)
+                 : fmt::format("a name or a list of names of {}", pluralise(p.referenced_kinds));
     case ValueType::boolean:
       return "true or false";
     case ValueType::hours:
@@ -84,13 +86,13 @@ std::string describe_expected(const Parameter& p) {
     case ValueType::days:
       return "a day or days of the week, like mon-fri";
     case ValueType::tagged_names:
-      return fmt::format("a name or a list of names of {}, or {{{}: […]}}", pluralise(p.refers_to),
-                         join(p.keywords, ": […]} or {"));
+      return fmt::format("a name or a list of names of {}, or {{{}: […]}}",
+                         pluralise(p.referenced_kinds), join(p.allowed_keywords, ": […]} or {"));
     case ValueType::map:
       return "a map";
     case ValueType::choice: {
       std::vector<std::string> words;
-      for (const Parameter& choice : p.schema->parameters) words.push_back(choice.key);
+      for (const Parameter& choice : p.nested_schema->parameters) words.push_back(choice.key);
       return "one of " + format_list(words);
     }
     case ValueType::list:
@@ -105,22 +107,22 @@ std::string describe_expected(const Parameter& p) {
   return {};
 }
 
-bool SchemaChecker::fail(const YamlValue& node, const std::string& key, const std::string& expected,
-                         const std::string& hint) {
+bool SchemaChecker::report_invalid_value(const YamlValue& node, const std::string& key,
+                                         const std::string& expected, const std::string& hint) {
   diagnostics_.add_error(
       node.span, fmt::format("'{}' is {}; expected {}", key, node.describe(), expected), hint);
   return false;
 }
 
-bool SchemaChecker::check_range(const YamlValue& node, const Parameter& p, double value) {
+bool SchemaChecker::check_bounds(const YamlValue& node, const Parameter& p, double value) {
   if (value < p.min || (p.min_exclusive && value == p.min)) {
-    return fail(
+    return report_invalid_value(
         node, p.key,
         fmt::format("{}{}", p.min_exclusive ? "more than " : "at least ", format_bound(p.min, p)),
         {});
   }
   if (value > p.max || (p.max_exclusive && value == p.max)) {
-    return fail(
+    return report_invalid_value(
         node, p.key,
         fmt::format("{}{}", p.max_exclusive ? "less than " : "at most ", format_bound(p.max, p)),
         {});
@@ -142,33 +144,37 @@ bool SchemaChecker::check_name(const YamlValue& node) {
   return true;
 }
 
-bool SchemaChecker::fail(const YamlValue& node, const Parameter& p, const std::string& hint) {
-  return fail(node, p.key, describe_expected(p), hint);
+bool SchemaChecker::report_invalid_value(const YamlValue& node, const Parameter& p,
+                                         const std::string& hint) {
+  return report_invalid_value(node, p.key, describe_expected_value(p), hint);
 }
 
 bool SchemaChecker::store_number(const YamlValue& node, const Parameter& p,
                                  const ParseResult<double>& parsed, Setting& out) {
-  if (!parsed.value) return fail(node, p.key, parsed.expected, parsed.hint);
-  if (!check_range(node, p, *parsed.value)) return false;
+  if (!parsed.value)
+    return report_invalid_value(node, p.key, parsed.expected_description, parsed.hint);
+  if (!check_bounds(node, p, *parsed.value)) return false;
   out.value = *parsed.value;
   return true;
 }
 
 bool SchemaChecker::check_quantity(const YamlValue& node, const Parameter& p, Setting& out) {
   const bool is_mean = p.type == ValueType::mean_time;
-  ParseResult<double> parsed = parse_with_range(node, is_mean ? Dimension::duration : p.dimension);
+  ParseResult<double> parsed =
+      parse_quantity_with_uncertainty(node, is_mean ? Dimension::duration : p.dimension);
   if (!parsed.value && is_mean && node.text.find('(') != std::string::npos &&
       number_prefix_length(node.text) == 0) {
     const char* const key = p.key == "mttf" ? "time_to_failure" : "time_to_repair";
-    const bool is_alias = out.key_span.begin > node.span.begin;  // the value's anchor comes earlier
+    const bool is_alias = out.key_span.begin > node.span.begin;  // value is at an earlier anchor
     diagnostics_.add_error(is_alias ? node.span : SourceSpan{out.key_span.begin, node.span.end},
                            fmt::format("'{}' is {}; expected a duration", p.key, node.describe()),
                            fmt::format("write {}: {}", key, node.text));
     return false;
   }
   if (!store_number(node, p, parsed, out)) return false;
-  if (const auto range = input_ranges_.find(node.span.begin); range != input_ranges_.end()) {
-    if (!check_range(node, p, range->second.low) || !check_range(node, p, range->second.high)) {
+  if (const auto range = uncertainty_range_by_offset_.find(node.span.begin);
+      range != uncertainty_range_by_offset_.end()) {
+    if (!check_bounds(node, p, range->second.low) || !check_bounds(node, p, range->second.high)) {
       return false;
     }
   }
@@ -180,9 +186,9 @@ bool SchemaChecker::check_quantity(const YamlValue& node, const Parameter& p, Se
   return true;
 }
 
-bool SchemaChecker::check_numbers(const YamlValue& node, const Parameter& p, Setting& out) {
+bool SchemaChecker::check_number_list(const YamlValue& node, const Parameter& p, Setting& out) {
   if (node.kind != YamlValue::Kind::sequence || node.items.empty()) {
-    return fail(node, p, "write [3, 1, 1]");
+    return report_invalid_value(node, p, "write [3, 1, 1]");
   }
   std::vector<double> numbers;
   for (const YamlValue& item : node.items) {
@@ -190,8 +196,8 @@ bool SchemaChecker::check_numbers(const YamlValue& node, const Parameter& p, Set
                             ? parse_number(item.text)
                             : ParseResult<double>{};
     if (!parsed.value) {
-      fail(item, p.key, "a number", {});
-    } else if (check_range(item, p, *parsed.value)) {
+      report_invalid_value(item, p.key, "a number", {});
+    } else if (check_bounds(item, p, *parsed.value)) {
       numbers.push_back(*parsed.value);
     }
   }
@@ -201,7 +207,7 @@ bool SchemaChecker::check_numbers(const YamlValue& node, const Parameter& p, Set
 }
 
 bool SchemaChecker::check_distribution(const YamlValue& node, const Parameter& p, Setting& out) {
-  const std::string text = extract_input_range(node);
+  const std::string text = record_and_strip_uncertainty_range(node);
   ParsedDistribution& result = distribution_cache_[text];
   if (!result.distribution) result = parse_distribution(text, read_file_);
   const bool is_verbatim = !node.is_quoted && node.span.end - node.span.begin == node.text.size();
@@ -211,14 +217,14 @@ bool SchemaChecker::check_distribution(const YamlValue& node, const Parameter& p
   };
   if (result.distribution) {
     out.value = result.distribution;
-    if (result.crew.empty()) return true;
-    out.crew = {result.crew, subspan(text.find(result.crew, 3), result.crew.size())};
+    if (result.crew_name.empty()) return true;
+    out.crew = {result.crew_name, subspan(text.find(result.crew_name, 3), result.crew_name.size())};
     if (p.allows_crew) return true;
     diagnostics_.add_error(node.span, fmt::format("'{}' is not done by a crew", p.key),
-                           "write " + strip_crew(node.text));
+                           "write " + strip_crew_wrapper(node.text));
     return false;
   }
-  if (result.error.message.empty()) return fail(node, p, result.error.hint);
+  if (result.error.message.empty()) return report_invalid_value(node, p, result.error.hint);
   diagnostics_.add_error(subspan(result.error.offset, result.error.length),
                          fmt::format("'{}': {}", p.key, result.error.message), result.error.hint);
   return false;
@@ -229,27 +235,28 @@ bool SchemaChecker::check_names(const YamlValue& node, const Parameter& p, Setti
   bool ok = true;
   if (node.kind == YamlValue::Kind::scalar) {
     names.push_back({node.text, node.span});
-  } else if (p.is_single || node.kind != YamlValue::Kind::sequence || node.items.empty()) {
-    return fail(node, p, {});
+  } else if (p.takes_single_name || node.kind != YamlValue::Kind::sequence || node.items.empty()) {
+    return report_invalid_value(node, p, {});
   }
   for (const YamlValue& item : node.items) {
     if (item.kind == YamlValue::Kind::scalar) {
       names.push_back({item.text, item.span});
     } else {
-      ok = fail(item, p, {});
+      ok = report_invalid_value(item, p, {});
     }
   }
   out.value = std::move(names);
   return ok;
 }
 
-bool SchemaChecker::check_tagged_list(const YamlValue& node, const Parameter& p, Setting& out) {
+bool SchemaChecker::check_tagged_names_list(const YamlValue& node, const Parameter& p,
+                                            Setting& out) {
   std::vector<TaggedNames> found;
   bool ok = true;
   if (node.kind != YamlValue::Kind::sequence) {
     ok = check_tagged_names(node, p, found);
   } else if (node.items.empty()) {
-    return fail(node, p, {});
+    return report_invalid_value(node, p, {});
   }
   for (const YamlValue& item : node.items) ok = check_tagged_names(item, p, found) && ok;
   out.value = std::move(found);
@@ -258,39 +265,40 @@ bool SchemaChecker::check_tagged_list(const YamlValue& node, const Parameter& p,
 
 bool SchemaChecker::check_choice(const YamlValue& node, const Parameter& p, Setting& out) {
   YamlValue map = node;
-  if (node.kind == YamlValue::Kind::scalar) {  // a bare word selects the choice with its defaults
+  if (node.kind == YamlValue::Kind::scalar) {  // a bare choice name uses default settings
     std::vector<std::string> words;
-    for (const Parameter& choice : p.schema->parameters) words.push_back(choice.key);
+    for (const Parameter& choice : p.nested_schema->parameters) words.push_back(choice.key);
     if (!contains(words, node.text)) {
-      return fail(node, p,
-                  closest_name(node.text, words).empty() ? "" : suggestion_for(node.text, words));
+      return report_invalid_value(
+          node, p, closest_name(node.text, words).empty() ? "" : suggestion_for(node.text, words));
     }
     map.kind = YamlValue::Kind::map;
     YamlValue body = map;
     map.entries.push_back({node, std::move(body)});
   }
-  if (map.kind != YamlValue::Kind::map) return fail(node, p, {});
+  if (map.kind != YamlValue::Kind::map) return report_invalid_value(node, p, {});
   const std::size_t error_count = diagnostics_.size();
-  out.value = check_map(map, *p.schema, "'" + p.key + "'");
+  out.value = check_map(map, *p.nested_schema, "'" + p.key + "'");
   return diagnostics_.size() == error_count;
 }
 
 bool SchemaChecker::check_list(const YamlValue& node, const Parameter& p, Setting& out) {
   std::vector<TableEntry> entries;
   for (const YamlValue& item : node.items) {
-    entries.push_back({{{}, item.span}, check_map(item, *p.schema, "a " + p.schema->name)});
+    entries.push_back(
+        {{{}, item.span}, check_map(item, *p.nested_schema, "a " + p.nested_schema->name)});
   }
   out.value = std::move(entries);
   return true;
 }
 
-bool SchemaChecker::check_positions(const YamlValue& node, Setting& out) {
+bool SchemaChecker::check_layout_positions(const YamlValue& node, Setting& out) {
   bool ok = true;
   for (const auto& [key, position] : node.entries) {
     const bool is_pair = position.kind == YamlValue::Kind::sequence && position.items.size() == 2 &&
                          parse_number(position.items[0].text).value &&
                          parse_number(position.items[1].text).value;
-    if (!is_pair) fail(position, key.text, "[x, y]", "write [120, 40]");
+    if (!is_pair) report_invalid_value(position, key.text, "[x, y]", "write [120, 40]");
     ok = ok && is_pair;
   }
   out.value = true;
@@ -299,20 +307,32 @@ bool SchemaChecker::check_positions(const YamlValue& node, Setting& out) {
 
 bool SchemaChecker::check_keyword(const YamlValue& node, const Parameter& p, Setting& out) {
   const bool is_scalar = node.kind == YamlValue::Kind::scalar;
-  if (!is_scalar || !contains(p.keywords, node.text)) {
-    return fail(node, p,
-                is_scalar && p.keywords.size() > 1 ? suggestion_for(node.text, p.keywords) : "");
+  if (!is_scalar || !contains(p.allowed_keywords, node.text)) {
+    return report_invalid_value(node, p,
+                                is_scalar && p.allowed_keywords.size() > 1
+                                    ? suggestion_for(node.text, p.allowed_keywords)
+                                    : "");
   }
   out.value = node.text;
   return true;
 }
 
+bool SchemaChecker::check_number(const YamlValue& node, const Parameter& p, Setting& out) {
+  if (node.kind != YamlValue::Kind::scalar) return report_invalid_value(node, p, {});
+  if (node.is_quoted) {
+    return report_invalid_value(node, p.key, describe_expected_value(p) + " without quotes",
+                                parse_number(node.text).value ? "write " + node.text : "");
+  }
+  return store_number(node, p, (p.type == ValueType::count ? parse_count : parse_number)(node.text),
+                      out);
+}
+
 bool SchemaChecker::check_value(const YamlValue& node, const Parameter& p, Setting& out) {
   const bool is_scalar = node.kind == YamlValue::Kind::scalar;
   const bool is_map = node.kind == YamlValue::Kind::map;
-  out.text = node.text;
+  out.source_text = node.text;
   const auto store_text = [&](bool is_valid, const std::string& hint) {
-    if (!is_scalar || !is_valid) return fail(node, p, hint);
+    if (!is_scalar || !is_valid) return report_invalid_value(node, p, hint);
     out.value = node.text;
     return true;
   };
@@ -320,23 +340,19 @@ bool SchemaChecker::check_value(const YamlValue& node, const Parameter& p, Setti
     case ValueType::quantity:
     case ValueType::mean_time:
       return is_scalar ? check_quantity(node, p, out)
-                       : fail(node, p, fmt::format("write {}", example_values(p.dimension)));
+                       : report_invalid_value(node, p,
+                                              fmt::format("write {}", example_values(p.dimension)));
     case ValueType::count:
     case ValueType::number:
-      if (!is_scalar) return fail(node, p, {});
-      if (node.is_quoted) {
-        return fail(node, p.key, describe_expected(p) + " without quotes",
-                    parse_number(node.text).value ? "write " + node.text : "");
-      }
-      return store_number(
-          node, p, (p.type == ValueType::count ? parse_count : parse_number)(node.text), out);
-    case ValueType::how_many:
+      return check_number(node, p, out);
+    case ValueType::member_count_or_share:
       return store_text(is_scalar && is_valid_member_count(node.text, p), "write 1 or 25 %");
     case ValueType::numbers:
-      return check_numbers(node, p, out);
+      return check_number_list(node, p, out);
     case ValueType::distribution:
       return is_scalar ? check_distribution(node, p, out)
-                       : fail(node, p, "write 4h, 240min, or lognormal(median=3h p95=9h)");
+                       : report_invalid_value(node, p,
+                                              "write 4h, 240min, or lognormal(median=3h p95=9h)");
     case ValueType::keyword:
       return check_keyword(node, p, out);
     case ValueType::text:
@@ -345,7 +361,7 @@ bool SchemaChecker::check_value(const YamlValue& node, const Parameter& p, Setti
       return check_names(node, p, out);
     case ValueType::boolean:
       if (!is_scalar || node.is_quoted || (node.text != "true" && node.text != "false")) {
-        return fail(node, p, {});
+        return report_invalid_value(node, p, {});
       }
       out.value = node.text == "true";
       return true;
@@ -356,29 +372,30 @@ bool SchemaChecker::check_value(const YamlValue& node, const Parameter& p, Setti
       return store_text(is_scalar && parse_days(node.text),
                         "write mon, tue, wed, thu, fri, sat, sun or mon-fri");
     case ValueType::tagged_names:
-      return check_tagged_list(node, p, out);
+      return check_tagged_names_list(node, p, out);
     case ValueType::map:
-      if (!is_map) return fail(node, p, {});
-      out.value = check_map(node, *p.schema, "'" + p.key + "'");
+      if (!is_map) return report_invalid_value(node, p, {});
+      out.value = check_map(node, *p.nested_schema, "'" + p.key + "'");
       return true;
     case ValueType::choice:
       return check_choice(node, p, out);
     case ValueType::list:
-      return node.kind == YamlValue::Kind::sequence ? check_list(node, p, out) : fail(node, p, {});
+      return node.kind == YamlValue::Kind::sequence ? check_list(node, p, out)
+                                                    : report_invalid_value(node, p, {});
     case ValueType::table:
-      if (!is_map) return fail(node, p, {});
-      out.value = check_table(node, *p.schema, p.key);
+      if (!is_map) return report_invalid_value(node, p, {});
+      out.value = check_named_entries(node, *p.nested_schema, p.key);
       return true;
     case ValueType::any:
       out.value = true;
       return true;
     case ValueType::positions:
-      return is_map ? check_positions(node, out) : fail(node, p, {});
+      return is_map ? check_layout_positions(node, out) : report_invalid_value(node, p, {});
   }
   return false;
 }
 
-std::string SchemaChecker::extract_input_range(const YamlValue& node) {
+std::string SchemaChecker::record_and_strip_uncertainty_range(const YamlValue& node) {
   const std::string& text = node.text;
   const std::size_t dots = text.find("..");
   const std::size_t open = dots == std::string::npos ? dots : text.rfind('(', dots);
@@ -388,17 +405,18 @@ std::string SchemaChecker::extract_input_range(const YamlValue& node) {
   const std::size_t begin = last == std::string::npos ? last : text.find_last_of("=( ", last);
   if (last == std::string::npos) return text;
   YamlValue value = node;
-  // A bare duration has begin == npos, so the value starts at 0.
+  // If the duration starts the text, `begin` is npos and `begin + 1` wraps around to 0.
   value.text = text.substr(begin + 1, close - begin);
-  if (!parse_with_range(value, Dimension::duration).value) return text;
-  InputRange& range = input_ranges_[node.span.begin];
-  range.prefix = text.substr(0, begin + 1);
-  range.suffix = text.substr(close + 1);
-  return range.prefix + range.value_text + range.suffix;
+  if (!parse_quantity_with_uncertainty(value, Dimension::duration).value) return text;
+  UncertaintyRange& range = uncertainty_range_by_offset_[node.span.begin];
+  range.text_before_value = text.substr(0, begin + 1);
+  range.text_after_value = text.substr(close + 1);
+  return range.text_before_value + range.nominal_text + range.text_after_value;
 }
 
-ParseResult<double> SchemaChecker::parse_with_range(const YamlValue& node, Dimension dimension) {
-  const std::optional<InputRangeText> range_text = split_range(node.text);
+ParseResult<double> SchemaChecker::parse_quantity_with_uncertainty(const YamlValue& node,
+                                                                   Dimension dimension) {
+  const std::optional<UncertaintyRangeText> range_text = split_uncertainty_range(node.text);
   if (!range_text) return parse_quantity(node.text, dimension);
   ParseResult<double> value = parse_quantity(range_text->value, dimension);
   const ParseResult<double> low = parse_quantity(range_text->low, dimension);
@@ -413,7 +431,7 @@ ParseResult<double> SchemaChecker::parse_with_range(const YamlValue& node, Dimen
                         describe_dimension(dimension)),
             "write 90d (60d..150d)"};
   }
-  input_ranges_[node.span.begin] = {
+  uncertainty_range_by_offset_[node.span.begin] = {
       node.span, std::string(range_text->value), dimension, *value.value, *low.value, *high.value};
   return value;
 }
@@ -426,13 +444,13 @@ bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p
     return true;
   }
   const bool has_one_key = node.kind == YamlValue::Kind::map && node.entries.size() == 1;
-  const auto tag =
-      has_one_key ? std::ranges::find(p.keywords, node.entries[0].key.text) : p.keywords.end();
-  if (tag == p.keywords.end()) {
+  const auto tag = has_one_key ? std::ranges::find(p.allowed_keywords, node.entries[0].key.text)
+                               : p.allowed_keywords.end();
+  if (tag == p.allowed_keywords.end()) {
     diagnostics_.add_error(
         has_one_key ? node.entries[0].key.span : node.span,
-        fmt::format("'{}' is {}; expected {}", p.key, node.describe(), describe_expected(p)),
-        has_one_key ? suggestion_for(node.entries[0].key.text, p.keywords) : std::string());
+        fmt::format("'{}' is {}; expected {}", p.key, node.describe(), describe_expected_value(p)),
+        has_one_key ? suggestion_for(node.entries[0].key.text, p.allowed_keywords) : std::string());
     return false;
   }
   const YamlValue& names = node.entries[0].value;
@@ -440,12 +458,14 @@ bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p
   if (names.kind == YamlValue::Kind::scalar) tagged.names.push_back({names.text, names.span});
   for (const YamlValue& item : names.items) {
     if (item.kind != YamlValue::Kind::scalar) {
-      return fail(item, *tag, fmt::format("the name of a {}", p.refers_to), {});
+      return report_invalid_value(item, *tag, fmt::format("the name of a {}", p.referenced_kinds),
+                                  {});
     }
     tagged.names.push_back({item.text, item.span});
   }
   if (tagged.names.empty()) {
-    return fail(names, *tag, fmt::format("a list of names of {}", pluralise(p.refers_to)), {});
+    return report_invalid_value(
+        names, *tag, fmt::format("a list of names of {}", pluralise(p.referenced_kinds)), {});
   }
   found.push_back(std::move(tagged));
   return true;
@@ -460,21 +480,21 @@ std::optional<Setting> SchemaChecker::default_setting(const Parameter& p) {
   return setting;
 }
 
-void SchemaChecker::check_entry(const YamlValue& key, const YamlValue& child, const Parameter& p,
-                                Settings& settings) {
-  if (!p.missing_feature.empty()) {
+void SchemaChecker::check_and_store_map_entry(const YamlValue& key, const YamlValue& child,
+                                              const Parameter& p, Settings& settings) {
+  if (!p.unimplemented_feature.empty()) {
     diagnostics_.add_error(key.span, fmt::format("'{}' is not supported yet: it comes with {}",
-                                                 p.key, p.missing_feature));
+                                                 p.key, p.unimplemented_feature));
     return;
   }
   if (child.kind == YamlValue::Kind::null && p.type != ValueType::table) {
     diagnostics_.add_error(
-        key.span, fmt::format("'{}' has no value; expected {}", p.key, describe_expected(p)));
-    settings.invalid.emplace(p.key, default_setting(p).value_or(Setting{}));
+        key.span, fmt::format("'{}' has no value; expected {}", p.key, describe_expected_value(p)));
+    settings.invalid_values.emplace(p.key, default_setting(p).value_or(Setting{}));
     return;
   }
   Setting setting;
-  setting.span = child.span;
+  setting.value_span = child.span;
   setting.key_span = key.span;
   bool ok = true;
   if (child.kind == YamlValue::Kind::null) {
@@ -488,7 +508,7 @@ void SchemaChecker::check_entry(const YamlValue& key, const YamlValue& child, co
   if (ok) {
     settings.values.emplace(p.key, std::move(setting));
   } else {
-    settings.invalid.emplace(p.key, default_setting(p).value_or(Setting{}));
+    settings.invalid_values.emplace(p.key, default_setting(p).value_or(Setting{}));
   }
 }
 
@@ -497,7 +517,7 @@ void SchemaChecker::check_missing_keys(const MapSchema& schema,
                                        const std::vector<std::string>& given_keys, SourceSpan span,
                                        const std::string& label, Settings& settings) {
   const auto is_given = [&](const std::string& key) { return contains(given_keys, key); };
-  for (const auto& alternatives : schema.exactly_one_of) {
+  for (const auto& alternatives : schema.exactly_one_of_keys) {
     std::vector<std::string> given_in_set;
     std::ranges::copy_if(alternatives, std::back_inserter(given_in_set), is_given);
     if (given_in_set.empty()) {
@@ -516,11 +536,11 @@ void SchemaChecker::check_missing_keys(const MapSchema& schema,
     const auto is_given_alias = [&](const Parameter& other) {
       return other.replaced_by == p.key && is_given(other.key);
     };
-    if (!p.missing_feature.empty() || is_given(p.key)) continue;
+    if (!p.unimplemented_feature.empty() || is_given(p.key)) continue;
     if (p.is_required && std::ranges::none_of(schema.parameters, is_given_alias)) {
       std::string message =
-          fmt::format("{} has no '{}'; expected {}", label, p.key, describe_expected(p));
-      p.type == ValueType::table ? diagnostics_.add_missing_section(span, std::move(message))
+          fmt::format("{} has no '{}'; expected {}", label, p.key, describe_expected_value(p));
+      p.type == ValueType::table ? diagnostics_.add_missing_section_error(span, std::move(message))
                                  : diagnostics_.add_error(span, std::move(message));
     } else if (auto setting = default_setting(p)) {
       settings.values.emplace(p.key, std::move(*setting));
@@ -528,10 +548,12 @@ void SchemaChecker::check_missing_keys(const MapSchema& schema,
   }
 }
 
-void SchemaChecker::check_source(const YamlValue& node) {
-  if (node.kind == YamlValue::Kind::sequence) fail(node, "source", "a text, or a map of texts", {});
+void SchemaChecker::check_citation(const YamlValue& node) {
+  if (node.kind == YamlValue::Kind::sequence)
+    report_invalid_value(node, "source", "a text, or a map of texts", {});
   for (const auto& [key, text] : node.entries) {
-    if (text.kind != YamlValue::Kind::scalar) fail(text, key.text, "the text of its source", {});
+    if (text.kind != YamlValue::Kind::scalar)
+      report_invalid_value(text, key.text, "the text of its source", {});
   }
 }
 
@@ -551,17 +573,17 @@ Settings SchemaChecker::check_map(const YamlValue& node, const MapSchema& schema
     if (const Parameter* const p = find_parameter(schema, key.text)) {
       if (is_explicit_null(child) && !p->is_required && p->type != ValueType::table) continue;
       given.push_back(p->key);
-      check_entry(key, child, *p, settings);
+      check_and_store_map_entry(key, child, *p, settings);
       continue;
     }
     if (key.text == "source") {
-      check_source(child);
+      check_citation(child);
       continue;
     }
     std::vector<std::string> keys{"source"};
     std::vector<std::string> absent_keys;  // keys that could still be added
     for (const Parameter& p : schema.parameters) {
-      if (!p.missing_feature.empty()) continue;
+      if (!p.unimplemented_feature.empty()) continue;
       keys.push_back(p.key);
       if (node.find(p.key) == nullptr && p.replaced_by.empty()) absent_keys.push_back(p.key);
     }
@@ -575,8 +597,9 @@ Settings SchemaChecker::check_map(const YamlValue& node, const MapSchema& schema
   return settings;
 }
 
-std::vector<TableEntry> SchemaChecker::check_table(const YamlValue& node, const MapSchema& schema,
-                                                   const std::string& label) {
+std::vector<TableEntry> SchemaChecker::check_named_entries(const YamlValue& node,
+                                                           const MapSchema& schema,
+                                                           const std::string& label) {
   std::vector<TableEntry> entries;
   if (node.kind != YamlValue::Kind::map) {
     if (node.kind != YamlValue::Kind::null) {

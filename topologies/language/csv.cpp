@@ -8,17 +8,17 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kSniffBytes = 65536;   // enough to detect the separator
-constexpr char kSpaceSeparator = ' ';        // stands for one or more spaces
-constexpr char kMultiSpaceSeparator = '\v';  // stands for two or more spaces
+constexpr std::size_t kSeparatorDetectionBytes = 65536;  // length of the prefix that is examined
+constexpr char kSpaceSeparator = ' ';                    // stands for one or more spaces
+constexpr char kMultiSpaceSeparator = '\v';              // stands for two or more spaces
 
-bool is_padding(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\0'; }
+bool is_cell_padding(char c) { return c == ' ' || c == '\t' || c == '\r' || c == '\0'; }
 bool is_space_separator(char separator) {
   return separator == kSpaceSeparator || separator == kMultiSpaceSeparator;
 }
 bool is_ascii_digit(char c) { return c >= '0' && c <= '9'; }
 
-/// Returns false for empty text and for ruling such as "---", "+-----+" or ";;;".
+/// Returns false for empty text and for table borders such as "---", "+-----+" or ";;;".
 bool has_cell_content(std::string_view text) {
   return text.find_first_not_of("-=_+:|;,. \t") != std::string_view::npos;
 }
@@ -48,7 +48,7 @@ CsvTable::CsvTable(std::string_view text, CommaRole comma) : text_(text) {
 }
 
 void CsvTable::choose_separator(CommaRole comma) {
-  std::size_t sniff_end = std::min(text_.size(), kSniffBytes);
+  std::size_t sniff_end = std::min(text_.size(), kSeparatorDetectionBytes);
   if (sniff_end < text_.size()) {
     const std::size_t line_end = text_.rfind('\n', sniff_end);
     sniff_end = line_end == std::string_view::npos ? text_.size() : line_end;
@@ -84,15 +84,14 @@ void CsvTable::choose_separator(CommaRole comma) {
           text_.substr(first.begin, last.begin + last.length - first.begin);
       duration_rows += parse_cell_duration(line, DecimalMark::point, 0.0) ? 1 : 0;
     }
-    // The +1 allows for R's header, which has no cell above the row names.
+    // The +1 tolerates one short row: in tables written by R, the header lacks its first cell.
     const bool fits_most_rows = best_count > 0 && 5 * (best_count + 1) >= 4 * rows_.size();
     if (!fits_most_rows || 2 * duration_rows >= rows_.size()) best = 0;
   }
   separator_ = best;
 }
 
-/// Returns true if the text is a single column of numbers with decimal commas, with optional
-/// header.
+/// Returns true if the text is one column of numbers with decimal commas, with optional header.
 bool CsvTable::has_decimal_commas(CommaRole comma) {
   const auto text = [&](const RowExtent& row, std::size_t i) {
     const RawCell& cell = cells_[row.first_cell + i];
@@ -126,7 +125,7 @@ bool CsvTable::has_decimal_commas(CommaRole comma) {
 void CsvTable::parse_rows(char separator, std::size_t end) {
   cells_.clear();
   rows_.clear();
-  unescaped_by_offset_.clear();
+  unescaped_text_by_offset_.clear();
   unclosed_quote_.reset();
   const std::string_view full_text = text_;
   text_ = full_text.substr(0, end);
@@ -156,24 +155,24 @@ void CsvTable::parse_rows(char separator, std::size_t end) {
 
 bool CsvTable::is_cell_end(char separator, std::size_t pos) const {
   return pos >= text_.size() || text_[pos] == '\n' || text_[pos] == separator ||
-         (separator == kSpaceSeparator && is_padding(text_[pos])) ||
-         (separator == kMultiSpaceSeparator && is_padding(text_[pos]) &&
-          (pos + 1 == text_.size() || is_padding(text_[pos + 1]) || text_[pos + 1] == '\n'));
+         (separator == kSpaceSeparator && is_cell_padding(text_[pos])) ||
+         (separator == kMultiSpaceSeparator && is_cell_padding(text_[pos]) &&
+          (pos + 1 == text_.size() || is_cell_padding(text_[pos + 1]) || text_[pos + 1] == '\n'));
 }
 
 std::size_t CsvTable::parse_cell(char separator, std::size_t pos) {
-  while (pos < text_.size() && text_[pos] != separator && is_padding(text_[pos])) ++pos;
-  while (is_space_separator(separator) && pos < text_.size() && is_padding(text_[pos])) ++pos;
+  while (pos < text_.size() && text_[pos] != separator && is_cell_padding(text_[pos])) ++pos;
+  while (is_space_separator(separator) && pos < text_.size() && is_cell_padding(text_[pos])) ++pos;
   if (pos < text_.size() && text_[pos] == '"') {
     if (const auto next = parse_quoted_cell(separator, pos)) return *next;
   }
   const std::size_t begin = pos;
   while (!is_cell_end(separator, pos)) ++pos;
   std::size_t end = pos;
-  while (end > begin && is_padding(text_[end - 1])) --end;
+  while (end > begin && is_cell_padding(text_[end - 1])) --end;
   cells_.push_back({static_cast<std::uint32_t>(begin),
                     static_cast<std::uint32_t>(end - begin) & 0x3FFFFFFFU, 0, 0});
-  while (is_space_separator(separator) && pos < text_.size() && is_padding(text_[pos])) ++pos;
+  while (is_space_separator(separator) && pos < text_.size() && is_cell_padding(text_[pos])) ++pos;
   return pos;
 }
 
@@ -196,7 +195,7 @@ std::optional<std::size_t> CsvTable::parse_quoted_cell(char separator, std::size
     }
   }
   std::size_t next = end == std::string_view::npos ? text_.size() : end + 1;
-  while (next < text_.size() && !is_cell_end(separator, next) && is_padding(text_[next])) {
+  while (next < text_.size() && !is_cell_end(separator, next) && is_cell_padding(text_[next])) {
     ++next;
   }
   if (end == std::string_view::npos || !is_cell_end(separator, next)) {
@@ -216,7 +215,7 @@ std::optional<std::size_t> CsvTable::parse_quoted_cell(char separator, std::size
       if ((text_[i] == '"' || text_[i] == '\\') && i + 1 < end && text_[i + 1] == '"') ++i;
       unescaped += text_[i];
     }
-    unescaped_by_offset_.emplace(static_cast<std::uint32_t>(begin), std::move(unescaped));
+    unescaped_text_by_offset_.emplace(static_cast<std::uint32_t>(begin), std::move(unescaped));
   }
   return next;
 }
@@ -230,12 +229,13 @@ CsvCell CsvTable::cell(std::size_t row, std::size_t column) const {
   }
   const RawCell& cell = cells_[extent.first_cell + column];
   std::string_view text = cell.has_escapes != 0
-                              ? std::string_view(unescaped_by_offset_.find(cell.begin)->second)
+                              ? std::string_view(unescaped_text_by_offset_.find(cell.begin)->second)
                               : text_.substr(cell.begin, cell.length);
   if (cell.is_quoted != 0) {
-    while (!text.empty() && (is_padding(text.front()) || text.front() == '\n'))
+    while (!text.empty() && (is_cell_padding(text.front()) || text.front() == '\n'))
       text.remove_prefix(1);
-    while (!text.empty() && (is_padding(text.back()) || text.back() == '\n')) text.remove_suffix(1);
+    while (!text.empty() && (is_cell_padding(text.back()) || text.back() == '\n'))
+      text.remove_suffix(1);
   }
   if (text.size() > 1 && text.front() == '\'' && text.back() == '\'') {
     text = text.substr(1, text.size() - 2);
@@ -243,7 +243,7 @@ CsvCell CsvTable::cell(std::size_t row, std::size_t column) const {
   return {text, {cell.begin, cell.begin + cell.length}, cell.is_quoted != 0};
 }
 
-std::string detect_other_format(std::string_view text) {
+std::string detect_non_csv_format(std::string_view text) {
   if (text.starts_with("PK\x03\x04")) {
     const std::string_view prefix = text.substr(0, 4000);
     if (prefix.find("opendocument") != prefix.npos) return "an OpenDocument file";

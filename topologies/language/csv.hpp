@@ -68,13 +68,13 @@ class CsvTable {
   std::vector<RawCell> cells_;
   std::vector<RowExtent> rows_;
   /// Text of the cells that have escaped quotes.
-  std::unordered_map<std::uint32_t, std::string> unescaped_by_offset_;
+  std::unordered_map<std::uint32_t, std::string> unescaped_text_by_offset_;
   std::optional<SourceSpan> unclosed_quote_;
   char separator_ = 0;
   bool is_comma_ambiguous_ = false;
 };
 
 /// Returns the format of a file that is not a text table, e.g. "an Excel workbook"; otherwise "".
-std::string detect_other_format(std::string_view text);
+std::string detect_non_csv_format(std::string_view text);
 
 }  // namespace nines

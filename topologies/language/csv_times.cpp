@@ -22,7 +22,7 @@ bool is_digit_at(std::string_view text, std::size_t pos) {
 }
 
 /// Returns true if exactly three digits start at `pos`, as after a thousands separator.
-bool is_digit_group_at(std::string_view text, std::size_t pos) {
+bool has_exactly_three_digits_at(std::string_view text, std::size_t pos) {
   return is_digit_at(text, pos) && is_digit_at(text, pos + 1) && is_digit_at(text, pos + 2) &&
          !is_digit_at(text, pos + 3);
 }
@@ -37,7 +37,7 @@ std::size_t scan_integer_part(std::string_view text, std::size_t pos, char decim
   const char mark = pos < text.size() ? text[pos] : '\0';
   const bool is_separator = mark == ' ' || mark == '\'' || mark == (decimal == '.' ? ',' : '.');
   while (is_separator && pos < text.size() && text[pos] == mark &&
-         is_digit_group_at(text, pos + 1)) {
+         has_exactly_three_digits_at(text, pos + 1)) {
     digits.append(text.substr(pos + 1, 3));
     pos += 4;
   }
@@ -50,7 +50,7 @@ bool contains_digit(std::string_view text) {
 
 using SecondsByUnit = std::unordered_map<std::string_view, double>;
 
-const SecondsByUnit& units_by_name() {
+const SecondsByUnit& seconds_by_unit_name() {
   static const SecondsByUnit units = [] {
     constexpr double kDays = kCsvDay_s;
     const std::vector<std::pair<double, std::vector<std::string_view>>> names{
@@ -88,13 +88,14 @@ std::optional<double> parse_unit_suffix(std::string_view word) {
   constexpr std::array kSuffixes{"sekunden", "minuten", "stunden", "wochen", "monate", "jahre",
                                  "일수",     "개월수",  "개월",    "년수",   "연수"};
   for (const std::string_view suffix : kSuffixes) {
-    if (word.size() > suffix.size() && word.ends_with(suffix)) return units_by_name().at(suffix);
+    if (word.size() > suffix.size() && word.ends_with(suffix))
+      return seconds_by_unit_name().at(suffix);
   }
   return std::nullopt;
 }
 
 /// Returns true for units of usage, such as km or cycles, which cannot be converted to time.
-bool is_usage_unit(std::string_view word) {
+bool is_distance_or_cycle_unit(std::string_view word) {
   constexpr std::array kUsageUnits{
       "km",         "kms",         "miles",        "mile",   "mi",    "cycles",
       "cycle",      "kcycles",     "revolutions",  "revs",   "rev",   "ops",
@@ -204,7 +205,7 @@ std::optional<double> parse_duration_terms(std::string_view text, DecimalMark ma
     // Read "m" as minutes, as in "1h30m". On its own, as in "45m", it could also mean months.
     const auto unit = word == "m" ? std::optional(kMinute_s) : seconds_per_unit(word);
     if (!unit) return std::nullopt;
-    // abbreviation: "4 hrs."
+    // Skip the full stop of an abbreviated unit, as in "4 hrs.".
     if (text.starts_with('.') && !text.starts_with("..")) text.remove_prefix(1);
     sum_s += *number * *unit;
     has_term = true;
@@ -255,28 +256,30 @@ void DecimalMarkDetector::add_cell(std::string_view cell) {
   if (cell.find_first_of(".,") == std::string_view::npos || !contains_digit(cell)) return;
   const auto point = parse_cell_duration(cell, DecimalMark::point, 0.0);
   const auto comma = parse_cell_duration(cell, DecimalMark::comma, 0.0);
-  if (point && !comma) ++point_only_count_;
-  if (comma && !point) ++comma_only_count_;
-  if (point && comma && point->amount != comma->amount && ambiguous_cell_.empty())
+  if (point && !comma) ++cells_needing_decimal_point_;
+  if (comma && !point) ++cells_needing_decimal_comma_;
+  if (point && comma && point->seconds_or_bare_number != comma->seconds_or_bare_number &&
+      ambiguous_cell_.empty())
     ambiguous_cell_ = cell;
 }
 
 std::optional<DecimalMark> DecimalMarkDetector::detected_mark() const {
-  if (point_only_count_ == comma_only_count_) return std::nullopt;
-  return point_only_count_ > comma_only_count_ ? DecimalMark::point : DecimalMark::comma;
+  if (cells_needing_decimal_point_ == cells_needing_decimal_comma_) return std::nullopt;
+  return cells_needing_decimal_point_ > cells_needing_decimal_comma_ ? DecimalMark::point
+                                                                     : DecimalMark::comma;
 }
 
 std::optional<double> seconds_per_unit(std::string_view word) {
-  const auto found = units_by_name().find(word);
-  return found == units_by_name().end() ? std::nullopt : std::optional(found->second);
+  const auto found = seconds_by_unit_name().find(word);
+  return found == seconds_by_unit_name().end() ? std::nullopt : std::optional(found->second);
 }
 
-HeaderUnit parse_header_unit(std::string_view name) {
+ColumnHeaderTimeUnit parse_header_unit(std::string_view name) {
   const std::vector<std::string> bracketed = split_folded_words(last_bracketed_text(name));
   const std::vector<std::string> words = bracketed.empty() ? split_folded_words(name) : bracketed;
   const auto find_unit = [](const std::vector<std::string>& candidates) -> std::optional<double> {
     for (std::size_t i = candidates.size(); i-- > 0;) {
-      // "second", "min" and single letters count only as the last word: "hours at second failure".
+      // "second", "min" and single letters are units only at the end (cf. "at second failure").
       const bool is_last = i + 1 == candidates.size();
       if (!is_last &&
           (candidates[i].size() < 2 || candidates[i] == "second" || candidates[i] == "min"))
@@ -305,7 +308,7 @@ HeaderUnit parse_header_unit(std::string_view name) {
   if (!bracketed.empty() && bracketed.size() == 1 && bracketed[0].size() <= 12)
     return {{}, bracketed[0]};
   for (const std::string& word : words) {
-    if (is_usage_unit(word)) return {{}, word};
+    if (is_distance_or_cycle_unit(word)) return {{}, word};
   }
   return {};
 }
@@ -332,13 +335,13 @@ std::optional<CellDuration> parse_cell_duration(std::string_view text, DecimalMa
   skip_chars(text, " ");
   if (text.empty()) return std::nullopt;
   if (const auto number = parse_cell_number(text, mark)) {
-    time.amount = *number;
+    time.seconds_or_bare_number = *number;
     return time;
   }
   auto seconds = parse_duration_terms(text, mark, unit_s);
   if (!seconds) seconds = parse_iso_duration(text, mark);
   if (!seconds) return std::nullopt;
-  time.amount = *seconds;
+  time.seconds_or_bare_number = *seconds;
   time.has_unit = true;
   return time;
 }
@@ -355,7 +358,7 @@ bool is_missing_value(std::string_view text) {
   return word.empty() || std::find(kWords.begin(), kWords.end(), word) != kWords.end();
 }
 
-bool is_total_label(std::string_view text) {
+bool is_totals_row_label(std::string_view text) {
   constexpr std::size_t kMaxLength = 40;
   if (text.empty() || text.size() > kMaxLength || (text.front() >= '0' && text.front() <= '9')) {
     return false;

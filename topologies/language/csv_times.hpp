@@ -25,8 +25,8 @@ class DecimalMarkDetector {
   std::string_view ambiguous_cell() const { return ambiguous_cell_; }
 
  private:
-  std::size_t point_only_count_ = 0;
-  std::size_t comma_only_count_ = 0;
+  std::size_t cells_needing_decimal_point_ = 0;
+  std::size_t cells_needing_decimal_comma_ = 0;
   std::string_view ambiguous_cell_;
 };
 
@@ -34,14 +34,14 @@ class DecimalMarkDetector {
 std::optional<double> seconds_per_unit(std::string_view word);
 
 /// The time unit in a column header such as "age_hrs", "Alter (Tage)" or "thousands of hours".
-struct HeaderUnit {
+struct ColumnHeaderTimeUnit {
   std::optional<double> unit_s;
   std::string unknown_unit;  ///< a word that looks like a unit, but is no known time unit
 };
-HeaderUnit parse_header_unit(std::string_view name);
+ColumnHeaderTimeUnit parse_header_unit(std::string_view name);
 
 struct CellDuration {
-  double amount = 0.0;  ///< in seconds if `has_unit`, otherwise the bare number
+  double seconds_or_bare_number = 0.0;  ///< in seconds if `has_unit`, otherwise the bare number
   bool has_unit = false;
   bool is_censored = false;  ///< "100+" or ">100": the true duration is longer
 };
@@ -52,6 +52,6 @@ std::optional<CellDuration> parse_cell_duration(std::string_view text, DecimalMa
 /// Returns true for placeholders such as "", "NA", "NULL", "-" and "#N/A".
 bool is_missing_value(std::string_view text);
 /// Returns true for the label of a totals row, such as "Total", "Summe (3)" or "합계".
-bool is_total_label(std::string_view text);
+bool is_totals_row_label(std::string_view text);
 
 }  // namespace nines

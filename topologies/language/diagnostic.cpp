@@ -46,24 +46,24 @@ void Diagnostics::add_warning(SourceSpan span, std::string message, std::string 
   diagnostics_.push_back({span, std::move(message), std::move(hint), true});
 }
 
-void Diagnostics::add_missing_section(SourceSpan span, std::string message) {
+void Diagnostics::add_missing_section_error(SourceSpan span, std::string message) {
   diagnostics_.push_back({span, std::move(message), {}, false, false, true});
 }
 
-void Diagnostics::add_no_effect(const Settings& settings, const char* key,
-                                const std::string& reason, std::string hint) {
+void Diagnostics::add_ineffective_key_error(const Settings& settings, const char* key,
+                                            const std::string& reason, std::string hint) {
   if (!settings.is_explicit(key)) return;
   add_error(settings.at(key).key_span, fmt::format("'{}' has no effect: {}", key, reason),
             std::move(hint));
 }
 
-void Diagnostics::add_capacity_error(SourceSpan span, std::string message, std::string hint) {
+void Diagnostics::add_host_capacity_error(SourceSpan span, std::string message, std::string hint) {
   const std::size_t old_size = diagnostics_.size();
   add_error(span, std::move(message), std::move(hint));
-  if (diagnostics_.size() > old_size) diagnostics_.back().is_capacity_error = true;
+  if (diagnostics_.size() > old_size) diagnostics_.back().is_host_capacity_error = true;
 }
 
-void Diagnostics::add_unused_entry(SourceSpan span, std::string message, std::string hint) {
+void Diagnostics::add_unused_entry_error(SourceSpan span, std::string message, std::string hint) {
   diagnostics_.push_back({span, std::move(message), std::move(hint), false, true});
 }
 
@@ -82,7 +82,7 @@ std::vector<Diagnostic> Diagnostics::sorted() const {
 std::string format_diagnostic(const Diagnostic& diagnostic, const SourceText& source) {
   const SourceText::LineColumn position = source.position(diagnostic.span.begin);
   const std::string location =
-      source.is_in_option(diagnostic.span)
+      source.is_in_cli_option(diagnostic.span)
           ? "nines"
           : fmt::format("{}:{}:{}", source.path(), position.line, position.column);
   std::string out = fmt::format("{}: {}: {}\n", location,

@@ -14,21 +14,21 @@ struct Diagnostic {
   std::string message;  ///< what is wrong, and what was expected
   std::string hint;     ///< suggested fix; may be empty
   bool is_warning = false;
-  bool is_unused_entry = false;     ///< nothing refers to the entry at `span`
-  bool is_missing_section = false;  ///< a required section, such as `groups`, is absent
-  bool is_capacity_error = false;   ///< hosts are too small for their workloads
+  bool is_unused_entry = false;         ///< nothing refers to the entry at `span`
+  bool is_missing_section = false;      ///< a required section, such as `groups`, is absent
+  bool is_host_capacity_error = false;  ///< hosts are too small for their workloads
 };
 
 class Diagnostics {
  public:
   void add_error(SourceSpan span, std::string message, std::string hint = {});
   void add_warning(SourceSpan span, std::string message, std::string hint);
-  void add_missing_section(SourceSpan span, std::string message);
+  void add_missing_section_error(SourceSpan span, std::string message);
   /// Reports that `key` has no effect, but only if the document sets `key` in `settings`.
-  void add_no_effect(const Settings& settings, const char* key, const std::string& reason,
-                     std::string hint = {});
-  void add_unused_entry(SourceSpan span, std::string message, std::string hint = {});
-  void add_capacity_error(SourceSpan span, std::string message, std::string hint);
+  void add_ineffective_key_error(const Settings& settings, const char* key,
+                                 const std::string& reason, std::string hint = {});
+  void add_unused_entry_error(SourceSpan span, std::string message, std::string hint = {});
+  void add_host_capacity_error(SourceSpan span, std::string message, std::string hint);
   bool empty() const { return diagnostics_.empty(); }
   std::size_t size() const { return diagnostics_.size(); }
   /// Returns the diagnostics in text order, without duplicates.

@@ -30,17 +30,17 @@ struct DistributionArgument {
   std::size_t value_offset = 0;
 };
 
-struct DistributionException {
-  DistributionError error;
+struct DistributionParseException {
+  DistributionParseError error;
 };
 
-/// Recursive-descent parser for one distribution. Throws `DistributionException` on an error.
+/// Recursive-descent parser for one distribution. Throws `DistributionParseException` on an error.
 class DistributionParser {
  public:
   DistributionParser(std::string_view full_text, const FileReader& read_file)
       : text_(full_text), read_file_(read_file) {}
 
-  const std::string& crew() const { return crew_; }
+  const std::string& crew_name() const { return crew_name_; }
 
   DistributionPtr parse(std::size_t begin, std::size_t end, std::size_t depth) {
     while (begin < end && text_[begin] == ' ') ++begin;
@@ -51,41 +51,44 @@ class DistributionParser {
     const std::size_t open = text.find('(');
     if (open == std::string_view::npos) return parse_constant(begin, text);
 
-    current_name_ = std::string(text.substr(0, open));
-    const bool is_known = std::ranges::any_of(
-        distribution_syntaxes(),
-        [&](const DistributionSyntax& syntax) { return syntax.name == current_name_; });
-    if (!is_known || current_name_ == "never") {
-      if (number_prefix_length(current_name_) > 0) {
+    current_distribution_name_ = std::string(text.substr(0, open));
+    const bool is_known =
+        std::ranges::any_of(distribution_syntaxes(), [&](const DistributionSyntaxHelp& syntax) {
+          return syntax.name == current_distribution_name_;
+        });
+    if (!is_known || current_distribution_name_ == "never") {
+      if (number_prefix_length(current_distribution_name_) > 0) {
         fail(begin, text.size(), "", std::string(kDistributionHint));
       }
       std::vector<std::string> names;
-      for (const DistributionSyntax& syntax : distribution_syntaxes())
+      for (const DistributionSyntaxHelp& syntax : distribution_syntaxes())
         names.emplace_back(syntax.name);
-      fail(begin, open, fmt::format("'{}' is no distribution", current_name_),
-           suggestion_for(current_name_, names));
+      fail(begin, open, fmt::format("'{}' is no distribution", current_distribution_name_),
+           suggestion_for(current_distribution_name_, names));
     }
     if (text.back() != ')') {
       const auto missing = std::ranges::count(text, '(') - std::ranges::count(text, ')');
-      if (missing <= 0)
-        fail(begin, text.size(), fmt::format("text behind the law '{}'", current_name_), {});
-      fail(begin, text.size(), fmt::format("'{}(' is not closed", current_name_),
+      if (missing <= 0) {
+        fail(begin, text.size(),
+             fmt::format("text behind the law '{}'", current_distribution_name_), {});
+      }
+      fail(begin, text.size(), fmt::format("'{}(' is not closed", current_distribution_name_),
            fmt::format("write {}{}", text, std::string(static_cast<std::size_t>(missing), ')')));
     }
-    const std::string name = current_name_;
+    const std::string name = current_distribution_name_;
     const auto arguments = split_arguments(begin + open + 1, end - 1);
-    return parse_call(name, arguments, {begin, text.size()}, depth);
+    return parse_distribution_call(name, arguments, {begin, text.size()}, depth);
   }
 
  private:
-  struct CallExtent {
+  struct DistributionCallSpan {
     std::size_t begin;
     std::size_t length;
   };
 
   [[noreturn]] void fail(std::size_t offset, std::size_t length, std::string message,
                          std::string hint) const {
-    throw DistributionException{{offset, length, std::move(message), std::move(hint)}};
+    throw DistributionParseException{{offset, length, std::move(message), std::move(hint)}};
   }
 
   DistributionPtr parse_constant(std::size_t begin, std::string_view text) const {
@@ -143,9 +146,9 @@ class DistributionParser {
     return text;
   }
 
-  std::string current_example() const {
-    for (const DistributionSyntax& syntax : distribution_syntaxes()) {
-      if (syntax.name == current_name_) return std::string(syntax.example);
+  std::string current_syntax_example() const {
+    for (const DistributionSyntaxHelp& syntax : distribution_syntaxes()) {
+      if (syntax.name == current_distribution_name_) return std::string(syntax.example);
     }
     return {};
   }
@@ -154,7 +157,7 @@ class DistributionParser {
     const ParseResult<double> parsed = parse_quantity(a.value, Dimension::duration);
     if (!parsed.value) {
       fail(a.value_offset, a.value.size(),
-           fmt::format("\"{}\"; expected {}", a.value, parsed.expected), parsed.hint);
+           fmt::format("\"{}\"; expected {}", a.value, parsed.expected_description), parsed.hint);
     }
     if (*parsed.value < 0 || (!may_be_zero && *parsed.value == 0)) {
       fail(a.value_offset, a.value.size(),
@@ -168,7 +171,7 @@ class DistributionParser {
     if (!parsed.value || !(*parsed.value > 0)) {
       fail(a.value_offset, a.value.size(),
            fmt::format("\"{}\"; expected {}", a.value,
-                       parsed.value ? "a number above 0" : parsed.expected),
+                       parsed.value ? "a number above 0" : parsed.expected_description),
            parsed.hint);
     }
     return *parsed.value;
@@ -183,9 +186,9 @@ class DistributionParser {
   }
 
   /// Fails unless the keys of `arguments` are exactly one of `key_sets`.
-  void require_key_set(const std::vector<DistributionArgument>& arguments,
-                       const std::vector<std::vector<std::string_view>>& key_sets,
-                       CallExtent call) const {
+  void require_one_of_key_sets(const std::vector<DistributionArgument>& arguments,
+                               const std::vector<std::vector<std::string_view>>& key_sets,
+                               DistributionCallSpan call) const {
     for (const DistributionArgument& a : arguments) {
       if (!a.key.empty() && find_argument(arguments, a.key) != &a) {
         fail(a.offset, a.key.size(), fmt::format("'{}' is given twice", a.key), {});
@@ -206,49 +209,51 @@ class DistributionParser {
       }
       accepted += fmt::format("{}{}", accepted.empty() ? "" : ", or ", keys);
     }
-    fail(call.begin, call.length, fmt::format("'{}' takes {}", current_name_, accepted),
-         "write " + current_example());
+    fail(call.begin, call.length,
+         fmt::format("'{}' takes {}", current_distribution_name_, accepted),
+         "write " + current_syntax_example());
   }
 
-  std::vector<MixtureTerm> parse_mixture_parts(const std::vector<DistributionArgument>& arguments,
-                                               CallExtent call, bool values_are_means,
+  std::vector<MixtureTerm> parse_mixture_terms(const std::vector<DistributionArgument>& arguments,
+                                               DistributionCallSpan call, bool values_are_means,
                                                std::size_t depth) {
     std::vector<MixtureTerm> parts;
     double total = 0.0;
-    const std::string name = current_name_;
+    const std::string name = current_distribution_name_;
     for (const DistributionArgument& a : arguments) {
       const ParseResult<double> weight = parse_quantity(a.key, Dimension::fraction);
       if (!weight.value || !(*weight.value > 0) || *weight.value > 1.0) {
         fail(call.begin, call.length, "expected percentages, each with '=' and a law",
-             "write " + current_example());
+             "write " + current_syntax_example());
       }
       total += *weight.value;
       DistributionPtr distribution =
           values_are_means ? exponential(parse_duration(a, false))
                            : parse(a.value_offset, a.value_offset + a.value.size(), depth + 1);
-      current_name_ = name;
+      current_distribution_name_ = name;
       parts.push_back({*weight.value, std::move(distribution)});
     }
     if (parts.size() < 2) {
-      fail(call.begin, call.length, fmt::format("'{}' takes two parts or more", current_name_),
-           "write " + current_example());
+      fail(call.begin, call.length,
+           fmt::format("'{}' takes two parts or more", current_distribution_name_),
+           "write " + current_syntax_example());
     }
     if (std::fabs(total - 1.0) > 1e-9) {
       fail(call.begin, call.length,
            fmt::format("the percentages add up to {:.6g} %; expected 100 %", total * 100.0),
-           "write " + current_example());
+           "write " + current_syntax_example());
     }
     return parts;
   }
 
   DistributionPtr parse_empirical(const std::vector<DistributionArgument>& arguments,
-                                  CallExtent call) const {
+                                  DistributionCallSpan call) const {
     std::vector<double> values;
     const DistributionArgument* file = find_argument(arguments, "file");
     if (file == nullptr) {
       for (const DistributionArgument& a : arguments) values.push_back(parse_duration(a, true));
     } else {
-      require_key_set(arguments, {{"file"}}, call);
+      require_one_of_key_sets(arguments, {{"file"}}, call);
       std::string error;
       const auto content = read_file_ ? read_file_(std::string(file->value), error) : std::nullopt;
       if (!content) {
@@ -269,17 +274,17 @@ class DistributionParser {
     return empirical(std::move(values));
   }
 
-  DistributionPtr parse_nested(const DistributionArgument& a, std::size_t depth) {
-    const std::string name = current_name_;
+  DistributionPtr parse_nested_distribution(const DistributionArgument& a, std::size_t depth) {
+    const std::string name = current_distribution_name_;
     DistributionPtr distribution =
         parse(a.value_offset, a.value_offset + a.value.size(), depth + 1);
-    current_name_ = name;
+    current_distribution_name_ = name;
     return distribution;
   }
 
   /// Formats the current call with the argument `first` moved to the front, for use in a hint.
-  std::string format_with_first(const std::vector<DistributionArgument>& arguments,
-                                const DistributionArgument& first) const {
+  std::string format_call_with_first_argument(const std::vector<DistributionArgument>& arguments,
+                                              const DistributionArgument& first) const {
     const auto text = [](const DistributionArgument& a) {
       return fmt::format("{}={}", a.key, a.value);
     };
@@ -287,12 +292,12 @@ class DistributionParser {
     for (const DistributionArgument& a : arguments) {
       if (&a != &first) joined_arguments += " " + text(a);
     }
-    return fmt::format("{}({})", current_name_, joined_arguments);
+    return fmt::format("{}({})", current_distribution_name_, joined_arguments);
   }
 
   /// Parses `hours(mon-fri@08:00-18:00=15min else=1h)`. Where periods overlap, the first wins.
-  DistributionPtr parse_hours_call(const std::vector<DistributionArgument>& arguments,
-                                   CallExtent call, std::size_t depth) {
+  DistributionPtr parse_by_time_of_week(const std::vector<DistributionArgument>& arguments,
+                                        DistributionCallSpan call, std::size_t depth) {
     constexpr std::uint8_t kUnassigned = 255;
     std::vector<WeeklyPeriod> parts;
     std::vector<std::uint8_t> part_by_minute(kMinutesPerWeek, kUnassigned);
@@ -301,77 +306,80 @@ class DistributionParser {
       const std::size_t at_sign = key.find('@');
       const bool is_else = key == "else";
       const std::string when = at_sign == std::string::npos ? key : key.substr(at_sign + 1);
-      const auto hours_of_day = is_else ? HourRange{} : parse_hours(when);
+      const auto hours_of_day = is_else ? TimeOfDayRange{} : parse_hours(when);
       const auto days = at_sign != std::string::npos ? parse_days(key.substr(0, at_sign))
-                        : hours_of_day               ? DayRange{}
+                        : hours_of_day               ? WeekdayRange{}
                                                      : parse_days(key);
       if (!days || (!hours_of_day && at_sign != std::string::npos)) {
         fail(call.begin, call.length, "expected hours, each with '=' and a law",
-             "write " + current_example());
+             "write " + current_syntax_example());
       }
       bool covers_a_minute = false;
-      for_each_minute(hours_of_day.value_or(HourRange{}), *days, [&](std::size_t minute) {
-        if (part_by_minute[minute] != kUnassigned) return;
-        part_by_minute[minute] = static_cast<std::uint8_t>(parts.size());
-        covers_a_minute = true;
-      });
+      for_each_minute_of_week(hours_of_day.value_or(TimeOfDayRange{}), *days,
+                              [&](std::size_t minute) {
+                                if (part_by_minute[minute] != kUnassigned) return;
+                                part_by_minute[minute] = static_cast<std::uint8_t>(parts.size());
+                                covers_a_minute = true;
+                              });
       if (!covers_a_minute) {
         fail(call.begin, call.length, fmt::format("'{}' never holds: others come before it", key),
-             "write " + format_with_first(arguments, a));
+             "write " + format_call_with_first_argument(arguments, a));
       }
-      parts.push_back({key, parse_nested(a, depth)});
+      parts.push_back({key, parse_nested_distribution(a, depth)});
     }
     if (std::ranges::count(part_by_minute, kUnassigned) > 0) {
       fail(call.begin, call.length, "'hours' leaves some hours of the week out",
-           "write " + current_example());
+           "write " + current_syntax_example());
     }
     return by_time_of_week(std::move(parts), std::move(part_by_minute));
   }
 
-  DistributionPtr parse_sum(const std::vector<DistributionArgument>& arguments, CallExtent call,
-                            std::size_t depth) {
+  DistributionPtr parse_sum(const std::vector<DistributionArgument>& arguments,
+                            DistributionCallSpan call, std::size_t depth) {
     std::vector<DistributionPtr> parts;
     for (const DistributionArgument& a : arguments) {
       if (!a.key.empty()) fail(a.offset, a.key.size(), "'sum' takes laws without names", {});
-      parts.push_back(parse_nested(a, depth));
+      parts.push_back(parse_nested_distribution(a, depth));
     }
     if (parts.size() < 2) {
-      fail(call.begin, call.length, "'sum' takes two laws or more", "write " + current_example());
+      fail(call.begin, call.length, "'sum' takes two laws or more",
+           "write " + current_syntax_example());
     }
     return sum_of(std::move(parts));
   }
 
-  /// Parses `by(ops 20min)`: stores the crew in `crew_`, and returns the duration of its work.
-  DistributionPtr parse_crew_call(const std::vector<DistributionArgument>& arguments,
-                                  CallExtent call, std::size_t depth) {
+  /// Parses `by(ops 20min)`: stores the crew in `crew_name_`, and returns the duration of its work.
+  DistributionPtr parse_crew_work_time(const std::vector<DistributionArgument>& arguments,
+                                       DistributionCallSpan call, std::size_t depth) {
     if (depth > 0) {
       fail(call.begin, call.length, "'by' stands alone: it is no part of another law",
-           "write " + current_example());
+           "write " + current_syntax_example());
     }
     if (arguments.size() != 2 || !arguments[0].key.empty() || !arguments[1].key.empty()) {
       fail(call.begin, call.length, "'by' takes the name of a crew and a law",
-           "write " + current_example());
+           "write " + current_syntax_example());
     }
-    crew_ = arguments[0].value;
-    return parse_nested(arguments[1], depth);
+    crew_name_ = arguments[0].value;
+    return parse_nested_distribution(arguments[1], depth);
   }
 
   /// Fails if an argument is repeated or is not in `allowed_keys`.
   void require_known_keys(const std::vector<DistributionArgument>& arguments,
                           const std::vector<std::string_view>& allowed_keys,
-                          CallExtent call) const {
+                          DistributionCallSpan call) const {
     for (const DistributionArgument& a : arguments) {
       if (std::ranges::count(allowed_keys, a.key) == 1 && find_argument(arguments, a.key) == &a) {
         continue;
       }
       fail(call.begin, call.length,
-           fmt::format("'{}' takes {}, each once", current_name_, fmt::join(allowed_keys, ", ")),
-           "write " + current_example());
+           fmt::format("'{}' takes {}, each once", current_distribution_name_,
+                       fmt::join(allowed_keys, ", ")),
+           "write " + current_syntax_example());
     }
   }
 
-  DistributionPtr parse_alert(const std::vector<DistributionArgument>& arguments,
-                              CallExtent call) const {
+  DistributionPtr parse_alert_delay(const std::vector<DistributionArgument>& arguments,
+                                    DistributionCallSpan call) const {
     require_known_keys(arguments, {"for", "scrape", "evaluation", "group_wait"}, call);
     AlertTiming rule;
     const auto read_duration = [&](std::string_view key, double& value, bool may_be_zero) {
@@ -382,7 +390,7 @@ class DistributionParser {
     read_duration("scrape", rule.scrape_interval_s, false);
     read_duration("evaluation", rule.evaluation_interval_s, false);
     read_duration("group_wait", rule.group_wait_s, true);
-    if (!can_fire(rule)) {
+    if (!can_fire_despite_scrape_gaps(rule)) {
       const DistributionArgument& scrape = *find_argument(arguments, "scrape");
       fail(scrape.value_offset, scrape.value.size(),
            "an alert on samples that come more than 5min apart never holds for so long",
@@ -391,8 +399,8 @@ class DistributionParser {
     return make_alert_delay(rule);
   }
 
-  DistributionPtr parse_on_call(const std::vector<DistributionArgument>& arguments, CallExtent call,
-                                std::size_t depth) {
+  DistributionPtr parse_on_call_delay(const std::vector<DistributionArgument>& arguments,
+                                      DistributionCallSpan call, std::size_t depth) {
     require_known_keys(arguments, {"answers", "misses", "after", "levels", "else"}, call);
     const DistributionArgument* const answers = find_argument(arguments, "answers");
     const DistributionArgument* const misses = find_argument(arguments, "misses");
@@ -401,10 +409,10 @@ class DistributionParser {
     const DistributionArgument* const otherwise = find_argument(arguments, "else");
     if (answers == nullptr || (misses != nullptr && (after == nullptr || otherwise == nullptr))) {
       fail(call.begin, call.length, "'on_call' takes answers and, with misses, after and else",
-           "write " + current_example());
+           "write " + current_syntax_example());
     }
     EscalationPolicy policy;
-    policy.answer_time = parse_nested(*answers, depth);
+    policy.answer_time = parse_nested_distribution(*answers, depth);
     if (misses == nullptr) return policy.answer_time;
     const ParseResult<double> probability = parse_quantity(misses->value, Dimension::fraction);
     if (!probability.value || !(*probability.value >= 0) || !(*probability.value < 1)) {
@@ -416,14 +424,14 @@ class DistributionParser {
     if (count != std::floor(count) || count > 100) {
       fail(levels->value_offset, levels->value.size(), "expected a whole number up to 100", {});
     }
-    policy.levels = static_cast<int>(count);
-    policy.fallback_time = parse_nested(*otherwise, depth);
-    return make_on_call_delay(policy);
+    policy.escalation_level_count = static_cast<int>(count);
+    policy.delay_if_unanswered = parse_nested_distribution(*otherwise, depth);
+    return make_page_answer_delay(policy);
   }
 
-  DistributionPtr parse_call(const std::string& name,
-                             const std::vector<DistributionArgument>& arguments, CallExtent call,
-                             std::size_t depth) {
+  DistributionPtr parse_distribution_call(const std::string& name,
+                                          const std::vector<DistributionArgument>& arguments,
+                                          DistributionCallSpan call, std::size_t depth) {
     const auto duration_of = [&](std::string_view key) {
       return parse_duration(*find_argument(arguments, key), false);
     };
@@ -438,15 +446,15 @@ class DistributionParser {
       if (!is_valid) {
         fail(call.begin, call.length,
              fmt::format("'{}' takes {} values without names", name, count),
-             "write " + current_example());
+             "write " + current_syntax_example());
       }
     };
     if (name == "exponential") {
-      require_key_set(arguments, {{"mean"}}, call);
+      require_one_of_key_sets(arguments, {{"mean"}}, call);
       return exponential(duration_of("mean"));
     }
     if (name == "weibull") {
-      require_key_set(arguments, {{"shape", "mean"}, {"shape", "scale"}}, call);
+      require_one_of_key_sets(arguments, {{"shape", "mean"}, {"shape", "scale"}}, call);
       const double shape = number_of("shape");
       if (shape < 0.05 || shape > 1000) {
         fail(call.begin, call.length, "a shape outside 0.05 … 1000", {});
@@ -456,7 +464,8 @@ class DistributionParser {
                                 : duration_of("mean") / std::tgamma(1.0 + 1.0 / shape));
     }
     if (name == "lognormal") {
-      require_key_set(arguments, {{"median", "p95"}, {"mean", "cv"}, {"median", "sigma"}}, call);
+      require_one_of_key_sets(arguments, {{"median", "p95"}, {"mean", "cv"}, {"median", "sigma"}},
+                              call);
       if (find_argument(arguments, "p95") != nullptr) {
         const double spread = std::log(duration_of("p95") / duration_of("median"));
         if (!(spread > 0)) {
@@ -471,14 +480,14 @@ class DistributionParser {
       return lognormal(duration_of("median"), number_of("sigma"));
     }
     if (name == "gamma") {
-      require_key_set(arguments, {{"mean", "cv"}, {"shape", "scale"}}, call);
+      require_one_of_key_sets(arguments, {{"mean", "cv"}, {"shape", "scale"}}, call);
       if (find_argument(arguments, "cv") == nullptr)
         return gamma_distribution(number_of("shape"), duration_of("scale"));
       const double shape = 1.0 / (number_of("cv") * number_of("cv"));
       return gamma_distribution(shape, duration_of("mean") / shape);
     }
     if (name == "erlang") {
-      require_key_set(arguments, {{"k", "mean"}}, call);
+      require_one_of_key_sets(arguments, {{"k", "mean"}}, call);
       const double k = number_of("k");
       if (k != std::floor(k)) fail(call.begin, call.length, "k must be a whole number", {});
       return gamma_distribution(k, duration_of("mean") / k);
@@ -510,38 +519,38 @@ class DistributionParser {
       return shifted(delay_s, parse(arguments[1].offset,
                                     arguments[1].offset + arguments[1].value.size(), depth + 1));
     }
-    if (name == "hours") return parse_hours_call(arguments, call, depth);
+    if (name == "hours") return parse_by_time_of_week(arguments, call, depth);
     if (name == "sum") return parse_sum(arguments, call, depth);
     if (name == "inspection") {
-      require_key_set(arguments, {{"every"}}, call);
+      require_one_of_key_sets(arguments, {{"every"}}, call);
       return until_next_window(duration_of("every"));
     }
-    if (name == "alert") return parse_alert(arguments, call);
-    if (name == "on_call") return parse_on_call(arguments, call, depth);
-    if (name == "by") return parse_crew_call(arguments, call, depth);
+    if (name == "alert") return parse_alert_delay(arguments, call);
+    if (name == "on_call") return parse_on_call_delay(arguments, call, depth);
+    if (name == "by") return parse_crew_work_time(arguments, call, depth);
     if (name == "hyperexponential")
-      return mixture(parse_mixture_parts(arguments, call, true, depth));
-    if (name == "mixture") return mixture(parse_mixture_parts(arguments, call, false, depth));
+      return mixture(parse_mixture_terms(arguments, call, true, depth));
+    if (name == "mixture") return mixture(parse_mixture_terms(arguments, call, false, depth));
     return parse_empirical(arguments, call);
   }
 
   std::string_view text_;
-  std::string crew_;
+  std::string crew_name_;
   const FileReader& read_file_;
-  std::string current_name_;  ///< the distribution being parsed, for error messages
+  std::string current_distribution_name_;  ///< the distribution being parsed, for error messages
 };
 
 }  // namespace
 
-std::string strip_crew(const std::string& distribution) {
+std::string strip_crew_wrapper(const std::string& distribution) {
   const std::size_t begin = distribution.find_first_not_of(' ', distribution.find(' '));
   const std::size_t end = distribution.rfind(')');
   const bool is_valid = distribution.starts_with("by(") && begin < end && end != std::string::npos;
   return is_valid ? distribution.substr(begin, end - begin) : distribution;
 }
 
-const std::vector<DistributionSyntax>& distribution_syntaxes() {
-  static const std::vector<DistributionSyntax> syntaxes{
+const std::vector<DistributionSyntaxHelp>& distribution_syntaxes() {
+  static const std::vector<DistributionSyntaxHelp> syntaxes{
       {"exponential", "exponential(mean=90d)", "Without memory."},
       {"weibull", "weibull(shape=1.3 mean=4y)",
        "Wear-out above shape 1, infant mortality below; `scale` in place of `mean`."},
@@ -580,8 +589,8 @@ ParsedDistribution parse_distribution(std::string_view text, const FileReader& r
   try {
     DistributionParser parser(text, read_file);
     result.distribution = parser.parse(0, text.size(), 0);
-    result.crew = parser.crew();
-  } catch (const DistributionException& failure) {
+    result.crew_name = parser.crew_name();
+  } catch (const DistributionParseException& failure) {
     result.error = failure.error;
   }
   return result;

@@ -12,7 +12,7 @@
 namespace nines {
 
 /// A parse error. `offset` and `length` locate it in the text of the distribution.
-struct DistributionError {
+struct DistributionParseError {
   std::size_t offset = 0;
   std::size_t length = 0;
   std::string message;
@@ -25,21 +25,21 @@ using FileReader =
 
 struct ParsedDistribution {
   DistributionPtr distribution;  ///< null on error
-  DistributionError error;
-  std::string crew = {};  ///< the crew named in `by(…)`, if any
+  DistributionParseError error;
+  std::string crew_name = {};  ///< the crew named in `by(…)`, if any
 };
 
 ParsedDistribution parse_distribution(std::string_view text, const FileReader& read_file);
 
 /// Turns "by(ops 20min)" into "20min". Returns any other distribution unchanged.
-std::string strip_crew(const std::string& distribution);
+std::string strip_crew_wrapper(const std::string& distribution);
 
 /// Documents one distribution for error messages, the JSON Schema and the manual.
-struct DistributionSyntax {
+struct DistributionSyntaxHelp {
   std::string_view name;
   std::string_view example;
   std::string_view help;
 };
-const std::vector<DistributionSyntax>& distribution_syntaxes();
+const std::vector<DistributionSyntaxHelp>& distribution_syntaxes();
 
 }  // namespace nines

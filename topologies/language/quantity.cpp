@@ -47,7 +47,7 @@ double to_si_units(std::string_view number, double value, double factor) {
   return value * factor;
 }
 
-std::string separator_hint(std::string_view written, const std::string& plain) {
+std::string digit_separator_hint(std::string_view written, const std::string& plain) {
   const bool has_comma = written.find(',') != std::string_view::npos;
   return fmt::format("write {}{}", plain, has_comma ? "; a comma parts values" : "");
 }
@@ -85,7 +85,7 @@ std::vector<std::string> similar_unit_symbols(std::string_view unit, Dimension d
   std::vector<std::string> symbols;
   std::vector<std::string> similar;
   for (const UnitDefinition& row : units_of(dimension)) {
-    // skip "write" after "writes"
+    // Skip the singular of a unit that is already listed, such as "write" after "writes".
     if (!symbols.empty() && symbols.back().starts_with(row.symbol)) continue;
     symbols.emplace_back(row.symbol);
     if (unit.starts_with(row.symbol) || row.symbol.starts_with(unit))
@@ -94,7 +94,7 @@ std::vector<std::string> similar_unit_symbols(std::string_view unit, Dimension d
   if (unit.size() < 2) similar.clear();
   if (similar.empty() && dimension == Dimension::money_rate &&
       unit.find('/') != std::string_view::npos) {
-    // A different period is not a typo: "USD/s" does not mean "USD/y". List all periods.
+    // For "USD/s", list every supported period: the closest spelling, "USD/y", would mislead.
     const std::string_view currency = unit.substr(0, unit.find('/'));
     std::ranges::copy_if(symbols, std::back_inserter(similar),
                          [&](const std::string& symbol) { return symbol.starts_with(currency); });
@@ -107,8 +107,8 @@ std::vector<std::string> similar_unit_symbols(std::string_view unit, Dimension d
   return similar;
 }
 
-/// Returns the hint for a range that lacks its value. It suggests the midpoint: "90d (60d..120d)".
-std::string midpoint_hint(std::string_view low, std::string_view high, Dimension dimension) {
+/// Returns the hint for "60d..120d", which lacks a nominal value: "write 90d (60d..120d)".
+std::string range_midpoint_hint(std::string_view low, std::string_view high, Dimension dimension) {
   const ParseResult<double> from = parse_quantity(low, dimension);
   const ParseResult<double> to = parse_quantity(high, dimension);
   const std::string_view unit = trim_spaces(low.substr(number_prefix_length(low)));
@@ -144,9 +144,9 @@ std::size_t number_prefix_length(std::string_view text) {
 ParseResult<double> parse_number(std::string_view text) {
   const std::string_view number = trim_spaces(text);
   if (number.empty() || number_prefix_length(number) != number.size()) {
-    const auto plain = normalise_separators(number, false);
+    const auto plain = normalise_digit_separators(number, false);
     const bool is_number = plain && number_prefix_length(*plain) == plain->size();
-    return {{}, "a number", is_number ? separator_hint(number, *plain) : std::string()};
+    return {{}, "a number", is_number ? digit_separator_hint(number, *plain) : std::string()};
   }
   if (has_leading_zero(number)) {
     return {{}, "a number without leading zeros", "write " + strip_leading_zeros(number)};
@@ -160,20 +160,20 @@ ParseResult<double> parse_count(std::string_view text) {
   ParseResult<double> parsed = parse_number(text);
   if (parsed.value && *parsed.value == std::floor(*parsed.value)) return parsed;
   if (parsed.value) return {{}, "a whole number", {}};
-  if (parsed.expected == "a number") return {{}, "a whole number", parsed.hint};
+  if (parsed.expected_description == "a number") return {{}, "a whole number", parsed.hint};
   return parsed;
 }
 
-std::optional<InputRangeText> split_range(std::string_view text) {
+std::optional<UncertaintyRangeText> split_uncertainty_range(std::string_view text) {
   const std::string_view input = trim_spaces(text);
   const std::size_t open = input.find('(');
   const std::size_t dots = input.find("..", open == std::string_view::npos ? input.size() : open);
   if (open == std::string_view::npos || dots == std::string_view::npos || input.back() != ')') {
     return std::nullopt;
   }
-  return InputRangeText{trim_spaces(input.substr(0, open)),
-                        trim_spaces(input.substr(open + 1, dots - open - 1)),
-                        trim_spaces(input.substr(dots + 2, input.size() - dots - 3))};
+  return UncertaintyRangeText{trim_spaces(input.substr(0, open)),
+                              trim_spaces(input.substr(open + 1, dots - open - 1)),
+                              trim_spaces(input.substr(dots + 2, input.size() - dots - 3))};
 }
 
 ParseResult<double> parse_quantity(std::string_view text, Dimension dimension) {
@@ -185,10 +185,10 @@ ParseResult<double> parse_quantity(std::string_view text, Dimension dimension) {
   };
   const std::string_view number = input.substr(0, length);
   const std::string_view unit = trim_spaces(input.substr(length));
-  if (const auto plain = normalise_separators(input, dimension == Dimension::fraction)) {
+  if (const auto plain = normalise_digit_separators(input, dimension == Dimension::fraction)) {
     ParseResult<double> corrected = parse_quantity(*plain, dimension);
     if (!corrected.value) return corrected;
-    return failure(separator_hint(input, *plain));
+    return failure(digit_separator_hint(input, *plain));
   }
   const std::span<const UnitDefinition> units = units_of(dimension);
   const auto row = std::ranges::find(units, unit, &UnitDefinition::symbol);
@@ -220,14 +220,14 @@ ParseResult<double> parse_quantity(std::string_view text, Dimension dimension) {
   }
   if (row != units.end()) {
     const auto value = to_double(number);
-    if (!value || !std::isfinite(*value * row->to_si)) {
+    if (!value || !std::isfinite(*value * row->si_factor)) {
       return {{}, noun + " of ordinary size", {}};
     }
-    return {to_si_units(number, *value, row->to_si), {}, {}};
+    return {to_si_units(number, *value, row->si_factor), {}, {}};
   }
   if (const std::size_t dots = input.find(".."); dots != std::string_view::npos) {
-    return failure(midpoint_hint(trim_spaces(input.substr(0, dots)),
-                                 trim_spaces(input.substr(dots + 2)), dimension));
+    return failure(range_midpoint_hint(trim_spaces(input.substr(0, dots)),
+                                       trim_spaces(input.substr(dots + 2)), dimension));
   }
   const bool is_word =
       std::ranges::none_of(unit, [](char c) { return is_digit(c) || c == ' ' || c == ':'; });

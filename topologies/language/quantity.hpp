@@ -13,7 +13,7 @@ namespace nines {
 template <class T>
 struct ParseResult {
   std::optional<T> value;
-  std::string expected;  ///< completes "expected …", e.g. "a duration"
+  std::string expected_description;  ///< completes "expected …", e.g. "a duration"
   std::string hint;
 };
 
@@ -24,11 +24,11 @@ ParseResult<double> parse_count(std::string_view text);
 ParseResult<double> parse_quantity(std::string_view text, Dimension dimension);
 
 /// The three parts of a value with an uncertainty range, such as "90d (60d..150d)".
-struct InputRangeText {
+struct UncertaintyRangeText {
   std::string_view value, low, high;
 };
 /// Returns nullopt if `text` does not have the form "value (low..high)".
-std::optional<InputRangeText> split_range(std::string_view text);
+std::optional<UncertaintyRangeText> split_uncertainty_range(std::string_view text);
 
 /// Returns the length in bytes of the number at the start of `text`, or 0 if there is none.
 std::size_t number_prefix_length(std::string_view text);

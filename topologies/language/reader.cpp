@@ -20,14 +20,14 @@ namespace {
 
 /// yaml-cpp 0.7 ends a plain scalar inside {…} or […] at a question mark, contrary to YAML 1.2
 /// (7.3.3). We pass it this byte instead, which cannot occur in UTF-8.
-constexpr char kQuestionMarkMask = '\xFF';
+constexpr char kQuestionMarkPlaceholder = '\xFF';
 
 std::string mask_question_marks(std::string text) {
   constexpr std::size_t kEncodingProbeBytes = 4;  // yaml-cpp detects the encoding from these
   for (std::size_t pos = kEncodingProbeBytes; (pos = text.find('?', pos)) != std::string::npos;
        ++pos) {
     if (std::string_view(" \t\r\n[{,").find(text[pos - 1]) == std::string_view::npos)
-      text[pos] = kQuestionMarkMask;
+      text[pos] = kQuestionMarkPlaceholder;
   }
   return text;
 }
@@ -37,9 +37,9 @@ struct FatalYamlError {
   Diagnostic diagnostic;
 };
 
-class TreeBuilder final : public YAML::EventHandler {
+class YamlTreeBuilder final : public YAML::EventHandler {
  public:
-  TreeBuilder(const SourceText& source, Diagnostics& diagnostics)
+  YamlTreeBuilder(const SourceText& source, Diagnostics& diagnostics)
       : source_(source), diagnostics_(diagnostics) {}
 
   YamlValue take_root() { return std::move(root_); }
@@ -60,8 +60,8 @@ class TreeBuilder final : public YAML::EventHandler {
     }
     YamlValue copy = it->second.node;
     value_count_ += it->second.value_count;
-    aliased_count_ += it->second.value_count;
-    if (aliased_count_ > kMaxAliasedValues) {
+    aliased_value_count_ += it->second.value_count;
+    if (aliased_value_count_ > kMaxAliasedValues) {
       throw FatalYamlError{
           {span_at(mark), fmt::format("aliases repeat more than {} values", kMaxAliasedValues),
            "write ranges of components, like web-[1..1000], instead of single ones"}};
@@ -74,16 +74,18 @@ class TreeBuilder final : public YAML::EventHandler {
     YamlValue node;
     node.kind = YamlValue::Kind::scalar;
     node.text = value;
-    std::ranges::replace(node.text, kQuestionMarkMask, '?');
+    std::ranges::replace(node.text, kQuestionMarkPlaceholder, '?');
     node.is_quoted = tag == "!";
     node.span = scalar_span(mark, node.text, node.is_quoted);
     last_scalar_ = {node.span, node.is_quoted, expects_key(),
-                    stack_.empty() ? 0 : stack_.back().node.span.begin};
-    if (const auto error = diagnose_scalar(source_, last_scalar_)) throw FatalYamlError{*error};
+                    open_collections_.empty() ? 0 : open_collections_.back().node.span.begin};
+    if (const auto error = diagnose_typo_in_scalar(source_, last_scalar_))
+      throw FatalYamlError{*error};
     // Drop the trailing line breaks of a block scalar.
     while (node.text.ends_with('\n')) node.text.pop_back();
-    if (tag != "?" && tag != "!" && !tag.empty()) report_tag(clamp_offset(mark.pos));
-    count_values(1, mark);
+    if (tag != "?" && tag != "!" && !tag.empty())
+      report_unsupported_yaml_tag(clamp_offset(mark.pos));
+    add_to_value_count(1, mark);
     add_value(std::move(node), anchor);
   }
 
@@ -99,24 +101,24 @@ class TreeBuilder final : public YAML::EventHandler {
   void OnMapEnd() override { close_collection(); }
 
   SourceSpan span_at(const YAML::Mark& mark) const {
-    const auto begin = mark.is_null() ? last_end_offset_ : clamp_offset(mark.pos);
+    const auto begin = mark.is_null() ? last_value_end_offset_ : clamp_offset(mark.pos);
     return {begin, begin};
   }
 
   /// Returns the position and message of a yaml-cpp error, with the last scalar before it.
-  YamlFailure describe_failure(const YAML::Exception& error) const {
+  YamlSyntaxError describe_failure(const YAML::Exception& error) const {
     return {span_at(error.mark).begin, error.msg, last_scalar_};
   }
 
  private:
-  struct OpenCollection {
+  struct UnfinishedMapOrList {
     YamlValue node;
     YAML::anchor_t anchor = 0;
     bool has_pending_key = false;
     YamlValue pending_key;
     std::vector<MapEntry> merged_entries;  ///< from the maps under the merge key `<<`
-    std::size_t values_before = 0;
-    std::map<std::string, std::uint32_t> key_offsets;  ///< built only for large maps
+    std::size_t value_count_at_open = 0;
+    std::map<std::string, std::uint32_t> key_offsets;  ///< lookup index, only for large maps
   };
   struct AnchoredValue {
     YamlValue node;
@@ -124,8 +126,9 @@ class TreeBuilder final : public YAML::EventHandler {
   };
 
   bool expects_key() const {
-    return !stack_.empty() && stack_.back().node.kind == YamlValue::Kind::map &&
-           !stack_.back().has_pending_key;
+    return !open_collections_.empty() &&
+           open_collections_.back().node.kind == YamlValue::Kind::map &&
+           !open_collections_.back().has_pending_key;
   }
 
   std::uint32_t clamp_offset(int position) const {
@@ -143,7 +146,7 @@ class TreeBuilder final : public YAML::EventHandler {
       }
     }
     // The value is omitted, so point just after the key.
-    return {last_end_offset_, last_end_offset_};
+    return {last_value_end_offset_, last_value_end_offset_};
   }
 
   /// Returns the span of a scalar. yaml-cpp reports only its start, so this scans for the end.
@@ -187,14 +190,14 @@ class TreeBuilder final : public YAML::EventHandler {
     return {begin, std::min(i, size)};
   }
 
-  void report_tag(std::uint32_t begin) {
+  void report_unsupported_yaml_tag(std::uint32_t begin) {
     const std::string& text = source_.text();
     const std::size_t end = std::min(text.find_first_of(" \n", begin), text.size());
     diagnostics_.add_error({begin, static_cast<std::uint32_t>(end)},
                            "a YAML tag; the language has none", "leave it out");
   }
 
-  void count_values(std::size_t nodes, const YAML::Mark& mark) {
+  void add_to_value_count(std::size_t nodes, const YAML::Mark& mark) {
     value_count_ += nodes;
     if (value_count_ > kMaxYamlValues) {
       throw FatalYamlError{
@@ -205,26 +208,27 @@ class TreeBuilder final : public YAML::EventHandler {
 
   void open_collection(YamlValue::Kind kind, const YAML::Mark& mark, const std::string& tag,
                        YAML::anchor_t anchor) {
-    if (stack_.size() >= kMaxYamlDepth) {
+    if (open_collections_.size() >= kMaxYamlDepth) {
       throw FatalYamlError{
           {span_at(mark), fmt::format("nested deeper than {} levels", kMaxYamlDepth), {}}};
     }
-    OpenCollection opened;
-    opened.values_before = value_count_;
-    count_values(1, mark);
+    UnfinishedMapOrList opened;
+    opened.value_count_at_open = value_count_;
+    add_to_value_count(1, mark);
     opened.node.kind = kind;
     opened.node.span = span_at(mark);
     opened.anchor = anchor;
-    if (tag != "?" && tag != "!" && !tag.empty()) report_tag(opened.node.span.begin);
-    stack_.push_back(std::move(opened));
+    if (tag != "?" && tag != "!" && !tag.empty())
+      report_unsupported_yaml_tag(opened.node.span.begin);
+    open_collections_.push_back(std::move(opened));
   }
 
   void close_collection() {
-    OpenCollection closed = std::move(stack_.back());
-    stack_.pop_back();
+    UnfinishedMapOrList closed = std::move(open_collections_.back());
+    open_collections_.pop_back();
     YamlValue& node = closed.node;
-    if (!closed.merged_entries.empty()) apply_merged_entries(closed);
-    node.span.end = std::max(node.span.begin, last_end_offset_);
+    if (!closed.merged_entries.empty()) apply_merge_key_entries(closed);
+    node.span.end = std::max(node.span.begin, last_value_end_offset_);
     const std::string& text = source_.text();
     std::size_t first = node.span.begin;
     if (first < text.size() && text[first] == '&') {  // skip the anchor
@@ -242,25 +246,25 @@ class TreeBuilder final : public YAML::EventHandler {
       }
       node.span.end = std::min(i + 1, static_cast<std::uint32_t>(text.size()));
     }
-    last_end_offset_ = node.span.end;
-    last_subtree_size_ = value_count_ - closed.values_before;
+    last_value_end_offset_ = node.span.end;
+    last_subtree_value_count_ = value_count_ - closed.value_count_at_open;
     add_value(std::move(node), closed.anchor);
   }
 
   void add_value(YamlValue node, YAML::anchor_t anchor) {
     if (node.kind == YamlValue::Kind::scalar || node.kind == YamlValue::Kind::null) {
-      last_end_offset_ = std::max(last_end_offset_, node.span.end);
-      last_subtree_size_ = 1;
+      last_value_end_offset_ = std::max(last_value_end_offset_, node.span.end);
+      last_subtree_value_count_ = 1;
     }
-    if (anchor != 0) anchors_[anchor] = {node, last_subtree_size_};
-    if (stack_.empty()) {
+    if (anchor != 0) anchors_[anchor] = {node, last_subtree_value_count_};
+    if (open_collections_.empty()) {
       root_ = std::move(node);
       return;
     }
-    OpenCollection& parent = stack_.back();
+    UnfinishedMapOrList& parent = open_collections_.back();
     if (parent.node.kind == YamlValue::Kind::sequence) {
       std::vector<YamlValue>& items = parent.node.items;
-      if (items.empty() || !rejoin_distribution(items.back(), node))
+      if (items.empty() || !rejoin_comma_split_distribution(items.back(), node))
         items.push_back(std::move(node));
     } else if (!parent.has_pending_key) {
       parent.pending_key = std::move(node);
@@ -272,7 +276,8 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   /// Returns the source offset of `key` if `map` already has it.
-  static std::optional<std::uint32_t> find_key_offset(OpenCollection& map, const std::string& key) {
+  static std::optional<std::uint32_t> find_key_offset(UnfinishedMapOrList& map,
+                                                      const std::string& key) {
     constexpr std::size_t kLinearSearchLimit = 16;  // most maps have fewer keys
     const std::vector<MapEntry>& entries = map.node.entries;
     if (entries.size() < kLinearSearchLimit) {
@@ -288,7 +293,7 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   /// Inserts the entries merged with `<<` before the map's own, unless their keys already exist.
-  static void apply_merged_entries(OpenCollection& map) {
+  static void apply_merge_key_entries(UnfinishedMapOrList& map) {
     std::vector<MapEntry> own_entries = std::move(map.node.entries);
     map.node.entries.clear();
     const auto contains_key = [](const std::vector<MapEntry>& entries, const std::string& key) {
@@ -306,7 +311,7 @@ class TreeBuilder final : public YAML::EventHandler {
 
   /// Handles `<<: *web` and `<<: [*web, *large]`. The map inherits the keys that it does not define
   /// itself (yaml.org/type/merge.html).
-  void collect_merged_entries(OpenCollection& map, const YamlValue& value) {
+  void collect_merge_key_entries(UnfinishedMapOrList& map, const YamlValue& value) {
     if (value.kind == YamlValue::Kind::null) return;
     const std::vector<YamlValue> single{value};
     const std::vector<YamlValue>& maps =
@@ -332,7 +337,7 @@ class TreeBuilder final : public YAML::EventHandler {
 
   /// Rejoins "weibull(shape=1.3, mean=4y)", which YAML splits at the comma inside {…} or […], and
   /// reports the comma. Returns true if `rest` was appended to `previous`.
-  bool rejoin_distribution(YamlValue& previous, const YamlValue& rest) {
+  bool rejoin_comma_split_distribution(YamlValue& previous, const YamlValue& rest) {
     if (previous.kind != YamlValue::Kind::scalar || previous.is_quoted || rest.is_quoted)
       return false;
     if (rest.kind != YamlValue::Kind::scalar || count_open_parentheses(previous.text) <= 0)
@@ -347,7 +352,7 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   /// Rejoins a number that YAML split at its comma, as in {capacity: 12,000/min}, and reports it.
-  bool rejoin_number(YamlValue& previous, const YamlValue& rest) {
+  bool rejoin_comma_split_number(YamlValue& previous, const YamlValue& rest) {
     if (previous.kind != YamlValue::Kind::scalar || previous.is_quoted || rest.is_quoted)
       return false;
     if (rest.text.empty() || !is_digit(rest.text[0]) ||
@@ -355,7 +360,7 @@ class TreeBuilder final : public YAML::EventHandler {
       return false;
     }
     const bool is_fraction = rest.text.find('%') != std::string::npos;
-    const auto number = normalise_separators(previous.text + "," + rest.text, is_fraction);
+    const auto number = normalise_digit_separators(previous.text + "," + rest.text, is_fraction);
     if (!number) return false;
     previous.text = *number;
     previous.span.end = rest.span.end;
@@ -364,8 +369,8 @@ class TreeBuilder final : public YAML::EventHandler {
   }
 
   /// Splits "kind:node", which YAML reads as a key without a value, and reports the missing space.
-  void split_missing_space(YamlValue& key, YamlValue& value) {
-    const std::size_t length = unspaced_key_length(key.text);
+  void split_unspaced_key_value(YamlValue& key, YamlValue& value) {
+    const std::size_t length = length_of_key_missing_space_after_colon(key.text);
     if (key.is_quoted || value.kind != YamlValue::Kind::null || value.span.end > value.span.begin ||
         length == 0 || source_.text_at(key.span) != key.text) {
       return;
@@ -379,7 +384,7 @@ class TreeBuilder final : public YAML::EventHandler {
     key.span.end = value.span.begin - 1;
   }
 
-  void insert_entry(OpenCollection& map, YamlValue value) {
+  void insert_entry(UnfinishedMapOrList& map, YamlValue value) {
     YamlValue& key = map.pending_key;
     if (key.kind != YamlValue::Kind::scalar) {
       // Trailing comma, as in {a: 1, }.
@@ -387,13 +392,13 @@ class TreeBuilder final : public YAML::EventHandler {
       diagnostics_.add_error(key.span, fmt::format("a key is {}; expected a name", key.describe()));
       return;
     }
-    if (key.text == "<<" && !key.is_quoted) return collect_merged_entries(map, value);
+    if (key.text == "<<" && !key.is_quoted) return collect_merge_key_entries(map, value);
     if (value.kind == YamlValue::Kind::null && !map.node.entries.empty() &&
-        (rejoin_distribution(map.node.entries.back().value, key) ||
-         rejoin_number(map.node.entries.back().value, key))) {
+        (rejoin_comma_split_distribution(map.node.entries.back().value, key) ||
+         rejoin_comma_split_number(map.node.entries.back().value, key))) {
       return;
     }
-    split_missing_space(key, value);
+    split_unspaced_key_value(key, value);
     if (const std::optional<std::uint32_t> earlier_offset = find_key_offset(map, key.text)) {
       diagnostics_.add_error(key.span,
                              fmt::format("duplicate key '{}'; line {} has it already", key.text,
@@ -406,17 +411,17 @@ class TreeBuilder final : public YAML::EventHandler {
   const SourceText& source_;
   Diagnostics& diagnostics_;
   YamlValue root_;
-  std::vector<OpenCollection> stack_;
+  std::vector<UnfinishedMapOrList> open_collections_;
   std::map<YAML::anchor_t, AnchoredValue> anchors_;
   std::size_t value_count_ = 0;
-  std::size_t aliased_count_ = 0;
-  std::size_t last_subtree_size_ = 0;
-  std::uint32_t last_end_offset_ = 0;
+  std::size_t aliased_value_count_ = 0;
+  std::size_t last_subtree_value_count_ = 0;
+  std::uint32_t last_value_end_offset_ = 0;
   ScalarToken last_scalar_;
 };
 
 /// Returns the first non-empty YAML document. A second non-empty document is an error.
-YamlValue parse_first_document(YAML::Parser& parser, std::optional<TreeBuilder>& builder,
+YamlValue parse_first_document(YAML::Parser& parser, std::optional<YamlTreeBuilder>& builder,
                                const SourceText& source, Diagnostics& diagnostics) {
   YamlValue root;
   int empty_count = 0;
@@ -469,7 +474,7 @@ YamlValue parse_yaml(const SourceText& source, Diagnostics& diagnostics) {
     return {};
   }
 
-  std::optional<TreeBuilder> builder;
+  std::optional<YamlTreeBuilder> builder;
   std::istringstream stream(mask_question_marks(text));
   try {
     YAML::Parser parser(stream);

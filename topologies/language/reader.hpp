@@ -7,7 +7,7 @@ namespace nines {
 
 // Limits that protect against malicious or runaway input.
 inline constexpr std::size_t kMaxDocumentBytes = 64U << 20U;
-/// High enough for any document that `write_yaml` produces.
+/// High enough for any document that `to_expanded_yaml_text` produces.
 inline constexpr std::size_t kMaxYamlValues = kMaxDocumentBytes / 8;
 inline constexpr std::size_t kMaxAliasedValues = 1'000'000;  ///< total over all aliases
 inline constexpr std::size_t kMaxYamlDepth = 24;

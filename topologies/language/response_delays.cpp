@@ -16,7 +16,7 @@ double pending_duration_s(const AlertTiming& rule) {
 
 }  // namespace
 
-bool can_fire(const AlertTiming& rule) {
+bool can_fire_despite_scrape_gaps(const AlertTiming& rule) {
   constexpr double kLookback_s = 300.0;
   return rule.scrape_interval_s <= kLookback_s || pending_duration_s(rule) < kLookback_s;
 }
@@ -27,18 +27,18 @@ DistributionPtr make_alert_delay(const AlertTiming& rule) {
                  deterministic(pending_duration_s(rule) + rule.group_wait_s)});
 }
 
-DistributionPtr make_on_call_delay(const EscalationPolicy& policy) {
+DistributionPtr make_page_answer_delay(const EscalationPolicy& policy) {
   if (policy.miss_probability == 0.0) return policy.answer_time;
   std::vector<MixtureTerm> parts;
   double unanswered = 1.0;
-  for (int level = 0; level < policy.levels; ++level) {
+  for (int level = 0; level < policy.escalation_level_count; ++level) {
     const double paged_at_s = level * policy.escalate_after_s;
     parts.push_back({unanswered * (1.0 - policy.miss_probability),
                      level == 0 ? policy.answer_time : shifted(paged_at_s, policy.answer_time)});
     unanswered *= policy.miss_probability;
   }
-  parts.push_back(
-      {unanswered, shifted(policy.levels * policy.escalate_after_s, policy.fallback_time)});
+  parts.push_back({unanswered, shifted(policy.escalation_level_count * policy.escalate_after_s,
+                                       policy.delay_if_unanswered)});
   return mixture(std::move(parts));
 }
 

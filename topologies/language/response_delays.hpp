@@ -13,8 +13,8 @@ struct AlertTiming {
   double group_wait_s = 30.0;
 };
 /// Returns true if the alert condition can hold for the whole `for` duration. A sample is valid for
-/// five minutes (Prometheus 3.14, query.lookback-delta), and a gap restarts `for`.
-bool can_fire(const AlertTiming& rule);
+/// five minutes (Prometheus 3.14, query.lookback-delta); a longer scrape gap restarts `for`.
+bool can_fire_despite_scrape_gaps(const AlertTiming& rule);
 DistributionPtr make_alert_delay(const AlertTiming& rule);
 
 /// Determines the time from the first page until an operator answers. Each level independently
@@ -23,9 +23,9 @@ struct EscalationPolicy {
   DistributionPtr answer_time;
   double miss_probability = 0.0;
   double escalate_after_s = 0.0;
-  int levels = 1;
-  DistributionPtr fallback_time;  ///< further delay after all levels have missed the page
+  int escalation_level_count = 1;
+  DistributionPtr delay_if_unanswered;  ///< further delay after all levels have missed the page
 };
-DistributionPtr make_on_call_delay(const EscalationPolicy& policy);
+DistributionPtr make_page_answer_delay(const EscalationPolicy& policy);
 
 }  // namespace nines

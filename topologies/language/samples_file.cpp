@@ -12,13 +12,13 @@
 namespace nines {
 namespace {
 
-class SampleReader {
+class DurationSampleReader {
  public:
-  explicit SampleReader(const std::string& content)
+  explicit DurationSampleReader(const std::string& content)
       : text_(convert_to_utf8(content)), table_(text_) {}
 
   DurationSamples read() {
-    if (const std::string other_format = detect_other_format(text_); !other_format.empty()) {
+    if (const std::string other_format = detect_non_csv_format(text_); !other_format.empty()) {
       return {{}, fmt::format("line 1 is {}; expected text", other_format), "save it as CSV"};
     }
     if (table_.unclosed_quote()) {
@@ -81,7 +81,7 @@ class SampleReader {
     for (std::size_t r = first_row + (has_header ? 1 : 0); r < table_.row_count(); ++r) {
       const CsvCell cell = table_.cell(r, column);
       if (cell.text.empty() || is_comment(r)) continue;
-      if (column > 0 && is_total_label(table_.cell(r, 0).text)) continue;
+      if (column > 0 && is_totals_row_label(table_.cell(r, 0).text)) continue;
       cells_.push_back(cell);
     }
   }
@@ -106,9 +106,10 @@ class SampleReader {
                                 with_decimal_point(cell.text, rest.size())));
       }
       const auto time = parse_cell_duration(cell.text, mark, column_unit_s_.value_or(0.0));
-      const bool is_valid = time && time->amount >= 0 && !time->is_censored;
+      const bool is_valid = time && time->seconds_or_bare_number >= 0 && !time->is_censored;
       if (is_valid && (time->has_unit || column_unit_s_)) {
-        samples_.values_s.push_back(time->amount * (time->has_unit ? 1.0 : *column_unit_s_));
+        samples_.values_s.push_back(time->seconds_or_bare_number *
+                                    (time->has_unit ? 1.0 : *column_unit_s_));
         continue;
       }
       return fail(cell.span, "",
@@ -148,6 +149,8 @@ class SampleReader {
 
 }  // namespace
 
-DurationSamples parse_samples(const std::string& content) { return SampleReader(content).read(); }
+DurationSamples parse_samples(const std::string& content) {
+  return DurationSampleReader(content).read();
+}
 
 }  // namespace nines

@@ -61,11 +61,11 @@ OpenDelimiters open_delimiters_at(std::string_view text, std::size_t end) {
   bool at_token_start = true;  // a key or a value may start here
   for (std::size_t i = 0; i < std::min(end, text.size()); ++i) {
     const char c = text[i];
-    const bool is_in_flow = !open.brackets.empty();
+    const bool is_in_flow_style = !open.brackets.empty();
     if (c == '#' && (i == 0 || is_space_or_tab(text[i - 1]) || text[i - 1] == '\n')) {
       i = std::min(text.find('\n', i), text.size()) - 1;
     } else if (c == '\n') {
-      at_token_start = at_token_start || !is_in_flow;
+      at_token_start = at_token_start || !is_in_flow_style;
     } else if (is_space_or_tab(c)) {
       continue;
     } else if (at_token_start && is_quote(c)) {
@@ -76,16 +76,17 @@ OpenDelimiters open_delimiters_at(std::string_view text, std::size_t end) {
       }
       i = *quote_end - 1;
       at_token_start = false;
-    } else if (is_one_of(c, "{[") && (at_token_start || is_in_flow)) {
+    } else if (is_one_of(c, "{[") && (at_token_start || is_in_flow_style)) {
       open.brackets.push_back(to_offset(i));
       at_token_start = true;
-    } else if (is_one_of(c, "}]") && is_in_flow) {
+    } else if (is_one_of(c, "}]") && is_in_flow_style) {
       open.brackets.pop_back();
       at_token_start = false;
     } else {
       const bool before_space =
           i + 1 == text.size() || is_space_or_tab(text[i + 1]) || text[i + 1] == '\n';
-      at_token_start = (c == ',' && is_in_flow) || (c == ':' && (before_space || is_in_flow)) ||
+      at_token_start = (c == ',' && is_in_flow_style) ||
+                       (c == ':' && (before_space || is_in_flow_style)) ||
                        (c == '-' && at_token_start && before_space);
     }
   }
@@ -97,9 +98,9 @@ bool is_inside_brackets(const SourceText& source, std::uint32_t pos) {
 }
 
 /// Returns the span from `begin` to the end of the line or, in flow style, to the next , ] or }.
-SourceSpan value_span_from(std::string_view text, std::size_t begin, bool is_in_flow) {
+SourceSpan span_of_value_at(std::string_view text, std::size_t begin, bool is_in_flow_style) {
   std::size_t end = std::min(text.find('\n', begin), text.size());
-  if (is_in_flow) end = std::min(end, text.find_first_of(",]}", begin));
+  if (is_in_flow_style) end = std::min(end, text.find_first_of(",]}", begin));
   while (end > begin && is_space_or_tab(text[end - 1])) --end;
   return {to_offset(begin), to_offset(end)};
 }
@@ -108,9 +109,9 @@ std::string format_space_count(std::size_t count) {
   return fmt::format("{} space{}", count, count == 1 ? "" : "s");
 }
 
-Diagnostic unclosed_quote_error(const SourceText& source, std::uint32_t begin, bool is_in_flow,
-                                bool is_key) {
-  SourceSpan span = value_span_from(source.text(), begin + 1, is_in_flow);
+Diagnostic unclosed_quote_error(const SourceText& source, std::uint32_t begin,
+                                bool is_in_flow_style, bool is_key) {
+  SourceSpan span = span_of_value_at(source.text(), begin + 1, is_in_flow_style);
   span.begin = begin;
   if (const std::size_t colon = source.text_at(span).find(':');
       is_key && colon != std::string_view::npos) {
@@ -122,10 +123,10 @@ Diagnostic unclosed_quote_error(const SourceText& source, std::uint32_t begin, b
 
 /// Detects a quoted scalar that never ends, or that swallows later lines that start with a key.
 MaybeDiagnostic diagnose_unclosed_quote(const SourceText& source, const ScalarToken& scalar,
-                                        bool is_in_flow) {
+                                        bool is_in_flow_style) {
   const std::string_view written = source.text_at(scalar.span);
   if (written.size() > 1 && written.back() == written.front()) {
-    if (is_in_flow || written.find('\n') == std::string_view::npos) return {};
+    if (is_in_flow_style || written.find('\n') == std::string_view::npos) return {};
     const std::size_t indent = source.position(scalar.parent_offset).column - 1;
     const std::size_t first = source.position(scalar.span.begin).line;
     const std::size_t last = source.position(scalar.span.end).line;
@@ -140,7 +141,7 @@ MaybeDiagnostic diagnose_unclosed_quote(const SourceText& source, const ScalarTo
     }
     if (!has_key) return {};
   }
-  return unclosed_quote_error(source, scalar.span.begin, is_in_flow, scalar.is_key);
+  return unclosed_quote_error(source, scalar.span.begin, is_in_flow_style, scalar.is_key);
 }
 
 /// Detects a comment in the style of C at `pos`, such as "// version" or "/* version */".
@@ -164,7 +165,7 @@ MaybeDiagnostic diagnose_c_comment_at(const SourceText& source, std::uint32_t po
                         : "leave it out"};
 }
 
-MaybeDiagnostic diagnose_tab(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_tab(const SourceText& source, const YamlSyntaxError& failure) {
   const std::size_t number = source.position(failure.offset).line;
   const SourceLine line = source_line(source, number);
   if (line.text.substr(0, line.indent()).find('\t') == std::string_view::npos) return {};
@@ -182,8 +183,8 @@ MaybeDiagnostic diagnose_tab(const SourceText& source, const YamlFailure& failur
                     expected == 0 ? "leave it out" : "write " + format_space_count(expected)};
 }
 
-/// Also checks the last two non-blank lines, because the parser fails only at the next colon.
-MaybeDiagnostic diagnose_c_comment(const SourceText& source, const YamlFailure& failure) {
+/// Detects a C-style comment, up to two non-blank lines back: YAML fails only at the next colon.
+MaybeDiagnostic diagnose_c_comment(const SourceText& source, const YamlSyntaxError& failure) {
   if (MaybeDiagnostic found = diagnose_c_comment_at(source, failure.offset)) return found;
   for (std::size_t number = source.position(failure.offset).line, lines_left = 2;
        number > 0 && lines_left > 0; --number) {
@@ -202,7 +203,7 @@ MaybeDiagnostic diagnose_c_comment(const SourceText& source, const YamlFailure& 
 }
 
 /// Detects a code fence (```yaml) that was pasted from Markdown along with an example.
-MaybeDiagnostic diagnose_markdown_fence(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_markdown_fence(const SourceText& source, const YamlSyntaxError& failure) {
   const SourceLine line = source_line(source, source.position(failure.offset).line);
   if (!line.text.starts_with("```")) return {};
   return Diagnostic{{line.begin, to_offset(line.begin + line.text.size())},
@@ -210,7 +211,7 @@ MaybeDiagnostic diagnose_markdown_fence(const SourceText& source, const YamlFail
                     "leave it out"};
 }
 
-MaybeDiagnostic diagnose_leading_star(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_unquoted_glob(const SourceText& source, const YamlSyntaxError& failure) {
   const std::string_view text = source.text();
   const std::size_t begin = failure.offset > 0 && text[failure.offset - 1] == '*'
                                 ? failure.offset - 1  //
@@ -222,7 +223,7 @@ MaybeDiagnostic diagnose_leading_star(const SourceText& source, const YamlFailur
                     "write " + double_quoted(text.substr(begin, end - begin))};
 }
 
-MaybeDiagnostic diagnose_bad_escape(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_bad_escape(const SourceText& source, const YamlSyntaxError& failure) {
   if (!failure.message.starts_with("unknown escape")) return {};
   const std::size_t begin = source.text().rfind('\\', failure.offset);
   if (begin == std::string::npos) return {};
@@ -232,17 +233,17 @@ MaybeDiagnostic diagnose_bad_escape(const SourceText& source, const YamlFailure&
                     fmt::format("write \\{}", source.text_at(span))};
 }
 
-MaybeDiagnostic diagnose_reserved_char(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_reserved_char(const SourceText& source, const YamlSyntaxError& failure) {
   const std::string_view text = source.text();
   if (failure.offset >= text.size() || !is_one_of(text[failure.offset], "%@`")) return {};
   const SourceSpan span =
-      value_span_from(text, failure.offset, is_inside_brackets(source, failure.offset));
+      span_of_value_at(text, failure.offset, is_inside_brackets(source, failure.offset));
   return Diagnostic{span, fmt::format("'{}' cannot begin a value in YAML", text[failure.offset]),
                     "write " + double_quoted(source.text_at(span))};
 }
 
 /// Detects a quoted key without a colon, as in {"need" = 2} or {"need" 2}.
-MaybeDiagnostic diagnose_missing_colon(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_missing_colon(const SourceText& source, const YamlSyntaxError& failure) {
   const std::string_view text = source.text();
   if (!failure.last_scalar.is_quoted || !failure.last_scalar.is_key ||
       failure.offset >= text.size())
@@ -259,7 +260,8 @@ MaybeDiagnostic diagnose_missing_colon(const SourceText& source, const YamlFailu
 
 /// Detects text right after a closing quote. Either an earlier quote was left open, or this quote
 /// was meant to be part of the string.
-MaybeDiagnostic diagnose_text_after_quote(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_text_after_quote(const SourceText& source,
+                                          const YamlSyntaxError& failure) {
   const std::string_view text = source.text();
   if (failure.message.find("in scalar") != std::string::npos) {
     const OpenDelimiters open = open_delimiters_at(text, text.size());
@@ -274,15 +276,17 @@ MaybeDiagnostic diagnose_text_after_quote(const SourceText& source, const YamlFa
   if (between.find_first_not_of(' ') != std::string_view::npos) return {};
   const std::string_view quoted = source.text_at(failure.last_scalar.span);
   if (quoted.size() < 2 || !is_quote(quoted.front())) return {};
-  const bool is_in_flow = is_inside_brackets(source, failure.last_scalar.span.begin);
+  const bool is_in_flow_style = is_inside_brackets(source, failure.last_scalar.span.begin);
   if (quoted.find('\n') != std::string_view::npos ||
-      (is_in_flow && quoted.find_first_of(",]}") != std::string_view::npos) ||
+      (is_in_flow_style && quoted.find_first_of(",]}") != std::string_view::npos) ||
       (failure.last_scalar.is_key && quoted.find(':') != std::string_view::npos)) {
-    return unclosed_quote_error(source, failure.last_scalar.span.begin, is_in_flow,
+    return unclosed_quote_error(source, failure.last_scalar.span.begin, is_in_flow_style,
                                 failure.last_scalar.is_key);
   }
-  if (is_in_flow && is_quote(text[failure.offset])) return {};  // the real error is a missing comma
-  const SourceSpan value_span = value_span_from(text, failure.last_scalar.span.begin, is_in_flow);
+  if (is_in_flow_style && is_quote(text[failure.offset]))
+    return {};  // the real error is a missing comma
+  const SourceSpan value_span =
+      span_of_value_at(text, failure.last_scalar.span.begin, is_in_flow_style);
   const std::string_view written = source.text_at(value_span);
   std::string corrected;
   if (written.back() == quoted.front()) {
@@ -295,7 +299,7 @@ MaybeDiagnostic diagnose_text_after_quote(const SourceText& source, const YamlFa
 }
 
 /// Detects "key:value". Also checks the lines above, as the parser fails only at the next colon.
-MaybeDiagnostic diagnose_missing_space(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_missing_space(const SourceText& source, const YamlSyntaxError& failure) {
   const std::string_view text = source.text();
   const std::uint32_t pos = failure.offset;
   if (pos > 0 && pos < text.size() && text[pos - 1] == ':' && is_one_of(text[pos], "{[\"'")) {
@@ -311,14 +315,15 @@ MaybeDiagnostic diagnose_missing_space(const SourceText& source, const YamlFailu
     if (line.is_blank_or_comment()) continue;
     std::size_t begin = line.indent();
     while (line.text.substr(begin).starts_with("- ")) begin += 2;
-    if (unspaced_key_length(line.text.substr(begin)) == 0) break;
-    first = missing_space_error(source, value_span_from(text, line.begin + begin, false));
+    if (length_of_key_missing_space_after_colon(line.text.substr(begin)) == 0) break;
+    first = missing_space_error(source, span_of_value_at(text, line.begin + begin, false));
   }
   return first;
 }
 
 /// Detects an unquoted colon in a value, as in "title: Web shop: the best".
-MaybeDiagnostic diagnose_second_colon(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_unquoted_colon_in_value(const SourceText& source,
+                                                 const YamlSyntaxError& failure) {
   if (failure.message != "illegal map value" || failure.last_scalar.is_quoted ||
       failure.last_scalar.is_key)
     return {};
@@ -326,14 +331,15 @@ MaybeDiagnostic diagnose_second_colon(const SourceText& source, const YamlFailur
   if (failure.last_scalar.span.begin < line.begin) return {};
   const bool is_title = line.text.substr(line.indent()).starts_with("title:");
   const SourceSpan span =
-      is_title ? value_span_from(source.text(), failure.last_scalar.span.begin, false)
+      is_title ? span_of_value_at(source.text(), failure.last_scalar.span.begin, false)
                : SourceSpan{failure.offset, failure.offset + 1};
   return Diagnostic{span, "a second colon in a line; a text with one needs quotes",
                     is_title ? "write " + double_quoted(source.text_at(span)) : ""};
 }
 
 /// Detects a name range without quotes in flow style, as in {web-[1..4]: …}.
-MaybeDiagnostic diagnose_unquoted_range(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_unquoted_name_range(const SourceText& source,
+                                             const YamlSyntaxError& failure) {
   const std::string_view text = source.text();
   const std::uint32_t pos = failure.offset;
   if (pos == 0 || pos >= text.size() || text[pos] != '[' || is_one_of(text[pos - 1], " \t\n,[{:")) {
@@ -357,7 +363,7 @@ MaybeDiagnostic unclosed_bracket_error(const SourceText& source,
                                        const std::vector<std::uint32_t>& open) {
   const std::size_t number = source.position(open.front()).line;
   const SourceLine line = source_line(source, number);
-  const std::uint32_t end = value_span_from(source.text(), open.front(), false).end;
+  const std::uint32_t end = span_of_value_at(source.text(), open.front(), false).end;
   std::string closers;
   for (const std::uint32_t bracket : open) {
     if (bracket < end) closers.insert(closers.begin(), closing_bracket(source.text()[bracket]));
@@ -373,7 +379,7 @@ MaybeDiagnostic unclosed_bracket_error(const SourceText& source,
                     ends_here ? fmt::format("write {}{}", written, closers) : ""};
 }
 
-MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxError& failure) {
   const std::string_view text = source.text();
   const std::uint32_t pos = failure.offset;
   if (failure.message == "illegal flow end" && pos < text.size()) {
@@ -406,7 +412,7 @@ MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlFailure& f
                     fmt::format("write ,{}", source.text_at(span))};
 }
 
-MaybeDiagnostic diagnose_indent(const SourceText& source, const YamlFailure& failure) {
+MaybeDiagnostic diagnose_indent(const SourceText& source, const YamlSyntaxError& failure) {
   return failure.message.find("flow") == std::string::npos
              ? diagnose_indent_at(source, failure.offset)
              : MaybeDiagnostic{};
@@ -414,17 +420,19 @@ MaybeDiagnostic diagnose_indent(const SourceText& source, const YamlFailure& fai
 
 }  // namespace
 
-std::optional<Diagnostic> diagnose_scalar(const SourceText& source, const ScalarToken& scalar) {
+std::optional<Diagnostic> diagnose_typo_in_scalar(const SourceText& source,
+                                                  const ScalarToken& scalar) {
   const std::string_view text = source.text();
   const std::string_view written = source.text_at(scalar.span);
   if (written.empty()) return {};
-  const bool is_in_flow =
+  const bool is_in_flow_style =
       scalar.parent_offset < text.size() && is_one_of(text[scalar.parent_offset], "{[");
-  if (is_quote(written.front())) return diagnose_unclosed_quote(source, scalar, is_in_flow);
+  if (is_quote(written.front())) return diagnose_unclosed_quote(source, scalar, is_in_flow_style);
   if (scalar.is_quoted) return {};
   if (MaybeDiagnostic found = diagnose_c_comment_at(source, scalar.span.begin)) return found;
   // Detect a comment after a JSON value, as in: {"need": 2 // all of them
-  const std::size_t comment_offset = is_in_flow ? written.find(" //") : std::string_view::npos;
+  const std::size_t comment_offset =
+      is_in_flow_style ? written.find(" //") : std::string_view::npos;
   if (comment_offset != std::string_view::npos &&
       written.find_first_not_of("0123456789.truefalsn") == comment_offset) {
     return diagnose_c_comment_at(source, to_offset(scalar.span.begin + comment_offset + 1));
@@ -432,22 +440,28 @@ std::optional<Diagnostic> diagnose_scalar(const SourceText& source, const Scalar
   // Detect a missing space before a bracket or quote, as in: components:{…}
   for (const std::string_view mark : {":{", ":[", ":\""}) {
     if (!scalar.is_key || written.find(mark) == std::string_view::npos) continue;
-    return missing_space_error(source, value_span_from(text, scalar.span.begin, false));
+    return missing_space_error(source, span_of_value_at(text, scalar.span.begin, false));
   }
   // Detect an over-indented list item, which YAML appends to the previous item.
-  const std::size_t line = is_in_flow ? std::string_view::npos : written.find('\n');
+  const std::size_t line = is_in_flow_style ? std::string_view::npos : written.find('\n');
   const std::size_t item = written.find_first_not_of(" \n", line);
   if (line == std::string_view::npos || !written.substr(item).starts_with("- ")) return {};
   return diagnose_indent_at(source, to_offset(scalar.span.begin + item));
 }
 
-Diagnostic diagnose_yaml_failure(const SourceText& source, const YamlFailure& failure) {
-  constexpr std::array kDiagnosers{diagnose_markdown_fence, diagnose_tab,
-                                   diagnose_c_comment,      diagnose_leading_star,
-                                   diagnose_bad_escape,     diagnose_reserved_char,
-                                   diagnose_missing_colon,  diagnose_text_after_quote,
-                                   diagnose_missing_space,  diagnose_second_colon,
-                                   diagnose_unquoted_range, diagnose_brackets,
+Diagnostic diagnose_yaml_failure(const SourceText& source, const YamlSyntaxError& failure) {
+  constexpr std::array kDiagnosers{diagnose_markdown_fence,
+                                   diagnose_tab,
+                                   diagnose_c_comment,
+                                   diagnose_unquoted_glob,
+                                   diagnose_bad_escape,
+                                   diagnose_reserved_char,
+                                   diagnose_missing_colon,
+                                   diagnose_text_after_quote,
+                                   diagnose_missing_space,
+                                   diagnose_unquoted_colon_in_value,
+                                   diagnose_unquoted_name_range,
+                                   diagnose_brackets,
                                    diagnose_indent};
   for (const auto diagnose : kDiagnosers) {
     if (const MaybeDiagnostic found = diagnose(source, failure)) return *found;
@@ -455,7 +469,7 @@ Diagnostic diagnose_yaml_failure(const SourceText& source, const YamlFailure& fa
   return {{failure.offset, failure.offset}, "not YAML: " + failure.message, {}};
 }
 
-std::size_t unspaced_key_length(std::string_view text) {
+std::size_t length_of_key_missing_space_after_colon(std::string_view text) {
   const auto is_key_char = [](char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || is_one_of(c, "_-.[]*");
   };
@@ -468,7 +482,7 @@ std::size_t unspaced_key_length(std::string_view text) {
 
 Diagnostic missing_space_error(const SourceText& source, SourceSpan span) {
   const std::string_view text = source.text_at(span);
-  const std::size_t length = unspaced_key_length(text);
+  const std::size_t length = length_of_key_missing_space_after_colon(text);
   return {span, fmt::format("no space behind '{}'", text.substr(0, length)),
           fmt::format("write {} {}", text.substr(0, length), text.substr(length))};
 }
@@ -478,7 +492,7 @@ std::string suggest_flow_map(std::string_view text) {
   for (std::size_t begin = 0; begin < text.size();) {
     const std::size_t end = std::min(text.find_first_of(" \n", begin), text.size());
     const std::string_view word = text.substr(begin, end - begin);
-    const std::size_t length = unspaced_key_length(word);
+    const std::size_t length = length_of_key_missing_space_after_colon(word);
     if (length == 0) return {};
     map += fmt::format("{}{} {}", map.empty() ? "" : ", ", word.substr(0, length),
                        word.substr(length));
@@ -497,7 +511,7 @@ std::optional<Diagnostic> diagnose_indent_at(const SourceText& source, std::uint
     if (other.is_blank_or_comment() || other.text.starts_with("---")) continue;
     first = other;
     std::size_t level = other.indent();
-    // align with the item's first key, after "- "
+    // A key in a list item must align with the item's first key, after "- ".
     if (is_list_item(other) && !is_list_item(line)) {
       if (other.text.find(": ") == std::string_view::npos) continue;
       level += 2;
@@ -517,7 +531,7 @@ std::optional<Diagnostic> diagnose_indent_at(const SourceText& source, std::uint
   while (next <= last && source_line(source, next).is_blank_or_comment()) ++next;
   const std::size_t next_indent = next <= last ? source_line(source, next).indent() : 0;
   const auto cost = [&](std::size_t level) {
-    // The line must stay to the left of its children.
+    // The line must be indented less than the lines nested under it.
     const bool is_too_deep = next_indent > actual && level >= next_indent;
     return std::pair(is_too_deep, level > actual ? level - actual : actual - level);
   };

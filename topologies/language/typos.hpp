@@ -16,20 +16,21 @@ struct ScalarToken {
 };
 
 /// Returns an error if `scalar` is valid YAML but looks like a typo, such as a `//` comment.
-std::optional<Diagnostic> diagnose_scalar(const SourceText& source, const ScalarToken& scalar);
+std::optional<Diagnostic> diagnose_typo_in_scalar(const SourceText& source,
+                                                  const ScalarToken& scalar);
 
 /// A syntax error from yaml-cpp, with the last scalar that was read before it.
-struct YamlFailure {
+struct YamlSyntaxError {
   std::uint32_t offset = 0;
   std::string message = {};  ///< as worded by yaml-cpp
   ScalarToken last_scalar = {};
 };
 
 /// Returns an error that points at the likely cause of `failure`, or else yaml-cpp's message.
-Diagnostic diagnose_yaml_failure(const SourceText& source, const YamlFailure& failure);
+Diagnostic diagnose_yaml_failure(const SourceText& source, const YamlSyntaxError& failure);
 
 /// Returns the length of "title:" in "title:Web shop", or 0 if `text` does not start like that.
-std::size_t unspaced_key_length(std::string_view text);
+std::size_t length_of_key_missing_space_after_colon(std::string_view text);
 /// Returns the error for a key whose colon is not followed by a space.
 Diagnostic missing_space_error(const SourceText& source, SourceSpan span);
 /// Turns "kind:node mttf:9d" into "{kind: node, mttf: 9d}". Returns "" for any other form of text.

@@ -18,37 +18,41 @@ namespace nines {
 namespace {
 
 /// Returns 1 if `number` does not parse, e.g. on overflow, so that the hint still shows the unit.
-double number_or_one(const std::string& number) { return parse_number(number).value.value_or(1.0); }
+double parse_number_or_one(const std::string& number) {
+  return parse_number(number).value.value_or(1.0);
+}
 
-struct UnitSpelling {
-  std::string_view aliases;  ///< each with a space on both sides
+struct UnitSymbolAliases {
+  std::string_view aliases;  ///< other spellings, each with a space on both sides
   std::string_view symbol;
 };
 
 constexpr std::array kSizeSpellings{
-    UnitSpelling{" b byte bytes ", "B"}, UnitSpelling{" k kb ", "kB"}, UnitSpelling{" m mb ", "MB"},
-    UnitSpelling{" g gb ", "GB"},        UnitSpelling{" t tb ", "TB"}, UnitSpelling{" p pb ", "PB"},
+    UnitSymbolAliases{" b byte bytes ", "B"}, UnitSymbolAliases{" k kb ", "kB"},
+    UnitSymbolAliases{" m mb ", "MB"},        UnitSymbolAliases{" g gb ", "GB"},
+    UnitSymbolAliases{" t tb ", "TB"},        UnitSymbolAliases{" p pb ", "PB"},
 };
 constexpr std::array kBinarySizeSpellings{
-    UnitSpelling{" ki kib ", "kB"}, UnitSpelling{" mi mib ", "MB"}, UnitSpelling{" gi gib ", "GB"},
-    UnitSpelling{" ti tib ", "TB"}, UnitSpelling{" pi pib ", "PB"},
+    UnitSymbolAliases{" ki kib ", "kB"}, UnitSymbolAliases{" mi mib ", "MB"},
+    UnitSymbolAliases{" gi gib ", "GB"}, UnitSymbolAliases{" ti tib ", "TB"},
+    UnitSymbolAliases{" pi pib ", "PB"},
 };
 constexpr std::array kCurrencySpellings{
-    UnitSpelling{" $ us$ usd dollar dollars ", "USD"},
-    UnitSpelling{" € eur euro euros ", "EUR"},
-    UnitSpelling{" £ gbp pound pounds ", "GBP"},
-    UnitSpelling{" ₩ krw won ", "KRW"},
-    UnitSpelling{" jpy yen ", "JPY"},
-    UnitSpelling{" cny rmb yuan ", "CNY"},
-    UnitSpelling{" chf franken francs ", "CHF"},
-    UnitSpelling{" ₹ inr rupee rupees ", "INR"},
+    UnitSymbolAliases{" $ us$ usd dollar dollars ", "USD"},
+    UnitSymbolAliases{" € eur euro euros ", "EUR"},
+    UnitSymbolAliases{" £ gbp pound pounds ", "GBP"},
+    UnitSymbolAliases{" ₩ krw won ", "KRW"},
+    UnitSymbolAliases{" jpy yen ", "JPY"},
+    UnitSymbolAliases{" cny rmb yuan ", "CNY"},
+    UnitSymbolAliases{" chf franken francs ", "CHF"},
+    UnitSymbolAliases{" ₹ inr rupee rupees ", "INR"},
 };
 
 template <std::size_t N>
-std::string_view find_unit_symbol(const std::array<UnitSpelling, N>& spellings,
+std::string_view find_unit_symbol(const std::array<UnitSymbolAliases, N>& spellings,
                                   const std::string& word) {
   if (word.empty() || word.find(' ') != std::string::npos) return {};
-  for (const UnitSpelling& spelling : spellings) {
+  for (const UnitSymbolAliases& spelling : spellings) {
     if (spelling.aliases.find(" " + word + " ") != std::string_view::npos) return spelling.symbol;
   }
   return {};
@@ -85,12 +89,13 @@ std::string respell_duration(const std::string& text) {
     if (!symbol.empty()) return text.substr(0, digits) + std::string(symbol);
   }
   const auto time = parse_cell_duration(text, DecimalMark::point, 0.0);
-  const bool is_duration = time && time->has_unit && !time->is_censored && time->amount >= 0;
-  return is_duration ? format_exact_duration(time->amount) : std::string();
+  const bool is_duration =
+      time && time->has_unit && !time->is_censored && time->seconds_or_bare_number >= 0;
+  return is_duration ? format_exact_duration(time->seconds_or_bare_number) : std::string();
 }
 
 /// Returns the time unit of a rate: "min" for "per minute", "rpm" or "requests/min".
-std::string rate_period_symbol(const std::string& unit) {
+std::string time_unit_of_rate(const std::string& unit) {
   const std::string word = remove_spaces(unit);
   for (const char* alias : {"rps", "qps", "tps", "iops", "hz"}) {
     if (word == alias) return "s";
@@ -105,13 +110,13 @@ std::string rate_period_symbol(const std::string& unit) {
 
 /// Converts to a period that the language supports (s, min, h, d, y): "5/ms" becomes "5000/s".
 std::string respell_rate(const std::string& number, const std::string& unit) {
-  const std::string period = rate_period_symbol(unit);
+  const std::string period = time_unit_of_rate(unit);
   if (period.empty()) return {};
   for (const auto& [symbol, target_symbol, factor] :
        std::initializer_list<std::tuple<const char*, const char*, double>>{
            {"ms", "s", 1e3}, {"us", "s", 1e6}, {"week", "d", 1.0 / 7.0}, {"month", "y", 12.0}}) {
     if (period == symbol)
-      return fmt::format("{:.6g}/{}", number_or_one(number) * factor, target_symbol);
+      return fmt::format("{:.6g}/{}", parse_number_or_one(number) * factor, target_symbol);
   }
   return fmt::format("{}/{}", number, period);
 }
@@ -125,7 +130,7 @@ std::string respell_size(const std::string& number, const std::string& unit) {
         unit.empty())
       continue;
     const double binary_factor = std::pow(1.024, static_cast<double>(i + 1));
-    return fmt::format("{:.4g}{}", number_or_one(number) * binary_factor,
+    return fmt::format("{:.4g}{}", parse_number_or_one(number) * binary_factor,
                        kBinarySizeSpellings[i].symbol);
   }
   return {};
@@ -156,7 +161,7 @@ std::string respell_money(std::string_view text, bool is_rate) {
   std::string lowered = to_lower_copy(text);
   const auto first_digit = std::ranges::find_if(lowered, is_digit);
   const auto begin = static_cast<std::size_t>(first_digit - lowered.begin());
-  if (const auto plain = normalise_separators(lowered.substr(begin), false)) {
+  if (const auto plain = normalise_digit_separators(lowered.substr(begin), false)) {
     lowered = lowered.substr(0, begin) + *plain;
   }
   const std::size_t length = number_prefix_length(std::string_view(lowered).substr(begin));
@@ -168,7 +173,7 @@ std::string respell_money(std::string_view text, bool is_rate) {
   if (symbol.empty()) return {};
   std::string amount = fmt::format("{} {}", lowered.substr(begin, length), symbol);
   if (!is_rate) return amount;
-  const std::string period = per == std::string::npos ? "" : rate_period_symbol(suffix.substr(per));
+  const std::string period = per == std::string::npos ? "" : time_unit_of_rate(suffix.substr(per));
   return period.empty() ? period : amount + "/" + period;
 }
 
@@ -182,7 +187,8 @@ std::string expand_magnitude_suffix(const std::string& text) {
       end + 1 == text.size() || std::isalpha(static_cast<unsigned char>(text[end + 1])) == 0;
   if (factor == 0.0 || !is_standalone) return text;
   return fmt::format("{}{:.15g}{}", text.substr(0, begin),
-                     number_or_one(text.substr(begin, end - begin)) * factor, text.substr(end + 1));
+                     parse_number_or_one(text.substr(begin, end - begin)) * factor,
+                     text.substr(end + 1));
 }
 
 /// Turns "12 000", "12'000" and "12_000" into "12000".
@@ -214,11 +220,11 @@ std::string format_exact_duration(double seconds) {
   return fmt::format("{}ms", seconds * 1000.0);
 }
 
-std::optional<std::string> normalise_separators(std::string_view text, bool is_fraction) {
+std::optional<std::string> normalise_digit_separators(std::string_view text, bool is_fraction) {
   const auto has_digit_at = [&](std::size_t pos) {
     return pos < text.size() && is_digit(text[pos]);
   };
-  std::vector<std::size_t> separators;  // their offsets in `text`
+  std::vector<std::size_t> separators;  // offsets of the points and commas in `text`
   std::size_t end = !text.empty() && (text[0] == '-' || text[0] == '+') ? 1 : 0;
   const std::size_t begin = end;
   while (has_digit_at(end) || (end > begin && end < text.size() && has_digit_at(end + 1) &&
@@ -268,7 +274,7 @@ std::string respell_quantity(std::string_view given, Dimension dimension) {
   } else if (dimension == Dimension::fraction) {
     const std::string word = to_lower_copy(unit);
     if (word == "percent" || word == "pct" || word == "per cent") corrected = number + " %";
-    if (word == "‰") corrected = fmt::format("{:.10g} %", number_or_one(number) / 10.0);
+    if (word == "‰") corrected = fmt::format("{:.10g} %", parse_number_or_one(number) / 10.0);
   }
   if (corrected.empty() && text != given) corrected = text;
   // If respelling changed nothing, the error lies elsewhere, and parsing would recurse forever.

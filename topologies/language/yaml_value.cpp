@@ -14,11 +14,11 @@ SourceText::SourceText(std::string path, std::string text)
   }
 }
 
-std::uint32_t SourceText::append_option(const std::string& option) {
+std::uint32_t SourceText::append_cli_option(const std::string& option) {
   const auto begin = static_cast<std::uint32_t>(text_.size() + 1);
   text_ += "\n" + option;
   line_offsets_.push_back(begin);
-  options_offset_ = std::min(options_offset_, begin);
+  cli_options_offset_ = std::min(cli_options_offset_, begin);
   return begin;
 }
 

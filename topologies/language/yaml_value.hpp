@@ -32,14 +32,14 @@ class SourceText {
   std::string_view line(std::size_t number) const;
   /// Appends a command-line option, such as `--set`, as an extra line so that diagnostics can point
   /// into it. Returns the offset of the new line.
-  std::uint32_t append_option(const std::string& option);
-  bool is_in_option(SourceSpan span) const { return span.begin >= options_offset_; }
+  std::uint32_t append_cli_option(const std::string& option);
+  bool is_in_cli_option(SourceSpan span) const { return span.begin >= cli_options_offset_; }
 
  private:
   std::string path_;
   std::string text_;
   std::vector<std::uint32_t> line_offsets_;
-  std::uint32_t options_offset_ = UINT32_MAX;
+  std::uint32_t cli_options_offset_ = UINT32_MAX;
 };
 
 struct YamlValue;
@@ -58,9 +58,9 @@ struct YamlValue {
   std::string text = {};   ///< scalars only
   bool is_quoted = false;  ///< scalars only
   SourceSpan span = {};
-  std::vector<YamlValue> items = {};   ///< sequences only
-  std::vector<MapEntry> entries = {};  ///< maps only, in document order
-  bool is_overridden = false;          ///< set by `--set` or a study factor, so no `source` applies
+  std::vector<YamlValue> items = {};       ///< sequences only
+  std::vector<MapEntry> entries = {};      ///< maps only, in document order
+  bool is_set_by_option_or_sweep = false;  ///< set by `--set` or a sweep, so it has no citation
 
   /// Adds `offset` to the span of this value and of all nested values.
   void shift_spans(std::uint32_t offset);

@@ -8,45 +8,46 @@
 namespace nines {
 namespace {
 
-constexpr std::size_t kMaxSimilarColumns = 4;  // more than this are collapsed into one
+constexpr std::size_t kMaxSimilarColumns = 4;  // above this, similar domains share one column
 constexpr std::size_t kNoDomain = SIZE_MAX;
 
-class ColumnPlanner {
+class DomainColumnAssigner {
  public:
-  ColumnPlanner(const Topology& topology, bool can_collapse,
-                const std::set<std::string>& expanded_keys)
+  DomainColumnAssigner(const Topology& topology, bool can_collapse,
+                       const std::set<std::string>& expanded_row_column_keys)
       : components_(topology.components),
         can_collapse_(can_collapse),
-        expanded_keys_(expanded_keys) {
-    plan_.slot_by_component.resize(components_.size());
+        expanded_row_column_keys_(expanded_row_column_keys) {
+    assignment_.vertical_strip_by_component.resize(components_.size());
     for (std::size_t c = 0; c < components_.size(); ++c) {
-      const std::size_t parent =
-          components_[c].domains.empty() ? kNoDomain : components_[c].domains.front();
+      const std::size_t parent = components_[c].failure_domains.empty()
+                                     ? kNoDomain
+                                     : components_[c].failure_domains.front();
       if (components_[c].has_network_role(NetworkRole::domain)) child_domains_[parent].push_back(c);
-      if (components_[c].is_network_node()) direct_members_[parent].push_back(c);
+      if (components_[c].is_network_node()) direct_members_by_domain_[parent].push_back(c);
     }
   }
 
-  ColumnPlan build() {
+  DomainColumnAssignment build() {
     add_columns(child_domains_[kNoDomain], 0);
-    return std::move(plan_);
+    return std::move(assignment_);
   }
 
  private:
   void collect_components(std::size_t domain, std::vector<std::size_t>& components) {
-    append(components, direct_members_[domain]);
+    append(components, direct_members_by_domain_[domain]);
     for (const std::size_t inner : child_domains_[domain]) collect_components(inner, components);
   }
 
-  void add_slot(const std::vector<std::size_t>& components) {
+  void add_strip(const std::vector<std::size_t>& components) {
     if (components.empty()) return;
     for (const std::size_t component : components)
-      plan_.slot_by_component[component] = plan_.slot_count;
-    ++plan_.slot_count;
+      assignment_.vertical_strip_by_component[component] = assignment_.vertical_strip_count;
+    ++assignment_.vertical_strip_count;
   }
 
   void add_empty_domain(std::size_t domain) {
-    plan_.empty_domains.push_back(domain);
+    assignment_.empty_domains.push_back(domain);
     for (const std::size_t inner : child_domains_[domain]) add_empty_domain(inner);
   }
 
@@ -61,39 +62,41 @@ class ColumnPlanner {
         continue;
       }
       non_empty.push_back(domain);
-      by_stem[name_stem(components_[domain].name)].push_back(domain);
+      by_stem[name_without_numbering(components_[domain].name)].push_back(domain);
     }
     for (const std::size_t domain : non_empty) {
-      const std::string key = name_stem(components_[domain].name) + "*";
-      const std::vector<std::size_t>& similar = by_stem[name_stem(components_[domain].name)];
+      const std::string key = name_without_numbering(components_[domain].name) + "*";
+      const std::vector<std::size_t>& similar =
+          by_stem[name_without_numbering(components_[domain].name)];
       const bool is_collapsible = can_collapse_ && similar.size() > kMaxSimilarColumns;
-      const bool is_collapsed = is_collapsible && !expanded_keys_.contains(key);
+      const bool is_collapsed = is_collapsible && !expanded_row_column_keys_.contains(key);
       if (is_collapsed && domain != similar.front()) continue;
-      const std::size_t column_index = plan_.columns.size();
-      plan_.columns.push_back({is_collapsed ? similar : std::vector{domain},
-                               is_collapsible ? key : "", depth, plan_.slot_count, 0});
+      const std::size_t column_index = assignment_.columns.size();
+      assignment_.columns.push_back({is_collapsed ? similar : std::vector{domain},
+                                     is_collapsible ? key : "", depth,
+                                     assignment_.vertical_strip_count, 0});
       std::vector<std::size_t> components;
       for (const std::size_t similar_domain : first_n(similar, is_collapsed ? similar.size() : 0))
         collect_components(similar_domain, components);
-      add_slot(is_collapsed ? components : direct_members_[domain]);
+      add_strip(is_collapsed ? components : direct_members_by_domain_[domain]);
       if (!is_collapsed) add_columns(child_domains_[domain], depth + 1);
-      plan_.columns[column_index].end_slot = plan_.slot_count;
+      assignment_.columns[column_index].end_strip = assignment_.vertical_strip_count;
     }
   }
 
   const std::vector<TopologyComponent>& components_;
   bool can_collapse_;
-  const std::set<std::string>& expanded_keys_;
+  const std::set<std::string>& expanded_row_column_keys_;
   std::map<std::size_t, std::vector<std::size_t>> child_domains_;
-  std::map<std::size_t, std::vector<std::size_t>> direct_members_;
-  ColumnPlan plan_;
+  std::map<std::size_t, std::vector<std::size_t>> direct_members_by_domain_;
+  DomainColumnAssignment assignment_;
 };
 
 }  // namespace
 
-ColumnPlan plan_columns(const Topology& topology, bool can_collapse,
-                        const std::set<std::string>& expanded_keys) {
-  return ColumnPlanner(topology, can_collapse, expanded_keys).build();
+DomainColumnAssignment assign_columns(const Topology& topology, bool can_collapse,
+                                      const std::set<std::string>& expanded_row_column_keys) {
+  return DomainColumnAssigner(topology, can_collapse, expanded_row_column_keys).build();
 }
 
 }  // namespace nines

@@ -11,8 +11,8 @@ namespace {
 /// Returns the first member of the group in which `replica` is a later member, if there is one.
 std::optional<std::size_t> primary_of(const Topology& topology, std::size_t replica) {
   for (const TopologyGroup& group : topology.groups) {
-    if (!contains(group.members, EntityRef{false, replica})) continue;
-    const EntityRef first = group.members.front();
+    if (!contains(group.members, ComponentOrGroupRef{false, replica})) continue;
+    const ComponentOrGroupRef first = group.members.front();
     if (!first.is_group && first.index != replica) return first.index;
   }
   return std::nullopt;
@@ -20,39 +20,43 @@ std::optional<std::size_t> primary_of(const Topology& topology, std::size_t repl
 
 }  // namespace
 
-std::vector<Connection> list_connections(const Topology& topology) {
+std::vector<DiagramConnection> list_connections(const Topology& topology) {
   const std::vector<TopologyComponent>& components = topology.components;
-  std::vector<Connection> connections;
-  const auto add = [&](Connection::Kind kind, const std::string& name, std::size_t from,
+  std::vector<DiagramConnection> connections;
+  const auto add = [&](DiagramConnection::Kind kind, const std::string& name, std::size_t from,
                        std::size_t to) {
     if (from != to && components[from].is_network_node() && components[to].is_network_node())
       connections.push_back({kind, name, from, to});
   };
   std::set<std::size_t> has_declared_stream;
   for (const TopologyComponent& c : components) {
-    if (c.link_ends.size() == 2)
-      add(Connection::Kind::link, c.name, c.link_ends[0], c.link_ends[1]);
-    if (!c.stream_target) continue;
-    has_declared_stream.insert(*c.stream_target);
-    if (const auto from =
-            c.stream_source ? c.stream_source : primary_of(topology, *c.stream_target))
-      add(Connection::Kind::replication, c.name, *from, *c.stream_target);
+    if (c.link_end_components.size() == 2) {
+      add(DiagramConnection::Kind::link, c.name, c.link_end_components[0],
+          c.link_end_components[1]);
+    }
+    if (!c.replication_target) continue;
+    has_declared_stream.insert(*c.replication_target);
+    if (const auto from = c.replication_source ? c.replication_source
+                                               : primary_of(topology, *c.replication_target))
+      add(DiagramConnection::Kind::replication, c.name, *from, *c.replication_target);
   }
   for (const TopologyGroup& group : topology.groups) {
     const Policy* const policy = group.policy;
-    if (policy == nullptr || !policy->has_roles || !policy->uses_replication_streams) continue;
+    if (policy == nullptr || !policy->has_active_standby_roles || !policy->uses_replication_streams)
+      continue;
     if (group.members.empty() || group.members.front().is_group) continue;
     for (const std::size_t replica : group.component_members()) {
       if (has_declared_stream.contains(replica)) continue;
-      add(Connection::Kind::replication, implied_stream_name(group.name, components[replica].name),
+      add(DiagramConnection::Kind::replication,
+          implicit_replication_stream_name(group.name, components[replica].name),
           group.members[0].index, replica);
     }
   }
   for (std::size_t c = 0; c < components.size(); ++c) {
     for (const AnyOfDependency& clause : components[c].dependencies) {
-      for (const EntityRef ref : clause) {
+      for (const ComponentOrGroupRef ref : clause) {
         if (!ref.is_group)
-          add(Connection::Kind::dependency, "needs:" + components[c].name, c, ref.index);
+          add(DiagramConnection::Kind::dependency, "needs:" + components[c].name, c, ref.index);
       }
     }
   }
@@ -61,22 +65,22 @@ std::vector<Connection> list_connections(const Topology& topology) {
 
 std::vector<RequestHop> list_request_hops(const Topology& topology) {
   std::vector<RequestHop> hops;
-  std::set<std::tuple<EntityRef, std::size_t>> seen;
+  std::set<std::tuple<ComponentOrGroupRef, std::size_t>> seen;
   for (std::size_t s = 0; s < topology.services.size(); ++s) {
     const TopologyService& service = topology.services[s];
-    // unfinished topology in the editor
-    if (service.client >= topology.components.size()) continue;
+    // The client may be missing in a topology that is still being edited.
+    if (service.client_component >= topology.components.size()) continue;
     for (const RequestPath& path : service.paths) {
-      std::vector<EntityRef> previous{{false, service.client}};
+      std::vector<ComponentOrGroupRef> previous{{false, service.client_component}};
       const auto add_hops_to = [&](std::size_t group) {
-        for (const EntityRef from : previous) {
+        for (const ComponentOrGroupRef from : previous) {
           if (seen.emplace(from, group).second) hops.push_back({s, from, group});
         }
       };
       std::vector<RequestStep> steps = path.steps;
       if (path.queue) append(steps, path.queue->downstream_steps);
       for (std::size_t i = 0; i < steps.size(); ++i) {
-        if (path.cache && path.cache->steps_before == i) add_hops_to(path.cache->group);
+        if (path.cache && path.cache->steps_before_cache == i) add_hops_to(path.cache->group);
         for (const std::size_t group : steps[i].groups) add_hops_to(group);
         previous.clear();
         for (const std::size_t group : steps[i].groups) previous.push_back({true, group});
@@ -86,8 +90,8 @@ std::vector<RequestHop> list_request_hops(const Topology& topology) {
   return hops;
 }
 
-std::vector<Connection> list_request_connections(const Topology& topology) {
-  std::vector<Connection> connections;
+std::vector<DiagramConnection> list_request_connections(const Topology& topology) {
+  std::vector<DiagramConnection> connections;
   std::set<std::pair<std::size_t, std::size_t>> seen;
   for (const RequestHop& hop : list_request_hops(topology)) {
     const std::string name = "service:" + topology.services[hop.service].name;
@@ -95,7 +99,7 @@ std::vector<Connection> list_request_connections(const Topology& topology) {
     for (const std::size_t from : topology.leaf_components(hop.from)) {
       for (const std::size_t to : targets) {
         if (from != to && seen.emplace(from, to).second)
-          connections.push_back({Connection::Kind::request, name, from, to});
+          connections.push_back({DiagramConnection::Kind::request, name, from, to});
       }
     }
   }

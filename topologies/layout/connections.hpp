@@ -8,7 +8,7 @@
 
 namespace nines {
 
-struct Connection {
+struct DiagramConnection {
   enum class Kind : unsigned char {
     link,
     replication,  ///< a replication stream, from source to replica
@@ -17,25 +17,26 @@ struct Connection {
   };
   Kind kind = Kind::link;
   std::string name;  ///< the link's or stream's name, or "db→db-2", "needs:db-1", "service:shop"
-  std::size_t from = 0;
-  std::size_t to = 0;
+  std::size_t from_component = 0;
+  std::size_t to_component = 0;
 };
 
 /// Returns the network links, replication streams and dependencies between components.
-std::vector<Connection> list_connections(const Topology& topology);
+std::vector<DiagramConnection> list_connections(const Topology& topology);
 /// Returns an edge from each member of a service's step to each member of the next step.
-std::vector<Connection> list_request_connections(const Topology& topology);
+std::vector<DiagramConnection> list_request_connections(const Topology& topology);
 
 /// One hop of a service's requests: from its client or a group to the next group.
 struct RequestHop {
   std::size_t service = 0;
-  EntityRef from;
+  ComponentOrGroupRef from;
   std::size_t to_group = 0;
 };
 std::vector<RequestHop> list_request_hops(const Topology& topology);
 
 /// Returns the name of the implicit replication stream to a replica that has no declared one.
-inline std::string implied_stream_name(const std::string& group, const std::string& replica) {
+inline std::string implicit_replication_stream_name(const std::string& group,
+                                                    const std::string& replica) {
   return group + "→" + replica;
 }
 

@@ -10,9 +10,9 @@
 namespace nines {
 namespace {
 
-constexpr double kLaneSpacing = 16.0;   // between arrows that bypass rows on the left
-constexpr double kCardClearance = 8.0;  // between a card and an edge routed around it
-constexpr double kStreamOffset = 10.0;  // separates a stream from a parallel link
+constexpr double kBypassLaneSpacing = 16.0;  // pixels between arrows that bypass rows
+constexpr double kCardClearance = 8.0;  // pixels between a component's box and an edge around it
+constexpr double kReplicationEdgeOffset = 10.0;  // pixels from a parallel network link
 
 bool segment_crosses_box(const Box& box, Point a, Point b) {
   double t_enter = 0.0;
@@ -35,50 +35,53 @@ class ArrowRouter {
  public:
   explicit ArrowRouter(TableLayout& layout) : layout_(layout) {}
 
-  void add_from_row(std::size_t from, std::size_t to) {
-    if (from == to) return;
-    const Box& a = layout_.rows[from].box;
-    const Box& b = layout_.rows[to].box;
-    if (to == from + 1) return add({{layout_.aisle_x, a.bottom()}, {layout_.aisle_x, b.y}});
+  void add_arrow_from_row(std::size_t from_row, std::size_t to_row) {
+    if (from_row == to_row) return;
+    const Box& a = layout_.rows[from_row].box;
+    const Box& b = layout_.rows[to_row].box;
+    if (to_row == from_row + 1)
+      return add({{layout_.arrow_channel_x, a.bottom()}, {layout_.arrow_channel_x, b.y}});
     const double start_y = a.centre().y + kCardClearance;
-    add_via_lane({{a.x, start_y}}, from, to);
+    add_via_bypass_lane({{a.x, start_y}}, from_row, to_row);
   }
 
-  void add_from_card(std::size_t card, std::size_t to) {
-    const TableLayout::Card& from = layout_.cards[card];
+  void add_arrow_from_card(std::size_t card, std::size_t to_row) {
+    const TableLayout::ComponentCard& from = layout_.cards[card];
     const double x = from.box.centre().x;
-    const Box& b = layout_.rows[to].box;
-    if (to + 1 == from.row) return add({{x, from.box.y}, {x, b.bottom()}});
+    const Box& b = layout_.rows[to_row].box;
+    if (to_row + 1 == from.row) return add({{x, from.box.y}, {x, b.bottom()}});
     const double below = layout_.rows[from.row].box.bottom() + kCardClearance;
     const Point start{x, from.box.bottom()};
-    if (to != from.row + 1) return add_via_lane({start, {x, below}}, from.row, to);
-    // Detour through the aisle to avoid crossing the column headers.
-    if (b.y - below < kColumnHeaderHeight || x == layout_.aisle_x) return add({start, {x, b.y}});
-    add({start, {x, below}, {layout_.aisle_x, below}, {layout_.aisle_x, b.y}});
+    if (to_row != from.row + 1) return add_via_bypass_lane({start, {x, below}}, from.row, to_row);
+    // Detour through the vertical arrow channel to avoid crossing the column headers.
+    if (b.y - below < kColumnHeaderHeight || x == layout_.arrow_channel_x)
+      return add({start, {x, b.y}});
+    add({start, {x, below}, {layout_.arrow_channel_x, below}, {layout_.arrow_channel_x, b.y}});
   }
 
  private:
-  void add(const Polyline& route) { add_unique(layout_.flow_arrows, route); }
+  void add(const Polyline& route) { add_unique(layout_.request_arrows, route); }
 
-  void add_via_lane(Polyline route, std::size_t from, std::size_t to) {
+  void add_via_bypass_lane(Polyline route, std::size_t from_row, std::size_t to_row) {
     // Arrows from the same row share a lane.
     const auto lane =
-        lane_by_source_row_.try_emplace(from, lane_by_source_row_.size()).first->second;
-    const double x = -kLaneSpacing * static_cast<double>(lane % 4 + 1);
-    const Box& target = layout_.rows[to].box;
+        bypass_lane_by_source_row_.try_emplace(from_row, bypass_lane_by_source_row_.size())
+            .first->second;
+    const double x = -kBypassLaneSpacing * static_cast<double>(lane % 4 + 1);
+    const Box& target = layout_.rows[to_row].box;
     const double end_y = target.centre().y - kCardClearance;
     append(route, Polyline{{x, route.back().y}, {x, end_y}, {target.x, end_y}});
     add(route);
   }
 
   TableLayout& layout_;
-  std::map<std::size_t, std::size_t> lane_by_source_row_;
+  std::map<std::size_t, std::size_t> bypass_lane_by_source_row_;
 };
 
 using LinksByEndpoints =
     std::map<std::pair<std::size_t, std::size_t>, std::vector<TableLayout::Edge*>>;
 
-/// Returns the links between two sides if they form a full mesh of two or more links, else none.
+/// Returns the links from `side_a` to `side_b` if they form a full mesh of two or more, else none.
 std::vector<TableLayout::Edge*> full_mesh_links(const LinksByEndpoints& links,
                                                 const std::vector<std::size_t>& side_a,
                                                 const std::vector<std::size_t>& side_b) {
@@ -93,25 +96,27 @@ std::vector<TableLayout::Edge*> full_mesh_links(const LinksByEndpoints& links,
   return mesh.size() > 1 ? mesh : std::vector<TableLayout::Edge*>{};
 }
 
-bool mark_implied(const std::vector<TableLayout::Edge*>& edges) {
-  for (TableLayout::Edge* const edge : edges) edge->is_implied = true;
+bool hide_edges(const std::vector<TableLayout::Edge*>& edges) {
+  for (TableLayout::Edge* const edge : edges) edge->is_hidden = true;
   return !edges.empty();
 }
 
-/// Hides the links of each device that connects exactly its domain's servers. True if it hid any.
+/// Hides the links of each switch that connects exactly its domain's servers. True if it hid any.
 bool hide_links_within_domains(const Topology& topology, const LinksByEndpoints& links) {
   std::map<std::size_t, std::vector<std::size_t>> servers;
   const std::vector<TopologyComponent>& components = topology.components;
   for (std::size_t c = 0; c < components.size(); ++c) {
     if (components[c].is_network_node() &&
-        !components[c].has_network_role(NetworkRole::forwarder) && !components[c].domains.empty())
-      servers[components[c].domains.front()].push_back(c);
+        !components[c].has_network_role(NetworkRole::forwarder) &&
+        !components[c].failure_domains.empty())
+      servers[components[c].failure_domains.front()].push_back(c);
   }
   bool any_hidden = false;
   for (std::size_t c = 0; c < components.size(); ++c) {
-    if (!components[c].has_network_role(NetworkRole::forwarder) || components[c].domains.empty())
+    if (!components[c].has_network_role(NetworkRole::forwarder) ||
+        components[c].failure_domains.empty())
       continue;
-    const std::vector<std::size_t>& domain_servers = servers[components[c].domains.front()];
+    const std::vector<std::size_t>& domain_servers = servers[components[c].failure_domains.front()];
     const auto leaves_domain = [&](const auto& link) {
       const auto [a, b] = link.first;
       const TopologyComponent& other = components[a == c ? b : a];
@@ -119,34 +124,35 @@ bool hide_links_within_domains(const Topology& topology, const LinksByEndpoints&
              !contains(domain_servers, a == c ? b : a);
     };
     if (std::ranges::none_of(links, leaves_domain))
-      any_hidden = mark_implied(full_mesh_links(links, {c}, domain_servers)) || any_hidden;
+      any_hidden = hide_edges(full_mesh_links(links, {c}, domain_servers)) || any_hidden;
   }
   return any_hidden;
 }
 
-/// Edge bundling: one arrow replaces a full mesh of links from a row or a card to a group.
-void bundle_links(TableLayout& layout, const LinksByEndpoints& links, ArrowRouter& arrows) {
+/// Edge bundling: one arrow replaces a full mesh of links from a row or component to a group.
+void replace_full_meshes_with_arrows(TableLayout& layout, const LinksByEndpoints& links,
+                                     ArrowRouter& arrows) {
   for (std::size_t to = 0; to < layout.rows.size(); ++to) {
     const TableLayout::Row& target = layout.rows[to];
     if (!target.group) continue;
     for (std::size_t from = 0; from < to; ++from) {
       if (layout.rows[from].group &&
-          mark_implied(full_mesh_links(links, layout.rows[from].components, target.components)))
-        arrows.add_from_row(from, to);
+          hide_edges(full_mesh_links(links, layout.rows[from].components, target.components)))
+        arrows.add_arrow_from_row(from, to);
     }
     for (std::size_t card = 0; card < layout.cards.size(); ++card) {
-      const TableLayout::Card& from = layout.cards[card];
+      const TableLayout::ComponentCard& from = layout.cards[card];
       if (!layout.rows[from.row].group &&
-          mark_implied(full_mesh_links(links, from.components, target.components)))
-        arrows.add_from_card(card, to);
+          hide_edges(full_mesh_links(links, from.components, target.components)))
+        arrows.add_arrow_from_card(card, to);
     }
   }
 }
 
-enum class HopFilter : unsigned char { all, between_groups };
+enum class RequestHopFilter : unsigned char { all, between_groups };
 
-void add_hop_arrows(const TableLayout& layout, const Topology& topology, HopFilter filter,
-                    ArrowRouter& arrows) {
+void add_request_arrows(const TableLayout& layout, const Topology& topology,
+                        RequestHopFilter filter, ArrowRouter& arrows) {
   std::map<std::size_t, std::size_t> row_by_group;
   for (std::size_t r = 0; r < layout.rows.size(); ++r) {
     if (const auto group = layout.rows[r].group) row_by_group[*group] = r;
@@ -154,10 +160,10 @@ void add_hop_arrows(const TableLayout& layout, const Topology& topology, HopFilt
   for (const RequestHop& hop : list_request_hops(topology)) {
     const std::size_t to = row_by_group.at(outermost_group(topology, hop.to_group));
     if (hop.from.is_group) {
-      arrows.add_from_row(row_by_group.at(outermost_group(topology, hop.from.index)), to);
+      arrows.add_arrow_from_row(row_by_group.at(outermost_group(topology, hop.from.index)), to);
     } else if (const auto card = layout.card_by_component[hop.from.index];
-               card && filter == HopFilter::all) {
-      arrows.add_from_card(*card, to);
+               card && filter == RequestHopFilter::all) {
+      arrows.add_arrow_from_card(*card, to);
     }
   }
 }
@@ -208,37 +214,40 @@ Polyline route_edge(const TableLayout& layout, std::size_t from_card, std::size_
 }
 
 void route_edges_and_arrows(TableLayout& layout, const Topology& topology,
-                            std::vector<Connection> connections) {
-  for (Connection& connection : connections) layout.edges.push_back({std::move(connection), {}});
+                            std::vector<DiagramConnection> connections) {
+  for (DiagramConnection& connection : connections)
+    layout.edges.push_back({std::move(connection), {}});
   LinksByEndpoints links;
   for (TableLayout::Edge& edge : layout.edges) {
-    if (edge.connection.kind == Connection::Kind::link)
-      links[std::minmax(edge.connection.from, edge.connection.to)].push_back(&edge);
+    if (edge.connection.kind == DiagramConnection::Kind::link) {
+      links[std::minmax(edge.connection.from_component, edge.connection.to_component)].push_back(
+          &edge);
+    }
   }
   ArrowRouter arrows(layout);
-  if (links.empty()) add_hop_arrows(layout, topology, HopFilter::all, arrows);
+  if (links.empty()) add_request_arrows(layout, topology, RequestHopFilter::all, arrows);
   if (hide_links_within_domains(topology, links))
-    add_hop_arrows(layout, topology, HopFilter::between_groups, arrows);
-  bundle_links(layout, links, arrows);
+    add_request_arrows(layout, topology, RequestHopFilter::between_groups, arrows);
+  replace_full_meshes_with_arrows(layout, links, arrows);
   std::map<std::pair<std::size_t, std::size_t>, Polyline> routes;
-  std::set<std::tuple<Connection::Kind, std::size_t, std::size_t>> drawn;
+  std::set<std::tuple<DiagramConnection::Kind, std::size_t, std::size_t>> drawn;
   for (TableLayout::Edge& edge : layout.edges) {
-    const std::size_t from = layout.card_by_component[edge.connection.from].value_or(0);
-    const std::size_t to = layout.card_by_component[edge.connection.to].value_or(0);
+    const std::size_t from = layout.card_by_component[edge.connection.from_component].value_or(0);
+    const std::size_t to = layout.card_by_component[edge.connection.to_component].value_or(0);
     const auto [entry, is_new] = routes.try_emplace({from, to});
     if (is_new) entry->second = route_edge(layout, from, to);
     edge.route = entry->second;
     const bool is_horizontal = edge.route.size() == 2 && edge.route[0].y == edge.route[1].y;
-    const bool is_stream = edge.connection.kind == Connection::Kind::replication;
+    const bool is_stream = edge.connection.kind == DiagramConnection::Kind::replication;
     if (is_stream && is_horizontal &&
-        links.contains(std::minmax(edge.connection.from, edge.connection.to))) {
-      for (Point& point : edge.route) point.y -= kStreamOffset;
+        links.contains(std::minmax(edge.connection.from_component, edge.connection.to_component))) {
+      for (Point& point : edge.route) point.y -= kReplicationEdgeOffset;
     }
     // Hide the replication streams of shards, which would connect every pair of members.
     const bool is_shard_stream = is_stream && layout.rows[layout.cards[to].row].group &&
                                  topology.groups[*layout.rows[layout.cards[to].row].group].shard;
-    edge.is_implied =
-        edge.is_implied || is_shard_stream || !drawn.emplace(edge.connection.kind, from, to).second;
+    edge.is_hidden =
+        edge.is_hidden || is_shard_stream || !drawn.emplace(edge.connection.kind, from, to).second;
   }
 }
 

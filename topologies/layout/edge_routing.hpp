@@ -5,8 +5,8 @@
 
 namespace nines {
 
-/// Fills `layout.edges` and `layout.flow_arrows`.
+/// Fills `layout.edges` and `layout.request_arrows`.
 void route_edges_and_arrows(TableLayout& layout, const Topology& topology,
-                            std::vector<Connection> connections);
+                            std::vector<DiagramConnection> connections);
 
 }  // namespace nines

@@ -18,15 +18,17 @@ std::size_t first_shard(const Topology& topology, std::size_t group) {
 }
 
 /// Returns, by component, the number of links to the nearest client, or `kNotReached`.
-std::vector<std::size_t> distances_from_clients(const Topology& topology) {
+std::vector<std::size_t> hop_counts_from_clients(const Topology& topology) {
   const std::vector<TopologyComponent>& components = topology.components;
   std::vector<std::vector<std::size_t>> neighbours(components.size());
   std::vector<std::size_t> distance(components.size(), kNotReached);
   std::deque<std::size_t> queue;
   for (std::size_t c = 0; c < components.size(); ++c) {
-    if (components[c].link_ends.size() == 2) {
-      neighbours[components[c].link_ends[0]].push_back(components[c].link_ends[1]);
-      neighbours[components[c].link_ends[1]].push_back(components[c].link_ends[0]);
+    if (components[c].link_end_components.size() == 2) {
+      neighbours[components[c].link_end_components[0]].push_back(
+          components[c].link_end_components[1]);
+      neighbours[components[c].link_end_components[1]].push_back(
+          components[c].link_end_components[0]);
     }
     if (!components[c].has_network_role(NetworkRole::client)) continue;
     distance[c] = 0;
@@ -42,55 +44,60 @@ std::vector<std::size_t> distances_from_clients(const Topology& topology) {
   return distance;
 }
 
-class RowPlanner {
+class RowAssigner {
  public:
-  explicit RowPlanner(const Topology& topology)
-      : topology_(topology), is_placed_(topology.components.size(), false) {}
+  explicit RowAssigner(const Topology& topology)
+      : topology_(topology), is_component_placed_(topology.components.size(), false) {}
 
-  std::vector<RowPlan> build() {
-    add_row(rows_.end(), "clients",
-            claim_matching([](const auto& c) { return c.has_network_role(NetworkRole::client); }));
+  std::vector<DiagramRowContents> build() {
+    add_row(rows_.end(), "clients", take_unplaced_components_if([](const auto& c) {
+              return c.has_network_role(NetworkRole::client);
+            }));
     add_group_rows();
-    add_device_rows();
+    add_network_device_rows();
     add_host_rows();
-    add_row(rows_.end(), "servers", claim_matching([](const auto& c) {
+    add_row(rows_.end(), "servers", take_unplaced_components_if([](const auto& c) {
               return !c.has_network_role(NetworkRole::storage);
             }));
-    add_row(rows_.end(), "storage", claim_matching([](const auto&) { return true; }));
+    add_row(rows_.end(), "storage", take_unplaced_components_if([](const auto&) { return true; }));
     return std::move(rows_);
   }
 
  private:
-  bool try_claim(std::size_t component) {
-    if (is_placed_[component] || !topology_.components[component].is_network_node()) return false;
-    is_placed_[component] = true;
+  bool mark_placed_if_new(std::size_t component) {
+    if (is_component_placed_[component] || !topology_.components[component].is_network_node())
+      return false;
+    is_component_placed_[component] = true;
     return true;
   }
 
   template <class Predicate>
-  std::vector<std::size_t> claim_matching(Predicate predicate) {
+  std::vector<std::size_t> take_unplaced_components_if(Predicate predicate) {
     std::vector<std::size_t> components;
-    for (std::size_t c = 0; c < is_placed_.size(); ++c) {
-      if (predicate(topology_.components[c]) && try_claim(c)) components.push_back(c);
+    for (std::size_t c = 0; c < is_component_placed_.size(); ++c) {
+      if (predicate(topology_.components[c]) && mark_placed_if_new(c)) components.push_back(c);
     }
     return components;
   }
 
-  void add_row(std::vector<RowPlan>::iterator position, const std::string& name,
+  void add_row(std::vector<DiagramRowContents>::iterator position, const std::string& name,
                std::vector<std::size_t> components) {
     if (!components.empty())
       rows_.insert(position, {"row:" + name, {}, {{{}, std::move(components)}}});
   }
 
-  void add_sections(RowPlan& row, std::size_t group) {
-    RowPlan::Section section{group == row.group ? std::nullopt : std::optional(group), {}};
-    const std::vector<EntityRef>& members = topology_.groups[group].all_members();
-    for (const EntityRef member : members) {
-      if (!member.is_group && try_claim(member.index)) section.components.push_back(member.index);
+  void add_group_members(DiagramRowContents& row, std::size_t group) {
+    DiagramRowContents::MemberSection section{
+        group == row.group ? std::nullopt : std::optional(group), {}};
+    const std::vector<ComponentOrGroupRef>& members =
+        topology_.groups[group].members_across_shards();
+    for (const ComponentOrGroupRef member : members) {
+      if (!member.is_group && mark_placed_if_new(member.index))
+        section.components.push_back(member.index);
     }
-    if (!section.components.empty()) row.sections.push_back(std::move(section));
-    for (const EntityRef member : members) {
-      if (member.is_group) add_sections(row, first_shard(topology_, member.index));
+    if (!section.components.empty()) row.member_sections.push_back(std::move(section));
+    for (const ComponentOrGroupRef member : members) {
+      if (member.is_group) add_group_members(row, first_shard(topology_, member.index));
     }
   }
 
@@ -103,29 +110,29 @@ class RowPlanner {
     }
     for (const std::size_t group : order) {
       rows_.push_back({topology_.groups[group].declared_name(), group, {}});
-      add_sections(rows_.back(), group);
+      add_group_members(rows_.back(), group);
     }
   }
 
-  /// Adds one row per distance from the clients. Devices with the same name stem stay together.
-  void add_device_rows() {
-    const std::vector<std::size_t> distance = distances_from_clients(topology_);
-    const std::vector<std::size_t> devices =
-        claim_matching([](const auto& c) { return c.has_network_role(NetworkRole::forwarder); });
+  /// Adds one row of network devices per hop count from the clients. sw-1, sw-2, … stay together.
+  void add_network_device_rows() {
+    const std::vector<std::size_t> distance = hop_counts_from_clients(topology_);
+    const std::vector<std::size_t> devices = take_unplaced_components_if(
+        [](const auto& c) { return c.has_network_role(NetworkRole::forwarder); });
     std::map<std::string, std::size_t> min_distance_by_stem;
     for (const std::size_t device : devices) {
-      const std::string stem = name_stem(topology_.components[device].name);
+      const std::string stem = name_without_numbering(topology_.components[device].name);
       std::size_t& min_distance = min_distance_by_stem.try_emplace(stem, kNotReached).first->second;
       min_distance = std::min(min_distance, distance[device]);
     }
     std::map<std::size_t, std::vector<std::size_t>> by_distance;
     for (const std::size_t device : devices) {
       const std::size_t min_distance =
-          min_distance_by_stem[name_stem(topology_.components[device].name)];
+          min_distance_by_stem[name_without_numbering(topology_.components[device].name)];
       by_distance[min_distance == kNotReached ? 0 : min_distance].push_back(device);
     }
     for (auto& entry : by_distance) {
-      const auto is_farther = [&](const RowPlan& row) {
+      const auto is_farther = [&](const DiagramRowContents& row) {
         return row.group && std::ranges::all_of(row.components(), [&](std::size_t component) {
                  return distance[component] > entry.first;
                });
@@ -139,40 +146,43 @@ class RowPlanner {
     for (std::size_t r = 0; r < rows_.size(); ++r) {
       std::vector<std::size_t> hosts;
       for (const std::size_t guest : rows_[r].components()) {
-        for (const std::size_t host : topology_.components[guest].hosts) {
-          if (try_claim(host)) hosts.push_back(host);
+        for (const std::size_t host : topology_.components[guest].candidate_hosts) {
+          if (mark_placed_if_new(host)) hosts.push_back(host);
         }
       }
       std::ranges::sort(hosts);
-      add_row(rows_.begin() + static_cast<std::ptrdiff_t>(r) + 1, "hosts-" + rows_[r].key, hosts);
+      add_row(rows_.begin() + static_cast<std::ptrdiff_t>(r) + 1, "hosts-" + rows_[r].collapse_key,
+              hosts);
     }
   }
 
   const Topology& topology_;
-  std::vector<bool> is_placed_;
-  std::vector<RowPlan> rows_;
+  std::vector<bool> is_component_placed_;
+  std::vector<DiagramRowContents> rows_;
 };
 
 }  // namespace
 
-std::vector<std::size_t> RowPlan::components() const {
+std::vector<std::size_t> DiagramRowContents::components() const {
   std::vector<std::size_t> result;
-  for (const Section& section : sections) append(result, section.components);
+  for (const MemberSection& section : member_sections) append(result, section.components);
   return result;
 }
 
-std::vector<RowPlan> plan_rows(const Topology& topology) { return RowPlanner(topology).build(); }
+std::vector<DiagramRowContents> assign_rows(const Topology& topology) {
+  return RowAssigner(topology).build();
+}
 
 std::size_t outermost_group(const Topology& topology, std::size_t group) {
   group = first_shard(topology, group);
   for (std::size_t outer = 0; outer < topology.groups.size(); ++outer) {
-    if (contains(topology.groups[outer].members, EntityRef{true, group}))
+    if (contains(topology.groups[outer].members, ComponentOrGroupRef{true, group}))
       return outermost_group(topology, outer);
   }
   return group;
 }
 
-std::string name_stem(const std::string& name) {
+std::string name_without_numbering(const std::string& name) {
   const std::size_t dash = name.rfind('-');
   const std::string prefix = dash != std::string::npos && name.size() - dash <= 5 && dash > 0
                                  ? name.substr(0, dash)

@@ -25,10 +25,10 @@ void break_group_cycles(Topology& topology) {
   std::vector<VisitState> states(topology.groups.size(), VisitState::unvisited);
   const std::function<void(std::size_t)> visit = [&](std::size_t g) {
     states[g] = VisitState::in_progress;
-    std::erase_if(topology.groups[g].members, [&](const EntityRef& member) {
+    std::erase_if(topology.groups[g].members, [&](const ComponentOrGroupRef& member) {
       return member.is_group && states[member.index] == VisitState::in_progress;
     });
-    for (const EntityRef& member : topology.groups[g].members) {
+    for (const ComponentOrGroupRef& member : topology.groups[g].members) {
       if (member.is_group && states[member.index] == VisitState::unvisited) visit(member.index);
     }
     states[g] = VisitState::done;
@@ -46,19 +46,20 @@ std::string explain_unreachable_primary(const Topology& topology, const Topology
     for (std::size_t i = 0; i < path.steps.size(); ++i) {
       for (const std::size_t g : path.steps[i].groups) {
         const CompiledGroup& group = system.groups[g];
-        const std::vector<EntityRef>& members = topology.groups[g].members;
-        if (group.roles.active_count == 0 || std::ranges::any_of(members, &EntityRef::is_group))
+        const std::vector<ComponentOrGroupRef>& members = topology.groups[g].members;
+        if (group.roles.active_count == 0 ||
+            std::ranges::any_of(members, &ComponentOrGroupRef::is_group))
           continue;
         ComponentStates up(topology.components.size(), 1);
         std::vector<std::string> initially_active;
         for (std::size_t m = 0; m < group.members.size(); ++m) {
-          const CellId active = group.members[m].active;
-          const bool is_active =
-              active == kNone<CellId> || system.model->cells[index(active)].initial_value != 0;
+          const VariableId active = group.members[m].active;
+          const bool is_active = active == kNone<VariableId> ||
+                                 system.model->variables[index(active)].initial_value != 0;
           if (is_active) initially_active.push_back(group.members[m].name());
           if (!is_active) up[members[m].index] = 0;
         }
-        if (structure.required_count(g) > initially_active.size() || structure.is_available(up))
+        if (structure.required_votes(g) > initially_active.size() || structure.is_available(up))
           continue;
         const bool is_single = initially_active.size() == 1;
         return fmt::format(
@@ -88,7 +89,7 @@ std::string explain_initial_outage(const Topology& topology, const TopologyServi
 
 /// Reports each service that is down with all components up, for lack of a route or of capacity.
 /// Returns the compiled system, or null if the check did not need to compile it.
-const System* check_initial_availability(const PreparedTopology& topology,
+const System* check_initial_availability(const LazilyCompiledTopology& topology,
                                          Diagnostics& diagnostics) {
   const auto has_capacity_target = [](const TopologyService& service) {
     return service.settings.number("serves_at_least") > 0;
@@ -98,7 +99,7 @@ const System* check_initial_availability(const PreparedTopology& topology,
   const System* const system = &topology.system();
   std::size_t compiled_index = 0;
   for (const TopologyService& service : topology.services) {
-    while (system->services[compiled_index].parent) ++compiled_index;
+    while (system->services[compiled_index].parent_service_index) ++compiled_index;
     const SignalId available = system->services[compiled_index++].available;
     if (system->model->initial_state.signal_values[index(available)] != 0) continue;
     const StructureFunction structure(
@@ -115,21 +116,23 @@ const System* check_initial_availability(const PreparedTopology& topology,
   return system;
 }
 
-/// Moves each diagnostic about a catalogue value to where the document names that catalogue entry.
-std::vector<Diagnostic> relocate_catalogue_spans(std::vector<Diagnostic> diagnostics,
-                                                 const ResolvedDocument& resolved) {
+/// Moves each diagnostic about a catalogue value to the `part` key that names its entry.
+std::vector<Diagnostic> point_catalogue_diagnostics_at_part_keys(
+    std::vector<Diagnostic> diagnostics, const ResolvedDocument& resolved) {
   for (Diagnostic& diagnostic : diagnostics) {
-    if (!is_in_catalogue(diagnostic.span)) continue;
-    const auto next_entry = resolved.catalogue_uses.upper_bound(diagnostic.span.begin);
-    diagnostic.span = next_entry == resolved.catalogue_uses.begin() ? SourceSpan{}
-                                                                    : std::prev(next_entry)->second;
+    if (!is_span_in_parts_catalogue(diagnostic.span)) continue;
+    const auto next_entry =
+        resolved.part_reference_by_catalogue_offset.upper_bound(diagnostic.span.begin);
+    diagnostic.span = next_entry == resolved.part_reference_by_catalogue_offset.begin()
+                          ? SourceSpan{}
+                          : std::prev(next_entry)->second;
   }
   std::ranges::stable_sort(diagnostics, {},
                            [](const Diagnostic& diagnostic) { return diagnostic.span.begin; });
   return diagnostics;
 }
 
-LoadResult load_parsed_document(SourceText source, YamlValue node, DataFiles files,
+LoadResult load_parsed_document(SourceText source, YamlValue node, ReferencedDataFiles files,
                                 Diagnostics diagnostics, ComputeHash hashing) {
   LoadResult loaded{std::move(source), std::move(node), std::move(files)};
   const YamlValue& root = loaded.root;
@@ -151,24 +154,26 @@ LoadResult load_parsed_document(SourceText source, YamlValue node, DataFiles fil
     loaded.errors = diagnostics.sorted();
     return loaded;
   }
-  Topology topology = Loader(resolve(root, diagnostics, loaded.files), diagnostics).load();
+  Topology topology =
+      TopologyBuilder(resolve_document(root, diagnostics, loaded.data_files), diagnostics).load();
   topology.name = std::filesystem::path(loaded.source.path()).stem().string();
   if (!diagnostics.empty()) {
     break_group_cycles(topology);
-    loaded.errors = relocate_catalogue_spans(diagnostics.sorted(), *topology.resolved);
-    loaded.draft = std::move(topology);
+    loaded.errors =
+        point_catalogue_diagnostics_at_part_keys(diagnostics.sorted(), *topology.resolved_document);
+    loaded.partial_topology = std::move(topology);
     return loaded;
   }
-  auto prepared = std::make_shared<const PreparedTopology>(std::move(topology), hashing);
+  auto prepared = std::make_shared<const LazilyCompiledTopology>(std::move(topology), hashing);
   const System* const system = check_initial_availability(*prepared, diagnostics);
   loaded.errors = diagnostics.sorted();
-  loaded.is_never_available = !diagnostics.empty();
-  if (loaded.is_never_available) {
-    loaded.draft = static_cast<const Topology&>(*prepared);
+  loaded.is_valid_but_down_with_all_components_up = !diagnostics.empty();
+  if (loaded.is_valid_but_down_with_all_components_up) {
+    loaded.partial_topology = static_cast<const Topology&>(*prepared);
     return loaded;
   }
-  loaded.warnings = relocate_catalogue_spans(collect_warnings(*prepared, loaded.root, system),
-                                             *prepared->resolved);
+  loaded.warnings = point_catalogue_diagnostics_at_part_keys(
+      collect_warnings(*prepared, loaded.root, system), *prepared->resolved_document);
   if (system != nullptr)
     loaded.unreachable_replicas = find_unreachable_replicas(*prepared, *system);
   loaded.topology = std::move(prepared);
@@ -177,7 +182,8 @@ LoadResult load_parsed_document(SourceText source, YamlValue node, DataFiles fil
 
 }  // namespace
 
-LoadResult load_topology(std::string path, std::string text, DataFiles files, ComputeHash hashing) {
+LoadResult load_topology(std::string path, std::string text, ReferencedDataFiles files,
+                         ComputeHash hashing) {
   if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
   const SourceText source(std::move(path), std::move(text));
   Diagnostics diagnostics;
@@ -186,7 +192,7 @@ LoadResult load_topology(std::string path, std::string text, DataFiles files, Co
                               hashing);
 }
 
-LoadResult load_topology(SourceText source, YamlValue root, DataFiles files) {
+LoadResult load_topology(SourceText source, YamlValue root, ReferencedDataFiles files) {
   return load_parsed_document(std::move(source), std::move(root), std::move(files), {},
                               ComputeHash::yes);
 }

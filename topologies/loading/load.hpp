@@ -16,16 +16,16 @@ namespace nines {
 struct LoadResult {
   SourceText source;
   YamlValue root = {};  ///< the parsed document; empty if the text is not valid YAML
-  DataFiles files = {};
+  ReferencedDataFiles data_files = {};
   PreparedTopologyPtr topology = {};  ///< null if there are errors
   /// The partial topology if there are errors. It may be drawn, but must not be compiled.
-  std::optional<Topology> draft = {};
+  std::optional<Topology> partial_topology = {};
   std::vector<Diagnostic> errors = {};  ///< sorted by position in the text
   /// True if the only errors are services that are down even with all components up.
-  bool is_never_available = false;
+  bool is_valid_but_down_with_all_components_up = false;
   /// Likely mistakes in a topology that is otherwise valid.
   std::vector<Diagnostic> warnings = {};
-  /// Indices of components that no write reaches.
+  /// Component indices of the replicas that no other member of their group can reach.
   std::vector<std::size_t> unreachable_replicas = {};
   const std::vector<Diagnostic>& errors_or_warnings() const {
     return errors.empty() ? warnings : errors;
@@ -33,11 +33,11 @@ struct LoadResult {
 };
 
 /// Parses, checks and resolves a topology. `path` names it in messages and is not opened.
-LoadResult load_topology(std::string path, std::string text, DataFiles files,
+LoadResult load_topology(std::string path, std::string text, ReferencedDataFiles files,
                          ComputeHash hashing = ComputeHash::yes);
 
 /// Checks and resolves a document that is already parsed, and may have been edited since.
-LoadResult load_topology(SourceText source, YamlValue root, DataFiles files);
+LoadResult load_topology(SourceText source, YamlValue root, ReferencedDataFiles files);
 
 /// Loads a topology from a file. Throws std::runtime_error with the path and the system's error
 /// message if the file cannot be read.

@@ -5,17 +5,18 @@
 
 namespace nines {
 
-PreparedTopology::PreparedTopology(Topology topology, ComputeHash hashing)
+LazilyCompiledTopology::LazilyCompiledTopology(Topology topology, ComputeHash hashing)
     : Topology(std::move(topology)) {
   if (hashing == ComputeHash::no) return;
   const std::vector<ResolvedSection> sections = sections_with_derived_keys(*this);
-  input_ranges = ranges_in_document_order(sections, input_ranges);
-  input_hash = compute_content_hash(sections, input_ranges, costs.currency);
+  uncertainty_ranges = uncertainty_ranges_in_document_order(sections, uncertainty_ranges);
+  input_hash = compute_content_hash(sections, uncertainty_ranges, costs.currency);
 }
 
-const System& PreparedTopology::system(DistributionForm distributions) const {
+const System& LazilyCompiledTopology::system(DistributionForm distributions) const {
   const std::lock_guard lock(mutex_);
-  std::unique_ptr<const System>& system = systems_.at(static_cast<std::size_t>(distributions));
+  std::unique_ptr<const System>& system =
+      system_by_distribution_form_.at(static_cast<std::size_t>(distributions));
   if (!system) system = compile(*this, distributions);
   return *system;
 }

@@ -1,4 +1,5 @@
-// PreparedTopology: a valid topology that caches its compiled `System` for all users to share.
+// LazilyCompiledTopology: a valid topology that caches its compiled `System` for all users to
+// share.
 #pragma once
 
 #include <array>
@@ -9,20 +10,20 @@
 
 namespace nines {
 
-/// Whether to compute `input_hash` and put `input_ranges` in canonical order. Any result needs
-/// both; merely validating a file needs neither.
+/// Whether to compute `input_hash` and put the uncertainty ranges in canonical order. Any result
+/// needs both; merely validating a file needs neither.
 enum class ComputeHash : unsigned char { yes, no };
 
-class PreparedTopology : public Topology {
+class LazilyCompiledTopology : public Topology {
  public:
-  explicit PreparedTopology(Topology topology, ComputeHash hashing = ComputeHash::yes);
+  explicit LazilyCompiledTopology(Topology topology, ComputeHash hashing = ComputeHash::yes);
   /// Returns the compiled system, and compiles it on first use. Thread-safe. Throws like `compile`.
   const System& system(DistributionForm distributions = DistributionForm::as_written) const;
 
  private:
   mutable std::mutex mutex_;
-  mutable std::array<std::unique_ptr<const System>, 2> systems_;  ///< one per argument of `system`
+  mutable std::array<std::unique_ptr<const System>, 2> system_by_distribution_form_;
 };
-using PreparedTopologyPtr = std::shared_ptr<const PreparedTopology>;
+using PreparedTopologyPtr = std::shared_ptr<const LazilyCompiledTopology>;
 
 }  // namespace nines

@@ -18,8 +18,9 @@ using NameSet = std::set<std::string>;
 
 /// Returns the label of an entry for messages, e.g. "web-2" or "group 'web'".
 std::string entry_label(const Parameter& section, const std::string& name) {
-  if (name.empty()) return "a " + section.schema->name;
-  return section.key == "components" ? name : fmt::format("{} '{}'", section.schema->name, name);
+  if (name.empty()) return "a " + section.nested_schema->name;
+  return section.key == "components" ? name
+                                     : fmt::format("{} '{}'", section.nested_schema->name, name);
 }
 
 /// Adds to `names` the text of a scalar, or of all scalars in a list. `node` may be null.
@@ -31,49 +32,52 @@ void collect_scalars(const YamlValue* node, NameSet& names) {
 
 bool can_refer_to(const Parameter& parameter, const Parameter& section) {
   const auto mentions = [&](const std::string& noun) {
-    return parameter.refers_to.find(noun) != std::string::npos;
+    return parameter.referenced_kinds.find(noun) != std::string::npos;
   };
   const bool holds_components = section.key == "components" || section.key == "links";
-  return mentions(section.schema->name) ||
+  return mentions(section.nested_schema->name) ||
          (holds_components && (mentions("component") || mentions("client") || mentions("member")));
 }
 
-class EntryRemover {
+class CascadingEntryRemover {
  public:
-  explicit EntryRemover(YamlValue& root) : root_(root) {}
+  explicit CascadingEntryRemover(YamlValue& root) : root_(root) {}
 
   void request_removal(const LocatedName& name, Diagnostics& errors) {
     std::vector<std::string> all_names;
-    const std::size_t count_before = requested_.size();
+    const std::size_t count_before = requested_removals_.size();
     for_each_section([&](const Parameter& section, YamlValue& node) {
       for (const auto& [key, value] : node.entries) {
         const std::string qualified_name = section.key + "." + key.text;
         all_names.push_back(key.text);
-        if (matches_pattern(name.name, key.text) || matches_pattern(name.name, qualified_name) ||
-            (section.key == "domains" && matches_pattern(name.name, "domain:" + key.text))) {
-          requested_.push_back(qualified_name);
+        if (matches_glob(name.name, key.text) || matches_glob(name.name, qualified_name) ||
+            (section.key == "domains" && matches_glob(name.name, "domain:" + key.text))) {
+          requested_removals_.push_back(qualified_name);
         }
       }
     });
-    if (requested_.size() == count_before) {
+    if (requested_removals_.size() == count_before) {
       errors.add_error(name.span, fmt::format("nothing is called '{}'", name.name),
                        suggestion_for(name.name, all_names));
-    } else if (requested_.size() > count_before + 1 && name.name.find('*') == std::string::npos) {
+    } else if (requested_removals_.size() > count_before + 1 &&
+               name.name.find('*') == std::string::npos) {
       errors.add_error(name.span, fmt::format("'{}' is the name of several things", name.name),
-                       fmt::format("one of: {}, {}", requested_[count_before], requested_.back()));
+                       fmt::format("one of: {}, {}", requested_removals_[count_before],
+                                   requested_removals_.back()));
     }
   }
 
   std::vector<std::string> remove_all() {
-    to_remove_.insert(requested_.begin(), requested_.end());
-    explicit_removals_ = to_remove_;
+    names_to_remove_.insert(requested_removals_.begin(), requested_removals_.end());
+    requested_or_orphaned_names_ = names_to_remove_;
     for (std::size_t count_before = 0;
-         count_before != removed_labels_.size() + to_remove_.size();) {
-      count_before = removed_labels_.size() + to_remove_.size();
-      for_each_section(
-          [&](const Parameter& section, YamlValue& node) { sweep_section(section, node); });
+         count_before != removed_labels_.size() + names_to_remove_.size();) {
+      count_before = removed_labels_.size() + names_to_remove_.size();
+      for_each_section([&](const Parameter& section, YamlValue& node) {
+        remove_entries_in_section(section, node);
+      });
       queue_orphaned_members();
-      is_removed_cache_.clear();
+      matches_only_removed_entries_cache_.clear();
     }
     std::erase_if(root_.entries, [](const MapEntry& section) {
       return section.value.kind != YamlValue::Kind::scalar && section.value.entries.empty() &&
@@ -88,22 +92,22 @@ class EntryRemover {
 
   void for_each_section(const std::function<void(const Parameter&, YamlValue&)>& visit) {
     for (auto& [key, node] : root_.entries) {
-      if (key.text == kSourceKey) continue;
+      if (key.text == kCitationKey) continue;
       const Parameter& section = *find_parameter(document_schema(), key.text);
       if (section.type == ValueType::table || section.type == ValueType::list) visit(section, node);
     }
   }
 
-  void sweep_section(const Parameter& section, YamlValue& node) {
+  void remove_entries_in_section(const Parameter& section, YamlValue& node) {
     const auto try_remove = [&](const std::string& name, YamlValue& map) {
       const std::string qualified_name = section.key + "." + name;
-      if (!to_remove_.contains(qualified_name) &&
-          prune_map(map, *section.schema, true) == RemovalEffect::keep)
+      if (!names_to_remove_.contains(qualified_name) &&
+          drop_removed_references_in_map(map, *section.nested_schema, true) == RemovalEffect::keep)
         return false;
       removed_labels_.push_back(entry_label(section, name));
-      removed_.insert(qualified_name);
-      if (explicit_removals_.contains(qualified_name))
-        collect_scalars(map.find("members"), orphan_candidates_);
+      removed_names_.insert(qualified_name);
+      if (requested_or_orphaned_names_.contains(qualified_name))
+        collect_scalars(map.find("members"), members_of_removed_groups_);
       return true;
     };
     // Decide first and erase afterwards, because `try_remove` matches patterns against the entries.
@@ -124,20 +128,23 @@ class EntryRemover {
     const YamlValue* const groups = root_.find("groups");
     for (const auto& [key, group] : groups->entries)
       collect_scalars(group.find("members"), grouped_members);
-    for (const std::string& name : std::exchange(orphan_candidates_, {})) {
+    for (const std::string& name : std::exchange(members_of_removed_groups_, {})) {
       if (grouped_members.contains(name)) continue;
-      for (const char* section : {"components.", "groups."})
-        to_remove_.insert(section + name), explicit_removals_.insert(section + name);
+      for (const char* section : {"components.", "groups."}) {
+        names_to_remove_.insert(section + name),
+            requested_or_orphaned_names_.insert(section + name);
+      }
     }
   }
 
   /// Returns true if `reference`, which may be a pattern or "domain:x", matches a removed entry and
   /// no remaining one.
-  bool is_removed(const std::string& reference, const Parameter& p) {
+  bool matches_only_removed_entries(const std::string& reference, const Parameter& p) {
     if (reference.starts_with("domain:"))
-      return removed_.contains("domains." + reference.substr(7));
+      return removed_names_.contains("domains." + reference.substr(7));
     // Cache the answer for this pass, because thousands of components may share one pattern.
-    const auto [cached, inserted] = is_removed_cache_.try_emplace({reference, &p}, false);
+    const auto [cached, inserted] =
+        matches_only_removed_entries_cache_.try_emplace({reference, &p}, false);
     if (!inserted) return cached->second;
     bool any_removed = false;
     bool any_left = false;
@@ -145,38 +152,39 @@ class EntryRemover {
       if (!can_refer_to(p, section)) return;
       const std::string pattern = section.key + "." + reference;
       const bool is_pattern = reference.find('*') != std::string::npos;
-      any_removed = any_removed || removed_.contains(pattern) ||
-                    (is_pattern && std::ranges::any_of(removed_, [&](auto& name) {
-                       return matches_pattern(pattern, name);
+      any_removed = any_removed || removed_names_.contains(pattern) ||
+                    (is_pattern && std::ranges::any_of(removed_names_, [&](auto& name) {
+                       return matches_glob(pattern, name);
                      }));
       any_left =
           any_left || (is_pattern && std::ranges::any_of(node.entries, [&](const MapEntry& entry) {
-                         return matches_pattern(reference, entry.key.text) &&
-                                !removed_.contains(section.key + "." + entry.key.text);
+                         return matches_glob(reference, entry.key.text) &&
+                                !removed_names_.contains(section.key + "." + entry.key.text);
                        }));
     });
     return cached->second = any_removed && !any_left;
   }
 
-  /// Drops removed entries from a name, a list of names or a path. Returns false if none remains.
-  bool prune_names(YamlValue& names, const Parameter& p) {
-    if (names.kind == YamlValue::Kind::scalar) return !is_removed(names.text, p);
-    if (names.kind == YamlValue::Kind::map) return prune_names(names.entries.front().value, p);
+  /// Drops removed entries from a name, name list or request path. Returns false if none remains.
+  bool drop_removed_names(YamlValue& names, const Parameter& p) {
+    if (names.kind == YamlValue::Kind::scalar) return !matches_only_removed_entries(names.text, p);
+    if (names.kind == YamlValue::Kind::map)
+      return drop_removed_names(names.entries.front().value, p);
     std::vector<YamlValue> kept;
     for (YamlValue& item : names.items) {
-      if (prune_names(item, p)) kept.push_back(std::move(item));
+      if (drop_removed_names(item, p)) kept.push_back(std::move(item));
     }
     names.items = std::move(kept);
     return !names.items.empty();
   }
 
   /// Returns true if `path` cannot avoid a group that was removed because it lost all its members.
-  bool is_path_broken(const YamlValue& path) const {
+  bool is_request_path_broken(const YamlValue& path) const {
     if (path.kind == YamlValue::Kind::scalar) {
-      return removed_.contains("groups." + path.text) &&
-             !explicit_removals_.contains("groups." + path.text);
+      return removed_names_.contains("groups." + path.text) &&
+             !requested_or_orphaned_names_.contains("groups." + path.text);
     }
-    const auto is_broken = [&](const YamlValue& step) { return is_path_broken(step); };
+    const auto is_broken = [&](const YamlValue& step) { return is_request_path_broken(step); };
     if (const YamlValue* const any = path.find("any"))
       return std::ranges::all_of(any->items, is_broken);
     return std::ranges::any_of(path.entries.empty() ? path.items : path.entries.front().value.items,
@@ -184,11 +192,12 @@ class EntryRemover {
   }
 
   /// Drops the removed members' items from per-member lists such as weights, votes and priorities.
-  void drop_member_values(YamlValue& map, const MapSchema& schema,
-                          const std::vector<bool>& is_kept) const {
+  void drop_values_of_removed_members(YamlValue& map, const MapSchema& schema,
+                                      const std::vector<bool>& is_kept) const {
     for (auto& [key, value] : map.entries) {
       const Parameter* const p = find_parameter(schema, key.text);
-      if (p != nullptr && p->schema) drop_member_values(value, *p->schema, is_kept);
+      if (p != nullptr && p->nested_schema)
+        drop_values_of_removed_members(value, *p->nested_schema, is_kept);
       if (p == nullptr || p->type != ValueType::numbers || value.items.size() != is_kept.size())
         continue;
       for (std::size_t m = is_kept.size(); m-- > 0;) {
@@ -197,18 +206,22 @@ class EntryRemover {
     }
   }
 
-  RemovalEffect prune_map(YamlValue& map, const MapSchema& schema, bool is_entry) {
+  RemovalEffect drop_removed_references_in_map(YamlValue& map, const MapSchema& schema,
+                                               bool is_entry) {
     if (const YamlValue* const members = map.find("members");
         members != nullptr && &schema == group_schema_) {
       std::vector<bool> is_kept;
-      for (const YamlValue& member : members->items)
-        is_kept.push_back(!is_removed(member.text, *find_parameter(schema, "members")));
-      drop_member_values(map, schema, is_kept);
+      for (const YamlValue& member : members->items) {
+        is_kept.push_back(
+            !matches_only_removed_entries(member.text, *find_parameter(schema, "members")));
+      }
+      drop_values_of_removed_members(map, schema, is_kept);
     }
     for (std::size_t i = 0; i < map.entries.size(); ++i) {
       const Parameter* const p = find_declaration(map, schema, map.entries[i].key.text);
       const RemovalEffect effect =
-          p == nullptr ? RemovalEffect::keep : prune_value(map.entries[i].value, *p, is_entry);
+          p == nullptr ? RemovalEffect::keep
+                       : drop_removed_references_in_value(map.entries[i].value, *p, is_entry);
       if (effect == RemovalEffect::keep) continue;
       if (effect == RemovalEffect::remove_entry || p->is_required) return effect;
       map.entries.erase(map.entries.begin() + static_cast<std::ptrdiff_t>(i--));
@@ -216,25 +229,28 @@ class EntryRemover {
     return RemovalEffect::keep;
   }
 
-  RemovalEffect prune_value(YamlValue& value, const Parameter& p, bool in_entry) {
+  RemovalEffect drop_removed_references_in_value(YamlValue& value, const Parameter& p,
+                                                 bool in_entry) {
     if (p.type == ValueType::distribution && value.text.starts_with("by(")) {
       const std::size_t begin = value.text.find_first_not_of(' ', 3);
       const std::string crew = value.text.substr(begin, value.text.find(' ', begin) - begin);
-      if (removed_.contains("crews." + crew)) value.text = strip_crew(value.text);
+      if (removed_names_.contains("crews." + crew)) value.text = strip_crew_wrapper(value.text);
     } else if (p.type == ValueType::table) {
-      for (auto& [name, entry] : value.entries) prune_map(entry, *p.schema, false);
-    } else if (p.schema && value.kind == YamlValue::Kind::map) {
-      const RemovalEffect effect = prune_map(value, *p.schema, false);
+      for (auto& [name, entry] : value.entries)
+        drop_removed_references_in_map(entry, *p.nested_schema, false);
+    } else if (p.nested_schema && value.kind == YamlValue::Kind::map) {
+      const RemovalEffect effect = drop_removed_references_in_map(value, *p.nested_schema, false);
       return effect == RemovalEffect::keep && p.type == ValueType::choice && value.entries.empty()
                  ? RemovalEffect::drop_key
                  : effect;
     }
     if (p.type != ValueType::names && p.type != ValueType::tagged_names) return RemovalEffect::keep;
-    if (p.refers_to == "group" && p.type == ValueType::tagged_names && is_path_broken(value))
+    if (p.referenced_kinds == "group" && p.type == ValueType::tagged_names &&
+        is_request_path_broken(value))
       return RemovalEffect::remove_entry;
     const std::size_t count_before = value.items.size();
-    const bool any_left = prune_names(value, p);
-    // An entry is removed if it loses any name of a `needs_all` key, or all of a `needs_one` key.
+    const bool any_left = drop_removed_names(value, p);
+    // Remove the entry if a `needs_all` key lost any name, or a `needs_one` key lost every name.
     static const NameSet needs_all{"domain", "in", "needs", "between", "to", "from"};
     static const NameSet needs_one{"needs_any", "hosts", "members", "through", "reads", "writes"};
     const bool lost_any = !any_left || value.items.size() < count_before;
@@ -254,14 +270,14 @@ class EntryRemover {
   }
 
   YamlValue& root_;
-  const MapSchema* group_schema_ = find_parameter(document_schema(), "groups")->schema.get();
+  const MapSchema* group_schema_ = find_parameter(document_schema(), "groups")->nested_schema.get();
   // Entry names are qualified with their section, e.g. "groups.web".
-  std::vector<std::string> requested_;
-  NameSet explicit_removals_;  ///< requested entries and their orphaned members
-  NameSet to_remove_;
-  NameSet removed_;
-  NameSet orphan_candidates_;  ///< members of removed groups; unqualified
-  std::map<std::pair<std::string, const Parameter*>, bool> is_removed_cache_;
+  std::vector<std::string> requested_removals_;
+  NameSet requested_or_orphaned_names_;  ///< requested entries and their orphaned members
+  NameSet names_to_remove_;
+  NameSet removed_names_;
+  NameSet members_of_removed_groups_;  ///< plain names, without the section prefix
+  std::map<std::pair<std::string, const Parameter*>, bool> matches_only_removed_entries_cache_;
   std::vector<std::string> removed_labels_;
 };
 
@@ -279,7 +295,7 @@ std::string remove_key_at(YamlValue& map, SourceSpan span) {
 
 std::vector<std::string> remove_entries(YamlValue& root, const std::vector<LocatedName>& names,
                                         Diagnostics& errors) {
-  EntryRemover remover(root);
+  CascadingEntryRemover remover(root);
   for (const LocatedName& name : names) remover.request_removal(name, errors);
   if (!errors.empty()) return {};
   std::vector<std::string> removed = remover.remove_all();
@@ -290,14 +306,15 @@ std::vector<std::string> remove_entries(YamlValue& root, const std::vector<Locat
   return removed;
 }
 
-bool remove_ineffective(LoadResult& loaded, std::vector<std::string>& removed) {
+bool remove_unused_keys_and_entries(LoadResult& loaded, std::vector<std::string>& removed) {
   const std::size_t initial_count = removed.size();
   std::vector<LocatedName> unused;
   for (const Diagnostic& diagnostic : loaded.errors) {
     const bool no_effect = diagnostic.message.find(" has no effect") != std::string::npos;
-    if (loaded.source.is_in_option(diagnostic.span) || !(no_effect || diagnostic.is_unused_entry))
+    if (loaded.source.is_in_cli_option(diagnostic.span) ||
+        !(no_effect || diagnostic.is_unused_entry))
       continue;
-    // Components of a range or type share key spans, so try the one named in the message first.
+    // Components of a name range share source spans, so first try the one that the error names.
     const std::size_t count_before = removed.size() + unused.size();
     for (const bool must_be_named : {true, false}) {
       for (auto& [section, node] : loaded.root.entries) {
@@ -306,7 +323,7 @@ bool remove_ineffective(LoadResult& loaded, std::vector<std::string>& removed) {
             continue;
           if (diagnostic.is_unused_entry && key.span.begin == diagnostic.span.begin) {
             unused.push_back({section.text + "." + key.text, {}});
-            // Keep the members, because they may host other components.
+            // Remove the unused group but not its members, which may host other components.
             std::erase_if(map.entries, [](const MapEntry& e) { return e.key.text == "members"; });
           }
           const std::string dropped = no_effect ? remove_key_at(map, diagnostic.span) : "";

@@ -16,6 +16,6 @@ std::vector<std::string> remove_entries(YamlValue& root, const std::vector<Locat
 
 /// Removes the keys and entries that the errors of `loaded` report as unused or without effect, and
 /// appends their labels to `removed`. Returns false if there were none.
-bool remove_ineffective(LoadResult& loaded, std::vector<std::string>& removed);
+bool remove_unused_keys_and_entries(LoadResult& loaded, std::vector<std::string>& removed);
 
 }  // namespace nines

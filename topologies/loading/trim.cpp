@@ -17,7 +17,7 @@ namespace {
 
 const PlannedWork& find_experiment(const Topology& topology, const std::string& name) {
   std::vector<std::string> names;
-  for (const PlannedWork& experiment : topology.experiments) {
+  for (const PlannedWork& experiment : topology.chaos_experiments) {
     if (experiment.name == name) return experiment;
     names.push_back(experiment.name);
   }
@@ -30,62 +30,63 @@ const PlannedWork& find_experiment(const Topology& topology, const std::string& 
 /// Returns the first time from `kExperimentStart_s` on that has the day and hour given in `when`.
 double experiment_start_s(const Settings& when) {
   constexpr double kDay_s = 86400.0;
-  const bool has_day = when.is_explicit(days_key(when));
+  const bool has_day = when.is_explicit(days_key_name(when));
   const double period_s = has_day ? 7 * kDay_s : kDay_s;
   const double offset_s =
-      (has_day ? parse_days(when.text(days_key(when))).value().first * kDay_s : 0.0) +
+      (has_day ? parse_days(when.text(days_key_name(when))).value().first_weekday * kDay_s : 0.0) +
       parse_hours(when.text("hours")).value().from_minute * 60.0;
   return offset_s + std::ceil((kExperimentStart_s - offset_s) / period_s) * period_s;
 }
 
-/// Returns the map of `experiment`, rescheduled to run exactly once.
-ResolvedMap make_one_off_experiment(const PlannedWork& experiment) {
+/// Returns the document entry of `experiment`, rescheduled to run exactly once.
+ResolvedEntry make_one_off_experiment(const PlannedWork& experiment) {
   auto settings = std::make_shared<Settings>(experiment.settings);
   auto& when = std::get<Settings>(settings->values.at("when").value);
   const double start_s = experiment_start_s(when);
   for (const char* key : {"every", "mean", "first", "phase"}) when.values.erase(key);
   when.values["at"].value = start_s;
-  when.values["at"].text = fmt::format("{}s", start_s);
+  when.values["at"].source_text = fmt::format("{}s", start_s);
   return {{experiment.name, {}}, std::move(settings)};
 }
 
-/// Removes, at every depth, the keys that `--untouched` omits. Returns true if there were any.
-bool strip_to_failures(Settings& settings, const MapSchema& schema) {
+/// Removes, at every depth, the keys for maintenance, surges and the like. True if there were any.
+bool remove_non_failure_events(Settings& settings, const MapSchema& schema) {
   bool changed = false;
   for (const Parameter& p : schema.parameters) {
-    if (p.is_non_failure_event) changed = settings.values.erase(p.key) > 0 || changed;
-    if (!p.schema || !settings.has(p.key)) continue;
+    if (p.is_operator_or_load_event) changed = settings.values.erase(p.key) > 0 || changed;
+    if (!p.nested_schema || !settings.has(p.key)) continue;
     auto& value = settings.values.at(p.key).value;
     if (auto* const inner = std::get_if<Settings>(&value)) {
-      changed = strip_to_failures(*inner, *p.schema) || changed;
+      changed = remove_non_failure_events(*inner, *p.nested_schema) || changed;
     } else if (auto* const entries = std::get_if<std::vector<TableEntry>>(&value)) {
       for (TableEntry& entry : *entries)
-        changed = strip_to_failures(entry.settings, *p.schema) || changed;
+        changed = remove_non_failure_events(entry.settings, *p.nested_schema) || changed;
     }
   }
   return changed;
 }
 
-/// Strips every section, then removes the crews that are left without work, and their alerts.
-bool strip_to_failures(ResolvedDocument& resolved) {
+/// Removes non-failure events from all sections, then the crews left idle and their alerts.
+bool remove_non_failure_events(ResolvedDocument& resolved) {
   bool changed = false;
   for (auto& [declaration, maps] : resolved.sections) {
-    changed = changed || (declaration->is_non_failure_event && !maps.empty());
-    if (declaration->is_non_failure_event) maps.clear();
-    std::shared_ptr<const Settings> trimmed_settings;  // shared by the components of a range
-    for (ResolvedMap& map : maps) {
-      if (map.index_in_range == 0) {
+    changed = changed || (declaration->is_operator_or_load_event && !maps.empty());
+    if (declaration->is_operator_or_load_event) maps.clear();
+    std::shared_ptr<const Settings> trimmed_settings;  // shared within a name range
+    for (ResolvedEntry& map : maps) {
+      if (map.index_in_name_range == 0) {
         auto copy = std::make_shared<Settings>(*map.settings);
-        trimmed_settings = strip_to_failures(*copy, *declaration->schema) ? copy : map.settings;
+        trimmed_settings =
+            remove_non_failure_events(*copy, *declaration->nested_schema) ? copy : map.settings;
       }
       changed = changed || trimmed_settings != map.settings;
       map.settings = trimmed_settings;
     }
   }
   const std::set<std::string> busy_crews = crews_in_use(resolved);
-  std::erase_if(resolved.maps("crews"),
-                [&](const ResolvedMap& crew) { return !busy_crews.contains(crew.name.name); });
-  std::erase_if(resolved.maps("alerts"), [&](const ResolvedMap& alert) {
+  std::erase_if(resolved.section_entries("crews"),
+                [&](const ResolvedEntry& crew) { return !busy_crews.contains(crew.name.name); });
+  std::erase_if(resolved.section_entries("alerts"), [&](const ResolvedEntry& alert) {
     return !busy_crews.contains(alert.settings->name("calls").name);
   });
   return changed;
@@ -93,24 +94,27 @@ bool strip_to_failures(ResolvedDocument& resolved) {
 
 }  // namespace
 
-PreparedTopologyPtr trim_topology(const PreparedTopologyPtr& topology, const TrimOptions& options) {
-  if (options == TrimOptions{}) return topology;
-  ResolvedDocument resolved = *topology->resolved;
-  const bool has_experiment = !options.experiment.empty();
-  if (!(options.failures_only && strip_to_failures(resolved)) && !has_experiment) return topology;
-  if (has_experiment)
-    resolved.maps("experiments") = {
-        make_one_off_experiment(find_experiment(*topology, options.experiment))};
-  Diagnostics ignored;  // only reports of keys that have lost their effect
-  Topology result = Loader(std::move(resolved), ignored).load_unchecked();
+PreparedTopologyPtr filter_topology_events(const PreparedTopologyPtr& topology,
+                                           const SimulatedEventFilter& options) {
+  if (options == SimulatedEventFilter{}) return topology;
+  ResolvedDocument resolved = *topology->resolved_document;
+  const bool has_experiment = !options.only_experiment_name.empty();
+  if (!(options.failures_only && remove_non_failure_events(resolved)) && !has_experiment)
+    return topology;
+  if (has_experiment) {
+    resolved.section_entries("experiments") = {
+        make_one_off_experiment(find_experiment(*topology, options.only_experiment_name))};
+  }
+  Diagnostics ignored;  // only errors: keys that trimming left without effect
+  Topology result = TopologyBuilder(std::move(resolved), ignored).load_unchecked();
   result.name = topology->name;
-  if (has_experiment) result.experiments.front().is_selected = true;
-  return std::make_shared<const PreparedTopology>(std::move(result));
+  if (has_experiment) result.chaos_experiments.front().is_selected_experiment = true;
+  return std::make_shared<const LazilyCompiledTopology>(std::move(result));
 }
 
 double experiment_horizon_s(const Topology& topology, const std::string& name) {
   const Settings& experiment = find_experiment(topology, name).settings;
-  constexpr double kTailProbability = 1e-6;  // that the experiment outlasts the run
+  constexpr double kTailProbability = 1e-6;  // chance that the experiment outlasts the run
   return experiment_start_s(experiment.map("when")) +
          experiment.distribution("for")->inverse_survival(kTailProbability) + 1.0;
 }

@@ -20,7 +20,7 @@ namespace {
 std::map<std::size_t, std::size_t> find_isolated_members(const Topology& topology,
                                                          const System& system) {
   std::map<std::size_t, std::vector<std::size_t>> peer_counts;  // by group, then by member
-  for (const MemberConnectivity& pair : system.member_connectivity) {
+  for (const MemberPairConnectivity& pair : system.member_connectivity) {
     std::vector<std::size_t>& counts = peer_counts[pair.group];
     counts.resize(topology.groups[pair.group].members.size());
     const bool is_reachable = pair.connected == kNone<SignalId> ||
@@ -43,7 +43,8 @@ void warn_isolated_members(const Topology& topology, const System& system,
     const auto name = [&](std::size_t member) {
       return topology.components[group.members[member].index].name;
     };
-    if (group.settings.has("detection") && group.settings.chosen_key("detection") == "vrrp") {
+    if (group.settings.has("detection") &&
+        group.settings.chosen_alternative("detection") == "vrrp") {
       diagnostics.add_warning(
           group.span,
           fmt::format("'{}' is never heard by the others of '{}', though everything "
@@ -63,7 +64,7 @@ void warn_isolated_members(const Topology& topology, const System& system,
 }
 
 /// Warns if two members of a group have the same fixed time to failure and the same age.
-void warn_simultaneous_failures(const Topology& topology, Diagnostics& diagnostics) {
+void warn_about_identical_fixed_lifetimes(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyGroup& group : topology.groups) {
     std::map<std::string, std::size_t> first_by_schedule;  // keyed by mode, lifetime and age
     for (const std::size_t c : group.component_members()) {
@@ -95,11 +96,11 @@ void warn_simultaneous_failures(const Topology& topology, Diagnostics& diagnosti
 }
 
 /// Warns about values such as "1.000h", which is one hour here but 1000 hours in some locales.
-void warn_ambiguous_thousands(const YamlValue& node, Diagnostics& diagnostics) {
-  for (const YamlValue& item : node.items) warn_ambiguous_thousands(item, diagnostics);
+void warn_about_ambiguous_decimal_points(const YamlValue& node, Diagnostics& diagnostics) {
+  for (const YamlValue& item : node.items) warn_about_ambiguous_decimal_points(item, diagnostics);
   for (const MapEntry& entry : node.entries) {
-    if (entry.key.text != "title" && entry.key.text != kSourceKey)
-      warn_ambiguous_thousands(entry.value, diagnostics);
+    if (entry.key.text != "title" && entry.key.text != kCitationKey)
+      warn_about_ambiguous_decimal_points(entry.value, diagnostics);
   }
   if (node.kind != YamlValue::Kind::scalar || node.text.find('.') == std::string::npos) return;
   static const std::regex number_regex("(^|[=( ])([1-9][0-9]{0,2})[.]([0-9]{3}) ?(?=[a-zA-Z])");
@@ -129,15 +130,15 @@ std::vector<std::size_t> find_unreachable_replicas(const Topology& topology, con
 std::vector<Diagnostic> collect_warnings(const Topology& topology, const YamlValue& root,
                                          const System* system) {
   Diagnostics diagnostics;
-  warn_ambiguous_thousands(root, diagnostics);
-  for (const Diagnostic& warning : topology.resolved->unused_source_warnings) {
+  warn_about_ambiguous_decimal_points(root, diagnostics);
+  for (const Diagnostic& warning : topology.resolved_document->unused_citation_warnings) {
     diagnostics.add_warning(warning.span, warning.message, warning.hint);
   }
   if (system != nullptr) warn_isolated_members(topology, *system, diagnostics);
-  warn_simultaneous_failures(topology, diagnostics);
+  warn_about_identical_fixed_lifetimes(topology, diagnostics);
   warn_about_host_headroom(topology, diagnostics);
   warn_about_alerts(topology, diagnostics);
-  warn_about_assumptions(topology, diagnostics);
+  warn_about_stateful_group_pitfalls(topology, diagnostics);
   return diagnostics.sorted();
 }
 

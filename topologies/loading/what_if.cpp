@@ -26,27 +26,27 @@ class WhatIfEditor {
     std::vector<SetOption> deferred;
     for (const std::string& text : what_if.assignments) {
       std::optional<SetOption> assignment = parse_set_option(text);
-      if (assignment && !try_set_in_original(*assignment))
+      if (assignment && !try_set_in_original_document(*assignment))
         deferred.push_back(std::move(*assignment));
     }
     const bool needs_expansion = !deferred.empty() || !what_if.removals.empty();
     if (needs_expansion && deferred.size() < what_if.assignments.size()) reload();
-    const Topology* const topology = topology_to_expand(what_if);
+    const Topology* const topology = topology_if_valid_or_fixable(what_if);
     if (needs_expansion && topology == nullptr && option_errors_.empty()) return std::move(result_);
     if (needs_expansion && topology != nullptr) {
       const YamlValue original =
-          std::exchange(current_load().root, to_expanded_document(*topology));
-      for (const SetOption& assignment : deferred) set_in_expanded(assignment, original);
+          std::exchange(current_load_result().root, to_expanded_document(*topology));
+      for (const SetOption& assignment : deferred) set_in_expanded_document(assignment, original);
       apply_removals(what_if.removals);
     }
-    extend_title(what_if);
+    append_changes_to_title(what_if);
     if (option_errors_.empty()) reload();
     while (option_errors_.empty() && !what_if.removals.empty() &&
-           remove_ineffective(current_load(), result_.removed))
+           remove_unused_keys_and_entries(current_load_result(), result_.removed_labels))
       reload();
     if (option_errors_.empty()) return std::move(result_);
-    return {{.source = current_load().source, .errors = option_errors_.sorted()},
-            result_.removed,
+    return {{.source = current_load_result().source, .errors = option_errors_.sorted()},
+            result_.removed_labels,
             true};
   }
 
@@ -56,20 +56,21 @@ class WhatIfEditor {
     YamlValue value;
   };
 
-  LoadResult& current_load() { return result_.loaded; }
+  LoadResult& current_load_result() { return result_.loaded; }
   void reload() {
-    current_load() =
-        load_topology(current_load().source, std::move(current_load().root), current_load().files);
+    current_load_result() =
+        load_topology(current_load_result().source, std::move(current_load_result().root),
+                      current_load_result().data_files);
   }
   /// Appends a command-line option to the source text, and returns its argument with its span.
-  LocatedName add_option(const std::string& option, const std::string& text) {
-    const auto begin = current_load().source.append_option(option + text) +
+  LocatedName append_option_to_source(const std::string& option, const std::string& text) {
+    const auto begin = current_load_result().source.append_cli_option(option + text) +
                        static_cast<std::uint32_t>(option.size());
     return {text, {begin, begin + static_cast<std::uint32_t>(text.size())}};
   }
 
   std::optional<SetOption> parse_set_option(const std::string& text) {
-    const SourceSpan span = add_option("--set ", text).span;
+    const SourceSpan span = append_option_to_source("--set ", text).span;
     const std::size_t equals = text.find('=');
     if (equals == std::string::npos || equals == 0 || equals + 1 == text.size()) {
       option_errors_.add_error(span,
@@ -82,9 +83,10 @@ class WhatIfEditor {
     const auto offset = end + 1 - static_cast<std::uint32_t>(key.size());
     Diagnostics errors;
     YamlValue parsed = parse_yaml(SourceText("", key + text.substr(equals + 1)), errors);
-    for (const Diagnostic& diagnostic : errors.sorted())
+    for (const Diagnostic& diagnostic : errors.sorted()) {
       option_errors_.add_error(shift_span(diagnostic.span, offset), diagnostic.message,
                                diagnostic.hint);
+    }
     if (!errors.empty()) return std::nullopt;
     parsed.shift_spans(offset);
     return SetOption{
@@ -92,20 +94,22 @@ class WhatIfEditor {
         parsed.entries.front().value};
   }
 
-  static PathMatches find_targets(const YamlValue& root, const SetOption& assignment) {
+  static KeyPathMatches find_paths_to_set(const YamlValue& root, const SetOption& assignment) {
     const bool is_map = assignment.value.kind == YamlValue::Kind::map;
-    return find_paths(root, assignment.path.name, is_map ? NewNames::allow : NewNames::reject);
+    return find_document_paths(root, assignment.path.name,
+                               is_map ? UndeclaredNamePolicy::allow : UndeclaredNamePolicy::reject);
   }
 
   void assign(const std::vector<DocumentPath>& paths, const YamlValue& value) {
-    std::vector<DocumentChange> changes = make_changes(paths, value);
-    for (DocumentChange& change : changes) change.keeps_own_span = true;
-    apply_changes(changes, current_load().root);
+    std::vector<DocumentChange> changes = make_document_changes(paths, value);
+    for (DocumentChange& change : changes) change.keeps_source_span_of_value = true;
+    apply_changes(changes, current_load_result().root);
   }
 
-  /// Returns true if the pattern sets a key that depends on the position in a range, and matches
-  /// all or none of each range. After expansion, every component would count as the first.
-  bool matches_whole_ranges(const std::string& text, const std::vector<DocumentPath>& paths) {
+  /// True if the glob sets a key that depends on the position in a name range, and matches all or
+  /// none of each range. Such a key must be set before expansion, which loses the positions.
+  bool must_set_before_range_expansion(const std::string& text,
+                                       const std::vector<DocumentPath>& paths) {
     const KeyPath& keys = paths.front().keys;
     if (keys.size() < 3 || keys[0] != "components") return false;
     const bool is_positional = keys[2] == "domain" ||
@@ -116,51 +120,52 @@ class WhatIfEditor {
     const std::string pattern = rest.substr(0, rest.find('.'));
     return is_positional &&
            std::ranges::all_of(
-               current_load().root.find("components")->entries, [&](const MapEntry& entry) {
+               current_load_result().root.find("components")->entries, [&](const MapEntry& entry) {
                  std::string error;
-                 return std::ranges::all_of(expand_name_range(entry.key.text, error),
-                                            [&](const std::string& name) {
-                                              return matches_pattern(pattern, name) ==
-                                                     matches_pattern(pattern, entry.key.text);
-                                            });
+                 return std::ranges::all_of(
+                     expand_name_range(entry.key.text, error), [&](const std::string& name) {
+                       return matches_glob(pattern, name) == matches_glob(pattern, entry.key.text);
+                     });
                });
   }
 
-  /// Returns the topology, or its draft if the changes may fix all its errors; otherwise null.
-  const Topology* topology_to_expand(const WhatIf& what_if) {
+  /// Returns the topology, or the partial one if the changes may fix all its errors; else null.
+  const Topology* topology_if_valid_or_fixable(const WhatIf& what_if) {
     const auto is_fixable = [](const Diagnostic& diagnostic) {
-      return diagnostic.is_unused_entry || diagnostic.is_capacity_error ||
+      return diagnostic.is_unused_entry || diagnostic.is_host_capacity_error ||
              diagnostic.message.find(" has no effect") != std::string::npos ||
              diagnostic.message.find(" numbers; group '") != std::string::npos;
     };
-    if (!current_load().draft) return current_load().topology.get();
-    const bool is_usable =
-        current_load().is_never_available ||
-        (!what_if.removals.empty() && std::ranges::all_of(current_load().errors, is_fixable));
-    return is_usable ? &*current_load().draft : nullptr;
+    if (!current_load_result().partial_topology) return current_load_result().topology.get();
+    const bool is_usable = current_load_result().is_valid_but_down_with_all_components_up ||
+                           (!what_if.removals.empty() &&
+                            std::ranges::all_of(current_load_result().errors, is_fixable));
+    return is_usable ? &*current_load_result().partial_topology : nullptr;
   }
 
   /// Applies `assignment` to the document as written. Returns false if that must wait for
-  /// expansion, because the path may refer to single components of a range or to inherited keys.
-  bool try_set_in_original(const SetOption& assignment) {
+  /// expansion, because the path may refer to single components of a name range or inherited keys.
+  bool try_set_in_original_document(const SetOption& assignment) {
     const std::string& text = assignment.path.name;
-    const std::vector<DocumentPath> paths = find_targets(current_load().root, assignment).paths;
+    const std::vector<DocumentPath> paths =
+        find_paths_to_set(current_load_result().root, assignment).paths;
     const bool has_wildcard = text.find('*') != std::string::npos && !text.starts_with("types.");
-    if (paths.empty() || (has_wildcard && !matches_whole_ranges(text, paths))) return false;
+    if (paths.empty() || (has_wildcard && !must_set_before_range_expansion(text, paths)))
+      return false;
     assign(paths, assignment.value);
     return true;
   }
 
-  void set_in_expanded(const SetOption& assignment, const YamlValue& original) {
-    const PathMatches found = find_targets(current_load().root, assignment);
+  void set_in_expanded_document(const SetOption& assignment, const YamlValue& original) {
+    const KeyPathMatches found = find_paths_to_set(current_load_result().root, assignment);
     if (!found.paths.empty() && found.paths.front().keys.back() == "part") {
       return option_errors_.add_error(
           assignment.path.span,
           "a part is set for an entry as the file writes it, not for single components of it", "");
     }
     if (!found.paths.empty()) return assign(found.paths, assignment.value);
-    // Types and ranges exist only in the original, so report whichever search got further.
-    const Diagnostic other = find_targets(original, assignment).error;
+    // The path may name a type or range, so try the unexpanded document; report the deeper error.
+    const Diagnostic other = find_paths_to_set(original, assignment).error;
     const Diagnostic& problem = other.span.begin > found.error.span.begin ? other : found.error;
     option_errors_.add_error(shift_span(problem.span, assignment.path.span.begin), problem.message,
                              problem.hint);
@@ -168,20 +173,23 @@ class WhatIfEditor {
 
   void apply_removals(const std::vector<std::string>& texts) {
     std::vector<LocatedName> names;
-    for (const std::string& text : texts) names.push_back(add_option("--without ", text));
-    if (!names.empty())
-      result_.removed = nines::remove_entries(current_load().root, names, option_errors_);
+    for (const std::string& text : texts)
+      names.push_back(append_option_to_source("--without ", text));
+    if (!names.empty()) {
+      result_.removed_labels =
+          nines::remove_entries(current_load_result().root, names, option_errors_);
+    }
   }
 
-  void extend_title(const WhatIf& what_if) {
+  void append_changes_to_title(const WhatIf& what_if) {
     std::vector<std::string> parts = what_if.assignments;
     for (const std::string& name : what_if.removals) parts.push_back("without " + name);
     std::string title = join(parts, "; ");
     std::ranges::replace_if(
         title, [](unsigned char c) { return c < ' '; }, ' ');
-    if (const YamlValue* const old_title = current_load().root.find("title"))
+    if (const YamlValue* const old_title = current_load_result().root.find("title"))
       title = fmt::format("{} ({})", old_title->text, title);
-    apply_changes({{{"title"}, {YamlValue::Kind::scalar, title}, {}}}, current_load().root);
+    apply_changes({{{"title"}, {YamlValue::Kind::scalar, title}, {}}}, current_load_result().root);
   }
 
   WhatIfResult result_;

@@ -16,8 +16,8 @@ struct WhatIf {
 
 struct WhatIfResult {
   LoadResult loaded;  ///< the options are appended to its source text and its title
-  std::vector<std::string> removed = {};  ///< includes dependants: "web-2", "work 'patch'"
-  bool has_invalid_option = false;        ///< an option is malformed or matches nothing
+  std::vector<std::string> removed_labels = {};  ///< includes dependants: "web-2", "work 'patch'"
+  bool has_invalid_option = false;               ///< an option is malformed or matches nothing
 };
 
 WhatIfResult apply_what_if(LoadResult loaded, const WhatIf& what_if);

@@ -31,18 +31,18 @@ void warn_about_failover_votes(const TopologyGroup& group, Diagnostics& diagnost
 void warn_about_missing_replica(const TopologyGroup& group, Diagnostics& diagnostics) {
   if (!group.policy->uses_replication_streams || group.members.size() > 1) return;
   diagnostics.add_warning(
-      group.settings.at("members").span,
+      group.settings.at("members").value_span,
       fmt::format("group '{}' has one member, so there is no copy", group.declared_name()), "");
 }
 
-void warn_about_stateful_surge(const Topology& topology, const PlannedWork& work,
-                               Diagnostics& diagnostics) {
+void warn_about_max_surge_on_stateful_group(const Topology& topology, const PlannedWork& work,
+                                            Diagnostics& diagnostics) {
   if (!work.settings.has("rolling")) return;
-  const TopologyGroup& group = topology.groups[*work.group];
-  const bool has_surge = work.settings.map("rolling").how_many("max_surge").number > 0;
-  const bool is_stateful =
-      group.policy->needs_handover || group.policy->stores_data || group.policy->is_look_aside;
-  if (!is_stateful || !has_surge || group.policy->has_roles) return;
+  const TopologyGroup& group = topology.groups[*work.target_group];
+  const bool has_surge = work.settings.map("rolling").count_or_share("max_surge").value > 0;
+  const bool is_stateful = group.policy->needs_role_handover || group.policy->stores_data ||
+                           group.policy->is_look_aside_cache;
+  if (!is_stateful || !has_surge || group.policy->has_active_standby_roles) return;
   diagnostics.add_warning(
       work.settings.at("rolling").key_span,
       fmt::format("new members of '{}' start beside the others with all data and "
@@ -54,13 +54,13 @@ void warn_about_stateful_surge(const Topology& topology, const PlannedWork& work
 
 }  // namespace
 
-void warn_about_assumptions(const Topology& topology, Diagnostics& diagnostics) {
+void warn_about_stateful_group_pitfalls(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyGroup& group : topology.groups) {
     warn_about_failover_votes(group, diagnostics);
     warn_about_missing_replica(group, diagnostics);
   }
   for (const PlannedWork& work : topology.planned_work)
-    warn_about_stateful_surge(topology, work, diagnostics);
+    warn_about_max_surge_on_stateful_group(topology, work, diagnostics);
 }
 
 }  // namespace nines

@@ -6,6 +6,6 @@
 namespace nines {
 
 /// Warns about failover votes, replicated groups of one member, and `max_surge` on stateful groups.
-void warn_about_assumptions(const Topology& topology, Diagnostics& diagnostics);
+void warn_about_stateful_group_pitfalls(const Topology& topology, Diagnostics& diagnostics);
 
 }  // namespace nines

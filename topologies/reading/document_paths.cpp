@@ -17,24 +17,25 @@ namespace {
 /// The schemas that may apply to a map. There are several because kinds and policies share keys.
 using SchemaList = std::vector<const MapSchema*>;
 
-/// Returns the supported parameter called `key` from each schema that has one.
+/// Returns the parameter called `key` from each schema, skipping unimplemented features.
 std::vector<const Parameter*> parameters_named(const SchemaList& schemas, const std::string& key) {
   std::vector<const Parameter*> found;
   for (const MapSchema* schema : schemas) {
     const Parameter* p = find_parameter(*schema, key);
-    if (p != nullptr && p->missing_feature.empty()) found.push_back(p);
+    if (p != nullptr && p->unimplemented_feature.empty()) found.push_back(p);
   }
   return found;
 }
 
 /// Erases from `map` the legacy spellings of `key`, and the keys that are exclusive with it.
-void erase_excluded(YamlValue& map, const SchemaList& schemas, const std::string& key) {
+void erase_keys_conflicting_with(YamlValue& map, const SchemaList& schemas,
+                                 const std::string& key) {
   for (const MapSchema* schema : schemas) {
     std::erase_if(map.entries, [&](const MapEntry& entry) {
       const Parameter* const other = find_parameter(*schema, entry.key.text);
       return other != nullptr && other->replaced_by == key;
     });
-    for (const auto& exclusive_keys : schema->exactly_one_of) {
+    for (const auto& exclusive_keys : schema->exactly_one_of_keys) {
       if (std::ranges::find(exclusive_keys, key) == exclusive_keys.end()) continue;
       std::erase_if(map.entries, [&](const MapEntry& entry) {
         return entry.key.text != key &&
@@ -49,7 +50,7 @@ SchemaList child_schemas(const std::vector<const Parameter*>& parameters) {
   SchemaList schemas;
   for (const Parameter* p : parameters) {
     const bool has_keys = p->type == ValueType::map || p->type == ValueType::choice;
-    if (has_keys) schemas.push_back(p->schema.get());
+    if (has_keys) schemas.push_back(p->nested_schema.get());
   }
   return schemas;
 }
@@ -69,26 +70,26 @@ SchemaList entry_schemas(const std::string& section, const Parameter& table,
     }
   };
   if (section == "groups") add_own_first("policy", all_policies());
-  if (section == "components") add_own_first("kind", all_kinds());
-  schemas.push_back(table.schema.get());
+  if (section == "components") add_own_first("kind", all_component_kinds());
+  schemas.push_back(table.nested_schema.get());
   return schemas;
 }
 
 /// Sets the source span of `node` and of all its descendants.
-void set_span(YamlValue& node, SourceSpan place) {
-  node.span = place;
-  for (YamlValue& item : node.items) set_span(item, place);
+void set_span(YamlValue& node, SourceSpan span) {
+  node.span = span;
+  for (YamlValue& item : node.items) set_span(item, span);
   for (MapEntry& entry : node.entries) {
-    entry.key.span = place;
-    set_span(entry.value, place);
+    entry.key.span = span;
+    set_span(entry.value, span);
   }
 }
 
-/// Marks the scalars under `node` as changed, except in maps that cite their own `source`.
-void mark_as_changed(YamlValue& node) {
-  node.is_overridden = node.kind == YamlValue::Kind::scalar;
-  if (node.find(kSourceKey) != nullptr) return;
-  for (MapEntry& entry : node.entries) mark_as_changed(entry.value);
+/// Marks the scalars under `node` as overridden, except in maps that cite their own `source`.
+void mark_as_overridden(YamlValue& node) {
+  node.is_set_by_option_or_sweep = node.kind == YamlValue::Kind::scalar;
+  if (node.find(kCitationKey) != nullptr) return;
+  for (MapEntry& entry : node.entries) mark_as_overridden(entry.value);
 }
 
 void rename_everywhere(YamlValue& node, const std::string& from, const std::string& to) {
@@ -100,14 +101,15 @@ void rename_everywhere(YamlValue& node, const std::string& from, const std::stri
   }
 }
 
-class PathFinder {
+class KeyPathMatcher {
  public:
-  PathFinder(const YamlValue& root, const std::string& path, NewNames new_names)
-      : root_(root), path_(path), new_names_(new_names) {}
+  KeyPathMatcher(const YamlValue& root, const std::string& path,
+                 UndeclaredNamePolicy new_name_policy)
+      : root_(root), path_(path), new_name_policy_(new_name_policy) {}
 
-  PathMatches find() {
+  KeyPathMatches find() {
     if (!parameters_named({&document_schema()}, segment_at(0)).empty()) {
-      follow_key({&root_, 0, {}, "a topology"}, {&document_schema()});
+      follow_schema_key({&root_, 0, {}, "a topology"}, {&document_schema()});
       return std::move(matches_);
     }
     std::vector<std::string> first_segments;
@@ -116,7 +118,7 @@ class PathFinder {
     for (const Parameter& section : document_schema().parameters) {
       const YamlValue* const node = root_.find(section.key);
       if (section.type != ValueType::table || node == nullptr) continue;
-      follow_name({node, 0, {section.key}, {}}, section);
+      follow_entry_name({node, 0, {section.key}, {}}, section);
       for (const MapEntry& entry : node->entries) first_segments.push_back(entry.key.text);
     }
     record_error(0, "is no key of a topology, and nothing in it is called so", first_segments);
@@ -181,14 +183,14 @@ class PathFinder {
     return std::nullopt;
   }
 
-  void follow_key(const Cursor& cursor, const SchemaList& schemas) {
+  void follow_schema_key(const Cursor& cursor, const SchemaList& schemas) {
     const std::string key = segment_at(cursor.offset);
     const std::vector<const Parameter*> parameters = parameters_named(schemas, key);
     if (parameters.empty()) {
       std::vector<std::string> keys;
       for (const MapSchema* schema : schemas) {
         for (const Parameter& p : schema->parameters) {
-          if (p.missing_feature.empty() && std::ranges::count(keys, p.key) == 0)
+          if (p.unimplemented_feature.empty() && std::ranges::count(keys, p.key) == 0)
             keys.push_back(p.key);
         }
       }
@@ -199,16 +201,16 @@ class PathFinder {
     if (!next) return;
     next->node = cursor.node != nullptr ? cursor.node->find(key) : nullptr;
     next->description = "'" + key + "'";
-    if (p.type == ValueType::table) return follow_name(*next, p);
+    if (p.type == ValueType::table) return follow_entry_name(*next, p);
     const SchemaList children = child_schemas(parameters);
-    if (!children.empty()) return follow_key(*next, children);
+    if (!children.empty()) return follow_schema_key(*next, children);
     const char* const type_text = p.type == ValueType::distribution ? "a duration or a distribution"
                                   : p.type == ValueType::list       ? "a list"
                                                                     : "a single value";
     record_error(cursor.offset, fmt::format("is {}, which has no keys", type_text), {});
   }
 
-  void follow_name(const Cursor& cursor, const Parameter& table) {
+  void follow_entry_name(const Cursor& cursor, const Parameter& table) {
     static const YamlValue kEmpty;
     const std::vector<MapEntry>& entries = (cursor.node != nullptr ? *cursor.node : kEmpty).entries;
     const std::string rest = path_.substr(cursor.offset) + ".";
@@ -218,108 +220,111 @@ class PathFinder {
     }
     std::vector<std::string> alternatives;
     for (const auto& [key, value] : entries) {
-      if (!matches_pattern(name, key.text)) {
+      if (!matches_glob(name, key.text)) {
         alternatives.push_back(key.text);
       } else if (std::optional<Cursor> next = advance(cursor, key.text, name.size(), nullptr)) {
         next->node = &value;
-        next->description = fmt::format("{} '{}'", table.schema->name, key.text);
-        follow_key(*next, entry_schemas(cursor.keys.front(), table, &value));
+        next->description = fmt::format("{} '{}'", table.nested_schema->name, key.text);
+        follow_schema_key(*next, entry_schemas(cursor.keys.front(), table, &value));
       }
     }
     if (alternatives.size() < entries.size() || cursor.offset == 0) return;
-    const bool is_new =
-        new_names_ == NewNames::allow && name + "." == rest && name.find('*') == std::string::npos;
+    const bool is_new = new_name_policy_ == UndeclaredNamePolicy::allow && name + "." == rest &&
+                        name.find('*') == std::string::npos;
     if (is_new) return static_cast<void>(advance(cursor, name, name.size(), nullptr));
-    if (const YamlValue* const modes = catalogue_modes(cursor.keys);
+    if (const YamlValue* const modes = catalogue_failure_modes(cursor.keys);
         modes != nullptr && modes != cursor.node) {
-      return follow_name({modes, cursor.offset, cursor.keys, cursor.description}, table);
+      return follow_entry_name({modes, cursor.offset, cursor.keys, cursor.description}, table);
     }
     record_error(cursor.offset, fmt::format("nothing in {} is called ", cursor.description),
                  alternatives);
-    suggest_type_path(cursor);
+    suggest_path_in_component_type(cursor);
   }
 
-  /// Returns the failure modes that the entry at `keys` gets from the catalogue, or null.
-  const YamlValue* catalogue_modes(const KeyPath& keys) const {
+  /// Returns the failure modes that the entry at `keys` gets from the parts catalogue, or null.
+  const YamlValue* catalogue_failure_modes(const KeyPath& keys) const {
     if (keys.size() != 3 || keys[2] != "failures") return nullptr;
     const YamlValue* const name = root_.find(keys[0])->find(keys[1])->find("part");
-    const CatalogueEntry* const part = name != nullptr ? find_catalogue_entry(name->text) : nullptr;
+    const PartsCatalogueEntry* const part =
+        name != nullptr ? find_catalogue_entry(name->text) : nullptr;
     return part != nullptr ? part->definition.find("failures") : nullptr;
   }
 
   /// If the component inherits the value from its type, makes the hint point to the type.
-  void suggest_type_path(const Cursor& cursor) {
+  void suggest_path_in_component_type(const Cursor& cursor) {
     if (cursor.keys.size() < 3 || cursor.keys[0] != "components") return;
     const YamlValue* const type = root_.find("components")->find(cursor.keys[1])->find("type");
     if (type == nullptr) return;
     const std::string type_path =
         fmt::format("types.{}.{}.{}", type->text, cursor.keys[2], path_.substr(cursor.offset));
-    if (find_paths(root_, type_path).paths.empty()) return;
+    if (find_document_paths(root_, type_path).paths.empty()) return;
     matches_.error.hint = fmt::format("write {}; it comes with the type", type_path);
   }
 
   const YamlValue& root_;
   const std::string& path_;
-  NewNames new_names_;
-  PathMatches matches_;
+  UndeclaredNamePolicy new_name_policy_;
+  KeyPathMatches matches_;
 };
 
 /// Returns the value of `key`, adding it if needed. The search resumes at `search_start`, because
 /// the changes of a pattern arrive in document order.
 YamlValue& find_or_add_entry(YamlValue& map, const std::string& key, const SchemaList& schemas,
-                             SourceSpan place, std::size_t& search_start) {
+                             SourceSpan span, std::size_t& search_start) {
   if (map.kind != YamlValue::Kind::map) map = {.kind = YamlValue::Kind::map, .span = map.span};
   for (std::size_t tried = 0; tried < map.entries.size(); ++tried, ++search_start) {
     search_start %= map.entries.size();
     if (map.entries[search_start].key.text == key) return map.entries[search_start].value;
   }
-  erase_excluded(map, schemas, key);
-  map.entries.push_back({{YamlValue::Kind::scalar, key, false, place}, {.span = place}});
+  erase_keys_conflicting_with(map, schemas, key);
+  map.entries.push_back({{YamlValue::Kind::scalar, key, false, span}, {.span = span}});
   return map.entries.back().value;
 }
 
-/// True for `groups.web.scaling: none`. Components keep their `none`, which overrides the type.
-bool removes_setting(const DocumentChange& change) {
+/// True for `none` in a group or service. A component keeps its `none` to cancel its type's value.
+bool is_none_in_group_or_service(const DocumentChange& change) {
   const YamlValue& value = change.value;
   return value.kind == YamlValue::Kind::scalar && !value.is_quoted && value.text == "none" &&
          (change.path.front() == "groups" || change.path.front() == "services");
 }
 
 /// Rotates each `spread` list under `node` left by `rotation` items.
-void rotate_spreads(YamlValue& node, std::size_t rotation, bool is_spread = false) {
+void rotate_round_robin_domains(YamlValue& node, std::size_t rotation, bool is_spread = false) {
   if (is_spread && !node.items.empty()) {
     const auto first = static_cast<std::ptrdiff_t>(rotation % node.items.size());
     std::rotate(node.items.begin(), node.items.begin() + first, node.items.end());
   }
-  for (YamlValue& item : node.items) rotate_spreads(item, rotation);
+  for (YamlValue& item : node.items) rotate_round_robin_domains(item, rotation);
   for (MapEntry& entry : node.entries)
-    rotate_spreads(entry.value, rotation, entry.key.text == "spread");
+    rotate_round_robin_domains(entry.value, rotation, entry.key.text == "spread");
 }
 
 }  // namespace
 
-std::vector<DocumentChange> make_changes(const std::vector<DocumentPath>& paths,
-                                         const YamlValue& value) {
+std::vector<DocumentChange> make_document_changes(const std::vector<DocumentPath>& paths,
+                                                  const YamlValue& value) {
   std::vector<DocumentChange> changes;
   std::size_t rotation = 0;
   for (const DocumentPath& path : paths) {
     changes.push_back({path.keys, value, {}});
     const bool is_single = path.keys.size() > 1 && path.keys[0] != "types" &&
                            path.keys[1].find('[') == std::string::npos;
-    if (is_single) rotate_spreads(changes.back().value, rotation++, path.keys.back() == "spread");
+    if (is_single)
+      rotate_round_robin_domains(changes.back().value, rotation++, path.keys.back() == "spread");
   }
   return changes;
 }
 
-PathMatches find_paths(const YamlValue& root, const std::string& path, NewNames new_names) {
-  return PathFinder(root, path, new_names).find();
+KeyPathMatches find_document_paths(const YamlValue& root, const std::string& path,
+                                   UndeclaredNamePolicy new_name_policy) {
+  return KeyPathMatcher(root, path, new_name_policy).find();
 }
 
 void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root) {
   std::vector<std::size_t> search_starts;  // by depth in the path
   for (const DocumentChange& change : changes) {
-    if (!change.new_key.empty()) {
-      rename_everywhere(root, change.path.back(), change.new_key);
+    if (!change.rename_last_key_to.empty()) {
+      rename_everywhere(root, change.path.back(), change.rename_last_key_to);
       continue;
     }
     search_starts.resize(std::max(search_starts.size(), change.path.size()));
@@ -332,8 +337,8 @@ void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root) 
       const std::string& key = change.path[depth];
       parent = node;
       is_map = table != nullptr && depth > 1;
-      const SourceSpan place = change.keeps_own_span ? change.value.span : node->span;
-      node = &find_or_add_entry(*node, key, schemas, place, search_starts[depth]);
+      const SourceSpan span = change.keeps_source_span_of_value ? change.value.span : node->span;
+      node = &find_or_add_entry(*node, key, schemas, span, search_starts[depth]);
       if (table != nullptr) {
         schemas = entry_schemas(change.path.front(), *std::exchange(table, nullptr), node);
         continue;
@@ -346,14 +351,14 @@ void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root) 
       if (!parameters.empty() && parameters.front()->type == ValueType::table)
         table = parameters.front();
     }
-    if (is_map && removes_setting(change)) {
+    if (is_map && is_none_in_group_or_service(change)) {
       std::erase_if(parent->entries,
                     [&](const MapEntry& entry) { return entry.key.text == change.path.back(); });
       continue;
     }
     YamlValue value = change.value;
-    mark_as_changed(value);
-    if (!change.keeps_own_span) set_span(value, node->span);
+    mark_as_overridden(value);
+    if (!change.keeps_source_span_of_value) set_span(value, node->span);
     *node = change.merges_with_existing ? extend_type(*node, value) : std::move(value);
   }
 }

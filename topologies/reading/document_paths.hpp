@@ -15,33 +15,34 @@ struct DocumentPath {
   const Parameter* parameter = nullptr;  ///< schema of the last key; null for a user-defined name
 };
 
-struct PathMatches {
+struct KeyPathMatches {
   std::vector<DocumentPath> paths;
   Diagnostic error;  ///< set if `paths` is empty; its span is relative to the path string
 };
 
 /// Whether a path may end in a name that the document does not contain yet.
-enum class NewNames : unsigned char { reject, allow };
+enum class UndeclaredNamePolicy : unsigned char { reject, allow };
 
 /// Resolves a dotted path such as "groups.web.need". The section may be omitted ("web.need"), and a
 /// name may be a pattern: "web-*.failures.*.mttr" matches every entry that has such a key.
-PathMatches find_paths(const YamlValue& root, const std::string& path, NewNames = NewNames::reject);
+KeyPathMatches find_document_paths(const YamlValue& root, const std::string& path,
+                                   UndeclaredNamePolicy = UndeclaredNamePolicy::reject);
 
 /// An assignment of `value` to one path of the document.
 struct DocumentChange {
   KeyPath path;
   YamlValue value;
-  /// If not empty, renames the last key of `path` everywhere, to resize a range such as
-  /// `web-[1..4]`.
-  std::string new_key;
+  /// If not empty, replaces the last key of `path` everywhere, e.g. to resize `web-[1..4]`.
+  std::string rename_last_key_to;
   bool merges_with_existing = false;  ///< `value` is a type that extends the one at `path`
-  bool keeps_own_span = false;  ///< false: `value` takes the source span of the value it replaces
+  bool keeps_source_span_of_value =
+      false;  ///< false: `value` takes the source span of the value it replaces
 };
 
-/// Returns one change per path. A `spread` in `value` assigns its domains round-robin to the single
-/// components among the paths, as it does within a range.
-std::vector<DocumentChange> make_changes(const std::vector<DocumentPath>& paths,
-                                         const YamlValue& value);
+/// Returns one change per path. A `spread` list in `value` assigns its failure domains round-robin
+/// to the single components among the paths, as it does within a name range.
+std::vector<DocumentChange> make_document_changes(const std::vector<DocumentPath>& paths,
+                                                  const YamlValue& value);
 
 /// Applies `changes` to a parsed document. Adding a key removes the keys that it excludes. The
 /// value `none` removes a map of settings from a group or a service.

@@ -9,7 +9,7 @@ namespace {
 /// Returns the sum of the members' capacities, or nullopt if a member has no `capacity`.
 std::optional<double> total_capacity_per_s(const Topology& topology, const TopologyGroup& group) {
   double sum = 0.0;
-  for (const EntityRef member : group.members) {
+  for (const ComponentOrGroupRef member : group.members) {
     if (member.is_group || !topology.components[member.index].settings->has("capacity")) {
       return std::nullopt;
     }
@@ -18,18 +18,19 @@ std::optional<double> total_capacity_per_s(const Topology& topology, const Topol
   return sum;
 }
 
-/// True if one of the dependencies in `needs` must be reached over the network.
-bool needs_network_route(const Topology& topology, const std::vector<AnyOfDependency>& needs) {
-  return std::ranges::any_of(needs, [&](const AnyOfDependency& clause) {
-    return std::ranges::any_of(clause, [&](EntityRef ref) {
+/// True if one of `dependencies` must be reached over the network.
+bool needs_network_route(const Topology& topology,
+                         const std::vector<AnyOfDependency>& dependencies) {
+  return std::ranges::any_of(dependencies, [&](const AnyOfDependency& clause) {
+    return std::ranges::any_of(clause, [&](ComponentOrGroupRef ref) {
       return ref.is_group || topology.components[ref.index].is_network_node();
     });
   });
 }
 
-std::vector<TrafficFacts::DownstreamGroup> queue_consumers(const Topology& topology,
-                                                           const RequestPath::Queue& queue) {
-  std::vector<TrafficFacts::DownstreamGroup> groups;
+std::vector<ServiceTrafficFacts::DownstreamGroup> queue_consumers(
+    const Topology& topology, const RequestPath::QueueStep& queue) {
+  std::vector<ServiceTrafficFacts::DownstreamGroup> groups;
   for (const RequestStep& step : queue.downstream_steps) {
     const bool is_alternative = step.kind == RequestStep::Kind::any && step.groups.size() > 1;
     for (const std::size_t g : step.groups) {
@@ -44,15 +45,15 @@ void add_traffic_facts(const Topology& topology, std::vector<GroupFacts>& group_
   for (const TopologyService& service : topology.services) {
     for (const RequestPath& path : service.paths) {
       for (const std::size_t g : path.groups()) {
-        TrafficFacts traffic{service.name, service.span, &service.settings.table("profile"),
-                             path.offered_per_s, path.request_class != RequestClass::reads};
+        ServiceTrafficFacts traffic{service.name, service.span, &service.settings.table("profile"),
+                                    path.requests_per_s, path.request_class != RequestClass::reads};
         traffic.has_surges_or_growth = !service.settings.table("surges").empty() ||
                                        service.settings.number_or("growth", 0.0) > 0;
-        traffic.is_direct = std::ranges::any_of(path.steps, [&](const RequestStep& step) {
-          return std::ranges::count(step.groups, g) > 0;
-        });
+        traffic.arrives_without_queue = std::ranges::any_of(
+            path.steps,
+            [&](const RequestStep& step) { return std::ranges::count(step.groups, g) > 0; });
         if (path.queue && path.queue->group == g)
-          traffic.downstream = queue_consumers(topology, *path.queue);
+          traffic.queue_consumers = queue_consumers(topology, *path.queue);
         group_facts[g].traffic.push_back(std::move(traffic));
       }
     }
@@ -64,7 +65,7 @@ void add_traffic_facts(const Topology& topology, std::vector<GroupFacts>& group_
 std::vector<GroupFacts> collect_group_facts(const Topology& topology) {
   std::map<std::size_t, const TopologyComponent*> stream_to;
   for (const TopologyComponent& stream : topology.components) {
-    if (stream.stream_target) stream_to.emplace(*stream.stream_target, &stream);
+    if (stream.replication_target) stream_to.emplace(*stream.replication_target, &stream);
   }
   const auto member_facts_of = [&](std::size_t c) {
     const TopologyComponent& component = topology.components[c];
@@ -73,7 +74,7 @@ std::vector<GroupFacts> collect_group_facts(const Topology& topology) {
     const auto stream = stream_to.find(c);
     if (stream == stream_to.end()) return fact;
     fact.stream_settings = stream->second->settings.get();
-    fact.is_cascaded = stream->second->stream_source.has_value();
+    fact.is_cascading_replica = stream->second->replication_source.has_value();
     return fact;
   };
   std::map<std::pair<const Policy*, std::size_t>, const TopologyGroup*> first_group_of;
@@ -87,9 +88,9 @@ std::vector<GroupFacts> collect_group_facts(const Topology& topology) {
     facts.settings = &group.settings;
     facts.is_networked = networked;
     facts.has_network_dependency = needs_network_route(topology, group.dependencies);
-    facts.has_heartbeat_routes = !group.heartbeat_switches.empty();
-    if (group.witness) facts.witness = member_facts_of(*group.witness);
-    for (const EntityRef member : group.members) {
+    facts.has_dedicated_heartbeat_links = !group.heartbeat_switches.empty();
+    if (group.quorum_witness) facts.witness = member_facts_of(*group.quorum_witness);
+    for (const ComponentOrGroupRef member : group.members) {
       if (member.is_group) {
         facts.members.push_back({topology.groups[member.index].name});
         group_facts[member.index].parent_groups.push_back(group.name);
@@ -97,7 +98,7 @@ std::vector<GroupFacts> collect_group_facts(const Topology& topology) {
       }
       facts.members.push_back(member_facts_of(member.index));
       const auto [first, is_new] = first_group_of.try_emplace({group.policy, member.index}, &group);
-      if (!is_new) facts.members.back().earlier_group = first->second->name;
+      if (!is_new) facts.members.back().earlier_group_with_same_policy = first->second->name;
     }
   }
   add_traffic_facts(topology, group_facts);

@@ -1,4 +1,4 @@
-// Collects the `GroupFacts` on which the validation rules of the policies work.
+// Collects each group's members, settings and traffic, which its redundancy policy validates.
 #pragma once
 
 #include <vector>

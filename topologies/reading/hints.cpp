@@ -9,15 +9,16 @@
 
 namespace nines {
 
-std::string group_workload_hint(const Topology& topology, std::size_t group, const char* key,
-                                const char* value) {
+std::string hint_to_add_workload_for_group(const Topology& topology, std::size_t group,
+                                           const char* key, const char* value) {
   for (const TopologyService& service : topology.services) {
-    if (contains(service.groups(), group)) return workload_hint(service, key, value);
+    if (contains(service.groups(), group)) return hint_to_add_workload(service, key, value);
   }
   return {};
 }
 
-std::string workload_hint(const TopologyService& service, const char* key, const char* value) {
+std::string hint_to_add_workload(const TopologyService& service, const char* key,
+                                 const char* value) {
   return fmt::format("write {} in service '{}'", format_workload_with(service, key, value),
                      service.name);
 }
@@ -27,8 +28,8 @@ std::string format_workload_with(const TopologyService& service, const std::stri
   std::string keys = key + ": " + value;
   if (service.settings.has("workload")) {
     for (const auto& [name, setting] : service.settings.map("workload").values) {
-      if (name == key || setting.is_default || setting.text.empty()) continue;
-      keys += fmt::format(", {}: {}", name, setting.text);
+      if (name == key || setting.is_default || setting.source_text.empty()) continue;
+      keys += fmt::format(", {}: {}", name, setting.source_text);
     }
   }
   return "workload: {" + keys + "}";
@@ -38,37 +39,37 @@ namespace {
 
 /// Returns the component from which `c` is reached: the previous hop on a path of `service`, or
 /// else a component that depends on `c`, or else the client.
-std::size_t upstream_component(const Topology& topology, const TopologyService& service,
-                               std::size_t c) {
+std::size_t calling_component(const Topology& topology, const TopologyService& service,
+                              std::size_t c) {
   for (const RequestPath& path : service.paths) {
-    std::size_t previous = service.client;
+    std::size_t previous = service.client_component;
     for (const std::size_t g : path.groups()) {
-      const std::vector<EntityRef>& members = topology.groups[g].members;
-      if (std::ranges::count(members, EntityRef{false, c}) > 0) return previous;
-      if (c == service.client && !members.front().is_group) return members.front().index;
+      const std::vector<ComponentOrGroupRef>& members = topology.groups[g].members;
+      if (std::ranges::count(members, ComponentOrGroupRef{false, c}) > 0) return previous;
+      if (c == service.client_component && !members.front().is_group) return members.front().index;
       if (!members.front().is_group) previous = members.front().index;
     }
   }
   for (std::size_t other = 0; other < topology.components.size(); ++other) {
     for (const AnyOfDependency& clause : topology.components[other].dependencies) {
-      if (std::ranges::count(clause, EntityRef{false, c}) > 0) return other;
+      if (std::ranges::count(clause, ComponentOrGroupRef{false, c}) > 0) return other;
     }
   }
-  return service.client;
+  return service.client_component;
 }
 
 }  // namespace
 
-std::string link_hint(const Topology& topology, const TopologyComponent& component,
-                      const TopologyService& service) {
+std::string missing_link_hint(const Topology& topology, const TopologyComponent& component,
+                              const TopologyService& service) {
   const std::set<std::size_t> linked = topology.link_endpoints();
-  if (linked.empty()) return {};  // a first link would make links mandatory everywhere
+  if (linked.empty()) return {};  // adding one link would force all components to have one
   const auto self = static_cast<std::size_t>(&component - topology.components.data());
   const auto forwarder = std::ranges::find_if(
       linked, [&](std::size_t c) { return topology.components[c].forwards_traffic; });
   const std::size_t peer =
-      forwarder != linked.end() ? *forwarder : upstream_component(topology, service, self);
-  // If other components of the same range have no link either, suggest a pattern.
+      forwarder != linked.end() ? *forwarder : calling_component(topology, service, self);
+  // If other components of the same name range have no link either, suggest a glob.
   std::string name = component.name;
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& sibling = topology.components[c];
@@ -82,7 +83,7 @@ std::string link_hint(const Topology& topology, const TopologyComponent& compone
                      topology.components[peer].name, name);
 }
 
-std::string format_steps(const std::vector<TaggedNames>& path) {
+std::string format_request_steps(const std::vector<TaggedNames>& path) {
   const auto step_text = [](const TaggedNames& step) {
     const std::string names = join(step.names, ", ", &LocatedName::name);
     return step.tag.empty() ? names : fmt::format("{{{}: [{}]}}", step.tag, names);
@@ -90,7 +91,7 @@ std::string format_steps(const std::vector<TaggedNames>& path) {
   return "[" + join(path, ", ", step_text) + "]";
 }
 
-const TopologyComponent* first_end_point(const Topology& topology) {
+const TopologyComponent* first_server_node(const Topology& topology) {
   const auto it = std::ranges::find_if(topology.components, [](const TopologyComponent& c) {
     return c.has_network_role(NetworkRole::end_point);
   });

@@ -13,14 +13,14 @@ namespace nines {
 namespace {
 
 /// The initial placement of components on hosts. Omits autoscaled components, which may be absent.
-class InitialPlacement {
+class InitialHostPlacement {
  public:
-  explicit InitialPlacement(const Topology& topology) : topology_(topology) {
+  explicit InitialHostPlacement(const Topology& topology) : topology_(topology) {
     const auto scaled = topology.autoscaled_components();
     for (std::size_t c = 0; c < topology.components.size(); ++c) {
       const TopologyComponent& component = topology.components[c];
-      if (component.hosts.empty() || scaled.count(c) > 0) continue;
-      guests_by_host_[component.hosts[component.initial_host]].push_back(c);
+      if (component.candidate_hosts.empty() || scaled.count(c) > 0) continue;
+      guests_by_host_[component.candidate_hosts[component.initial_host_index]].push_back(c);
     }
   }
 
@@ -45,7 +45,7 @@ class InitialPlacement {
   }
 
   /// Counts the components that fit nowhere if `lost_host` fails. Each tries the emptiest host.
-  std::size_t unplaced_after_losing(std::size_t lost_host) const {
+  std::size_t count_unplaced_guests_after_losing(std::size_t lost_host) const {
     auto guests_of = guests_by_host_;
     guests_of.erase(lost_host);
     std::size_t unplaced = 0;
@@ -53,7 +53,7 @@ class InitialPlacement {
       const TopologyComponent& component = topology_.components[c];
       if (!component.settings->map("runs_on").boolean("moves")) continue;
       std::vector<std::size_t>* best = nullptr;
-      for (const std::size_t host : component.hosts) {
+      for (const std::size_t host : component.candidate_hosts) {
         if (host == lost_host) continue;
         std::vector<std::size_t>& guests = guests_of[host];
         guests.push_back(c);
@@ -72,8 +72,8 @@ class InitialPlacement {
 };
 
 /// Returns a hint with the amount to write for each resource whose demand exceeds the capacity.
-std::string capacity_hint(const HostResources& demand, const HostResources& capacity,
-                          const HostResources& suggested) {
+std::string hint_to_raise_host_capacity(const HostResources& demand, const HostResources& capacity,
+                                        const HostResources& suggested) {
   constexpr std::array kKeys{"components", "cpu", "memory"};
   std::string keys;
   for (std::size_t k = 0; k < kKeys.size(); ++k) {
@@ -91,13 +91,13 @@ bool has_capacity_limits(const Topology& topology) {
                              [](const TopologyComponent& c) { return c.settings->has("room"); });
 }
 
-/// Checks that all hosts of a group with `provisioning` have `room`, and that `least` is possible.
-void check_provisioning(const Topology& topology, Diagnostics& diagnostics) {
+/// Checks that scaled hosts have a capacity (`room`) and number at least the minimum (`least`).
+void check_host_provisioning(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyGroup& group : topology.groups) {
     if (!group.settings.has("provisioning")) continue;
     const Setting& setting = group.settings.at("provisioning");
     const Settings& s = group.settings.map("provisioning");
-    for (const EntityRef member : group.members) {
+    for (const ComponentOrGroupRef member : group.members) {
       if (!member.is_group && topology.components[member.index].settings->has("room")) continue;
       diagnostics.add_error(
           setting.key_span,
@@ -110,7 +110,7 @@ void check_provisioning(const Topology& topology, Diagnostics& diagnostics) {
       break;
     }
     if (s.number("least") > static_cast<double>(group.members.size())) {
-      diagnostics.add_error(s.at("least").span,
+      diagnostics.add_error(s.at("least").value_span,
                             fmt::format("'least' is {}, but group '{}' has {} members",
                                         s.number("least"), group.name, group.members.size()));
     }
@@ -120,51 +120,53 @@ void check_provisioning(const Topology& topology, Diagnostics& diagnostics) {
 }  // namespace
 
 void check_host_capacity(const Topology& topology, Diagnostics& diagnostics) {
-  check_provisioning(topology, diagnostics);
+  check_host_provisioning(topology, diagnostics);
   if (!has_capacity_limits(topology)) return;
-  const InitialPlacement placement(topology);
+  const InitialHostPlacement placement(topology);
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
-    const bool fits =
-        component.hosts.empty() || std::ranges::any_of(component.hosts, [&](std::size_t host) {
-          return placement.fits_on(host, {c});
-        });
-    if (!fits && component.index_in_range == 0) {
-      diagnostics.add_capacity_error(
-          component.settings->at("runs_on").span,
+    const bool fits = component.candidate_hosts.empty() ||
+                      std::ranges::any_of(component.candidate_hosts, [&](std::size_t host) {
+                        return placement.fits_on(host, {c});
+                      });
+    if (!fits && component.index_in_name_range == 0) {
+      diagnostics.add_host_capacity_error(
+          component.settings->at("runs_on").value_span,
           fmt::format("'{}' takes more than any of its hosts has room for", component.name),
-          capacity_hint(resource_requests_of(component.settings->map("runs_on")),
-                        host_capacity_of(*topology.components[component.hosts.front()].settings),
-                        HostResources{}));
+          hint_to_raise_host_capacity(
+              resource_requests_of(component.settings->map("runs_on")),
+              host_capacity_of(*topology.components[component.candidate_hosts.front()].settings),
+              HostResources{}));
     }
-    if (!component.settings->has("room") || component.index_in_range > 0) continue;
+    if (!component.settings->has("room") || component.index_in_name_range > 0) continue;
     const auto may_run_here = [&](const TopologyComponent& other) {
-      return contains(other.hosts, c);
+      return contains(other.candidate_hosts, c);
     };
     if (std::ranges::any_of(topology.components, may_run_here)) continue;
-    diagnostics.add_no_effect(*component.settings, "room",
-                              fmt::format("nothing runs on '{}'", component.name));
+    diagnostics.add_ineffective_key_error(*component.settings, "room",
+                                          fmt::format("nothing runs on '{}'", component.name));
   }
   for (const auto& [host, components] : placement.guests_by_host()) {
     if (placement.fits_on(host, components)) continue;
     const TopologyComponent& host_config = topology.components[host];
-    diagnostics.add_capacity_error(
-        host_config.settings->at("room").span,
+    diagnostics.add_host_capacity_error(
+        host_config.settings->at("room").value_span,
         fmt::format("{} components start on '{}', which has no room for all of them",
                     components.size(), host_config.name),
-        capacity_hint(placement.total_demand(components), host_capacity_of(*host_config.settings),
-                      placement.total_demand(components)));
+        hint_to_raise_host_capacity(placement.total_demand(components),
+                                    host_capacity_of(*host_config.settings),
+                                    placement.total_demand(components)));
     break;
   }
 }
 
 void warn_about_host_headroom(const Topology& topology, Diagnostics& diagnostics) {
   if (!has_capacity_limits(topology)) return;
-  const InitialPlacement placement(topology);
+  const InitialHostPlacement placement(topology);
   std::size_t max_unplaced = 0;
   std::size_t lost_host = 0;
   for (const auto& [host, components] : placement.guests_by_host()) {
-    const std::size_t unplaced = placement.unplaced_after_losing(host);
+    const std::size_t unplaced = placement.count_unplaced_guests_after_losing(host);
     if (unplaced <= max_unplaced) continue;
     max_unplaced = unplaced;
     lost_host = host;

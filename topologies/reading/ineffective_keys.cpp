@@ -1,4 +1,4 @@
-// Removes keys that a range sets for all its components from those on which they have no effect.
+// Removes a key that is set for a whole name range from the components on which it has no effect.
 #include <algorithm>
 #include <optional>
 
@@ -6,19 +6,20 @@
 
 namespace nines {
 
-bool has_power_source(const Topology& topology, const TopologyComponent& component) {
-  return !component.domains.empty() ||
+bool depends_on_failure_domain(const Topology& topology, const TopologyComponent& component) {
+  return !component.failure_domains.empty() ||
          std::ranges::any_of(component.dependencies, [&](const AnyOfDependency& clause) {
-           return std::ranges::all_of(clause, [&](const EntityRef ref) {
+           return std::ranges::all_of(clause, [&](const ComponentOrGroupRef ref) {
              return !ref.is_group &&
                     topology.components[ref.index].has_network_role(NetworkRole::domain);
            });
          });
 }
 
-std::set<std::size_t> components_forced_to_fail(const Topology& topology) {
+std::set<std::size_t> scripted_or_fenced_components(const Topology& topology) {
   std::set<std::size_t> components;
-  for (const TopologyFault& fault : topology.faults) components.insert(fault.component);
+  for (const TopologyScriptedFault& fault : topology.scripted_faults)
+    components.insert(fault.component);
   for (const TopologyGroup& group : topology.groups) {
     if (!group.settings.boolean("fencing") && !group.settings.boolean("resets")) continue;
     for (const std::size_t c : group.component_members()) components.insert(c);
@@ -29,24 +30,24 @@ std::set<std::size_t> components_forced_to_fail(const Topology& topology) {
 namespace {
 
 /// Decides whether a key has any effect on a component.
-class KeyEffects {
+class IneffectiveKeyDetector {
  public:
-  explicit KeyEffects(const Topology& topology) : topology_(topology) {
+  explicit IneffectiveKeyDetector(const Topology& topology) : topology_(topology) {
     for (const TopologyComponent& component : topology.components) {
-      hosts_.insert(component.hosts.begin(), component.hosts.end());
+      hosts_.insert(component.candidate_hosts.begin(), component.candidate_hosts.end());
     }
   }
   bool has_effect(std::string_view key, std::size_t c) const {
     const TopologyComponent& component = topology_.components[c];
     if (key == "room") return hosts_.count(c) > 0;
     if (key == "forwards") return link_ends_.count(c) > 0;
-    if (key == "restart" && has_power_source(topology_, component)) return true;
-    return !component.failure_modes().empty() || forced_to_fail_.count(c) > 0;
+    if (key == "restart" && depends_on_failure_domain(topology_, component)) return true;
+    return !component.failure_modes().empty() || scripted_or_fenced_components_.count(c) > 0;
   }
 
  private:
   const Topology& topology_;
-  std::set<std::size_t> forced_to_fail_ = components_forced_to_fail(topology_);
+  std::set<std::size_t> scripted_or_fenced_components_ = scripted_or_fenced_components(topology_);
   std::set<std::size_t> link_ends_ = topology_.link_endpoints();
   std::set<std::size_t> hosts_;
 };
@@ -67,13 +68,14 @@ void drop_key(TopologyComponent& component, const std::string& key) {
   component.settings = std::move(copy);
 }
 
-/// Keeps `cost.owned: N` on the first N components of a range, and removes it from the rest.
-void drop_excess_owned(std::vector<TopologyComponent>& components) {
+/// Keeps `cost.owned: N` (already bought) only on the first N components of a name range.
+void limit_already_owned_count(std::vector<TopologyComponent>& components) {
   std::map<std::shared_ptr<const Settings>, std::shared_ptr<const Settings>> without_owned;
   for (TopologyComponent& component : components) {
     if (!component.settings->has("cost")) continue;
     const Settings& cost = component.settings->map("cost");
-    if (!cost.has("owned") || static_cast<double>(component.index_in_range) < cost.number("owned"))
+    if (!cost.has("owned") ||
+        static_cast<double>(component.index_in_name_range) < cost.number("owned"))
       continue;
     std::shared_ptr<const Settings>& shared = without_owned[component.settings];
     if (!shared) {
@@ -89,7 +91,7 @@ void drop_excess_owned(std::vector<TopologyComponent>& components) {
 
 void drop_ineffective_keys(Topology& topology) {
   std::vector<TopologyComponent>& components = topology.components;
-  std::optional<KeyEffects> effects;
+  std::optional<IneffectiveKeyDetector> effects;
   for (std::size_t begin = 0, end = 0; begin < components.size(); begin = end) {
     const std::shared_ptr<const Settings> settings = components[begin].settings;
     for (end = begin + 1; end < components.size() && components[end].settings == settings;) ++end;
@@ -100,11 +102,11 @@ void drop_ineffective_keys(Topology& topology) {
       for (std::size_t c = begin; c < end; ++c) {
         if (!effects->has_effect(key, c)) unaffected.push_back(c);
       }
-      if (unaffected.size() == end - begin) continue;  // no effect on any: validation reports that
+      if (unaffected.size() == end - begin) continue;  // `validate` reports a wholly useless key
       for (const std::size_t c : unaffected) drop_key(components[c], key);
     }
   }
-  drop_excess_owned(components);
+  limit_already_owned_count(components);
 }
 
 }  // namespace nines

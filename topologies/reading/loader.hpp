@@ -1,6 +1,7 @@
-// `Loader` turns a `Resolved` document (see resolve.hpp) into a `Topology`, which validate.hpp then
-// checks. Start reading this folder at `Loader::load` in loader_read.cpp. The other loader_*.cpp
-// files resolve names, request paths, faults, maintenance and repairs; on_call.cpp reads alerts.
+// `TopologyBuilder` turns a `ResolvedDocument` (see resolve.hpp) into a `Topology`, which
+// validate.hpp then checks. Start reading this folder at `TopologyBuilder::load` in
+// loader_read.cpp. The other loader_*.cpp files resolve names, request paths, faults, maintenance
+// and repairs; on_call.cpp reads alerts.
 #pragma once
 
 #include <functional>
@@ -17,11 +18,11 @@
 
 namespace nines {
 
-class Loader {
+class TopologyBuilder {
  public:
-  Loader(ResolvedDocument resolved, Diagnostics& diagnostics)
+  TopologyBuilder(ResolvedDocument resolved, Diagnostics& diagnostics)
       : diagnostics_(diagnostics),
-        resolved_(*(topology_.resolved =
+        document_(*(topology_.resolved_document =
                         std::make_shared<const ResolvedDocument>(std::move(resolved)))) {}
 
   /// Resolves all names and validates the topology.
@@ -37,55 +38,55 @@ class Loader {
   void add_groups();
   /// True if the document declares this group, even an invalid one that was already reported.
   bool is_group_name(const std::string& name) const {
-    return std::ranges::count(resolved_.group_names, name) > 0;
+    return std::ranges::count(document_.declared_group_names, name) > 0;
   }
 
-  void read_sections();
+  void read_crews_objectives_and_costs();
 
   void resolve_currency();
 
   /// Resolves one name, pattern or `domain:` set. A sharded group yields all its shards.
-  std::vector<EntityRef> resolve_selector(const LocatedName& name);
-  /// Returns the components, links and domains that `of` selects, each once, with groups expanded.
-  std::vector<std::size_t> selected_components(const Settings& settings);
+  std::vector<ComponentOrGroupRef> resolve_selector(const LocatedName& name);
+  /// Returns the components, links and domains that the `of` key lists, once each, groups expanded.
+  std::vector<std::size_t> components_listed_in_of_key(const Settings& settings);
   /// Returns the maintenance or experiment that `entry` declares, with its members resolved.
-  PlannedWork make_planned_event(const ResolvedMap& entry);
-  void check_schedules();
-  void read_faults();
-  bool add_fault(const ResolvedMap& entry, std::size_t c);
+  PlannedWork make_maintenance_or_experiment(const ResolvedEntry& entry);
+  void check_conflicting_schedule_keys();
+  void read_scripted_faults();
+  bool add_scripted_fault(const ResolvedEntry& entry, std::size_t c);
 
   /// For each component: the groups that it belongs to, and the components that may run on it.
-  struct ComponentUses {
+  struct GroupsAndGuestsByComponent {
     std::vector<std::vector<std::size_t>> groups;
     std::vector<std::vector<std::size_t>> guests;
   };
   void read_maintenance();
-  bool expand_selection(PlannedWork& work);
-  bool can_hand_over(std::size_t c, const std::set<std::size_t>& inside,
-                     const ComponentUses& uses) const;
-  bool check_members_can_leave(const TopologyGroup& group, SourceSpan place);
+  bool add_drainable_domain_members(PlannedWork& work);
+  bool can_be_drained(std::size_t c, const std::set<std::size_t>& domain_members,
+                      const GroupsAndGuestsByComponent& uses) const;
+  bool check_policy_allows_maintenance(const TopologyGroup& group, SourceSpan span);
   void check_group_maintenance(const Settings& work, std::size_t group);
-  void check_member_counts(const PlannedWork& work);
+  void check_rollout_sizes(const PlannedWork& work);
   void read_experiments();
   void read_alerts();
-  void read_alert(const ResolvedMap& entry);
+  void read_alert(const ResolvedEntry& entry);
   void check_alert_dependencies(const TopologyAlert& alert, const std::string& crew);
   void check_alert_metric(const TopologyAlert& alert, const LocatedName& name, const char* metric);
-  void check_clients_follow(const PlannedWork& work);
+  void check_clients_follow_delays_match(const PlannedWork& work);
   void check_disruption_budgets();
   void check_human_error();
   void check_repairs();
   void check_self_dependent_repairs();
-  void check_rolling_limits(const Settings& work, const TopologyGroup& group);
-  const TopologyGroup* find_conflicting_group(const TopologyGroup& group) const;
+  void check_rolling_update_limits(const Settings& work, const TopologyGroup& group);
+  const TopologyGroup* find_group_blocking_maintenance(const TopologyGroup& group) const;
 
-  void check_layout();
+  void check_layout_section_names();
 
   std::vector<std::string> component_names() const;
   /// Returns the names of the components that can be group members.
-  std::vector<std::string> member_names() const;
+  std::vector<std::string> possible_member_names() const;
 
-  std::vector<std::string> names_of(NetworkRole category) const;
+  std::vector<std::string> component_names_with_role(NetworkRole category) const;
 
   /// Reports an unknown name once. Does nothing if invalid components were already reported.
   void report_unknown_name(const LocatedName& name, const std::string& noun,
@@ -109,13 +110,14 @@ class Loader {
 
   bool check_link_end(std::size_t c, const LocatedName& name);
 
-  /// Removes the links that were expanded into several, and renumbers the components.
-  void drop_expanded_links();
+  /// Removes each link to a glob, now replaced by one per match, and renumbers the components.
+  void drop_links_replaced_by_expansion();
 
   /// Resolves a name, as in `needs`, to one component, domain or group; nullopt if that fails.
-  std::optional<EntityRef> resolve_dependency(const LocatedName& name, bool report_errors);
+  std::optional<ComponentOrGroupRef> resolve_dependency(const LocatedName& name,
+                                                        bool report_errors);
 
-  /// Reads `needs` and `needs_any`. Within a range, only the first component reports errors.
+  /// Reads `needs` and `needs_any`. In a name range, only the first component reports errors.
   std::vector<AnyOfDependency> read_dependencies(const Settings& settings, bool report_errors);
 
   /// Resolves the names in the settings of components and groups: dependencies, hosts, witnesses.
@@ -124,40 +126,41 @@ class Loader {
   void resolve_hosts(TopologyComponent& component);
 
   void resolve_members();
-  void assign_first_hosts();
-  void set_first_host(TopologyComponent& component, const LocatedName& host,
-                      const std::vector<std::size_t>& candidates);
-  void check_resize(const Settings& work, const TopologyGroup& group);
+  void assign_initial_hosts();
+  void set_initial_host(TopologyComponent& component, const LocatedName& host,
+                        const std::vector<std::size_t>& candidates);
+  void check_scheduled_capacity_change(const Settings& work, const TopologyGroup& group);
   bool check_maintainable(const TopologyGroup& group, const LocatedName& name);
-  void assign_racks(ShardKeyPlacement& keys) const;
+  void assign_racks(ShardKeyPlacement& placement) const;
   void place_shard(TopologyGroup& group);
   /// Reports that `name` is a sharded group where an unsharded one is required.
-  void report_unexpected_shards(const LocatedName& name);
-  void resolve_streams();
+  void report_sharded_group_not_allowed(const LocatedName& name);
+  void resolve_replication_streams();
 
-  void add_members(TopologyGroup& group, const LocatedName& name, std::set<EntityRef>& added);
+  void add_members(TopologyGroup& group, const LocatedName& name,
+                   std::set<ComponentOrGroupRef>& added);
 
   void read_services();
 
-  void read_paths(TopologyService& service, const Settings& s);
+  void read_request_paths(TopologyService& service, const Settings& s);
 
   /// True if a group in `steps` serves reads differently from writes.
-  bool splits_reads(const std::vector<RequestStep>& steps) const;
+  bool routes_reads_separately(const std::vector<RequestStep>& steps) const;
   /// Returns true if `queue` belongs on `path`. Reports a misplaced or useless queue.
-  bool accept_queue(const TopologyService& service, const std::string& queue,
-                    const RequestPath& path, bool is_alone, bool is_last);
+  bool check_queue_on_path(const TopologyService& service, const std::string& queue,
+                           const RequestPath& path, bool is_alone_in_step, bool is_last_step);
   /// Returns true if `cache` belongs on `path`. Reports a misplaced or useless cache.
-  bool accept_cache(const TopologyService& service, const std::string& cache,
-                    const RequestPath& path, bool is_alone, bool is_last);
-  void add_path(TopologyService& service, RequestClass requests, std::vector<RequestStep> steps,
-                double offered_per_s);
+  bool check_cache_on_path(const TopologyService& service, const std::string& cache,
+                           const RequestPath& path, bool is_alone_in_step, bool is_last_step);
+  void add_request_path(TopologyService& service, RequestClass requests,
+                        std::vector<RequestStep> steps, double offered_per_s);
   /// Adds `path` to `service`: one copy per shard if a step is sharded.
-  void add_shard_paths(TopologyService& service, RequestPath path);
+  void add_request_path_per_shard(TopologyService& service, RequestPath path);
   /// Returns the group indices of all shards of `g` in order, or just `g` if it is not sharded.
   std::vector<std::size_t> shards_of(std::size_t g) const;
-  void name_shards();
-  std::vector<RequestStep> read_steps(const TopologyService& service, const Settings& s,
-                                      const std::string& key);
+  void assign_shard_names();
+  std::vector<RequestStep> read_request_steps(const TopologyService& service, const Settings& s,
+                                              const std::string& key);
 
   /// Returns the named group, or reports an error. The hint never suggests a name in `excluded`.
   std::optional<std::size_t> find_group(const LocatedName& name,
@@ -165,13 +168,13 @@ class Loader {
 
   Diagnostics& diagnostics_;
   Topology topology_;
-  const ResolvedDocument& resolved_;
+  const ResolvedDocument& document_;
   std::map<std::string, std::size_t> component_by_name_;
   std::map<std::size_t, std::vector<std::size_t>> members_by_domain_;
   std::map<std::string, std::size_t> group_by_name_;
-  ShardPlacement placement_;  ///< of the sharded group that is being resolved
-  /// Offset and message of each unknown name reported, so that a range reports it only once.
-  std::set<std::pair<std::uint32_t, std::string>> reported_names_;
+  ShardPlacement shard_placement_;  ///< for the sharded group that is being resolved
+  /// Offset and message of each unknown name reported, so that a name range reports it once.
+  std::set<std::pair<std::uint32_t, std::string>> reported_unknown_names_;
 };
 
 }  // namespace nines

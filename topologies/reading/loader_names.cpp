@@ -15,7 +15,7 @@ namespace {
 constexpr std::size_t kMaxSuggestions = 50;
 
 /// Returns `names` with each numbered series collapsed to a pattern: web-1 and web-2 give "web-*".
-std::vector<std::string> suggest_patterns(const std::vector<std::string>& names) {
+std::vector<std::string> collapse_to_globs(const std::vector<std::string>& names) {
   const std::multiset<std::string> sorted(names.begin(), names.end());
   std::set<std::string> stems;
   std::vector<std::string> patterns;
@@ -35,7 +35,7 @@ std::vector<std::string> suggest_patterns(const std::vector<std::string>& names)
 
 }  // namespace
 
-std::vector<std::string> Loader::component_names() const {
+std::vector<std::string> TopologyBuilder::component_names() const {
   std::vector<std::string> names;
   for (const auto& c : topology_.components) {
     if (c.is_network_node()) names.push_back(c.name);
@@ -43,7 +43,7 @@ std::vector<std::string> Loader::component_names() const {
   return names;
 }
 
-std::vector<std::string> Loader::member_names() const {
+std::vector<std::string> TopologyBuilder::possible_member_names() const {
   std::vector<std::string> names;
   for (const auto& c : topology_.components) {
     if (c.is_network_node() && !c.has_network_role(NetworkRole::client)) names.push_back(c.name);
@@ -51,72 +51,72 @@ std::vector<std::string> Loader::member_names() const {
   return names;
 }
 
-std::vector<std::string> Loader::names_of(NetworkRole category) const {
+std::vector<std::string> TopologyBuilder::component_names_with_role(NetworkRole category) const {
   std::vector<std::string> names;
   for (const auto& c : topology_.components) {
-    if (c.has_network_role(category)) names.push_back(c.short_name());
+    if (c.has_network_role(category)) names.push_back(c.declared_name());
   }
   return names;
 }
 
-void Loader::report_unknown_name(const LocatedName& name, const std::string& noun,
-                                 const std::function<std::vector<std::string>()>& names) {
-  if (resolved_.has_invalid_components) return;
+void TopologyBuilder::report_unknown_name(const LocatedName& name, const std::string& noun,
+                                          const std::function<std::vector<std::string>()>& names) {
+  if (document_.has_invalid_components) return;
   const bool is_pattern = name.name.find('*') != std::string::npos;
   const std::string message = is_pattern ? fmt::format("no {} matches '{}'", noun, name.name)
                                          : fmt::format("no {} is called '{}'", noun, name.name);
-  if (!reported_names_.emplace(name.span.begin, message).second) return;
+  if (!reported_unknown_names_.emplace(name.span.begin, message).second) return;
   std::string hint;
   if (component_by_name_.contains("domain:" + name.name)) {
     hint = fmt::format("write domain:{}; it stands for all in that domain", name.name);
-  } else if (reported_names_.size() <= kMaxSuggestions) {
-    hint = suggestion_for(name.name, is_pattern ? suggest_patterns(names()) : names());
+  } else if (reported_unknown_names_.size() <= kMaxSuggestions) {
+    hint = suggestion_for(name.name, is_pattern ? collapse_to_globs(names()) : names());
   }
   diagnostics_.add_error(name.span, message, hint);
 }
 
-std::optional<std::size_t> Loader::find_domain(const LocatedName& name,
-                                               const std::string& excluded) {
+std::optional<std::size_t> TopologyBuilder::find_domain(const LocatedName& name,
+                                                        const std::string& excluded) {
   const auto it = component_by_name_.find("domain:" + name.name);
   if (it != component_by_name_.end()) return it->second;
   report_unknown_name(name, "domain", [&] {
-    std::vector<std::string> names = names_of(NetworkRole::domain);
+    std::vector<std::string> names = component_names_with_role(NetworkRole::domain);
     std::erase(names, excluded);
     return names;
   });
   return std::nullopt;
 }
 
-void Loader::assign_domains() {
+void TopologyBuilder::assign_domains() {
   for (TopologyComponent& component : topology_.components) {
     const Settings& settings = *component.settings;
     for (const LocatedName& name : settings.names("in")) add_to_domain(component, name);
-    for (const TaggedNames& bundle : settings.tagged_names("domain")) {
-      if (bundle.tag == "spread") {
-        add_to_domain(component, bundle.names[component.index_in_range % bundle.names.size()]);
-        if (component.index_in_range > 0) continue;
-        // reports unknown names, used or not
-        for (const LocatedName& name : bundle.names) find_domain(name);
+    for (const TaggedNames& tagged : settings.tagged_names("domain")) {
+      if (tagged.tag == "spread") {
+        add_to_domain(component, tagged.names[component.index_in_name_range % tagged.names.size()]);
+        if (component.index_in_name_range > 0) continue;
+        // Report unknown domain names, even those that no component is assigned to.
+        for (const LocatedName& name : tagged.names) find_domain(name);
       } else {
-        for (const LocatedName& name : bundle.names) add_to_domain(component, name);
+        for (const LocatedName& name : tagged.names) add_to_domain(component, name);
       }
     }
   }
   members_by_domain_ = topology_.members_by_domain();
 }
 
-void Loader::add_to_domain(TopologyComponent& component, const LocatedName& name) {
+void TopologyBuilder::add_to_domain(TopologyComponent& component, const LocatedName& name) {
   const auto it = component_by_name_.find("domain:" + name.name);
   if (it == component_by_name_.end()) {
     find_domain(name,
                 component.has_network_role(NetworkRole::domain) ? component.name.substr(7) : "");
     return;
   }
-  add_unique(component.domains, it->second);
+  add_unique(component.failure_domains, it->second);
 }
 
-std::vector<std::size_t> Loader::find_components(const LocatedName& name,
-                                                 const std::string& other_end) {
+std::vector<std::size_t> TopologyBuilder::find_components(const LocatedName& name,
+                                                          const std::string& other_end) {
   std::vector<std::size_t> found;
   const auto is_in_graph = [&](std::size_t c) { return topology_.components[c].is_network_node(); };
   if (name.name.starts_with("domain:")) {
@@ -140,22 +140,23 @@ std::vector<std::size_t> Loader::find_components(const LocatedName& name,
     const std::string prefix = name.name.substr(0, name.name.find('*'));
     for (auto it = component_by_name_.lower_bound(prefix);
          it != component_by_name_.end() && it->first.starts_with(prefix); ++it) {
-      if (is_in_graph(it->second) && matches_pattern(name.name, it->first))
+      if (is_in_graph(it->second) && matches_glob(name.name, it->first))
         found.push_back(it->second);
     }
     std::ranges::sort(found);
   }
   if (!found.empty()) return found;
   report_unknown_name(name, "component", [&] {
-    std::vector<std::string> names = other_end.empty() ? member_names() : component_names();
+    std::vector<std::string> names =
+        other_end.empty() ? possible_member_names() : component_names();
     std::erase(names, other_end);
     return names;
   });
   return found;
 }
 
-/// Returns a `between` hint with the first two of `ends`, filled up with other components.
-std::string Loader::link_ends_hint(const std::vector<LocatedName>& ends) const {
+/// Returns the hint "write between: [a, b]", using `ends` first and then any other components.
+std::string TopologyBuilder::link_ends_hint(const std::vector<LocatedName>& ends) const {
   std::vector<std::string> names;
   for (const LocatedName& end : ends) names.push_back(end.name);
   for (const TopologyComponent& other : topology_.components) {
@@ -166,14 +167,14 @@ std::string Loader::link_ends_hint(const std::vector<LocatedName>& ends) const {
   return names.size() < 2 ? "" : fmt::format("write between: [{}, {}]", names[0], names[1]);
 }
 
-void Loader::resolve_links() {
+void TopologyBuilder::resolve_links() {
   std::vector<TopologyComponent> expanded_links;
   for (TopologyComponent& link : topology_.components) {
     if (!link.has_network_role(NetworkRole::link) || !link.settings->has("between")) continue;
     const std::vector<LocatedName>& ends = link.settings->names("between");
-    const SourceSpan place = link.settings->at("between").span;
+    const SourceSpan span = link.settings->at("between").value_span;
     if (ends.size() != 2) {
-      diagnostics_.add_error(place,
+      diagnostics_.add_error(span,
                              fmt::format("link '{}' has {} end{}; expected two", link.name,
                                          ends.size(), ends.size() == 1 ? "" : "s"),
                              link_ends_hint(ends));
@@ -183,9 +184,9 @@ void Loader::resolve_links() {
       return name.name.find_first_of("*:") != std::string::npos;
     };
     if (is_multiple(ends[0]) && is_multiple(ends[1])) {
-      diagnostics_.add_error(place, fmt::format("both ends of link '{}' are sets; expected one "
-                                                "component at one end",
-                                                link.name));
+      diagnostics_.add_error(span, fmt::format("both ends of link '{}' are sets; expected one "
+                                               "component at one end",
+                                               link.name));
       continue;
     }
     const std::size_t single_end = is_multiple(ends[0]) ? 1 : 0;
@@ -198,19 +199,19 @@ void Loader::resolve_links() {
         diagnostics_.add_error(
             ends[1].span, fmt::format("link '{}' links '{}' to itself", link.name, ends[1].name));
       } else if (check_link_end(b[0], ends[1])) {
-        link.link_ends = {a[0], b[0]};
+        link.link_end_components = {a[0], b[0]};
       }
       continue;
     }
     for (const std::size_t other : b) {
       if (other == a[0]) continue;
       if (topology_.components.size() + expanded_links.size() > kMaxComponents) {
-        diagnostics_.add_error(place, fmt::format("more than {} components", kMaxComponents));
+        diagnostics_.add_error(span, fmt::format("more than {} components", kMaxComponents));
         return;
       }
       TopologyComponent copy = link;
       copy.name = link.name + "." + topology_.components[other].name;
-      copy.link_ends = {a[0], other};
+      copy.link_end_components = {a[0], other};
       expanded_links.push_back(std::move(copy));
     }
   }
@@ -221,10 +222,10 @@ void Loader::resolve_links() {
     }
     topology_.components.push_back(std::move(link));
   }
-  if (!expanded_links.empty()) drop_expanded_links();
+  if (!expanded_links.empty()) drop_links_replaced_by_expansion();
 }
 
-bool Loader::check_link_end(std::size_t c, const LocatedName& name) {
+bool TopologyBuilder::check_link_end(std::size_t c, const LocatedName& name) {
   const TopologyComponent& end = topology_.components[c];
   if (!end.has_network_role(NetworkRole::link)) return true;
   diagnostics_.add_error(name.span,
@@ -232,16 +233,16 @@ bool Loader::check_link_end(std::size_t c, const LocatedName& name) {
   return false;
 }
 
-void Loader::drop_expanded_links() {
+void TopologyBuilder::drop_links_replaced_by_expansion() {
   std::vector<std::size_t> new_index(topology_.components.size());
   std::vector<TopologyComponent> remaining;
-  // keep the streams after all links, as in the document
+  // Two passes keep the replication streams after all links, as in the document.
   for (const bool streams_pass : {false, true}) {
     for (std::size_t c = 0; c < topology_.components.size(); ++c) {
       TopologyComponent& component = topology_.components[c];
       if (component.has_network_role(NetworkRole::stream) != streams_pass) continue;
       new_index[c] = remaining.size();
-      if (component.has_network_role(NetworkRole::link) && component.link_ends.empty()) {
+      if (component.has_network_role(NetworkRole::link) && component.link_end_components.empty()) {
         component_by_name_.erase(component.name);
       } else {
         remaining.push_back(std::move(component));
@@ -249,16 +250,17 @@ void Loader::drop_expanded_links() {
     }
   }
   for (TopologyComponent& component : remaining) {
-    for (std::size_t& domain : component.domains) domain = new_index[domain];
-    for (std::size_t& end : component.link_ends) end = new_index[end];
+    for (std::size_t& domain : component.failure_domains) domain = new_index[domain];
+    for (std::size_t& end : component.link_end_components) end = new_index[end];
   }
   for (auto& [name, index] : component_by_name_) index = new_index[index];
   topology_.components = std::move(remaining);
   members_by_domain_ = topology_.members_by_domain();
 }
 
-std::optional<EntityRef> Loader::resolve_dependency(const LocatedName& name, bool report_errors) {
-  std::vector<EntityRef> matches_found;
+std::optional<ComponentOrGroupRef> TopologyBuilder::resolve_dependency(const LocatedName& name,
+                                                                       bool report_errors) {
+  std::vector<ComponentOrGroupRef> matches_found;
   if (const auto c = component_by_name_.find(name.name); c != component_by_name_.end()) {
     matches_found.push_back({false, c->second});
   }
@@ -280,9 +282,9 @@ std::optional<EntityRef> Loader::resolve_dependency(const LocatedName& name, boo
   if (matches_found.empty()) {
     if (is_group_name(name.name)) return std::nullopt;  // an invalid group, already reported
     report_unknown_name(name, "component, domain or group", [&] {
-      std::vector<std::string> names = resolved_.group_names;
-      append(names, names_of(NetworkRole::domain));
-      append(names, member_names());
+      std::vector<std::string> names = document_.declared_group_names;
+      append(names, component_names_with_role(NetworkRole::domain));
+      append(names, possible_member_names());
       return names;
     });
     return std::nullopt;
@@ -297,14 +299,14 @@ std::optional<EntityRef> Loader::resolve_dependency(const LocatedName& name, boo
   return matches_found[0];
 }
 
-std::vector<AnyOfDependency> Loader::read_dependencies(const Settings& settings,
-                                                       bool report_errors) {
+std::vector<AnyOfDependency> TopologyBuilder::read_dependencies(const Settings& settings,
+                                                                bool report_errors) {
   std::vector<AnyOfDependency> clauses;
   const auto read_key = [&](const char* key, bool needs_all) {
     if (!settings.has(key)) return;
     if (!needs_all) clauses.emplace_back();
     for (const LocatedName& name : settings.names(key)) {
-      const std::optional<EntityRef> ref = resolve_dependency(name, report_errors);
+      const std::optional<ComponentOrGroupRef> ref = resolve_dependency(name, report_errors);
       if (!ref) continue;
       const std::vector<std::size_t> shards =
           ref->is_group ? shards_of(ref->index) : std::vector<std::size_t>{};
@@ -327,23 +329,23 @@ std::vector<AnyOfDependency> Loader::read_dependencies(const Settings& settings,
   return clauses;
 }
 
-void Loader::resolve_references() {
+void TopologyBuilder::resolve_references() {
   for (TopologyComponent& component : topology_.components) {
-    const bool report_errors = component.index_in_range == 0;
+    const bool report_errors = component.index_in_name_range == 0;
     component.dependencies = read_dependencies(*component.settings, report_errors);
     const std::vector<TableEntry>& failures = component.failure_modes();
     for (std::size_t m = 0; m < failures.size(); ++m) {
       const Settings& mode = failures[m].settings;
       if (!mode.has("repair_starts")) continue;
       const Settings& starts = mode.map("repair_starts");
-      TopologyComponent::RepairConditions& start = component.repair_conditions[m];
-      for (const auto& [key, refs] :
-           {std::pair("needs", &start.prerequisites), std::pair("once_down", &start.revealed_by)}) {
+      TopologyComponent::RepairPreconditions& start = component.repair_preconditions_by_mode[m];
+      for (const auto& [key, refs] : {std::pair("needs", &start.prerequisites),
+                                      std::pair("once_down", &start.revealed_by_outage_of)}) {
         for (const LocatedName& name : starts.names(key)) {
           if (const auto ref = resolve_dependency(name, report_errors)) refs->push_back(*ref);
         }
       }
-      if (!report_errors || crew_of(mode).empty()) continue;
+      if (!report_errors || repair_crew_name(mode).empty()) continue;
       diagnostics_.add_error(
           mode.at("repair_starts").key_span,
           "a failure mode has 'repair' and 'repair_starts'; together they are not "
@@ -357,16 +359,18 @@ void Loader::resolve_references() {
         group.settings.map("backup").has("by")) {
       group.backed_up_by = resolve_dependency(group.settings.map("backup").name("by"), true);
     }
-    if (group.settings.has("sessions") && group.settings.chosen_key("sessions") == "store") {
+    if (group.settings.has("sessions") &&
+        group.settings.chosen_alternative("sessions") == "store") {
       const LocatedName& name = group.settings.map("sessions").name("store");
       const std::optional<std::size_t> store = find_group(name, {group.name});
       if (store && topology_.groups[*store].shard) {
-        report_unexpected_shards(name);
+        report_sharded_group_not_allowed(name);
       } else {
-        group.session_store = store;
+        group.session_store_group = store;
       }
     }
-    if (group.settings.has("detection") && group.settings.chosen_key("detection") == "heartbeat") {
+    if (group.settings.has("detection") &&
+        group.settings.chosen_alternative("detection") == "heartbeat") {
       const Settings& heartbeat = group.settings.map("detection").map("heartbeat");
       for (const LocatedName& hop : heartbeat.names("over")) {
         append(group.heartbeat_switches, find_components(hop));
@@ -377,68 +381,67 @@ void Loader::resolve_references() {
     const auto witness = component_by_name_.find(name.name);
     if (witness == component_by_name_.end()) {
       report_unknown_name(name, "component", [&] {
-        std::vector<std::string> names = member_names();
+        std::vector<std::string> names = possible_member_names();
         for (const LocatedName& member : group.settings.names("members")) {
-          std::erase_if(names,
-                        [&](const auto& other) { return matches_pattern(member.name, other); });
+          std::erase_if(names, [&](const auto& other) { return matches_glob(member.name, other); });
         }
         return names;
       });
     } else {
-      group.witness = witness->second;
+      group.quorum_witness = witness->second;
     }
   }
 }
 
-void Loader::resolve_hosts(TopologyComponent& component) {
+void TopologyBuilder::resolve_hosts(TopologyComponent& component) {
   if (!component.settings->has("runs_on")) return;
   const Settings& s = component.settings->map("runs_on");
-  const bool report_errors = component.index_in_range == 0;
+  const bool report_errors = component.index_in_name_range == 0;
   for (const LocatedName& name : s.names("hosts")) {
-    for (const std::size_t c : find_components(name)) add_unique(component.hosts, c);
+    for (const std::size_t c : find_components(name)) add_unique(component.candidate_hosts, c);
   }
   if (!s.has("scheduler")) return;
   const LocatedName& name = s.name("scheduler");
   const auto group = group_by_name_.find(name.name);
   if (group != group_by_name_.end() && topology_.groups[group->second].shard) {
-    report_unexpected_shards(name);
+    report_sharded_group_not_allowed(name);
   } else if (group != group_by_name_.end()) {
     component.scheduler_group = group->second;
   } else if (report_errors && !is_group_name(name.name)) {
     diagnostics_.add_error(name.span, fmt::format("no group is called '{}'", name.name),
-                           suggestion_for(name.name, resolved_.group_names));
+                           suggestion_for(name.name, document_.declared_group_names));
   }
 }
 
-/// Assigns the components of a range round-robin to the hosts that are present when a run begins.
-void Loader::assign_first_hosts() {
+/// Assigns the components of a name range round-robin to the hosts present when a run begins.
+void TopologyBuilder::assign_initial_hosts() {
   const auto scaled = topology_.autoscaled_components();
   for (TopologyComponent& component : topology_.components) {
-    if (component.hosts.empty()) continue;
+    if (component.candidate_hosts.empty()) continue;
     std::vector<std::size_t> candidates;
-    for (std::size_t h = 0; h < component.hosts.size(); ++h) {
-      const auto host = scaled.find(component.hosts[h]);
+    for (std::size_t h = 0; h < component.candidate_hosts.size(); ++h) {
+      const auto host = scaled.find(component.candidate_hosts[h]);
       if (host == scaled.end() || host->second.initially_present) candidates.push_back(h);
     }
     if (candidates.empty()) candidates.push_back(0);
-    component.initial_host = candidates[component.index_in_range % candidates.size()];
+    component.initial_host_index = candidates[component.index_in_name_range % candidates.size()];
     const Settings& runs_on = component.settings->map("runs_on");
     if (runs_on.has("first_host"))
-      set_first_host(component, runs_on.name("first_host"), candidates);
+      set_initial_host(component, runs_on.name("first_host"), candidates);
   }
 }
 
-/// Applies `first_host`. `candidates` holds the allowed indices into `component.hosts`.
-void Loader::set_first_host(TopologyComponent& component, const LocatedName& host,
-                            const std::vector<std::size_t>& candidates) {
+/// Applies the `first_host` key. `candidates` holds the allowed indices into `candidate_hosts`.
+void TopologyBuilder::set_initial_host(TopologyComponent& component, const LocatedName& host,
+                                       const std::vector<std::size_t>& candidates) {
   std::vector<std::string> names;
   for (const std::size_t h : candidates) {
-    names.push_back(topology_.components[component.hosts[h]].name);
+    names.push_back(topology_.components[component.candidate_hosts[h]].name);
     if (names.back() != host.name) continue;
-    component.initial_host = h;
+    component.initial_host_index = h;
     return;
   }
-  if (component.index_in_range > 0) return;
+  if (component.index_in_name_range > 0) return;
   diagnostics_.add_error(
       host.span,
       fmt::format("'first_host' is '{}'; expected one of 'hosts' that is there when a "
@@ -447,10 +450,10 @@ void Loader::set_first_host(TopologyComponent& component, const LocatedName& hos
       suggestion_for(host.name, names));
 }
 
-void Loader::resolve_members() {
+void TopologyBuilder::resolve_members() {
   for (TopologyGroup& group : topology_.groups) {
     if (!group.settings.has("members")) continue;
-    std::set<EntityRef> added;
+    std::set<ComponentOrGroupRef> added;
     if (!group.shard || group.shard->index == 0) {
       for (const LocatedName& name : group.settings.names("members"))
         add_members(group, name, added);
@@ -459,17 +462,17 @@ void Loader::resolve_members() {
   }
 }
 
-/// Uses as racks the outermost level of domains that separates the members; if none, one rack.
-void Loader::assign_racks(ShardKeyPlacement& keys) const {
+/// Takes as racks the outermost level of failure domains that separates the members, if any.
+void TopologyBuilder::assign_racks(ShardKeyPlacement& placement) const {
   std::vector<std::vector<std::size_t>> ancestors;  // domains of each member, outermost first
-  for (const EntityRef member : keys.members) {
+  for (const ComponentOrGroupRef member : placement.members) {
     ancestors.emplace_back();
-    const std::vector<std::size_t>* parents = &topology_.components[member.index].domains;
-    for (; !parents->empty(); parents = &topology_.components[parents->front()].domains) {
+    const std::vector<std::size_t>* parents = &topology_.components[member.index].failure_domains;
+    for (; !parents->empty(); parents = &topology_.components[parents->front()].failure_domains) {
       ancestors.back().insert(ancestors.back().begin(), parents->front());
     }
   }
-  std::vector<std::size_t> rack(keys.members.size());
+  std::vector<std::size_t> rack(placement.members.size());
   for (std::size_t depth = 0;; ++depth) {
     std::map<std::size_t, std::size_t> racks;
     for (std::size_t m = 0; m < ancestors.size(); ++m) {
@@ -477,36 +480,36 @@ void Loader::assign_racks(ShardKeyPlacement& keys) const {
       rack[m] = racks.emplace(ancestors[m][depth], racks.size()).first->second;
     }
     if (racks.size() < 2) continue;
-    keys.rack_of_member = std::move(rack);
-    keys.rack_count = racks.size();
+    placement.rack_of_member = std::move(rack);
+    placement.rack_count = racks.size();
     return;
   }
 }
 
-void Loader::place_shard(TopologyGroup& group) {
+void TopologyBuilder::place_shard(TopologyGroup& group) {
   TopologyGroup::Shard& shard = *group.shard;
-  if (shard.index == 0) shard.all_members = std::move(group.members);
+  if (shard.index == 0) shard.members_across_shards = std::move(group.members);
   const TopologyGroup::Shard& first = *(&group - shard.index)->shard;
-  const std::vector<EntityRef>& all_members = first.all_members;
+  const std::vector<ComponentOrGroupRef>& all_members = first.members_across_shards;
   const std::size_t size = all_members.size();
   const auto replicas =
       static_cast<std::size_t>(group.settings.number_or("copies", static_cast<double>(size)));
   group.members.clear();
   if (replicas > size) {
     diagnostics_.add_error(
-        group.settings.at("copies").span,
+        group.settings.at("copies").value_span,
         fmt::format("'copies' is {}; group '{}' has {} members", replicas, group.name, size));
     return;
   }
   if (replicas * shard.shard_count > kMaxComponents) {
-    diagnostics_.add_error(group.settings.at("shards").span,
+    diagnostics_.add_error(group.settings.at("shards").value_span,
                            fmt::format("{} shards with {} copies each are more than {} members",
                                        shard.shard_count, replicas, kMaxComponents));
     return;
   }
   if (replicas * shard.shard_count < size) {
     diagnostics_.add_error(
-        group.settings.at("members").span,
+        group.settings.at("members").value_span,
         fmt::format("{} shards with {} cop{} each do not need the {} members of group "
                     "'{}': some would have none",
                     shard.shard_count, replicas, replicas == 1 ? "y" : "ies", size, group.name),
@@ -514,31 +517,32 @@ void Loader::place_shard(TopologyGroup& group) {
     return;
   }
   const Policy& policy = *group.policy;
-  shard.primaries_vote = policy.primaries_vote && policy.primaries_vote(group.settings, size);
-  const bool is_mixed = std::ranges::none_of(all_members, &EntityRef::is_group) &&
-                        policy.has_mixed_placement &&
-                        policy.has_mixed_placement(group.settings, size);
+  shard.primaries_vote =
+      policy.primaries_vote_on_failover && policy.primaries_vote_on_failover(group.settings, size);
+  const bool shares_keys = std::ranges::none_of(all_members, &ComponentOrGroupRef::is_group) &&
+                           policy.spreads_keys_over_all_members &&
+                           policy.spreads_keys_over_all_members(group.settings, size);
   if (shard.index > 0) {
     shard.key_placement = first.key_placement;
-  } else if (is_mixed) {
+  } else if (shares_keys) {
     ShardKeyPlacement keys{all_members, std::vector<std::size_t>(size), 1, replicas};
     if (!group.settings.has("placement") || group.settings.text("placement") != "random")
       assign_racks(keys);
-    placement_ = place_across_racks(keys, shard.shard_count);
+    shard_placement_ = place_across_racks(keys, shard.shard_count);
     shard.key_placement = std::make_shared<const ShardKeyPlacement>(std::move(keys));
   } else {
-    placement_ = place_on_ring(size, shard.shard_count, replicas);
+    shard_placement_ = place_on_ring(size, shard.shard_count, replicas);
   }
-  for (const std::size_t member : placement_[shard.index])
+  for (const std::size_t member : shard_placement_[shard.index])
     group.members.push_back(all_members[member]);
 }
 
-void Loader::report_unexpected_shards(const LocatedName& name) {
+void TopologyBuilder::report_sharded_group_not_allowed(const LocatedName& name) {
   diagnostics_.add_error(name.span,
                          fmt::format("'{}' has shards; expected a group without", name.name));
 }
 
-void Loader::resolve_streams() {
+void TopologyBuilder::resolve_replication_streams() {
   for (TopologyComponent& stream : topology_.components) {
     if (!stream.has_network_role(NetworkRole::stream) || !stream.settings->has("to")) continue;
     const auto find = [&](const char* key) -> std::optional<std::size_t> {
@@ -548,14 +552,14 @@ void Loader::resolve_streams() {
       report_unknown_name(name, "component", [&] { return component_names(); });
       return std::nullopt;
     };
-    stream.stream_target = find("to");
-    if (stream.settings->has("from")) stream.stream_source = find("from");
+    stream.replication_target = find("to");
+    if (stream.settings->has("from")) stream.replication_source = find("from");
   }
 }
 
-void Loader::add_members(TopologyGroup& group, const LocatedName& name,
-                         std::set<EntityRef>& added) {
-  std::vector<EntityRef> found;
+void TopologyBuilder::add_members(TopologyGroup& group, const LocatedName& name,
+                                  std::set<ComponentOrGroupRef>& added) {
+  std::vector<ComponentOrGroupRef> found;
   const auto inner_group = group_by_name_.find(name.name);
   if (inner_group != group_by_name_.end() && component_by_name_.count(name.name) != 0) {
     diagnostics_.add_error(name.span,
@@ -565,7 +569,7 @@ void Loader::add_members(TopologyGroup& group, const LocatedName& name,
     return;
   }
   if (inner_group != group_by_name_.end()) {
-    if (topology_.groups[inner_group->second].shard) return report_unexpected_shards(name);
+    if (topology_.groups[inner_group->second].shard) return report_sharded_group_not_allowed(name);
     found.push_back({true, inner_group->second});
   } else if (component_by_name_.count(name.name) == 0 && is_group_name(name.name)) {
     return;  // an invalid group, already reported
@@ -577,7 +581,7 @@ void Loader::add_members(TopologyGroup& group, const LocatedName& name,
       found.push_back({false, c});
     }
   }
-  for (const EntityRef member : found) {
+  for (const ComponentOrGroupRef member : found) {
     if (!added.insert(member).second) {
       diagnostics_.add_error(name.span, fmt::format("'{}' is a member of group '{}' twice",
                                                     topology_.name_of(member), group.name));
@@ -587,14 +591,14 @@ void Loader::add_members(TopologyGroup& group, const LocatedName& name,
   }
 }
 
-std::optional<std::size_t> Loader::find_group(const LocatedName& name,
-                                              const std::set<std::string>& excluded) {
+std::optional<std::size_t> TopologyBuilder::find_group(const LocatedName& name,
+                                                       const std::set<std::string>& excluded) {
   const auto it = group_by_name_.find(name.name);
   if (it != group_by_name_.end()) return it->second;
   // An invalid group has already been reported.
   if (is_group_name(name.name)) return std::nullopt;
   const bool is_component = component_by_name_.count(name.name) != 0;
-  std::vector<std::string> names = resolved_.group_names;
+  std::vector<std::string> names = document_.declared_group_names;
   std::erase_if(names, [&](const std::string& other) { return excluded.count(other) > 0; });
   diagnostics_.add_error(name.span,
                          is_component

@@ -11,13 +11,15 @@ namespace {
 
 /// Returns an error message unless the queue or cache is a step of its own, is not the last step,
 /// and is the only one of its kind on the path. Returns "" if it is placed correctly.
-std::string placement_error(const std::string& service, const char* kind, const std::string& name,
-                            const char* next_role, bool is_alone, bool is_last, bool is_second) {
-  if (!is_alone) {
+std::string queue_or_cache_position_error(const std::string& service, const char* kind,
+                                          const std::string& name, const char* next_role,
+                                          bool is_alone_in_step, bool is_last_step,
+                                          bool is_second) {
+  if (!is_alone_in_step) {
     return fmt::format("{} '{}' is one of several groups of a step; expected it by itself", kind,
                        name);
   }
-  if (is_last) {
+  if (is_last_step) {
     return fmt::format("{} '{}' is the last step of the path; expected a group behind it that {}",
                        kind, name, next_role);
   }
@@ -28,10 +30,10 @@ std::string placement_error(const std::string& service, const char* kind, const 
   return {};
 }
 
-/// Returns a hint that makes `group` a step of its own, other than the last: "write through: [web,
-/// queue, db]".
-std::string separate_step_hint(const Settings& service, const std::string& group,
-                               std::string key = {}) {
+/// Returns a hint that gives `group` its own step, before the last one of the request path:
+/// "write through: [web, queue, db]".
+std::string hint_to_give_group_own_step(const Settings& service, const std::string& group,
+                                        std::string key = {}) {
   if (key.empty()) key = service.has("through") ? "through" : "writes";
   if (!service.has(key)) return {};
   std::vector<TaggedNames> steps;
@@ -47,27 +49,28 @@ std::string separate_step_hint(const Settings& service, const std::string& group
   position = std::min(position, steps.size() - 1);
   steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(position),
                TaggedNames{{}, {{group, {}}}, {}});
-  return fmt::format("write {}: {}", key, format_steps(steps));
+  return fmt::format("write {}: {}", key, format_request_steps(steps));
 }
 
-bool path_includes(const Settings& service, const char* key, const std::string& group) {
+bool request_path_includes(const Settings& service, const char* key, const std::string& group) {
   return std::ranges::any_of(service.tagged_names(key), [&](const TaggedNames& step) {
     return std::ranges::count(step.names, group, &LocatedName::name) > 0;
   });
 }
 
 /// Returns a hint that inserts `group` before the last step: "write reads: [cache, db]".
-std::string insert_step_hint(const Settings& service, const char* key, const std::string& group) {
+std::string hint_to_insert_request_step(const Settings& service, const char* key,
+                                        const std::string& group) {
   std::vector<TaggedNames> steps = service.tagged_names(key);
   if (steps.empty()) return {};
   steps.insert(steps.end() - 1, TaggedNames{{}, {{group, {}}}, {}});
-  return fmt::format("write {}: {}", key, format_steps(steps));
+  return fmt::format("write {}: {}", key, format_request_steps(steps));
 }
 
 }  // namespace
 
-void Loader::read_services() {
-  for (const ResolvedMap& entry : resolved_.maps("services")) {
+void TopologyBuilder::read_services() {
+  for (const ResolvedEntry& entry : document_.section_entries("services")) {
     TopologyService& service = topology_.services.emplace_back();
     service.name = entry.name.name;
     service.span = entry.name.span;
@@ -76,12 +79,13 @@ void Loader::read_services() {
       const LocatedName& from = s.name("from");
       const auto it = component_by_name_.find(from.name);
       if (it == component_by_name_.end()) {
-        if (!resolved_.has_invalid_components) {
-          diagnostics_.add_error(from.span, fmt::format("no client is called '{}'", from.name),
-                                 suggestion_for(from.name, names_of(NetworkRole::client)));
+        if (!document_.has_invalid_components) {
+          diagnostics_.add_error(
+              from.span, fmt::format("no client is called '{}'", from.name),
+              suggestion_for(from.name, component_names_with_role(NetworkRole::client)));
         }
       } else {
-        service.client = it->second;
+        service.client_component = it->second;
         const ComponentKind* kind = topology_.components[it->second].kind;
         if (kind != nullptr && kind->schema.name != "client") {
           diagnostics_.add_error(
@@ -91,17 +95,17 @@ void Loader::read_services() {
       }
     }
     service.settings = s;
-    read_paths(service, s);
+    read_request_paths(service, s);
     service.dependencies = read_dependencies(s, true);
   }
 }
 
-void Loader::read_paths(TopologyService& service, const Settings& s) {
+void TopologyBuilder::read_request_paths(TopologyService& service, const Settings& s) {
   const Settings workload = s.has("workload") ? s.map("workload") : Settings{};
   const double reads = workload.number_or("reads", 0.0);
   const double writes = workload.number_or("writes", 0.0);
   if (s.has("workload") && !(reads + writes > 0) && !workload.has_or_invalid("sessions")) {
-    diagnostics_.add_error(s.at("workload").span, "a workload without requests",
+    diagnostics_.add_error(s.at("workload").value_span, "a workload without requests",
                            "write {reads: 380/s, writes: 20/s}");
   }
   for (const char* key : {"through", "reads", "writes"}) {
@@ -116,13 +120,13 @@ void Loader::read_paths(TopologyService& service, const Settings& s) {
     return;
   }
   if (!has_split_paths) {
-    const std::vector<RequestStep> steps = read_steps(service, s, "through");
-    if (!splits_reads(steps))
-      return add_shard_paths(service, {"", RequestClass::all, steps, reads + writes});
-    // Reads and writes share the steps but are served differently. Without a workload, add both.
+    const std::vector<RequestStep> steps = read_request_steps(service, s, "through");
+    if (!routes_reads_separately(steps))
+      return add_request_path_per_shard(service, {"", RequestClass::all, steps, reads + writes});
+    // Reads and writes are served differently, so each gets a path if used (no workload: both).
     const bool no_workload = !(reads + writes > 0);
-    if (reads > 0 || no_workload) add_path(service, RequestClass::reads, steps, reads);
-    if (writes > 0 || no_workload) add_path(service, RequestClass::writes, steps, writes);
+    if (reads > 0 || no_workload) add_request_path(service, RequestClass::reads, steps, reads);
+    if (writes > 0 || no_workload) add_request_path(service, RequestClass::writes, steps, writes);
     return;
   }
   for (const RequestClass requests : {RequestClass::reads, RequestClass::writes}) {
@@ -139,26 +143,31 @@ void Loader::read_paths(TopologyService& service, const Settings& s) {
       diagnostics_.add_error(s.at(name).key_span,
                              fmt::format("a path for {}, but no {} in the workload", name, name));
     }
-    add_path(service, requests, read_steps(service, s, s.has(name) ? name : "through"), rate);
+    add_request_path(service, requests,
+                     read_request_steps(service, s, s.has(name) ? name : "through"), rate);
   }
   if (s.has("reads") && s.has("writes")) {
-    diagnostics_.add_no_effect(s, "through", "reads and writes have paths of their own");
+    diagnostics_.add_ineffective_key_error(s, "through",
+                                           "reads and writes have paths of their own");
   }
 }
 
-bool Loader::accept_queue(const TopologyService& service, const std::string& queue,
-                          const RequestPath& path, bool is_alone, bool is_last) {
+bool TopologyBuilder::check_queue_on_path(const TopologyService& service, const std::string& queue,
+                                          const RequestPath& path, bool is_alone_in_step,
+                                          bool is_last_step) {
   const auto reject = [&](std::string message, std::string hint = {}) {
     diagnostics_.add_error(service.settings.span, std::move(message), std::move(hint));
     return false;
   };
   const bool has_writes = service.settings.has("workload") &&
                           service.settings.map("workload").number_or("writes", 0.0) > 0;
-  const std::string error = placement_error(service.name, "queue", queue, "takes its writes",
-                                            is_alone, is_last, path.queue.has_value());
+  const std::string error =
+      queue_or_cache_position_error(service.name, "queue", queue, "takes its writes",
+                                    is_alone_in_step, is_last_step, path.queue.has_value());
   if (!error.empty()) {
-    return reject(
-        error, is_alone && !is_last ? std::string() : separate_step_hint(service.settings, queue));
+    return reject(error, is_alone_in_step && !is_last_step
+                             ? std::string()
+                             : hint_to_give_group_own_step(service.settings, queue));
   }
   if (!has_writes) {
     return reject(
@@ -171,9 +180,9 @@ bool Loader::accept_queue(const TopologyService& service, const std::string& que
   }
   const Settings& s = service.settings;
   if (path.request_class == RequestClass::reads && !s.has("reads") && s.has("writes") &&
-      !path_includes(s, "writes", queue)) {
+      !request_path_includes(s, "writes", queue)) {
     return reject(fmt::format("queue '{}' has no effect: writes do not pass it", queue),
-                  insert_step_hint(s, "writes", queue));
+                  hint_to_insert_request_step(s, "writes", queue));
   }
   if (path.request_class == RequestClass::reads && s.has("reads")) {
     std::vector<TaggedNames> reads = s.tagged_names("reads");
@@ -181,28 +190,29 @@ bool Loader::accept_queue(const TopologyService& service, const std::string& que
       return step.names.size() == 1 && step.names.front().name == queue;
     });
     return reject(fmt::format("queue '{}' has no effect: reads do not pass it", queue),
-                  "write reads: " + format_steps(reads));
+                  "write reads: " + format_request_steps(reads));
   }
   return path.request_class == RequestClass::writes;
 }
 
-bool Loader::accept_cache(const TopologyService& service, const std::string& cache,
-                          const RequestPath& path, bool is_alone, bool is_last) {
+bool TopologyBuilder::check_cache_on_path(const TopologyService& service, const std::string& cache,
+                                          const RequestPath& path, bool is_alone_in_step,
+                                          bool is_last_step) {
   const auto reject = [&](std::string message, std::string hint = {}) {
     diagnostics_.add_error(service.settings.span, std::move(message), std::move(hint));
     return false;
   };
   const bool is_read_path = path.request_class == RequestClass::reads;
   const std::string error =
-      placement_error(service.name, "cache", cache, "answers the reads it misses", is_alone,
-                      is_last, path.cache.has_value());
+      queue_or_cache_position_error(service.name, "cache", cache, "answers the reads it misses",
+                                    is_alone_in_step, is_last_step, path.cache.has_value());
   if (!error.empty()) {
     const char* const path_key = is_read_path && service.settings.has("reads") ? "reads" : "";
-    return reject(error, is_alone && !is_last
+    return reject(error, is_alone_in_step && !is_last_step
                              ? std::string()
-                             : separate_step_hint(service.settings, cache, path_key));
+                             : hint_to_give_group_own_step(service.settings, cache, path_key));
   }
-  if (!(path.offered_per_s > 0)) {
+  if (!(path.requests_per_s > 0)) {
     if (!is_read_path) return false;
     return reject(
         fmt::format("cache '{}' has no effect: no workload says how many reads there are", cache),
@@ -214,45 +224,49 @@ bool Loader::accept_cache(const TopologyService& service, const std::string& cac
     const Settings& s = service.settings;
     const bool has_reads = s.map("workload").number_or("reads", 0.0) > 0;
     const char* const path_key = s.has("reads") ? "reads" : "through";
-    // the read path has reported the error
-    if (has_reads && path_includes(s, path_key, cache)) return false;
+    // A cache that is also on the read path gets its error when that path is checked.
+    if (has_reads && request_path_includes(s, path_key, cache)) return false;
     return reject(fmt::format("cache '{}' has no effect: no reads pass it", cache),
-                  has_reads ? insert_step_hint(s, path_key, cache)
+                  has_reads ? hint_to_insert_request_step(s, path_key, cache)
                             : "write " + format_workload_with(service, "reads", "400/s"));
   }
   return is_read_path;
 }
 
-/// Adds one request class. A cache applies only to reads; a queue ends the synchronous write path.
-void Loader::add_path(TopologyService& service, RequestClass requests,
-                      std::vector<RequestStep> steps, double offered_per_s) {
+/// Adds the read or write path. A cache applies only to reads; a queue ends the synchronous part.
+void TopologyBuilder::add_request_path(TopologyService& service, RequestClass requests,
+                                       std::vector<RequestStep> steps, double offered_per_s) {
   RequestPath path;
   path.name = requests == RequestClass::reads ? "reads" : "writes";
   path.request_class = requests;
-  path.offered_per_s = offered_per_s;
+  path.requests_per_s = offered_per_s;
   for (RequestStep& step : steps) {
     const auto find_group_with = [&](bool Policy::*flag) {
       return std::ranges::find_if(step.groups,
                                   [&](std::size_t g) { return topology_.groups[g].policy->*flag; });
     };
-    const bool is_alone = step.groups.size() == 1;
-    const bool is_last = &step == &steps.back();
+    const bool is_alone_in_step = step.groups.size() == 1;
+    const bool is_last_step = &step == &steps.back();
     if (const auto queue = find_group_with(&Policy::buffers_writes); queue != step.groups.end()) {
-      if (!accept_queue(service, topology_.groups[*queue].name, path, is_alone, is_last)) continue;
+      if (!check_queue_on_path(service, topology_.groups[*queue].name, path, is_alone_in_step,
+                               is_last_step))
+        continue;
       path.queue = {*queue, {}};
       path.steps.push_back(std::move(step));
-    } else if (const auto cache = find_group_with(&Policy::is_look_aside);
+    } else if (const auto cache = find_group_with(&Policy::is_look_aside_cache);
                cache != step.groups.end()) {
-      if (!accept_cache(service, topology_.groups[*cache].name, path, is_alone, is_last)) continue;
+      if (!check_cache_on_path(service, topology_.groups[*cache].name, path, is_alone_in_step,
+                               is_last_step))
+        continue;
       path.cache = {path.steps.size(), *cache};
     } else {
       (path.queue ? path.queue->downstream_steps : path.steps).push_back(std::move(step));
     }
   }
-  add_shard_paths(service, std::move(path));
+  add_request_path_per_shard(service, std::move(path));
 }
 
-void Loader::add_shard_paths(TopologyService& service, RequestPath path) {
+void TopologyBuilder::add_request_path_per_shard(TopologyService& service, RequestPath path) {
   const auto is_sharded = [](const RequestStep& step) {
     return step.kind == RequestStep::Kind::shards;
   };
@@ -277,7 +291,7 @@ void Loader::add_shard_paths(TopologyService& service, RequestPath path) {
     RequestPath shard_path = path;
     shard_path.steps[static_cast<std::size_t>(sharded_step - path.steps.begin())] = {
         RequestStep::Kind::one, {g}};
-    shard_path.offered_per_s /= static_cast<double>(shards.size());
+    shard_path.requests_per_s /= static_cast<double>(shards.size());
     const std::string shard =
         group.shard ? fmt::format("{}.{}", group.name, group.shard->index + 1) : group.name;
     shard_path.name = path.name.empty() ? shard : shard + "/" + path.name;
@@ -285,14 +299,14 @@ void Loader::add_shard_paths(TopologyService& service, RequestPath path) {
   }
 }
 
-std::vector<std::size_t> Loader::shards_of(std::size_t g) const {
+std::vector<std::size_t> TopologyBuilder::shards_of(std::size_t g) const {
   const std::optional<TopologyGroup::Shard>& shard = topology_.groups[g].shard;
   std::vector<std::size_t> groups;
   for (std::size_t i = 0; i < (shard ? shard->shard_count : 1); ++i) groups.push_back(g + i);
   return groups;
 }
 
-void Loader::name_shards() {
+void TopologyBuilder::assign_shard_names() {
   for (TopologyGroup& group : topology_.groups) {
     if (!group.shard) continue;
     group.name = fmt::format("{}.{}", group.shard->group_name, group.shard->index + 1);
@@ -302,31 +316,32 @@ void Loader::name_shards() {
   }
 }
 
-bool Loader::splits_reads(const std::vector<RequestStep>& steps) const {
+bool TopologyBuilder::routes_reads_separately(const std::vector<RequestStep>& steps) const {
   return std::ranges::any_of(steps, [&](const RequestStep& step) {
     return std::ranges::any_of(step.groups, [&](std::size_t g) {
       const TopologyGroup& group = topology_.groups[g];
-      return group.policy->separates_reads && !group.settings.is_invalid("election") &&
-             group.policy->separates_reads(group.settings, group.members.size());
+      return group.policy->needs_separate_read_group && !group.settings.is_invalid("election") &&
+             group.policy->needs_separate_read_group(group.settings, group.members.size());
     });
   });
 }
 
-std::vector<RequestStep> Loader::read_steps(const TopologyService& service, const Settings& s,
-                                            const std::string& key) {
+std::vector<RequestStep> TopologyBuilder::read_request_steps(const TopologyService& service,
+                                                             const Settings& s,
+                                                             const std::string& key) {
   std::vector<RequestStep> steps;
   std::set<std::size_t> visited;
   std::set<std::string> names_on_path;
-  for (const TaggedNames& bundle : s.tagged_names(key)) {
-    for (const LocatedName& name : bundle.names) names_on_path.insert(name.name);
+  for (const TaggedNames& tagged : s.tagged_names(key)) {
+    for (const LocatedName& name : tagged.names) names_on_path.insert(name.name);
   }
-  for (const TaggedNames& bundle : s.tagged_names(key)) {
+  for (const TaggedNames& tagged : s.tagged_names(key)) {
     RequestStep step;
-    step.kind = bundle.tag == "all"      ? RequestStep::Kind::all
-                : bundle.tag == "any"    ? RequestStep::Kind::any
-                : bundle.tag == "shards" ? RequestStep::Kind::shards
+    step.kind = tagged.tag == "all"      ? RequestStep::Kind::all
+                : tagged.tag == "any"    ? RequestStep::Kind::any
+                : tagged.tag == "shards" ? RequestStep::Kind::shards
                                          : RequestStep::Kind::one;
-    for (const LocatedName& name : bundle.names) {
+    for (const LocatedName& name : tagged.names) {
       const std::optional<std::size_t> group = find_group(name, names_on_path);
       if (!group) continue;
       if (!visited.insert(*group).second) {
@@ -334,10 +349,11 @@ std::vector<RequestStep> Loader::read_steps(const TopologyService& service, cons
                                                       service.name, name.name));
       } else if (!topology_.groups[*group].shard) {
         step.groups.push_back(*group);
-      } else if (!bundle.tag.empty()) {
+      } else if (!tagged.tag.empty()) {
         diagnostics_.add_error(
             name.span, fmt::format("'{}' has shards; expected it as a step by itself", name.name),
-            fmt::format("{} in service '{}'", separate_step_hint(s, name.name, key), service.name));
+            fmt::format("{} in service '{}'", hint_to_give_group_own_step(s, name.name, key),
+                        service.name));
       } else {
         step.groups = shards_of(*group);
         step.kind = RequestStep::Kind::shards;

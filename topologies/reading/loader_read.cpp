@@ -22,45 +22,45 @@ bool is_price_key(const std::string& key) {
 
 }  // namespace
 
-Topology Loader::load() {
+Topology TopologyBuilder::load() {
   build_topology();
-  check_schedules();
+  check_conflicting_schedule_keys();
   check_disruption_budgets();
   check_human_error();
   check_repairs();
-  check_layout();
+  check_layout_section_names();
   const std::vector<GroupFacts> facts = collect_group_facts(topology_);
   validate(topology_, facts, diagnostics_);
   return finish_topology(diagnostics_.empty() ? facts : std::vector<GroupFacts>{});
 }
 
-Topology Loader::load_unchecked() {
+Topology TopologyBuilder::load_unchecked() {
   build_topology();
   return finish_topology(collect_group_facts(topology_));
 }
 
-Topology Loader::finish_topology(const std::vector<GroupFacts>& facts) {
+Topology TopologyBuilder::finish_topology(const std::vector<GroupFacts>& facts) {
   for (std::size_t g = 0; g < facts.size(); ++g) {
     TopologyGroup& group = topology_.groups[g];
-    if (group.policy->compute_structure)
-      group.structure = group.policy->compute_structure(facts[g]);
+    if (group.policy->make_cut_set_model)
+      group.cut_set_model = group.policy->make_cut_set_model(facts[g]);
   }
-  name_shards();
+  assign_shard_names();
   return std::move(topology_);
 }
 
-void Loader::build_topology() {
+void TopologyBuilder::build_topology() {
   for (const char* section : {"domains", "components", "links", "streams"}) add_components(section);
-  read_sections();
+  read_crews_objectives_and_costs();
   add_groups();
   assign_domains();
   resolve_links();
   resolve_references();
   resolve_members();
-  assign_first_hosts();
-  resolve_streams();
+  assign_initial_hosts();
+  resolve_replication_streams();
   read_services();
-  read_faults();
+  read_scripted_faults();
   read_maintenance();
   read_experiments();
   read_alerts();
@@ -68,15 +68,15 @@ void Loader::build_topology() {
   drop_ineffective_keys(topology_);
 }
 
-void Loader::add_components(const std::string& section) {
+void TopologyBuilder::add_components(const std::string& section) {
   const std::string prefix = section == "domains" ? "domain:" : "";
-  for (const ResolvedMap& map : resolved_.maps(section)) {
+  for (const ResolvedEntry& map : document_.section_entries(section)) {
     TopologyComponent component;
     component.name = prefix + map.name.name;
     component.kind = map.kind;
     component.settings = map.settings;
     component.span = map.name.span;
-    component.index_in_range = map.index_in_range;
+    component.index_in_name_range = map.index_in_name_range;
     component.forwards_traffic =
         component.has_network_role(NetworkRole::forwarder) || map.settings->boolean("forwards");
     const auto [entry, is_new] =
@@ -95,13 +95,13 @@ void Loader::add_components(const std::string& section) {
   }
 }
 
-void Loader::read_sections() {
-  topology_.title = resolved_.title;
-  topology_.input_ranges = resolved_.input_ranges;
-  for (const ResolvedMap& crew : resolved_.maps("crews")) {
+void TopologyBuilder::read_crews_objectives_and_costs() {
+  topology_.title = document_.title;
+  topology_.uncertainty_ranges = document_.uncertainty_ranges;
+  for (const ResolvedEntry& crew : document_.section_entries("crews")) {
     topology_.crews.push_back({crew.name.name, *crew.settings, crew.name.span});
   }
-  for (const ResolvedMap& map : resolved_.maps("objectives")) {
+  for (const ResolvedEntry& map : document_.section_entries("objectives")) {
     const Settings& s = *map.settings;
     const auto optional_number = [&](const char* key) {
       return s.has(key) ? std::optional(s.number(key)) : std::nullopt;
@@ -111,43 +111,46 @@ void Loader::read_sections() {
                             optional_number("requests"),     s};
   }
   const Parameter& lifetime =
-      *find_parameter(*find_parameter(document_schema(), "costs")->schema, "lifetime");
+      *find_parameter(*find_parameter(document_schema(), "costs")->nested_schema, "lifetime");
   CostSettings& costs = topology_.costs;
-  for (const ResolvedMap& map : resolved_.maps("costs")) costs.settings = *map.settings;
+  for (const ResolvedEntry& map : document_.section_entries("costs"))
+    costs.settings = *map.settings;
   costs.asset_lifetime_s = costs.settings.number_or(
       "lifetime", *parse_quantity(lifetime.default_text, lifetime.dimension).value);
   costs.lost_write_cost = costs.settings.number_or("lost_write", 0.0);
 }
 
 /// Takes the currency from the first price, and reports prices in any other currency.
-void Loader::resolve_currency() {
+void TopologyBuilder::resolve_currency() {
   std::string& first_currency = topology_.costs.currency;
-  resolved_.for_each_setting([&](const std::string& key, const Setting& setting) {
+  document_.for_each_setting([&](const std::string& key, const Setting& setting) {
     if (!is_price_key(key) || !std::holds_alternative<double>(setting.value)) return;
-    const std::size_t begin = std::min(setting.text.find_first_not_of(' '), setting.text.size());
+    const std::size_t begin =
+        std::min(setting.source_text.find_first_not_of(' '), setting.source_text.size());
     const std::size_t number_size =
-        number_prefix_length(std::string_view(setting.text).substr(begin));
-    const std::size_t currency_at = setting.text.find_first_not_of(' ', begin + number_size);
-    const std::string currency = setting.text.substr(std::min(currency_at, setting.text.size()), 3);
+        number_prefix_length(std::string_view(setting.source_text).substr(begin));
+    const std::size_t currency_at = setting.source_text.find_first_not_of(' ', begin + number_size);
+    const std::string currency =
+        setting.source_text.substr(std::min(currency_at, setting.source_text.size()), 3);
     if (first_currency.empty()) first_currency = currency;
     if (first_currency == currency) return;
     diagnostics_.add_error(
-        setting.span,
+        setting.value_span,
         fmt::format("'{}' is in {}, and prices before it are in {}; expected one currency", key,
                     currency, first_currency));
   });
 }
 
-void Loader::check_layout() {
-  for (const LocatedName& name : resolved_.layout_names) {
-    if (resolved_.has_invalid_components || component_by_name_.count(name.name) != 0) continue;
+void TopologyBuilder::check_layout_section_names() {
+  for (const LocatedName& name : document_.names_in_layout_section) {
+    if (document_.has_invalid_components || component_by_name_.count(name.name) != 0) continue;
     diagnostics_.add_error(name.span, fmt::format("no component is called '{}'", name.name),
                            suggestion_for(name.name, component_names()));
   }
 }
 
-void Loader::add_groups() {
-  for (const ResolvedMap& map : resolved_.maps("groups")) {
+void TopologyBuilder::add_groups() {
+  for (const ResolvedEntry& map : document_.section_entries("groups")) {
     TopologyGroup group;
     group.name = map.name.name;
     group.span = map.name.span;

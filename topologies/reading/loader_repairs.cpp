@@ -9,19 +9,19 @@
 
 namespace nines {
 
-/// Reports `mistakes` on a group of groups, and a crew on a mistake that hits all members.
-void Loader::check_human_error() {
+/// Rejects human error (`mistakes`) in a group of groups, or with `strikes: all` and a repair crew.
+void TopologyBuilder::check_human_error() {
   for (const TopologyGroup& group : topology_.groups) {
     if (!group.settings.has("mistakes")) continue;
     const Settings& mistakes = group.settings.map("mistakes");
-    if (mistakes.text("strikes") == "all" && !mistakes.crew("takes").empty()) {
+    if (mistakes.text("strikes") == "all" && !mistakes.crew_name_at("takes").empty()) {
       diagnostics_.add_error(
-          mistakes.at("takes").span,
+          mistakes.at("takes").value_span,
           "a mistake that strikes all is undone for all at once; by a crew that is not "
           "supported yet",
-          "write " + strip_crew(mistakes.at("takes").text));
+          "write " + strip_crew_wrapper(mistakes.at("takes").source_text));
     }
-    if (std::ranges::none_of(group.members, &EntityRef::is_group)) continue;
+    if (std::ranges::none_of(group.members, &ComponentOrGroupRef::is_group)) continue;
     diagnostics_.add_error(group.settings.at("mistakes").key_span,
                            "'mistakes' is supported in groups of components");
   }
@@ -29,7 +29,7 @@ void Loader::check_human_error() {
 
 namespace {
 
-/// True if the lifetime has a maximum, so that a component of that age fails again immediately.
+/// True if the time to failure has a maximum. Unless renewed, an old part fails again at once.
 bool has_upper_bound(const Distribution& distribution) {
   const double far_quantile_s = distribution.inverse_survival(1e-12);
   return std::isfinite(far_quantile_s) && !(distribution.survival(1.5 * far_quantile_s + 1.0) > 0);
@@ -37,19 +37,20 @@ bool has_upper_bound(const Distribution& distribution) {
 
 }  // namespace
 
-void Loader::check_repairs() {
+void TopologyBuilder::check_repairs() {
   for (const TopologyComponent& component : topology_.components) {
-    if (component.index_in_range > 0) continue;
+    if (component.index_in_name_range > 0) continue;
     for (const TableEntry& entry : component.failure_modes()) {
       const Settings& mode = entry.settings;
-      if (mode.has("repair") && !mode.crew("time_to_repair").empty()) {
+      if (mode.has("repair") && !mode.crew_name_at("time_to_repair").empty()) {
         diagnostics_.add_error(
             mode.at("repair").key_span,
             "the repair has two crews: one in 'repair', and one in 'time_to_repair'",
-            "write time_to_repair: " + strip_crew(mode.at("time_to_repair").text));
+            "write time_to_repair: " + strip_crew_wrapper(mode.at("time_to_repair").source_text));
       }
       for (const char* key : {"repair_starts", "replaced"}) {
-        if (mode.has("strike")) diagnostics_.add_no_effect(mode, key, "a strike is over at once");
+        if (mode.has("strike"))
+          diagnostics_.add_ineffective_key_error(mode, key, "a strike is over at once");
       }
       if (mode.has("renews") && !mode.boolean("renews") && mode.has("time_to_failure") &&
           has_upper_bound(*mode.distribution("time_to_failure"))) {
@@ -64,21 +65,22 @@ void Loader::check_repairs() {
   check_self_dependent_repairs();
 }
 
-/// Reports repairs that need the failed component itself. Checks every component of a range.
-void Loader::check_self_dependent_repairs() {
+/// Reports repairs that need the failed component itself. Checks all components of a name range.
+void TopologyBuilder::check_self_dependent_repairs() {
   std::set<std::uint32_t> reported;
   for (std::size_t c = 0; c < topology_.components.size(); ++c) {
     const TopologyComponent& component = topology_.components[c];
-    for (const auto& [m, starts] : component.repair_conditions) {
+    for (const auto& [m, starts] : component.repair_preconditions_by_mode) {
       const Settings& mode = component.failure_modes()[m].settings;
-      const bool needs_itself = std::ranges::any_of(starts.prerequisites, [&](EntityRef need) {
+      const bool needs_itself = std::ranges::any_of(starts.prerequisites, [&](ComponentOrGroupRef
+                                                                                  need) {
         if (!need.is_group) return need.index == c;
-        return topology_.groups[need.index].members == std::vector<EntityRef>{{false, c}};
+        return topology_.groups[need.index].members == std::vector<ComponentOrGroupRef>{{false, c}};
       });
       if (!needs_itself || mode.map("repair_starts").has("or_after")) continue;
-      const SourceSpan place = mode.at("repair_starts").span;
-      if (!reported.insert(place.begin).second) continue;
-      diagnostics_.add_error(place,
+      const SourceSpan span = mode.at("repair_starts").value_span;
+      if (!reported.insert(span.begin).second) continue;
+      diagnostics_.add_error(span,
                              fmt::format("the repair of '{}' needs '{}' itself, so it never begins",
                                          component.name, component.name),
                              "write or_after: 4h; by then somebody has found another way");

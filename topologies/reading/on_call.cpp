@@ -16,20 +16,20 @@ namespace nines {
 namespace {
 
 /// Finds the components whose failure alone takes down a given component or group.
-class FatalDependencies {
+class SinglePointOfFailureFinder {
  public:
-  explicit FatalDependencies(const Topology& topology) : topology_(topology) {}
+  explicit SinglePointOfFailureFinder(const Topology& topology) : topology_(topology) {}
 
   /// Returns the single points of failure of `ref`. `visiting` guards against cyclic groups.
-  std::set<std::size_t> single_points_of_failure(EntityRef ref,
+  std::set<std::size_t> single_points_of_failure(ComponentOrGroupRef ref,
                                                  std::set<std::size_t> visiting = {}) const {
     std::set<std::size_t> result;
     if (!ref.is_group) {
-      collect(ref.index, visiting, result);
+      collect_hard_dependencies(ref.index, visiting, result);
       return result;
     }
     if (!visiting.insert(ref.index).second) return result;
-    const std::vector<EntityRef>& members = topology_.groups[ref.index].members;
+    const std::vector<ComponentOrGroupRef>& members = topology_.groups[ref.index].members;
     for (std::size_t m = 0; m < members.size(); ++m) {
       const std::set<std::size_t> member_points = single_points_of_failure(members[m], visiting);
       if (m == 0) result = member_points;
@@ -38,15 +38,15 @@ class FatalDependencies {
     return result;
   }
   /// Returns the single points of failure of every component and member that `alert` watches.
-  std::set<std::size_t> watched_components(const TopologyAlert& alert) const {
+  std::set<std::size_t> hard_dependencies_of_alert_targets(const TopologyAlert& alert) const {
     std::set<std::size_t> result;
     std::set<std::size_t> visited;
-    const std::function<void(EntityRef)> add_all = [&](EntityRef ref) {
-      if (!ref.is_group) return collect(ref.index, {}, result);
+    const std::function<void(ComponentOrGroupRef)> add_all = [&](ComponentOrGroupRef ref) {
+      if (!ref.is_group) return collect_hard_dependencies(ref.index, {}, result);
       if (!visited.insert(ref.index).second) return;
-      for (const EntityRef member : topology_.groups[ref.index].members) add_all(member);
+      for (const ComponentOrGroupRef member : topology_.groups[ref.index].members) add_all(member);
     };
-    for (const EntityRef ref : alert.watched_entities) add_all(ref);
+    for (const ComponentOrGroupRef ref : alert.watched_components_and_groups) add_all(ref);
     for (const std::size_t s : alert.watched_services) {
       for (const std::size_t g : topology_.services[s].groups()) add_all({true, g});
     }
@@ -54,18 +54,20 @@ class FatalDependencies {
   }
 
  private:
-  void collect(std::size_t c, const std::set<std::size_t>& visiting,
-               std::set<std::size_t>& result) const {
+  void collect_hard_dependencies(std::size_t c, const std::set<std::size_t>& visiting,
+                                 std::set<std::size_t>& result) const {
     if (!result.insert(c).second) return;
     const TopologyComponent& component = topology_.components[c];
-    for (const std::size_t domain : component.domains) collect(domain, visiting, result);
+    for (const std::size_t domain : component.failure_domains)
+      collect_hard_dependencies(domain, visiting, result);
     for (const AnyOfDependency& clause : component.dependencies) {
       if (clause.size() != 1) continue;
-      const EntityRef need = clause.front();
+      const ComponentOrGroupRef need = clause.front();
       need.is_group ? result.merge(single_points_of_failure(need, visiting))
-                    : collect(need.index, visiting, result);
+                    : collect_hard_dependencies(need.index, visiting, result);
     }
-    if (component.hosts.size() == 1) collect(component.hosts.front(), visiting, result);
+    if (component.candidate_hosts.size() == 1)
+      collect_hard_dependencies(component.candidate_hosts.front(), visiting, result);
   }
 
   const Topology& topology_;
@@ -73,7 +75,7 @@ class FatalDependencies {
 
 bool is_repaired_by(const std::string& crew, const TopologyComponent& component) {
   return std::ranges::any_of(component.failure_modes(), [&](const TableEntry& mode) {
-    return crew_of(mode.settings) == crew;
+    return repair_crew_name(mode.settings) == crew;
   });
 }
 
@@ -81,12 +83,13 @@ bool is_group_metric(std::string_view metric) {
   return metric == "utilisation_above" || metric == "lag_above";
 }
 
-/// Warns if gaps between samples restart the `for` period, so that the alert never fires.
-void warn_about_sample_gaps(const TopologyAlert& alert, Diagnostics& diagnostics) {
+/// Warns if gaps between scraped samples restart the `for` period, so that the alert never fires.
+void warn_about_scrape_gaps(const TopologyAlert& alert, Diagnostics& diagnostics) {
   const Settings& s = alert.settings;
-  if (!has_sample_gaps(s) || pending_duration_s(s) < s.number("lookback")) return;
+  if (!sample_expires_before_next_scrape(s) || alert_pending_duration_s(s) < s.number("lookback"))
+    return;
   diagnostics.add_warning(
-      s.at("for").span,
+      s.at("for").value_span,
       fmt::format("alert '{}' never fires: between its samples there are gaps, and "
                   "'for' begins anew after each",
                   alert.name),
@@ -94,44 +97,46 @@ void warn_about_sample_gaps(const TopologyAlert& alert, Diagnostics& diagnostics
 }
 
 /// The components whose failure may contribute to an alert, and those that trigger it alone.
-struct AlertScope {
+struct AlertWatchedComponents {
   const TopologyAlert* alert = nullptr;
-  std::set<std::size_t> watched;
-  std::set<std::size_t> detected_alone;
+  std::set<std::size_t> watched_components;
+  std::set<std::size_t> components_detected_alone;
 };
-AlertScope scope_of(const TopologyAlert& alert, const Topology& topology,
-                    const FatalDependencies& dependencies) {
-  AlertScope scope{&alert, dependencies.watched_components(alert), {}};
-  for (const EntityRef ref : alert.watched_entities)
-    scope.detected_alone.merge(dependencies.single_points_of_failure(ref));
+AlertWatchedComponents scope_of(const TopologyAlert& alert, const Topology& topology,
+                                const SinglePointOfFailureFinder& dependencies) {
+  AlertWatchedComponents scope{&alert, dependencies.hard_dependencies_of_alert_targets(alert), {}};
+  for (const ComponentOrGroupRef ref : alert.watched_components_and_groups)
+    scope.components_detected_alone.merge(dependencies.single_points_of_failure(ref));
   for (const std::size_t s : alert.watched_services) {
     for (const std::size_t g : topology.services[s].groups())
-      scope.detected_alone.merge(dependencies.single_points_of_failure({true, g}));
+      scope.components_detected_alone.merge(dependencies.single_points_of_failure({true, g}));
   }
   return scope;
 }
 
 /// True if a running member of `group` can be missing acknowledged writes.
-bool can_lag(const TopologyGroup& group) {
+bool can_have_replication_lag(const TopologyGroup& group) {
   return group.policy->uses_replication_streams ||
          (group.settings.has("replication") && group.settings.map("replication").has("catch_up"));
 }
 
 /// Returns a hint to add a workload to `name`, or to watch a group that has `metric`.
-std::string watched_target_hint(const Topology& topology, const std::string& name,
+std::string missing_metric_hint(const Topology& topology, const std::string& name,
                                 std::string_view metric) {
   const bool needs_group = is_group_metric(metric);
   const bool is_lag = metric == "lag_above";
   std::vector<std::string> groups;
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     if (needs_group && !is_lag && topology.groups[g].name == name)
-      return group_workload_hint(topology, g);
-    if (is_lag ? can_lag(topology.groups[g]) : topology.offered_per_s(g) > 0) {
+      return hint_to_add_workload_for_group(topology, g);
+    if (is_lag ? can_have_replication_lag(topology.groups[g])
+               : topology.requests_per_s_through(g) > 0) {
       groups.push_back(topology.groups[g].name);
     }
   }
   for (const TopologyService& service : topology.services) {
-    if (!needs_group && service.name == name) return workload_hint(service, "reads", "100/s");
+    if (!needs_group && service.name == name)
+      return hint_to_add_workload(service, "reads", "100/s");
   }
   return needs_group ? suggestion_for(name, groups) : std::string();
 }
@@ -139,27 +144,29 @@ std::string watched_target_hint(const Topology& topology, const std::string& nam
 }  // namespace
 
 void warn_about_alerts(const Topology& topology, Diagnostics& diagnostics) {
-  const FatalDependencies dependencies(topology);
-  std::map<std::string, std::vector<AlertScope>> by_crew;
+  const SinglePointOfFailureFinder dependencies(topology);
+  std::map<std::string, std::vector<AlertWatchedComponents>> by_crew;
   for (const TopologyAlert& alert : topology.alerts) {
-    warn_about_sample_gaps(alert, diagnostics);
+    warn_about_scrape_gaps(alert, diagnostics);
     by_crew[alert.settings.name("calls").name].push_back(scope_of(alert, topology, dependencies));
   }
   for (const TopologyCrew& crew : topology.crews) {
-    const std::vector<AlertScope>& alerts = by_crew[crew.name];
+    const std::vector<AlertWatchedComponents>& alerts = by_crew[crew.name];
     if (alerts.empty() || crew.settings.has("notices_after")) continue;
     for (std::size_t c = 0; c < topology.components.size(); ++c) {
-      const auto watches_component = [c](const AlertScope& scope) {
-        return scope.watched.count(c) > 0;
+      const auto watches_component = [c](const AlertWatchedComponents& scope) {
+        return scope.watched_components.count(c) > 0;
       };
       const auto first = std::ranges::find_if(alerts, watches_component);
-      const bool is_detected_alone = std::ranges::any_of(
-          alerts, [c](const AlertScope& scope) { return scope.detected_alone.count(c) > 0; });
+      const bool is_detected_alone =
+          std::ranges::any_of(alerts, [c](const AlertWatchedComponents& scope) {
+            return scope.components_detected_alone.count(c) > 0;
+          });
       if (first == alerts.end() || is_detected_alone ||
           !is_repaired_by(crew.name, topology.components[c])) {
         continue;
       }
-      const std::string name = topology.components[c].short_name();
+      const std::string name = topology.components[c].declared_name();
       diagnostics.add_warning(
           first->alert->span,
           fmt::format("'{}' may fail and nobody hears of it: alert '{}' need not fire "
@@ -171,7 +178,7 @@ void warn_about_alerts(const Topology& topology, Diagnostics& diagnostics) {
   }
 }
 
-std::vector<LocatedName> crews_in_distributions(const ResolvedDocument& resolved) {
+std::vector<LocatedName> crews_named_in_distributions(const ResolvedDocument& resolved) {
   std::vector<LocatedName> crews;
   resolved.for_each_setting([&](const std::string&, const Setting& setting) {
     if (!setting.crew.name.empty()) crews.push_back(setting.crew);
@@ -182,31 +189,33 @@ std::vector<LocatedName> crews_in_distributions(const ResolvedDocument& resolved
 std::set<std::string> crews_in_use(const ResolvedDocument& resolved) {
   std::set<std::string> crews;
   resolved.for_each_setting([&](const std::string& key, const Setting& setting) {
-    crews.insert(key == "crew" ? setting.text : setting.crew.name);
+    crews.insert(key == "crew" ? setting.source_text : setting.crew.name);
   });
   return crews;
 }
 
-void Loader::read_alerts() {
-  for (const ResolvedMap& entry : resolved_.maps("alerts")) {
+void TopologyBuilder::read_alerts() {
+  for (const ResolvedEntry& entry : document_.section_entries("alerts")) {
     if (entry.settings->has("watches") && entry.settings->has("calls")) read_alert(entry);
   }
   std::set<std::string> alerted_crews;
   for (const TopologyAlert& alert : topology_.alerts)
     alerted_crews.insert(alert.settings.name("calls").name);
   std::set<std::string> on_call_crews = alerted_crews;
-  for (const LocatedName& crew : crews_in_distributions(resolved_)) on_call_crews.insert(crew.name);
+  for (const LocatedName& crew : crews_named_in_distributions(document_))
+    on_call_crews.insert(crew.name);
   for (TopologyCrew& crew : topology_.crews) {
     const Settings& s = crew.settings;
-    crew.is_on_call = on_call_crews.count(crew.name) > 0 || s.has("response") || s.has("diagnosis");
+    crew.is_paged_or_has_non_repair_tasks =
+        on_call_crews.count(crew.name) > 0 || s.has("response") || s.has("diagnosis");
     if (alerted_crews.contains(crew.name)) continue;
-    diagnostics_.add_no_effect(
+    diagnostics_.add_ineffective_key_error(
         s, "notices_after",
         fmt::format("no alert calls crew '{}', which knows of everything at once", crew.name));
   }
 }
 
-void Loader::read_alert(const ResolvedMap& entry) {
+void TopologyBuilder::read_alert(const ResolvedEntry& entry) {
   const Settings& s = *entry.settings;
   TopologyAlert alert{entry.name.name, s, entry.name.span, {}, {}, {}};
   const char* metric = nullptr;
@@ -228,14 +237,15 @@ void Loader::read_alert(const ResolvedMap& entry) {
       alert.watched_services.push_back(
           static_cast<std::size_t>(service - topology_.services.begin()));
     } else {
-      const std::vector<EntityRef> targets = resolve_selector(name);
+      const std::vector<ComponentOrGroupRef> targets = resolve_selector(name);
       if (targets.empty()) continue;
-      alert.watched_entities.insert(alert.watched_entities.end(), targets.begin(), targets.end());
+      alert.watched_components_and_groups.insert(alert.watched_components_and_groups.end(),
+                                                 targets.begin(), targets.end());
     }
     if (metric != nullptr) check_alert_metric(alert, name, metric);
   }
   for (const LocatedName& name : s.names("needs")) {
-    if (const std::optional<EntityRef> ref = resolve_dependency(name, true))
+    if (const std::optional<ComponentOrGroupRef> ref = resolve_dependency(name, true))
       alert.dependencies.push_back(*ref);
   }
   const std::string& crew = s.name("calls").name;
@@ -243,26 +253,28 @@ void Loader::read_alert(const ResolvedMap& entry) {
   if (paged_crew != topology_.crews.end() && !paged_crew->settings.has("notices_after"))
     check_alert_dependencies(alert, crew);
   if (s.is_explicit("timeout") && s.number("timeout") > s.number("scrape")) {
-    diagnostics_.add_error(s.at("timeout").span, "'timeout' is longer than 'scrape'",
-                           "write " + s.at("scrape").text);
+    diagnostics_.add_error(s.at("timeout").value_span, "'timeout' is longer than 'scrape'",
+                           "write " + s.at("scrape").source_text);
   }
   if (s.has("false_alarms") && !(s.distribution("false_alarms")->mean() > 0)) {
-    diagnostics_.add_error(s.at("false_alarms").span, "'false_alarms' is 0; expected more than 0");
+    diagnostics_.add_error(s.at("false_alarms").value_span,
+                           "'false_alarms' is 0; expected more than 0");
   }
   topology_.alerts.push_back(std::move(alert));
 }
 
 /// Reports a watched component whose failure also takes the alert down, and so goes undetected.
-void Loader::check_alert_dependencies(const TopologyAlert& alert, const std::string& crew) {
-  const FatalDependencies dependencies(topology_);
-  const std::set<std::size_t> watched = dependencies.watched_components(alert);
-  for (const EntityRef need : alert.dependencies) {
+void TopologyBuilder::check_alert_dependencies(const TopologyAlert& alert,
+                                               const std::string& crew) {
+  const SinglePointOfFailureFinder dependencies(topology_);
+  const std::set<std::size_t> watched = dependencies.hard_dependencies_of_alert_targets(alert);
+  for (const ComponentOrGroupRef need : alert.dependencies) {
     for (const std::size_t c : dependencies.single_points_of_failure(need)) {
       const TopologyComponent& component = topology_.components[c];
       if (watched.count(c) == 0 || !is_repaired_by(crew, component)) continue;
-      const std::string name = component.short_name();
+      const std::string name = component.declared_name();
       diagnostics_.add_error(
-          alert.settings.at("needs").span,
+          alert.settings.at("needs").value_span,
           fmt::format("alert '{}' cannot tell of a failure of '{}', which takes down "
                       "what it needs: nobody would ever hear of it",
                       alert.name, name),
@@ -273,15 +285,16 @@ void Loader::check_alert_dependencies(const TopologyAlert& alert, const std::str
 }
 
 /// Checks that the watched group or service provides `metric`.
-void Loader::check_alert_metric(const TopologyAlert& alert, const LocatedName& name,
-                                const char* metric) {
+void TopologyBuilder::check_alert_metric(const TopologyAlert& alert, const LocatedName& name,
+                                         const char* metric) {
   const bool needs_group = is_group_metric(metric);
   bool has_metric = false;
-  if (needs_group && !alert.watched_entities.empty() && alert.watched_entities.back().is_group) {
-    const std::size_t g = alert.watched_entities.back().index;
+  if (needs_group && !alert.watched_components_and_groups.empty() &&
+      alert.watched_components_and_groups.back().is_group) {
+    const std::size_t g = alert.watched_components_and_groups.back().index;
     const TopologyGroup& group = topology_.groups[g];
-    has_metric =
-        std::string_view(metric) == "lag_above" ? can_lag(group) : topology_.offered_per_s(g) > 0;
+    has_metric = std::string_view(metric) == "lag_above" ? can_have_replication_lag(group)
+                                                         : topology_.requests_per_s_through(g) > 0;
   } else if (!needs_group && !alert.watched_services.empty()) {
     const TopologyService& service = topology_.services[alert.watched_services.back()];
     has_metric = service.name == name.name && service.has_workload();
@@ -294,7 +307,7 @@ void Loader::check_alert_metric(const TopologyAlert& alert, const LocatedName& n
                   : needs_group                           ? "a group with a workload"
                                                           : "a service with a workload",
                   name.name),
-      watched_target_hint(topology_, name.name, metric));
+      missing_metric_hint(topology_, name.name, metric));
 }
 
 }  // namespace nines

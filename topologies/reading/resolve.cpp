@@ -19,7 +19,7 @@ namespace {
 
 constexpr std::size_t kMaxSampleFileBytes = 64U << 20U;
 
-FileReader make_file_reader(DataFiles& files) {
+FileReader make_file_reader(ReferencedDataFiles& files) {
   return [&files](const std::string& name,
                   std::string& error_message) -> std::optional<std::string> {
     const auto cached = files.contents.find(name);
@@ -60,7 +60,7 @@ std::string format_name_list(const YamlValue& node, const std::vector<std::strin
 }
 
 /// Returns a hint for a component, link, domain or stream whose value is not a map.
-std::string component_map_hint(const std::string& section, const YamlValue& value) {
+std::string hint_to_write_component_as_map(const std::string& section, const YamlValue& value) {
   if (const std::string corrected = suggest_flow_map(value.text); !corrected.empty())
     return "write " + corrected;
   if (section == "components") return "write {kind: node}";
@@ -73,32 +73,34 @@ std::string component_map_hint(const std::string& section, const YamlValue& valu
 }
 
 /// Returns the first component kind that belongs in `section`, or null if there is none.
-const ComponentKind* first_kind_in(const std::string& section) {
-  const auto it = std::ranges::find(all_kinds(), section, section_for_kind);
-  return it == all_kinds().end() ? nullptr : &*it;
+const ComponentKind* first_component_kind_in_section(const std::string& section) {
+  const auto it = std::ranges::find(all_component_kinds(), section, section_for_kind);
+  return it == all_component_kinds().end() ? nullptr : &*it;
 }
 
 /// True if the valid keys of an entry of `section` depend on its type, kind or policy.
-bool has_variant_schema(const std::string& section) {
-  return section == "types" || section == "groups" || first_kind_in(section) != nullptr;
+bool has_per_entry_schema(const std::string& section) {
+  return section == "types" || section == "groups" ||
+         first_component_kind_in_section(section) != nullptr;
 }
 
-class Resolver {
+class DocumentResolver {
  public:
-  Resolver(const YamlValue& root, Diagnostics& diagnostics, DataFiles& files)
+  DocumentResolver(const YamlValue& root, Diagnostics& diagnostics, ReferencedDataFiles& files)
       : root_(root),
         diagnostics_(diagnostics),
         checker_(diagnostics, make_file_reader(files)),
-        types_(root.find("types"), checker_, diagnostics) {}
+        type_resolver_(root.find("types"), checker_, diagnostics) {}
 
   ResolvedDocument resolve() {
     Settings top = read_top_level();
     for (const Parameter& p : document_schema().parameters) {
       // Types are merged into components; the title and the layout do not affect results.
-      if (!p.schema || p.key == "types") continue;
-      std::vector<ResolvedMap>& maps = resolved_.sections.emplace_back(ResolvedSection{&p}).maps;
+      if (!p.nested_schema || p.key == "types") continue;
+      std::vector<ResolvedEntry>& maps =
+          resolved_.sections.emplace_back(ResolvedSection{&p}).entries;
       if (const YamlValue* const node = root_.find(p.key);
-          node != nullptr && has_variant_schema(p.key)) {
+          node != nullptr && has_per_entry_schema(p.key)) {
         p.key == "groups" ? read_groups(*node, maps) : read_components(p.key, *node, maps);
       } else if (p.type != ValueType::map) {
         for (const TableEntry& entry : top.table(p.key)) {
@@ -108,39 +110,39 @@ class Resolver {
         maps.push_back({{}, std::make_shared<Settings>(top.map(p.key))});
       }
     }
-    types_.check_unused();
+    type_resolver_.check_unused_types();
     if (top.has("title")) read_title(top.at("title"));
     if (const YamlValue* const layout = root_.find("layout")) {
       for (const auto& [key, position] : layout->entries)
-        resolved_.layout_names.push_back({key.text, key.span});
+        resolved_.names_in_layout_section.push_back({key.text, key.span});
     }
-    for (const auto& [offset, range] : checker_.input_ranges())
-      resolved_.input_ranges.push_back(range);
-    read_inputs();
+    for (const auto& [offset, range] : checker_.uncertainty_ranges())
+      resolved_.uncertainty_ranges.push_back(range);
+    collect_inputs_and_citations();
     return std::move(resolved_);
   }
 
  private:
-  void read_inputs() {
+  void collect_inputs_and_citations() {
     Diagnostics unused_sources;
     resolved_.inputs = collect_inputs(root_, document_schema(), "", unused_sources);
-    resolved_.unused_source_warnings = unused_sources.sorted();
-    if (const YamlValue* const source = root_.find(kSourceKey))
-      resolved_.default_source = source->text;
-    for (const auto& [part, place] : types_.used_parts()) {
+    resolved_.unused_citation_warnings = unused_sources.sorted();
+    if (const YamlValue* const source = root_.find(kCitationKey))
+      resolved_.default_citation = source->text;
+    for (const auto& [part, place] : type_resolver_.used_catalogue_entries()) {
       append(resolved_.inputs, part->inputs);
-      resolved_.catalogue_uses.emplace(part->definition.span.begin, place);
+      resolved_.part_reference_by_catalogue_offset.emplace(part->definition.span.begin, place);
     }
   }
 
-  /// Checks and returns the top-level map, without the entries of sections with variant schemas.
+  /// Checks and returns the top-level map. Skips types, components and groups, checked later.
   Settings read_top_level() {
     MapSchema schema = document_schema();
     for (Parameter& p : schema.parameters)
-      p.is_required = p.is_required && !has_variant_schema(p.key);
+      p.is_required = p.is_required && !has_per_entry_schema(p.key);
     YamlValue shallow{.kind = root_.kind, .span = root_.span};
     for (const auto& [key, value] : root_.entries) {
-      const bool is_variant = has_variant_schema(key.text) && value.kind == YamlValue::Kind::map;
+      const bool is_variant = has_per_entry_schema(key.text) && value.kind == YamlValue::Kind::map;
       shallow.entries.push_back(
           {key, is_variant ? YamlValue{.kind = value.kind, .span = value.span} : value});
     }
@@ -149,7 +151,7 @@ class Resolver {
       const YamlValue* section = root_.find(key);
       // the schema already requires `services`
       if (section == nullptr && std::string_view(key) != "services") {
-        diagnostics_.add_missing_section(
+        diagnostics_.add_missing_section_error(
             {root_.span.begin, root_.span.begin + 1},
             fmt::format("a topology has no '{}'; expected a map of names", key));
       } else if (section != nullptr && section->entries.empty() &&
@@ -163,15 +165,16 @@ class Resolver {
   }
 
   void read_title(const Setting& title) {
-    resolved_.title = title.text;
+    resolved_.title = title.source_text;
     const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7F; };
-    if (std::ranges::none_of(title.text, is_control)) return;
-    diagnostics_.add_error(title.span, "a title is one line, without control characters");
+    if (std::ranges::none_of(title.source_text, is_control)) return;
+    diagnostics_.add_error(title.value_span, "a title is one line, without control characters");
   }
 
   void read_components(const std::string& section, const YamlValue& node,
-                       std::vector<ResolvedMap>& maps) {
-    const ComponentKind* const kind = section == "components" ? nullptr : first_kind_in(section);
+                       std::vector<ResolvedEntry>& maps) {
+    const ComponentKind* const kind =
+        section == "components" ? nullptr : first_component_kind_in_section(section);
     bool& has_invalid = resolved_.has_invalid_components;
     has_invalid = has_invalid || (node.kind != YamlValue::Kind::map && kind == nullptr);
     for (const auto& [key, value] : node.entries) {
@@ -190,7 +193,7 @@ class Resolver {
         diagnostics_.add_error(value.kind == YamlValue::Kind::null ? key.span : value.span,
                                fmt::format("{} '{}' is {}; expected a map", noun_for_kind(kind),
                                            key.text, value.describe()),
-                               component_map_hint(section, value));
+                               hint_to_write_component_as_map(section, value));
         continue;
       }
       if (component_count_ + names.size() > kMaxComponents) {
@@ -198,24 +201,24 @@ class Resolver {
         return;
       }
       component_count_ += names.size();
-      ResolvedMap map = types_.resolve_component(key, value, kind);
+      ResolvedEntry map = type_resolver_.resolve_component(key, value, kind);
       for (const std::string& name : names) {
         map.name.name = name;
         maps.push_back(map);
-        ++map.index_in_range;
+        ++map.index_in_name_range;
       }
     }
   }
 
-  void read_groups(const YamlValue& node, std::vector<ResolvedMap>& maps) {
+  void read_groups(const YamlValue& node, std::vector<ResolvedEntry>& maps) {
     for (const auto& [key, value] : node.entries) {
       checker_.check_name(key);
-      resolved_.group_names.push_back(key.text);
+      resolved_.declared_group_names.push_back(key.text);
       if (value.kind != YamlValue::Kind::map) {
         diagnostics_.add_error(
             value.kind == YamlValue::Kind::null ? key.span : value.span,
             fmt::format("group '{}' is {}; expected a map", key.text, value.describe()),
-            group_map_hint(value));
+            hint_to_write_group_as_map(value));
         continue;
       }
       const YamlValue* const policy_name = value.find("policy");
@@ -229,11 +232,11 @@ class Resolver {
     }
   }
 
-  std::string group_map_hint(const YamlValue& value) const {
+  std::string hint_to_write_group_as_map(const YamlValue& value) const {
     if (const std::string corrected = suggest_flow_map(value.text); !corrected.empty())
       return "write " + corrected;
     std::vector<std::string> members;
-    for (const ResolvedMap& map : resolved_.maps("components")) {
+    for (const ResolvedEntry& map : resolved_.section_entries("components")) {
       if (map.kind == nullptr || map.kind->role != NetworkRole::client)
         members.push_back(map.name.name);
     }
@@ -244,15 +247,16 @@ class Resolver {
   const YamlValue& root_;
   Diagnostics& diagnostics_;
   SchemaChecker checker_;
-  TypeResolver types_;
+  ComponentTypeResolver type_resolver_;
   ResolvedDocument resolved_;
   std::size_t component_count_ = 0;
 };
 
 }  // namespace
 
-ResolvedDocument resolve(const YamlValue& root, Diagnostics& diagnostics, DataFiles& files) {
-  return Resolver(root, diagnostics, files).resolve();
+ResolvedDocument resolve_document(const YamlValue& root, Diagnostics& diagnostics,
+                                  ReferencedDataFiles& files) {
+  return DocumentResolver(root, diagnostics, files).resolve();
 }
 
 }  // namespace nines

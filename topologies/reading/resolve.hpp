@@ -6,6 +6,7 @@
 namespace nines {
 
 /// Returns the resolved document. Invalid values are reported to `diagnostics` and omitted.
-ResolvedDocument resolve(const YamlValue& root, Diagnostics& diagnostics, DataFiles& files);
+ResolvedDocument resolve_document(const YamlValue& root, Diagnostics& diagnostics,
+                                  ReferencedDataFiles& files);
 
 }  // namespace nines

@@ -15,7 +15,7 @@ namespace {
 const MapSchema& schema_for_kind(const ComponentKind& kind) {
   static const std::map<std::string, MapSchema> schemas = [] {
     std::map<std::string, MapSchema> result;
-    for (const ComponentKind& other_kind : all_kinds()) {
+    for (const ComponentKind& other_kind : all_component_kinds()) {
       MapSchema schema = other_kind.schema;
       if (section_for_kind(other_kind) == "components") {
         schema.parameters.push_back(*find_parameter(component_schema(), "kind"));
@@ -39,18 +39,18 @@ void erase_key(YamlValue& map, const std::string& key) {
 }
 
 /// Whether the keys of a map belong to the language or are user-defined, like failure mode names.
-enum class KeyOrigin : unsigned char { built_in, user_defined };
+enum class BuiltInOrUserKeys : unsigned char { built_in, user_defined };
 
 /// Merges `overrides` into `base` recursively. `null` keeps the base value, `none` is left for
 /// `drop_none_values`, and one of several exclusive keys (`mttf`, `afr`, …) replaces the others.
 YamlValue deep_merge(const YamlValue& base, const YamlValue& overrides,
-                     KeyOrigin origin = KeyOrigin::built_in) {
+                     BuiltInOrUserKeys origin = BuiltInOrUserKeys::built_in) {
   if (overrides.kind != YamlValue::Kind::map || base.kind != YamlValue::Kind::map) return overrides;
   YamlValue result = base;
   result.span = overrides.span;
   for (const auto& [key, value] : overrides.entries) {
-    if (is_explicit_null(value) && origin == KeyOrigin::built_in) continue;
-    for (const auto& exclusive_keys : failure_mode_schema()->exactly_one_of) {
+    if (is_explicit_null(value) && origin == BuiltInOrUserKeys::built_in) continue;
+    for (const auto& exclusive_keys : failure_mode_schema()->exactly_one_of_keys) {
       if (std::ranges::find(exclusive_keys, key.text) == exclusive_keys.end()) continue;
       for (const std::string& other : exclusive_keys) {
         if (other != key.text) erase_key(result, other);
@@ -63,7 +63,8 @@ YamlValue deep_merge(const YamlValue& base, const YamlValue& overrides,
       result.entries.push_back({key, value});
     } else {
       YamlValue combined = deep_merge(
-          it->value, value, key.text == "failures" ? KeyOrigin::user_defined : KeyOrigin::built_in);
+          it->value, value,
+          key.text == "failures" ? BuiltInOrUserKeys::user_defined : BuiltInOrUserKeys::built_in);
       *it = {key, std::move(combined)};
     }
   }
@@ -82,14 +83,14 @@ void drop_none_values(YamlValue& node) {
   for (auto& [key, value] : node.entries) drop_none_values(value);
 }
 
-/// MTTR of a mode that gives only `availability`. Arbitrary: it affects only the outage count.
+/// MTTR of a failure mode that sets only `availability`. Arbitrary: affects only the outage count.
 constexpr const char* kDefaultMttr = "1h";
 
 /// True if the failure mode has an `availability` but no repair time.
 bool needs_default_mttr(const MapEntry& mode) {
   const auto has = [&](const std::string& key) { return mode.value.find(key) != nullptr; };
   return has("availability") &&
-         std::ranges::none_of(failure_mode_schema()->exactly_one_of.back(), has);
+         std::ranges::none_of(failure_mode_schema()->exactly_one_of_keys.back(), has);
 }
 
 bool any_needs_default_mttr(const YamlValue& component) {
@@ -101,19 +102,19 @@ void add_default_mttr(YamlValue& component) {
   for (auto& [key, failures] : component.entries) {
     for (MapEntry& mode : failures.entries) {
       if (key.text != "failures" || !needs_default_mttr(mode)) continue;
-      const SourceSpan place = mode.key.span;
-      mode.value.entries.push_back({{YamlValue::Kind::scalar, "mttr", false, place},
-                                    {YamlValue::Kind::scalar, kDefaultMttr, false, place}});
+      const SourceSpan span = mode.key.span;
+      mode.value.entries.push_back({{YamlValue::Kind::scalar, "mttr", false, span},
+                                    {YamlValue::Kind::scalar, kDefaultMttr, false, span}});
     }
   }
 }
 
-YamlValue merge_ancestors(const YamlValue& type, const YamlValue& types, int depth) {
-  constexpr int kMaxDepth = 100;  // `like` may form a cycle
+YamlValue merge_inherited_types(const YamlValue& type, const YamlValue& types, int depth) {
+  constexpr int kMaxDepth = 100;  // type inheritance (`like`) may form a cycle
   const YamlValue* const like = type.find("like");
   const YamlValue* const parent = like == nullptr ? nullptr : types.find(like->text);
   if (parent == nullptr || depth == kMaxDepth) return type;
-  return extend_type(merge_ancestors(*parent, types, depth + 1), type);
+  return extend_type(merge_inherited_types(*parent, types, depth + 1), type);
 }
 
 }  // namespace
@@ -125,12 +126,13 @@ YamlValue extend_type(const YamlValue& base, const YamlValue& type) {
 }
 
 YamlValue flatten_type(const YamlValue& type, const YamlValue& types) {
-  YamlValue flattened = merge_ancestors(type, types, 0);
+  YamlValue flattened = merge_inherited_types(type, types, 0);
   drop_none_values(flattened);
   return flattened;
 }
 
-TypeResolver::TypeResolver(const YamlValue* types, SchemaChecker& checker, Diagnostics& diagnostics)
+ComponentTypeResolver::ComponentTypeResolver(const YamlValue* types, SchemaChecker& checker,
+                                             Diagnostics& diagnostics)
     : checker_(checker), diagnostics_(diagnostics) {
   if (types == nullptr) return;
   for (const MapEntry& type : types->entries) {
@@ -146,7 +148,8 @@ TypeResolver::TypeResolver(const YamlValue* types, SchemaChecker& checker, Diagn
   }
 }
 
-YamlValue TypeResolver::resolve_type(const LocatedName& type, std::vector<std::string> chain) {
+YamlValue ComponentTypeResolver::resolve_type(const LocatedName& type,
+                                              std::vector<std::string> chain) {
   YamlValue empty;
   empty.kind = YamlValue::Kind::map;
   const auto it = types_.find(type.name);
@@ -175,23 +178,23 @@ YamlValue TypeResolver::resolve_type(const LocatedName& type, std::vector<std::s
   return result;
 }
 
-YamlValue TypeResolver::merge_catalogue_part(const YamlValue& map) {
+YamlValue ComponentTypeResolver::merge_catalogue_part(const YamlValue& map) {
   const YamlValue* const name = map.find("part");
   if (name == nullptr || name->kind != YamlValue::Kind::scalar || is_none_keyword(*name))
     return map;
-  if (const CatalogueEntry* const part = find_catalogue_entry(name->text)) {
-    used_parts_.emplace(part, name->span);
+  if (const PartsCatalogueEntry* const part = find_catalogue_entry(name->text)) {
+    used_catalogue_entries_.emplace(part, name->span);
     return deep_merge(part->definition, map);
   }
   std::vector<std::string> names;
-  for (const CatalogueEntry& part : catalogue_entries()) names.push_back(part.name);
+  for (const PartsCatalogueEntry& part : catalogue_entries()) names.push_back(part.name);
   diagnostics_.add_error(name->span, fmt::format("the catalogue has no part '{}'", name->text),
                          suggestion_for(name->text, names));
   return map;
 }
 
-ResolvedMap TypeResolver::resolve_component(const YamlValue& key, const YamlValue& value,
-                                            const ComponentKind* kind) {
+ResolvedEntry ComponentTypeResolver::resolve_component(const YamlValue& key, const YamlValue& value,
+                                                       const ComponentKind* kind) {
   const YamlValue* const type = value.find("type");
   const bool has_type = type != nullptr && type->kind == YamlValue::Kind::scalar;
   const bool is_plain = !has_type && !contains_none(value) && value.find("part") == nullptr &&
@@ -208,7 +211,7 @@ ResolvedMap TypeResolver::resolve_component(const YamlValue& key, const YamlValu
   std::string description = fmt::format("{} '{}'", noun_for_kind(kind), key.text);
   if (const YamlValue* const kind_name = node.find("kind");
       kind == nullptr && kind_name != nullptr) {
-    kind = find_kind(kind_name->text);
+    kind = find_component_kind(kind_name->text);
     description = "a " + (kind != nullptr ? kind->schema.name : "component");
   }
   // Without a valid kind, use the generic schema, so that all errors are reported together.
@@ -218,14 +221,14 @@ ResolvedMap TypeResolver::resolve_component(const YamlValue& key, const YamlValu
           kind};
 }
 
-void TypeResolver::check_unused() {
+void ComponentTypeResolver::check_unused_types() {
   for (const auto& [name, type] : types_) {
     if (used_types_.count(name) != 0) continue;
     YamlValue resolved = merge_catalogue_part(resolve_type({name, type->key.span}, {}));
     drop_none_values(resolved);
     add_default_mttr(resolved);
     if (resolved.kind == YamlValue::Kind::map)
-      checker_.check_map(resolved, type_schema(), "a type");
+      checker_.check_map(resolved, component_type_schema(), "a type");
   }
 }
 

@@ -9,18 +9,20 @@
 
 namespace nines {
 
-class TypeResolver {
+class ComponentTypeResolver {
  public:
   /// `types` is the `types` section of the document, or null if there is none.
-  TypeResolver(const YamlValue* types, SchemaChecker& checker, Diagnostics& diagnostics);
+  ComponentTypeResolver(const YamlValue* types, SchemaChecker& checker, Diagnostics& diagnostics);
 
-  /// Returns a component merged with its type. `kind` is null if its own `kind` key decides.
-  ResolvedMap resolve_component(const YamlValue& key, const YamlValue& value,
-                                const ComponentKind* kind);
+  /// Returns a component merged with its type. Pass a null `kind` to use the `kind` key instead.
+  ResolvedEntry resolve_component(const YamlValue& key, const YamlValue& value,
+                                  const ComponentKind* kind);
   /// Validates the types that no component uses.
-  void check_unused();
+  void check_unused_types();
   /// Returns the catalogue entries used so far, each with the location of its first mention.
-  const std::map<const CatalogueEntry*, SourceSpan>& used_parts() const { return used_parts_; }
+  const std::map<const PartsCatalogueEntry*, SourceSpan>& used_catalogue_entries() const {
+    return used_catalogue_entries_;
+  }
 
  private:
   /// Returns `type` merged with its `like` ancestors. An unknown or cyclic type counts as empty.
@@ -32,7 +34,7 @@ class TypeResolver {
   Diagnostics& diagnostics_;
   std::map<std::string, const MapEntry*> types_;
   std::set<std::string> used_types_;
-  std::map<const CatalogueEntry*, SourceSpan> used_parts_;
+  std::map<const PartsCatalogueEntry*, SourceSpan> used_catalogue_entries_;
 };
 
 /// Returns `type`, without its `like` key, merged over `base`.

@@ -20,7 +20,7 @@ namespace {
 
 /// Returns the kind and name of `component` for messages: "domain 'rack-a'", "link 'trunk'".
 std::string display_name(const TopologyComponent& component) {
-  return fmt::format("{} '{}'", component.kind->schema.name, component.short_name());
+  return fmt::format("{} '{}'", component.kind->schema.name, component.declared_name());
 }
 
 bool has_failure_mode(const TopologyComponent& component, const std::string& name) {
@@ -32,7 +32,7 @@ void check_failure_mode(const TopologyComponent& component, const Settings& mode
                         Diagnostics& diagnostics) {
   if (!component.settings->has_or_invalid("capacity")) {
     const bool supports_capacity = find_parameter(component.kind->schema, "capacity") != nullptr;
-    diagnostics.add_no_effect(
+    diagnostics.add_ineffective_key_error(
         mode, "degraded",
         supports_capacity ? fmt::format("'{}' has no 'capacity'", component.name)
                           : fmt::format("a {} has no capacity", component.kind->schema.name),
@@ -54,47 +54,49 @@ void check_failure_mode(const TopologyComponent& component, const Settings& mode
                                       component.name, component.kind->schema.name));
   }
   for (const char* key : {"effect", "repair", "degraded", "destroys_data", "availability"}) {
-    diagnostics.add_no_effect(mode, key,
-                              "a strike is over at once; those whom it strikes are repaired");
+    diagnostics.add_ineffective_key_error(
+        mode, key, "a strike is over at once; those whom it strikes are repaired");
   }
 }
 
 void check_keys_have_an_effect(const Topology& topology, const TopologyComponent& component,
-                               const std::set<std::size_t>& forced_to_fail,
+                               const std::set<std::size_t>& scripted_or_fenced,
                                Diagnostics& diagnostics) {
   const Settings& s = *component.settings;
   const auto index = static_cast<std::size_t>(&component - topology.components.data());
-  if (component.failure_modes().empty() && !forced_to_fail.contains(index)) {
+  if (component.failure_modes().empty() && !scripted_or_fenced.contains(index)) {
     const std::string reason = fmt::format("'{}' cannot fail", component.name);
-    diagnostics.add_no_effect(s, "age", reason);
-    if (!has_power_source(topology, component)) diagnostics.add_no_effect(s, "restart", reason);
-    if (s.has("cost")) diagnostics.add_no_effect(s.map("cost"), "repair", reason);
+    diagnostics.add_ineffective_key_error(s, "age", reason);
+    if (!depends_on_failure_domain(topology, component))
+      diagnostics.add_ineffective_key_error(s, "restart", reason);
+    if (s.has("cost")) diagnostics.add_ineffective_key_error(s.map("cost"), "repair", reason);
   }
   if (s.has("cost") && !s.map("cost").has_or_invalid("buy")) {
-    diagnostics.add_no_effect(s.map("cost"), "owned", "there is no 'buy' beside it");
+    diagnostics.add_ineffective_key_error(s.map("cost"), "owned", "there is no 'buy' beside it");
   }
   if (s.is_explicit("maxconn") && !s.has_or_invalid("capacity")) {
-    diagnostics.add_no_effect(s, "maxconn", fmt::format("'{}' has no 'capacity'", component.name),
-                              "write capacity: 150/s beside it");
+    diagnostics.add_ineffective_key_error(s, "maxconn",
+                                          fmt::format("'{}' has no 'capacity'", component.name),
+                                          "write capacity: 150/s beside it");
   }
   for (const TableEntry& mode : component.failure_modes())
     check_failure_mode(component, mode.settings, diagnostics);
 }
 
 /// Reports `destroys_data` on components that are in no group that stores data.
-void check_destroys_data(const Topology& topology, Diagnostics& diagnostics) {
+void check_data_loss_modes(const Topology& topology, Diagnostics& diagnostics) {
   std::set<std::size_t> data_holders;
   for (const TopologyGroup& group : topology.groups) {
     if (!group.policy->stores_data) continue;
     for (const std::size_t c : group.component_members()) data_holders.insert(c);
   }
-  std::set<std::uint32_t> reported;  // source offsets, so that a range is reported once
+  std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     if (data_holders.contains(c)) continue;
     for (const TableEntry& mode : topology.components[c].failure_modes()) {
       if (!mode.settings.boolean("destroys_data")) continue;
-      if (!reported.insert(mode.settings.at("destroys_data").span.begin).second) continue;
-      diagnostics.add_no_effect(
+      if (!reported.insert(mode.settings.at("destroys_data").value_span.begin).second) continue;
+      diagnostics.add_ineffective_key_error(
           mode.settings, "destroys_data",
           fmt::format("'{}' is in no group that copies data (raid, primary_replica, quorum, queue)",
                       topology.components[c].name));
@@ -102,20 +104,20 @@ void check_destroys_data(const Topology& topology, Diagnostics& diagnostics) {
   }
 }
 
-void check_domains(const Topology& topology, Diagnostics& diagnostics) {
+void check_failure_domains(const Topology& topology, Diagnostics& diagnostics) {
   const auto members = topology.members_by_domain();
-  const std::set<EntityRef> dependencies = topology.dependency_targets();
+  const std::set<ComponentOrGroupRef> dependencies = topology.depended_on_components_and_groups();
   for (std::size_t d = 0; d < topology.components.size(); ++d) {
     const TopologyComponent& domain = topology.components[d];
     if (!domain.has_network_role(NetworkRole::domain)) continue;
     const auto inside = members.find(d);
     if (inside == members.end() && !dependencies.contains({false, d})) {
-      const TopologyComponent* const node = first_end_point(topology);
-      diagnostics.add_unused_entry(
+      const TopologyComponent* const node = first_server_node(topology);
+      diagnostics.add_unused_entry_error(
           domain.span, fmt::format("{} has no members, and nothing needs it", display_name(domain)),
-          node == nullptr
-              ? ""
-              : fmt::format("write domain: {} in component '{}'", domain.short_name(), node->name));
+          node == nullptr ? ""
+                          : fmt::format("write domain: {} in component '{}'",
+                                        domain.declared_name(), node->name));
       continue;
     }
     for (const TableEntry& mode : domain.failure_modes()) {
@@ -128,7 +130,7 @@ void check_domains(const Topology& topology, Diagnostics& diagnostics) {
           });
       if (!any_has_mode) {
         diagnostics.add_error(
-            struck_mode.span,
+            struck_mode.value_span,
             fmt::format("no member of {} has a failure mode '{}'", display_name(domain), name));
       }
     }
@@ -136,9 +138,9 @@ void check_domains(const Topology& topology, Diagnostics& diagnostics) {
 }
 
 /// Detects cycles and excessive depth among domains, hosts, nested groups and dependencies.
-class CycleChecker {
+class DependencyCycleChecker {
  public:
-  CycleChecker(const Topology& topology, Diagnostics& diagnostics)
+  DependencyCycleChecker(const Topology& topology, Diagnostics& diagnostics)
       : topology_(topology), diagnostics_(diagnostics) {}
 
   bool is_acyclic() {
@@ -148,14 +150,14 @@ class CycleChecker {
   }
 
  private:
-  void report(EntityRef ref, std::string message) {
-    const SourceSpan place =
+  void report(ComponentOrGroupRef ref, std::string message) {
+    const SourceSpan span =
         ref.is_group ? topology_.groups[ref.index].span : topology_.components[ref.index].span;
-    diagnostics_.add_error(place, std::move(message));
+    diagnostics_.add_error(span, std::move(message));
     has_error_ = true;
   }
 
-  void visit(EntityRef ref) {
+  void visit(ComponentOrGroupRef ref) {
     const std::string& name = topology_.name_of(ref);
     std::string cycle;
     for (auto it = std::ranges::find(stack_, ref); it != stack_.end(); ++it)
@@ -172,15 +174,15 @@ class CycleChecker {
     stack_.push_back(ref);
     const auto visit_all = [&](const std::vector<AnyOfDependency>& clauses) {
       for (const AnyOfDependency& clause : clauses) {
-        for (const EntityRef other : clause) visit(other);
+        for (const ComponentOrGroupRef other : clause) visit(other);
       }
     };
     if (ref.is_group) {
-      for (const EntityRef member : topology_.groups[ref.index].members) visit(member);
+      for (const ComponentOrGroupRef member : topology_.groups[ref.index].members) visit(member);
       visit_all(topology_.groups[ref.index].dependencies);
     } else {
-      for (const std::size_t d : topology_.components[ref.index].domains) visit({false, d});
-      for (const std::size_t h : topology_.components[ref.index].hosts) visit({false, h});
+      for (const std::size_t d : topology_.components[ref.index].failure_domains) visit({false, d});
+      for (const std::size_t h : topology_.components[ref.index].candidate_hosts) visit({false, h});
       visit_all(topology_.components[ref.index].dependencies);
     }
     stack_.pop_back();
@@ -190,40 +192,40 @@ class CycleChecker {
 
   const Topology& topology_;
   Diagnostics& diagnostics_;
-  std::vector<EntityRef> stack_;
-  std::set<EntityRef> visited_;
+  std::vector<ComponentOrGroupRef> stack_;
+  std::set<ComponentOrGroupRef> visited_;
   bool has_error_ = false;
 };
 
 /// Reports storage that nothing depends on, a mistake that is easy to miss in a diagram.
-void check_storage(const Topology& topology, Diagnostics& diagnostics) {
-  std::set<EntityRef> used = topology.dependency_targets();
-  std::set<EntityRef> group_members;
+void check_storage_is_used(const Topology& topology, Diagnostics& diagnostics) {
+  std::set<ComponentOrGroupRef> used = topology.depended_on_components_and_groups();
+  std::set<ComponentOrGroupRef> group_members;
   for (const TopologyComponent& component : topology.components) {
-    for (const auto& [mode, start] : component.repair_conditions)
+    for (const auto& [mode, start] : component.repair_preconditions_by_mode)
       used.insert(start.prerequisites.begin(), start.prerequisites.end());
   }
   for (const TopologyAlert& alert : topology.alerts)
     used.insert(alert.dependencies.begin(), alert.dependencies.end());
   for (const TopologyGroup& group : topology.groups) {
-    if (group.witness) used.insert({false, *group.witness});
+    if (group.quorum_witness) used.insert({false, *group.quorum_witness});
     if (group.backed_up_by) used.insert(*group.backed_up_by);
     group_members.insert(group.members.begin(), group.members.end());
   }
-  std::set<std::uint32_t> reported;  // source offsets, so that a range is reported once
+  std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
     if (!component.has_network_role(NetworkRole::storage)) continue;
     if (!group_members.contains({false, c}) && component.settings->has("capacity") &&
         reported.insert(component.span.begin).second) {
-      diagnostics.add_no_effect(
+      diagnostics.add_ineffective_key_error(
           *component.settings, "capacity",
           fmt::format("no request passes {}; it is in no group", display_name(component)));
     }
     if (used.contains({false, c}) || group_members.contains({false, c})) continue;
     if (!reported.insert(component.span.begin).second) continue;
-    const TopologyComponent* const node = first_end_point(topology);
-    diagnostics.add_unused_entry(
+    const TopologyComponent* const node = first_server_node(topology);
+    diagnostics.add_unused_entry_error(
         component.span, fmt::format("nothing needs {}", display_name(component)),
         node == nullptr
             ? ""
@@ -233,11 +235,11 @@ void check_storage(const Topology& topology, Diagnostics& diagnostics) {
 
 /// Returns the first component that occurs twice under `ref`, including nested groups, or nullopt.
 /// Adds the components visited before it to `leaves`.
-std::optional<std::size_t> find_duplicate_member(const Topology& topology, EntityRef ref,
+std::optional<std::size_t> find_duplicate_member(const Topology& topology, ComponentOrGroupRef ref,
                                                  std::set<std::size_t>& leaves) {
   if (!ref.is_group)
     return leaves.insert(ref.index).second ? std::nullopt : std::optional(ref.index);
-  for (const EntityRef member : topology.groups[ref.index].members) {
+  for (const ComponentOrGroupRef member : topology.groups[ref.index].members) {
     if (const auto duplicate = find_duplicate_member(topology, member, leaves)) return duplicate;
   }
   return std::nullopt;
@@ -247,29 +249,31 @@ std::optional<std::size_t> find_duplicate_member(const Topology& topology, Entit
 void check_network(const Topology& topology, Diagnostics& diagnostics) {
   const bool any_workload = std::ranges::any_of(topology.services, &TopologyService::has_workload);
   const std::set<std::size_t> linked = topology.link_endpoints();
-  std::set<std::uint32_t> reported;  // source offsets, so that a range is reported once
+  std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
   for (const TopologyComponent& component : topology.components) {
     const auto c = static_cast<std::size_t>(&component - topology.components.data());
     const Settings& s = *component.settings;
     if (!any_workload) {
-      diagnostics.add_no_effect(s, "latency",
-                                "no service has a workload, so there is no response time");
+      diagnostics.add_ineffective_key_error(
+          s, "latency", "no service has a workload, so there is no response time");
     }
     if (component.has_network_role(NetworkRole::forwarder) && linked.count(c) == 0 &&
         reported.insert(component.span.begin).second) {
-      diagnostics.add_unused_entry(component.span,
-                                   fmt::format("{} '{}' has no link, so it forwards nothing",
-                                               component.kind->schema.name, component.name),
-                                   link_hint(topology, component, topology.services.front()));
+      diagnostics.add_unused_entry_error(
+          component.span,
+          fmt::format("{} '{}' has no link, so it forwards nothing", component.kind->schema.name,
+                      component.name),
+          missing_link_hint(topology, component, topology.services.front()));
     }
-    if (s.boolean("forwards") && linked.count(c) == 0 && component.index_in_range == 0) {
-      diagnostics.add_no_effect(s, "forwards", fmt::format("'{}' has no link", component.name));
+    if (s.boolean("forwards") && linked.count(c) == 0 && component.index_in_name_range == 0) {
+      diagnostics.add_ineffective_key_error(s, "forwards",
+                                            fmt::format("'{}' has no link", component.name));
     }
   }
-  check_storage(topology, diagnostics);
+  check_storage_is_used(topology, diagnostics);
   if (!topology.has_links()) return;
   for (const TopologyService& service : topology.services) {
-    std::set<std::size_t> required{service.client};
+    std::set<std::size_t> required{service.client_component};
     for (const std::size_t g : service.groups()) {
       for (const std::size_t leaf : topology.leaf_components({true, g})) required.insert(leaf);
     }
@@ -280,7 +284,7 @@ void check_network(const Topology& topology, Diagnostics& diagnostics) {
     };
     std::ranges::for_each(on_the_path, add_needs);
     for (std::size_t i = 0; i < pending.size(); ++i) {
-      for (const EntityRef ref : AnyOfDependency(pending[i])) {
+      for (const ComponentOrGroupRef ref : AnyOfDependency(pending[i])) {
         for (const std::size_t leaf : topology.leaf_components(ref)) {
           if (topology.components[leaf].is_network_node() && required.insert(leaf).second)
             add_needs(leaf);
@@ -296,29 +300,30 @@ void check_network(const Topology& topology, Diagnostics& diagnostics) {
       diagnostics.add_error(
           component.span,
           fmt::format("'{}' has no link, and service '{}' needs it", component.name, service.name),
-          link_hint(topology, component, service));
+          missing_link_hint(topology, component, service));
     }
   }
 }
 
-void check_load(const TopologyService& service, Diagnostics& diagnostics) {
+void check_workload_settings(const TopologyService& service, Diagnostics& diagnostics) {
   const Settings& s = service.settings;
   for (const char* key : {"profile", "surges", "growth", "serves_at_least", "request_cost"}) {
     if (service.has_workload()) continue;
-    diagnostics.add_no_effect(s, key, fmt::format("service '{}' has no workload", service.name),
-                              "write workload: {reads: 380/s, writes: 20/s}");
+    diagnostics.add_ineffective_key_error(s, key,
+                                          fmt::format("service '{}' has no workload", service.name),
+                                          "write workload: {reads: 380/s, writes: 20/s}");
   }
   const std::vector<TableEntry>& profile = s.table("profile");
-  if (profile.empty() || !is_complete_profile(profile)) return;
+  if (profile.empty() || !has_all_profile_keys(profile)) return;
   std::optional<ProfileOverlap> overlap;
   const WeeklyProfile week = make_weekly_profile(profile, overlap);
   if (overlap) {
     diagnostics.add_error(
-        profile[overlap->second_entry].name.span,
+        profile[overlap->second_entry_index].name.span,
         fmt::format("'{}' and '{}' overlap, on {}; expected one load for every hour",
-                    profile[overlap->first_entry].name.name,
-                    profile[overlap->second_entry].name.name, overlap->start_text));
-  } else if (std::ranges::all_of(week.levels, [](double l) { return l == 0; })) {
+                    profile[overlap->first_entry_index].name.name,
+                    profile[overlap->second_entry_index].name.name, overlap->start_time_text));
+  } else if (std::ranges::all_of(week.distinct_levels, [](double l) { return l == 0; })) {
     diagnostics.add_error(s.at("profile").key_span, "a profile whose load is always 0 %");
   }
 }
@@ -327,8 +332,8 @@ void check_load(const TopologyService& service, Diagnostics& diagnostics) {
 void check_failure_times(const TopologyComponent& component, Diagnostics& diagnostics) {
   for (const TableEntry& mode : component.failure_modes()) {
     const Settings& s = mode.settings;
-    if (s.has("time_to_failure") && s.distribution("time_to_failure")->follows_calendar()) {
-      diagnostics.add_error(s.at("time_to_failure").span,
+    if (s.has("time_to_failure") && s.distribution("time_to_failure")->depends_on_start_time()) {
+      diagnostics.add_error(s.at("time_to_failure").value_span,
                             "a life has no hour at which it begins; 'hours' is for what people do");
     }
     if (!s.has("availability") || !s.has("time_to_repair")) continue;
@@ -340,49 +345,85 @@ void check_failure_times(const TopologyComponent& component, Diagnostics& diagno
 }
 
 /// True if `group` hosts components and is drained by maintenance or provisioning.
-bool drains_hosts(const Topology& topology, std::size_t group) {
+bool is_drained_host_group(const Topology& topology, std::size_t group) {
   const TopologyGroup& hosts = topology.groups[group];
-  return hosts_components(topology, hosts) &&
+  return is_host_group(topology, hosts) &&
          (hosts.settings.has("provisioning") ||
           std::ranges::any_of(topology.planned_work,
-                              [&](const PlannedWork& work) { return work.group == group; }));
+                              [&](const PlannedWork& work) { return work.target_group == group; }));
 }
 
 /// Reports crews, groups and clients that are never used, which is probably a mistake.
-void check_unused(const Topology& topology, Diagnostics& diagnostics) {
-  std::set<EntityRef> in_use = topology.dependency_targets();
+void check_unused_entries(const Topology& topology, Diagnostics& diagnostics) {
+  std::set<ComponentOrGroupRef> in_use = topology.depended_on_components_and_groups();
   for (const TopologyComponent& component : topology.components) {
     if (component.scheduler_group) in_use.insert({true, *component.scheduler_group});
   }
   for (const TopologyGroup& group : topology.groups) {
-    if (group.session_store) in_use.insert({true, *group.session_store});
+    if (group.session_store_group) in_use.insert({true, *group.session_store_group});
     in_use.insert(group.members.begin(), group.members.end());
   }
   for (const TopologyService& service : topology.services) {
-    in_use.insert({false, service.client});
+    in_use.insert({false, service.client_component});
     for (const std::size_t g : service.groups()) in_use.insert({true, g});
   }
-  const std::set<std::string> busy_crews = crews_in_use(*topology.resolved);
+  const std::set<std::string> busy_crews = crews_in_use(*topology.resolved_document);
   const bool any_failure = std::ranges::any_of(
       topology.components, [](const TopologyComponent& c) { return !c.failure_modes().empty(); });
   for (const TopologyCrew& crew : topology.crews) {
     if (busy_crews.count(crew.name) != 0) continue;
-    diagnostics.add_unused_entry(
+    diagnostics.add_unused_entry_error(
         crew.span, fmt::format("crew '{}' repairs nothing", crew.name),
         any_failure ? fmt::format("write repair: {{crew: {}}} in a failure mode", crew.name) : "");
   }
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     if (in_use.contains({true, g}) || topology.services.empty()) continue;
-    if (drains_hosts(topology, g)) continue;
-    diagnostics.add_unused_entry(topology.groups[g].span, fmt::format("group '{}' is in no service",
-                                                                      topology.groups[g].name));
+    if (is_drained_host_group(topology, g)) continue;
+    diagnostics.add_unused_entry_error(
+        topology.groups[g].span,
+        fmt::format("group '{}' is in no service", topology.groups[g].name));
   }
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
     if (!component.has_network_role(NetworkRole::client)) continue;
     if (in_use.contains({false, c}) || topology.services.empty()) continue;
-    diagnostics.add_unused_entry(
+    diagnostics.add_unused_entry_error(
         component.span, fmt::format("client '{}' is served by no service", component.name));
+  }
+}
+
+/// Checks that a crew's spares, cost and queue discipline fit together.
+void check_crew_settings(const TopologyCrew& crew, Diagnostics& diagnostics) {
+  const Settings& s = crew.settings;
+  if (s.has("spares") != s.has("resupply") && !s.is_invalid("spares") &&
+      !s.is_invalid("resupply")) {
+    diagnostics.add_error(
+        s.at(s.has("spares") ? "spares" : "resupply").key_span,
+        "'spares' and 'resupply' go together: the parts in stock, and the time until a "
+        "used one has been replaced",
+        "write spares: 2 and resupply: 30d");
+  }
+  if (s.has("cost") && !s.has_or_invalid("spares")) {
+    diagnostics.add_ineffective_key_error(s.map("cost"), "spare", "the crew has no 'spares'", "");
+  }
+  const bool queues = !s.has("discipline") || queue_discipline_of(s) == QueueDiscipline::fcfs ||
+                      queue_discipline_of(s) == QueueDiscipline::priority;
+  if (s.has("spares") && !queues) {
+    diagnostics.add_error(
+        s.at("discipline").value_span,
+        fmt::format("'spares' with the discipline {} is not supported yet", s.text("discipline")),
+        "write fcfs or priority");
+  }
+  const bool has_order =
+      !s.has("discipline") || (queue_discipline_of(s) != QueueDiscipline::random &&
+                               queue_discipline_of(s) != QueueDiscipline::shared);
+  if (crew.is_paged_or_has_non_repair_tasks && !has_order) {
+    diagnostics.add_error(
+        s.at("discipline").value_span,
+        fmt::format("the discipline {} is not supported yet where a crew is called, or "
+                    "does more than repairs",
+                    s.text("discipline")),
+        "write fcfs or priority");
   }
 }
 
@@ -392,38 +433,9 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyCrew& crew : topology.crews) {
     crews.emplace(crew.name, &crew);
     names.push_back(crew.name);
-    const Settings& s = crew.settings;
-    if (s.has("spares") != s.has("resupply") && !s.is_invalid("spares") &&
-        !s.is_invalid("resupply")) {
-      diagnostics.add_error(
-          s.at(s.has("spares") ? "spares" : "resupply").key_span,
-          "'spares' and 'resupply' go together: the parts in stock, and the time until a "
-          "used one has been replaced",
-          "write spares: 2 and resupply: 30d");
-    }
-    if (s.has("cost") && !s.has_or_invalid("spares")) {
-      diagnostics.add_no_effect(s.map("cost"), "spare", "the crew has no 'spares'", "");
-    }
-    const bool queues = !s.has("discipline") || discipline_of(s) == QueueDiscipline::fcfs ||
-                        discipline_of(s) == QueueDiscipline::priority;
-    if (s.has("spares") && !queues) {
-      diagnostics.add_error(
-          s.at("discipline").span,
-          fmt::format("'spares' with the discipline {} is not supported yet", s.text("discipline")),
-          "write fcfs or priority");
-    }
-    const bool has_order = !s.has("discipline") || (discipline_of(s) != QueueDiscipline::random &&
-                                                    discipline_of(s) != QueueDiscipline::shared);
-    if (crew.is_on_call && !has_order) {
-      diagnostics.add_error(
-          s.at("discipline").span,
-          fmt::format("the discipline {} is not supported yet where a crew is called, or "
-                      "does more than repairs",
-                      s.text("discipline")),
-          "write fcfs or priority");
-    }
+    check_crew_settings(crew, diagnostics);
   }
-  std::vector<LocatedName> uses = crews_in_distributions(*topology.resolved);
+  std::vector<LocatedName> uses = crews_named_in_distributions(*topology.resolved_document);
   for (const TopologyAlert& alert : topology.alerts) uses.push_back(alert.settings.name("calls"));
   for (const LocatedName& crew : uses) {
     if (crews.count(crew.name) != 0) continue;
@@ -445,9 +457,9 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
         continue;
       }
       if (!repair.is_explicit("priority") || !it->second->settings.has("discipline")) continue;
-      const QueueDiscipline discipline = discipline_of(it->second->settings);
+      const QueueDiscipline discipline = queue_discipline_of(it->second->settings);
       if (discipline != QueueDiscipline::priority && discipline != QueueDiscipline::preemptive) {
-        diagnostics.add_no_effect(
+        diagnostics.add_ineffective_key_error(
             repair, "priority",
             fmt::format("the discipline of crew '{}' is {}", name.name,
                         it->second->settings.text("discipline")),
@@ -459,18 +471,18 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
 
 void check_group(const Topology& topology, const TopologyGroup& group, Diagnostics& diagnostics) {
   const auto size = static_cast<double>(group.members.size());
-  for (const EntityRef member : group.members) {
+  for (const ComponentOrGroupRef member : group.members) {
     if (member.is_group) continue;
     const TopologyComponent& component = topology.components[member.index];
     if (!component.is_network_node()) {
       diagnostics.add_error(
-          group.settings.at("members").span,
+          group.settings.at("members").value_span,
           fmt::format("{} is a member of group '{}'; expected components that serve requests",
                       display_name(component), group.name));
     }
     if (component.has_network_role(NetworkRole::client)) {
       diagnostics.add_error(
-          group.settings.at("members").span,
+          group.settings.at("members").value_span,
           fmt::format("client '{}' is a member of group '{}'; clients are served, they "
                       "do not serve",
                       component.name, group.name));
@@ -480,23 +492,23 @@ void check_group(const Topology& topology, const TopologyGroup& group, Diagnosti
   const bool has_votes = group.settings.has("votes");
   const std::vector<int> votes = member_votes(group.settings, group.members.size());
   const double max_count = has_votes ? std::accumulate(votes.begin(), votes.end(), 0) : size;
-  for (const std::string& key : group.policy->member_count_keys) {
+  for (const std::string& key : group.policy->keys_capped_by_member_count) {
     if (!group.settings.has(key) || group.settings.number(key) <= max_count) continue;
     const Setting& setting = group.settings.at(key);
-    diagnostics.add_error(setting.is_default ? group.span : setting.span,
+    diagnostics.add_error(setting.is_default ? group.span : setting.value_span,
                           fmt::format("'{}' is {}; group '{}' has {} {}{}", key,
                                       group.settings.number(key), group.name, max_count,
                                       has_votes ? "vote" : "member", max_count == 1.0 ? "" : "s"));
   }
   if (!group.settings.has_or_invalid("shards")) {
-    diagnostics.add_no_effect(group.settings, "copies",
-                              "without 'shards' each member stores all keys",
-                              "write shards: 6 beside it");
+    diagnostics.add_ineffective_key_error(group.settings, "copies",
+                                          "without 'shards' each member stores all keys",
+                                          "write shards: 6 beside it");
   }
   if (group.settings.has("need") && group.settings.has("active") &&
       group.settings.number("need") > group.settings.number("active")) {
     diagnostics.add_error(
-        group.settings.at("need").span,
+        group.settings.at("need").value_span,
         fmt::format("'need' is {}, but only {} are active", group.settings.number("need"),
                     group.settings.number("active")),
         fmt::format("write active: {}", group.settings.number("need")));
@@ -505,27 +517,28 @@ void check_group(const Topology& topology, const TopologyGroup& group, Diagnosti
 
 }  // namespace
 
-bool hosts_components(const Topology& topology, const TopologyGroup& group) {
+bool is_host_group(const Topology& topology, const TopologyGroup& group) {
   return std::ranges::any_of(topology.components, [&](const auto& c) {
-    return std::ranges::any_of(c.hosts, [&](std::size_t host) {
-      return std::ranges::count(group.members, EntityRef{false, host}) > 0;
+    return std::ranges::any_of(c.candidate_hosts, [&](std::size_t host) {
+      return std::ranges::count(group.members, ComponentOrGroupRef{false, host}) > 0;
     });
   });
 }
 
 void validate(const Topology& topology, const std::vector<GroupFacts>& facts,
               Diagnostics& diagnostics) {
-  const std::set<std::size_t> forced_to_fail = components_forced_to_fail(topology);
+  const std::set<std::size_t> scripted_or_fenced = scripted_or_fenced_components(topology);
   for (const TopologyComponent& component : topology.components) {
-    if (component.kind == nullptr || component.index_in_range > 0) continue;
-    check_keys_have_an_effect(topology, component, forced_to_fail, diagnostics);
+    if (component.kind == nullptr || component.index_in_name_range > 0) continue;
+    check_keys_have_an_effect(topology, component, scripted_or_fenced, diagnostics);
     check_failure_times(component, diagnostics);
   }
   check_crews(topology, diagnostics);
-  check_destroys_data(topology, diagnostics);
-  for (const TopologyService& service : topology.services) check_load(service, diagnostics);
-  const auto report = [&](SourceSpan place, std::string message, std::string hint) {
-    diagnostics.add_error(place, std::move(message), std::move(hint));
+  check_data_loss_modes(topology, diagnostics);
+  for (const TopologyService& service : topology.services)
+    check_workload_settings(service, diagnostics);
+  const auto report = [&](SourceSpan span, std::string message, std::string hint) {
+    diagnostics.add_error(span, std::move(message), std::move(hint));
   };
   for (std::size_t g = 0; g < facts.size(); ++g) {
     check_group(topology, topology.groups[g], diagnostics);
@@ -533,9 +546,9 @@ void validate(const Topology& topology, const std::vector<GroupFacts>& facts,
     if (!facts[g].members.empty() && policy.validate)
       policy.validate(GroupValidator(facts[g], report));
   }
-  check_placement(topology, diagnostics);
-  check_replication(topology, facts, diagnostics);
-  if (!CycleChecker(topology, diagnostics).is_acyclic()) return;
+  check_sessions_hosts_and_heartbeats(topology, diagnostics);
+  check_replication_and_objectives(topology, facts, diagnostics);
+  if (!DependencyCycleChecker(topology, diagnostics).is_acyclic()) return;
   std::map<std::size_t, const TopologyGroup*> role_group_of;
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const TopologyGroup& group = topology.groups[g];
@@ -545,7 +558,7 @@ void validate(const Topology& topology, const std::vector<GroupFacts>& facts,
           group.span, fmt::format("group '{}' counts '{}' twice, through a group in it", group.name,
                                   topology.components[*duplicate].name));
     }
-    if (!group.policy->has_roles) continue;
+    if (!group.policy->has_active_standby_roles) continue;
     for (const std::size_t leaf : leaves) {
       const auto [it, is_new] = role_group_of.emplace(leaf, &group);
       // With replication, a component may be the primary of one group and a replica in another.
@@ -557,10 +570,10 @@ void validate(const Topology& topology, const std::vector<GroupFacts>& facts,
                                   topology.components[leaf].name, it->second->name));
     }
   }
-  // Earlier errors can make elements look unused, so run the remaining checks only without any.
+  // Skip the remaining checks after an error, which can make valid entries look unused.
   if (!diagnostics.empty()) return;
-  check_unused(topology, diagnostics);
-  check_domains(topology, diagnostics);
+  check_unused_entries(topology, diagnostics);
+  check_failure_domains(topology, diagnostics);
   check_network(topology, diagnostics);
 }
 

@@ -14,20 +14,21 @@ void validate(const Topology& topology, const std::vector<GroupFacts>& facts,
               Diagnostics& diagnostics);
 
 /// Validates sessions, hosts and heartbeats. Called by `validate`.
-void check_placement(const Topology& topology, Diagnostics& diagnostics);
+void check_sessions_hosts_and_heartbeats(const Topology& topology, Diagnostics& diagnostics);
 /// Validates replicated groups, replication streams and objectives. Called by `validate`.
-void check_replication(const Topology& topology, const std::vector<GroupFacts>& facts,
-                       Diagnostics& diagnostics);
+void check_replication_and_objectives(const Topology& topology,
+                                      const std::vector<GroupFacts>& facts,
+                                      Diagnostics& diagnostics);
 
-/// If a key of a range affects only some of its components, removes the key from the others, as if
+/// If a key of a name range affects only some of its components, removes it from the others, as if
 /// each had been declared separately.
 void drop_ineffective_keys(Topology& topology);
-/// True if `component` is in a domain or depends on one, and so restarts when power returns.
-bool has_power_source(const Topology& topology, const TopologyComponent& component);
+/// True if `component` is in a failure domain or needs one, and so restarts after a power cut.
+bool depends_on_failure_domain(const Topology& topology, const TopologyComponent& component);
 /// Returns the components that scripted faults or fencing can stop, even without failure modes.
-std::set<std::size_t> components_forced_to_fail(const Topology& topology);
+std::set<std::size_t> scripted_or_fenced_components(const Topology& topology);
 
 /// True if any component runs on a member of `group`.
-bool hosts_components(const Topology& topology, const TopologyGroup& group);
+bool is_host_group(const Topology& topology, const TopologyGroup& group);
 
 }  // namespace nines

@@ -12,8 +12,8 @@
 namespace nines {
 namespace {
 
-/// Reports `effect: mute` on components whose heartbeats no group monitors.
-void check_mute_effect(const Topology& topology, Diagnostics& diagnostics) {
+/// Reports `effect: mute` (heartbeats stop) on components whose heartbeats no group monitors.
+void check_muted_heartbeats_are_monitored(const Topology& topology, Diagnostics& diagnostics) {
   std::set<std::size_t> monitored;
   for (const TopologyGroup& group : topology.groups) {
     if (group.settings.is_invalid("detection")) return;
@@ -23,33 +23,35 @@ void check_mute_effect(const Topology& topology, Diagnostics& diagnostics) {
   const auto check = [&](const Settings& s, std::size_t c) {
     if (monitored.contains(c) || !s.has("effect") || s.text("effect") != "mute") return false;
     diagnostics.add_error(
-        s.at("effect").span,
+        s.at("effect").value_span,
         fmt::format("'effect: mute' has no effect: '{}' is in no group whose members "
                     "listen to one another (vrrp, heartbeat)",
                     topology.components[c].name));
     return true;
   };
-  for (const TopologyFault& fault : topology.faults) check(fault.settings, fault.component);
-  std::set<std::uint32_t> reported;  // source offsets, so that a range is reported once
+  for (const TopologyScriptedFault& fault : topology.scripted_faults)
+    check(fault.settings, fault.component);
+  std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     for (const TableEntry& mode : topology.components[c].failure_modes()) {
       if (!mode.settings.has("effect")) continue;
-      const std::uint32_t offset = mode.settings.at("effect").span.begin;
+      const std::uint32_t offset = mode.settings.at("effect").value_span.begin;
       if (!reported.contains(offset) && check(mode.settings, c)) reported.insert(offset);
     }
   }
 }
 
 /// Returns the groups on the paths of `service` that are in `holders` or have a member that is.
-std::set<std::size_t> session_steps(const Topology& topology, const TopologyService& service,
-                                    const std::vector<std::size_t>& holders) {
+std::set<std::size_t> path_groups_holding_sessions(const Topology& topology,
+                                                   const TopologyService& service,
+                                                   const std::vector<std::size_t>& holders) {
   std::set<std::size_t> steps;
   for (const RequestPath& path : service.paths) {
     for (const RequestStep& step : path.steps) {
       for (const std::size_t g : step.groups) {
         const auto& members = topology.groups[g].members;
         const bool holds_sessions = std::ranges::any_of(holders, [&](std::size_t holder) {
-          return g == holder || std::ranges::count(members, EntityRef{true, holder}) > 0;
+          return g == holder || std::ranges::count(members, ComponentOrGroupRef{true, holder}) > 0;
         });
         if (holds_sessions) steps.insert(g);
       }
@@ -59,7 +61,7 @@ std::set<std::size_t> session_steps(const Topology& topology, const TopologyServ
 }
 
 /// Returns a hint to put the sessions on the first group of `service` that supports them.
-std::string session_holder_hint(const Topology& topology, const TopologyService& service) {
+std::string hint_to_add_sticky_sessions(const Topology& topology, const TopologyService& service) {
   for (const std::size_t g : service.groups()) {
     const TopologyGroup& group = topology.groups[g];
     if (group.shard || !find_parameter(group.policy->schema, "sessions")) continue;
@@ -78,8 +80,9 @@ void check_sessions(const Topology& topology, Diagnostics& diagnostics) {
     if (!service.settings.has("workload") || service.paths.empty()) continue;
     const Settings& workload = service.settings.map("workload");
     if (!workload.has("sessions")) {
-      diagnostics.add_no_effect(workload, "session_length", "the workload has no sessions",
-                                "write sessions: 6000 beside it");
+      diagnostics.add_ineffective_key_error(workload, "session_length",
+                                            "the workload has no sessions",
+                                            "write sessions: 6000 beside it");
       continue;
     }
     const std::vector<std::size_t> holders = topology.session_holding_groups(service);
@@ -88,9 +91,9 @@ void check_sessions(const Topology& topology, Diagnostics& diagnostics) {
       diagnostics.add_error(
           workload.at("sessions").key_span,
           fmt::format("service '{}' has sessions, but none of its groups holds them", service.name),
-          session_holder_hint(topology, service));
+          hint_to_add_sticky_sessions(topology, service));
     }
-    const std::set<std::size_t> steps = session_steps(topology, service, holders);
+    const std::set<std::size_t> steps = path_groups_holding_sessions(topology, service, holders);
     if (!holders.empty() && topology.groups[holders.front()].shard) {
       diagnostics.add_error(workload.at("sessions").key_span,
                             "sessions on shards are not supported yet: which of them has one");
@@ -110,20 +113,20 @@ void check_sessions(const Topology& topology, Diagnostics& diagnostics) {
     const Settings& s = group.settings;
     if (!s.has("sessions")) continue;
     if (used_holders.count(g) == 0) {
-      diagnostics.add_no_effect(
+      diagnostics.add_ineffective_key_error(
           s, "sessions", fmt::format("no service that passes group '{}' has sessions", group.name),
-          group_workload_hint(topology, g, "sessions", "6000"));
+          hint_to_add_workload_for_group(topology, g, "sessions", "6000"));
     }
     const Settings& sessions = s.map("sessions");
     if (sessions.has("copies") &&
         sessions.number("copies") > static_cast<double>(group.members.size())) {
       diagnostics.add_error(
-          sessions.at("copies").span,
+          sessions.at("copies").value_span,
           fmt::format("'copies' is {}; group '{}' has {} members", sessions.number("copies"),
                       group.name, group.members.size()));
     }
-    if (group.session_store == g) {
-      diagnostics.add_error(sessions.at("store").span,
+    if (group.session_store_group == g) {
+      diagnostics.add_error(sessions.at("store").value_span,
                             fmt::format("group '{}' is its own store", group.name));
     }
   }
@@ -131,7 +134,7 @@ void check_sessions(const Topology& topology, Diagnostics& diagnostics) {
 
 void check_hosts(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyComponent& component : topology.components) {
-    if (component.index_in_range > 0 || !component.settings->has("runs_on")) continue;
+    if (component.index_in_name_range > 0 || !component.settings->has("runs_on")) continue;
     const Settings& s = component.settings->map("runs_on");
     if (topology.has_links()) {
       diagnostics.add_error(
@@ -139,30 +142,33 @@ void check_hosts(const Topology& topology, Diagnostics& diagnostics) {
           "'runs_on' in a topology with links is not supported yet: links would have to "
           "move with it");
     }
-    for (const std::size_t h : component.hosts) {
+    for (const std::size_t h : component.candidate_hosts) {
       const TopologyComponent& host = topology.components[h];
       if (host.kind == nullptr || host.has_network_role(NetworkRole::end_point)) continue;
-      diagnostics.add_error(s.at("hosts").span, fmt::format("'{}' is a {}; nothing runs on it",
-                                                            host.name, host.kind->schema.name));
+      diagnostics.add_error(
+          s.at("hosts").value_span,
+          fmt::format("'{}' is a {}; nothing runs on it", host.name, host.kind->schema.name));
       break;
     }
     const bool is_pinned = s.has("moves") && !s.boolean("moves");
-    if (!is_pinned && component.hosts.size() == 1) {
-      diagnostics.add_error(s.at("hosts").span,
+    if (!is_pinned && component.candidate_hosts.size() == 1) {
+      diagnostics.add_error(s.at("hosts").value_span,
                             fmt::format("'{}' has one host, so it cannot be moved", component.name),
                             "write moves: false");
     }
     for (const char* key : {"evicted_after", "scheduler", "reattach"}) {
-      if (is_pinned)
-        diagnostics.add_no_effect(s, key, fmt::format("'{}' is not moved", component.name));
+      if (is_pinned) {
+        diagnostics.add_ineffective_key_error(s, key,
+                                              fmt::format("'{}' is not moved", component.name));
+      }
     }
   }
 }
 
 }  // namespace
 
-void check_placement(const Topology& topology, Diagnostics& diagnostics) {
-  check_mute_effect(topology, diagnostics);
+void check_sessions_hosts_and_heartbeats(const Topology& topology, Diagnostics& diagnostics) {
+  check_muted_heartbeats_are_monitored(topology, diagnostics);
   check_sessions(topology, diagnostics);
   check_hosts(topology, diagnostics);
   if (diagnostics.empty()) check_host_capacity(topology, diagnostics);

@@ -13,13 +13,14 @@ namespace nines {
 namespace {
 
 /// Returns a hint that replaces `any` by `shards` in the service's path.
-std::string shards_hint(const Settings& service) {
+std::string hint_to_use_shards(const Settings& service) {
   if (!service.has("through")) return {};
   std::vector<TaggedNames> steps = service.tagged_names("through");
   for (TaggedNames& step : steps) {
     if (step.tag == "any") step.tag = "shards";
   }
-  return fmt::format("write through: {}; each then has its part of the keys", format_steps(steps));
+  return fmt::format("write through: {}; each then has its part of the keys",
+                     format_request_steps(steps));
 }
 
 /// Rejects unsupported uses of replicated groups, queues and caches, such as nesting them.
@@ -30,21 +31,21 @@ void check_stateful_group_use(const Topology& topology, const std::vector<GroupF
     return !policy.buffers_writes && policy.can_lose_writes && policy.can_lose_writes(facts[g]);
   };
   for (const TopologyGroup& outer : topology.groups) {
-    for (const EntityRef ref : outer.members) {
+    for (const ComponentOrGroupRef ref : outer.members) {
       if (!ref.is_group) continue;
       const TopologyGroup& inner = topology.groups[ref.index];
-      const SourceSpan place = outer.settings.at("members").span;
+      const SourceSpan span = outer.settings.at("members").value_span;
       if (const bool is_queue = inner.policy->buffers_writes;
-          is_queue || inner.policy->is_look_aside) {
+          is_queue || inner.policy->is_look_aside_cache) {
         diagnostics.add_error(
-            place, fmt::format("{} '{}' is a member of '{}'; expected it as a step of its "
-                               "own, before the group {}",
-                               is_queue ? "queue" : "cache", inner.name, outer.name,
-                               is_queue ? "that takes its writes" : "whose reads it answers"));
+            span, fmt::format("{} '{}' is a member of '{}'; expected it as a step of its "
+                              "own, before the group {}",
+                              is_queue ? "queue" : "cache", inner.name, outer.name,
+                              is_queue ? "that takes its writes" : "whose reads it answers"));
       } else if (is_replicated(ref.index)) {
         diagnostics.add_error(
-            place, fmt::format("'{}' copies data; as a member of '{}' that is not supported yet",
-                               inner.name, outer.name));
+            span, fmt::format("'{}' copies data; as a member of '{}' that is not supported yet",
+                              inner.name, outer.name));
       }
     }
   }
@@ -62,17 +63,17 @@ void check_stateful_group_use(const Topology& topology, const std::vector<GroupF
             fmt::format(
                 "'{}' copies data; as one of several alternatives that is not supported yet",
                 topology.groups[*replicated].name),
-            path.queue ? std::string() : shards_hint(service.settings));
+            path.queue ? std::string() : hint_to_use_shards(service.settings));
       }
     }
   }
   const auto reject_cache_dependency = [&](const std::vector<AnyOfDependency>& clauses,
                                            const Settings& settings) {
     for (const AnyOfDependency& clause : clauses) {
-      for (const EntityRef ref : clause) {
-        if (!ref.is_group || !topology.groups[ref.index].policy->is_look_aside) continue;
+      for (const ComponentOrGroupRef ref : clause) {
+        if (!ref.is_group || !topology.groups[ref.index].policy->is_look_aside_cache) continue;
         const char* const key = settings.has("needs") ? "needs" : "needs_any";
-        diagnostics.add_error(settings.has(key) ? settings.at(key).span : settings.span,
+        diagnostics.add_error(settings.has(key) ? settings.at(key).value_span : settings.span,
                               fmt::format("cache '{}' cannot be needed: reads go on without it",
                                           topology.groups[ref.index].name));
       }
@@ -91,12 +92,12 @@ bool has_objective(const TopologyService& service, const char* objective) {
          service.settings.map("objectives").has_or_invalid(objective);
 }
 
-/// Reports a `requests` objective without a workload.
+/// Reports a `requests` objective (share of requests served) on a service without a workload.
 void check_request_objectives(const Topology& topology, Diagnostics& diagnostics) {
   const auto reject = [&](const Settings& objectives, const TopologyService& service) {
-    diagnostics.add_no_effect(objectives, "requests",
-                              "no workload says how many requests there are",
-                              workload_hint(service, "reads", "100/s"));
+    diagnostics.add_ineffective_key_error(objectives, "requests",
+                                          "no workload says how many requests there are",
+                                          hint_to_add_workload(service, "reads", "100/s"));
   };
   for (const TopologyService& service : topology.services) {
     if (service.has_workload() || !service.settings.has("objectives")) continue;
@@ -108,15 +109,17 @@ void check_request_objectives(const Topology& topology, Diagnostics& diagnostics
   reject(topology.objectives.settings, topology.services.front());
 }
 
-void check_priced_hours(const Topology& topology, Diagnostics& diagnostics) {
+void check_downtime_cost_hours(const Topology& topology, Diagnostics& diagnostics) {
   const Settings& objectives = topology.objectives.settings;
   for (const TopologyService& service : topology.services) {
     const Settings& s = service.settings;
     if (!s.has_or_invalid("downtime_cost")) {
-      diagnostics.add_no_effect(s, "downtime_cost_in", "there is no 'downtime_cost' beside it");
+      diagnostics.add_ineffective_key_error(s, "downtime_cost_in",
+                                            "there is no 'downtime_cost' beside it");
     } else if (!objectives.has_or_invalid("service_hours") &&
                !objectives.has_or_invalid("maintenance")) {
-      diagnostics.add_no_effect(s, "downtime_cost_in", "the objectives have no 'service_hours'");
+      diagnostics.add_ineffective_key_error(s, "downtime_cost_in",
+                                            "the objectives have no 'service_hours'");
     }
   }
 }
@@ -130,19 +133,20 @@ void check_objectives(const Topology& topology, const std::vector<GroupFacts>& f
       return has_objective(service, key);
     };
     if (topology.services.empty() || !std::ranges::all_of(topology.services, has_own)) continue;
-    diagnostics.add_no_effect(objectives, key, "every service has its own");
+    diagnostics.add_ineffective_key_error(objectives, key, "every service has its own");
   }
-  check_priced_hours(topology, diagnostics);
+  check_downtime_cost_hours(topology, diagnostics);
   const auto is_priced = [](const auto& s) {
-    return is_priced_in_service_hours(s.settings) || s.settings.is_invalid("downtime_cost_in");
+    return downtime_costs_only_in_service_hours(s.settings) ||
+           s.settings.is_invalid("downtime_cost_in");
   };
   for (const char* key : {"service_hours", "maintenance"}) {
     if (!objectives.has_or_invalid("availability") &&
         std::ranges::none_of(topology.services, is_priced) &&
         std::ranges::none_of(topology.services,
                              [](const auto& s) { return has_objective(s, "availability"); })) {
-      diagnostics.add_no_effect(objectives, key, "it is about 'availability'",
-                                "write availability: 99.9 %");
+      diagnostics.add_ineffective_key_error(objectives, key, "it is about 'availability'",
+                                            "write availability: 99.9 %");
     }
   }
   const auto is_complete = [&](const char* key) {
@@ -151,7 +155,7 @@ void check_objectives(const Topology& topology, const std::vector<GroupFacts>& f
   };
   if (objectives.has("maintenance") && is_complete("service_hours") && is_complete("maintenance") &&
       !ServiceHours::from_settings(objectives)) {
-    diagnostics.add_error(objectives.at("maintenance").span,
+    diagnostics.add_error(objectives.at("maintenance").value_span,
                           "'maintenance' covers all service hours, so no outage would ever count",
                           "write hours: 02:00-04:00");
   }
@@ -165,61 +169,63 @@ void check_objectives(const Topology& topology, const std::vector<GroupFacts>& f
   });
   if (!can_lose_writes) {
     for (const char* key : {"rpo", "rpo_time"}) {
-      diagnostics.add_no_effect(
+      diagnostics.add_ineffective_key_error(
           objectives, key,
           "no group is of policy primary_replica or multi_primary, or a quorum or queue that "
           "may lose writes");
     }
   } else if (!has_writes) {
-    diagnostics.add_no_effect(objectives, "rpo", "no workload says how many writes there are",
-                              topology.services.empty()
-                                  ? ""
-                                  : workload_hint(topology.services.front(), "writes", "20/s"));
+    diagnostics.add_ineffective_key_error(
+        objectives, "rpo", "no workload says how many writes there are",
+        topology.services.empty()
+            ? ""
+            : hint_to_add_workload(topology.services.front(), "writes", "20/s"));
   }
 }
 
-void check_streams(const Topology& topology, Diagnostics& diagnostics) {
+void check_replication_streams(const Topology& topology, Diagnostics& diagnostics) {
   std::map<std::size_t, std::size_t> group_count_of;  // by component: its replicated groups
   for (const TopologyGroup& group : topology.groups) {
-    for (const EntityRef member : group.members) {
+    for (const ComponentOrGroupRef member : group.members) {
       if (group.policy->uses_replication_streams && !member.is_group)
         ++group_count_of[member.index];
     }
   }
   std::map<std::size_t, const TopologyComponent*> stream_of;
   for (const TopologyComponent& stream : topology.components) {
-    if (!stream.stream_target) continue;
-    const SourceSpan place = stream.settings->at("to").span;
-    const std::string& replica_name = topology.components[*stream.stream_target].name;
-    const auto group_count = group_count_of.find(*stream.stream_target);
+    if (!stream.replication_target) continue;
+    const SourceSpan span = stream.settings->at("to").value_span;
+    const std::string& replica_name = topology.components[*stream.replication_target].name;
+    const auto group_count = group_count_of.find(*stream.replication_target);
     if (group_count == group_count_of.end()) {
-      diagnostics.add_error(place,
+      diagnostics.add_error(span,
                             fmt::format("'{}' is no member of a primary_replica or multi_primary "
                                         "group, so no stream feeds it",
                                         replica_name));
     } else if (group_count->second > 1) {
       diagnostics.add_error(
-          place, fmt::format("'{}' has copies of several groups or shards; a stream of its "
-                             "own that brings the writes of all is not supported yet; those "
-                             "of 'replication' bring them",
-                             replica_name));
+          span, fmt::format("'{}' has copies of several groups or shards; a stream of its "
+                            "own that brings the writes of all is not supported yet; those "
+                            "of 'replication' bring them",
+                            replica_name));
     }
-    const auto [it, is_new] = stream_of.emplace(*stream.stream_target, &stream);
+    const auto [it, is_new] = stream_of.emplace(*stream.replication_target, &stream);
     if (!is_new) {
       diagnostics.add_error(
-          place, fmt::format("stream '{}' feeds '{}' already", it->second->name, replica_name));
+          span, fmt::format("stream '{}' feeds '{}' already", it->second->name, replica_name));
     }
   }
 }
 
 }  // namespace
 
-void check_replication(const Topology& topology, const std::vector<GroupFacts>& facts,
-                       Diagnostics& diagnostics) {
+void check_replication_and_objectives(const Topology& topology,
+                                      const std::vector<GroupFacts>& facts,
+                                      Diagnostics& diagnostics) {
   check_stateful_group_use(topology, facts, diagnostics);
   check_objectives(topology, facts, diagnostics);
   check_request_objectives(topology, diagnostics);
-  check_streams(topology, diagnostics);
+  check_replication_streams(topology, diagnostics);
 }
 
 }  // namespace nines

@@ -16,24 +16,26 @@ namespace {
 class SuccessTree {
  public:
   SuccessTree(const StructureFunction& function, const std::vector<std::size_t>& elements)
-      : function_(function),
+      : structure_function_(function),
         topology_(function.topology()),
-        up_signal_(topology_.components.size()) {
-    std::fill(up_signal_.begin(), up_signal_.end(), kNone<SignalId>);
+        up_signal_by_component_(topology_.components.size()) {
+    std::fill(up_signal_by_component_.begin(), up_signal_by_component_.end(), kNone<SignalId>);
     for (const std::size_t e : elements) {
-      up_signal_[e] = builder_.up_signal(builder_.add_component(topology_.components[e].name, {}));
-      element_signals_.push_back(up_signal_[e]);
+      up_signal_by_component_[e] =
+          builder_.up_signal(builder_.add_component(topology_.components[e].name, {}));
+      basic_event_signals_.push_back(up_signal_by_component_[e]);
     }
     always_true_ = builder_.add_gate("always", 0, std::vector<SignalId>{});
-    std::vector<SignalId> conditions{usable_signal(function.service().client)};
+    std::vector<SignalId> conditions{component_usable_signal(function.service().client_component)};
     for (const AnyOfDependency& clause : function.service().dependencies)
       conditions.push_back(add_or_gate(clause));
     for (const RequestPath& path : function.service().paths) {
-      if (function.service().has_workload() && !(path.offered_per_s > 0)) continue;
+      if (function.service().has_workload() && !(path.requests_per_s > 0)) continue;
       for (const RequestStep& step : path.steps) {
         std::vector<SignalId> groups;
         const bool for_reads = path.request_class == RequestClass::reads;
-        for (const std::size_t g : step.groups) groups.push_back(group_signal(g, for_reads));
+        for (const std::size_t g : step.groups)
+          groups.push_back(group_available_signal(g, for_reads));
         const std::size_t required = step.kind == RequestStep::Kind::any ? 1 : groups.size();
         conditions.push_back(add_threshold_gate(required, std::move(groups)));
       }
@@ -45,7 +47,7 @@ class SuccessTree {
 
   LeafImportance evaluate(const std::vector<double>& element_down_probability,
                           const BddLimits& limits) const {
-    return compute_importance(*model_, service_available_, element_signals_,
+    return compute_importance(*model_, service_available_, basic_event_signals_,
                               element_down_probability, limits.max_nodes, limits.interrupted);
   }
 
@@ -65,30 +67,33 @@ class SuccessTree {
   }
   SignalId add_or_gate(const AnyOfDependency& clause) {
     std::vector<SignalId> inputs;
-    for (const EntityRef ref : clause) {
-      inputs.push_back(ref.is_group ? group_signal(ref.index) : usable_signal(ref.index));
+    for (const ComponentOrGroupRef ref : clause) {
+      inputs.push_back(ref.is_group ? group_available_signal(ref.index)
+                                    : component_usable_signal(ref.index));
     }
     return add_threshold_gate(1, std::move(inputs));
   }
 
-  SignalId usable_signal(std::size_t c) {
-    const auto cached = usable_signals_.find(c);
-    if (cached != usable_signals_.end()) return cached->second;
+  SignalId component_usable_signal(std::size_t c) {
+    const auto cached = usable_signal_by_component_.find(c);
+    if (cached != usable_signal_by_component_.end()) return cached->second;
     const TopologyComponent& component = topology_.components[c];
     std::vector<SignalId> conditions;
-    if (up_signal_[c] != kNone<SignalId>) conditions.push_back(up_signal_[c]);
-    for (const std::size_t domain : component.domains) conditions.push_back(usable_signal(domain));
+    if (up_signal_by_component_[c] != kNone<SignalId>)
+      conditions.push_back(up_signal_by_component_[c]);
+    for (const std::size_t domain : component.failure_domains)
+      conditions.push_back(component_usable_signal(domain));
     for (const AnyOfDependency& clause : component.dependencies)
       conditions.push_back(add_or_gate(clause));
-    if (!component.hosts.empty()) {
+    if (!component.candidate_hosts.empty()) {
       AnyOfDependency hosts;
-      for (const std::size_t host : component.hosts) hosts.push_back({false, host});
+      for (const std::size_t host : component.candidate_hosts) hosts.push_back({false, host});
       if (!component.settings->map("runs_on").boolean("moves")) {
-        hosts = {{false, component.hosts[component.initial_host]}};
+        hosts = {{false, component.candidate_hosts[component.initial_host_index]}};
       }
       conditions.push_back(add_or_gate(hosts));
     }
-    return usable_signals_[c] = add_and_gate(std::move(conditions));
+    return usable_signal_by_component_[c] = add_and_gate(std::move(conditions));
   }
 
   SignalId add_weighted_gate(const std::vector<SignalId>& signals, const std::vector<int>& votes,
@@ -100,10 +105,11 @@ class SuccessTree {
     return builder_.add_gate("g" + std::to_string(++gate_count_), required, std::move(inputs));
   }
 
-  /// Returns a signal that is true if every key has `required` replicas left. It counts the intact
-  /// racks, or the members if a key has several replicas in one rack.
-  SignalId add_all_keys_gate(const ShardKeyPlacement& keys, const std::vector<SignalId>& members,
-                             std::int32_t required) {
+  /// Returns a signal that is true if every key of a sharded store has `required` replicas left. It
+  /// counts the intact racks, or the members if a key has several replicas in one rack.
+  SignalId add_every_key_has_quorum_gate(const ShardKeyPlacement& keys,
+                                         const std::vector<SignalId>& members,
+                                         std::int32_t required) {
     const auto max_missing = static_cast<std::int32_t>(keys.replication_factor) - required;
     std::vector<std::vector<SignalId>> racks(keys.rack_count);
     for (std::size_t m = 0; m < members.size(); ++m)
@@ -120,32 +126,34 @@ class SuccessTree {
                              static_cast<std::int32_t>(units.size()) - max_missing);
   }
 
-  SignalId group_signal(std::size_t g, bool for_reads = false) {
+  SignalId group_available_signal(std::size_t g, bool for_reads = false) {
     const auto cached = group_signals_.find({g, for_reads});
     if (cached != group_signals_.end()) return cached->second;
     const TopologyGroup& declared = topology_.groups[g];
     std::vector<SignalId> members;
-    for (const EntityRef ref : function_.serving_members(g)) {
-      members.push_back(ref.is_group ? group_signal(ref.index) : usable_signal(ref.index));
+    for (const ComponentOrGroupRef ref : structure_function_.serving_members(g)) {
+      members.push_back(ref.is_group ? group_available_signal(ref.index)
+                                     : component_usable_signal(ref.index));
     }
-    const auto required = static_cast<std::int32_t>(function_.required_count(g, for_reads));
+    const auto required =
+        static_cast<std::int32_t>(structure_function_.required_votes(g, for_reads));
     std::vector<SignalId> conditions{
         declared.shard && declared.shard->key_placement
-            ? add_all_keys_gate(*declared.shard->key_placement, members, required)
-            : add_weighted_gate(members, function_.member_votes(g), required)};
+            ? add_every_key_has_quorum_gate(*declared.shard->key_placement, members, required)
+            : add_weighted_gate(members, structure_function_.member_votes(g), required)};
     for (const AnyOfDependency& clause : declared.dependencies)
       conditions.push_back(add_or_gate(clause));
     return group_signals_[{g, for_reads}] = add_and_gate(std::move(conditions));
   }
 
-  const StructureFunction& function_;
+  const StructureFunction& structure_function_;
   const Topology& topology_;
   ModelBuilder builder_;
-  std::vector<SignalId> up_signal_;  ///< by component; kNone: never down
-  std::vector<SignalId> element_signals_;
+  std::vector<SignalId> up_signal_by_component_;  ///< by component; kNone: never down
+  std::vector<SignalId> basic_event_signals_;
   SignalId always_true_{};
   SignalId service_available_{};
-  std::map<std::size_t, SignalId> usable_signals_;
+  std::map<std::size_t, SignalId> usable_signal_by_component_;
   std::map<std::pair<std::size_t, bool>, SignalId> group_signals_;  ///< by (group, for_reads)
   std::shared_ptr<const Model> model_;
   int gate_count_ = 0;
@@ -160,9 +168,9 @@ BddResult evaluate_without_network(const StructureFunction& function,
   LeafImportance sensitivity = SuccessTree(function, elements).evaluate(q, limits);
   BddResult result;
   result.unavailability_low = result.unavailability_high = sensitivity.p_false;
-  result.birnbaum = std::move(sensitivity.birnbaum);
-  result.unavailability_if_up = std::move(sensitivity.given_true);
-  result.unavailability_if_down = std::move(sensitivity.given_false);
+  result.birnbaum = std::move(sensitivity.birnbaum_importance);
+  result.unavailability_if_up = std::move(sensitivity.p_false_given_leaf_true);
+  result.unavailability_if_down = std::move(sensitivity.p_false_given_leaf_false);
   return result;
 }
 

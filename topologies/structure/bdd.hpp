@@ -9,9 +9,9 @@
 
 namespace nines {
 
-/// The result of `evaluate_bdd`. The vectors are parallel to its `elements`.
+/// The result of `evaluate_bdd`. Each vector has one entry per item of its `elements` argument.
 struct BddResult {
-  /// Lower bound; equals the upper one unless the BDD was truncated.
+  /// Lower bound on the unavailability; equals the upper one unless the BDD was truncated.
   double unavailability_low = 0.0;
   double unavailability_high = 0.0;
   bool is_exact() const { return unavailability_low == unavailability_high; }
@@ -25,9 +25,8 @@ struct BddResult {
 
 struct BddLimits {
   std::size_t max_nodes = 20'000'000;
-  /// A lower bound on the unavailability, or 0. States too improbable to affect a result of that
-  /// size are dropped.
-  double known_lower_bound = 0.0;
+  /// Known minimum of the result, or 0. BDD states of negligible probability next to it are pruned.
+  double unavailability_lower_bound = 0.0;
   const std::atomic<bool>* interrupted = nullptr;  ///< if it becomes true, `Interrupted` is thrown
 };
 

@@ -9,15 +9,15 @@
 namespace nines {
 namespace {
 
-class CommonCauses {
+class CommonCauseFinder {
  public:
-  explicit CommonCauses(const Topology& topology) : topology_(topology) {
+  explicit CommonCauseFinder(const Topology& topology) : topology_(topology) {
     const auto add_human_cause = [&](const auto& members) {
       for (const std::vector<std::size_t>& member : members)
         exposed_to_human_error_.insert(member.begin(), member.end());
     };
     for (const PlannedWork& work : topology.planned_work) {
-      if (work.settings.has("bad")) add_human_cause(work.members);
+      if (work.settings.has("bad")) add_human_cause(work.components_by_target);
     }
     for (const TopologyGroup& group : topology.groups) {
       const Settings& s = group.settings;
@@ -34,7 +34,7 @@ class CommonCauses {
   std::optional<bool> has_common_cause(const TopologyGroup& group) const {
     std::set<std::size_t> seen;
     std::size_t failing_members = 0;
-    for (const EntityRef member : group.members) {
+    for (const ComponentOrGroupRef member : group.members) {
       const std::set<std::size_t> causes = failure_causes(member);
       if (!causes.empty()) ++failing_members;
       for (const std::size_t cause : causes) {
@@ -46,10 +46,11 @@ class CommonCauses {
   }
 
  private:
-  static constexpr std::size_t kHumanCause = SIZE_MAX;  ///< stands for bad releases and human error
+  static constexpr std::size_t kHumanErrorCauseId =
+      SIZE_MAX;  ///< pseudo component index: bad releases and human error as a cause of failure
 
   /// Returns the components with a failure mode among `member` and its transitive dependencies.
-  std::set<std::size_t> failure_causes(EntityRef member) const {
+  std::set<std::size_t> failure_causes(ComponentOrGroupRef member) const {
     std::set<std::size_t> seen;
     std::set<std::size_t> causes;
     std::vector<std::size_t> pending = topology_.leaf_components(member);
@@ -59,11 +60,13 @@ class CommonCauses {
       if (!seen.insert(c).second) continue;
       const TopologyComponent& component = topology_.components[c];
       if (!component.failure_modes().empty()) causes.insert(c);
-      if (exposed_to_human_error_.contains(c)) causes.insert(kHumanCause);
-      append(pending, component.domains);
-      if (!component.hosts.empty()) pending.push_back(component.hosts[component.initial_host]);
+      if (exposed_to_human_error_.contains(c)) causes.insert(kHumanErrorCauseId);
+      append(pending, component.failure_domains);
+      if (!component.candidate_hosts.empty())
+        pending.push_back(component.candidate_hosts[component.initial_host_index]);
       for (const AnyOfDependency& clause : component.dependencies) {
-        for (const EntityRef needed : clause) append(pending, topology_.leaf_components(needed));
+        for (const ComponentOrGroupRef needed : clause)
+          append(pending, topology_.leaf_components(needed));
       }
     }
     return causes;
@@ -75,8 +78,8 @@ class CommonCauses {
 
 }  // namespace
 
-ModelledEvents find_modelled_events(const Topology& topology) {
-  ModelledEvents events;
+ModelledEventKinds find_modelled_event_kinds(const Topology& topology) {
+  ModelledEventKinds events;
   for (const PlannedWork& work : topology.planned_work)
     (work.settings.has("bad") ? events.has_bad_releases : events.has_maintenance) = true;
   for (const TopologyComponent& component : topology.components) {
@@ -86,30 +89,31 @@ ModelledEvents find_modelled_events(const Topology& topology) {
   for (const TopologyGroup& group : topology.groups)
     events.has_human_error = events.has_human_error || group.settings.has("mistakes");
   for (const TopologyService& service : topology.services) {
-    events.has_surges = events.has_surges || !service.settings.table("surges").empty();
-    events.has_growth = events.has_growth || service.settings.is_explicit("growth");
+    events.has_traffic_surges =
+        events.has_traffic_surges || !service.settings.table("surges").empty();
+    events.has_traffic_growth = events.has_traffic_growth || service.settings.is_explicit("growth");
   }
-  events.has_experiments = !topology.experiments.empty();
-  events.has_scripted_faults = !topology.faults.empty();
+  events.has_chaos_experiments = !topology.chaos_experiments.empty();
+  events.has_scripted_faults = !topology.scripted_faults.empty();
   return events;
 }
 
-BlindSpots find_blind_spots(const Topology& topology) {
-  BlindSpots spots;
-  const CommonCauses causes(topology);
-  std::set<std::size_t> shared;  // domains, forwarders and dependencies
+FailureModelOmissions find_failure_model_omissions(const Topology& topology) {
+  FailureModelOmissions spots;
+  const CommonCauseFinder causes(topology);
+  std::set<std::size_t> shared;  // shared infrastructure: domains, forwarders and dependencies
   const bool networked = topology.has_links();
   bool infrastructure_can_fail = false;
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
-    shared.insert(component.domains.begin(), component.domains.end());
+    shared.insert(component.failure_domains.begin(), component.failure_domains.end());
     if (component.has_network_role(NetworkRole::forwarder) && networked) shared.insert(c);
     infrastructure_can_fail =
         infrastructure_can_fail ||
         ((component.forwards_traffic || component.has_network_role(NetworkRole::link)) &&
          networked && !component.failure_modes().empty());
   }
-  for (const EntityRef needed : topology.dependency_targets()) {
+  for (const ComponentOrGroupRef needed : topology.depended_on_components_and_groups()) {
     if (!needed.is_group) shared.insert(needed.index);
   }
   for (const std::size_t c : shared) {
@@ -120,7 +124,7 @@ BlindSpots find_blind_spots(const Topology& topology) {
             : causes.can_fail(c);
     infrastructure_can_fail =
         infrastructure_can_fail || (can_fail && component.has_network_role(NetworkRole::domain));
-    if (!can_fail) spots.never_failing_components.push_back(component.short_name());
+    if (!can_fail) spots.never_failing_infrastructure.push_back(component.declared_name());
   }
   bool any_common_cause = infrastructure_can_fail;
   for (const TopologyGroup& group : topology.groups) {
@@ -130,9 +134,9 @@ BlindSpots find_blind_spots(const Topology& topology) {
         group.shard->key_placement->rack_count > 1 && !group.settings.has("placement"))
       spots.assumed_rack_aware_groups.push_back(group.declared_name());
     if (has_common_cause == false && (!group.shard || group.shard->index == 0))
-      spots.independent_groups.push_back(&group);
+      spots.groups_without_common_cause.push_back(&group);
   }
-  spots.has_no_common_cause = !any_common_cause && !spots.independent_groups.empty();
+  spots.has_no_common_cause = !any_common_cause && !spots.groups_without_common_cause.empty();
   return spots;
 }
 

@@ -9,28 +9,28 @@
 namespace nines {
 
 /// The kinds of event, other than random failures, that a topology models.
-struct ModelledEvents {
+struct ModelledEventKinds {
   bool has_bad_releases = false;  ///< deployments that may be faulty
   bool has_maintenance = false;   ///< other planned work, or preventive replacement
   bool has_human_error = false;
-  bool has_surges = false;
-  bool has_growth = false;
-  bool has_experiments = false;
+  bool has_traffic_surges = false;
+  bool has_traffic_growth = false;
+  bool has_chaos_experiments = false;
   bool has_scripted_faults = false;
 };
-ModelledEvents find_modelled_events(const Topology& topology);
+ModelledEventKinds find_modelled_event_kinds(const Topology& topology);
 
-struct BlindSpots {
+struct FailureModelOmissions {
   /// Names of shared infrastructure without a failure mode: domains with members, switches, power
   /// feeds and other dependencies.
-  std::vector<std::string> never_failing_components;
+  std::vector<std::string> never_failing_infrastructure;
   /// Groups in which several members can fail, but no two share a cause of failure.
-  std::vector<const TopologyGroup*> independent_groups;
+  std::vector<const TopologyGroup*> groups_without_common_cause;
   /// Sharded groups whose replicas are assumed to be in different racks, as `placement` is not set.
   std::vector<std::string> assumed_rack_aware_groups;
-  /// True if no group has a common cause of failure, and no domain or network part can fail.
+  /// True if no group has a common cause of failure, and no domain or network component can fail.
   bool has_no_common_cause = false;
 };
-BlindSpots find_blind_spots(const Topology& topology);
+FailureModelOmissions find_failure_model_omissions(const Topology& topology);
 
 }  // namespace nines

@@ -6,18 +6,18 @@
 namespace nines {
 
 ServiceConnectivity::ServiceConnectivity(const StructureFunction& function)
-    : function_(function),
-      is_carrier_(function.topology().components.size(), 0),
+    : structure_function_(function),
+      carries_requests_(function.topology().components.size(), 0),
       edges_(function.topology().components.size()),
-      dependent_carriers_(function.topology().components.size()),
+      dependent_links_and_forwarders_(function.topology().components.size()),
       is_working_(function.topology().components.size(), 0),
-      parent_(function.topology().components.size()) {
-  find_carriers();
-  for (const std::size_t c : carriers_) {
-    const std::vector<std::size_t>& ends = function.topology().components[c].link_ends;
-    for (const std::size_t other :
-         ends.empty() ? function.working_support(c) : function.usable_support(c)) {
-      dependent_carriers_[other].push_back(c);
+      union_find_parent_(function.topology().components.size()) {
+  find_relevant_links_and_forwarders();
+  for (const std::size_t c : links_and_forwarders_) {
+    const std::vector<std::size_t>& ends = function.topology().components[c].link_end_components;
+    for (const std::size_t other : ends.empty() ? function.component_and_its_domains(c)
+                                                : function.components_needed_to_be_usable(c)) {
+      dependent_links_and_forwarders_[other].push_back(c);
     }
     if (ends.empty()) continue;
     edges_[ends[0]].push_back({c, ends[1]});
@@ -25,29 +25,29 @@ ServiceConnectivity::ServiceConnectivity(const StructureFunction& function)
   }
 }
 
-void ServiceConnectivity::find_carriers() {
-  const std::vector<TopologyComponent>& components = function_.topology().components;
-  const auto is_terminal = [&](std::size_t c) { return function_.is_terminal(c); };
+void ServiceConnectivity::find_relevant_links_and_forwarders() {
+  const std::vector<TopologyComponent>& components = structure_function_.topology().components;
+  const auto is_terminal = [&](std::size_t c) { return structure_function_.is_terminal(c); };
   const auto other_end = [&](std::size_t link, std::size_t c) {
-    const std::vector<std::size_t>& ends = components[link].link_ends;
+    const std::vector<std::size_t>& ends = components[link].link_end_components;
     return ends[0] == c ? ends[1] : ends[0];
   };
   std::vector<std::uint8_t> is_relevant(components.size(), 0);
   std::vector<std::size_t> worklist;
-  for (const std::size_t c : function_.wiring().carriers) {
-    if (!function_.is_forwarder(c)) continue;
+  for (const std::size_t c : structure_function_.wiring().links_and_forwarders) {
+    if (!structure_function_.is_forwarder(c)) continue;
     is_relevant[c] = 1;
     worklist.push_back(c);
   }
-  for (const std::size_t terminal : function_.terminals()) is_relevant[terminal] = 1;
+  for (const std::size_t terminal : structure_function_.terminals()) is_relevant[terminal] = 1;
   // Prune forwarders with only one neighbour. That may turn the neighbour into a dead end too.
   while (!worklist.empty()) {
     const std::size_t c = worklist.back();
     worklist.pop_back();
     if (is_relevant[c] == 0 || is_terminal(c)) continue;
-    std::size_t neighbour = c;  // `c` means none found yet
+    std::size_t neighbour = c;  // equals `c` until a neighbour is found
     bool has_two_neighbours = false;
-    for (const std::size_t l : function_.wiring().links_by_component[c]) {
+    for (const std::size_t l : structure_function_.wiring().links_by_component[c]) {
       const std::size_t other = other_end(l, c);
       if (is_relevant[other] == 0 || other == neighbour) continue;
       has_two_neighbours = neighbour != c;
@@ -58,70 +58,77 @@ void ServiceConnectivity::find_carriers() {
     is_relevant[c] = 0;
     if (neighbour != c) worklist.push_back(neighbour);
   }
-  for (const std::size_t c : function_.wiring().carriers) {
-    const std::vector<std::size_t>& ends = components[c].link_ends;
-    const bool is_needed = ends.size() == 2 ? is_relevant[ends[0]] != 0 && is_relevant[ends[1]] != 0
-                                            : function_.is_forwarder(c) && is_relevant[c] != 0;
+  for (const std::size_t c : structure_function_.wiring().links_and_forwarders) {
+    const std::vector<std::size_t>& ends = components[c].link_end_components;
+    const bool is_needed = ends.size() == 2
+                               ? is_relevant[ends[0]] != 0 && is_relevant[ends[1]] != 0
+                               : structure_function_.is_forwarder(c) && is_relevant[c] != 0;
     if (!is_needed) continue;
-    carriers_.push_back(c);
-    is_carrier_[c] = 1;
+    links_and_forwarders_.push_back(c);
+    carries_requests_[c] = 1;
   }
 }
 
 void ServiceConnectivity::update(const ComponentStates& up) {
   constexpr std::size_t kChunkSize = 64;
   bool changed = false;
-  const bool is_first_call = up_.size() != up.size();
+  const bool is_first_call = component_states_.size() != up.size();
   if (is_first_call) {
-    up_ = up;
-    for (const std::size_t c : carriers_) refresh_carrier(c);
-    rebuild_sets();
+    component_states_ = up;
+    for (const std::size_t c : links_and_forwarders_) refresh_working_state(c);
+    rebuild_union_find();
     return;
   }
   std::vector<std::size_t> affected;
   for (std::size_t begin = 0; begin < up.size(); begin += kChunkSize) {
     const std::size_t count = std::min(kChunkSize, up.size() - begin);
-    if (std::memcmp(up.data() + begin, up_.data() + begin, count) == 0) continue;
+    if (std::memcmp(up.data() + begin, component_states_.data() + begin, count) == 0) continue;
     for (std::size_t c = begin; c < begin + count; ++c) {
-      if (up[c] == up_[c]) continue;
-      up_[c] = up[c];
-      affected.insert(affected.end(), dependent_carriers_[c].begin(), dependent_carriers_[c].end());
+      if (up[c] == component_states_[c]) continue;
+      component_states_[c] = up[c];
+      affected.insert(affected.end(), dependent_links_and_forwarders_[c].begin(),
+                      dependent_links_and_forwarders_[c].end());
     }
   }
   for (const std::size_t c : affected) {
     const std::uint8_t was_working = is_working_[c];
-    refresh_carrier(c);
+    refresh_working_state(c);
     changed = changed || is_working_[c] != was_working;
   }
-  if (changed) rebuild_sets();
+  if (changed) rebuild_union_find();
 }
 
-void ServiceConnectivity::refresh_carrier(std::size_t c) {
-  const bool is_link = !function_.topology().components[c].link_ends.empty();
-  is_working_[c] = (is_link ? function_.is_usable(c, up_) : function_.is_working(c, up_)) ? 1 : 0;
+void ServiceConnectivity::refresh_working_state(std::size_t c) {
+  const bool is_link = !structure_function_.topology().components[c].link_end_components.empty();
+  is_working_[c] =
+      (is_link ? structure_function_.is_up_with_local_dependencies(c, component_states_)
+               : structure_function_.is_up_with_its_domains(c, component_states_))
+          ? 1
+          : 0;
 }
 
-void ServiceConnectivity::rebuild_sets() {
-  const std::vector<TopologyComponent>& components = function_.topology().components;
-  for (const std::size_t c : carriers_) parent_[c] = c;
-  for (const std::size_t l : carriers_) {
-    const std::vector<std::size_t>& ends = components[l].link_ends;
+void ServiceConnectivity::rebuild_union_find() {
+  const std::vector<TopologyComponent>& components = structure_function_.topology().components;
+  for (const std::size_t c : links_and_forwarders_) union_find_parent_[c] = c;
+  for (const std::size_t l : links_and_forwarders_) {
+    const std::vector<std::size_t>& ends = components[l].link_end_components;
     if (ends.empty() || is_working_[l] == 0 || is_working_[ends[0]] == 0 ||
         is_working_[ends[1]] == 0)
       continue;
     const std::size_t a = find_root(ends[0]);
     const std::size_t b = find_root(ends[1]);
-    parent_[std::max(a, b)] = std::min(a, b);
+    union_find_parent_[std::max(a, b)] = std::min(a, b);
   }
 }
 
 std::size_t ServiceConnectivity::find_root(std::size_t c) const {
-  while (parent_[c] != c) c = parent_[c] = parent_[parent_[c]];
+  while (union_find_parent_[c] != c)
+    c = union_find_parent_[c] = union_find_parent_[union_find_parent_[c]];
   return c;
 }
 
 /// True if `c` is a forwarder in the set of `set_root`, or has a working link into that set.
-bool ServiceConnectivity::is_attached_to(std::size_t set_root, std::size_t c) const {
+bool ServiceConnectivity::is_attached_to_forwarder_set(std::size_t set_root, std::size_t c) const {
   if (is_working_[c] != 0 && find_root(c) == set_root) return true;
   return std::any_of(edges_[c].begin(), edges_[c].end(), [&](const Edge& edge) {
     return is_working_[edge.link] != 0 && is_working_[edge.neighbour] != 0 &&
@@ -132,10 +139,11 @@ bool ServiceConnectivity::is_attached_to(std::size_t set_root, std::size_t c) co
 bool ServiceConnectivity::operator()(std::size_t a, std::size_t b) const {
   if (a == b) return true;
   if (edges_[a].size() > edges_[b].size()) std::swap(a, b);
-  if (is_working_[a] != 0 && is_attached_to(find_root(a), b)) return true;
+  if (is_working_[a] != 0 && is_attached_to_forwarder_set(find_root(a), b)) return true;
   return std::any_of(edges_[a].begin(), edges_[a].end(), [&](const Edge& edge) {
     if (is_working_[edge.link] == 0) return false;
-    if (is_working_[edge.neighbour] != 0) return is_attached_to(find_root(edge.neighbour), b);
+    if (is_working_[edge.neighbour] != 0)
+      return is_attached_to_forwarder_set(find_root(edge.neighbour), b);
     return edge.neighbour == b && is_working_[a] == 0;
   });
 }

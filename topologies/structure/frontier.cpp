@@ -14,12 +14,12 @@
 #include "engine/base/interrupted.hpp"
 #include "engine/solve/combine.hpp"
 #include "engine/solve/key_table.hpp"
-#include "topologies/structure/frontier_plan.hpp"
+#include "topologies/structure/frontier_bdd_tables.hpp"
 
 namespace nines {
 namespace {
 
-constexpr int kMaxSegments = 32;
+constexpr int kMaxNetworkSegments = 32;
 
 // Edge targets that are leaves of the BDD. All other values index the nodes of the next level.
 constexpr std::uint32_t kDownLeaf = 0xFFFFFFFFU;
@@ -33,67 +33,70 @@ struct BddNode {
 class FrontierBdd {
  public:
   FrontierBdd(const StructureFunction& function, const std::vector<std::size_t>& elements)
-      : plan_(function, elements), all_terminals_(plan_.terminal_count) {
+      : tables_(function, elements), all_terminals_(tables_.terminal_count) {
     std::iota(all_terminals_.begin(), all_terminals_.end(), std::size_t{0});
   }
 
-  /// Returns the component that each level decides.
-  const std::vector<std::size_t>& variable_order() const { return plan_.variable_order; }
+  /// Returns the component on which each level of the BDD branches.
+  const std::vector<std::size_t>& variable_order() const { return tables_.variable_order; }
 
   BddResult evaluate(const std::vector<double>& down_probability, const BddLimits& limits,
                      const std::function<void(double)>& progress);
 
  private:
-  using UsabilityRule = FrontierPlan::UsabilityRule;
-  using Link = FrontierPlan::Link;
-  /// The connectivity of the network decided so far. A segment is a connected part of it.
+  using UsabilityRule = FrontierBddTables::UsabilityRule;
+  using Link = FrontierBddTables::Link;
+  /// Network connectivity given the variables assigned so far. A segment is a connected piece.
   struct State {
     std::vector<std::uint8_t> element_up;          ///< by position in the variable order
     std::vector<std::int8_t> segment_of_vertex;    ///< -1: the vertex is not on the frontier
-    std::vector<std::uint32_t> terminal_segments;  ///< bit mask of the segments each is attached to
-    std::vector<std::uint8_t> terminal_usable;     ///< valid once the terminal is decided
-    std::uint32_t segments_in_use = 0;             ///< bit mask
-    /// With a pool: the total votes of the members that were folded into each segment.
-    std::array<std::uint32_t, kMaxSegments> segment_votes{};
+    std::vector<std::uint32_t> terminal_segments;  ///< by terminal: mask of its network segments
+    std::vector<std::uint8_t> terminal_usable;     ///< by terminal; valid from its decided level
+    std::uint32_t segments_in_use = 0;             ///< one bit per network segment
+    /// With `vote_counting`: the total votes of the merged group members in each network segment.
+    std::array<std::uint32_t, kMaxNetworkSegments> segment_votes{};
   };
   enum Outcome : std::uint8_t { kUndecided, kAvailable, kDown };
 
-  std::size_t key_bytes(std::size_t level) const {
-    return plan_.live_elements[level].size() + plan_.frontier_vertices[level].size() +
-           5 * tracked_terminals(level).size() + (plan_.pool ? sizeof State::segment_votes : 0);
+  std::size_t state_key_bytes(std::size_t level) const {
+    return tables_.live_variables_by_level[level].size() +
+           tables_.frontier_vertices_by_level[level].size() + 5 * tracked_terminals(level).size() +
+           (tables_.vote_counting ? sizeof State::segment_votes : 0);
   }
-  /// Returns the terminals that a state stores individually: all except the folded pool members.
+  /// Returns the terminals that a BDD state stores individually instead of in a vote count.
   const std::vector<std::size_t>& tracked_terminals(std::size_t level) const {
-    return plan_.pool ? plan_.pool->tracked_terminals[level] : all_terminals_;
+    return tables_.vote_counting ? tables_.vote_counting->tracked_terminals[level] : all_terminals_;
   }
-  void decode(const std::uint8_t* key, std::size_t level, State& out) const;
-  void encode(const State& in, std::size_t level, std::uint8_t* key) const;
-  void apply_rule(State& state, std::size_t level, const UsabilityRule& rule) const;
-  std::uint32_t allocate_segment(State& state) const;
-  void merge_segments(State& state, std::size_t level, std::uint32_t a, std::uint32_t b) const;
+  void decode_state(const std::uint8_t* key, std::size_t level, State& out) const;
+  void encode_state(const State& in, std::size_t level, std::uint8_t* key) const;
+  void apply_usability_rule(State& state, std::size_t level, const UsabilityRule& rule) const;
+  std::uint32_t allocate_network_segment(State& state) const;
+  void merge_network_segments(State& state, std::size_t level, std::uint32_t a,
+                              std::uint32_t b) const;
   void canonicalize(State& state, std::size_t level) const;
-  std::uint32_t relevant_segments(State& state, std::size_t level,
+  std::uint32_t relevant_segment_mask(State& state, std::size_t level,
+                                      std::uint32_t live_segments) const;
+  void merge_members_into_vote_counts(State& state, std::size_t level) const;
+  Outcome classify_availability(const State& state, std::size_t level);
+  Outcome classify_by_vote_bounds(const State& state, std::size_t level,
                                   std::uint32_t live_segments) const;
-  void fold_pool_members(State& state, std::size_t level) const;
-  Outcome classify(const State& state, std::size_t level);
-  Outcome classify_pool(const State& state, std::size_t level, std::uint32_t live_segments) const;
-  std::uint32_t find_or_add_node(State& state, std::size_t level, KeyTable& table,
+  std::uint32_t find_or_add_node(State& state, std::size_t level, StateKeyInterner& table,
                                  std::vector<std::uint8_t>& key);
   void compute_importance(const std::vector<double>& down_probability,
                           const std::vector<std::vector<BddNode>>& nodes,
                           const std::vector<std::vector<double>>& node_mass,
                           const std::vector<double>& down_by_level, BddResult& result) const;
 
-  const FrontierPlan plan_;
+  const FrontierBddTables tables_;
   std::vector<std::size_t> all_terminals_;
   std::unordered_map<std::vector<std::uint32_t>, Outcome, boost::hash<std::vector<std::uint32_t>>>
-      outcome_cache_;  ///< for the current level only
+      outcome_cache_;  ///< outcomes of the states seen at the current BDD level
 };
 
-void FrontierBdd::decode(const std::uint8_t* key, std::size_t level, State& out) const {
-  for (const std::size_t p : plan_.live_elements[level]) out.element_up[p] = *key++;
+void FrontierBdd::decode_state(const std::uint8_t* key, std::size_t level, State& out) const {
+  for (const std::size_t p : tables_.live_variables_by_level[level]) out.element_up[p] = *key++;
   out.segments_in_use = 0;
-  for (const std::size_t v : plan_.frontier_vertices[level]) {
+  for (const std::size_t v : tables_.frontier_vertices_by_level[level]) {
     out.segment_of_vertex[v] = static_cast<std::int8_t>(*key++);
     out.segments_in_use |= 1U << static_cast<unsigned>(out.segment_of_vertex[v]);
   }
@@ -103,15 +106,15 @@ void FrontierBdd::decode(const std::uint8_t* key, std::size_t level, State& out)
     key += 4;
     out.segments_in_use |= out.terminal_segments[t];
   }
-  if (!plan_.pool) return;
+  if (!tables_.vote_counting) return;
   std::memcpy(out.segment_votes.data(), key, sizeof out.segment_votes);
-  for (unsigned b = 0; b < kMaxSegments; ++b)
+  for (unsigned b = 0; b < kMaxNetworkSegments; ++b)
     out.segments_in_use |= out.segment_votes[b] > 0 ? 1U << b : 0;
 }
 
-void FrontierBdd::encode(const State& in, std::size_t level, std::uint8_t* key) const {
-  for (const std::size_t p : plan_.live_elements[level]) *key++ = in.element_up[p];
-  for (const std::size_t v : plan_.frontier_vertices[level]) {
+void FrontierBdd::encode_state(const State& in, std::size_t level, std::uint8_t* key) const {
+  for (const std::size_t p : tables_.live_variables_by_level[level]) *key++ = in.element_up[p];
+  for (const std::size_t v : tables_.frontier_vertices_by_level[level]) {
     *key++ = static_cast<std::uint8_t>(in.segment_of_vertex[v]);
   }
   for (const std::size_t t : tracked_terminals(level)) {
@@ -119,11 +122,11 @@ void FrontierBdd::encode(const State& in, std::size_t level, std::uint8_t* key) 
     std::memcpy(key, &in.terminal_segments[t], 4);
     key += 4;
   }
-  if (plan_.pool) std::memcpy(key, in.segment_votes.data(), sizeof in.segment_votes);
+  if (tables_.vote_counting) std::memcpy(key, in.segment_votes.data(), sizeof in.segment_votes);
 }
 
-std::uint32_t FrontierBdd::allocate_segment(State& state) const {
-  for (int b = 0; b < kMaxSegments; ++b) {
+std::uint32_t FrontierBdd::allocate_network_segment(State& state) const {
+  for (int b = 0; b < kMaxNetworkSegments; ++b) {
     if ((state.segments_in_use >> b & 1U) != 0) continue;
     state.segments_in_use |= 1U << b;
     return static_cast<std::uint32_t>(b);
@@ -131,14 +134,14 @@ std::uint32_t FrontierBdd::allocate_segment(State& state) const {
   throw TooManyCombinations("a network with more than 32 separate parts at its frontier");
 }
 
-void FrontierBdd::merge_segments(State& state, std::size_t level, std::uint32_t a,
-                                 std::uint32_t b) const {
+void FrontierBdd::merge_network_segments(State& state, std::size_t level, std::uint32_t a,
+                                         std::uint32_t b) const {
   if (a == b) return;
-  for (const std::size_t v : plan_.affected_vertices[level]) {
+  for (const std::size_t v : tables_.affected_vertices_by_level[level]) {
     std::int8_t& segment = state.segment_of_vertex[v];
     if (segment == static_cast<std::int8_t>(b)) segment = static_cast<std::int8_t>(a);
   }
-  for (const std::size_t t : plan_.affected_terminals[level]) {
+  for (const std::size_t t : tables_.affected_terminals_by_level[level]) {
     std::uint32_t& mask = state.terminal_segments[t];
     if ((mask >> b & 1U) != 0) mask = (mask & ~(1U << b)) | 1U << a;
   }
@@ -147,7 +150,8 @@ void FrontierBdd::merge_segments(State& state, std::size_t level, std::uint32_t 
 }
 
 /// Updates `state` with a link or terminal whose state becomes known at `level`.
-void FrontierBdd::apply_rule(State& state, std::size_t level, const UsabilityRule& rule) const {
+void FrontierBdd::apply_usability_rule(State& state, std::size_t level,
+                                       const UsabilityRule& rule) const {
   std::size_t assignment = 0;
   for (std::size_t i = 0; i < rule.support.size(); ++i) {
     assignment |= static_cast<std::size_t>(state.element_up[rule.support[i]]) << i;
@@ -157,62 +161,66 @@ void FrontierBdd::apply_rule(State& state, std::size_t level, const UsabilityRul
     state.terminal_usable[rule.index] = is_true ? 1 : 0;
     return;
   }
-  const Link& link = plan_.links[rule.index];
+  const Link& link = tables_.links[rule.index];
   const auto segment_of = [&](std::size_t c) {
-    std::int8_t& segment = state.segment_of_vertex[static_cast<std::size_t>(plan_.vertex_of[c])];
+    std::int8_t& segment =
+        state.segment_of_vertex[static_cast<std::size_t>(tables_.vertex_by_component[c])];
     if (segment < 0) {
-      segment = static_cast<std::int8_t>(allocate_segment(state));
-      if (plan_.terminal_of[c] >= 0) {
-        state.terminal_segments[static_cast<std::size_t>(plan_.terminal_of[c])] |=
+      segment = static_cast<std::int8_t>(allocate_network_segment(state));
+      if (tables_.terminal_by_component[c] >= 0) {
+        state.terminal_segments[static_cast<std::size_t>(tables_.terminal_by_component[c])] |=
             1U << static_cast<unsigned>(segment);
       }
     }
     return static_cast<std::uint32_t>(segment);
   };
-  const bool a_forwards = plan_.vertex_of[link.end_a] >= 0;
-  const bool b_forwards = plan_.vertex_of[link.end_b] >= 0;
+  const bool a_forwards = tables_.vertex_by_component[link.end_a] >= 0;
+  const bool b_forwards = tables_.vertex_by_component[link.end_b] >= 0;
   if (a_forwards) segment_of(link.end_a);
   if (b_forwards) segment_of(link.end_b);
   if (!is_true) return;
   const auto attach = [&](std::size_t c, std::uint32_t segment) {
-    if (plan_.terminal_of[c] >= 0)
-      state.terminal_segments[static_cast<std::size_t>(plan_.terminal_of[c])] |= 1U << segment;
+    if (tables_.terminal_by_component[c] >= 0) {
+      state.terminal_segments[static_cast<std::size_t>(tables_.terminal_by_component[c])] |=
+          1U << segment;
+    }
   };
   if (a_forwards && b_forwards) {
-    merge_segments(state, level, segment_of(link.end_a), segment_of(link.end_b));
+    merge_network_segments(state, level, segment_of(link.end_a), segment_of(link.end_b));
   } else if (a_forwards) {
     attach(link.end_b, segment_of(link.end_a));
   } else if (b_forwards) {
     attach(link.end_a, segment_of(link.end_b));
   } else {
-    const std::uint32_t segment = allocate_segment(state);
+    const std::uint32_t segment = allocate_network_segment(state);
     attach(link.end_a, segment);
     attach(link.end_b, segment);
   }
 }
 
-/// Returns the mask of segments that still matter. A segment that has left the frontier matters
-/// only for the terminals that it connects.
-std::uint32_t FrontierBdd::relevant_segments(State& state, std::size_t level,
-                                             std::uint32_t live_segments) const {
-  std::array<std::uint64_t, kMaxSegments> terminals_in{};
+/// Returns the mask of connected network segments that can still affect availability. A segment
+/// that has left the frontier matters only for the terminals that it connects.
+std::uint32_t FrontierBdd::relevant_segment_mask(State& state, std::size_t level,
+                                                 std::uint32_t live_segments) const {
+  std::array<std::uint64_t, kMaxNetworkSegments> terminals_in{};
   for (const std::size_t t : tracked_terminals(level)) {
-    if (plan_.terminal_decided_level[t] <= level && state.terminal_usable[t] == 0)
+    if (tables_.terminal_decided_level[t] <= level && state.terminal_usable[t] == 0)
       state.terminal_segments[t] = 0;
     for (std::uint32_t m = state.terminal_segments[t]; m != 0; m &= m - 1) {
       terminals_in[static_cast<std::size_t>(__builtin_ctz(m))] |= std::uint64_t{1} << (t % 64);
     }
   }
   std::uint32_t kept = live_segments;
-  // With a pool, only the segments that the client reaches matter.
-  if (plan_.pool) kept |= state.terminal_segments[plan_.pool->client_terminal];
-  for (int b = 0; b < kMaxSegments && !plan_.pool; ++b) {
+  // When counting votes, only the network segments that the client reaches matter.
+  if (tables_.vote_counting)
+    kept |= state.terminal_segments[tables_.vote_counting->client_terminal];
+  for (int b = 0; b < kMaxNetworkSegments && !tables_.vote_counting; ++b) {
     const auto i = static_cast<std::size_t>(b);
     if ((live_segments >> b & 1U) != 0 || terminals_in[i] == 0) continue;
-    if (plan_.terminal_count <= 64) {
+    if (tables_.terminal_count <= 64) {
       if ((terminals_in[i] & (terminals_in[i] - 1)) == 0) continue;  // only one terminal
       bool is_subsumed = false;  // another segment connects all of these terminals
-      for (int other = 0; other < kMaxSegments && !is_subsumed; ++other) {
+      for (int other = 0; other < kMaxNetworkSegments && !is_subsumed; ++other) {
         const auto k = static_cast<std::size_t>(other);
         if (other == b || (terminals_in[i] & ~terminals_in[k]) != 0) continue;
         is_subsumed =
@@ -227,13 +235,13 @@ std::uint32_t FrontierBdd::relevant_segments(State& state, std::size_t level,
 
 /// Drops obsolete data and renumbers the segments, so that equivalent states get the same key.
 void FrontierBdd::canonicalize(State& state, std::size_t level) const {
-  std::array<std::int8_t, kMaxSegments> new_index;
+  std::array<std::int8_t, kMaxNetworkSegments> new_index;
   new_index.fill(-1);
   std::int8_t next_index = 0;
   std::uint32_t live_segments = 0;
-  for (const std::size_t v : plan_.affected_vertices[level]) {
+  for (const std::size_t v : tables_.affected_vertices_by_level[level]) {
     if (state.segment_of_vertex[v] < 0) continue;
-    if (!plan_.is_on_frontier(v, level)) {
+    if (!tables_.is_on_frontier(v, level)) {
       state.segment_of_vertex[v] = -1;
       continue;
     }
@@ -242,8 +250,8 @@ void FrontierBdd::canonicalize(State& state, std::size_t level) const {
     if (new_index[segment] < 0) new_index[segment] = next_index++;
     state.segment_of_vertex[v] = new_index[segment];
   }
-  if (plan_.pool) fold_pool_members(state, level);
-  const std::uint32_t kept = relevant_segments(state, level, live_segments);
+  if (tables_.vote_counting) merge_members_into_vote_counts(state, level);
+  const std::uint32_t kept = relevant_segment_mask(state, level, live_segments);
   std::uint32_t in_use = 0;
   for (const std::size_t t : tracked_terminals(level)) {
     std::uint32_t mask = 0;
@@ -255,12 +263,12 @@ void FrontierBdd::canonicalize(State& state, std::size_t level) const {
     state.terminal_segments[t] = mask;
     in_use |= mask;
     // Once a terminal can no longer be reached, whether it is usable is irrelevant.
-    if (mask == 0 && plan_.terminal_decided_level[t] <= level &&
-        plan_.terminal_last_link_level[t] <= level && plan_.terminal_needs_link[t] != 0) {
+    if (mask == 0 && tables_.terminal_decided_level[t] <= level &&
+        tables_.terminal_last_link_level[t] <= level && tables_.terminal_needs_link[t] != 0) {
       state.terminal_usable[t] = 0;
     }
   }
-  if (plan_.pool) {
+  if (tables_.vote_counting) {
     const auto old_votes = std::exchange(state.segment_votes, {});
     for (std::size_t b = 0; b < old_votes.size(); ++b) {
       if (old_votes[b] == 0 || (kept >> b & 1U) == 0) continue;
@@ -271,7 +279,7 @@ void FrontierBdd::canonicalize(State& state, std::size_t level) const {
   }
   // Sort the states of interchangeable terminals, since their order is irrelevant.
   std::vector<std::pair<std::uint32_t, std::uint8_t>> states;
-  for (const std::vector<std::size_t>& terminals : plan_.interchangeable_terminals[level]) {
+  for (const std::vector<std::size_t>& terminals : tables_.symmetric_terminals_by_level[level]) {
     states.clear();
     for (const std::size_t t : terminals)
       states.emplace_back(state.terminal_segments[t], state.terminal_usable[t]);
@@ -281,76 +289,79 @@ void FrontierBdd::canonicalize(State& state, std::size_t level) const {
       state.terminal_usable[terminals[i]] = states[i].second;
     }
   }
-  for (const std::size_t v : plan_.frontier_vertices[level]) {
+  for (const std::size_t v : tables_.frontier_vertices_by_level[level]) {
     in_use |= 1U << static_cast<unsigned>(state.segment_of_vertex[v]);
   }
   state.segments_in_use = in_use;
 }
 
-/// Replaces the pool members that are fully decided at `level` by vote counts in their segments.
-void FrontierBdd::fold_pool_members(State& state, std::size_t level) const {
-  for (const std::size_t t : plan_.pool->folded_terminals[level]) {
+/// Replaces group members whose state is fully known at `level` by a vote count per segment.
+void FrontierBdd::merge_members_into_vote_counts(State& state, std::size_t level) const {
+  for (const std::size_t t : tables_.vote_counting->merged_terminals[level]) {
     const std::uint32_t mask = std::exchange(state.terminal_segments[t], 0);
     const bool usable = std::exchange(state.terminal_usable[t], 0) != 0;
     if (usable && mask != 0) {
-      state.segment_votes[static_cast<std::size_t>(__builtin_ctz(mask))] += plan_.pool->votes[t];
+      state.segment_votes[static_cast<std::size_t>(__builtin_ctz(mask))] +=
+          tables_.vote_counting->votes[t];
     }
   }
 }
 
-/// Classifies a state by lower and upper bounds on the votes that the client can reach.
-FrontierBdd::Outcome FrontierBdd::classify_pool(const State& state, std::size_t level,
-                                                std::uint32_t live_segments) const {
-  const FrontierPlan::MemberPool& pool = *plan_.pool;
-  const std::uint32_t client_segments = state.terminal_segments[pool.client_terminal];
-  const bool client_known = plan_.terminal_decided_level[pool.client_terminal] <= level;
-  const bool client_usable = state.terminal_usable[pool.client_terminal] != 0;
-  const bool client_may_connect = plan_.terminal_last_link_level[pool.client_terminal] > level ||
-                                  (client_segments & live_segments) != 0;
+/// Decides availability from bounds on the votes of the group members that the client can reach.
+FrontierBdd::Outcome FrontierBdd::classify_by_vote_bounds(const State& state, std::size_t level,
+                                                          std::uint32_t live_segments) const {
+  const FrontierBddTables::GroupVoteCounting& counting = *tables_.vote_counting;
+  const std::uint32_t client_segments = state.terminal_segments[counting.client_terminal];
+  const bool client_known = tables_.terminal_decided_level[counting.client_terminal] <= level;
+  const bool client_usable = state.terminal_usable[counting.client_terminal] != 0;
+  const bool client_may_connect =
+      tables_.terminal_last_link_level[counting.client_terminal] > level ||
+      (client_segments & live_segments) != 0;
   std::size_t min_votes = 0;
-  std::size_t max_votes = client_may_connect ? pool.undecided_votes[level] : 0;
+  std::size_t max_votes = client_may_connect ? counting.undecided_votes[level] : 0;
   const auto add = [&](std::uint32_t votes, bool is_usable, bool may_connect,
                        std::uint32_t segments) {
     const bool is_connected = (segments & client_segments) != 0;
     if (is_usable && is_connected) min_votes += votes;
     if (is_connected || (may_connect && client_may_connect)) max_votes += votes;
   };
-  for (const std::size_t t : pool.tracked_terminals[level]) {
-    const bool is_known = plan_.terminal_decided_level[t] <= level;
+  for (const std::size_t t : counting.tracked_terminals[level]) {
+    const bool is_known = tables_.terminal_decided_level[t] <= level;
     if (is_known && state.terminal_usable[t] == 0) continue;
-    const bool may_connect = plan_.terminal_last_link_level[t] > level ||
+    const bool may_connect = tables_.terminal_last_link_level[t] > level ||
                              (state.terminal_segments[t] & live_segments) != 0;
-    add(pool.votes[t], is_known, may_connect, state.terminal_segments[t]);
+    add(counting.votes[t], is_known, may_connect, state.terminal_segments[t]);
   }
-  for (unsigned b = 0; b < kMaxSegments; ++b) {
+  for (unsigned b = 0; b < kMaxNetworkSegments; ++b) {
     add(state.segment_votes[b], true, (live_segments >> b & 1U) != 0, 1U << b);
   }
-  if (client_known && client_usable && min_votes >= pool.required_votes) return kAvailable;
-  return (client_known && !client_usable) || max_votes < pool.required_votes ? kDown : kUndecided;
+  if (client_known && client_usable && min_votes >= counting.required_votes) return kAvailable;
+  return (client_known && !client_usable) || max_votes < counting.required_votes ? kDown
+                                                                                 : kUndecided;
 }
 
-/// Returns kAvailable or kDown if the remaining elements cannot change that, else kUndecided.
-FrontierBdd::Outcome FrontierBdd::classify(const State& state, std::size_t level) {
+/// Returns kAvailable or kDown if the unassigned variables cannot change that, else kUndecided.
+FrontierBdd::Outcome FrontierBdd::classify_availability(const State& state, std::size_t level) {
   std::uint32_t live_segments = 0;
-  for (const std::size_t v : plan_.frontier_vertices[level]) {
+  for (const std::size_t v : tables_.frontier_vertices_by_level[level]) {
     live_segments |= 1U << static_cast<unsigned>(state.segment_of_vertex[v]);
   }
-  if (plan_.pool) return classify_pool(state, level, live_segments);
+  if (tables_.vote_counting) return classify_by_vote_bounds(state, level, live_segments);
   // Two words per terminal: its segments; then its usability (0, 1, or 2 for unknown), plus 4 if
   // undecided links may still connect it.
   std::vector<std::uint32_t> signature;
-  for (std::size_t t = 0; t < plan_.terminal_count; ++t) {
-    const bool is_known = plan_.terminal_decided_level[t] <= level;
-    const bool may_connect = plan_.terminal_last_link_level[t] > level ||
+  for (std::size_t t = 0; t < tables_.terminal_count; ++t) {
+    const bool is_known = tables_.terminal_decided_level[t] <= level;
+    const bool may_connect = tables_.terminal_last_link_level[t] > level ||
                              (state.terminal_segments[t] & live_segments) != 0;
     signature.push_back(state.terminal_segments[t]);
     signature.push_back((is_known ? state.terminal_usable[t] : 2U) | (may_connect ? 4U : 0U));
   }
   const auto cached = outcome_cache_.find(signature);
   if (cached != outcome_cache_.end()) return cached->second;
-  std::vector<std::uint8_t> surely_usable(plan_.terminal_count);
-  std::vector<std::uint8_t> possibly_usable(plan_.terminal_count);
-  for (std::size_t t = 0; t < plan_.terminal_count; ++t) {
+  std::vector<std::uint8_t> surely_usable(tables_.terminal_count);
+  std::vector<std::uint8_t> possibly_usable(tables_.terminal_count);
+  for (std::size_t t = 0; t < tables_.terminal_count; ++t) {
     const std::uint32_t usable = signature[2 * t + 1] & 3U;
     surely_usable[t] = usable == 1 ? 1 : 0;
     possibly_usable[t] = usable != 0 ? 1 : 0;
@@ -361,16 +372,16 @@ FrontierBdd::Outcome FrontierBdd::classify(const State& state, std::size_t level
   const auto can_connect = [&](std::size_t a, std::size_t b) {
     return is_connected(a, b) || ((signature[2 * a + 1] & signature[2 * b + 1] & 4U) != 0);
   };
-  const Outcome result = plan_.function.is_available_given(surely_usable, is_connected) ? kAvailable
-                         : !plan_.function.is_available_given(possibly_usable, can_connect)
-                             ? kDown
-                             : kUndecided;
+  const Outcome result =
+      tables_.function.is_available_given_terminals(surely_usable, is_connected)     ? kAvailable
+      : !tables_.function.is_available_given_terminals(possibly_usable, can_connect) ? kDown
+                                                                                     : kUndecided;
   outcome_cache_[signature] = result;
   return result;
 }
 
 /// Keeps the `keep_count` most probable nodes of a level, and redirects the rest to kPrunedLeaf.
-void prune_level(std::size_t keep_count, std::size_t key_bytes, KeyTable& table,
+void prune_level(std::size_t keep_count, std::size_t state_key_bytes, StateKeyInterner& table,
                  std::vector<double>& node_mass, std::vector<BddNode>& parents,
                  double& pruned_mass) {
   std::vector<std::uint32_t> by_mass(table.size());
@@ -379,7 +390,7 @@ void prune_level(std::size_t keep_count, std::size_t key_bytes, KeyTable& table,
                    by_mass.end(),
                    [&](std::uint32_t a, std::uint32_t b) { return node_mass[a] > node_mass[b]; });
   std::vector<std::uint32_t> new_id(table.size(), kPrunedLeaf);
-  KeyTable kept(key_bytes);
+  StateKeyInterner kept(state_key_bytes);
   std::vector<double> kept_mass;
   by_mass.resize(keep_count);
   std::sort(by_mass.begin(), by_mass.end());
@@ -398,8 +409,8 @@ void prune_level(std::size_t keep_count, std::size_t key_bytes, KeyTable& table,
   node_mass = std::move(kept_mass);
 }
 
-/// Returns the result for a service whose state does not depend on any element.
-BddResult constant_result(std::size_t element_count, double unavailability) {
+/// Returns the result for a service whose state does not depend on any component.
+BddResult constant_unavailability_result(std::size_t element_count, double unavailability) {
   BddResult result;
   result.unavailability_low = result.unavailability_high = unavailability;
   result.birnbaum.assign(element_count, 0.0);
@@ -409,17 +420,19 @@ BddResult constant_result(std::size_t element_count, double unavailability) {
 }
 
 /// Returns the node or leaf for `state` at `level`. Clears the terminals and vertices of `state`.
-std::uint32_t FrontierBdd::find_or_add_node(State& state, std::size_t level, KeyTable& table,
+std::uint32_t FrontierBdd::find_or_add_node(State& state, std::size_t level,
+                                            StateKeyInterner& table,
                                             std::vector<std::uint8_t>& key) {
   canonicalize(state, level);
-  const Outcome outcome = classify(state, level);
+  const Outcome outcome = classify_availability(state, level);
   for (const std::size_t t : tracked_terminals(level)) {
-    if (plan_.terminal_decided_level[t] > level) state.terminal_usable[t] = 0;
+    if (tables_.terminal_decided_level[t] > level) state.terminal_usable[t] = 0;
   }
-  if (outcome == kUndecided) encode(state, level, key.data());
+  if (outcome == kUndecided) encode_state(state, level, key.data());
   for (const std::size_t t : tracked_terminals(level))
     state.terminal_segments[t] = state.terminal_usable[t] = 0;
-  for (const std::size_t v : plan_.frontier_vertices[level]) state.segment_of_vertex[v] = -1;
+  for (const std::size_t v : tables_.frontier_vertices_by_level[level])
+    state.segment_of_vertex[v] = -1;
   if (outcome != kUndecided) return outcome == kAvailable ? kAvailableLeaf : kDownLeaf;
   return table.find_or_add(key.data());
 }
@@ -427,41 +440,43 @@ std::uint32_t FrontierBdd::find_or_add_node(State& state, std::size_t level, Key
 BddResult FrontierBdd::evaluate(const std::vector<double>& down_probability,
                                 const BddLimits& limits,
                                 const std::function<void(double)>& progress) {
-  const std::size_t n = plan_.variable_order.size();
+  const std::size_t n = tables_.variable_order.size();
   const std::size_t max_per_level =
       std::max<std::size_t>(16, 8 * limits.max_nodes / std::max<std::size_t>(1, n));
-  // Prune nodes with less probability mass: even their sum cannot affect the last digit.
-  const double min_mass = 1e-24 * limits.known_lower_bound;
-  State state{std::vector<std::uint8_t>(n, 1), std::vector<std::int8_t>(plan_.vertex_count, -1),
-              std::vector<std::uint32_t>(plan_.terminal_count, 0),
-              std::vector<std::uint8_t>(plan_.terminal_count, 0)};
-  for (const std::size_t f : plan_.initial_rules) apply_rule(state, 0, plan_.rules[f]);
+  // BDD nodes less probable than this are pruned: even their sum cannot affect the last digit.
+  const double min_mass = 1e-24 * limits.unavailability_lower_bound;
+  State state{std::vector<std::uint8_t>(n, 1),
+              std::vector<std::int8_t>(tables_.forwarder_vertex_count, -1),
+              std::vector<std::uint32_t>(tables_.terminal_count, 0),
+              std::vector<std::uint8_t>(tables_.terminal_count, 0)};
+  for (const std::size_t f : tables_.rules_without_variables)
+    apply_usability_rule(state, 0, tables_.usability_rules[f]);
   std::vector<std::vector<BddNode>> nodes(n);
   std::vector<std::vector<double>> node_mass(n + 1);
-  std::vector<std::uint8_t> key(std::max<std::size_t>(1, key_bytes(0)));
-  KeyTable table(key_bytes(0));
+  std::vector<std::uint8_t> key(std::max<std::size_t>(1, state_key_bytes(0)));
+  StateKeyInterner table(state_key_bytes(0));
   const std::uint32_t root = find_or_add_node(state, 0, table, key);
-  BddResult result = constant_result(n, root == kDownLeaf ? 1.0 : 0.0);
+  BddResult result = constant_unavailability_result(n, root == kDownLeaf ? 1.0 : 0.0);
   if (root >= kPrunedLeaf) return result;
   node_mass[0] = {1.0};
-  std::vector<double> down_by_level(n + 1, 0.0);  // P(kDownLeaf) so far
-  std::vector<double> pruned_mass(n + 1, 0.0);    // P(kPrunedLeaf) so far, by level
+  std::vector<double> down_by_level(n + 1, 0.0);  // P(reaching kDownLeaf) up to each level
+  std::vector<double> pruned_mass(n + 1, 0.0);    // P(reaching kPrunedLeaf) up to each level
   for (std::size_t level = 0; level < n; ++level) {
     throw_if_interrupted(limits.interrupted);
-    const double q = down_probability[plan_.variable_order[level]];
-    KeyTable next_table(key_bytes(level + 1));
+    const double q = down_probability[tables_.variable_order[level]];
+    StateKeyInterner next_table(state_key_bytes(level + 1));
     outcome_cache_.clear();
-    key.resize(std::max<std::size_t>(1, key_bytes(level + 1)));
+    key.resize(std::max<std::size_t>(1, state_key_bytes(level + 1)));
     std::vector<double>& next_mass = node_mass[level + 1];
     down_by_level[level + 1] = down_by_level[level];
     pruned_mass[level + 1] = pruned_mass[level];
     nodes[level].resize(table.size());
     for (std::uint32_t i = 0; i < table.size(); ++i) {
       for (const bool up : {false, true}) {
-        decode(table.key(i), level, state);
+        decode_state(table.key(i), level, state);
         state.element_up[level] = up ? 1 : 0;
-        for (const std::size_t f : plan_.rules_by_position[level]) {
-          apply_rule(state, level + 1, plan_.rules[f]);
+        for (const std::size_t f : tables_.rules_by_last_variable[level]) {
+          apply_usability_rule(state, level + 1, tables_.usability_rules[f]);
         }
         const std::uint32_t child = find_or_add_node(state, level + 1, next_table, key);
         (up ? nodes[level][i].if_up : nodes[level][i].if_down) = child;
@@ -479,7 +494,7 @@ BddResult FrontierBdd::evaluate(const std::vector<double>& down_probability,
                                            [&](double mass) { return mass >= min_mass; });
     const std::size_t keep_count = std::min(static_cast<std::size_t>(significant), max_per_level);
     if (next_table.size() > keep_count) {
-      prune_level(keep_count, key_bytes(level + 1), next_table, next_mass, nodes[level],
+      prune_level(keep_count, state_key_bytes(level + 1), next_table, next_mass, nodes[level],
                   pruned_mass[level + 1]);
     }
     result.node_count += nodes[level].size();
@@ -500,8 +515,8 @@ void FrontierBdd::compute_importance(const std::vector<double>& down_probability
                                      BddResult& result) const {
   // Backward pass: computes P(service down) from each node, starting at the last level.
   std::vector<double> next_level_down;
-  for (std::size_t level = plan_.variable_order.size(); level-- > 0;) {
-    const double q = down_probability[plan_.variable_order[level]];
+  for (std::size_t level = tables_.variable_order.size(); level-- > 0;) {
+    const double q = down_probability[tables_.variable_order[level]];
     std::vector<double> level_down(nodes[level].size());
     const auto down_from = [&](std::uint32_t child) {
       return child == kDownLeaf ? 1.0 : child >= kPrunedLeaf ? 0.0 : next_level_down[child];

@@ -38,7 +38,7 @@ class DotWriter {
         "  graph [fontname=\"sans-serif\", rankdir=LR, compound=true, style=rounded];\n"
         "  node [fontname=\"sans-serif\", fontsize=11, style=filled, fillcolor=white];\n"
         "  edge [fontname=\"sans-serif\", fontsize=9];\n";
-    // first domain of each component
+    // Each component is drawn inside the cluster of its first failure domain.
     std::map<std::size_t, std::vector<std::size_t>> members_by_domain;
     std::vector<std::size_t> top_level;
     for (std::size_t c = 0; c < topology_.components.size(); ++c) {
@@ -46,15 +46,17 @@ class DotWriter {
       if (component.has_network_role(NetworkRole::link) ||
           component.has_network_role(NetworkRole::stream))
         continue;
-      component.domains.empty() ? top_level.push_back(c)
-                                : members_by_domain[component.domains.front()].push_back(c);
+      component.failure_domains.empty()
+          ? top_level.push_back(c)
+          : members_by_domain[component.failure_domains.front()].push_back(c);
     }
     for (const std::size_t c : top_level) add_node_or_cluster(c, members_by_domain, 1);
-    add_secondary_domains(members_by_domain);
+    add_extra_domain_tags(members_by_domain);
     for (std::size_t l = 0; l < topology_.components.size(); ++l) {
       const TopologyComponent& link = topology_.components[l];
-      if (link.link_ends.size() != 2) continue;
-      add_edge(link.link_ends[0], link.link_ends[1], is_spof_[l] != 0, link.name);
+      if (link.link_end_components.size() != 2) continue;
+      add_edge(link.link_end_components[0], link.link_end_components[1], is_spof_[l] != 0,
+               link.name);
     }
     if (!topology_.has_links()) add_request_edges();
     add_dependency_edges();
@@ -70,7 +72,7 @@ class DotWriter {
     const bool is_spof = is_spof_[c] != 0;
     if (component.has_network_role(NetworkRole::domain)) {
       const std::string name = strip_section_prefix(component.name);
-      if (members_by_domain.find(c) == members_by_domain.end()) {  // empty cluster: draw a tag
+      if (members_by_domain.find(c) == members_by_domain.end()) {  // no members: draw a note
         out_ +=
             fmt::format("{}{} [shape=note, label={}{}];\n", indent, double_quoted(component.name),
                         double_quoted(is_spof ? name + " (SPOF)" : name),
@@ -97,14 +99,14 @@ class DotWriter {
 
   /// Clusters cannot overlap, so each domain after a component's first is drawn as a tag node with
   /// a dotted edge to the component. A domain may have both a cluster and a tag.
-  void add_secondary_domains(
+  void add_extra_domain_tags(
       const std::map<std::size_t, std::vector<std::size_t>>& members_by_domain) {
     std::vector<std::uint8_t> has_tag(topology_.components.size(), 0);
     for (std::size_t c = 0; c < topology_.components.size(); ++c) {
       const TopologyComponent& component = topology_.components[c];
       if (component.has_network_role(NetworkRole::link)) continue;
-      for (std::size_t i = 1; i < component.domains.size(); ++i) {
-        const std::size_t d = component.domains[i];
+      for (std::size_t i = 1; i < component.failure_domains.size(); ++i) {
+        const std::size_t d = component.failure_domains[i];
         const std::string tag = topology_.components[d].name;
         if (members_by_domain.find(d) != members_by_domain.end() && has_tag[d] == 0) {
           has_tag[d] = 1;
@@ -128,10 +130,10 @@ class DotWriter {
                 : fmt::format(" [label={}, fontcolor=\"#78909c\"]", double_quoted(name)));
   }
 
-  void collect_leaves(std::size_t g, std::vector<std::size_t>& out) const {
-    for (const EntityRef ref : topology_.groups[g].members) {
+  void collect_leaf_components(std::size_t g, std::vector<std::size_t>& out) const {
+    for (const ComponentOrGroupRef ref : topology_.groups[g].members) {
       if (ref.is_group) {
-        collect_leaves(ref.index, out);
+        collect_leaf_components(ref.index, out);
       } else if (std::ranges::find(out, ref.index) == out.end()) {
         out.push_back(ref.index);
       }
@@ -142,11 +144,11 @@ class DotWriter {
   void add_dependency_edges() {
     const auto add_edges = [&](std::size_t dependant, const std::vector<AnyOfDependency>& clauses) {
       for (const AnyOfDependency& clause : clauses) {
-        for (const EntityRef ref : clause) {
+        for (const ComponentOrGroupRef ref : clause) {
           std::vector<std::size_t> needed{ref.index};
           if (ref.is_group) {
             needed.clear();
-            collect_leaves(ref.index, needed);
+            collect_leaf_components(ref.index, needed);
           }
           for (const std::size_t c : needed) {
             if (!topology_.components[c].is_network_node()) continue;
@@ -163,11 +165,11 @@ class DotWriter {
     }
     for (std::size_t g = 0; g < topology_.groups.size(); ++g) {
       std::vector<std::size_t> members;
-      if (!topology_.groups[g].dependencies.empty()) collect_leaves(g, members);
+      if (!topology_.groups[g].dependencies.empty()) collect_leaf_components(g, members);
       for (const std::size_t member : members) add_edges(member, topology_.groups[g].dependencies);
     }
     for (const TopologyService& service : topology_.services)
-      add_edges(service.client, service.dependencies);
+      add_edges(service.client_component, service.dependencies);
   }
 
   /// Draws edges between consecutive steps of each service, for a topology without links.
@@ -175,7 +177,7 @@ class DotWriter {
     std::vector<std::pair<std::size_t, std::size_t>> drawn;
     for (const TopologyService& service : topology_.services) {
       for (const RequestPath& path : service.paths) {
-        std::vector<std::size_t> previous_step{service.client};
+        std::vector<std::size_t> previous_step{service.client_component};
         std::vector<RequestStep> steps = path.steps;
         if (path.queue) {
           steps.insert(steps.end(), path.queue->downstream_steps.begin(),
@@ -183,7 +185,7 @@ class DotWriter {
         }
         for (const RequestStep& step : steps) {
           std::vector<std::size_t> current_step;
-          for (const std::size_t g : step.groups) collect_leaves(g, current_step);
+          for (const std::size_t g : step.groups) collect_leaf_components(g, current_step);
           for (const std::size_t a : previous_step) {
             for (const std::size_t b : current_step) {
               if (a == b || std::ranges::count(drawn, std::pair(a, b)) > 0) continue;

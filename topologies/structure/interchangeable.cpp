@@ -12,45 +12,51 @@ namespace nines {
 
 namespace {
 
-/// Sorts blocks of elements by a text signature. Blocks with equal signatures are interchangeable.
-class BlockClassifier {
+/// Groups blocks (a component with its links) by a signature that is equal for symmetric blocks.
+class SymmetricBlockClassifier {
  public:
-  BlockClassifier(const StructureFunction& function, const ElementByComponent& element_by_component)
-      : function_(function),
+  SymmetricBlockClassifier(const StructureFunction& function,
+                           const ElementByComponent& element_by_component)
+      : structure_function_(function),
         topology_(function.topology()),
         wiring_(function.wiring()),
         element_by_component_(element_by_component) {}
 
-  /// Adds the block of a component and its links. With `with_leaves`, the block of a switch also
-  /// includes its single-homed neighbours, as in a rack; a switch without any is skipped.
-  void add(std::size_t component, bool with_leaves) {
-    std::vector<Attachment> attachments;
+  /// Adds the block of a component and its links. With `with_single_homed_neighbours`, the block of
+  /// a switch also includes those neighbours, as in a rack; a switch without any is skipped.
+  void add_component_block(std::size_t component, bool with_single_homed_neighbours) {
+    std::vector<AttachedLink> attachments;
     bool has_leaf = false;
     for (const std::size_t l : wiring_.links_by_component[component]) {
-      if (!function_.is_carrier(l)) continue;
+      if (!structure_function_.carries_requests(l)) continue;
       const TopologyComponent& link = topology_.components[l];
-      const std::size_t other =
-          link.link_ends[0] == component ? link.link_ends[1] : link.link_ends[0];
-      const bool is_leaf = with_leaves && !topology_.components[other].forwards_traffic &&
+      const std::size_t other = link.link_end_components[0] == component
+                                    ? link.link_end_components[1]
+                                    : link.link_end_components[0];
+      const bool is_leaf = with_single_homed_neighbours &&
+                           !topology_.components[other].forwards_traffic &&
                            wiring_.links_by_component[other].size() == 1;
       has_leaf = has_leaf || is_leaf;
       const std::string target =
-          is_leaf ? fmt::format("like {} {}", wiring_.symmetry_class[other], is_element(other))
+          is_leaf ? fmt::format("like {} {}", wiring_.symmetry_class_by_component[other],
+                                is_basic_event(other))
                   : fmt::format("to {}", other);
-      attachments.push_back({fmt::format("{} d{} n{} {}", target, signature_of(link.domains),
-                                         signature_of(link.dependencies), is_element(l)),
-                             l, is_leaf ? other : component});
+      attachments.push_back(
+          {fmt::format("{} d{} n{} {}", target, signature_of(link.failure_domains),
+                       signature_of(link.dependencies), is_basic_event(l)),
+           l, is_leaf ? other : component});
     }
-    if (with_leaves && !has_leaf) return;
+    if (with_single_homed_neighbours && !has_leaf) return;
     std::sort(attachments.begin(), attachments.end());
-    std::string signature = fmt::format("{} {} {}", with_leaves, wiring_.symmetry_class[component],
-                                        is_element(component));
+    std::string signature =
+        fmt::format("{} {} {}", with_single_homed_neighbours,
+                    wiring_.symmetry_class_by_component[component], is_basic_event(component));
     ElementSet block;
-    add_element(component, block);
-    for (const Attachment& attachment : attachments) {
+    append_if_basic_event(component, block);
+    for (const AttachedLink& attachment : attachments) {
       signature += "|" + attachment.signature;
-      add_element(attachment.link, block);
-      if (attachment.leaf != component) add_element(attachment.leaf, block);
+      append_if_basic_event(attachment.link, block);
+      if (attachment.leaf != component) append_if_basic_event(attachment.leaf, block);
     }
     if (!block.empty()) blocks_by_signature[signature].push_back(std::move(block));
   }
@@ -58,22 +64,22 @@ class BlockClassifier {
   std::map<std::string, SymmetricBlocks> blocks_by_signature;
 
  private:
-  struct Attachment {
+  struct AttachedLink {
     std::string signature;
     std::size_t link;
-    std::size_t leaf;  ///< the single-homed neighbour, else the component itself
-    auto operator<=>(const Attachment&) const = default;
+    std::size_t leaf;  ///< the link's far end if that is single-homed, else the block's component
+    auto operator<=>(const AttachedLink&) const = default;
   };
 
-  bool is_element(std::size_t c) const { return element_by_component_.count(c) > 0; }
-  void add_element(std::size_t c, ElementSet& block) const {
+  bool is_basic_event(std::size_t c) const { return element_by_component_.count(c) > 0; }
+  void append_if_basic_event(std::size_t c, ElementSet& block) const {
     const auto it = element_by_component_.find(c);
     if (it != element_by_component_.end()) block.push_back(it->second);
   }
 
-  const StructureFunction& function_;
+  const StructureFunction& structure_function_;
   const Topology& topology_;
-  const Wiring& wiring_;
+  const TopologyStructureIndex& wiring_;
   const ElementByComponent& element_by_component_;
 };
 
@@ -82,19 +88,19 @@ class BlockClassifier {
 std::vector<SymmetricBlocks> find_interchangeable_blocks(
     const StructureFunction& function, const ElementByComponent& element_by_component) {
   const Topology& topology = function.topology();
-  // Candidates: the elements, with each link replaced by its two endpoints.
+  // Candidates: the components that can fail, with each link replaced by its two endpoints.
   std::set<std::size_t> components;
   for (const auto& [c, element] : element_by_component) {
-    const std::vector<std::size_t>& ends = topology.components[c].link_ends;
+    const std::vector<std::size_t>& ends = topology.components[c].link_end_components;
     ends.empty() ? static_cast<void>(components.insert(c))
                  : components.insert(ends.begin(), ends.end());
   }
-  BlockClassifier classifier(function, element_by_component);
+  SymmetricBlockClassifier classifier(function, element_by_component);
   for (const std::size_t c : components) {
-    if (topology.components[c].is_network_node()) classifier.add(c, false);
+    if (topology.components[c].is_network_node()) classifier.add_component_block(c, false);
   }
-  for (const std::size_t c : function.carriers()) {
-    if (topology.components[c].forwards_traffic) classifier.add(c, true);
+  for (const std::size_t c : function.links_and_forwarders()) {
+    if (topology.components[c].forwards_traffic) classifier.add_component_block(c, true);
   }
   std::vector<SymmetricBlocks> result;
   for (auto& [signature, blocks] : classifier.blocks_by_signature) {

@@ -11,7 +11,7 @@
 
 namespace nines {
 
-/// Only components that are elements.
+/// Maps each component that can fail to the index of its basic event.
 using ElementByComponent = std::map<std::size_t, std::uint32_t>;
 
 /// Returns classes of interchangeable blocks, each block a component with its links.

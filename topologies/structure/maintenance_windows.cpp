@@ -10,12 +10,12 @@
 namespace nines {
 namespace {
 
-/// The search stops after about this many evaluations of the structure function.
-constexpr std::size_t kMaxEvaluations = 5'000;
+/// The search for risky windows stops after about this many calls of the structure function.
+constexpr std::size_t kMaxStructureFunctionCalls = 5'000;
 
 /// Returns, for each component, the first component that is interchangeable with it.
-std::vector<std::size_t> find_representatives(const StructureFunction& function,
-                                              const std::set<std::size_t>& relevant) {
+std::vector<std::size_t> find_symmetry_representatives(const StructureFunction& function,
+                                                       const std::set<std::size_t>& relevant) {
   std::vector<std::size_t> representative(function.topology().components.size());
   std::iota(representative.begin(), representative.end(), std::size_t{0});
   ElementByComponent identity;
@@ -28,15 +28,15 @@ std::vector<std::size_t> find_representatives(const StructureFunction& function,
 
 }  // namespace
 
-std::vector<MaintenanceWindow> find_risky_windows(const StructureFunction& function,
-                                                  const std::set<std::size_t>& relevant) {
+std::vector<MaintenanceImpact> find_risky_maintenance_windows(
+    const StructureFunction& function, const std::set<std::size_t>& relevant) {
   const Topology& topology = function.topology();
-  std::vector<MaintenanceWindow> windows;
+  std::vector<MaintenanceImpact> windows;
   if (topology.planned_work.empty()) return windows;
-  const std::vector<std::size_t> representative = find_representatives(function, relevant);
+  const std::vector<std::size_t> representative = find_symmetry_representatives(function, relevant);
   std::set<std::size_t> permanent_spofs;  // SPOFs even without maintenance
   ComponentStates up(topology.components.size(), 1);
-  const ShardQuorum quorum(function);
+  const ShardPrimaryMajorityChecker quorum(function);
   const auto is_spof = [&](std::size_t component) {
     const ComponentStates before = quorum.empty() ? ComponentStates{} : up;
     up[component] = 0;
@@ -51,14 +51,14 @@ std::vector<MaintenanceWindow> find_risky_windows(const StructureFunction& funct
   }
   std::size_t evaluations = 0;
   for (const PlannedWork& maintenance : topology.planned_work) {
-    const std::vector<std::vector<std::size_t>>& members = maintenance.members;
+    const std::vector<std::vector<std::size_t>>& members = maintenance.components_by_target;
     const auto max_unavailable =
         static_cast<std::size_t>(max_unavailable_members(maintenance.settings, members.size()));
     const std::size_t batch_size = std::min(max_unavailable, members.size());
-    std::set<std::vector<std::size_t>> harmless_batches;  // equivalent batches are skipped
+    std::set<std::vector<std::size_t>> harmless_batches;  // to skip batches symmetric to these
     for (std::size_t first = 0; batch_size > 0 && first < members.size(); first += batch_size) {
-      if (evaluations > kMaxEvaluations) return windows;
-      MaintenanceWindow window{maintenance.name, {}, true, {}};
+      if (evaluations > kMaxStructureFunctionCalls) return windows;
+      MaintenanceImpact window{maintenance.name, {}, true, {}};
       const std::size_t end = std::min(first + batch_size, members.size());
       std::vector<std::size_t> batch_signature;
       for (std::size_t m = first; m < end; ++m)
@@ -68,14 +68,14 @@ std::vector<MaintenanceWindow> find_risky_windows(const StructureFunction& funct
         up[members[m][0]] = 0;
         window.out_of_service.push_back(topology.components[members[m][0]].name);
       }
-      window.is_available = function.is_available(up);
+      window.is_service_available = function.is_available(up);
       for (const std::size_t c : relevant) {
-        if (!window.is_available || up[c] == 0 || permanent_spofs.count(c) > 0) continue;
+        if (!window.is_service_available || up[c] == 0 || permanent_spofs.count(c) > 0) continue;
         ++evaluations;
         if (is_spof(c)) window.new_spofs.push_back(topology.components[c].name);
       }
       for (std::size_t m = first; m < end; ++m) up[members[m][0]] = 1;
-      if (window.is_available && window.new_spofs.empty()) {
+      if (window.is_service_available && window.new_spofs.empty()) {
         harmless_batches.insert(std::move(batch_signature));
       } else {
         windows.push_back(std::move(window));

@@ -11,15 +11,15 @@
 namespace nines {
 
 /// A set of members that are out of service together, and the effect on the service.
-struct MaintenanceWindow {
+struct MaintenanceImpact {
   std::string maintenance_name;
   std::vector<std::string> out_of_service;
-  bool is_available = true;            ///< false: the maintenance itself takes the service down
+  bool is_service_available = true;    ///< false: the maintenance itself takes the service down
   std::vector<std::string> new_spofs;  ///< components that are SPOFs only during this window
 };
 
 /// Returns the windows that cause an outage or add a SPOF among the `relevant` components.
-std::vector<MaintenanceWindow> find_risky_windows(const StructureFunction& function,
-                                                  const std::set<std::size_t>& relevant);
+std::vector<MaintenanceImpact> find_risky_maintenance_windows(
+    const StructureFunction& function, const std::set<std::size_t>& relevant);
 
 }  // namespace nines

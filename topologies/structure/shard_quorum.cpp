@@ -6,7 +6,8 @@
 
 namespace nines {
 
-ShardQuorum::ShardQuorum(const StructureFunction& function) : function_(function) {
+ShardPrimaryMajorityChecker::ShardPrimaryMajorityChecker(const StructureFunction& function)
+    : structure_function_(function) {
   const std::vector<TopologyGroup>& groups = function.topology().groups;
   std::set<std::size_t> first_shards;  // group index of shard 0 of each set
   for (const RequestPath& path : function.service().paths) {
@@ -21,7 +22,7 @@ ShardQuorum::ShardQuorum(const StructureFunction& function) : function_(function
     ShardSet shards{groups[f].shard->group_name, {}, {}, groups[f].shard->shard_count};
     const bool has_failback = groups[f].settings.text("failback") != "none";
     for (std::size_t s = 0; s < shards.shard_count; ++s) {
-      for (const EntityRef member : groups[f + s].members) {
+      for (const ComponentOrGroupRef member : groups[f + s].members) {
         shards.primary_candidates.push_back(member.index);
         shards.shard_of.push_back(s);
         if (has_failback) break;
@@ -31,13 +32,13 @@ ShardQuorum::ShardQuorum(const StructureFunction& function) : function_(function
   }
 }
 
-std::string ShardQuorum::explain_quorum_loss(const ComponentStates& before,
-                                             const ComponentStates& after) const {
+std::string ShardPrimaryMajorityChecker::explain_quorum_loss(const ComponentStates& before,
+                                                             const ComponentStates& after) const {
   for (const ShardSet& shards : shard_sets_) {
     const std::vector<std::uint8_t> was_reachable =
-        function_.reachable_from_client(shards.primary_candidates, before);
+        structure_function_.reachable_from_client(shards.primary_candidates, before);
     const std::vector<std::uint8_t> is_reachable =
-        function_.reachable_from_client(shards.primary_candidates, after);
+        structure_function_.reachable_from_client(shards.primary_candidates, after);
     std::set<std::size_t> affected_shards;
     for (std::size_t m = 0; m < shards.primary_candidates.size(); ++m) {
       if (was_reachable[m] != 0 && is_reachable[m] == 0) affected_shards.insert(shards.shard_of[m]);

@@ -9,10 +9,10 @@
 
 namespace nines {
 
-class ShardQuorum {
+class ShardPrimaryMajorityChecker {
  public:
   /// Collects the voting shards on the paths of `function`'s service.
-  explicit ShardQuorum(const StructureFunction& function);
+  explicit ShardPrimaryMajorityChecker(const StructureFunction& function);
 
   /// True if the service uses no shards whose primaries vote.
   bool empty() const { return shard_sets_.empty(); }
@@ -28,7 +28,7 @@ class ShardQuorum {
     std::vector<std::size_t> shard_of;            ///< shard number of each candidate
     std::size_t shard_count = 0;
   };
-  const StructureFunction& function_;
+  const StructureFunction& structure_function_;
   std::vector<ShardSet> shard_sets_;
 };
 

@@ -22,14 +22,14 @@
 namespace nines {
 namespace {
 
-/// True if the failure mode has a finite mean time to failure, so that it occurs by itself.
-bool occurs_spontaneously(const TableEntry& entry) {
+/// True if the failure mode occurs by itself, and not only when something else triggers it.
+bool has_finite_mttf(const TableEntry& entry) {
   return std::isfinite(time_to_failure_of(entry.settings)->mean());
 }
 
 /// Computes a component's steady-state unavailability and failure frequency. Its modes compete and
 /// do not age while it is down, so only means matter. Repair times are divided by `repair_speedup`.
-StructureElement steady_state_element(const Settings& settings, double repair_speedup) {
+BasicEvent steady_state_basic_event(const Settings& settings, double repair_speedup) {
   double failures_per_s = 0.0;  // total failure rate while the component is up
   double downtime_per_uptime = 0.0;
   const double restart_s = settings.has("restart") ? settings.distribution("restart")->mean() : 0.0;
@@ -41,7 +41,7 @@ StructureElement steady_state_element(const Settings& settings, double repair_sp
     failures_per_s += rate;
     downtime_per_uptime += rate * (time_to_repair_of(mode)->mean() / repair_speedup + restart_s);
   }
-  StructureElement element;
+  BasicEvent element;
   element.down_probability =
       std::isinf(downtime_per_uptime) ? 1.0 : downtime_per_uptime / (1.0 + downtime_per_uptime);
   element.failures_per_s = failures_per_s / (1.0 + downtime_per_uptime);
@@ -71,21 +71,25 @@ double down_probability_at(const TopologyComponent& component, double t_s, doubl
   // The chain's states are: 0 for up, one per failure mode, then restarting.
   const bool has_restart = settings.has("restart") && settings.distribution("restart")->mean() > 0;
   MarkovChain chain;
-  chain.initial = {{0, 1.0}};
+  chain.initial_probabilities = {{0, 1.0}};
   for (std::size_t m = 0; m < modes.size(); ++m) {
-    if (modes[m].failures_per_s > 0)
-      chain.outgoing.add(static_cast<StateId>(m + 1), modes[m].failures_per_s);
+    if (modes[m].failures_per_s > 0) {
+      chain.outgoing_rates.append_to_current_row(static_cast<StateId>(m + 1),
+                                                 modes[m].failures_per_s);
+    }
   }
-  chain.outgoing.end_row();
+  chain.outgoing_rates.end_row();
   const auto restart_state = static_cast<StateId>(modes.size() + 1);
   for (const ModeRates& mode : modes) {
-    if (mode.repairs_per_s > 0)
-      chain.outgoing.add(has_restart ? restart_state : 0, mode.repairs_per_s);
-    chain.outgoing.end_row();
+    if (mode.repairs_per_s > 0) {
+      chain.outgoing_rates.append_to_current_row(has_restart ? restart_state : 0,
+                                                 mode.repairs_per_s);
+    }
+    chain.outgoing_rates.end_row();
   }
   if (has_restart) {
-    chain.outgoing.add(0, rate_of(settings.distribution("restart")));
-    chain.outgoing.end_row();
+    chain.outgoing_rates.append_to_current_row(0, rate_of(settings.distribution("restart")));
+    chain.outgoing_rates.end_row();
   }
   const TransientSolution solution = solve_transient(chain, t_s);
   double probability = 0.0;
@@ -94,56 +98,56 @@ double down_probability_at(const TopologyComponent& component, double t_s, doubl
   return probability;
 }
 
-/// Checks the assumptions of the probabilities: independent components and instant failover.
-class AssumptionChecker {
+/// Checks what the computed probabilities assume: independent components and instant failover.
+class StaticModelAssumptionChecker {
  public:
-  AssumptionChecker(const Topology& topology, const StructureFunction& function)
-      : topology_(topology), function_(function) {}
+  StaticModelAssumptionChecker(const Topology& topology, const StructureFunction& function)
+      : topology_(topology), structure_function_(function) {}
 
   /// Returns the violated assumptions as messages. Probabilities are valid only if there are none.
-  std::vector<std::string> find_violations(const std::set<std::size_t>& components) {
+  std::vector<std::string> find_violated_assumptions(const std::set<std::size_t>& components) {
     for (const std::size_t c : components) check_component(c);
-    for (const RequestPath& path : function_.service().paths) {
+    for (const RequestPath& path : structure_function_.service().paths) {
       for (const RequestStep& step : path.steps) {
         for (const std::size_t g : step.groups) check_group(g);
       }
     }
-    check_dependencies(function_.service().dependencies);
-    check_load();
-    check_roles();
+    check_dependencies(structure_function_.service().dependencies);
+    check_min_served_fraction();
+    check_active_member_on_several_paths();
     check_deterministic_times(components);
-    if (!topology_.faults.empty()) add_violation("faults are scripted");
-    for (const PlannedWork& experiment : topology_.experiments) {
-      if (!experiment.group)
-        add_ignored_single_cause(fmt::format("'{}': experiments", experiment.target_names()));
+    if (!topology_.scripted_faults.empty()) add_violation("faults are scripted");
+    for (const PlannedWork& experiment : topology_.chaos_experiments) {
+      if (!experiment.target_group)
+        add_ignored_spof(fmt::format("'{}': experiments", experiment.target_names()));
     }
     for (const PlannedWork& work : topology_.planned_work) {
       add_violation(fmt::format("'{}' takes members of '{}' away", work.name, work.target_names()));
-      if (work.settings.has("bad")) add_ignored_single_cause(fmt::format("a bad '{}'", work.name));
+      if (work.settings.has("bad")) add_ignored_spof(fmt::format("a bad '{}'", work.name));
     }
     return {violations_.begin(), violations_.end()};
   }
 
-  /// Returns the causes of outages that the cut sets miss. Call `find_violations` first.
-  const std::set<std::string>& ignored_causes() const { return ignored_causes_; }
-  bool has_ignored_single_cause() const { return has_ignored_single_cause_; }
+  /// Returns the outage causes that cut sets miss. Call `find_violated_assumptions` first.
+  const std::set<std::string>& ignored_outage_causes() const { return ignored_outage_causes_; }
+  bool has_spof_missed_by_cut_sets() const { return has_ignored_spof_; }
 
  private:
   void add_violation(std::string description) { violations_.insert(std::move(description)); }
-  void add_ignored_cause(const std::string& description) {
-    ignored_causes_.insert(description);
+  void add_ignored_outage_cause(const std::string& description) {
+    ignored_outage_causes_.insert(description);
     add_violation(description);
   }
 
-  void add_ignored_single_cause(const std::string& description) {
-    has_ignored_single_cause_ = true;
-    add_ignored_cause(description);
+  void add_ignored_spof(const std::string& description) {
+    has_ignored_spof_ = true;
+    add_ignored_outage_cause(description);
   }
 
-  void check_load() {
-    const TopologyService& service = function_.service();
+  void check_min_served_fraction() {
+    const TopologyService& service = structure_function_.service();
     if (service.has_workload() && service.settings.number("serves_at_least") > 0) {
-      add_ignored_cause("'serves_at_least' asks how much is served");
+      add_ignored_outage_cause("'serves_at_least' asks how much is served");
     }
   }
 
@@ -155,7 +159,7 @@ class AssumptionChecker {
       bool is_deterministic = true;
       bool can_fail = false;
       for (const TableEntry& mode : component.failure_modes()) {
-        if (!takes_component_down(mode.settings) || !occurs_spontaneously(mode)) continue;
+        if (!takes_component_down(mode.settings) || !has_finite_mttf(mode)) continue;
         can_fail = true;
         is_deterministic = is_deterministic && time_to_failure_of(mode.settings)->cv() == 0.0 &&
                            time_to_repair_of(mode.settings)->cv() == 0.0;
@@ -173,10 +177,10 @@ class AssumptionChecker {
 
   /// In a network, an active member keeps its role while any path can use it, so another path may
   /// be down even though a standby could serve it.
-  void check_roles() {
-    if (!function_.wiring().has_links) return;
+  void check_active_member_on_several_paths() {
+    if (!structure_function_.wiring().has_links) return;
     std::map<std::size_t, int> route_counts;
-    for (const RequestPath& path : function_.service().paths) {
+    for (const RequestPath& path : structure_function_.service().paths) {
       for (const RequestStep& step : path.steps) {
         for (const std::size_t g : step.groups) {
           route_counts[g] += step.kind == RequestStep::Kind::any && step.groups.size() > 1 ? 2 : 1;
@@ -185,14 +189,14 @@ class AssumptionChecker {
     }
     for (const auto& [g, count] : route_counts) {
       const TopologyGroup& group = topology_.groups[g];
-      if (count < 2 || !group.policy->has_roles) continue;
-      add_ignored_cause(fmt::format(
+      if (count < 2 || !group.policy->has_active_standby_roles) continue;
+      add_ignored_outage_cause(fmt::format(
           "'{}': its active member keeps its place while any of several paths can use it",
           group.name));
     }
   }
 
-  std::size_t count_modes_repaired_by(const std::string& crew_name) const {
+  std::size_t count_failure_modes_repaired_by(const std::string& crew_name) const {
     std::size_t mode_count = 0;
     for (const TopologyComponent& component : topology_.components) {
       for (const TableEntry& entry : component.failure_modes()) {
@@ -205,37 +209,37 @@ class AssumptionChecker {
 
   void check_component(std::size_t c) {
     const TopologyComponent& component = topology_.components[c];
-    if (!component.repair_conditions.empty()) {
+    if (!component.repair_preconditions_by_mode.empty()) {
       add_violation(fmt::format("repairs of '{}' wait for others", component.name));
     }
     for (const TableEntry& entry : component.failure_modes()) {
       if (entry.settings.has("replaced")) {
-        add_ignored_single_cause(
-            fmt::format("'{}' is down while a part is replaced", component.name));
+        add_ignored_spof(fmt::format("'{}' is down while a part is replaced", component.name));
       }
-      if (!entry.settings.crew("time_to_repair").empty()) add_violation("repairs wait for people");
+      if (!entry.settings.crew_name_at("time_to_repair").empty())
+        add_violation("repairs wait for people");
       if (!entry.settings.has("repair")) continue;
       const std::string& crew_name = entry.settings.map("repair").name("crew").name;
       for (const TopologyCrew& crew : topology_.crews) {
         if (crew.name != crew_name) continue;
-        if (crew.is_on_call) add_violation("repairs wait for people");
+        if (crew.is_paged_or_has_non_repair_tasks) add_violation("repairs wait for people");
         if (crew.settings.has("spares"))
           add_violation(fmt::format("repairs wait for spare parts of '{}'", crew_name));
         if (crew.settings.number("size") <
-            static_cast<double>(count_modes_repaired_by(crew_name))) {
+            static_cast<double>(count_failure_modes_repaired_by(crew_name))) {
           add_violation(fmt::format("repairs wait for the crew '{}'", crew_name));
         }
       }
     }
     check_dependencies(component.dependencies);
-    if (!component.hosts.empty())
+    if (!component.candidate_hosts.empty())
       add_violation(fmt::format("'{}' takes time to move", component.name));
-    for (const std::size_t host : component.hosts) {
+    for (const std::size_t host : component.candidate_hosts) {
       if (!topology_.components[host].settings->has("room")) continue;
-      add_ignored_cause("hosts may have no room for all that runs on them");
+      add_ignored_outage_cause("hosts may have no room for all that runs on them");
     }
     if (!component.settings->has("restart")) return;
-    for (const std::size_t other : function_.working_support(c)) {
+    for (const std::size_t other : structure_function_.component_and_its_domains(c)) {
       if (other != c && !topology_.components[other].failure_modes().empty()) {
         add_violation(fmt::format("'{}' takes time to restart after a failure of its domain",
                                   component.name));
@@ -247,23 +251,24 @@ class AssumptionChecker {
   void check_group(std::size_t g) {
     const TopologyGroup& group = topology_.groups[g];
     if (group.settings.has("mistakes")) {
-      add_ignored_single_cause(fmt::format("'{}': people make mistakes", group.name));
+      add_ignored_spof(fmt::format("'{}': people make mistakes", group.name));
     }
-    for (const PlannedWork& experiment : topology_.experiments) {
-      if (experiment.group == g)
-        add_ignored_single_cause(fmt::format("'{}': experiments", group.name));
+    for (const PlannedWork& experiment : topology_.chaos_experiments) {
+      if (experiment.target_group == g)
+        add_ignored_spof(fmt::format("'{}': experiments", group.name));
     }
-    if (group.policy->is_look_aside) return;  // requests bypass a failed cache
-    for (const std::string& description : group.structure.timing_effects) {
+    if (group.policy->is_look_aside_cache) return;  // requests bypass a failed cache
+    for (const std::string& description : group.cut_set_model.independence_violations) {
       add_violation(fmt::format("'{}': {}", group.name, description));
     }
-    for (const std::string& description : group.structure.unmodelled_effects) {
-      add_ignored_cause(fmt::format("'{}': {}", group.name, description));
+    for (const std::string& description : group.cut_set_model.effects_outside_cut_sets) {
+      add_ignored_outage_cause(fmt::format("'{}': {}", group.name, description));
     }
-    for (const std::string& description : group.structure.unmodelled_causes) {
-      add_ignored_single_cause(fmt::format("'{}': {}", group.name, description));
+    for (const std::string& description :
+         group.cut_set_model.outage_causes_missed_by_single_failure_test) {
+      add_ignored_spof(fmt::format("'{}': {}", group.name, description));
     }
-    for (const EntityRef ref : group.members) {
+    for (const ComponentOrGroupRef ref : group.members) {
       if (ref.is_group) check_group(ref.index);
     }
     check_dependencies(group.dependencies);
@@ -271,17 +276,17 @@ class AssumptionChecker {
 
   void check_dependencies(const std::vector<AnyOfDependency>& clauses) {
     for (const AnyOfDependency& clause : clauses) {
-      for (const EntityRef ref : clause) {
+      for (const ComponentOrGroupRef ref : clause) {
         if (ref.is_group) check_group(ref.index);
       }
     }
   }
 
   const Topology& topology_;
-  const StructureFunction& function_;
+  const StructureFunction& structure_function_;
   std::set<std::string> violations_;
-  std::set<std::string> ignored_causes_;
-  bool has_ignored_single_cause_ = false;
+  std::set<std::string> ignored_outage_causes_;
+  bool has_ignored_spof_ = false;
 };
 
 /// Returns all components whose state can affect the service.
@@ -290,10 +295,12 @@ std::set<std::size_t> relevant_components(const StructureFunction& function) {
   const auto add = [&](const std::vector<std::size_t>& support) {
     components.insert(support.begin(), support.end());
   };
-  add(function.client_support());
-  for (const std::size_t terminal : function.terminals()) add(function.usable_support(terminal));
-  for (const std::size_t c : function.carriers()) {
-    add(function.is_forwarder(c) ? function.working_support(c) : function.usable_support(c));
+  add(function.components_needed_by_client());
+  for (const std::size_t terminal : function.terminals())
+    add(function.components_needed_to_be_usable(terminal));
+  for (const std::size_t c : function.links_and_forwarders()) {
+    add(function.is_forwarder(c) ? function.component_and_its_domains(c)
+                                 : function.components_needed_to_be_usable(c));
   }
   return components;
 }
@@ -304,95 +311,96 @@ bool can_cause_downtime(const TopologyComponent& component, bool fails_on_demand
   const bool has_restart =
       component.settings->has("restart") && component.settings->distribution("restart")->mean() > 0;
   return std::ranges::any_of(component.failure_modes(), [&](const TableEntry& entry) {
-    return takes_component_down(entry.settings) &&
-           (fails_on_demand || occurs_spontaneously(entry)) &&
+    return takes_component_down(entry.settings) && (fails_on_demand || has_finite_mttf(entry)) &&
            (has_restart || time_to_repair_of(entry.settings)->mean() > 0 ||
             entry.settings.boolean("destroys_data"));
   });
 }
 
-/// Adds an element for each common-cause failure (`strike`) of a domain that takes members down.
-void add_common_cause_elements(const Topology& topology, std::size_t domain,
-                               const std::map<std::size_t, std::vector<std::size_t>>& members,
-                               std::vector<StructureElement>& elements) {
+/// Adds a basic event for each common-cause failure (`strike`) of a domain that downs its members.
+void add_common_cause_events(const Topology& topology, std::size_t domain,
+                             const std::map<std::size_t, std::vector<std::size_t>>& members,
+                             std::vector<BasicEvent>& elements) {
   const auto domain_members = members.find(domain);
   if (domain_members == members.end()) return;
   for (const TableEntry& entry : topology.components[domain].failure_modes()) {
-    if (!entry.settings.has("strike") || !occurs_spontaneously(entry)) continue;
+    if (!entry.settings.has("strike") || !has_finite_mttf(entry)) continue;
     const std::string& induced_mode = entry.settings.map("strike").text("mode");
-    StructureElement element;
+    BasicEvent element;
     element.component = domain;
     element.name = topology.components[domain].name + "/" + entry.name.name;
     for (const std::size_t member : domain_members->second) {
       for (const TableEntry& mode : topology.components[member].failure_modes()) {
         if (mode.name.name == induced_mode && takes_component_down(mode.settings))
-          element.struck_members.push_back(member);
+          element.common_cause_victims.push_back(member);
       }
     }
-    if (!element.struck_members.empty()) elements.push_back(std::move(element));
+    if (!element.common_cause_victims.empty()) elements.push_back(std::move(element));
   }
 }
 
-/// Evaluates the structure function on element states instead of component states.
-class ElementEvaluator {
+/// Evaluates the structure function on the states of basic events instead of components.
+class BasicEventStructureFunction {
  public:
-  ElementEvaluator(const Topology& topology, const StructureFunction& function,
-                   const std::vector<StructureElement>& elements)
-      : function_(function),
+  BasicEventStructureFunction(const Topology& topology, const StructureFunction& function,
+                              const std::vector<BasicEvent>& elements)
+      : structure_function_(function),
         quorum_(function),
-        up_(topology.components.size(), 1),
+        component_states_(topology.components.size(), 1),
         elements_(elements),
         breaks_quorum_cache_(elements.size(), CachedBool::unknown) {}
 
   const ComponentStates& component_states(const std::vector<std::uint8_t>& up) {
     // Reset only the components that were down: there may be thousands of others.
-    for (const std::size_t c : down_components_) up_[c] = 1;
+    for (const std::size_t c : down_components_) component_states_[c] = 1;
     down_components_.clear();
     for (std::size_t i = 0; i < elements_.size(); ++i) {
       if (up[i] != 0) continue;
-      const StructureElement& element = elements_[i];
-      if (element.struck_members.empty()) down_components_.push_back(element.component);
-      down_components_.insert(down_components_.end(), element.struck_members.begin(),
-                              element.struck_members.end());
+      const BasicEvent& element = elements_[i];
+      if (element.common_cause_victims.empty()) down_components_.push_back(element.component);
+      down_components_.insert(down_components_.end(), element.common_cause_victims.begin(),
+                              element.common_cause_victims.end());
     }
-    for (const std::size_t c : down_components_) up_[c] = 0;
-    return up_;
+    for (const std::size_t c : down_components_) component_states_[c] = 0;
+    return component_states_;
   }
   bool operator()(const std::vector<std::uint8_t>& up) {
-    if (!function_.is_available(component_states(up))) return false;
+    if (!structure_function_.is_available(component_states(up))) return false;
     for (std::size_t i = 0; !quorum_.empty() && i < elements_.size(); ++i) {
       if (up[i] == 0 && breaks_quorum(i)) return false;
     }
     return true;
   }
   std::string explain_outage(const std::vector<std::uint8_t>& up) {
-    const std::string reason = function_.explain_outage(component_states(up));
-    return reason.empty() ? quorum_.explain_quorum_loss(ComponentStates(up_.size(), 1), up_)
+    const std::string reason = structure_function_.explain_outage(component_states(up));
+    return reason.empty() ? quorum_.explain_quorum_loss(
+                                ComponentStates(component_states_.size(), 1), component_states_)
                           : reason;
   }
 
  private:
   enum class CachedBool : unsigned char { unknown, no, yes };
-  /// True if this one element breaks a shard quorum. Separate failures leave time for a failover.
+  /// True if this one event breaks a shard quorum. Separate failures leave time for a failover.
   bool breaks_quorum(std::size_t element) {
     CachedBool& cached = breaks_quorum_cache_[element];
     if (cached == CachedBool::unknown) {
-      ComponentStates after(up_.size(), 1);
-      const StructureElement& failed = elements_[element];
-      if (failed.struck_members.empty()) after[failed.component] = 0;
-      for (const std::size_t c : failed.struck_members) after[c] = 0;
-      cached = quorum_.explain_quorum_loss(ComponentStates(up_.size(), 1), after).empty()
-                   ? CachedBool::no
-                   : CachedBool::yes;
+      ComponentStates after(component_states_.size(), 1);
+      const BasicEvent& failed = elements_[element];
+      if (failed.common_cause_victims.empty()) after[failed.component] = 0;
+      for (const std::size_t c : failed.common_cause_victims) after[c] = 0;
+      cached =
+          quorum_.explain_quorum_loss(ComponentStates(component_states_.size(), 1), after).empty()
+              ? CachedBool::no
+              : CachedBool::yes;
     }
     return cached == CachedBool::yes;
   }
 
-  const StructureFunction& function_;
-  const ShardQuorum quorum_;
-  ComponentStates up_;
+  const StructureFunction& structure_function_;
+  const ShardPrimaryMajorityChecker quorum_;
+  ComponentStates component_states_;
   std::vector<std::size_t> down_components_;
-  const std::vector<StructureElement>& elements_;
+  const std::vector<BasicEvent>& elements_;
   std::vector<CachedBool> breaks_quorum_cache_;
 };
 
@@ -401,8 +409,8 @@ double nines_gained(double before, double after) {
   return std::log10(before / after);
 }
 
-double probability_of_cuts_with(std::size_t element, const std::vector<ElementSet>& cuts,
-                                const std::vector<double>& down_probability) {
+double probability_of_cuts_containing(std::size_t element, const std::vector<ElementSet>& cuts,
+                                      const std::vector<double>& down_probability) {
   std::vector<ElementSet> containing;
   for (const ElementSet& cut : cuts) {
     if (std::ranges::binary_search(cut, static_cast<std::uint32_t>(element)))
@@ -412,13 +420,13 @@ double probability_of_cuts_with(std::size_t element, const std::vector<ElementSe
 }
 
 void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction& function,
-                           const StructureOptions& options) {
-  const std::size_t n = analysis.failing_element_count;
+                           const StructuralAnalysisOptions& options) {
+  const std::size_t n = analysis.events_with_failure_data_count;
   std::vector<std::size_t> components;
   std::vector<double> q;
   std::vector<double> down_probability(function.topology().components.size(), 0.0);
   for (std::size_t i = 0; i < n; ++i) {
-    const StructureElement& element = analysis.elements[i];
+    const BasicEvent& element = analysis.basic_events[i];
     components.push_back(element.component);
     q.push_back(element.down_probability);
     down_probability[element.component] = element.down_probability;
@@ -436,7 +444,8 @@ void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction
   BddLimits limits;
   limits.max_nodes = options.max_bdd_nodes;
   limits.interrupted = options.interrupted;
-  if (most_probable != analysis.cut_probability.end()) limits.known_lower_bound = *most_probable;
+  if (most_probable != analysis.cut_probability.end())
+    limits.unavailability_lower_bound = *most_probable;
   const BddResult result =
       evaluate_bdd(function, components, down_probability, limits, [&](double fraction_done) {
         if (options.progress) options.progress("decision diagram", fraction_done);
@@ -446,16 +455,16 @@ void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction
   if (!result.is_exact()) return;
   const double u = result.unavailability_low;
   if (u == 0.0) {  // the service is never down, so importance is undefined
-    if (!options.at_s) analysis.outages_per_s = 0.0;
+    if (!options.evaluation_time_s) analysis.outages_per_s = 0.0;
     return;
   }
   double outages_per_s = 0.0;
   for (std::size_t i = 0; i < n; ++i) {
-    outages_per_s += result.birnbaum[i] * analysis.elements[i].failures_per_s;
+    outages_per_s += result.birnbaum[i] * analysis.basic_events[i].failures_per_s;
   }
-  if (!options.at_s) analysis.outages_per_s = outages_per_s;
+  if (!options.evaluation_time_s) analysis.outages_per_s = outages_per_s;
   for (std::size_t i = 0; i < n; ++i) {
-    const StructureElement& element = analysis.elements[i];
+    const BasicEvent& element = analysis.basic_events[i];
     const double if_up = result.unavailability_if_up[i];
     const double birnbaum = result.birnbaum[i];
     throw_if_interrupted(options.interrupted);
@@ -466,15 +475,15 @@ void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction
     importance.risk_achievement_worth = result.unavailability_if_down[i] / u;
     importance.risk_reduction_worth =
         if_up > 0 ? u / if_up : std::numeric_limits<double>::infinity();
-    if (!options.at_s && outages_per_s > 0) {
+    if (!options.evaluation_time_s && outages_per_s > 0) {
       importance.barlow_proschan = birnbaum * element.failures_per_s / outages_per_s;
     }
     if (analysis.cut_sets.is_complete) {
-      importance.fussell_vesely = probability_of_cuts_with(i, analysis.cut_sets.sets, q) / u;
+      importance.fussell_vesely = probability_of_cuts_containing(i, analysis.cut_sets.sets, q) / u;
     }
     importance.nines_gained_if_duplicated = nines_gained(u, if_up + q[i] * q[i] * birnbaum);
-    importance.nines_gained_half_mttr =
-        nines_gained(u, if_up + element.down_probability_half_mttr * birnbaum);
+    importance.nines_gained_if_mttr_halved =
+        nines_gained(u, if_up + element.down_probability_if_mttr_halved * birnbaum);
   }
 }
 
@@ -493,7 +502,7 @@ void add_spofs_without_failure_data(const Topology& topology, const StructureFun
       representative.emplace(block.front(), blocks.front().front());
   }
   std::map<std::size_t, std::string> reason_by_class;  // empty string: not a SPOF
-  const ShardQuorum quorum(function);
+  const ShardPrimaryMajorityChecker quorum(function);
   const ComponentStates all_up(topology.components.size(), 1);
   ComponentStates up = all_up;
   for (const auto& [c, element_index] : without_data) {
@@ -507,8 +516,9 @@ void add_spofs_without_failure_data(const Topology& topology, const StructureFun
       up[c] = 1;
     }
     if (entry->second.empty()) continue;
-    analysis.spofs.push_back({static_cast<std::uint32_t>(analysis.elements.size()), entry->second});
-    StructureElement& element = analysis.elements.emplace_back();
+    analysis.spofs.push_back(
+        {static_cast<std::uint32_t>(analysis.basic_events.size()), entry->second});
+    BasicEvent& element = analysis.basic_events.emplace_back();
     element.component = c;
     element.name = topology.components[c].name;
   }
@@ -532,75 +542,79 @@ void adopt_simulated_spofs(const std::vector<SimulatedSpof>& simulated,
   std::map<std::string, const SimulatedSpof*> unmatched;
   for (const SimulatedSpof& spof : simulated) unmatched[spof.name] = &spof;
   std::erase_if(analysis.spofs, [&](const Spof& spof) {
-    const std::string& name = analysis.elements[spof.element].name;
+    const std::string& name = analysis.basic_events[spof.basic_event_index].name;
     if (unmatched.erase(name) > 0) return false;
-    analysis.ignored_causes.push_back(fmt::format("'{}' in another state: {}", name, spof.reason));
-    analysis.has_ignored_single_cause = true;
+    analysis.outage_causes_outside_analysis.push_back(
+        fmt::format("'{}' in another state: {}", name, spof.reason));
+    analysis.has_spof_outside_analysis = true;
     return true;
   });
   for (const auto& [name, spof] : unmatched) {
-    const auto existing = std::ranges::find(analysis.elements, name, &StructureElement::name);
-    const auto element = static_cast<std::uint32_t>(existing - analysis.elements.begin());
-    if (existing == analysis.elements.end())
-      analysis.elements.push_back({spof->component, name, {}});
+    const auto existing = std::ranges::find(analysis.basic_events, name, &BasicEvent::name);
+    const auto element = static_cast<std::uint32_t>(existing - analysis.basic_events.begin());
+    if (existing == analysis.basic_events.end())
+      analysis.basic_events.push_back({spof->component, name, {}});
     analysis.spofs.push_back({element, spof->reason});
-    if (element >= analysis.failing_element_count) continue;
+    if (element >= analysis.events_with_failure_data_count) continue;
     make_singleton_cut(element, analysis);
-    if (analysis.no_probability_reasons.empty())
-      analysis.no_probability_reasons.push_back(fmt::format("nothing takes over from '{}'", name));
+    if (analysis.why_no_probabilities.empty())
+      analysis.why_no_probabilities.push_back(fmt::format("nothing takes over from '{}'", name));
   }
 }
 
-/// Fills `analysis.elements` with everything that can fail, and computes the probabilities.
-void find_elements(const StructureFunction& function, const std::set<std::size_t>& relevant,
-                   const StructureOptions& options, StructuralAnalysis& analysis) {
+/// Fills `analysis.basic_events` with everything that can fail, and computes the probabilities.
+void find_basic_events(const StructureFunction& function, const std::set<std::size_t>& relevant,
+                       const StructuralAnalysisOptions& options, StructuralAnalysis& analysis) {
   const Topology& topology = function.topology();
   for (const std::size_t c : relevant) {
     const TopologyComponent& component = topology.components[c];
-    if (component.has_network_role(NetworkRole::domain))
-      add_common_cause_elements(topology, c, function.wiring().members_by_domain,
-                                analysis.elements);
-    if (!can_cause_downtime(component, function.wiring().fails_on_demand.count(c) > 0)) continue;
-    StructureElement element = steady_state_element(*component.settings, 1.0);
+    if (component.has_network_role(NetworkRole::domain)) {
+      add_common_cause_events(topology, c, function.wiring().members_by_domain,
+                              analysis.basic_events);
+    }
+    if (!can_cause_downtime(component, function.wiring().components_failing_on_demand.count(c) > 0))
+      continue;
+    BasicEvent element = steady_state_basic_event(*component.settings, 1.0);
     element.component = c;
     element.name = component.name;
-    element.down_probability_half_mttr =
-        steady_state_element(*component.settings, 2.0).down_probability;
-    analysis.elements.push_back(element);
+    element.down_probability_if_mttr_halved =
+        steady_state_basic_event(*component.settings, 2.0).down_probability;
+    analysis.basic_events.push_back(element);
   }
-  analysis.failing_element_count = analysis.elements.size();
-  for (const StructureElement& element : analysis.elements) {
-    if (element.struck_members.empty()) continue;
-    analysis.no_probability_reasons.push_back(
+  analysis.events_with_failure_data_count = analysis.basic_events.size();
+  for (const BasicEvent& element : analysis.basic_events) {
+    if (element.common_cause_victims.empty()) continue;
+    analysis.why_no_probabilities.push_back(
         fmt::format("'{}' strikes several at once, and each is repaired by itself", element.name));
   }
-  if (!options.at_s || !analysis.no_probability_reasons.empty()) return;
-  for (StructureElement& element : analysis.elements) {
+  if (!options.evaluation_time_s || !analysis.why_no_probabilities.empty()) return;
+  for (BasicEvent& element : analysis.basic_events) {
     const TopologyComponent& component = topology.components[element.component];
-    element.down_probability = down_probability_at(component, *options.at_s, 1.0);
-    element.down_probability_half_mttr = down_probability_at(component, *options.at_s, 2.0);
+    element.down_probability = down_probability_at(component, *options.evaluation_time_s, 1.0);
+    element.down_probability_if_mttr_halved =
+        down_probability_at(component, *options.evaluation_time_s, 2.0);
   }
 }
 
-void find_minimal_sets(const StructureFunction& function, const StructureOptions& options,
+void find_minimal_sets(const StructureFunction& function, const StructuralAnalysisOptions& options,
                        StructuralAnalysis& analysis) {
-  ElementEvaluator evaluator(function.topology(), function, analysis.elements);
+  BasicEventStructureFunction evaluator(function.topology(), function, analysis.basic_events);
   const IsAvailableFn is_available = [&](const std::vector<std::uint8_t>& up) {
     throw_if_interrupted(options.interrupted);
     return evaluator(up);
   };
-  const std::size_t n = analysis.elements.size();
+  const std::size_t n = analysis.basic_events.size();
   if (options.progress) options.progress("minimal cut sets", std::nullopt);
   ElementByComponent element_by_component;
   for (std::size_t i = 0; i < n; ++i) {
-    const StructureElement& element = analysis.elements[i];
-    if (element.struck_members.empty())
+    const BasicEvent& element = analysis.basic_events[i];
+    if (element.common_cause_victims.empty())
       element_by_component[element.component] = static_cast<std::uint32_t>(i);
   }
   const std::vector<SymmetricBlocks> interchangeable =
       find_interchangeable_blocks(function, element_by_component);
   analysis.cut_sets = find_minimal_cuts(n, is_available, std::min(options.max_cut_order, n),
-                                        options.max_sets, interchangeable);
+                                        options.max_cut_or_path_sets, interchangeable);
   analysis.was_interrupted = analysis.cut_sets.was_interrupted;
   for (const ElementSet& cut : analysis.cut_sets.sets) {
     if (cut.size() != 1) break;
@@ -610,7 +624,8 @@ void find_minimal_sets(const StructureFunction& function, const StructureOptions
   }
   if (!options.list_path_sets || analysis.was_interrupted) return;
   if (options.progress) options.progress("minimal path sets", std::nullopt);
-  analysis.path_sets = find_minimal_paths(n, is_available, n, options.max_sets, interchangeable);
+  analysis.path_sets =
+      find_minimal_paths(n, is_available, n, options.max_cut_or_path_sets, interchangeable);
   analysis.was_interrupted = analysis.path_sets->was_interrupted;
 }
 
@@ -623,16 +638,16 @@ bool lacks_failure_data(const TopologyComponent& component) {
   return is_machine && !component.settings->has("failures");
 }
 
-std::vector<StructureElement> spof_candidates(const Topology& topology) {
+std::vector<BasicEvent> spof_candidates(const Topology& topology) {
   const std::map<std::size_t, std::vector<std::size_t>> members = topology.members_by_domain();
-  std::vector<StructureElement> candidates;
+  std::vector<BasicEvent> candidates;
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
     if (component.has_network_role(NetworkRole::domain))
-      add_common_cause_elements(topology, c, members, candidates);
+      add_common_cause_events(topology, c, members, candidates);
     const bool degrades =
         std::ranges::any_of(component.failure_modes(), [](const TableEntry& mode) {
-          return mode.settings.has("degraded") && occurs_spontaneously(mode);
+          return mode.settings.has("degraded") && has_finite_mttf(mode);
         });
     if (can_cause_downtime(component, false) || degrades || lacks_failure_data(component))
       candidates.push_back({c, component.name, {}});
@@ -641,30 +656,31 @@ std::vector<StructureElement> spof_candidates(const Topology& topology) {
 }
 
 StructuralAnalysis analyse_structure(const Topology& topology, std::size_t service,
-                                     const StructureOptions& options) {
+                                     const StructuralAnalysisOptions& options) {
   const StructureFunction function(topology, service, options.wiring);
   StructuralAnalysis analysis;
   analysis.service = topology.services[service].name;
   const std::set<std::size_t> relevant = relevant_components(function);
-  AssumptionChecker checker(topology, function);
-  analysis.no_probability_reasons = checker.find_violations(relevant);
-  analysis.ignored_causes.assign(checker.ignored_causes().begin(), checker.ignored_causes().end());
-  analysis.has_ignored_single_cause = checker.has_ignored_single_cause();
-  find_elements(function, relevant, options, analysis);
+  StaticModelAssumptionChecker checker(topology, function);
+  analysis.why_no_probabilities = checker.find_violated_assumptions(relevant);
+  analysis.outage_causes_outside_analysis.assign(checker.ignored_outage_causes().begin(),
+                                                 checker.ignored_outage_causes().end());
+  analysis.has_spof_outside_analysis = checker.has_spof_missed_by_cut_sets();
+  find_basic_events(function, relevant, options, analysis);
   find_minimal_sets(function, options, analysis);
   try {
     if (analysis.was_interrupted) throw Interrupted();
     add_spofs_without_failure_data(topology, function, relevant, analysis);
     if (options.simulated_spofs) adopt_simulated_spofs(*options.simulated_spofs, analysis);
-    analysis.risky_windows = find_risky_windows(function, relevant);
-    if (!analysis.no_probability_reasons.empty() || !options.compute_probabilities) return analysis;
+    analysis.risky_maintenance_windows = find_risky_maintenance_windows(function, relevant);
+    if (!analysis.why_no_probabilities.empty() || !options.compute_probabilities) return analysis;
     compute_probabilities(analysis, function, options);
   } catch (const TooManyCombinations& error) {
-    analysis.no_probability_reasons.emplace_back(error.what());
+    analysis.why_no_probabilities.emplace_back(error.what());
   } catch (const Interrupted&) {
     analysis.was_interrupted = true;
     analysis.importance.clear();
-    analysis.no_probability_reasons.emplace_back("the search was stopped");
+    analysis.why_no_probabilities.emplace_back("the search was stopped");
   }
   return analysis;
 }

@@ -2,7 +2,7 @@
 // code with the compiled model, so that each checks the other.
 //
 // It ignores time: failover and detection are instant, and no data is lost.
-// `StructuralAnalysis::ignored_causes` lists the outages that this leaves out.
+// `StructuralAnalysis::ignored_outage_causes` lists the outages that this leaves out.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,8 @@ class ServiceConnectivity;
 class StructureFunction {
  public:
   /// `wiring` must belong to `topology`. If it is null, the constructor builds one.
-  StructureFunction(const Topology& topology, std::size_t service, WiringPtr wiring = {});
+  StructureFunction(const Topology& topology, std::size_t service,
+                    TopologyStructureIndexPtr wiring = {});
   ~StructureFunction();
 
   bool is_available(const ComponentStates& up) const;
@@ -34,81 +35,86 @@ class StructureFunction {
   std::vector<std::uint8_t> reachable_from_client(const std::vector<std::size_t>& components,
                                                   const ComponentStates& up) const;
 
-  // The function in two stages, for the BDD: the state of each component, then the service.
+  // For the BDD, `is_available` is split in two: the state of each component, then the service.
 
   /// True if the component, its domains and the domains it depends on (such as power) are up.
-  bool is_working(std::size_t component, const ComponentStates& up) const;
+  bool is_up_with_its_domains(std::size_t component, const ComponentStates& up) const;
   /// True if the component is working, and its host and its non-network dependencies are usable.
-  bool is_usable(std::size_t component, const ComponentStates& up) const;
+  bool is_up_with_local_dependencies(std::size_t component, const ComponentStates& up) const;
   /// True if the client, and the service's dependencies that need no network path, are usable.
   bool is_client_usable(const ComponentStates& up) const;
-  /// These return the components on which `is_working`, `is_usable` and `is_client_usable` depend.
-  std::vector<std::size_t> working_support(std::size_t component) const;
-  std::vector<std::size_t> usable_support(std::size_t component) const;
-  std::vector<std::size_t> client_support() const;
+  /// These return the components on which `is_up_with_its_domains`, `is_usable` and
+  /// `is_client_usable` depend.
+  std::vector<std::size_t> component_and_its_domains(std::size_t component) const;
+  std::vector<std::size_t> components_needed_to_be_usable(std::size_t component) const;
+  std::vector<std::size_t> components_needed_by_client() const;
 
   /// Returns the terminals: the client, the group members, and the dependencies that must be
-  /// reached over the network. The arguments of `is_available_given` use indices into this list.
+  /// reached over the network. `is_available_given_terminals` takes indices into this list.
   const std::vector<std::size_t>& terminals() const { return terminals_; }
   bool is_terminal(std::size_t component) const { return terminal_index_[component] >= 0; }
   std::size_t terminal_index(std::size_t component) const {
     return static_cast<std::size_t>(terminal_index_[component]);
   }
-  bool is_available_given(const std::vector<std::uint8_t>& usable,
-                          const std::function<bool(std::size_t, std::size_t)>& can_reach) const;
+  bool is_available_given_terminals(
+      const std::vector<std::uint8_t>& usable,
+      const std::function<bool(std::size_t, std::size_t)>& can_reach) const;
 
   const Topology& topology() const { return topology_; }
-  const Wiring& wiring() const { return *wiring_; }
+  const TopologyStructureIndex& wiring() const { return *wiring_; }
   const TopologyService& service() const { return service_; }
   /// Returns how many members, or votes, the group requires. Reads may require another number.
-  std::size_t required_count(std::size_t group, bool for_reads = false) const;
-  /// Returns the weight of each member towards `required_count`.
+  std::size_t required_votes(std::size_t group, bool for_reads = false) const;
+  /// Returns the weight of each member towards `required_votes`.
   std::vector<int> member_votes(std::size_t group, bool for_reads = false) const;
-  /// Returns the group's members or, if shards mix their keys, the members of all shards.
-  const std::vector<EntityRef>& serving_members(std::size_t group) const;
-  /// Returns the number to compare with `required_count`: the votes of the members that are up or,
-  /// if shards mix their keys, the replicas left of the worst-hit key.
-  std::size_t available_count(std::size_t group, const std::vector<std::uint8_t>& member_up,
+  /// Returns the group's members or, if keys are spread over all nodes, the members of all shards.
+  const std::vector<ComponentOrGroupRef>& serving_members(std::size_t group) const;
+  /// Returns the number to compare with `required_votes`: the votes of the members that are up or,
+  /// if keys are spread over all nodes, the replicas left of the worst-hit key.
+  std::size_t available_votes(std::size_t group, const std::vector<std::uint8_t>& member_up,
                               bool for_reads = false) const;
   /// True if the members that are up, and the witness, form the majority that the group requires.
   bool has_majority(std::size_t group, const std::vector<std::uint8_t>& member_up,
                     bool witness_up) const;
-  /// Returns the group, if the service only requires the client to reach enough of one group.
-  std::optional<std::size_t> sole_group() const;
+  /// If all the service needs is that the client reach enough members of one group, returns it.
+  std::optional<std::size_t> only_required_group() const;
   bool is_forwarder(std::size_t component) const;
   /// Returns the forwarders and links that can carry requests of this service.
-  const std::vector<std::size_t>& carriers() const;
-  bool is_carrier(std::size_t component) const;
+  const std::vector<std::size_t>& links_and_forwarders() const;
+  bool carries_requests(std::size_t component) const;
   /// True if the component `source` satisfies `clause` only by reaching a target over the network.
-  bool needs_path(std::size_t source, const AnyOfDependency& clause) const;
+  bool needs_network_path(std::size_t source, const AnyOfDependency& clause) const;
 
  private:
-  struct Predicates;
-  bool is_usable_at(std::size_t component, const ComponentStates& up, int depth) const;
+  struct TerminalPredicates;
+  bool is_usable_recursive(std::size_t component, const ComponentStates& up, int depth) const;
   bool is_group_usable(std::size_t group, const ComponentStates& up, int depth) const;
-  bool is_network_target(EntityRef target) const;
-  bool must_reach(std::size_t source, EntityRef target) const;
-  bool group_needs_path(const AnyOfDependency& clause) const;
-  using SupportMap = std::map<std::size_t, bool>;  ///< value: its dependencies were added too
-  void add_support(std::size_t component, bool recursive, SupportMap& visited) const;
-  void add_clause_support(const AnyOfDependency& clause, SupportMap& visited) const;
+  bool is_network_target(ComponentOrGroupRef target) const;
+  bool must_reach_over_network(std::size_t source, ComponentOrGroupRef target) const;
+  bool group_needs_network_path(const AnyOfDependency& clause) const;
+  using VisitedComponentMap = std::map<std::size_t, bool>;  ///< true if visited recursively
+  void collect_needed_components(std::size_t component, bool recursive,
+                                 VisitedComponentMap& visited) const;
+  void collect_dependency_components(const AnyOfDependency& clause,
+                                     VisitedComponentMap& visited) const;
   void add_terminal(std::size_t component);
-  void add_terminals_of(std::size_t group);
+  void add_group_terminals(std::size_t group);
   void add_dependency_terminals(std::size_t source, const std::vector<AnyOfDependency>& clauses);
-  bool is_path_available(const RequestPath& path, const Predicates& state,
+  bool is_path_available(const RequestPath& path, const TerminalPredicates& state,
                          std::string* reason) const;
-  bool is_simple_path(const RequestPath& path) const;
-  bool reaches_enough(std::size_t group, bool for_reads, const Predicates& state) const;
-  bool are_paths_available(const Predicates& state) const;
+  bool is_single_group_path(const RequestPath& path) const;
+  bool client_reaches_enough_members(std::size_t group, bool for_reads,
+                                     const TerminalPredicates& state) const;
+  bool are_paths_available(const TerminalPredicates& state) const;
 
   const Topology& topology_;
   const TopologyService& service_;
-  WiringPtr wiring_;
+  TopologyStructureIndexPtr wiring_;
   std::vector<std::size_t> terminals_;
   std::vector<std::int32_t> terminal_index_;      ///< by component; -1: not a terminal
   std::unique_ptr<ServiceConnectivity> network_;  ///< null if the topology has no links
-  /// By path: true if it is one group in which every usable, reachable member can serve.
-  std::vector<bool> is_simple_path_;
+  /// By request path: true if it is one group in which every usable, reachable member can serve.
+  std::vector<bool> is_single_group_path_;
 };
 
 }  // namespace nines

@@ -15,7 +15,7 @@ std::string signature_of(const std::vector<std::size_t>& components) {
 std::string signature_of(const std::vector<AnyOfDependency>& clauses) {
   std::string text;
   for (const AnyOfDependency& clause : clauses) {
-    for (const EntityRef ref : clause)
+    for (const ComponentOrGroupRef ref : clause)
       text += fmt::format("{}{} ", ref.is_group ? 'g' : 'c', ref.index);
     text += ";";
   }
@@ -25,20 +25,20 @@ std::string signature_of(const std::vector<AnyOfDependency>& clauses) {
 namespace {
 
 /// Flags the components that are referenced individually, which makes them not interchangeable.
-std::vector<bool> find_individually_referenced(const Topology& topology) {
+std::vector<bool> flag_individually_referenced_components(const Topology& topology) {
   std::vector<bool> is_referenced(topology.components.size(), false);
   const auto mark = [&](const std::vector<AnyOfDependency>& clauses) {
     for (const AnyOfDependency& clause : clauses) {
-      for (const EntityRef ref : clause) {
+      for (const ComponentOrGroupRef ref : clause) {
         if (!ref.is_group) is_referenced[ref.index] = true;
       }
     }
   };
   for (const TopologyComponent& component : topology.components) {
     mark(component.dependencies);
-    for (const std::size_t host : component.hosts) is_referenced[host] = true;
-    if (component.stream_target) is_referenced[*component.stream_target] = true;
-    if (component.stream_source) is_referenced[*component.stream_source] = true;
+    for (const std::size_t host : component.candidate_hosts) is_referenced[host] = true;
+    if (component.replication_target) is_referenced[*component.replication_target] = true;
+    if (component.replication_source) is_referenced[*component.replication_source] = true;
     if (component.has_network_role(NetworkRole::client) ||
         component.has_network_role(NetworkRole::domain)) {
       is_referenced[static_cast<std::size_t>(&component - topology.components.data())] = true;
@@ -46,7 +46,7 @@ std::vector<bool> find_individually_referenced(const Topology& topology) {
   }
   for (const TopologyGroup& group : topology.groups) {
     mark(group.dependencies);
-    if (group.witness) is_referenced[*group.witness] = true;
+    if (group.quorum_witness) is_referenced[*group.quorum_witness] = true;
   }
   for (const TopologyService& service : topology.services) mark(service.dependencies);
   return is_referenced;
@@ -59,18 +59,18 @@ std::vector<std::size_t> compute_symmetry_classes(const Topology& topology) {
     const TopologyGroup& group = topology.groups[g];
     const bool mixes_keys = group.shard && group.shard->key_placement;
     if (mixes_keys && group.shard->index > 0) continue;  // shard 0 already covers all members
-    const std::vector<EntityRef>& members =
+    const std::vector<ComponentOrGroupRef>& members =
         mixes_keys ? group.shard->key_placement->members : group.members;
     const std::vector<int> votes = member_votes(group.settings, members.size());
-    const std::vector<int>& counts = group.structure.counts_for_writes;
-    if (group.witness) memberships[*group.witness] += fmt::format(" w{}", g);
+    const std::vector<int>& counts = group.cut_set_model.member_counts_for_writes;
+    if (group.quorum_witness) memberships[*group.quorum_witness] += fmt::format(" w{}", g);
     for (std::size_t m = 0; m < members.size(); ++m) {
-      const EntityRef ref = members[m];
+      const ComponentOrGroupRef ref = members[m];
       if (!ref.is_group) memberships[ref.index] += fmt::format(" g{}x{}", g, votes[m]);
       if (!counts.empty() && counts[m] == 0) memberships[ref.index] += " not counted";
     }
   }
-  const std::vector<bool> is_referenced = find_individually_referenced(topology);
+  const std::vector<bool> is_referenced = flag_individually_referenced_components(topology);
   std::map<std::string, std::size_t> class_by_signature;
   std::vector<std::size_t> classes;
   for (std::size_t c = 0; c < n; ++c) {
@@ -80,10 +80,11 @@ std::vector<std::size_t> compute_symmetry_classes(const Topology& topology) {
     const std::string signature =
         is_referenced[c]
             ? fmt::format("{}", c)
-            : fmt::format("{} {} d{} n{} h{} {}{} {}", static_cast<int>(component.kind->role),
-                          component.settings->boolean("forwards"), signature_of(component.domains),
-                          signature_of(component.dependencies), signature_of(component.hosts),
-                          component.initial_host, memberships[c], mode_names);
+            : fmt::format(
+                  "{} {} d{} n{} h{} {}{} {}", static_cast<int>(component.kind->role),
+                  component.settings->boolean("forwards"), signature_of(component.failure_domains),
+                  signature_of(component.dependencies), signature_of(component.candidate_hosts),
+                  component.initial_host_index, memberships[c], mode_names);
     classes.push_back(
         class_by_signature.emplace(signature, class_by_signature.size()).first->second);
   }
@@ -101,17 +102,18 @@ std::set<std::size_t> find_members_failing_on_demand(const Topology& topology) {
 
 }  // namespace
 
-Wiring::Wiring(const Topology& topology)
+TopologyStructureIndex::TopologyStructureIndex(const Topology& topology)
     : has_links(topology.has_links()),
       links_by_component(topology.components.size()),
       members_by_domain(topology.members_by_domain()),
-      symmetry_class(compute_symmetry_classes(topology)),
-      fails_on_demand(find_members_failing_on_demand(topology)) {
+      symmetry_class_by_component(compute_symmetry_classes(topology)),
+      components_failing_on_demand(find_members_failing_on_demand(topology)) {
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
-    for (const std::size_t end : component.link_ends) links_by_component[end].push_back(c);
+    for (const std::size_t end : component.link_end_components)
+      links_by_component[end].push_back(c);
     if (component.has_network_role(NetworkRole::link) || component.forwards_traffic)
-      carriers.push_back(c);
+      links_and_forwarders.push_back(c);
   }
 }
 

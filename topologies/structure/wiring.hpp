@@ -11,21 +11,22 @@
 
 namespace nines {
 
-struct Wiring {
-  explicit Wiring(const Topology& topology);
+struct TopologyStructureIndex {
+  explicit TopologyStructureIndex(const Topology& topology);
 
   bool has_links = false;
   std::vector<std::vector<std::size_t>> links_by_component;
-  std::vector<std::size_t> carriers;  ///< links and forwarders
+  std::vector<std::size_t> links_and_forwarders;  ///< indices of all links, switches and routers
   std::map<std::size_t, std::vector<std::size_t>> members_by_domain;
   /// By component: equal numbers mark components that are interchangeable, apart from their links.
   /// They have the same kind, domains, dependencies, groups and votes, and are not referenced
   /// individually. Distributions are ignored, since the structure function does not use them.
-  std::vector<std::size_t> symmetry_class;
-  std::set<std::size_t> fails_on_demand;  ///< members of groups whose failover can fail
+  std::vector<std::size_t> symmetry_class_by_component;
+  std::set<std::size_t>
+      components_failing_on_demand;  ///< members of groups whose failover can fail
 };
 
-using WiringPtr = std::shared_ptr<const Wiring>;
+using TopologyStructureIndexPtr = std::shared_ptr<const TopologyStructureIndex>;
 
 /// Returns a string that is equal for equal lists of components, or of dependency clauses.
 std::string signature_of(const std::vector<std::size_t>& components);

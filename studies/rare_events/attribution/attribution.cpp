@@ -4,106 +4,112 @@
 
 namespace nines {
 
-HarmAttribution::HarmAttribution(HarmLedger& ledger)
+ImpactAttribution::ImpactAttribution(DowntimeAndLossLedger& ledger)
     : ledger_(ledger),
-      impaired_(ledger.system, ledger.sources),
-      episodes_(*ledger.system.model, ledger.sources, ledger.rules, impaired_),
-      crowding_(ledger, account_, impaired_),
-      outages_(ledger, account_, impaired_, episodes_),
-      requests_(ledger, account_, impaired_, episodes_),
-      losses_(ledger, account_, impaired_, episodes_) {}
+      impaired_elements_(ledger.system, ledger.sources),
+      episodes_(*ledger.system.model, ledger.sources, ledger.rules, impaired_elements_),
+      replica_colocation_(ledger, counting_, impaired_elements_),
+      outage_attribution_(ledger, counting_, impaired_elements_, episodes_),
+      request_attribution_(ledger, counting_, impaired_elements_, episodes_),
+      loss_attribution_(ledger, counting_, impaired_elements_, episodes_) {}
 
-void HarmAttribution::on_run_begin(const Snapshot& snapshot) {
+void ImpactAttribution::on_run_begin(const ObserverRunView& snapshot) {
   ledger_.cause_finder.on_run_begin();
-  outages_.on_run_begin();
-  losses_.reset_write_history(snapshot.time_s);
-  losses_.update_write_rates(snapshot);
+  outage_attribution_.on_run_begin();
+  loss_attribution_.reset_write_history(snapshot.time_s);
+  loss_attribution_.update_write_rates(snapshot);
 }
 
-void HarmAttribution::on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
-                                       SlotId root_cause) {
-  outages_.on_signal_change(snapshot, signal, value, root_cause);
-  losses_.update_write_rates(snapshot);
+void ImpactAttribution::on_signal_change(const ObserverRunView& snapshot, SignalId signal,
+                                         bool value, EventSourceId root_cause) {
+  outage_attribution_.on_signal_change(snapshot, signal, value, root_cause);
+  loss_attribution_.update_write_rates(snapshot);
 }
 
-void HarmAttribution::on_numbers_change(const Snapshot& snapshot, EvaluationId id,
-                                        std::span<const double> numbers) {
-  requests_.on_numbers_change(snapshot, id, numbers);
-  losses_.update_write_rates(snapshot);
+void ImpactAttribution::on_numeric_outputs_change(const ObserverRunView& snapshot,
+                                                  SignalFunctionId id,
+                                                  std::span<const double> numbers) {
+  request_attribution_.on_numeric_outputs_change(snapshot, id, numbers);
+  loss_attribution_.update_write_rates(snapshot);
 }
 
-void HarmAttribution::on_reward(const Snapshot& snapshot, MeasureId measure, double amount) {
+void ImpactAttribution::on_reward(const ObserverRunView& snapshot, MeasureId measure,
+                                  double amount) {
   ledger_.cause_finder.on_reward(snapshot, measure);
-  losses_.on_reward(snapshot, measure, amount);
+  loss_attribution_.on_reward(snapshot, measure, amount);
 }
 
-void HarmAttribution::begin_trunk(Simulator& simulator, StartCondition start) {
-  const Snapshot snapshot = simulator.snapshot();
-  account_ = {.ownership_start_s = start == StartCondition::equilibrium ? kTrunk : snapshot.time_s};
-  impaired_.begin_run(snapshot.state);
-  episodes_.begin_run(simulator, account_.ownership_start_s);
-  crowding_.begin_run();
-  losses_.begin_trunk(snapshot);
-  outages_.begin_trunk(snapshot);
-  requests_.copy_from(requests_);
-  requests_.reset_owners();
-  requests_.end_instant(snapshot.time_s, outages_);
+void ImpactAttribution::begin_trunk(Simulator& simulator, StartCondition start) {
+  const ObserverRunView snapshot = simulator.snapshot();
+  counting_ = {.attribution_start_s =
+                   start == StartCondition::equilibrium ? kAttributedToTrunk : snapshot.time_s};
+  impaired_elements_.begin_run(snapshot.state);
+  episodes_.begin_run(simulator, counting_.attribution_start_s);
+  replica_colocation_.begin_run();
+  loss_attribution_.begin_trunk(snapshot);
+  outage_attribution_.begin_trunk(snapshot);
+  request_attribution_.copy_from(request_attribution_);
+  request_attribution_.reset_cause_times();
+  request_attribution_.end_instant(snapshot.time_s, outage_attribution_);
 }
 
-void HarmAttribution::start_counting(double t_s, double horizon_s) {
-  reweight(t_s, 1.0);  // accumulates the harm of the warm-up, which `clear` then discards
+void ImpactAttribution::start_counting_impact(double t_s, double horizon_s) {
+  // Flushes the warm-up's downtime and failed requests, which `clear` then discards.
+  reweight(t_s, 1.0);
   ledger_.clear();
-  outages_.restart_counting(t_s);
-  account_.count_start_s = t_s;
-  account_.horizon_s = horizon_s;
-  account_.is_violated = {};
+  outage_attribution_.restart_counting(t_s);
+  counting_.warm_up_end_s = t_s;
+  counting_.horizon_s = horizon_s;
+  counting_.is_objective_violated = {};
 }
 
-void HarmAttribution::begin_branch(const HarmAttribution& trunk, Simulator& branch, HarmOwner owner,
-                                   double weight) {
-  const Snapshot snapshot = branch.snapshot();
-  ledger_.branch_harms.clear();
+void ImpactAttribution::begin_branch(const ImpactAttribution& trunk, Simulator& branch,
+                                     CauseTime cause_time, double weight) {
+  const ObserverRunView snapshot = branch.snapshot();
+  ledger_.branch_impacts.clear();
   ledger_.cause_finder.on_run_begin();  // forgets the faults of the previous branch
-  account_ = trunk.account_;
-  account_.counted_owner = owner;
-  account_.weight = weight;
-  impaired_.copy_from(trunk.impaired_);
+  counting_ = trunk.counting_;
+  counting_.counted_cause_time = cause_time;
+  counting_.sampling_weight = weight;
+  impaired_elements_.copy_from(trunk.impaired_elements_);
   episodes_.copy_from(trunk.episodes_, branch);
-  crowding_.copy_from(trunk.crowding_);
-  losses_.copy_from(trunk.losses_);
-  outages_.copy_from(trunk.outages_, snapshot);
-  requests_.copy_from(trunk.requests_);
-  requests_.end_instant(snapshot.time_s, outages_);
+  replica_colocation_.copy_from(trunk.replica_colocation_);
+  loss_attribution_.copy_from(trunk.loss_attribution_);
+  outage_attribution_.copy_from(trunk.outage_attribution_, snapshot);
+  request_attribution_.copy_from(trunk.request_attribution_);
+  request_attribution_.end_instant(snapshot.time_s, outage_attribution_);
 }
 
-void HarmAttribution::end_instant(const Snapshot& snapshot) {
-  episodes_.end_instant(snapshot, impaired_.add_newly_impaired(snapshot));
-  losses_.end_instant(snapshot.time_s);
-  impaired_.remove_recovered(snapshot.state);
-  outages_.end_instant(snapshot, crowding_.owner());
-  crowding_.end_instant(snapshot.state);
-  requests_.end_instant(snapshot.time_s, outages_);
-  episodes_.remove_finished();
+void ImpactAttribution::end_instant(const ObserverRunView& snapshot) {
+  episodes_.end_instant(snapshot, impaired_elements_.add_newly_impaired(snapshot));
+  loss_attribution_.end_instant(snapshot.time_s);
+  impaired_elements_.remove_recovered(snapshot.state);
+  outage_attribution_.end_instant(snapshot, replica_colocation_.colocation_cause_time());
+  replica_colocation_.end_instant(snapshot.state);
+  request_attribution_.end_instant(snapshot.time_s, outage_attribution_);
+  episodes_.remove_finished_episodes_and_spare_orders();
 }
 
-void HarmAttribution::reweight(double t_s, double inverse_ratio) {
-  outages_.accumulate_downtime(t_s);
-  requests_.accumulate_requests(t_s);
-  account_.weight /= inverse_ratio;
+void ImpactAttribution::reweight(double t_s, double inverse_likelihood_ratio) {
+  outage_attribution_.accumulate_downtime(t_s);
+  request_attribution_.accumulate_failed_requests(t_s);
+  counting_.sampling_weight /= inverse_likelihood_ratio;
 }
 
-void HarmAttribution::end_run(double t_s) {
-  requests_.accumulate_requests(t_s);
-  outages_.end_run(t_s);
-  losses_.end_run(t_s);
+void ImpactAttribution::end_run(double t_s) {
+  request_attribution_.accumulate_failed_requests(t_s);
+  outage_attribution_.end_run(t_s);
+  loss_attribution_.end_run(t_s);
 }
 
-bool HarmAttribution::may_own_more_harm() const {
-  const HarmOwner owner = account_.counted_owner;
-  return outages_.is_counting_outage() || losses_.may_own_later_loss() ||
-         crowding_.owner() == owner ||
-         std::ranges::count(impaired_.all(), owner, &ImpairedParts::Part::owner) > 0 ||
-         episodes_.has_episode_or_order(owner) || requests_.may_own_failed_requests();
+bool ImpactAttribution::may_count_more_impact() const {
+  const CauseTime cause_time = counting_.counted_cause_time;
+  return outage_attribution_.is_counting_outage() || loss_attribution_.may_count_later_loss() ||
+         replica_colocation_.colocation_cause_time() == cause_time ||
+         std::ranges::count(impaired_elements_.all(), cause_time,
+                            &ImpairedElements::Impairment::cause_time) > 0 ||
+         episodes_.has_episode_or_spare_order(cause_time) ||
+         request_attribution_.may_count_failed_requests();
 }
 
 }  // namespace nines

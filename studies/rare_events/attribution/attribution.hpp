@@ -1,6 +1,6 @@
-// Harm attribution: observes a trunk, or one branch after another, and counts only the harm
-// (downtime, failed requests, lost data) that it owns. account.hpp states the ownership rules;
-// outages.hpp, requests.hpp and losses.hpp apply them to each kind of harm.
+// Observes an unbiased run (trunk), or the branches split off it, and counts only the impact
+// (downtime, failed requests, lost data) attributed to that run's cause. ledger.hpp states the
+// rules; outages.hpp, requests.hpp and losses.hpp apply them to each kind of impact.
 #pragma once
 
 #include "engine/run/simulator.hpp"
@@ -10,50 +10,50 @@
 
 namespace nines {
 
-class HarmAttribution final : public Observer {
+class ImpactAttribution final : public Observer {
  public:
   /// The ledger must outlive this observer.
-  explicit HarmAttribution(HarmLedger& ledger);
+  explicit ImpactAttribution(DowntimeAndLossLedger& ledger);
 
-  /// Starts observing a trunk that has just begun. In a steady state, the harm of onsets before the
-  /// run is left out, and branches continue past the horizon to count an equal amount instead.
+  /// Starts observing an unbiased run (trunk). In steady state, the impact of failures from before
+  /// the run is left out, and branches continue past the horizon to count an equal amount instead.
   void begin_trunk(Simulator& simulator, StartCondition start);
-  /// Clears the ledger and counts the trunk's own harm from `t_s` on.
-  void start_counting(double t_s, double horizon_s);
+  /// Clears the ledger, and counts the impact attributed to the unbiased run from `t_s` on.
+  void start_counting_impact(double t_s, double horizon_s);
   /// Starts observing a branch that has just been copied from the trunk.
-  void begin_branch(const HarmAttribution& trunk, Simulator& branch, HarmOwner owner,
+  void begin_branch(const ImpactAttribution& trunk, Simulator& branch, CauseTime cause_time,
                     double weight);
-  /// Updates the impaired parts and the harm totals. Call it after each simulated instant.
-  void end_instant(const Snapshot& snapshot);
-  /// Divides the weight of all later harm by `inverse_ratio` (1 / likelihood ratio), the factor by
-  /// which importance sampling has made this path more likely.
-  void reweight(double t_s, double inverse_ratio);
-  /// Counts the harm still in progress, up to the horizon `t_s`.
+  /// Updates the impaired elements and the impact totals. Call it after the events of each instant.
+  void end_instant(const ObserverRunView& snapshot);
+  /// Divides the weight of all later downtime and losses by `inverse_likelihood_ratio`, the factor
+  /// by which importance sampling has made this path more likely.
+  void reweight(double t_s, double inverse_likelihood_ratio);
+  /// Counts the outages, failing requests and losses still in progress, up to the horizon `t_s`.
   void end_run(double t_s);
-  bool may_own_more_harm() const;
+  bool may_count_more_impact() const;
 
-  HarmOwner counted_owner() const { return account_.counted_owner; }
-  const ImpairedParts& impaired() const { return impaired_; }
-  EpisodeTracker& episodes() { return episodes_; }
-  const OutageAttribution& outages() const { return outages_; }
-  const HostCrowding& crowding() const { return crowding_; }
+  CauseTime counted_cause_time() const { return counting_.counted_cause_time; }
+  const ImpairedElements& impaired_elements() const { return impaired_elements_; }
+  RareDrawAftermathTracker& episodes() { return episodes_; }
+  const OutageAttribution& outage_attribution() const { return outage_attribution_; }
+  const ReplicaColocationTracker& replica_colocation() const { return replica_colocation_; }
 
-  void on_run_begin(const Snapshot& snapshot) override;
-  void on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
-                        SlotId root_cause) override;
-  void on_numbers_change(const Snapshot& snapshot, EvaluationId id,
-                         std::span<const double> numbers) override;
-  void on_reward(const Snapshot& snapshot, MeasureId measure, double amount) override;
+  void on_run_begin(const ObserverRunView& snapshot) override;
+  void on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool value,
+                        EventSourceId root_cause) override;
+  void on_numeric_outputs_change(const ObserverRunView& snapshot, SignalFunctionId id,
+                                 std::span<const double> numbers) override;
+  void on_reward(const ObserverRunView& snapshot, MeasureId measure, double amount) override;
 
  private:
-  HarmLedger& ledger_;
-  HarmAccount account_;
-  ImpairedParts impaired_;
-  EpisodeTracker episodes_;
-  HostCrowding crowding_;
-  OutageAttribution outages_;
-  RequestAttribution requests_;
-  LossAttribution losses_;
+  DowntimeAndLossLedger& ledger_;
+  ImpactCountingState counting_;
+  ImpairedElements impaired_elements_;
+  RareDrawAftermathTracker episodes_;
+  ReplicaColocationTracker replica_colocation_;
+  OutageAttribution outage_attribution_;
+  FailedRequestAttribution request_attribution_;
+  DataLossAttribution loss_attribution_;
 };
 
 }  // namespace nines

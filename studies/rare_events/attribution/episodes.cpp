@@ -12,298 +12,339 @@ constexpr std::uint32_t kNoStock = 0xFFFFFFFFU;
 
 }  // namespace
 
-double early_failure_window_s(const RandomSource& scheduled, const RandomSource& arrival) {
+double pre_disruption_window_s(const RareEventSource& scheduled, const RareEventSource& arrival) {
   constexpr double kWindowInMeanRepairs = 5.0;  // 99 % of exponential repairs end within 5 means
-  constexpr double kMaxTimeShare = 0.1;
-  const double window_s = kWindowInMeanRepairs * arrival.harm_duration_s;
-  return arrival.has_density && window_s * scheduled.rate_per_s <= kMaxTimeShare ? window_s : 0.0;
+  constexpr double kMaxWindowTimeShare = 0.1;
+  const double window_s = kWindowInMeanRepairs * arrival.impact_duration_s;
+  return arrival.has_density && window_s * scheduled.rate_per_s <= kMaxWindowTimeShare ? window_s
+                                                                                       : 0.0;
 }
 
-EpisodeTracker::EpisodeTracker(const Model& model, const RandomSourceList& sources,
-                               const EpisodeRules* rules, ImpairedParts& impaired)
+RareDrawAftermathTracker::RareDrawAftermathTracker(const Model& model,
+                                                   const RareEventSourceList& sources,
+                                                   const RarityAndBlameRules* rules,
+                                                   ImpairedElements& impaired)
     : model_(model),
-      sources_(sources),
-      rules_(rules),
-      impaired_(impaired),
-      stock_by_slot_(model.slot_count(), kNoStock) {
-  for (std::uint32_t i = 0; i < sources.stocks().size(); ++i) {
-    const RandomSources::SpareStock& stock = sources.stocks()[i];
-    for (const TimerId order : stock.order_timers) stock_by_slot_[index(model.slot(order))] = i;
-    for (const ModeId mode : stock.used_by) stock_by_slot_[index(mode)] = i;
+      random_sources_(sources),
+      episode_rules_(rules),
+      impaired_elements_(impaired),
+      spare_stock_by_event_(model.event_source_count(), kNoStock) {
+  for (std::uint32_t i = 0; i < sources.spare_stocks().size(); ++i) {
+    const DeclaredRandomness::SpareStock& stock = sources.spare_stocks()[i];
+    for (const TimerId order : stock.order_timers)
+      spare_stock_by_event_[index(model.event_source(order))] = i;
+    for (const FailureModeId mode : stock.consuming_modes) spare_stock_by_event_[index(mode)] = i;
   }
 }
 
-void EpisodeTracker::begin_run(const Simulator& simulator, double ownership_start_s) {
+void RareDrawAftermathTracker::begin_run(const Simulator& simulator, double attribution_start_s) {
   simulator_ = &simulator;
-  ownership_start_s_ = ownership_start_s;
+  attribution_start_s_ = attribution_start_s;
   episodes_.clear();
   spare_orders_.clear();
-  instant_ = {};
-  if (rules_ == nullptr) return;
-  // A run that starts in equilibrium may start within an episode.
-  for (const ImpairedParts::Part& part : impaired_.all()) {
-    const auto slot = SlotId(part.onset);
-    if (!sources_.is_mode(slot) || !state().slots[part.onset].is_pending()) continue;
-    const Slot& repair = state().slots[part.onset];
-    const std::uint32_t arrival = sources_.arrival_source(slot);
-    const std::uint32_t tail = sources_.tail_source(repair.distribution);
-    const bool is_rare = arrival != kNoSource && rules_->by_source[arrival].is_rare;
+  current_instant_ = {};
+  if (episode_rules_ == nullptr) return;
+  // A steady-state run may start during the repair of a rare failure, or during a rare long repair.
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    const auto event = EventSourceId(element.impairment_type);
+    if (!random_sources_.is_failure_mode(event) ||
+        !state().scheduled_events[element.impairment_type].is_pending())
+      continue;
+    const ScheduledEvent& repair = state().scheduled_events[element.impairment_type];
+    const std::uint32_t arrival = random_sources_.arrival_source(event);
+    const std::uint32_t tail = random_sources_.long_tail_source(repair.distribution);
+    const bool is_rare = arrival != kNoSource && episode_rules_->by_random_source[arrival].is_rare;
     const bool is_long =
-        tail != kNoSource && rules_->by_source[tail].is_rare &&
-        repair.age_s + repair.remaining_s > rules_->by_source[tail].tail_threshold_s;
+        tail != kNoSource && episode_rules_->by_random_source[tail].is_rare &&
+        repair.age_s + repair.remaining_s > episode_rules_->by_random_source[tail].tail_threshold_s;
     if (is_rare || is_long)
-      episodes_.push_back({kBeforeTheRun, is_rare ? arrival : tail, 0.0, {slot}});
+      episodes_.push_back({kCauseBeforeRunStart, is_rare ? arrival : tail, 0.0, {event}});
   }
 }
 
-void EpisodeTracker::copy_from(const EpisodeTracker& trunk, const Simulator& simulator) {
+void RareDrawAftermathTracker::copy_from(const RareDrawAftermathTracker& trunk,
+                                         const Simulator& simulator) {
   simulator_ = &simulator;
-  ownership_start_s_ = trunk.ownership_start_s_;
+  attribution_start_s_ = trunk.attribution_start_s_;
   episodes_ = trunk.episodes_;
   spare_orders_ = trunk.spare_orders_;
-  instant_ = {};
+  current_instant_ = {};
 }
 
 // ---- During an instant -------------------------------------------------------------------------
 
-std::uint32_t EpisodeTracker::rare_arrival_source(SlotId slot, double t_s) const {
-  const std::uint32_t arrival = sources_.arrival_source(slot);
+std::uint32_t RareDrawAftermathTracker::rare_arrival_source(EventSourceId event, double t_s) const {
+  const std::uint32_t arrival = random_sources_.arrival_source(event);
   if (arrival == kNoSource) return kNoSource;
-  for (const std::uint32_t scheduled : sources_.early_failure_sources()) {
-    if (!sources_.is_mode(slot)) break;
-    const std::size_t trigger = index(sources_[scheduled].slot);
-    const double wait_s = fire_time_s(state().slots[trigger], state().slot_speeds[trigger]) - t_s;
-    if (wait_s < early_failure_window_s(sources_[scheduled], sources_[arrival])) return scheduled;
+  for (const std::uint32_t scheduled : random_sources_.pre_disruption_failure_sources()) {
+    if (!random_sources_.is_failure_mode(event)) break;
+    const std::size_t disruption = index(random_sources_[scheduled].event);
+    const double wait_s =
+        fire_time_s(state().scheduled_events[disruption], state().clock_speeds[disruption]) - t_s;
+    if (wait_s < pre_disruption_window_s(random_sources_[scheduled], random_sources_[arrival]))
+      return scheduled;
   }
-  return rules_->by_source[arrival].is_rare ? arrival : kNoSource;
+  return episode_rules_->by_random_source[arrival].is_rare ? arrival : kNoSource;
 }
 
-/// Branches split off at a failure redraw its repair, so they keep the harm of several parts. The
-/// episode of a long repair therefore gets an owner id just after the time of the failure.
-HarmOwner EpisodeTracker::owner_of_episode(std::uint32_t source, double t_s) const {
-  return sources_[source].is_redrawn_repair ? std::nextafter(t_s, kNever) : t_s;
+/// Branches split off at a failure redraw its repair time, so they keep the impact of overlapping
+/// failures. The episode of a long repair therefore gets a cause time just after the failure's.
+CauseTime RareDrawAftermathTracker::episode_cause_time(std::uint32_t source, double t_s) const {
+  return random_sources_[source].is_repair_redrawn_in_branches ? std::nextafter(t_s, kNever) : t_s;
 }
 
-const EpisodeTracker::Episode* EpisodeTracker::find_episode_with(SlotId slot) const {
-  for (const Episode& episode : episodes_) {
-    if (contains(episode.active_slots, slot)) return &episode;
+const RareDrawAftermathTracker::RareDrawEpisode* RareDrawAftermathTracker::find_episode_with(
+    EventSourceId event) const {
+  for (const RareDrawEpisode& episode : episodes_) {
+    if (contains(episode.pending_events, event)) return &episode;
   }
   return nullptr;
 }
 
-/// A rare draw within an episode opens no new one, except that it replaces the episode of a long
-/// repair in the same instant: who owns the instant must not depend on a redrawn time.
-bool EpisodeTracker::can_open_episode(std::uint32_t source) const {
-  if (source == kNoSource || !rules_->by_source[source].is_rare) return false;
-  return instant_.owner == kTrunk ||
-         (opening_draw() && !episode_owns_new_parts() && !sources_[source].is_redrawn_repair);
+/// A rare draw during an episode starts no new one. It does replace the episode of a long repair
+/// from the same instant, because attribution must not depend on a repair time that is redrawn.
+bool RareDrawAftermathTracker::can_open_episode(std::uint32_t source) const {
+  if (source == kNoSource || !episode_rules_->by_random_source[source].is_rare) return false;
+  return current_instant_.cause_time == kAttributedToTrunk ||
+         (opening_draw() && !is_episode_cause_of_new_impairments() &&
+          !random_sources_[source].is_repair_redrawn_in_branches);
 }
 
-void EpisodeTracker::open_episode(OpeningDraw first_draw, double frequency_per_run,
-                                  SlotId root_cause) {
-  if (instant_.opening_draw) episodes_.pop_back();
-  instant_.opening_draw = first_draw;
-  instant_.owner = owner_of_episode(first_draw.source, instant_.t_s);
-  episodes_.push_back({instant_.owner, first_draw.source, frequency_per_run, {}, {root_cause}});
-  if (sources_.is_mode(root_cause)) episodes_.back().active_slots.push_back(root_cause);
+void RareDrawAftermathTracker::open_episode(EpisodeOpeningDraw first_draw, double frequency_per_run,
+                                            EventSourceId root_cause) {
+  if (current_instant_.opening_draw) episodes_.pop_back();
+  current_instant_.opening_draw = first_draw;
+  current_instant_.cause_time = episode_cause_time(first_draw.source, current_instant_.t_s);
+  episodes_.push_back(
+      {current_instant_.cause_time, first_draw.source, frequency_per_run, {}, {root_cause}});
+  if (random_sources_.is_failure_mode(root_cause))
+    episodes_.back().pending_events.push_back(root_cause);
 }
 
-void EpisodeTracker::on_event_begin(double now_s, SlotId slot) {
-  if (now_s != instant_.t_s) instant_ = {now_s};
-  if (!sources_.is_mode(slot)) instant_.fired_timers.push_back(slot);
-  if (instant_.owner != kTrunk) return;
-  const bool is_arrival =
-      sources_.is_mode(slot) ? state().mode_failed[index(slot)] == 0 : sources_.is_trigger(slot);
+void RareDrawAftermathTracker::on_event_begin(double now_s, EventSourceId event) {
+  if (now_s != current_instant_.t_s) current_instant_ = {now_s};
+  if (!random_sources_.is_failure_mode(event)) current_instant_.fired_timers.push_back(event);
+  if (current_instant_.cause_time != kAttributedToTrunk) return;
+  const bool is_arrival = random_sources_.is_failure_mode(event)
+                              ? state().mode_failed[index(event)] == 0
+                              : random_sources_.is_disruption_timer(event);
   if (!is_arrival) {
-    if (const Episode* const episode = find_episode_with(slot)) instant_.owner = episode->owner;
-  } else if (const std::uint32_t source = rare_arrival_source(slot, now_s); source != kNoSource) {
-    open_episode({source, 0}, rules_->by_source[source].draws_per_run, slot);
+    if (const RareDrawEpisode* const episode = find_episode_with(event))
+      current_instant_.cause_time = episode->cause_time;
+  } else if (const std::uint32_t source = rare_arrival_source(event, now_s); source != kNoSource) {
+    open_episode({source, 0}, episode_rules_->by_random_source[source].draws_per_run, event);
   }
 }
 
-double EpisodeTracker::override_duration_s(const DrawSite& site, DistributionId distribution,
-                                           double drawn_s) {
-  ++instant_.draw_count;
-  const bool has_slot = site.slot != kNone<SlotId>;
-  if (has_slot && sources_.is_trigger(site.slot)) return drawn_s;
-  const std::uint32_t source = sources_.tail_source(distribution);
-  const bool opens_episode =
-      can_open_episode(source) && drawn_s > rules_->by_source[source].tail_threshold_s &&
-      !(sources_.is_mode(site.slot) && find_episode_with(site.slot) != nullptr);
+double RareDrawAftermathTracker::override_duration_s(const DrawContext& site,
+                                                     DistributionId distribution, double drawn_s) {
+  ++current_instant_.draw_count;
+  const bool has_event = site.event_source != kNone<EventSourceId>;
+  if (has_event && random_sources_.is_disruption_timer(site.event_source)) return drawn_s;
+  const std::uint32_t source = random_sources_.long_tail_source(distribution);
+  const bool opens_episode = can_open_episode(source) &&
+                             drawn_s > episode_rules_->by_random_source[source].tail_threshold_s &&
+                             !(random_sources_.is_failure_mode(site.event_source) &&
+                               find_episode_with(site.event_source) != nullptr);
   if (opens_episode) {
-    const double frequency_per_run = rules_->by_source[source].draws_per_run *
+    const double frequency_per_run = episode_rules_->by_random_source[source].draws_per_run *
                                      model_.distribution(distribution).survival(drawn_s);
-    open_episode({source, instant_.draw_count}, frequency_per_run, site.root_cause);
+    open_episode({source, current_instant_.draw_count}, frequency_per_run, site.root_cause);
   }
-  if (!has_slot) return drawn_s;
-  const std::uint32_t stock = stock_by_slot_[index(site.slot)];
-  if (stock != kNoStock && !sources_.is_mode(site.slot)) {
-    std::erase_if(spare_orders_, [&](const SpareOrder& order) { return order.slot == site.slot; });
-    spare_orders_.push_back({stock, site.slot, site.now_s});
+  if (!has_event) return drawn_s;
+  const std::uint32_t stock = spare_stock_by_event_[index(site.event_source)];
+  if (stock != kNoStock && !random_sources_.is_failure_mode(site.event_source)) {
+    std::erase_if(spare_orders_, [&](const SpareOrder& order) {
+      return order.delivery_timer == site.event_source;
+    });
+    spare_orders_.push_back({stock, site.event_source, site.now_s});
   } else {
-    instant_.started_slots.push_back(site.slot);
+    current_instant_.scheduled_events.push_back(site.event_source);
   }
   return drawn_s;
 }
 
-std::size_t EpisodeTracker::override_choice(const DrawSite& site, ReactionId reaction,
-                                            std::span<const double> weights, std::size_t drawn) {
-  ++instant_.draw_count;
+std::size_t RareDrawAftermathTracker::override_choice(const DrawContext& site, ReactionId reaction,
+                                                      std::span<const double> weights,
+                                                      std::size_t drawn) {
+  ++current_instant_.draw_count;
   std::size_t unlikely_outcome = 0;
-  const std::uint32_t source = sources_.outcome_source(reaction, weights, unlikely_outcome);
+  const std::uint32_t source =
+      random_sources_.unlikely_outcome_source(reaction, weights, unlikely_outcome);
   if (drawn == unlikely_outcome && can_open_episode(source)) {
-    const double frequency_per_run =
-        rules_->by_source[source].draws_per_run * sources_[source].probability;
-    open_episode({source, instant_.draw_count}, frequency_per_run, site.root_cause);
+    const double frequency_per_run = episode_rules_->by_random_source[source].draws_per_run *
+                                     random_sources_[source].outcome_probability;
+    open_episode({source, current_instant_.draw_count}, frequency_per_run, site.root_cause);
   }
   return drawn;
 }
 
 // ---- After an instant --------------------------------------------------------------------------
 
-void EpisodeTracker::add_to_episode(const Snapshot& snapshot) {
-  const auto episode = std::ranges::find(episodes_, instant_.owner, &Episode::owner);
+void RareDrawAftermathTracker::add_instant_to_episode(const ObserverRunView& snapshot) {
+  const auto episode =
+      std::ranges::find(episodes_, current_instant_.cause_time, &RareDrawEpisode::cause_time);
   if (episode == episodes_.end()) return;
-  const auto add = [](SlotList& slots, SlotId slot) {
-    if (!contains(slots, slot)) slots.push_back(slot);
+  const auto add = [](EventIdList& events, EventSourceId event) {
+    if (!contains(events, event)) events.push_back(event);
   };
   // Each timer joins an episode only once; otherwise a repeating timer would never let it end.
-  for (const SlotId slot : opening_draw() ? SlotList() : instant_.fired_timers) {
-    add(episode->fired_timers, slot);
-    episode->active_slots.erase(
-        std::remove(episode->active_slots.begin(), episode->active_slots.end(), slot),
-        episode->active_slots.end());
+  for (const EventSourceId event : opening_draw() ? EventIdList() : current_instant_.fired_timers) {
+    add(episode->fired_timers, event);
+    episode->pending_events.erase(
+        std::remove(episode->pending_events.begin(), episode->pending_events.end(), event),
+        episode->pending_events.end());
   }
-  for (const SlotId slot : instant_.started_slots) {
-    if (!contains(episode->fired_timers, slot)) add(episode->active_slots, slot);
+  for (const EventSourceId event : current_instant_.scheduled_events) {
+    if (!contains(episode->fired_timers, event)) add(episode->pending_events, event);
   }
-  for (const ModeFailure& fault : snapshot.failures) {
-    add(episode->active_slots, model_.slot(fault.mode));
+  for (const ModeFailure& fault : snapshot.simultaneous_failures) {
+    add(episode->pending_events, model_.event_source(fault.mode));
     add(episode->root_faults, fault.root_cause);
   }
   for (SpareOrder& order : spare_orders_) {
-    if (order.owner == snapshot.time_s) order.owner = std::min(order.owner, episode->owner);
+    if (order.cause_time == snapshot.time_s)
+      order.cause_time = std::min(order.cause_time, episode->cause_time);
   }
 }
 
-/// Returns the oldest part or episode before `before_s` that adopts, or kNever if there is none.
-HarmOwner EpisodeTracker::oldest_adopter(double before_s,
-                                         EpisodeRules::Adoption min_adoption) const {
-  HarmOwner oldest = kNever;
-  const auto consider = [&](HarmOwner owner) {
-    if (owner > ownership_start_s_ && owner < before_s) oldest = std::min(oldest, owner);
+/// Returns the oldest cause before `before_s` that is blamed for later failures, or kNever.
+CauseTime RareDrawAftermathTracker::oldest_cause_to_blame(
+    double before_s, RarityAndBlameRules::LaterFailureBlame min_blame) const {
+  CauseTime oldest = kNever;
+  const auto consider = [&](CauseTime cause_time) {
+    if (cause_time > attribution_start_s_ && cause_time < before_s)
+      oldest = std::min(oldest, cause_time);
   };
-  for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (rules_->adoption_by_onset[part.onset] >= min_adoption) consider(part.owner);
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    if (episode_rules_->blame_by_impairment_type[element.impairment_type] >= min_blame)
+      consider(element.cause_time);
   }
-  for (const Episode& episode : episodes_) {
-    if (rules_->by_source[episode.source].adopts_parts) consider(episode.owner);
+  for (const RareDrawEpisode& episode : episodes_) {
+    if (episode_rules_->by_random_source[episode.source].is_blamed_for_later_failures)
+      consider(episode.cause_time);
   }
   return oldest;
 }
 
-std::optional<HarmOwner> EpisodeTracker::stockout_owner(std::uint32_t mode) const {
-  const std::uint32_t stock = stock_by_slot_[mode];
+std::optional<CauseTime> RareDrawAftermathTracker::stockout_cause_time(std::uint32_t mode) const {
+  const std::uint32_t stock = spare_stock_by_event_[mode];
   if (stock == kNoStock) return std::nullopt;
   int pending = 0;
-  HarmOwner oldest = kNever;
+  CauseTime oldest = kNever;
   for (const SpareOrder& order : spare_orders_) {
-    if (order.stock != stock || !is_pending(order.slot)) continue;
+    if (order.stock != stock || !is_pending(order.delivery_timer)) continue;
     ++pending;
-    oldest = std::min(oldest, order.owner);
+    oldest = std::min(oldest, order.cause_time);
   }
-  return pending > sources_.stocks()[stock].spares ? std::optional(oldest) : std::nullopt;
+  return pending > random_sources_.spare_stocks()[stock].spares ? std::optional(oldest)
+                                                                : std::nullopt;
 }
 
-/// Passes impaired part `i` to the oldest of: the episode that caused its failure, an adopting part
-/// or episode, and the first of the orders that emptied its stock of spares.
-void EpisodeTracker::try_adopt_part(std::size_t i, double now_s) {
-  const std::uint32_t onset = impaired_.all()[i].onset;
-  const bool has_failed = sources_.is_mode(SlotId(onset));
-  HarmOwner owner = oldest_adopter(now_s, EpisodeRules::Adoption::all_harm);
-  const auto episode = std::ranges::find(episodes_, instant_.owner, &Episode::owner);
+/// Blames an impaired element on the oldest of: the episode that made it fail, a cause that is
+/// blamed for later failures, and the first of the orders that emptied its stock of spares.
+void RareDrawAftermathTracker::try_blame_on_earlier_cause(std::size_t element_index, double now_s) {
+  const std::uint32_t impairment_type = impaired_elements_.all()[element_index].impairment_type;
+  const bool has_failed = random_sources_.is_failure_mode(EventSourceId(impairment_type));
+  CauseTime cause_time =
+      oldest_cause_to_blame(now_s, RarityAndBlameRules::LaterFailureBlame::all_impact);
+  const auto episode =
+      std::ranges::find(episodes_, current_instant_.cause_time, &RareDrawEpisode::cause_time);
   if (episode != episodes_.end()) {
-    // Maintenance joins an episode only if the rollout itself is rare, not just a slow member.
-    const bool is_rare_rollout = sources_[episode->source].kind == RandomSource::Kind::arrival;
-    if (has_failed || is_rare_rollout) owner = std::min(owner, episode->owner);
+    // Blame maintenance on an episode only if the rollout itself is rare, not just one slow step.
+    const bool is_rare_rollout =
+        random_sources_[episode->source].kind == RareEventSource::Kind::arrival;
+    if (has_failed || is_rare_rollout) cause_time = std::min(cause_time, episode->cause_time);
   }
-  if (has_failed) owner = std::min(owner, stockout_owner(onset).value_or(kNever));
-  if (owner < now_s && owner > ownership_start_s_) impaired_.set_adopted(i, owner);
+  if (has_failed)
+    cause_time = std::min(cause_time, stockout_cause_time(impairment_type).value_or(kNever));
+  if (cause_time < now_s && cause_time > attribution_start_s_)
+    impaired_elements_.blame_on_earlier_cause(element_index, cause_time);
 }
 
-void EpisodeTracker::end_instant(const Snapshot& snapshot, std::size_t first_new) {
-  if (rules_ == nullptr) return;
-  if (instant_.owner != kTrunk) add_to_episode(snapshot);
-  for (std::size_t i = first_new; i < impaired_.all().size(); ++i)
-    try_adopt_part(i, snapshot.time_s);
+void RareDrawAftermathTracker::end_instant(const ObserverRunView& snapshot, std::size_t first_new) {
+  if (episode_rules_ == nullptr) return;
+  if (current_instant_.cause_time != kAttributedToTrunk) add_instant_to_episode(snapshot);
+  for (std::size_t i = first_new; i < impaired_elements_.all().size(); ++i)
+    try_blame_on_earlier_cause(i, snapshot.time_s);
 }
 
-bool EpisodeTracker::is_pending(SlotId slot) const {
-  return sources_.is_mode(slot) ? state().mode_failed[index(slot)] != 0
-                                : state().slots[index(slot)].is_pending();
+bool RareDrawAftermathTracker::is_pending(EventSourceId event) const {
+  return random_sources_.is_failure_mode(event)
+             ? state().mode_failed[index(event)] != 0
+             : state().scheduled_events[index(event)].is_pending();
 }
 
-void EpisodeTracker::remove_finished() {
-  const auto has_ended = [&](SlotId slot) { return !is_pending(slot); };
-  for (Episode& episode : episodes_) {
-    SlotList& slots = episode.active_slots;
-    slots.erase(std::remove_if(slots.begin(), slots.end(), has_ended), slots.end());
+void RareDrawAftermathTracker::remove_finished_episodes_and_spare_orders() {
+  const auto has_ended = [&](EventSourceId event) { return !is_pending(event); };
+  for (RareDrawEpisode& episode : episodes_) {
+    EventIdList& events = episode.pending_events;
+    events.erase(std::remove_if(events.begin(), events.end(), has_ended), events.end());
   }
-  std::erase_if(episodes_, [](const Episode& episode) { return episode.active_slots.empty(); });
-  std::erase_if(spare_orders_, [&](const SpareOrder& order) { return has_ended(order.slot); });
+  std::erase_if(episodes_,
+                [](const RareDrawEpisode& episode) { return episode.pending_events.empty(); });
+  std::erase_if(spare_orders_,
+                [&](const SpareOrder& order) { return has_ended(order.delivery_timer); });
 }
 
-HarmOwner EpisodeTracker::single_failure_owner(SlotId cause, HarmOwner current_owner) const {
-  if (rules_ == nullptr) return current_owner;
-  const bool is_mode = sources_.is_mode(cause);
-  const bool is_arrival = is_mode || (cause != kNone<SlotId> && sources_.is_trigger(cause));
-  HarmOwner owner = kNever;
+CauseTime RareDrawAftermathTracker::single_failure_cause_time(EventSourceId cause,
+                                                              CauseTime current_cause_time) const {
+  if (episode_rules_ == nullptr) return current_cause_time;
+  const bool is_mode = random_sources_.is_failure_mode(cause);
+  const bool is_arrival =
+      is_mode || (cause != kNone<EventSourceId> && random_sources_.is_disruption_timer(cause));
+  CauseTime cause_time = kNever;
   if (is_arrival) {
-    std::optional<HarmOwner> cause_owner;
+    std::optional<CauseTime> fault_cause_time;
     if (is_mode) {
-      cause_owner =
-          impaired_.owner_of(static_cast<std::uint32_t>(model_.modes[index(cause)].component));
+      fault_cause_time = impaired_elements_.cause_time_of(
+          static_cast<std::uint32_t>(model_.failure_modes[index(cause)].component));
     }
-    // The onset time of a component that is already repaired is no longer known.
-    const bool is_repaired = is_mode && !cause_owner;
+    // The failure time of a component that is already repaired is no longer known.
+    const bool is_repaired = is_mode && !fault_cause_time;
     if (!is_repaired) {
-      owner = oldest_adopter(cause_owner.value_or(state().now_s),
-                             EpisodeRules::Adoption::single_failure_harm);
+      cause_time =
+          oldest_cause_to_blame(fault_cause_time.value_or(state().now_s),
+                                RarityAndBlameRules::LaterFailureBlame::single_failure_impact);
     }
   }
-  for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (part.is_adopted) owner = std::min(owner, part.owner);
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    if (element.is_blamed_on_earlier_cause) cause_time = std::min(cause_time, element.cause_time);
   }
-  if (current_owner != kTrunk) return std::min(current_owner, owner);
-  if (owner != kNever) return owner;
-  // Harm that a timer starts, such as a full queue, may follow from any episode. Pick the rarest.
-  const Episode* rarest = nullptr;
-  for (const Episode& episode : episodes_) {
-    const bool is_new = opening_draw() && episode.owner == instant_.owner;
+  if (current_cause_time != kAttributedToTrunk) return std::min(current_cause_time, cause_time);
+  if (cause_time != kNever) return cause_time;
+  // An outage that a timer starts (a full queue) may follow from any episode. Pick the rarest.
+  const RareDrawEpisode* rarest = nullptr;
+  for (const RareDrawEpisode& episode : episodes_) {
+    const bool is_new = opening_draw() && episode.cause_time == current_instant_.cause_time;
     const bool is_related = !is_arrival || is_new || contains(episode.root_faults, cause);
     if (is_related && (rarest == nullptr || episode.frequency_per_run < rarest->frequency_per_run))
       rarest = &episode;
   }
-  return rarest == nullptr ? kTrunk : rarest->owner;
+  return rarest == nullptr ? kAttributedToTrunk : rarest->cause_time;
 }
 
-bool EpisodeTracker::are_arrivals_boosted() const {
-  return std::ranges::any_of(impaired_.all(), [&](const ImpairedParts::Part& part) {
-    return rules_->boosts_arrivals[part.onset];
-  });
+bool RareDrawAftermathTracker::is_failure_forcing_boosted() const {
+  return std::ranges::any_of(
+      impaired_elements_.all(), [&](const ImpairedElements::Impairment& element) {
+        return episode_rules_->boosts_failure_forcing[element.impairment_type];
+      });
 }
 
-bool EpisodeTracker::has_episode_or_order(HarmOwner owner) const {
-  return std::ranges::count(episodes_, owner, &Episode::owner) > 0 ||
-         std::ranges::count(spare_orders_, owner, &SpareOrder::owner) > 0;
+bool RareDrawAftermathTracker::has_episode_or_spare_order(CauseTime cause_time) const {
+  return std::ranges::count(episodes_, cause_time, &RareDrawEpisode::cause_time) > 0 ||
+         std::ranges::count(spare_orders_, cause_time, &SpareOrder::cause_time) > 0;
 }
 
-double EpisodeTracker::remaining_adoption_s(HarmOwner owner) const {
-  const auto episode = std::ranges::find(episodes_, owner, &Episode::owner);
-  if (episode == episodes_.end() || !rules_->by_source[episode->source].adopts_parts) return 0.0;
+double RareDrawAftermathTracker::remaining_blame_window_s(CauseTime cause_time) const {
+  const auto episode = std::ranges::find(episodes_, cause_time, &RareDrawEpisode::cause_time);
+  if (episode == episodes_.end() ||
+      !episode_rules_->by_random_source[episode->source].is_blamed_for_later_failures)
+    return 0.0;
   double longest_s = 0.0;
-  for (const SlotId slot : episode->active_slots) {
-    const double end_s = fire_time_s(state().slots[index(slot)], state().slot_speeds[index(slot)]);
+  for (const EventSourceId event : episode->pending_events) {
+    const double end_s =
+        fire_time_s(state().scheduled_events[index(event)], state().clock_speeds[index(event)]);
     if (end_s < kNever) longest_s = std::max(longest_s, end_s - state().now_s);
   }
   return longest_s;

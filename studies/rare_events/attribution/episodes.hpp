@@ -1,6 +1,6 @@
-// An episode is the time from a rare draw (a rare failure, an unlikely outcome or a time from the
-// far tail) until the repairs and timers that it started have ended. The trunk does not count the
-// harm of an episode. Branches that force the draw count it, weighted by the draw's probability.
+// An episode lasts from a rare random draw (a rare failure, an unlikely outcome or a very long
+// time) until the repairs and timers that it started have ended. The unbiased run does not count
+// its downtime or losses; branches that force the draw do, weighted by the draw's probability.
 #pragma once
 
 #include <cstdint>
@@ -14,136 +14,147 @@
 
 namespace nines {
 
-/// Which draws are rare, and which causes adopt (take over the harm of) later failures. Any rules
-/// give unbiased estimates, because the trunk and the branches follow the same ones.
-struct EpisodeRules {
+/// Which random draws count as rare, and which causes are blamed for later failures. Any rules give
+/// unbiased estimates, because a run and its branches follow the same ones.
+struct RarityAndBlameRules {
   struct SourceRule {
     bool is_rare = false;
-    double tail_threshold_s = 0.0;      ///< a duration above this value counts as a rare draw
-    double draws_per_run = 0.0;         ///< mean number of arrivals or draws
-    double failures_per_trigger = 0.0;  ///< mean number of early failures per scheduled trigger
-    bool adopts_parts = false;  ///< its episodes adopt the parts that become impaired during them
+    double tail_threshold_s = 0.0;  ///< a duration above this value counts as a rare draw
+    double draws_per_run = 0.0;     ///< mean number of failures, disruptions or draws
+    /// Mean number of failures shortly before one scheduled disruption.
+    double failures_before_each_disruption = 0.0;
+    /// Failures during an episode of this source are attributed to that episode.
+    bool is_blamed_for_later_failures = false;
   };
-  /// Which harm of later failures an impaired part takes over. Adoption finds combinations that no
-  /// cut set shows, such as a repair that waits for a busy crew.
-  enum class Adoption : std::uint8_t {
+  /// Which downtime and losses of later failures are blamed on an element that is still impaired.
+  /// This finds combinations that no cut set shows, such as a repair that waits for a busy crew.
+  enum class LaterFailureBlame : std::uint8_t {
     none,
-    single_failure_harm,  ///< the harm that a later failure does by itself
-    all_harm,             ///< all harm of later failures; for parts that are in no failure set
+    single_failure_impact,  ///< only the impact that a later failure has by itself
+    all_impact,  ///< all impact of later failures; for elements that are in no failure set
   };
-  std::vector<SourceRule> by_source;
-  std::vector<Adoption> adoption_by_onset;
-  /// By onset: true if it lasts too long to adopt later failures. Rare arrivals are instead forced
-  /// more often while it lasts.
-  std::vector<bool> boosts_arrivals;
+  std::vector<SourceRule> by_random_source;
+  std::vector<LaterFailureBlame> blame_by_impairment_type;
+  /// By impairment type: true if it lasts too long to be blamed for later failures. Rare failures
+  /// are instead forced more often while it lasts.
+  std::vector<bool> boosts_failure_forcing;
 };
 
-/// Returns how long before a scheduled trigger a failure counts as an early failure. Returns 0 if
-/// such failures are frequent enough without forcing.
-double early_failure_window_s(const RandomSource& scheduled, const RandomSource& arrival);
+/// Returns the time before a scheduled disruption, such as maintenance, in which failures are
+/// forced. Returns 0 if failures in that window are frequent enough without forcing.
+double pre_disruption_window_s(const RareEventSource& scheduled, const RareEventSource& arrival);
 
-/// Tracks the episodes and the pending orders of spares in one trunk or branch. It changes no draw.
-class EpisodeTracker final : public DrawHook {
+/// Tracks the aftermath of rare draws, and pending orders of spares, in one run. Changes no draw.
+class RareDrawAftermathTracker final : public DrawHook {
  public:
-  /// If `rules` is null, there are no episodes and nothing is adopted.
-  EpisodeTracker(const Model& model, const RandomSourceList& sources, const EpisodeRules* rules,
-                 ImpairedParts& impaired);
+  /// If `rules` is null, there are no episodes, and no failure is blamed on an earlier cause.
+  RareDrawAftermathTracker(const Model& model, const RareEventSourceList& sources,
+                           const RarityAndBlameRules* rules, ImpairedElements& impaired);
 
-  /// Starts tracking a run that has just begun. Parts impaired by `ownership_start_s` own no harm.
-  void begin_run(const Simulator& simulator, double ownership_start_s);
-  void copy_from(const EpisodeTracker& trunk, const Simulator& simulator);
+  /// Starts tracking a new run. Elements impaired by `attribution_start_s` are blamed for nothing.
+  void begin_run(const Simulator& simulator, double attribution_start_s);
+  void copy_from(const RareDrawAftermathTracker& trunk, const Simulator& simulator);
 
-  void on_event_begin(double now_s, SlotId slot) override;
-  double override_duration_s(const DrawSite& site, DistributionId distribution,
+  void on_event_begin(double now_s, EventSourceId event) override;
+  double override_duration_s(const DrawContext& site, DistributionId distribution,
                              double drawn_s) override;
-  std::size_t override_choice(const DrawSite& site, ReactionId reaction,
+  std::size_t override_choice(const DrawContext& site, ReactionId reaction,
                               std::span<const double> weights, std::size_t drawn) override;
 
-  /// Adds the timers and faults of the instant that has just ended to its episode, and lets older
-  /// owners adopt the impaired parts from index `first_new` on.
-  void end_instant(const Snapshot& snapshot, std::size_t first_new);
-  /// Removes the episodes and orders that have ended. Call it once the instant's harm has an owner.
-  void remove_finished();
+  /// Adds the timers and faults of the instant that has just ended to its episode. Blames the
+  /// impaired elements from `first_new_element` on upon earlier causes, as the rules say.
+  void end_instant(const ObserverRunView& snapshot, std::size_t first_new_element);
+  /// Call it only after the downtime and losses of the current instant have been attributed.
+  void remove_finished_episodes_and_spare_orders();
 
-  /// Returns the owner of harm that no set of several parts explains. `cause` is its root fault.
-  /// Harm that has a `current_owner` passes only to an older adopter, so the harm of an onset does
-  /// not depend on whether its repair, which its branches redraw, has begun an episode.
-  HarmOwner single_failure_owner(SlotId cause, HarmOwner current_owner = kTrunk) const;
-  /// Returns the source whose episode would begin if `slot` fired at `t_s`, or kNoSource.
-  std::uint32_t rare_arrival_source(SlotId slot, double t_s) const;
-  /// Returns the owner id of an episode that `source` begins at `t_s`.
-  HarmOwner owner_of_episode(std::uint32_t source, double t_s) const;
+  /// Returns the cause time of downtime or a loss that needs only one failure, its root `cause`.
+  /// Impact that has a `current_cause_time` moves only to an older cause, so a failure's impact
+  /// does not depend on whether its redrawn repair time has begun an episode.
+  CauseTime single_failure_cause_time(EventSourceId cause,
+                                      CauseTime current_cause_time = kAttributedToTrunk) const;
+  /// Returns the random source whose episode would begin if `event` fired at `t_s`, or kNoSource.
+  std::uint32_t rare_arrival_source(EventSourceId event, double t_s) const;
+  /// Returns the cause time that identifies an episode which `source` begins at `t_s`.
+  CauseTime episode_cause_time(std::uint32_t source, double t_s) const;
 
   /// Identifies the rare draw that began an episode in the latest instant.
-  struct OpeningDraw {
+  struct EpisodeOpeningDraw {
     std::uint32_t source = kNoSource;
-    std::uint32_t draw_number = 0;  ///< 1-based position among the instant's draws; 0: an arrival
-    bool operator==(const OpeningDraw&) const = default;
+    /// 1-based position among the random draws of the instant; 0: a failure or disruption.
+    std::uint32_t draw_number = 0;
+    bool operator==(const EpisodeOpeningDraw&) const = default;
   };
-  std::optional<OpeningDraw> opening_draw() const { return instant_.opening_draw; }
-  /// Returns whether an episode has just begun and owns the parts that this instant has impaired.
-  bool episode_owns_new_parts() const {
-    return opening_draw() && !sources_[opening_draw()->source].is_redrawn_repair;
+  std::optional<EpisodeOpeningDraw> opening_draw() const { return current_instant_.opening_draw; }
+  /// Returns whether a rare draw has just begun an episode that is blamed for the new impairments.
+  bool is_episode_cause_of_new_impairments() const {
+    return opening_draw() && !random_sources_[opening_draw()->source].is_repair_redrawn_in_branches;
   }
-  std::uint32_t draws_in_instant() const { return instant_.draw_count; }
-  /// Returns whether the current instant is a consequence of the episode of `owner`.
-  bool is_in_episode_of(HarmOwner owner) const { return instant_.owner == owner; }
+  std::uint32_t draws_in_instant() const { return current_instant_.draw_count; }
+  /// Returns whether the current events follow from the episode that began at `cause_time`.
+  bool is_in_episode_of(CauseTime cause_time) const {
+    return current_instant_.cause_time == cause_time;
+  }
 
-  /// Returns whether any impaired part has an onset that is marked in `boosts_arrivals`.
-  bool are_arrivals_boosted() const;
-  bool has_episode_or_order(HarmOwner owner) const;
-  /// Returns how much longer the episode of `owner` adopts parts, judging by its pending slots.
-  double remaining_adoption_s(HarmOwner owner) const;
+  /// Returns whether a current impairment makes the sampler force rare failures more often.
+  bool is_failure_forcing_boosted() const;
+  bool has_episode_or_spare_order(CauseTime cause_time) const;
+  /// Returns how much longer the episode is blamed for new failures, judging by its pending events.
+  double remaining_blame_window_s(CauseTime cause_time) const;
 
   struct SpareOrder {
     std::uint32_t stock = 0;
-    SlotId slot{};
-    HarmOwner owner = 0.0;
+    EventSourceId delivery_timer{};
+    CauseTime cause_time = 0.0;
   };
   const std::vector<SpareOrder>& spare_orders() const { return spare_orders_; }
-  /// Returns the owner of the oldest pending order if `mode` has to wait for a spare, else nullopt.
-  std::optional<HarmOwner> stockout_owner(std::uint32_t mode) const;
+  /// If the repair of `mode` must wait for a spare, returns the cause time of the oldest order.
+  std::optional<CauseTime> stockout_cause_time(std::uint32_t mode) const;
 
  private:
-  using SlotList = boost::container::small_vector<SlotId, 6>;
+  using EventIdList = boost::container::small_vector<EventSourceId, 6>;
   // Moving a small_vector does not allocate, but Boost does not declare it noexcept.
   // NOLINTBEGIN(bugprone-exception-escape)
-  struct Episode {
-    HarmOwner owner = 0.0;
+  struct RareDrawEpisode {
+    CauseTime cause_time = 0.0;
     std::uint32_t source = 0;
     double frequency_per_run = 0.0;  ///< how often a draw as rare as the opening draw occurs
-    SlotList active_slots = {};  ///< failed modes and pending timers; the episode ends when empty
-    SlotList root_faults = {};
-    SlotList fired_timers = {};
+    /// Repairs and timers in progress; the episode ends when none is left.
+    EventIdList pending_events = {};
+    EventIdList root_faults = {};
+    EventIdList fired_timers = {};
   };
-  struct Instant {
-    double t_s = kBeforeTheRun;
-    HarmOwner owner = kTrunk;  ///< of the episode that this instant belongs to; kTrunk: none
-    std::optional<OpeningDraw> opening_draw = {};
+  struct InstantState {
+    double t_s = kCauseBeforeRunStart;
+    /// Start of the episode to which this instant belongs; `kAttributedToTrunk`: none.
+    CauseTime cause_time = kAttributedToTrunk;
+    std::optional<EpisodeOpeningDraw> opening_draw = {};
     std::uint32_t draw_count = 0;
-    SlotList fired_timers = {};
-    SlotList started_slots = {};
+    EventIdList fired_timers = {};
+    EventIdList scheduled_events = {};
   };
   // NOLINTEND(bugprone-exception-escape)
   const State& state() const { return simulator_->current_state(); }
-  bool is_pending(SlotId slot) const;
-  const Episode* find_episode_with(SlotId slot) const;
+  bool is_pending(EventSourceId event) const;
+  const RareDrawEpisode* find_episode_with(EventSourceId event) const;
   bool can_open_episode(std::uint32_t source) const;
-  void open_episode(OpeningDraw first_draw, double frequency_per_run, SlotId root_cause);
-  void add_to_episode(const Snapshot& snapshot);
-  HarmOwner oldest_adopter(double before_s, EpisodeRules::Adoption min_adoption) const;
-  void try_adopt_part(std::size_t i, double now_s);
+  void open_episode(EpisodeOpeningDraw first_draw, double frequency_per_run,
+                    EventSourceId root_cause);
+  void add_instant_to_episode(const ObserverRunView& snapshot);
+  CauseTime oldest_cause_to_blame(double before_s,
+                                  RarityAndBlameRules::LaterFailureBlame min_blame) const;
+  void try_blame_on_earlier_cause(std::size_t element_index, double now_s);
 
   const Model& model_;
-  const RandomSourceList& sources_;
-  const EpisodeRules* rules_;
-  ImpairedParts& impaired_;
-  std::vector<std::uint32_t> stock_by_slot_;  ///< for order timers and modes that use spares
+  const RareEventSourceList& random_sources_;
+  const RarityAndBlameRules* episode_rules_;
+  ImpairedElements& impaired_elements_;
+  /// Index of the stock, for delivery timers and failure modes that use spares.
+  std::vector<std::uint32_t> spare_stock_by_event_;
   const Simulator* simulator_ = nullptr;
-  double ownership_start_s_ = 0.0;
-  std::vector<Episode> episodes_;
+  double attribution_start_s_ = 0.0;
+  std::vector<RareDrawEpisode> episodes_;
   std::vector<SpareOrder> spare_orders_;
-  Instant instant_;
+  InstantState current_instant_;
 };
 
 }  // namespace nines

@@ -5,170 +5,181 @@
 
 namespace nines {
 
-LossAttribution::LossAttribution(HarmLedger& ledger, HarmAccount& account,
-                                 const ImpairedParts& impaired, const EpisodeTracker& episodes)
-    : ledger_(ledger), account_(account), impaired_(impaired), episodes_(episodes) {
-  for (std::size_t g = 0; g < ledger.harm_index.group_count; ++g) {
-    if (ledger.system.groups[g].replication) groups_.push_back({g, &ledger.system.groups[g]});
+DataLossAttribution::DataLossAttribution(DowntimeAndLossLedger& ledger,
+                                         ImpactCountingState& counting,
+                                         const ImpairedElements& impaired,
+                                         const RareDrawAftermathTracker& episodes)
+    : ledger_(ledger), counting_(counting), impaired_elements_(impaired), episodes_(episodes) {
+  for (std::size_t g = 0; g < ledger.impact_indexer.group_count; ++g) {
+    if (ledger.system.groups[g].replication_measures)
+      groups_.push_back({g, &ledger.system.groups[g]});
   }
 }
 
-void LossAttribution::reset_write_history(double t_s) {
-  for (GroupState& group : groups_) group.write_history.reset(t_s);
+void DataLossAttribution::reset_write_history(double t_s) {
+  for (GroupLossState& group : groups_) group.write_history.reset(t_s);
 }
 
-void LossAttribution::on_reward(const Snapshot& snapshot, MeasureId measure, double amount) {
+void DataLossAttribution::on_reward(const ObserverRunView& snapshot, MeasureId measure,
+                                    double amount) {
   if (!(amount > 0)) return;
-  for (GroupState& group : groups_) {
-    const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication;
+  for (GroupLossState& group : groups_) {
+    const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication_measures;
     if (measure != replication.lost_writes && measure != replication.data_losses) continue;
     group.root_fault = snapshot.root_cause;
     if (measure == replication.lost_writes) {
       group.lost_writes += amount;
     } else {
-      group.data_losses += 1.0;
+      group.data_loss_count += 1.0;
     }
   }
 }
 
-void LossAttribution::update_write_rates(const Snapshot& snapshot) {
+void DataLossAttribution::update_write_rates(const ObserverRunView& snapshot) {
   const StateView& state_view = snapshot.state;
-  for (GroupState& group : groups_) {
-    const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication;
-    const SignalId no_split_brain = group.compiled->failovers.no_split_brain;
+  for (GroupLossState& group : groups_) {
+    const CompiledGroup::ReplicationMeasures& replication = *group.compiled->replication_measures;
+    const SignalId no_split_brain = group.compiled->failover_measures.no_split_brain;
     const bool is_split = replication.loses_split_writes && no_split_brain != kNone<SignalId> &&
                           !state_view.value(no_split_brain);
     double writes_per_s = 0.0;
     double former_primary_writes_per_s = 0.0;
     for (const WriteSource& source : replication.writes) {
-      if (source.evaluation == kNone<EvaluationId>) {
-        writes_per_s += state_view.value(source.available) ? 1.0 : 0.0;
+      if (source.rate_source == kNone<SignalFunctionId>) {
+        writes_per_s += state_view.value(source.service_available) ? 1.0 : 0.0;
         continue;
       }
-      writes_per_s += state_view.number(source.evaluation, source.rate_number);
-      if (is_split)
+      writes_per_s += state_view.numeric_output(source.rate_source, source.served_rate_index);
+      if (is_split) {
         former_primary_writes_per_s +=
-            state_view.number(source.evaluation, source.former_primary_number);
+            state_view.numeric_output(source.rate_source, source.former_primary_rate_index);
+      }
     }
-    group.write_history.set_rate(snapshot.time_s, writes_per_s);
-    group.write_history.set_split_rate(snapshot.time_s, former_primary_writes_per_s);
-    if (!is_split) group.write_history.reset_split_writes(snapshot.time_s);
+    group.write_history.set_write_rate(snapshot.time_s, writes_per_s);
+    group.write_history.set_split_brain_write_rate(snapshot.time_s, former_primary_writes_per_s);
+    if (!is_split) group.write_history.reset_split_brain_writes(snapshot.time_s);
   }
 }
 
-void LossAttribution::begin_trunk(const Snapshot& snapshot) {
-  for (GroupState& group : groups_) {
-    group.lost_writes = group.data_losses = 0.0;
-    group.overlaps.clear();
+void DataLossAttribution::begin_trunk(const ObserverRunView& snapshot) {
+  for (GroupLossState& group : groups_) {
+    group.lost_writes = group.data_loss_count = 0.0;
+    group.impairment_overlaps.clear();
   }
   update_write_rates(snapshot);
 }
 
-void LossAttribution::copy_from(const LossAttribution& trunk) {
+void DataLossAttribution::copy_from(const DataLossAttribution& trunk) {
   for (std::size_t i = 0; i < groups_.size(); ++i) {
     groups_[i].write_history.copy_from(trunk.groups_[i].write_history);
-    groups_[i].lost_writes = groups_[i].data_losses = 0.0;
-    groups_[i].overlaps = trunk.groups_[i].overlaps;
+    groups_[i].lost_writes = groups_[i].data_loss_count = 0.0;
+    groups_[i].impairment_overlaps = trunk.groups_[i].impairment_overlaps;
   }
 }
 
-bool LossAttribution::is_ongoing(const PartOverlap& overlap) const {
-  return impaired_.owner_of(overlap.younger.id) == overlap.younger.owner;
+bool DataLossAttribution::is_ongoing(const ImpairmentOverlap& overlap) const {
+  return impaired_elements_.cause_time_of(overlap.younger.id) == overlap.younger.cause_time;
 }
 
-void LossAttribution::record_overlaps(GroupState& group, double t_s) const {
-  std::erase_if(group.overlaps, [&](const PartOverlap& overlap) { return !is_ongoing(overlap); });
-  const ImpairedParts::Part* older = nullptr;
-  for (const ImpairedParts::Part& part : impaired_.all()) {
-    const bool is_in_other_group = ledger_.is_group_member.back()[part.id] &&
-                                   !ledger_.is_group_member[group.group_index][part.id];
-    if (is_in_other_group || part.owner <= account_.ownership_start_s) continue;
-    if (part.owner < t_s) {
-      older = &part;
+void DataLossAttribution::record_impairment_overlaps(GroupLossState& group, double t_s) const {
+  std::erase_if(group.impairment_overlaps,
+                [&](const ImpairmentOverlap& overlap) { return !is_ongoing(overlap); });
+  const ImpairedElements::Impairment* older = nullptr;
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    const bool is_in_other_group = ledger_.is_group_member.back()[element.id] &&
+                                   !ledger_.is_group_member[group.group_index][element.id];
+    if (is_in_other_group || element.cause_time <= counting_.attribution_start_s) continue;
+    if (element.cause_time < t_s) {
+      older = &element;
     } else if (older != nullptr) {
-      group.overlaps.push_back({*older, part});
+      group.impairment_overlaps.push_back({*older, element});
     }
   }
 }
 
-bool LossAttribution::may_own_later_loss() const {
-  return std::any_of(groups_.begin(), groups_.end(), [&](const GroupState& group) {
-    return std::any_of(
-        group.overlaps.begin(), group.overlaps.end(), [&](const PartOverlap& overlap) {
-          return overlap.older.owner == account_.counted_owner && is_ongoing(overlap);
-        });
+bool DataLossAttribution::may_count_later_loss() const {
+  return std::any_of(groups_.begin(), groups_.end(), [&](const GroupLossState& group) {
+    return std::any_of(group.impairment_overlaps.begin(), group.impairment_overlaps.end(),
+                       [&](const ImpairmentOverlap& overlap) {
+                         return overlap.older.cause_time == counting_.counted_cause_time &&
+                                is_ongoing(overlap);
+                       });
   });
 }
 
-CutSet LossAttribution::responsible_parts(const GroupState& group) const {
-  CutSet parts;
-  for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (ledger_.is_group_member[group.group_index][part.id]) parts.push_back(part.id);
+CutSet DataLossAttribution::elements_causing_loss(const GroupLossState& group) const {
+  CutSet elements;
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    if (ledger_.is_group_member[group.group_index][element.id]) elements.push_back(element.id);
   }
-  if (parts.size() < 2) {
-    for (const ImpairedParts::Part& part : impaired_.all()) {
-      if (!ledger_.is_group_member.back()[part.id]) parts.push_back(part.id);
+  if (elements.size() < 2) {
+    for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+      if (!ledger_.is_group_member.back()[element.id]) elements.push_back(element.id);
     }
   }
-  std::sort(parts.begin(), parts.end());
-  return parts;
+  std::sort(elements.begin(), elements.end());
+  return elements;
 }
 
-void LossAttribution::count_loss(GroupState& group, double t_s) {
+void DataLossAttribution::count_loss(GroupLossState& group, double t_s) {
   const double lost_writes = std::exchange(group.lost_writes, 0.0);
-  const double data_losses = std::exchange(group.data_losses, 0.0);
-  const std::size_t lost_writes_harm = ledger_.harm_index.lost_writes(group.group_index);
-  const std::size_t data_loss_harm = ledger_.harm_index.data_loss(group.group_index);
-  CutSet parts = responsible_parts(group);
-  HarmOwner owner = account_.owner_of(parts, impaired_);
-  if (parts.size() < 2 && !group.overlaps.empty()) {
-    const auto& [older, younger] = group.overlaps.front();
-    parts = {std::min(older.id, younger.id), std::max(older.id, younger.id)};
-    owner = older.owner;
+  const double data_losses = std::exchange(group.data_loss_count, 0.0);
+  const std::size_t lost_writes_index = ledger_.impact_indexer.lost_writes_index(group.group_index);
+  const std::size_t data_loss_index = ledger_.impact_indexer.data_loss_index(group.group_index);
+  CutSet elements = elements_causing_loss(group);
+  CauseTime cause_time = counting_.oldest_cause_time(elements, impaired_elements_);
+  if (elements.size() < 2 && !group.impairment_overlaps.empty()) {
+    const auto& [older, younger] = group.impairment_overlaps.front();
+    elements = {std::min(older.id, younger.id), std::max(older.id, younger.id)};
+    cause_time = older.cause_time;
   }
-  if (ledger_.on_set_found) {
-    // A loss small enough for one failure to explain is no evidence of a failure set.
-    double& single_failure_loss = ledger_.single_failure_lost_writes[group.group_index];
-    if (parts.size() < 2) single_failure_loss = lost_writes;
-    if (data_losses > 0) ledger_.on_set_found(data_loss_harm, parts);
-    if (data_losses == 0 && parts.size() > 1 && lost_writes > 10.0 * single_failure_loss)
-      ledger_.on_set_found(lost_writes_harm, parts);
+  if (ledger_.on_failure_set_found) {
+    // A loss that a single failure could explain is no evidence of a multi-failure cut set.
+    double& single_failure_loss = ledger_.last_single_failure_lost_writes[group.group_index];
+    if (elements.size() < 2) single_failure_loss = lost_writes;
+    if (data_losses > 0) ledger_.on_failure_set_found(data_loss_index, elements);
+    if (data_losses == 0 && elements.size() > 1 && lost_writes > 10.0 * single_failure_loss)
+      ledger_.on_failure_set_found(lost_writes_index, elements);
   }
-  if (owner == t_s) owner = kTrunk;  // branches are split off only after the instant of their onset
-  if (owner == kTrunk) {
+  // A failure's branches start after its instant, so they cannot count a loss within it.
+  if (cause_time == t_s) cause_time = kAttributedToTrunk;
+  if (cause_time == kAttributedToTrunk) {
     ledger_.has_single_failure_loss = ledger_.has_single_failure_loss || lost_writes > 0;
-    owner = episodes_.single_failure_owner(group.root_fault);
+    cause_time = episodes_.single_failure_cause_time(group.root_fault);
   }
   const double recovery_point_s =
       lost_writes > 0 ? group.write_history.recovery_point_s(lost_writes, t_s) : 0.0;
-  if (owner == account_.counted_owner) {
-    ledger_.add_harm(lost_writes_harm, account_, lost_writes);
-    ledger_.add_harm(data_loss_harm, account_, data_losses);
+  if (cause_time == counting_.counted_cause_time) {
+    ledger_.add_impact(lost_writes_index, counting_, lost_writes);
+    ledger_.add_impact(data_loss_index, counting_, data_losses);
     if (lost_writes > 0) {
-      ledger_.groups[group.group_index].lost_writes.push_back({lost_writes, account_.weight});
-      ledger_.groups[group.group_index].recovery_points_s.push_back(
-          {recovery_point_s, account_.weight});
+      ledger_.group_losses[group.group_index].lost_writes_by_loss.push_back(
+          {lost_writes, counting_.sampling_weight});
+      ledger_.group_losses[group.group_index].recovery_points_s.push_back(
+          {recovery_point_s, counting_.sampling_weight});
     }
   }
   const MeasureOptions& options = ledger_.measure_options;
   // A disk array counts no writes, so the loss of its data violates every recovery point objective.
   const bool is_array_lost =
-      data_losses > 0 && group.compiled->replication->lost_writes == kNone<MeasureId>;
+      data_losses > 0 && group.compiled->replication_measures->lost_writes == kNone<MeasureId>;
   if (options.rpo_writes && (is_array_lost || lost_writes > *options.rpo_writes))
-    account_.record_violation(Objective::rpo_writes, owner, ledger_);
+    counting_.record_objective_violation(Objective::rpo_writes, cause_time, ledger_);
   if (options.rpo_s && (is_array_lost || recovery_point_s > *options.rpo_s))
-    account_.record_violation(Objective::rpo_s, owner, ledger_);
+    counting_.record_objective_violation(Objective::rpo_s, cause_time, ledger_);
 }
 
-void LossAttribution::end_instant(double t_s) {
-  for (GroupState& group : groups_) {
-    if (group.compiled->replication->lost_writes != kNone<MeasureId>) record_overlaps(group, t_s);
-    if (group.lost_writes > 0 || group.data_losses > 0) count_loss(group, t_s);
+void DataLossAttribution::end_instant(double t_s) {
+  for (GroupLossState& group : groups_) {
+    if (group.compiled->replication_measures->lost_writes != kNone<MeasureId>)
+      record_impairment_overlaps(group, t_s);
+    if (group.lost_writes > 0 || group.data_loss_count > 0) count_loss(group, t_s);
   }
 }
 
-void LossAttribution::end_run(double t_s) {
-  for (GroupState& group : groups_) group.lost_writes = group.write_history.split_writes(t_s);
+void DataLossAttribution::end_run(double t_s) {
+  for (GroupLossState& group : groups_)
+    group.lost_writes = group.write_history.split_brain_writes(t_s);
   end_instant(t_s);
 }
 

@@ -5,78 +5,81 @@
 
 namespace nines {
 
-OutageAttribution::OutageAttribution(HarmLedger& ledger, HarmAccount& account,
-                                     const ImpairedParts& impaired, const EpisodeTracker& episodes)
+OutageAttribution::OutageAttribution(DowntimeAndLossLedger& ledger, ImpactCountingState& counting,
+                                     const ImpairedElements& impaired,
+                                     const RareDrawAftermathTracker& episodes)
     : ledger_(ledger),
-      account_(account),
-      impaired_(impaired),
+      counting_(counting),
+      impaired_elements_(impaired),
       episodes_(episodes),
       service_by_signal_(ledger.system.model->signals.size(), kNoService),
-      last_cause_(ledger.harm_index.service_count, kNoCause),
-      history_(ledger.harm_index.service_count) {
-  for (std::size_t s = 0; s < history_.size(); ++s) {
+      last_cause_by_service_(ledger.impact_indexer.service_count, kNoCause),
+      history_by_service_(ledger.impact_indexer.service_count) {
+  for (std::size_t s = 0; s < history_by_service_.size(); ++s) {
     service_by_signal_[index(ledger.system.services[s].available)] = static_cast<std::int32_t>(s);
   }
 }
 
 void OutageAttribution::on_run_begin() {
-  std::fill(last_cause_.begin(), last_cause_.end(), kNoCause);
+  std::fill(last_cause_by_service_.begin(), last_cause_by_service_.end(), kNoCause);
   availability_changes_.clear();
 }
 
-void OutageAttribution::on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
-                                         SlotId root_cause) {
+void OutageAttribution::on_signal_change(const ObserverRunView& snapshot, SignalId signal,
+                                         bool value, EventSourceId root_cause) {
   const std::int32_t service = service_by_signal_[index(signal)];
   if (service == kNoService) return;
   const auto i = static_cast<std::uint32_t>(service);
   if (!value) {
-    last_cause_[i] = ledger_.cause_finder.find_cause(
-        snapshot, i, static_cast<std::uint32_t>(root_cause), CauseFinder::Harm::outage_start);
+    last_cause_by_service_[i] =
+        ledger_.cause_finder.find_cause(snapshot, i, static_cast<std::uint32_t>(root_cause),
+                                        RootCauseFinder::AttributedImpact::outage_start);
   }
   availability_changes_.emplace_back(i, value);
 }
 
-void OutageAttribution::begin_trunk(const Snapshot& snapshot) {
+void OutageAttribution::begin_trunk(const ObserverRunView& snapshot) {
   availability_changes_.clear();
   open_outages_.clear();
-  std::fill(history_.begin(), history_.end(), ServiceHistory{});
-  for (std::uint32_t i = 0; i < history_.size(); ++i) {
+  std::fill(history_by_service_.begin(), history_by_service_.end(), ServiceOutageHistory{});
+  for (std::uint32_t i = 0; i < history_by_service_.size(); ++i) {
     if (snapshot.state.value(ledger_.system.services[i].available)) continue;
-    open_outages_.push_back({.service = i, .start_s = snapshot.time_s, .cause = last_cause_[i]});
-    assign_multi_failure_owner(open_outages_.back(), snapshot.state);
-    assign_single_failure_owner(open_outages_.back());
-    update_accounting(open_outages_.back(), snapshot);
+    open_outages_.push_back(
+        {.service = i, .start_s = snapshot.time_s, .cause = last_cause_by_service_[i]});
+    attribute_to_multiple_failures(open_outages_.back(), snapshot.state);
+    attribute_to_single_failure(open_outages_.back());
+    update_outage_totals(open_outages_.back(), snapshot);
   }
 }
 
 void OutageAttribution::restart_counting(double t_s) {
-  std::fill(history_.begin(), history_.end(), ServiceHistory{});
+  std::fill(history_by_service_.begin(), history_by_service_.end(), ServiceOutageHistory{});
   for (Outage& outage : open_outages_) {
     outage.start_s = t_s;
     outage.has_observed_start = false;
   }
 }
 
-void OutageAttribution::copy_from(const OutageAttribution& trunk, const Snapshot& snapshot) {
+void OutageAttribution::copy_from(const OutageAttribution& trunk, const ObserverRunView& snapshot) {
   availability_changes_.clear();
-  history_ = trunk.history_;
+  history_by_service_ = trunk.history_by_service_;
   open_outages_ = trunk.open_outages_;
   for (Outage& outage : open_outages_) {
-    outage.is_counted = false;
-    update_accounting(outage, snapshot);
+    outage.is_counted_by_this_run = false;
+    update_outage_totals(outage, snapshot);
   }
 }
 
-void OutageAttribution::end_instant(const Snapshot& snapshot, HarmOwner default_owner) {
+void OutageAttribution::end_instant(const ObserverRunView& snapshot, CauseTime default_cause_time) {
   for (const auto& [service, value] : availability_changes_) {
     if (!value) {
       open_outages_.push_back(
           {.service = service,
            .start_s = snapshot.time_s,
-           .cause = last_cause_[service],
+           .cause = last_cause_by_service_[service],
            .has_observed_start = true,
-           .is_first_in_run = !std::exchange(history_[service].had_outage, true),
-           .owner = default_owner});
+           .is_first_in_run = !std::exchange(history_by_service_[service].had_outage, true),
+           .cause_time = default_cause_time});
       continue;
     }
     const auto ended = std::find_if(open_outages_.begin(), open_outages_.end(),
@@ -89,171 +92,194 @@ void OutageAttribution::end_instant(const Snapshot& snapshot, HarmOwner default_
   }
   availability_changes_.clear();
   for (Outage& outage : open_outages_) {
-    const bool may_have_cut_set = impaired_.all().size() > 1 || ledger_.on_set_found;
+    const bool may_have_cut_set =
+        impaired_elements_.all().size() > 1 || ledger_.on_failure_set_found;
     if (!outage.is_multi_failure && may_have_cut_set)
-      assign_multi_failure_owner(outage, snapshot.state);
-    assign_single_failure_owner(outage);
-    update_accounting(outage, snapshot);
+      attribute_to_multiple_failures(outage, snapshot.state);
+    attribute_to_single_failure(outage);
+    update_outage_totals(outage, snapshot);
   }
 }
 
-/// Returns the parts that cause a multi-failure delay: the impaired members of the waiting group,
-/// and impaired parts outside any group, such as a witness or a link. Empty for other delays.
-CutSet OutageAttribution::parts_behind_delay(std::size_t service, const CutSet& delay) {
-  const auto& waits = ledger_.system.services[service].waits;
-  const bool has_signal = !delay.empty() && delay.front() - kFirstWait < waits.size();
-  const SignalId signal = has_signal ? waits[delay.front() - kFirstWait].signal : kNone<SignalId>;
+/// Returns the elements behind a recovery delay that needs several failures: impaired members of
+/// the waiting group, and impaired non-members, such as a witness or link. Empty for other delays.
+CutSet OutageAttribution::elements_causing_recovery_delay(std::size_t service,
+                                                          const CutSet& delay) {
+  const auto& waits = ledger_.system.services[service].downtime_phases;
+  const bool has_signal = !delay.empty() && delay.front() - kFirstPhaseElement < waits.size();
+  const SignalId signal =
+      has_signal ? waits[delay.front() - kFirstPhaseElement].signal : kNone<SignalId>;
   const auto& groups = ledger_.system.groups;
   const auto group =
       std::find_if(groups.begin(), groups.end(), [&](const CompiledGroup& candidate) {
-        return std::any_of(candidate.waits.begin(), candidate.waits.end(),
+        return std::any_of(candidate.downtime_phases.begin(), candidate.downtime_phases.end(),
                            [&](const auto& group_wait) { return group_wait.first == signal; });
       });
-  if (group != groups.end() && group->queue) {  // a queue fills when its consumers are impaired
-    CutSet backends = ledger_.largest_impaired_group(impaired_);
+  if (group != groups.end() &&
+      group->queue_measures) {  // a queue fills when its consumers are impaired
+    CutSet backends = ledger_.members_of_most_impaired_group(impaired_elements_);
     if (!backends.empty()) return backends;
   }
   if (ledger_.single_failure_delays.contains({service, delay})) return {};
   const auto& is_member = ledger_.is_group_member[static_cast<std::size_t>(group - groups.begin())];
-  CutSet parts;
-  for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (is_member[part.id] || !ledger_.is_group_member.back()[part.id]) parts.push_back(part.id);
+  CutSet elements;
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    if (is_member[element.id] || !ledger_.is_group_member.back()[element.id])
+      elements.push_back(element.id);
   }
-  if (parts.size() > 1) return parts;
-  if (ledger_.is_learning_delays) ledger_.single_failure_delays.emplace(service, delay);
+  if (elements.size() > 1) return elements;
+  if (ledger_.is_recording_single_failure_delays)
+    ledger_.single_failure_delays.emplace(service, delay);
   return {};
 }
 
-/// Returns a minimal set of impaired parts that causes the outage. The oldest are dropped first.
-CutSet OutageAttribution::responsible_parts(const Outage& outage, const StateView& state_view) {
-  down_parts_.clear();
-  ledger_.owner_cut_finder.append_down(outage.service, state_view, down_parts_);
-  for (const ImpairedParts::Part& part : impaired_.all()) {
-    if (part.is_up) down_parts_.push_back(part.id);
+/// Returns a minimal set of impaired elements that causes the outage. Of the elements that the
+/// outage does not need, the oldest is dropped first.
+CutSet OutageAttribution::elements_causing_outage(const Outage& outage,
+                                                  const StateView& state_view) {
+  down_elements_.clear();
+  ledger_.attribution_cut_finder.append_down_components(outage.service, state_view, down_elements_);
+  for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
+    if (element.is_up) down_elements_.push_back(element.id);
   }
-  const auto onset_order = [&](std::uint32_t c) {
-    return std::pair(impaired_.owner_of(c).value_or(kBeforeTheRun), c);
+  const auto impairment_order = [&](std::uint32_t c) {
+    return std::pair(impaired_elements_.cause_time_of(c).value_or(kCauseBeforeRunStart), c);
   };
-  std::sort(down_parts_.begin(), down_parts_.end(),
-            [&](auto a, auto b) { return onset_order(a) < onset_order(b); });
-  CutSet cut = ledger_.owner_cut_finder.minimal_cut(outage.service, down_parts_, state_view);
+  std::sort(down_elements_.begin(), down_elements_.end(),
+            [&](auto a, auto b) { return impairment_order(a) < impairment_order(b); });
+  CutSet cut =
+      ledger_.attribution_cut_finder.minimal_cut(outage.service, down_elements_, state_view);
   const CompiledService& service = ledger_.system.services[outage.service];
-  const auto& waits = service.waits;
-  for (std::uint32_t& part : cut) {
-    if (part < kFirstWait || part - kFirstWait >= waits.size()) continue;
-    part = impaired_.component_in_maintenance(waits[part - kFirstWait].signal).value_or(part);
+  const auto& waits = service.downtime_phases;
+  for (std::uint32_t& element : cut) {
+    if (element < kFirstPhaseElement || element - kFirstPhaseElement >= waits.size()) continue;
+    element =
+        impaired_elements_.component_in_maintenance(waits[element - kFirstPhaseElement].signal)
+            .value_or(element);
   }
-  const auto is_wait = [](std::uint32_t part) { return part >= kFirstWait; };
+  const auto is_wait = [](std::uint32_t element) { return element >= kFirstPhaseElement; };
   if (!std::all_of(cut.begin(), cut.end(), is_wait)) {
     std::erase_if(cut, is_wait);
   } else {
     const CutSet delay = std::exchange(cut, {});
-    // No single recovery ends the outage. If data was lost, attribute it to the parts missing data.
-    std::copy_if(down_parts_.begin(), down_parts_.end(), std::back_inserter(cut),
-                 [&](std::uint32_t c) { return !impaired_.has_data(c, state_view); });
-    if (cut.empty() && delay.size() < 2) cut = parts_behind_delay(outage.service, delay);
+    // No single repair ends the outage. If data was lost, blame the components that lack it.
+    std::copy_if(down_elements_.begin(), down_elements_.end(), std::back_inserter(cut),
+                 [&](std::uint32_t c) { return !impaired_elements_.has_data(c, state_view); });
+    if (cut.empty() && delay.size() < 2)
+      cut = elements_causing_recovery_delay(outage.service, delay);
   }
   std::sort(cut.begin(), cut.end());
   cut.erase(std::unique(cut.begin(), cut.end()), cut.end());
-  if (!cut.empty()) ledger_.add_surges(HarmIndex::downtime(outage.service), impaired_, cut);
+  if (!cut.empty()) {
+    ledger_.add_active_load_surges(ImpactIndexer::downtime_index(outage.service),
+                                   impaired_elements_, cut);
+  }
   return cut;
 }
 
-void OutageAttribution::assign_multi_failure_owner(Outage& outage, const StateView& state_view) {
-  const CutSet parts = responsible_parts(outage, state_view);
-  if (ledger_.on_set_found && !parts.empty())
-    ledger_.on_set_found(HarmIndex::downtime(outage.service), parts);
-  const HarmOwner owner = account_.owner_of(parts, impaired_);
-  if (owner == kTrunk) return;
-  outage.owner = owner;
+void OutageAttribution::attribute_to_multiple_failures(Outage& outage,
+                                                       const StateView& state_view) {
+  const CutSet elements = elements_causing_outage(outage, state_view);
+  if (ledger_.on_failure_set_found && !elements.empty())
+    ledger_.on_failure_set_found(ImpactIndexer::downtime_index(outage.service), elements);
+  const CauseTime cause_time = counting_.oldest_cause_time(elements, impaired_elements_);
+  if (cause_time == kAttributedToTrunk) return;
+  outage.cause_time = cause_time;
   outage.is_multi_failure = true;
-  outage.is_unlisted =
-      owner == account_.counted_owner && ledger_.is_planned_set && !ledger_.is_planned_set(parts);
+  outage.has_unforeseen_cut_set = cause_time == counting_.counted_cause_time &&
+                                  ledger_.is_planned_failure_set &&
+                                  !ledger_.is_planned_failure_set(elements);
 }
 
-void OutageAttribution::assign_single_failure_owner(Outage& outage) const {
+void OutageAttribution::attribute_to_single_failure(Outage& outage) const {
   if (outage.is_multi_failure) return;
-  outage.owner = episodes_.single_failure_owner(root_fault_of(ledger_.cause_finder, outage.cause),
-                                                outage.owner);
+  outage.cause_time = episodes_.single_failure_cause_time(
+      root_fault_of(ledger_.cause_finder, outage.cause), outage.cause_time);
 }
 
-void OutageAttribution::update_accounting(Outage& outage, const Snapshot& snapshot) {
-  ++ledger_.outage_update_count;
+void OutageAttribution::update_outage_totals(Outage& outage, const ObserverRunView& snapshot) {
+  ++ledger_.attribution_steps_for_cpu_estimate;
   const std::uint32_t cause = ledger_.cause_finder.find_cause(
-      snapshot, outage.service, outage.cause, CauseFinder::Harm::ongoing_outage);
+      snapshot, outage.service, outage.cause, RootCauseFinder::AttributedImpact::ongoing_outage);
   if (cause != outage.cause) {
     accumulate_downtime(outage, snapshot.time_s);
     outage.cause = cause;
   }
-  const bool is_own = outage.owner == account_.counted_owner;
-  ServiceTotals& totals = ledger_.services[outage.service];
-  if (is_own != outage.is_counted) {
+  const bool is_counted_here = outage.cause_time == counting_.counted_cause_time;
+  WeightedServiceTotals& totals = ledger_.service_totals[outage.service];
+  if (is_counted_here != outage.is_counted_by_this_run) {
     accumulate_downtime(outage, snapshot.time_s);
-    outage.is_counted = is_own;
+    outage.is_counted_by_this_run = is_counted_here;
     outage.counted_until_s = snapshot.time_s;
     outage.cut_set_tracker.begin_outage(snapshot.time_s);
-    if (is_own && outage.has_observed_start && outage.start_s == snapshot.time_s) {
-      totals.outages += account_.weight;
-      if (outage.is_first_in_run) totals.first_outages += account_.weight;
+    if (is_counted_here && outage.has_observed_start && outage.start_s == snapshot.time_s) {
+      totals.outage_count += counting_.sampling_weight;
+      if (outage.is_first_in_run) totals.first_outage_count += counting_.sampling_weight;
     }
   }
-  if (!is_own || ledger_.on_set_found) return;  // a search needs no breakdown by cause
+  // A search for failure sets needs no breakdown by cause.
+  if (!is_counted_here || ledger_.on_failure_set_found) return;
   const std::uint32_t crew_phase =
-      awaited_crew_phase(*ledger_.system.model, ledger_.system.services[outage.service],
-                         ledger_.cause_finder, outage.cause, snapshot.state);
-  if (crew_phase != outage.crew_phase) accumulate_downtime(outage, snapshot.time_s);
-  outage.crew_phase = crew_phase;
+      awaited_incident_phase(*ledger_.system.model, ledger_.system.services[outage.service],
+                             ledger_.cause_finder, outage.cause, snapshot.state);
+  if (crew_phase != outage.awaited_incident_phase) accumulate_downtime(outage, snapshot.time_s);
+  outage.awaited_incident_phase = crew_phase;
   outage.cut_set_tracker.update(ledger_.cut_finder, outage.service, snapshot,
-                                totals.downtime_by_cut_set, account_.weight);
+                                totals.downtime_by_cut_set, counting_.sampling_weight);
 }
 
-double OutageAttribution::service_time_s(double from_s, double to_s) const {
+double OutageAttribution::time_in_service_hours_s(double from_s, double to_s) const {
   const auto& hours = ledger_.measure_options.service_hours;
-  return hours ? hours->service_time_s(from_s, to_s) : to_s - from_s;
+  return hours ? hours->time_in_service_hours_s(from_s, to_s) : to_s - from_s;
 }
 
 void OutageAttribution::accumulate_downtime(Outage& outage, double t_s) {
-  if (!outage.is_counted) return;
-  ServiceTotals& totals = ledger_.services[outage.service];
+  if (!outage.is_counted_by_this_run) return;
+  WeightedServiceTotals& totals = ledger_.service_totals[outage.service];
   const double from_s = std::exchange(outage.counted_until_s, t_s);
-  const double weighted_s = account_.weight * (t_s - from_s);
-  outage.cut_set_tracker.accumulate(t_s, totals.downtime_by_cut_set, account_.weight);
+  const double weighted_s = counting_.sampling_weight * (t_s - from_s);
+  outage.cut_set_tracker.accumulate_downtime(t_s, totals.downtime_by_cut_set,
+                                             counting_.sampling_weight);
   if (!(weighted_s > 0)) return;
-  ledger_.add_harm(HarmIndex::downtime(outage.service), account_, t_s - from_s);
-  if (outage.crew_phase != 0) totals.downtime_by_crew_phase[outage.crew_phase] += weighted_s;
+  ledger_.add_impact(ImpactIndexer::downtime_index(outage.service), counting_, t_s - from_s);
+  if (outage.awaited_incident_phase != 0)
+    totals.downtime_by_crew_phase[outage.awaited_incident_phase] += weighted_s;
   totals.downtime_by_cause[outage.cause] += weighted_s;
-  totals.service_hours_downtime_s += account_.weight * service_time_s(from_s, t_s);
-  if (const auto& priced_hours = ledger_.system.services[outage.service].priced_hours)
-    totals.priced_downtime_s += account_.weight * priced_hours->service_time_s(from_s, t_s);
-  if (outage.is_unlisted) totals.unlisted_downtime_s += weighted_s;
+  totals.service_hours_downtime_s +=
+      counting_.sampling_weight * time_in_service_hours_s(from_s, t_s);
+  if (const auto& priced_hours = ledger_.system.services[outage.service].downtime_cost_hours) {
+    totals.priced_downtime_s +=
+        counting_.sampling_weight * priced_hours->time_in_service_hours_s(from_s, t_s);
+  }
+  if (outage.has_unforeseen_cut_set) totals.unforeseen_cut_set_downtime_s += weighted_s;
 }
 
 void OutageAttribution::accumulate_downtime(double t_s) {
   for (Outage& outage : open_outages_) accumulate_downtime(outage, t_s);
 }
 
-/// Ends an outage. Its last owner counts its duration and the objectives that it violates.
+/// Ends an outage. Its duration and the objectives that it violates go to its final cause.
 void OutageAttribution::end_outage(Outage& outage, double t_s) {
   accumulate_downtime(outage, t_s);
   if (!outage.is_multi_failure) ledger_.has_single_failure_outage = true;
   const double duration_s = t_s - outage.start_s;
-  if (outage.is_counted && outage.has_observed_start) {
-    ledger_.services[outage.service].outage_durations_s.push_back(
-        {duration_s, account_.weight, outage.is_censored});
+  if (outage.is_counted_by_this_run && outage.has_observed_start) {
+    ledger_.service_totals[outage.service].outage_durations_s.push_back(
+        {duration_s, counting_.sampling_weight, outage.is_censored});
   }
-  if (ledger_.system.services[outage.service].parent) return;
+  if (ledger_.system.services[outage.service].parent_service_index) return;
   const ServiceObjectives objectives =
       ledger_.measure_options.objectives_for(ledger_.system.services[outage.service].name);
   if (objectives.rto_s && outage.has_observed_start && duration_s > *objectives.rto_s) {
-    account_.record_violation(Objective::rto, outage.owner, ledger_);
+    counting_.record_objective_violation(Objective::rto, outage.cause_time, ledger_);
   }
   if (!objectives.availability) return;
-  double& downtime_s = history_[outage.service].downtime_s;
-  downtime_s += service_time_s(outage.start_s, t_s);
-  const double allowed_s =
-      (1.0 - *objectives.availability) * service_time_s(account_.count_start_s, account_.horizon_s);
+  double& downtime_s = history_by_service_[outage.service].downtime_s;
+  downtime_s += time_in_service_hours_s(outage.start_s, t_s);
+  const double allowed_s = (1.0 - *objectives.availability) *
+                           time_in_service_hours_s(counting_.warm_up_end_s, counting_.horizon_s);
   if (downtime_s > allowed_s)
-    account_.record_violation(Objective::availability, outage.owner, ledger_);
+    counting_.record_objective_violation(Objective::availability, outage.cause_time, ledger_);
 }
 
 void OutageAttribution::end_run(double t_s) {
@@ -265,12 +291,12 @@ void OutageAttribution::end_run(double t_s) {
 
 bool OutageAttribution::is_counting_outage() const {
   return std::any_of(open_outages_.begin(), open_outages_.end(),
-                     [](const Outage& outage) { return outage.is_counted; });
+                     [](const Outage& outage) { return outage.is_counted_by_this_run; });
 }
 
-const HarmOwner* OutageAttribution::owner_of(std::size_t service) const {
+const CauseTime* OutageAttribution::outage_cause_time(std::size_t service) const {
   for (const Outage& outage : open_outages_) {
-    if (outage.service == service) return &outage.owner;
+    if (outage.service == service) return &outage.cause_time;
   }
   return nullptr;
 }

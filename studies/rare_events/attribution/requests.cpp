@@ -5,87 +5,96 @@
 
 namespace nines {
 
-RequestAttribution::RequestAttribution(HarmLedger& ledger, const HarmAccount& account,
-                                       const ImpairedParts& impaired,
-                                       const EpisodeTracker& episodes)
-    : ledger_(ledger), account_(account), impaired_(impaired), episodes_(episodes) {
-  for (std::size_t s = 0; s < ledger.harm_index.service_count; ++s) {
-    if (ledger.system.services[s].has_load) service_loads_.push_back({.service = s});
+FailedRequestAttribution::FailedRequestAttribution(DowntimeAndLossLedger& ledger,
+                                                   const ImpactCountingState& counting,
+                                                   const ImpairedElements& impaired,
+                                                   const RareDrawAftermathTracker& episodes)
+    : ledger_(ledger), counting_(counting), impaired_elements_(impaired), episodes_(episodes) {
+  for (std::size_t s = 0; s < ledger.impact_indexer.service_count; ++s) {
+    if (ledger.system.services[s].has_load) failing_requests_by_service_.push_back({.service = s});
   }
 }
 
-void RequestAttribution::on_numbers_change(const Snapshot& snapshot, EvaluationId evaluation,
-                                           std::span<const double> numbers) {
-  for (ServiceLoad& load : service_loads_) {
+void FailedRequestAttribution::on_numeric_outputs_change(const ObserverRunView& snapshot,
+                                                         SignalFunctionId evaluation,
+                                                         std::span<const double> numbers) {
+  for (FailingRequests& load : failing_requests_by_service_) {
     const CompiledService& service = ledger_.system.services[load.service];
-    if (service.evaluation != evaluation) continue;
-    const ServiceNumbers rates = ServiceNumbers::read(numbers.data() + service.first_number);
+    if (service.metrics_source != evaluation) continue;
+    const ServiceStateMetrics rates =
+        ServiceStateMetrics::read(numbers.data() + service.metrics_offset);
     const double failing_per_s = std::max(0.0, rates.offered_per_s - rates.served_per_s);
     load.has_started_failing = failing_per_s > 0 && load.failing_per_s == 0;
     load.failing_per_s = failing_per_s;
     if (!load.has_started_failing) continue;
-    load.cause = ledger_.cause_finder.find_cause(snapshot, load.service,
-                                                 static_cast<std::uint32_t>(snapshot.root_cause),
-                                                 CauseFinder::Harm::failed_requests);
+    load.cause = ledger_.cause_finder.find_cause(
+        snapshot, load.service, static_cast<std::uint32_t>(snapshot.root_cause),
+        RootCauseFinder::AttributedImpact::failed_requests);
   }
 }
 
-void RequestAttribution::copy_from(const RequestAttribution& other) {
-  service_loads_ = other.service_loads_;
-  for (ServiceLoad& load : service_loads_) load.counted_per_s = 0.0;
+void FailedRequestAttribution::copy_from(const FailedRequestAttribution& other) {
+  failing_requests_by_service_ = other.failing_requests_by_service_;
+  for (FailingRequests& load : failing_requests_by_service_) load.counted_failures_per_s = 0.0;
 }
 
-void RequestAttribution::reset_owners() {
-  for (ServiceLoad& load : service_loads_) load.first_owner = kTrunk;
+void FailedRequestAttribution::reset_cause_times() {
+  for (FailingRequests& load : failing_requests_by_service_)
+    load.first_cause_time = kAttributedToTrunk;
 }
 
-HarmOwner RequestAttribution::owner_while_up(ServiceLoad& load, bool has_started_failing) {
-  const std::size_t harm = ledger_.harm_index.failed_requests(load.service);
-  CutSet parts = ledger_.largest_impaired_group(impaired_);
-  ledger_.add_surges(harm, impaired_, parts);
-  if (has_started_failing && ledger_.on_set_found && !parts.empty())
-    ledger_.on_set_found(harm, parts);
-  const HarmOwner multi_failure_owner = account_.owner_of(parts, impaired_);
-  if (multi_failure_owner != kTrunk) return multi_failure_owner;
-  return episodes_.single_failure_owner(root_fault_of(ledger_.cause_finder, load.cause),
-                                        load.first_owner);
+CauseTime FailedRequestAttribution::cause_time_while_service_up(FailingRequests& load,
+                                                                bool has_started_failing) {
+  const std::size_t impact_index = ledger_.impact_indexer.failed_requests_index(load.service);
+  CutSet elements = ledger_.members_of_most_impaired_group(impaired_elements_);
+  ledger_.add_active_load_surges(impact_index, impaired_elements_, elements);
+  if (has_started_failing && ledger_.on_failure_set_found && !elements.empty())
+    ledger_.on_failure_set_found(impact_index, elements);
+  const CauseTime multi_failure_cause_time =
+      counting_.oldest_cause_time(elements, impaired_elements_);
+  if (multi_failure_cause_time != kAttributedToTrunk) return multi_failure_cause_time;
+  return episodes_.single_failure_cause_time(root_fault_of(ledger_.cause_finder, load.cause),
+                                             load.first_cause_time);
 }
 
-void RequestAttribution::end_instant(double t_s, const OutageAttribution& outages) {
-  accumulate_requests(t_s);
-  for (ServiceLoad& load : service_loads_) {
-    load.counted_per_s = 0.0;
+void FailedRequestAttribution::end_instant(double t_s, const OutageAttribution& outages) {
+  accumulate_failed_requests(t_s);
+  for (FailingRequests& load : failing_requests_by_service_) {
+    load.counted_failures_per_s = 0.0;
     const bool has_started_failing = std::exchange(load.has_started_failing, false);
     if (load.failing_per_s == 0) continue;
-    if (has_started_failing)
-      load.first_owner =
-          episodes_.single_failure_owner(root_fault_of(ledger_.cause_finder, load.cause));
-    const HarmOwner* const outage_owner = outages.owner_of(load.service);
-    const HarmOwner owner =
-        outage_owner != nullptr ? *outage_owner : owner_while_up(load, has_started_failing);
-    if (owner != account_.counted_owner) continue;
-    load.counted_per_s = load.failing_per_s;
+    if (has_started_failing) {
+      load.first_cause_time =
+          episodes_.single_failure_cause_time(root_fault_of(ledger_.cause_finder, load.cause));
+    }
+    const CauseTime* const outage_cause = outages.outage_cause_time(load.service);
+    const CauseTime cause_time = outage_cause != nullptr
+                                     ? *outage_cause
+                                     : cause_time_while_service_up(load, has_started_failing);
+    if (cause_time != counting_.counted_cause_time) continue;
+    load.counted_failures_per_s = load.failing_per_s;
     load.counted_cause = load.cause;
-    load.is_degraded = outage_owner == nullptr;
+    load.is_degraded = outage_cause == nullptr;
   }
 }
 
-void RequestAttribution::accumulate_requests(double t_s) {
+void FailedRequestAttribution::accumulate_failed_requests(double t_s) {
   const double elapsed_s = t_s - std::exchange(counted_until_s_, t_s);
-  for (const ServiceLoad& load : service_loads_) {
-    const double requests = load.counted_per_s * elapsed_s;
+  for (const FailingRequests& load : failing_requests_by_service_) {
+    const double requests = load.counted_failures_per_s * elapsed_s;
     if (!(requests > 0)) continue;
-    ledger_.add_harm(ledger_.harm_index.failed_requests(load.service), account_, requests);
-    ServiceTotals& totals = ledger_.services[load.service];
-    totals.failed_requests_by_cause[load.counted_cause] += account_.weight * requests;
-    if (load.is_degraded) totals.degraded_time_s += account_.weight * elapsed_s;
+    ledger_.add_impact(ledger_.impact_indexer.failed_requests_index(load.service), counting_,
+                       requests);
+    WeightedServiceTotals& totals = ledger_.service_totals[load.service];
+    totals.failed_requests_by_cause[load.counted_cause] += counting_.sampling_weight * requests;
+    if (load.is_degraded) totals.degraded_time_s += counting_.sampling_weight * elapsed_s;
   }
 }
 
-bool RequestAttribution::may_own_failed_requests() const {
-  return std::ranges::any_of(service_loads_, [&](const ServiceLoad& load) {
-    return load.counted_per_s > 0 ||
-           (load.failing_per_s > 0 && load.first_owner == account_.counted_owner);
+bool FailedRequestAttribution::may_count_failed_requests() const {
+  return std::ranges::any_of(failing_requests_by_service_, [&](const FailingRequests& load) {
+    return load.counted_failures_per_s > 0 ||
+           (load.failing_per_s > 0 && load.first_cause_time == counting_.counted_cause_time);
   });
 }
 

@@ -1,4 +1,4 @@
-// Attributes failed requests to their owners, and counts them.
+// Attributes failed requests to the failures that caused them, and counts them.
 #pragma once
 
 #include <span>
@@ -8,46 +8,48 @@
 
 namespace nines {
 
-/// Requests that fail in an outage belong to the owner of the outage. Requests that fail while the
-/// service is up belong to the oldest of several impaired members of one group, or else to the
-/// owner that `EpisodeTracker::single_failure_owner` returns.
-class RequestAttribution {
+/// Requests that fail in an outage are attributed to the cause of the outage. Requests that fail
+/// while the service is up are attributed to the oldest of several impaired members of one group,
+/// or else as `RareDrawAftermathTracker::single_failure_cause_time` decides.
+class FailedRequestAttribution {
  public:
-  RequestAttribution(HarmLedger& ledger, const HarmAccount& account, const ImpairedParts& impaired,
-                     const EpisodeTracker& episodes);
+  FailedRequestAttribution(DowntimeAndLossLedger& ledger, const ImpactCountingState& counting,
+                           const ImpairedElements& impaired,
+                           const RareDrawAftermathTracker& episodes);
 
-  void on_numbers_change(const Snapshot& snapshot, EvaluationId evaluation,
-                         std::span<const double> numbers);
-  /// Starts a trunk or a branch in the state of `other`. Call `end_instant` next.
-  void copy_from(const RequestAttribution& other);
-  /// Decides who owns the requests that are failing now. Call it after each simulated instant.
+  void on_numeric_outputs_change(const ObserverRunView& snapshot, SignalFunctionId evaluation,
+                                 std::span<const double> numbers);
+  /// Copies the current rates of failing requests from `other`. Call `end_instant` next.
+  void copy_from(const FailedRequestAttribution& other);
+  /// Attributes the requests that are failing now to a cause. Call it after each simulated instant.
   void end_instant(double t_s, const OutageAttribution& outages);
-  /// Adds the failed requests up to `t_s` to the ledger. Call it before the weight changes.
-  void accumulate_requests(double t_s);
-  void reset_owners();
-  /// Returns whether requests are failing that this account owns now, or may own again.
-  bool may_own_failed_requests() const;
+  /// Adds failed requests up to `t_s` to the ledger. Call it before the sampling weight changes.
+  void accumulate_failed_requests(double t_s);
+  void reset_cause_times();
+  /// Returns whether requests are failing that are, or may again be, blamed on this branch's cause.
+  bool may_count_failed_requests() const;
 
  private:
   /// The failing requests of one service that has a workload.
-  struct ServiceLoad {
+  struct FailingRequests {
     std::size_t service = 0;
     double failing_per_s = 0.0;
-    std::uint32_t cause = 0;  ///< `CauseFinder` id of the cause of the first failed request
-    bool has_started_failing = false;  ///< in the current instant
-    HarmOwner first_owner = kTrunk;    ///< of the first failed request; outlasts its episode
-    // The following hold since `counted_until_s_`.
-    double counted_per_s = 0.0;
+    std::uint32_t cause = 0;  ///< `RootCauseFinder` id of the cause of the first failed request
+    bool has_started_failing = false;  ///< requests began to fail in the current instant
+    /// Cause time of the first failed request; kept after that cause's episode has ended.
+    CauseTime first_cause_time = kAttributedToTrunk;
+    // The failing requests that this run or branch counts, constant since `counted_until_s_`.
+    double counted_failures_per_s = 0.0;
     std::uint32_t counted_cause = 0;
     bool is_degraded = false;  ///< requests fail although the service is up
   };
-  HarmOwner owner_while_up(ServiceLoad& load, bool has_started_failing);
+  CauseTime cause_time_while_service_up(FailingRequests& load, bool has_started_failing);
 
-  HarmLedger& ledger_;
-  const HarmAccount& account_;
-  const ImpairedParts& impaired_;
-  const EpisodeTracker& episodes_;
-  std::vector<ServiceLoad> service_loads_;
+  DowntimeAndLossLedger& ledger_;
+  const ImpactCountingState& counting_;
+  const ImpairedElements& impaired_elements_;
+  const RareDrawAftermathTracker& episodes_;
+  std::vector<FailingRequests> failing_requests_by_service_;
   double counted_until_s_ = 0.0;
 };
 

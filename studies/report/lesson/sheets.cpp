@@ -3,50 +3,50 @@
 namespace nines::report {
 namespace {
 
-class SheetWriter {
+class LessonSheetBuilder {
  public:
-  SheetWriter(const Lesson& lesson, Language output_language)
+  LessonSheetBuilder(const Lesson& lesson, Language output_language)
       : i18n(output_language), language(output_language), lesson_(lesson) {
-    add("# " + escape_markdown(lesson.title));
+    add_paragraph("# " + escape_markdown(lesson.title));
   }
 
-  void add(const std::string& paragraph) {
+  void add_paragraph(const std::string& paragraph) {
     if (!paragraph.empty()) sheet.markdown += paragraph + "\n\n";
   }
-  void add_labelled(const std::string& label, const std::string& text) {
-    if (!text.empty()) add(fmt::format("**{}:** {}", label, escape_markdown(text)));
+  void add_labelled_paragraph(const std::string& label, const std::string& text) {
+    if (!text.empty()) add_paragraph(fmt::format("**{}:** {}", label, escape_markdown(text)));
   }
   void add_diagram(const std::string& yaml) {
-    const std::string name = fmt::format("drawing:{}", sheet.diagrams.size());
-    sheet.diagrams[name] = yaml;
-    add(fmt::format("![{}]({})", i18n("The design", "구성도"), name));
+    const std::string name = fmt::format("drawing:{}", sheet.topology_yaml_by_image_name.size());
+    sheet.topology_yaml_by_image_name[name] = yaml;
+    add_paragraph(fmt::format("![{}]({})", i18n("The design", "구성도"), name));
   }
   void add_goals(const LessonStep& step, const Grade* grade) {
     std::string list;
-    for (const auto& [text, is_met] : LessonStepText(step, language).goal_lines(grade))
+    for (const auto& [text, is_met] : LessonStepFormatter(step, language).goal_lines(grade))
       list += fmt::format("{} {}  \n", !is_met ? "–" : *is_met ? "✓" : "✗", escape_markdown(text));
-    add(list);
+    add_paragraph(list);
   }
   void add_introduction() {
-    add(escape_markdown(lesson_.description));
-    add_labelled(i18n("Author", "작성자"), lesson_.author);
+    add_paragraph(escape_markdown(lesson_.description));
+    add_labelled_paragraph(i18n("Author", "작성자"), lesson_.author);
   }
   /// Adds what students see before they answer: title, text, diagrams, question, choices and goals.
   void add_task(std::size_t step_index) {
     const LessonStep& step = lesson_.steps[step_index];
-    add(fmt::format("## {}\\. {}", step_index + 1, escape_markdown(step.title)));
-    add(step.text);
+    add_paragraph(fmt::format("## {}\\. {}", step_index + 1, escape_markdown(step.title)));
+    add_paragraph(step.text);
     if (step.design && (step_index == 0 || step.design != lesson_.steps[step_index - 1].design))
       add_diagram(step.design->yaml);
     if (step.action == StepAction::compare) {
-      add(i18n("It is compared with:", "비교할 설계:"));
-      add_diagram(step.second_design->yaml);
+      add_paragraph(i18n("It is compared with:", "비교할 설계:"));
+      add_diagram(step.comparison_or_solution_design->yaml);
     }
-    if (!step.question.empty()) add("**" + escape_markdown(step.question) + "**");
+    if (!step.question.empty()) add_paragraph("**" + escape_markdown(step.question) + "**");
     std::string answers;
     for (const LessonStep::Answer& answer : step.answers)
       answers += "□ " + escape_markdown(answer.text) + "  \n";
-    add(answers);
+    add_paragraph(answers);
     add_goals(step, nullptr);
   }
 
@@ -61,82 +61,86 @@ class SheetWriter {
 }  // namespace
 
 LessonSheet make_handout(const Lesson& lesson, Language language) {
-  SheetWriter out(lesson, language);
+  LessonSheetBuilder out(lesson, language);
   const std::string blank(48, '_');
   out.add_introduction();
-  out.add_labelled(out.i18n("Name", "이름"), blank);
+  out.add_labelled_paragraph(out.i18n("Name", "이름"), blank);
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     out.add_task(i);
     const StepAction action = lesson.steps[i].action;
     if (action == StepAction::none) continue;
-    out.add_labelled(is_exercise(action) ? out.i18n("Answer", "답") : out.i18n("Seen", "결과"),
-                     blank);
+    out.add_labelled_paragraph(
+        is_exercise(action) ? out.i18n("Answer", "답") : out.i18n("Seen", "결과"), blank);
   }
   return out.sheet;
 }
 
 LessonSheet make_teacher_notes(const Lesson& lesson, Language language,
                                const std::atomic<bool>& cancelled) {
-  SheetWriter out(lesson, language);
+  LessonSheetBuilder out(lesson, language);
   const Localiser& i18n = out.i18n;
-  out.add(i18n("**Notes for the teacher**", "**교사용 해설**"));
+  out.add_paragraph(i18n("**Notes for the teacher**", "**교사용 해설**"));
   out.add_introduction();
   for (std::size_t i = 0; i < lesson.steps.size() && !cancelled; ++i) {
     const LessonStep& step = lesson.steps[i];
-    const LessonStepText texts(step, language);
+    const LessonStepFormatter texts(step, language);
     out.add_task(i);
     for (std::size_t h = 0; h < step.hints.size(); ++h)
-      out.add(i18n("**Hint {}:** {}", "**힌트 {}:** {}", h + 1, step.hints[h]));
-    const Grade solution_grade = grade_solution(step, cancelled);
+      out.add_paragraph(i18n("**Hint {}:** {}", "**힌트 {}:** {}", h + 1, step.hints[h]));
+    const Grade solution_grade = grade_reference_solution(step, cancelled);
     if (step.action == StepAction::design_exercise) {
-      out.add(step.second_design ? i18n("**A solution:**", "**정답 예:**")
-                                 : i18n("**The design as it is given:**", "**주어진 설계:**"));
-      if (step.second_design) out.add_diagram(step.second_design->yaml);
+      out.add_paragraph(step.comparison_or_solution_design
+                            ? i18n("**A solution:**", "**정답 예:**")
+                            : i18n("**The design as it is given:**", "**주어진 설계:**"));
+      if (step.comparison_or_solution_design)
+        out.add_diagram(step.comparison_or_solution_design->yaml);
       out.add_goals(step, &solution_grade);
     } else if (step.is_scored()) {
-      out.add_labelled(i18n("Right", "정답"), solution_grade.is_correct
-                                                  ? texts.solution_text(solution_grade.result)
-                                                  : i18n("no answer", "없음"));
+      out.add_labelled_paragraph(i18n("Right", "정답"),
+                                 solution_grade.is_correct
+                                     ? texts.solution_text(solution_grade.result)
+                                     : i18n("no answer", "없음"));
     }
     if (step.action != StepAction::find_exercise)
-      out.add_labelled(i18n("Seen", "결과"), texts.result_text(solution_grade.result));
-    out.add(texts.explanation_markdown(solution_grade.result));
+      out.add_labelled_paragraph(i18n("Seen", "결과"), texts.result_text(solution_grade.result));
+    out.add_paragraph(texts.explanation_markdown(solution_grade.result));
   }
   return out.sheet;
 }
 
-LessonSheet make_score_sheet(const Lesson& lesson, const Homework& homework,
+LessonSheet make_score_sheet(const Lesson& lesson, const HomeworkSubmission& homework,
                              const StepGrades& grades, Language language) {
-  SheetWriter out(lesson, language);
+  LessonSheetBuilder out(lesson, language);
   const Localiser& i18n = out.i18n;
   const Score score = compute_score(lesson, homework, grades);
-  out.add("## " +
-          (homework.student_name.empty() ? "" : escape_markdown(homework.student_name) + ": ") +
-          i18n("{} of {} right", "{1}문제 중 {0}문제 정답", score.points, score.max_points));
+  out.add_paragraph(
+      "## " + (homework.student_name.empty() ? "" : escape_markdown(homework.student_name) + ": ") +
+      i18n("{} of {} right", "{1}문제 중 {0}문제 정답", score.points, score.max_points));
   for (std::size_t i = 0; i < lesson.steps.size(); ++i) {
     const LessonStep& step = lesson.steps[i];
-    const Attempt& attempt = homework.attempts[i];
+    const StudentStepAttempt& attempt = homework.attempts[i];
     const std::optional<Grade>& grade = grades[i];
     if (!step.is_scored()) continue;
-    const LessonStepText texts(step, language);
+    const LessonStepFormatter texts(step, language);
     const char* const mark = earns_point(attempt, grade)                  ? "✓"
                              : counts_towards_score(step, grade) && grade ? "✗"
                                                                           : "–";
-    out.add(fmt::format("### {} {}\\. {}", mark, i + 1, escape_markdown(step.title)));
-    out.add_labelled(i18n("Asked", "문제"), step.question);
+    out.add_paragraph(fmt::format("### {} {}\\. {}", mark, i + 1, escape_markdown(step.title)));
+    out.add_labelled_paragraph(i18n("Asked", "문제"), step.question);
     out.add_goals(step, grade ? &*grade : nullptr);
     const std::string answer = grade ? texts.answer_text(attempt, *grade) : "";
-    const std::string effort = texts.effort_text(attempt);
-    out.add_labelled(i18n("Answered", "답"), (answer.empty() ? i18n("nothing", "없음") : answer) +
-                                                 (effort.empty() ? "" : " (" + effort + ")"));
+    const std::string effort = texts.checks_and_hints_text(attempt);
+    out.add_labelled_paragraph(i18n("Answered", "답"),
+                               (answer.empty() ? i18n("nothing", "없음") : answer) +
+                                   (effort.empty() ? "" : " (" + effort + ")"));
     if (!attempt.design_yaml.empty()) out.add_diagram(attempt.design_yaml);
     // Do not reveal the solution of an exercise that the student has not solved.
     if (!grade || (is_exercise(step.action) && !grade->is_correct)) continue;
     if (!grade->is_correct)
-      out.add_labelled(i18n("Right", "정답"), texts.solution_text(grade->result));
+      out.add_labelled_paragraph(i18n("Right", "정답"), texts.solution_text(grade->result));
     if (step.action != StepAction::find_exercise)
-      out.add_labelled(i18n("Seen", "결과"), texts.result_text(grade->result));
-    out.add(texts.explanation_markdown(grade->result));
+      out.add_labelled_paragraph(i18n("Seen", "결과"), texts.result_text(grade->result));
+    out.add_paragraph(texts.explanation_markdown(grade->result));
   }
   return out.sheet;
 }

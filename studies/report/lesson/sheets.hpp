@@ -8,7 +8,7 @@ namespace nines::report {
 struct LessonSheet {
   std::string markdown;
   /// The YAML of each topology diagram, keyed by the image name that `markdown` uses for it.
-  std::map<std::string, std::string> diagrams = {};
+  std::map<std::string, std::string> topology_yaml_by_image_name = {};
 };
 
 /// Returns the student handout: texts, diagrams, questions and goals, without the answers.
@@ -17,7 +17,7 @@ LessonSheet make_handout(const Lesson& lesson, Language language);
 LessonSheet make_teacher_notes(const Lesson& lesson, Language language,
                                const std::atomic<bool>& cancelled);
 /// Returns the student's score, with the question, answer and result of each scored step.
-LessonSheet make_score_sheet(const Lesson& lesson, const Homework& homework,
+LessonSheet make_score_sheet(const Lesson& lesson, const HomeworkSubmission& homework,
                              const StepGrades& grades, Language language);
 
 }  // namespace nines::report

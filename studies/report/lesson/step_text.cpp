@@ -12,14 +12,15 @@ namespace nines::report {
 namespace {
 
 std::string component_list(const Localiser& i18n, std::vector<std::string> names) {
-  for (std::string& name : names) name = without_domain_prefix(name);
+  for (std::string& name : names) name = strip_failure_domain_prefix(name);
   return names.empty() ? i18n("none", "없음") : i18n.join_names(names, 8);
 }
 
-/// Formats an availability with two or three digits of the unavailability, and no trailing zeros.
+/// Formats an availability in %, with 2 or 3 digits after the leading nines and no trailing zeros.
 std::string availability_text(const Localiser& i18n, double share, double half_width) {
   std::string digits =
-      share < 1.0 ? format_percent(share, std::max(half_width, 0.05 * (1.0 - share))) : "100";
+      share < 1.0 ? format_percent_digits(share, std::max(half_width, 0.05 * (1.0 - share)))
+                  : "100";
   if (digits.find('.') != std::string::npos) digits.erase(digits.find_last_not_of('0') + 1);
   if (digits.ends_with('.')) digits.pop_back();
   return i18n("{} %", "{}%", digits);
@@ -42,12 +43,13 @@ std::string escape_markdown(const std::string& text) {
   return out;
 }
 
-std::string LessonStepText::price_text(double amount) const {
+std::string LessonStepFormatter::price_text(double amount) const {
   return report::format_money(amount) + " " + step_.design->topology->costs.currency;
 }
 
-std::string LessonStepText::metric_text(const std::string& metric, const StepResult& result) const {
-  if (metric == "names") return component_list(i18n_, result.culprit_names);
+std::string LessonStepFormatter::metric_text(const std::string& metric,
+                                             const LessonStepResult& result) const {
+  if (metric == "names") return component_list(i18n_, result.weak_point_names);
   if (!result.metrics.contains(metric)) return "?";
   const double value = result.metrics.at(metric);
   if (metric == "availability") {
@@ -78,7 +80,7 @@ std::string LessonStepText::metric_text(const std::string& metric, const StepRes
                                                                           : format_number(value);
 }
 
-std::string LessonStepText::explanation_markdown(const StepResult& result) const {
+std::string LessonStepFormatter::explanation_markdown(const LessonStepResult& result) const {
   std::string text = result.no_failure_injected ? "" : step_.explanation;
   for (const LessonMetric& definition : lesson_metrics()) {
     const std::string placeholder = fmt::format("{{{}}}", definition.name);
@@ -91,7 +93,7 @@ std::string LessonStepText::explanation_markdown(const StepResult& result) const
   return text;
 }
 
-std::string LessonStepText::result_text(const StepResult& result) const {
+std::string LessonStepFormatter::result_text(const LessonStepResult& result) const {
   const auto value_of = [&](const char* metric) { return metric_text(metric, result); };
   if (result.no_failure_injected) {
     return i18n_("none of these parts was up, so nothing has failed",
@@ -104,12 +106,12 @@ std::string LessonStepText::result_text(const StepResult& result) const {
       return value_of("names");
     case StepAction::inject_failures:
       return i18n_("after the failure of {}: {}", "{} 고장: {}",
-                   component_list(i18n_, step_.target_names),
+                   component_list(i18n_, step_.components_to_fail_or_find),
                    result.metrics.at("outage") == 0 ? i18n_("no outage", "중단 없음")
                    : std::isinf(result.metrics.at("outage"))
                        ? i18n_("down until a repair", "수리할 때까지 중단")
                        : i18n_("down for {}", "{} 동안 중단", value_of("outage"))) +
-             (step_.deciding_metric == "serving"
+             (step_.grading_metric == "serving"
                   ? i18n_("; members that serve: {}", ", 서비스 중인 구성원 {}개",
                           value_of("serving"))
               : result.metrics.at("lost_writes") > 0
@@ -125,23 +127,23 @@ std::string LessonStepText::result_text(const StepResult& result) const {
       if (!result.metrics.contains("downtime")) return {};
       return i18n_("availability {}, down {} a year", "가용성 {}, 연간 중단 시간 {}",
                    value_of("availability"), value_of("downtime")) +
-             (step_.deciding_metric == "outages"
+             (step_.grading_metric == "outages"
                   ? i18n_(", {} outages", ", 장애 {}회", value_of("outages"))
-              : step_.deciding_metric == "lost_a_year"
+              : step_.grading_metric == "lost_a_year"
                   ? i18n_(", {} writes lost", ", 쓰기 {}건 유실", value_of("lost_a_year"))
-              : step_.deciding_metric == "nines"
+              : step_.grading_metric == "nines"
                   ? i18n_(", {} nines", ", {} 나인", value_of("nines"))
-              : step_.deciding_metric.starts_with("mt")
+              : step_.grading_metric.starts_with("mt")
                   ? fmt::format(", MTBF {}, MTTR {}", value_of("mtbf"), value_of("mttr"))
                   : "");
   }
 }
 
-std::string LessonStepText::solution_text(const StepResult& result) const {
+std::string LessonStepFormatter::solution_text(const LessonStepResult& result) const {
   if (step_.action == StepAction::find_exercise) return metric_text("names", result);
   if (step_.action == StepAction::calculation_exercise) {
-    const double hours = result.metrics.at(step_.deciding_metric) / 3600.0;
-    return metric_text(step_.deciding_metric, result) +
+    const double hours = result.metrics.at(step_.grading_metric) / 3600.0;
+    return metric_text(step_.grading_metric, result) +
            (hours >= 24 && std::isfinite(hours)
                 ? i18n_(" ({} h)", " ({}시간)", format_number(hours))
                 : "");
@@ -153,65 +155,70 @@ std::string LessonStepText::solution_text(const StepResult& result) const {
   return join(correct_answers, " / ");
 }
 
-std::string LessonStepText::answer_text(const Attempt& attempt, const Grade& grade) const {
+std::string LessonStepFormatter::answer_text(const StudentStepAttempt& attempt,
+                                             const Grade& grade) const {
   if (attempt.answer_index) return step_.answers[*attempt.answer_index].text;
-  if (attempt.check_count == 0) return {};
+  if (attempt.submission_count == 0) return {};
   if (step_.action == StepAction::find_exercise)
     return component_list(i18n_, attempt.selected_names);
-  if (step_.action == StepAction::calculation_exercise) return attempt.typed_text;
+  if (step_.action == StepAction::calculation_exercise) return attempt.entered_answer_text;
   if (!grade.result.metrics.contains("parts")) return i18n_("a design", "설계");
   const auto parts = static_cast<std::uint64_t>(grade.result.metrics.at("parts"));
   return i18n_("a design of {}", "구성 요소 {1}개의 설계", format_count(parts, "part"), parts);
 }
 
-std::string LessonStepText::effort_text(const Attempt& attempt) const {
+std::string LessonStepFormatter::checks_and_hints_text(const StudentStepAttempt& attempt) const {
   std::vector<std::string> all;
-  if (attempt.check_count > 0)
-    all.push_back(
-        i18n_("{}", "채점 {1}회", format_count(attempt.check_count, "check"), attempt.check_count));
-  if (attempt.hints_shown > 0)
+  if (attempt.submission_count > 0) {
+    all.push_back(i18n_("{}", "채점 {1}회", format_count(attempt.submission_count, "check"),
+                        attempt.submission_count));
+  }
+  if (attempt.hints_shown > 0) {
     all.push_back(
         i18n_("{}", "힌트 {1}개", format_count(attempt.hints_shown, "hint"), attempt.hints_shown));
+  }
   if (attempt.saw_solution) all.push_back(i18n_("solution shown", "정답을 봄"));
   return join(all, ", ");
 }
 
-std::string LessonStepText::violation_text(const RuleViolation& violation) const {
-  const std::string& name = violation.offender_name;
+std::string LessonStepFormatter::rule_violation_text(
+    const DesignExerciseViolation& violation) const {
+  const std::string& name = violation.offending_item_name;
   switch (violation.kind) {
-    case RuleViolation::Kind::unlike_given_component:
+    case DesignExerciseViolation::Kind::unlike_given_component:
       return i18n_("{} is unlike each given part: double a given one, and keep its figures",
                    "{}: 주어진 구성 요소와 다름. 주어진 것을 이중화하고 수치는 그대로 두세요.",
                    name);
-    case RuleViolation::Kind::different_groups:
+    case DesignExerciseViolation::Kind::different_groups:
       return i18n_("{} must be in the same groups as the given part",
                    "{}: 주어진 구성 요소와 같은 그룹에 있어야 함", name);
-    case RuleViolation::Kind::different_dependencies:
+    case DesignExerciseViolation::Kind::different_dependencies:
       return i18n_("{} must need what the given part needs",
                    "{}: 주어진 구성 요소와 의존 대상이 같아야 함", name);
-    case RuleViolation::Kind::fewer_domains:
+    case DesignExerciseViolation::Kind::fewer_domains:
       return i18n_("{} must be in a failure domain, as the given part is",
                    "{}: 주어진 구성 요소처럼 장애 도메인 안에 있어야 함", name);
-    case RuleViolation::Kind::missing_link:
+    case DesignExerciseViolation::Kind::missing_link:
       return i18n_("{} needs a link, as the given part has one",
                    "{}: 주어진 구성 요소처럼 링크가 있어야 함", name);
-    case RuleViolation::Kind::unlike_given_link:
+    case DesignExerciseViolation::Kind::unlike_given_link:
       return i18n_("the link {} is unlike each given link", "{}: 주어진 링크와 다름", name);
-    case RuleViolation::Kind::value_out_of_range:
+    case DesignExerciseViolation::Kind::value_out_of_range:
       return i18n_("the limits are {}", "허용 범위: {}", name);
-    case RuleViolation::Kind::changed_entry:
+    case DesignExerciseViolation::Kind::changed_entry:
       break;
   }
   return i18n_("'{}' must be as in the given design", "'{}' 항목은 주어진 설계와 같아야 함", name);
 }
 
-std::vector<LessonStepText::GoalLine> LessonStepText::design_goal_lines(const Grade* grade) const {
+std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::design_goal_lines(
+    const Grade* grade) const {
   std::vector<GoalLine> lines;
   const DesignGoals& goals = step_.goals;
   const auto add = [&](const char* metric, std::string text, const char* current_metric) {
-    if (grade == nullptr || !grade->goals_met.contains(metric)) return lines.push_back({text});
-    const StepResult& result = grade->result;
-    const bool is_met = grade->goals_met.at(metric);
+    if (grade == nullptr || !grade->is_met_by_goal.contains(metric)) return lines.push_back({text});
+    const LessonStepResult& result = grade->result;
+    const bool is_met = grade->is_met_by_goal.at(metric);
     if (current_metric != nullptr)
       text += i18n_("; now {}", ", 현재 {}", metric_text(current_metric, result));
     if (result.simulated_availability && std::string_view(metric) == "availability") {
@@ -235,7 +242,7 @@ std::vector<LessonStepText::GoalLine> LessonStepText::design_goal_lines(const Gr
         max_count == 0 ? i18n_("No single point of failure", "단일 장애점 없음")
                        : i18n_("At most {} of failure", "단일 장애점 {1}개 이하",
                                format_count(max_count, "single point"), max_count),
-        grade != nullptr && grade->result.culprit_names.empty() ? nullptr : "names");
+        grade != nullptr && grade->result.weak_point_names.empty() ? nullptr : "names");
   }
   if (goals.max_components) {
     const auto max_count = static_cast<std::uint64_t>(*goals.max_components);
@@ -245,8 +252,8 @@ std::vector<LessonStepText::GoalLine> LessonStepText::design_goal_lines(const Gr
   }
   if (goals.budget)
     add("price", i18n_("At most {}", "비용 {} 이하", price_text(*goals.budget)), "price");
-  if (grade != nullptr && grade->violation)
-    lines.push_back({violation_text(*grade->violation), false});
+  if (grade != nullptr && grade->rule_violation)
+    lines.push_back({rule_violation_text(*grade->rule_violation), false});
   if (grade != nullptr && !grade->load_error.empty()) {
     lines.push_back(
         {i18n_("The design does not work: ", "설계가 동작하지 않음: ") + grade->load_error, false});
@@ -254,8 +261,8 @@ std::vector<LessonStepText::GoalLine> LessonStepText::design_goal_lines(const Gr
   return lines;
 }
 
-std::string LessonStepText::task_text() const {
-  const std::string& metric = step_.deciding_metric;
+std::string LessonStepFormatter::task_text() const {
+  const std::string& metric = step_.grading_metric;
   if (step_.action == StepAction::find_exercise) {
     return metric == kFindSpofs
                ? i18n_("Select all single points of failure", "단일 장애점 모두 선택하기")
@@ -272,33 +279,35 @@ std::string LessonStepText::task_text() const {
                                     "평균 장애 지속 시간(MTTR) 계산하기");
 }
 
-std::string LessonStepText::selection_feedback(const Grade& grade) const {
+std::string LessonStepFormatter::wrong_selection_feedback(const Grade& grade) const {
   if (!grade.wrong_selections.empty())
     return i18n_("it is not {}", "{} 아님", component_list(i18n_, grade.wrong_selections));
-  return i18n_("{} more to find", "{}개 더 있음", grade.missed_count);
+  return i18n_("{} more to find", "{}개 더 있음", grade.missed_selection_count);
 }
 
-std::string LessonStepText::calculation_feedback(const Grade& grade) const {
-  if (!grade.typed_value) {
-    return step_.deciding_metric == "availability"
+std::string LessonStepFormatter::wrong_calculation_feedback(const Grade& grade) const {
+  if (!grade.entered_value) {
+    return step_.grading_metric == "availability"
                ? i18n_("write it like 99.5 %", "99.5%처럼 쓰세요.")
                : i18n_("write it with a unit, like 2.5 h", "2.5시간처럼 단위와 함께 쓰세요.");
   }
-  const double value = grade.result.metrics.at(step_.deciding_metric);
-  if (step_.deciding_metric == "availability" &&
-      std::abs(*grade.typed_value - value) < 0.25 * (1.0 - value))
+  const double value = grade.result.metrics.at(step_.grading_metric);
+  if (step_.grading_metric == "availability" &&
+      std::abs(*grade.entered_value - value) < 0.25 * (1.0 - value))
     return i18n_("close, but more digits are needed", "비슷하지만 자릿수가 더 필요함");
-  return *grade.typed_value > value ? i18n_("too high", "너무 큼") : i18n_("too low", "너무 작음");
+  return *grade.entered_value > value ? i18n_("too high", "너무 큼")
+                                      : i18n_("too low", "너무 작음");
 }
 
-std::vector<LessonStepText::GoalLine> LessonStepText::goal_lines(const Grade* grade) const {
+std::vector<LessonStepFormatter::GoalLine> LessonStepFormatter::goal_lines(
+    const Grade* grade) const {
   if (step_.action == StepAction::design_exercise) return design_goal_lines(grade);
   if (!is_exercise(step_.action)) return {};
   if (grade == nullptr) return {{task_text()}};
   return {{task_text() + ": " +
                (grade->is_correct                           ? solution_text(grade->result)
-                : step_.action == StepAction::find_exercise ? selection_feedback(*grade)
-                                                            : calculation_feedback(*grade)),
+                : step_.action == StepAction::find_exercise ? wrong_selection_feedback(*grade)
+                                                            : wrong_calculation_feedback(*grade)),
            grade->is_correct}};
 }
 

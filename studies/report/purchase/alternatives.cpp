@@ -9,78 +9,85 @@
 namespace nines::report::purchase {
 namespace {
 
-double extra_spending(const PurchaseFormat& p, const CandidateDesign& design) {
-  return design.costs.spending() - p.best()->costs.spending();
+double spending_vs_best(const PurchaseReportFormatter& p, const CandidateDesign& design) {
+  return design.costs.spending_excluding_losses() -
+         p.best_design()->costs.spending_excluding_losses();
 }
 
 /// Returns the difference in spending below which two designs count as equally expensive.
-double spending_tolerance(const PurchaseFormat& p) {
-  return std::max(0.5, 1e-3 * p.best()->costs.spending());
+double spending_tolerance(const PurchaseReportFormatter& p) {
+  return std::max(0.5, 1e-3 * p.best_design()->costs.spending_excluding_losses());
 }
 
-/// Returns `sign` * (the design's losses - the best design's losses), over the asset lifetime.
-Estimate extra_losses(const PurchaseFormat& p, const CandidateDesign& design, double sign) {
-  const double spending = extra_spending(p, design);
+/// Returns `sign` * (money that the design loses to outages and data loss, minus the best's).
+Estimate monetary_losses_vs_best(const PurchaseReportFormatter& p, const CandidateDesign& design,
+                                 double sign) {
+  const double spending = spending_vs_best(p, design);
   const auto losses_of = [&](double cost) { return sign * (cost - spending); };
-  return sign > 0 ? map_increasing(design.extra_cost, losses_of)
-                  : map_decreasing(design.extra_cost, losses_of);
+  return sign > 0 ? map_increasing(design.cost_vs_best, losses_of)
+                  : map_decreasing(design.cost_vs_best, losses_of);
 }
 
-std::string cheaper_design_text(const PurchaseFormat& p, const CandidateDesign& design) {
+std::string cheaper_design_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
-  const std::string saved = p.money(-extra_spending(p, design));
+  const std::string saved = p.rounded_money_text(-spending_vs_best(p, design));
   const std::string downtime = yearly_downtime_text(p, design);
-  std::string text = html_tag("b", capitalise(p.relative_name(design))) + ": ";
-  if (const Estimate lost = extra_losses(p, design, 1.0); p.has_priced_losses() && lost.low > 0) {
+  std::string text = html_tag("b", capitalise(p.name_relative_to_best(design))) + ": ";
+  if (const Estimate lost = monetary_losses_vs_best(p, design, 1.0);
+      p.has_priced_losses() && lost.low > 0) {
     text += i18n("{} less to pay in {}, but {} more lost. {}",
                  "{1} 동안 {0} 덜 내지만 {2} 더 잃습니다. {3}", saved, p.lifetime_text(),
-                 p.money(lost), capitalise(downtime));
+                 p.rounded_money_text(lost), capitalise(downtime));
   } else {
-    text += i18n(design.extra_downtime_s.low > 0 ? "{} less to pay in {}, but {}"
-                                                 : "{} less to pay in {}; {}",
+    text += i18n(design.downtime_vs_best_s.low > 0 ? "{} less to pay in {}, but {}"
+                                                   : "{} less to pay in {}; {}",
                  "{1} 동안 {0} 덜 냅니다. {2}", saved, p.lifetime_text(), downtime);
   }
-  if (design.compliance == Compliance::inconclusive) {
+  if (design.compliance == ObjectiveCompliance::inconclusive) {
     return text + i18n("; not known to meet the objectives.", ", 목표 충족 여부 불확실.");
   }
-  if (design.compliance == Compliance::meets) return text + ".";
+  if (design.compliance == ObjectiveCompliance::meets) return text + ".";
   if (design.assessment.objectives.size() == 1)
     return text + i18n("; misses the objective.", ", 목표 미달.");
   return text + i18n("; misses the objective for {}.", ", 목표 미달({}).",
                      i18n.join_names(describe_missed_objectives(p, design)));
 }
 
-/// True if a design with lower spending is the first to win as the price of downtime rises.
-bool has_cheaper_winner(const PurchaseFormat& p, const CandidateDesign& design) {
-  const CandidateDesign* const winner = p.design_at(p.purchase.winner_at_higher_price);
-  return winner != nullptr && winner->costs.spending() < design.costs.spending();
+/// True if the first design to beat the best as downtime gets costlier spends less than `design`.
+bool cheaper_design_breaks_even_first(const PurchaseReportFormatter& p,
+                                      const CandidateDesign& design) {
+  const CandidateDesign* const winner = p.design_at(p.purchase.cheapest_if_downtime_price_rises);
+  return winner != nullptr &&
+         winner->costs.spending_excluding_losses() < design.costs.spending_excluding_losses();
 }
 
-std::string costlier_design_text(const PurchaseFormat& p, const CandidateDesign& design) {
+std::string costlier_design_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
-  std::string text = html_tag("b", capitalise(p.relative_name(design))) + ": " +
+  std::string text = html_tag("b", capitalise(p.name_relative_to_best(design))) + ": " +
                      i18n("{} more to pay in {}", "{1} 동안 {0} 더 냅니다",
-                          p.money(extra_spending(p, design)), p.lifetime_text());
-  if (const Estimate avoided = extra_losses(p, design, -1.0);
+                          p.rounded_money_text(spending_vs_best(p, design)), p.lifetime_text());
+  if (const Estimate avoided = monetary_losses_vs_best(p, design, -1.0);
       p.has_priced_losses() && avoided.low > 0) {
-    text += i18n(", {} less lost", ". 손실은 {} 줄어듭니다", p.money(avoided));
+    text += i18n(", {} less lost", ". 손실은 {} 줄어듭니다", p.rounded_money_text(avoided));
   }
-  const std::string new_downtime = p.duration(design.downtime_per_year_s);
-  const std::string best_downtime = p.duration(p.best()->downtime_per_year_s);
-  text += new_downtime == best_downtime
-              ? i18n(". The downtime of a year is shorter by {}.", ". 연간 중단은 {} 줄어듭니다.",
-                     p.duration(map_decreasing(design.extra_downtime_s, std::negate<>())))
-              : i18n(". Down {} a year instead of {}.", ". 연간 중단은 {1} 대신 {0}입니다.",
-                     new_downtime, best_downtime);
-  if (design.compliance == Compliance::misses) {
+  const std::string new_downtime = p.rounded_duration_text(design.downtime_per_year_s);
+  const std::string best_downtime = p.rounded_duration_text(p.best_design()->downtime_per_year_s);
+  text +=
+      new_downtime == best_downtime
+          ? i18n(
+                ". The downtime of a year is shorter by {}.", ". 연간 중단은 {} 줄어듭니다.",
+                p.rounded_duration_text(map_decreasing(design.downtime_vs_best_s, std::negate<>())))
+          : i18n(". Down {} a year instead of {}.", ". 연간 중단은 {1} 대신 {0}입니다.",
+                 new_downtime, best_downtime);
+  if (design.compliance == ObjectiveCompliance::misses) {
     return text + i18n(" It misses the objective for {}.", " 목표 미달({}).",
                        i18n.join_names(describe_missed_objectives(p, design)));
   }
-  if (design.break_even_price && std::isfinite(design.break_even_price->high) &&
-      p.purchase.downtime_cost_per_h == 0.0 && !has_cheaper_winner(p, design)) {
-    const Estimate& break_even = *design.break_even_price;
-    const std::string price =
-        has_wide_interval(break_even) ? p.money(break_even.high) : p.money(break_even);
+  if (design.break_even_downtime_price && std::isfinite(design.break_even_downtime_price->high) &&
+      p.purchase.downtime_cost_per_h == 0.0 && !cheaper_design_breaks_even_first(p, design)) {
+    const Estimate& break_even = *design.break_even_downtime_price;
+    const std::string price = has_wide_interval(break_even) ? p.rounded_money_text(break_even.high)
+                                                            : p.rounded_money_text(break_even);
     text +=
         p.has_priced_losses()
             ? i18n(" That pays if an hour down costs more than {} beyond the losses counted here.",
@@ -94,30 +101,32 @@ std::string costlier_design_text(const PurchaseFormat& p, const CandidateDesign&
 
 /// If the best design buys in stages, returns the cheapest design that buys everything on the first
 /// day and is not known to miss an objective. Returns null unless that design costs more.
-const CandidateDesign* cheapest_upfront_design(const PurchaseFormat& p) {
+const CandidateDesign* cheapest_design_bought_upfront(const PurchaseReportFormatter& p) {
   const auto buys_later = [](const CandidateDesign& d) {
     return d.costs.capital - d.costs.upfront >= 0.5;
   };
   const CandidateDesign* cheapest = nullptr;
   for (const CandidateDesign& d : p.purchase.designs) {
-    if (!buys_later(*p.best()) || !d.has_estimates() || buys_later(d) ||
-        d.compliance == Compliance::misses)
+    if (!buys_later(*p.best_design()) || !d.has_estimates() || buys_later(d) ||
+        d.compliance == ObjectiveCompliance::misses)
       continue;
-    if (cheapest == nullptr || d.costs.spending() < cheapest->costs.spending()) cheapest = &d;
+    if (cheapest == nullptr ||
+        d.costs.spending_excluding_losses() < cheapest->costs.spending_excluding_losses())
+      cheapest = &d;
   }
-  return cheapest != nullptr && extra_spending(p, *cheapest) > spending_tolerance(p) ? cheapest
-                                                                                     : nullptr;
+  return cheapest != nullptr && spending_vs_best(p, *cheapest) > spending_tolerance(p) ? cheapest
+                                                                                       : nullptr;
 }
 
 }  // namespace
 
-ReportSection cheaper_designs_section(const PurchaseFormat& p) {
+ReportSection cheaper_designs_section(const PurchaseReportFormatter& p) {
   ReportSection section{p.i18n("Why not less?", "더 싼 안을 고르지 않은 이유"), {}, 2};
   std::vector<const CandidateDesign*> cheaper;
   const CandidateDesign* too_small = nullptr;  // rejected for lack of capacity, without simulation
   for (const CandidateDesign& design : p.purchase.designs) {
     if (!design.has_estimates() && !design.assessment.missed_objective.empty()) too_small = &design;
-    if (design.has_estimates() && extra_spending(p, design) < -spending_tolerance(p))
+    if (design.has_estimates() && spending_vs_best(p, design) < -spending_tolerance(p))
       cheaper.push_back(&design);
   }
   std::ranges::stable_sort(cheaper, {}, [&](const CandidateDesign* d) {
@@ -128,7 +137,7 @@ ReportSection cheaper_designs_section(const PurchaseFormat& p) {
   }
   if (too_small != nullptr && cheaper.size() < 3) {
     section.paragraphs.push_back(
-        html_tag("b", capitalise(p.relative_name(*too_small))) +
+        html_tag("b", capitalise(p.name_relative_to_best(*too_small))) +
         p.i18n(": not enough even with everything running.", ": 모두 정상이어도 부족합니다."));
   }
   if (section.paragraphs.empty()) {
@@ -138,26 +147,27 @@ ReportSection cheaper_designs_section(const PurchaseFormat& p) {
   return section;
 }
 
-ReportSection costlier_designs_section(const PurchaseFormat& p) {
+ReportSection costlier_designs_section(const PurchaseReportFormatter& p) {
   ReportSection section{p.i18n("What more money buys", "돈을 더 쓰면 얻는 것"), {}, 1};
   std::vector<const CandidateDesign*> better;
   bool any_costlier = false;
   for (const CandidateDesign& design : p.purchase.designs) {
-    if (!design.has_estimates() || extra_spending(p, design) <= spending_tolerance(p)) continue;
+    if (!design.has_estimates() || spending_vs_best(p, design) <= spending_tolerance(p)) continue;
     any_costlier = true;
-    if (design.extra_downtime_s.high < 0) better.push_back(&design);
+    if (design.downtime_vs_best_s.high < 0) better.push_back(&design);
   }
   std::ranges::stable_sort(better, {}, [](const CandidateDesign* d) {
-    return std::pair(std::round(d->costs.spending()), d->downtime_per_year_s.value);
+    return std::pair(std::round(d->costs.spending_excluding_losses()),
+                     d->downtime_per_year_s.value);
   });
-  const CandidateDesign* const upfront_design = cheapest_upfront_design(p);
+  const CandidateDesign* const upfront_design = cheapest_design_bought_upfront(p);
   if (upfront_design != nullptr && !contains(better, upfront_design)) {
     section.paragraphs.push_back(
-        html_tag("b", capitalise(p.relative_name(*upfront_design))) +
+        html_tag("b", capitalise(p.name_relative_to_best(*upfront_design))) +
         p.i18n(": {} more to pay in {}, and not found to be down less.",
                ": {1} 동안 {0} 더 내지만 중단이 줄어드는 것은 확인되지 않았습니다.",
-               p.money(extra_spending(p, *upfront_design)), p.lifetime_text()));
-    section.min_paragraphs = 2;
+               p.rounded_money_text(spending_vs_best(p, *upfront_design)), p.lifetime_text()));
+    section.paragraphs_kept_on_overflow = 2;
   } else if (upfront_design != nullptr) {
     std::stable_partition(better.begin(), better.end(),
                           [&](const CandidateDesign* d) { return d == upfront_design; });

@@ -15,7 +15,7 @@ std::string cells_html(const std::vector<std::string>& texts, const char* css_cl
   return join(texts, "", [&](const std::string& text) { return html_tag("td", text, css_class); });
 }
 
-std::string omitted_rows_html(const PurchaseFormat& p, std::size_t total,
+std::string omitted_rows_html(const PurchaseReportFormatter& p, std::size_t total,
                               std::size_t shown = kMaxAssumptionRows) {
   return total > shown
              ? html_tag("p", p.i18n("And {} more.", "그 밖에 {}개.", format_integer(total - shown)))
@@ -29,14 +29,14 @@ std::string estimate_html(const Estimate& e, Format format) {
          html_tag("small", format(e.low) + " … " + (std::isinf(e.high) ? "∞" : format(e.high)));
 }
 
-/// Formats a share as a whole percentage. Shows a confidence limit ("<1", ">99") for 0 or 100.
+/// Formats a share as a whole percentage. For 0 or 100, shows a confidence limit ("<1", ">99").
 std::string percent_cell(const Estimate& share) {
   if (share.value < 0.005) return fmt::format("&lt;{}", std::ceil(100 * share.high));
   if (share.value >= 0.995) return fmt::format("&gt;{}", std::floor(100 * share.low));
   return fmt::format("{:.0f}", 100 * share.value);
 }
 
-std::string assumption_row_html(const PurchaseFormat& p, const InputAssumption& a) {
+std::string assumption_row_html(const PurchaseReportFormatter& p, const InputAssumption& a) {
   const Localiser& i18n = p.i18n;
   const std::string source = a.input.citation.empty()
                                  ? html_tag("span", i18n("none given", "없음"), "none")
@@ -45,64 +45,67 @@ std::string assumption_row_html(const PurchaseFormat& p, const InputAssumption& 
                                  : escape_html(a.input.citation);
   const std::string input_cells = cells_html(
       {capitalise(p.assumption_name(a)),
-       escape_html(a.input.text) +
+       escape_html(a.input.text_as_written) +
            (a.varies_by_design ? html_tag("small", i18n("differs by design", "안마다 다름")) : ""),
        source});
-  if (a.trials.empty())
+  if (a.sensitivity_trials.empty()) {
     return html_tag("tr",
                     input_cells + cells_html({"–", "–", i18n("not tried", "시험 안 함")}, "soft"));
-  const auto per_trial = [&](auto text_of) { return join(a.trials, "<br>", text_of); };
-  const auto value = [](const SensitivityTrial& t) { return escape_html(t.value_text); };
+  }
+  const auto per_trial = [&](auto text_of) { return join(a.sensitivity_trials, "<br>", text_of); };
+  const auto value = [](const SensitivityTrial& t) { return escape_html(t.input_value_text); };
   const auto downtime = [&](const SensitivityTrial& t) {
-    return t.downtime_per_year_s ? p.duration(*t.downtime_per_year_s)
+    return t.downtime_per_year_s ? p.rounded_duration_text(*t.downtime_per_year_s)
                                  : i18n("too small", "용량 부족");
   };
   const auto choice = [&](const SensitivityTrial& t) {
     if (!t.is_conclusive) return i18n("undecided", "미정");
-    return t.chosen == p.purchase.chosen ? i18n("the same", "같음")
-                                         : html_tag("span", p.trial_outcome(t), "miss");
+    return t.chosen_index == p.purchase.chosen_index
+               ? i18n("the same", "같음")
+               : html_tag("span", p.sensitivity_outcome_text(t), "miss");
   };
   return html_tag("tr", input_cells + cells_html({per_trial(value), per_trial(downtime)}, "tight") +
                             html_tag("td", per_trial(choice)));
 }
 
-std::string verdict_html(const PurchaseFormat& p, const CandidateDesign& d) {
+std::string verdict_html(const PurchaseReportFormatter& p, const CandidateDesign& d) {
   const Localiser& i18n = p.i18n;
   const DesignAssessment& assessment = d.assessment;
   if (!assessment.invalid_reason.empty()) {
     return html_tag("span", i18n("does not work", "작동하지 않음"), "miss") +
            html_tag("small", escape_html(assessment.invalid_reason));
   }
-  if (&d == p.best() && p.is_decided())
+  if (&d == p.best_design() && p.has_conclusive_choice())
     return p.is_single_design() ? i18n("meets", "충족") : i18n("chosen", "선택");
-  if (d.compliance == Compliance::misses) {
+  if (d.compliance == ObjectiveCompliance::misses) {
     const double excess_s =
-        d.downtime_per_year_s.value - p.purchase.downtime_budget_s.value_or(HUGE_VAL);
+        d.downtime_per_year_s.value - p.purchase.yearly_downtime_budget_s.value_or(HUGE_VAL);
     const std::string text =
         excess_s <= 0
             ? i18n("misses: {}", "미달: {}", i18n.join_names(describe_missed_objectives(p, d)))
         : assessment.overload_cause
-            ? i18n("too small: {} too long", "용량 부족: {} 초과", p.duration(excess_s))
-            : i18n("down {} too long", "중단 {} 초과", p.duration(excess_s));
+            ? i18n("too small: {} too long", "용량 부족: {} 초과",
+                   p.rounded_duration_text(excess_s))
+            : i18n("down {} too long", "중단 {} 초과", p.rounded_duration_text(excess_s));
     return html_tag("span", text, "miss");
   }
-  if (!p.is_decided() || !d.has_estimates()) return i18n("undecided", "미정");
-  if (d.extra_cost.value >= p.purchase.cost_tolerance * p.lifetime_years()) {
-    return i18n("costs {} more", "{} 더 듦", format_money(d.extra_cost.value));
+  if (!p.has_conclusive_choice() || !d.has_estimates()) return i18n("undecided", "미정");
+  if (d.cost_vs_best.value >= p.purchase.cost_tolerance_per_year * p.lifetime_years()) {
+    return i18n("costs {} more", "{} 더 듦", format_money(d.cost_vs_best.value));
   }
-  return d.compliance == Compliance::meets
+  return d.compliance == ObjectiveCompliance::meets
              ? i18n("costs about as much", "비용 거의 같음")
              : i18n("not known to meet the objectives", "목표 충족 여부 불확실");
 }
 
-std::string design_row_html(const PurchaseFormat& p, const CandidateDesign& d) {
+std::string design_row_html(const PurchaseReportFormatter& p, const CandidateDesign& d) {
   const LifetimeCosts& c = d.costs;
   std::vector<std::string> cells(7, "–");
   if (d.has_estimates()) {
     cells = {format_money(c.capital),
-             format_money(c.running),
+             format_money(c.running_costs),
              format_money(c.repairs.value),
-             format_money(c.losses()),
+             format_money(c.outage_and_data_loss_cost()),
              estimate_html(c.total, format_money),
              estimate_html(d.downtime_per_year_s,
                            [&](double s) { return p.exact_duration(std::max(0.0, s)); }),
@@ -112,26 +115,29 @@ std::string design_row_html(const PurchaseFormat& p, const CandidateDesign& d) {
     if (o.measure == "unavailability" && o.share_of_years_met)
       cells.back() = percent_cell(*o.share_of_years_met);
   }
-  return html_tag(
-      "tr",
-      html_tag("td", capitalise(p.is_decided() ? p.relative_name(d) : p.design_name(d)), "name") +
-          cells_html(cells, "n") + html_tag("td", verdict_html(p, d), "reason"),
-      &d == p.best() && p.is_decided() ? "pick" : "");
+  return html_tag("tr",
+                  html_tag("td",
+                           capitalise(p.has_conclusive_choice() ? p.name_relative_to_best(d)
+                                                                : p.design_name(d)),
+                           "name") +
+                      cells_html(cells, "n") + html_tag("td", verdict_html(p, d), "reason"),
+                  &d == p.best_design() && p.has_conclusive_choice() ? "pick" : "");
 }
 
-std::string objectives_html(const PurchaseFormat& p, const CandidateDesign& best) {
+std::string objectives_html(const PurchaseReportFormatter& p, const CandidateDesign& best) {
   const Localiser& i18n = p.i18n;
   std::string rows;
   for (const ObjectiveResult& o : best.assessment.objectives) {
     const double half_width = o.mean ? 0.5 * (o.mean->high - o.mean->low) : 0.0;
     const auto amount = [&](double x) {
-      return p.measure_value(o.measure, std::max(0.0, x), half_width);
+      return p.measure_value_text(o.measure, std::max(0.0, x), half_width);
     };
     rows += html_tag(
-        "tr", html_tag("td", capitalise(p.measure_label(o.measure))) +
-                  cells_html({p.limit_text(o), o.mean ? estimate_html(*o.mean, amount) : "–",
-                              o.share_of_years_met ? p.out_of_100(*o.share_of_years_met) : "–"},
-                             "n"));
+        "tr",
+        html_tag("td", capitalise(p.measure_label(o.measure))) +
+            cells_html({p.limit_text(o), o.mean ? estimate_html(*o.mean, amount) : "–",
+                        o.share_of_years_met ? p.cases_in_100_text(*o.share_of_years_met) : "–"},
+                       "n"));
   }
   if (rows.empty()) return {};
   return html_tag("h2", i18n("Objectives: {}", "목표: {}", p.design_name(best))) +
@@ -140,11 +146,11 @@ std::string objectives_html(const PurchaseFormat& p, const CandidateDesign& best
                     rows, 1, 4);
 }
 
-std::string cost_breakdown_html(const PurchaseFormat& p, const CandidateDesign& best) {
+std::string cost_breakdown_html(const PurchaseReportFormatter& p, const CandidateDesign& best) {
   const Localiser& i18n = p.i18n;
   const LifetimeCosts& c = best.costs;
   std::vector<std::string> headers{i18n("To buy", "구매"), i18n("To run", "운영")};
-  std::vector<std::string> cells{format_money(c.capital), format_money(c.running)};
+  std::vector<std::string> cells{format_money(c.capital), format_money(c.running_costs)};
   const auto add = [&](const Estimate& cost, const char* english, const char* korean) {
     if (!(cost.high > 0)) return;
     headers.push_back(i18n(english, korean));
@@ -153,16 +159,16 @@ std::string cost_breakdown_html(const PurchaseFormat& p, const CandidateDesign& 
   add(c.repairs, "To repair", "수리");
   add(c.downtime, "Downtime", "중단 손실");
   add(c.failed_requests, "Failed requests", "요청 실패");
-  add(c.lost_data, "Lost data", "데이터 유실");
+  add(c.data_loss_cost, "Lost data", "데이터 유실");
   add(c.total, "In all", "합계");
   std::string year_rows;
-  for (std::size_t y = 0; y < best.years.size() && p.purchase.years_differ; ++y) {
-    const PurchaseYear& year = best.years[y];
-    year_rows +=
-        html_tag("tr", html_tag("td", std::to_string(y + 1)) +
-                           cells_html({format_money(year.spending), format_money(year.losses),
-                                       p.duration(year.downtime_s)},
-                                      "n"));
+  for (std::size_t y = 0; y < best.year_forecasts.size() && p.purchase.varies_by_year; ++y) {
+    const YearForecast& year = best.year_forecasts[y];
+    year_rows += html_tag(
+        "tr", html_tag("td", std::to_string(y + 1)) +
+                  cells_html({format_money(year.spending), format_money(year.monetary_losses),
+                              p.rounded_duration_text(year.downtime_s)},
+                             "n"));
   }
   return html_tag("h2",
                   i18n("Costs in {}: {}", "{} 비용: {}", p.lifetime_text(), p.design_name(best))) +
@@ -191,7 +197,7 @@ std::string table_html(const std::vector<std::string>& headers, const std::strin
                       html_tag("tbody", rows));
 }
 
-std::string assumptions_html(const PurchaseFormat& p) {
+std::string assumptions_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::vector<InputAssumption> assumptions = p.purchase.assumptions;
   std::ranges::stable_sort(assumptions, {}, [&](const InputAssumption& a) {
@@ -211,9 +217,9 @@ std::string assumptions_html(const PurchaseFormat& p) {
           i18n("Each value was changed alone, in all designs that have it. The downtime is that of "
                "{}.",
                "값은 한 번에 하나씩, 그 값을 쓰는 모든 안에서 바꾸었습니다. 중단 시간의 기준: {}.",
-               p.design_name(*p.best()))) +
+               p.design_name(*p.best_design()))) +
       html_tag("h2", i18n("What was left out", "넣지 않은 것"));
-  for (const auto& [label, sentence] : list_omissions(p))
+  for (const auto& [label, sentence] : list_unmodelled_risks(p))
     out += html_tag("p", html_tag("b", capitalise(label) + ".") + " " + sentence);
   return out +
          html_tag(
@@ -224,12 +230,12 @@ std::string assumptions_html(const PurchaseFormat& p) {
                       p.lifetime_text()));
 }
 
-std::string all_designs_html(const PurchaseFormat& p) {
+std::string all_designs_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::vector<const CandidateDesign*> designs;
   for (const CandidateDesign& design : p.purchase.designs) designs.push_back(&design);
   std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
-    return std::tuple(d != p.best(), !d->is_in_comparison, !d->has_estimates(),
+    return std::tuple(d != p.best_design(), !d->was_resimulated, !d->has_estimates(),
                       d->costs.total.value);
   });
   std::string out =
@@ -241,7 +247,7 @@ std::string all_designs_html(const PurchaseFormat& p) {
                       [&](const CandidateDesign* d) { return design_row_html(p, *d); }),
                  1, 8) +
       omitted_rows_html(p, designs.size(), kMaxDesignRows);
-  if (p.best() == nullptr) return out;
+  if (p.best_design() == nullptr) return out;
   return out +
          html_tag(
              "p",
@@ -253,12 +259,13 @@ std::string all_designs_html(const PurchaseFormat& p) {
                  "범위({}). "
                  "가정의 오류는 들어 있지 않습니다.",
                  escape_html(p.purchase.currency), p.lifetime_text(),
-                 non_breaking(i18n.exact_percent(p.best()->compiled->campaign.confidence)))) +
-         cost_breakdown_html(p, *p.best()) + objectives_html(p, *p.best()) +
+                 with_non_breaking_spaces(
+                     i18n.exact_percent(p.best_design()->compiled->campaign.confidence)))) +
+         cost_breakdown_html(p, *p.best_design()) + objectives_html(p, *p.best_design()) +
          (p.is_single_design() ? "" : downtime_by_cause_chart(p));
 }
 
-std::string method_html(const PurchaseFormat& p, const std::string& command) {
+std::string methodology_html(const PurchaseReportFormatter& p, const std::string& command) {
   const Localiser& i18n = p.i18n;
   const PurchaseAnalysis& purchase = p.purchase;
   std::string rows;
@@ -272,27 +279,27 @@ std::string method_html(const PurchaseFormat& p, const std::string& command) {
   add(i18n("Runs", "실행"),
       i18n("Each of {}: {} to choose, then {} for each of {} designs. Seed {}.",
            "한 번에 {0}: 선택에 {1}회, 이어서 {3}개 안마다 {2}회. 시드 {4}.",
-           p.period_text(purchase.horizon_s), format_integer(purchase.plan_runs),
-           format_integer(purchase.comparison_runs),
-           std::ranges::count_if(purchase.designs, &CandidateDesign::is_in_comparison),
+           p.period_text(purchase.horizon_s), format_integer(purchase.plan_run_count),
+           format_integer(purchase.comparison_runs_per_design),
+           std::ranges::count_if(purchase.designs, &CandidateDesign::was_resimulated),
            purchase.seed));
   add(i18n("Confidence", "선택의 확실성"),
       purchase.is_conclusive
           ? i18n("{} against the simulation's error. Costs within {} a year count as equal.",
                  "시뮬레이션 오차에 대해 {}. 연간 {} 이내의 비용 차이는 같다고 봄.",
-                 non_breaking(i18n.exact_percent(purchase.plan_settings.confidence)),
-                 p.money(purchase.cost_tolerance))
+                 with_non_breaking_spaces(i18n.exact_percent(purchase.plan_settings.confidence)),
+                 p.rounded_money_text(purchase.cost_tolerance_per_year))
           : i18n("Not reached: the runs ended before the designs were told apart.",
                  "도달하지 못함: 안들을 가리기 전에 실행이 끝남."));
   std::size_t trials = 0;
-  for (const InputAssumption& a : purchase.assumptions) trials += a.trials.size();
+  for (const InputAssumption& a : purchase.assumptions) trials += a.sensitivity_trials.size();
   if (trials > 0) {
     add(i18n("Doubts", "가정 시험"), i18n("{} further plans, each with one value changed.",
                                           "값 하나씩을 바꾼 계획 {}번.", trials));
   }
-  if (p.best() != nullptr) {
+  if (p.best_design() != nullptr) {
     add(i18n("Digest of the design", "설계 해시"),
-        html_tag("code", p.best()->compiled->topology->input_hash));
+        html_tag("code", p.best_design()->compiled->topology->input_hash));
   }
   add(i18n("Program", "프로그램"),
       "nines " + escape_html(version()) +

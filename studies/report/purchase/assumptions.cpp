@@ -6,7 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/failure_modes.hpp"
-#include "studies/purchase/accounts.hpp"
+#include "studies/purchase/lifetime_costs.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "topologies/compiling/loads.hpp"
 #include "topologies/structure/blind_spots.hpp"
@@ -14,16 +14,16 @@
 namespace nines::report::purchase {
 namespace {
 
-std::string tipping_point_text(const PurchaseFormat& p, const InputAssumption& assumption,
+std::string tipping_point_text(const PurchaseReportFormatter& p, const InputAssumption& assumption,
                                const SensitivityTrial& trial) {
   const Localiser& i18n = p.i18n;
-  const std::string value = non_breaking(escape_html(trial.value_text));
-  const std::string heading =
-      html_tag("b", capitalise(p.assumption_name(assumption)) + ", " +
-                        non_breaking(escape_html(assumption.input.text)) + ".");
+  const std::string value = with_non_breaking_spaces(escape_html(trial.input_value_text));
+  const std::string heading = html_tag(
+      "b", capitalise(p.assumption_name(assumption)) + ", " +
+               with_non_breaking_spaces(escape_html(assumption.input.text_as_written)) + ".");
   if (p.is_single_design()) {
     return heading + i18n(" At {} the objective is {}.", " 값이 {}이면 목표 {}입니다.", value,
-                          p.trial_outcome(trial));
+                          p.sensitivity_outcome_text(trial));
   }
   if (assumption.varies_by_design) {
     return html_tag("b", capitalise(p.assumption_name(assumption)) + ".") +
@@ -31,18 +31,20 @@ std::string tipping_point_text(const PurchaseFormat& p, const InputAssumption& a
                " With {} times its value in every design (here {} instead of {}) the choice is: "
                "{}.",
                " 모든 안에서 값이 {0}배이면(여기서는 {2} 대신 {1}) 선택이 바뀝니다: {3}.",
-               format_number(trial.multiplier), value,
-               non_breaking(escape_html(assumption.input.text)), p.trial_outcome(trial));
+               format_number(trial.input_multiplier), value,
+               with_non_breaking_spaces(escape_html(assumption.input.text_as_written)),
+               p.sensitivity_outcome_text(trial));
   }
-  if (!trial.chosen)
+  if (!trial.chosen_index) {
     return heading +
            i18n(" At {} no design is enough.", " 값이 {}이면 충분한 안이 없습니다.", value);
+  }
   return heading + i18n(" At {} the choice is {}.", " 값이 {}이면 선택이 바뀝니다: {}.", value,
-                        p.trial_outcome(trial));
+                        p.sensitivity_outcome_text(trial));
 }
 
 /// Counts the failure and repair inputs by kind of source: "3 with a source, 4 without a source".
-std::string input_sources_text(const PurchaseFormat& p) {
+std::string input_citation_counts_text(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::size_t published = 0;
   std::size_t own_records = 0;
@@ -50,10 +52,10 @@ std::string input_sources_text(const PurchaseFormat& p) {
   std::size_t unsourced = 0;
   for (const InputAssumption& a : p.purchase.assumptions) {
     if (a.kind != InputAssumption::Kind::failure) continue;
-    ++(a.input.has_source_tag("own") ? own_records
-       : a.input.has_real_source()   ? published
-       : a.input.is_guess()          ? guessed
-                                     : unsourced);
+    ++(a.input.has_citation_tag("own") ? own_records
+       : a.input.cites_evidence()      ? published
+       : a.input.is_guess()            ? guessed
+                                       : unsourced);
   }
   std::vector<std::string> parts;
   if (published > 0) parts.push_back(i18n("{} with a source", "출처 있음 {}개", published));
@@ -70,8 +72,8 @@ std::string input_sources_text(const PurchaseFormat& p) {
               format_count(total, "figure"), join(parts, ", "), total);
 }
 
-/// Describes the inputs that do not change the choice, and counts decisive ones not already listed.
-std::string insensitive_inputs_text(const PurchaseFormat& p, std::size_t already_listed) {
+/// Describes inputs that do not change the choice; counts those that do, less `already_listed`.
+std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_t already_listed) {
   const Localiser& i18n = p.i18n;
   std::size_t uncertain = 0;
   std::size_t tried = 0;
@@ -81,15 +83,15 @@ std::string insensitive_inputs_text(const PurchaseFormat& p, std::size_t already
   bool has_load = false;
   for (const InputAssumption& a : p.purchase.assumptions) {
     uncertain += a.is_uncertain() ? 1 : 0;
-    tried += a.is_tested ? 1 : 0;
+    tried += a.was_sensitivity_tested ? 1 : 0;
     decisive += p.purchase.find_tipping_point(a) != nullptr ? 1 : 0;
-    if (!a.is_tested || p.purchase.find_tipping_point(a) != nullptr) continue;
-    if (!std::ranges::all_of(a.trials, &SensitivityTrial::is_conclusive))
+    if (!a.was_sensitivity_tested || p.purchase.find_tipping_point(a) != nullptr) continue;
+    if (!std::ranges::all_of(a.sensitivity_trials, &SensitivityTrial::is_conclusive))
       undecided.push_back(p.assumption_name(a));
-    has_range = has_range || a.has_range;
-    has_load = has_load || (a.kind == InputAssumption::Kind::load && !a.has_range);
+    has_range = has_range || a.has_uncertainty_range;
+    has_load = has_load || (a.kind == InputAssumption::Kind::load && !a.has_uncertainty_range);
   }
-  if (p.purchase.plan_runs == 0) return {};
+  if (p.purchase.plan_run_count == 0) return {};
   std::vector<std::string> sentences;
   if (decisive > already_listed) {
     sentences.push_back(i18n("The answer hangs on {} more: see the next page.",
@@ -123,8 +125,8 @@ std::string insensitive_inputs_text(const PurchaseFormat& p, std::size_t already
   return join(sentences, " ");
 }
 
-std::string service_hours_price_text(const PurchaseFormat& p, double price) {
-  const Settings& objectives = p.best()->compiled->topology->objectives.settings;
+std::string service_hours_downtime_price_text(const PurchaseReportFormatter& p, double price) {
+  const Settings& objectives = p.best_design()->compiled->topology->objectives.settings;
   std::string hours;
   if (objectives.has("service_hours")) {
     const Settings& service_hours = objectives.map("service_hours");
@@ -137,45 +139,49 @@ std::string service_hours_price_text(const PurchaseFormat& p, double price) {
       "중단 한 시간의 손실은 서비스 시간{1}에는 {0}이고, 그 밖에는 없습니다. 서비스 시간 중 중단은 "
       "연간 {2}입니다.",
       p.exact_money(price), hours,
-      p.duration(priced_downtime_s(reported_service(p.purchase, p.best()->assessment.estimates))));
+      p.rounded_duration_text(priced_downtime_s(
+          reported_service_estimates(p.purchase, p.best_design()->assessment.estimates))));
 }
 
-std::string downtime_price_text(const PurchaseFormat& p) {
+std::string downtime_price_text(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   const double price = p.purchase.downtime_cost_per_h.value_or(0.0);
   if (!(price > 0)) return {};
   std::string text = p.purchase.prices_service_hours_only
-                         ? service_hours_price_text(p, price)
+                         ? service_hours_downtime_price_text(p, price)
                          : i18n("An hour down costs {}, day and night.",
                                 "중단 한 시간의 손실은 밤낮없이 {}입니다.", p.exact_money(price));
-  if (!p.purchase.prices_service_hours_only && p.has_service_hours()) {
+  if (!p.purchase.prices_service_hours_only && p.has_service_hours_objective()) {
     text += i18n(" Hours outside the service hours cost as much.",
                  " 서비스 시간 밖의 중단도 같은 손실로 계산했습니다.");
   }
-  if (!p.is_decided()) return text;
-  for (const CandidateDesign* const rival : {p.design_at(p.purchase.winner_at_lower_price),
-                                             p.design_at(p.purchase.winner_at_higher_price)}) {
-    if (rival == nullptr || !rival->break_even_price || std::isinf(rival->break_even_price->high))
+  if (!p.has_conclusive_choice()) return text;
+  for (const CandidateDesign* const rival :
+       {p.design_at(p.purchase.cheapest_if_downtime_price_falls),
+        p.design_at(p.purchase.cheapest_if_downtime_price_rises)}) {
+    if (rival == nullptr || !rival->break_even_downtime_price ||
+        std::isinf(rival->break_even_downtime_price->high))
       continue;
-    const Estimate& break_even = *rival->break_even_price;
+    const Estimate& break_even = *rival->break_even_downtime_price;
     if (has_wide_interval(break_even)) {
       text += i18n(" Somewhere between {} and {}, {} becomes the cheapest.",
-                   " 손실이 {}~{} 사이에서 가장 싼 안이 바뀝니다: {}.", p.money(break_even.low),
-                   p.money(break_even.high), p.relative_name(*rival));
-    } else if (rival->extra_priced_downtime_s.value > 0) {
+                   " 손실이 {}~{} 사이에서 가장 싼 안이 바뀝니다: {}.",
+                   p.rounded_money_text(break_even.low), p.rounded_money_text(break_even.high),
+                   p.name_relative_to_best(*rival));
+    } else if (rival->priced_downtime_vs_best_s.value > 0) {
       text += i18n(" Below {} on average, {} is the cheapest.",
-                   " 평균 손실이 {} 미만이면 가장 싼 안: {}.", p.money(break_even),
-                   p.relative_name(*rival));
+                   " 평균 손실이 {} 미만이면 가장 싼 안: {}.", p.rounded_money_text(break_even),
+                   p.name_relative_to_best(*rival));
     } else {
       text += i18n(" Above {}, {} is the cheapest.", " 손실이 {}보다 크면 가장 싼 안: {}.",
-                   p.money(break_even), p.relative_name(*rival));
+                   p.rounded_money_text(break_even), p.name_relative_to_best(*rival));
     }
   }
   return text;
 }
 
 /// Returns the distinct pairs of purchase price and running cost among the design's components.
-std::set<std::pair<double, double>> price_list(const CandidateDesign& design) {
+std::set<std::pair<double, double>> distinct_component_prices(const CandidateDesign& design) {
   std::set<std::pair<double, double>> prices;
   for (const TopologyComponent& component : design.compiled->topology->components) {
     if (!component.settings->has("cost")) continue;
@@ -185,28 +191,31 @@ std::set<std::pair<double, double>> price_list(const CandidateDesign& design) {
   return prices;
 }
 
-/// Says how far the chosen design's prices may rise, if it shares none of them with the runner-up.
-std::string price_headroom_text(const PurchaseFormat& p) {
-  const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up);
-  if (!p.is_decided() || runner_up == nullptr) return {};
-  const auto best_prices = price_list(*p.best());
+/// Says how far the chosen design's prices may rise before the runner-up becomes cheaper. Returns
+/// "" if the two designs have a component price in common, which would rise for both.
+std::string tolerable_price_rise_text(const PurchaseReportFormatter& p) {
+  const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up_index);
+  if (!p.has_conclusive_choice() || runner_up == nullptr) return {};
+  const auto best_prices = distinct_component_prices(*p.best_design());
   const auto is_shared = [&](const auto& prices) { return best_prices.contains(prices); };
-  const double headroom = runner_up->extra_cost.low / p.best()->costs.spending();
-  if (best_prices.empty() || std::ranges::any_of(price_list(*runner_up), is_shared) ||
+  const double headroom =
+      runner_up->cost_vs_best.low / p.best_design()->costs.spending_excluding_losses();
+  if (best_prices.empty() ||
+      std::ranges::any_of(distinct_component_prices(*runner_up), is_shared) ||
       !(headroom >= 0.01 && headroom <= 1)) {
     return {};
   }
   return p.i18n("With its own prices up to {} higher, the choice still costs less than {}.",
                 "이 안의 가격이 {}까지 올라도 다음으로 싼 안({})보다 쌉니다.",
-                non_breaking(p.i18n.rounded_percent(std::floor(100 * headroom) / 100)),
-                p.relative_name(*runner_up));
+                with_non_breaking_spaces(p.i18n.rounded_percent(std::floor(100 * headroom) / 100)),
+                p.name_relative_to_best(*runner_up));
 }
 
-std::string horizon_caveat(const PurchaseFormat& p) {
+std::string time_horizon_caveat_text(const PurchaseReportFormatter& p) {
   const PurchaseAnalysis& purchase = p.purchase;
-  const CandidateDesign& best = *p.best();
-  if ((purchase.years_differ || purchase.horizon_s < kYear_s - 1.0) &&
-      purchase.horizon_s < purchase.lifetime_s && !purchase.currency.empty()) {
+  const CandidateDesign& best = *p.best_design();
+  if ((purchase.varies_by_year || purchase.horizon_s < kYear_s - 1.0) &&
+      purchase.horizon_s < purchase.asset_lifetime_s && !purchase.currency.empty()) {
     return html_tag("span",
                     p.i18n("Only the first {} of {} were simulated; later years may be worse.",
                            "{1} 가운데 처음 {0}만 시뮬레이션했습니다. 그 뒤는 더 나쁠 수 있습니다.",
@@ -214,20 +223,21 @@ std::string horizon_caveat(const PurchaseFormat& p) {
                     "miss");
   }
   const auto buys_later = [](const CandidateDesign& d) {
-    return d.has_estimates() && !d.compiled->system->costs.purchases.empty();
+    return d.has_estimates() && !d.compiled->system->costs.amortised_purchase_costs.empty();
   };
   const bool buys_all_upfront =
       best.costs.capital > 0 && std::ranges::none_of(purchase.designs, buys_later);
-  if (!p.is_decided() || !buys_all_upfront || !has_load_growth(*best.compiled->topology)) return {};
-  if (!purchase.first_year_choice.empty()) {
+  if (!p.has_conclusive_choice() || !buys_all_upfront || !has_load_growth(*best.compiled->topology))
+    return {};
+  if (!purchase.best_design_for_first_year.empty()) {
     return p.i18n(
         "The load grows, and all is bought on the first day for {}. For the first year alone {} "
         "would do; buying in stages was not compared.",
         "부하가 늘기 때문에 {} 동안 쓸 것을 첫날에 모두 삽니다. 첫해만 보면 {}(으)로 충분합니다. "
         "나누어 사는 안은 비교하지 않았습니다.",
         p.lifetime_text(),
-        p.design_name(
-            CandidateDesign{.assessment = {}, .factor_settings = purchase.first_year_choice}));
+        p.design_name(CandidateDesign{.assessment = {},
+                                      .factor_settings = purchase.best_design_for_first_year}));
   }
   return p.i18n("All parts of this design are paid on the first day, though the load comes later.",
                 "부하는 나중에 늘지만, 이 안은 모든 부분을 첫날에 삽니다.");
@@ -235,15 +245,16 @@ std::string horizon_caveat(const PurchaseFormat& p) {
 
 }  // namespace
 
-std::vector<std::pair<std::string, std::string>> list_omissions(const PurchaseFormat& p) {
+std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
+    const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
-  const Topology& topology = *p.best()->compiled->topology;
-  const ModelledEvents events = find_modelled_events(topology);
-  const BlindSpots blind_spots = find_blind_spots(topology);
+  const Topology& topology = *p.best_design()->compiled->topology;
+  const ModelledEventKinds events = find_modelled_event_kinds(topology);
+  const FailureModelOmissions blind_spots = find_failure_model_omissions(topology);
   std::vector<std::pair<std::string, std::string>> omissions;
   std::vector<std::string> never_fail;
-  for (const std::string& name : blind_spots.never_failing_components)
-    never_fail.push_back(escape_html(without_domain_prefix(name)));
+  for (const std::string& name : blind_spots.never_failing_infrastructure)
+    never_fail.push_back(escape_html(strip_failure_domain_prefix(name)));
   if (!never_fail.empty()) {
     const std::string names = i18n.join_names(never_fail);
     omissions.emplace_back(i18n("failures of {}", "{} 고장", names),
@@ -257,9 +268,9 @@ std::vector<std::pair<std::string, std::string>> list_omissions(const PurchaseFo
     };
     const std::vector<TableEntry>& modes = component.failure_modes();
     const bool is_excluded = events.has_scripted_faults || events.has_human_error ||
-                             contains(blind_spots.never_failing_components, component.name);
+                             contains(blind_spots.never_failing_infrastructure, component.name);
     if (!is_excluded && !modes.empty() && std::ranges::all_of(modes, never_occurs))
-      no_random_failures.push_back(escape_html(component.short_name()));
+      no_random_failures.push_back(escape_html(component.declared_name()));
   }
   if (!no_random_failures.empty()) {
     const std::string names = i18n.join_names(no_random_failures);
@@ -267,7 +278,7 @@ std::vector<std::pair<std::string, std::string>> list_omissions(const PurchaseFo
                            i18n("These parts never fail by themselves: {}.",
                                 "다음은 저절로 고장 나지 않습니다: {}.", names));
   }
-  if (blind_spots.has_no_common_cause || !blind_spots.independent_groups.empty()) {
+  if (blind_spots.has_no_common_cause || !blind_spots.groups_without_common_cause.empty()) {
     omissions.emplace_back(
         i18n("one cause that stops several parts", "여러 부분을 함께 멈추는 원인"),
         i18n("Parts that stand in for each other fail independently. Weather, power, a "
@@ -288,7 +299,7 @@ std::vector<std::pair<std::string, std::string>> list_omissions(const PurchaseFo
   return omissions;
 }
 
-ReportSection assumptions_section(const PurchaseFormat& p) {
+ReportSection assumptions_section(const PurchaseReportFormatter& p) {
   constexpr std::size_t kMaxTippingPoints = 2;
   ReportSection section{p.i18n("What this rests on", "근거")};
   std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> tipping_points;
@@ -297,17 +308,18 @@ ReportSection assumptions_section(const PurchaseFormat& p) {
       tipping_points.emplace_back(&a, trial);
   }
   std::ranges::stable_sort(tipping_points, {}, [](const auto& tipping_point) {
-    return std::fabs(std::log(tipping_point.second->multiplier));
+    return std::fabs(std::log(tipping_point.second->input_multiplier));
   });
   for (const auto& [assumption, trial] : first_n(tipping_points, kMaxTippingPoints)) {
     section.paragraphs.push_back(tipping_point_text(p, *assumption, *trial));
   }
-  std::vector<std::string> input_notes{input_sources_text(p),
+  std::vector<std::string> input_notes{input_citation_counts_text(p),
                                        insensitive_inputs_text(p, section.paragraphs.size())};
   std::erase(input_notes, "");
-  append(section.paragraphs, std::vector{join(input_notes, " "), downtime_price_text(p),
-                                         price_headroom_text(p), horizon_caveat(p)});
-  if (const auto omissions = list_omissions(p); !omissions.empty()) {
+  append(section.paragraphs,
+         std::vector{join(input_notes, " "), downtime_price_text(p), tolerable_price_rise_text(p),
+                     time_horizon_caveat_text(p)});
+  if (const auto omissions = list_unmodelled_risks(p); !omissions.empty()) {
     section.paragraphs.push_back(
         p.i18n("Left out: {}.", "넣지 않은 것: {}.",
                join(omissions, ", ", [](const auto& omission) { return omission.first; })));

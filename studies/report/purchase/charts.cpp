@@ -10,22 +10,22 @@ namespace nines::report::purchase {
 namespace {
 
 constexpr double kChartWidth = 284.0;
-constexpr double kPanelStride = 146.0;  // horizontal offset between the panels of two designs
+constexpr double kPanelOffsetX = 146.0;  // horizontal offset between the panels of two designs
 constexpr const char* kChosenColour = "#0b5573";
 constexpr const char* kOtherColour = "#8b959d";
-constexpr const char* kMissColour = "#b4451c";
-constexpr std::array kYearColours{"#c9d6dc", "#5f93a8", kMissColour};
+constexpr const char* kMissedObjectiveColour = "#b4451c";
+constexpr std::array kYearOutcomeColours{"#c9d6dc", "#5f93a8", kMissedObjectiveColour};
 
 bool boxes_overlap(const Box& a, const Box& b) {
   return a.x < b.right() && b.x < a.right() && a.y < b.bottom() && b.y < a.bottom();
 }
 
-std::string chart_label(Point at, const std::string& html, const char* anchor = "start",
-                        const char* css_class = "") {
+std::string chart_label_svg(Point at, const std::string& html, const char* anchor = "start",
+                            const char* css_class = "") {
   return svg_text(at, html, fmt::format(R"(text-anchor="{}" class="{}")", anchor, css_class));
 }
 
-std::string fill(const char* colour) { return fmt::format(R"(fill="{}")", colour); }
+std::string svg_fill_attribute(const char* colour) { return fmt::format(R"(fill="{}")", colour); }
 
 std::string figure_html(const std::string& title, const std::string& note, double height,
                         const std::string& shapes) {
@@ -36,7 +36,7 @@ std::string figure_html(const std::string& title, const std::string& note, doubl
 }
 
 /// Returns the smallest step >= `min_step` that is 1, 2 or 5 times a power of ten.
-double round_step(double min_step) {
+double round_up_tick_step(double min_step) {
   const double power = std::pow(10.0, std::floor(std::log10(min_step)));
   for (const double factor : {1.0, 2.0, 5.0}) {
     if (factor * power >= min_step) return factor * power;
@@ -45,105 +45,116 @@ double round_step(double min_step) {
 }
 
 /// Returns the best design and the runner-up, stopping at the first that has no yearly forecast.
-std::vector<const CandidateDesign*> best_and_runner_up(const PurchaseFormat& p) {
+std::vector<const CandidateDesign*> best_and_runner_up_with_forecasts(
+    const PurchaseReportFormatter& p) {
   std::vector<const CandidateDesign*> designs;
-  for (const CandidateDesign* const design : {p.best(), p.design_at(p.purchase.runner_up)}) {
-    if (design == nullptr || design->years.empty()) break;
+  for (const CandidateDesign* const design :
+       {p.best_design(), p.design_at(p.purchase.runner_up_index)}) {
+    if (design == nullptr || design->year_forecasts.empty()) break;
     designs.push_back(design);
   }
   return designs;
 }
 
-std::string panel_title(const PurchaseFormat& p, const CandidateDesign& design, double x) {
+std::string panel_title_svg(const PurchaseReportFormatter& p, const CandidateDesign& design,
+                            double x) {
   return p.is_single_design() ? ""
-                              : chart_label({x, 9}, escape_html(p.short_name(design)), "start",
-                                            &design == p.best() ? "pick" : "");
+                              : chart_label_svg({x, 9}, escape_html(p.short_design_name(design)),
+                                                "start", &design == p.best_design() ? "pick" : "");
 }
 
 /// A scatter plot of designs, with spending on the x axis and downtime on the y axis.
-class CostDowntimePlot {
+class SpendingVsDowntimePlot {
  public:
   static constexpr Box kPlotArea{40, 18, 236, 150};
 
-  CostDowntimePlot(const PurchaseFormat& p, const std::vector<const CandidateDesign*>& designs)
-      : format_(p) {
+  SpendingVsDowntimePlot(const PurchaseReportFormatter& p,
+                         const std::vector<const CandidateDesign*>& designs)
+      : formatter_(p) {
     double lowest = HUGE_VAL;
     double highest = 0.0;
     for (const CandidateDesign* const d : designs) {
-      lowest = std::min(lowest, d->costs.spending());
-      highest = std::max(highest, d->costs.spending());
+      lowest = std::min(lowest, d->costs.spending_excluding_losses());
+      highest = std::max(highest, d->costs.spending_excluding_losses());
       max_downtime_s_ = std::max(max_downtime_s_, 1.15 * d->downtime_per_year_s.value);
     }
-    if (p.purchase.downtime_budget_s.value_or(0.0) > 0)
-      max_downtime_s_ = 2 * p.purchase.downtime_budget_s.value_or(0.0);
+    if (p.purchase.yearly_downtime_budget_s.value_or(0.0) > 0)
+      max_downtime_s_ = 2 * p.purchase.yearly_downtime_budget_s.value_or(0.0);
     const double spread = std::max({highest - lowest, 0.05 * highest, 4.0});
-    spending_step_ =
-        round_step(1.2 * spread * (text_width(format_money(highest)) + 12) / kPlotArea.width);
+    spending_tick_step_ = round_up_tick_step(
+        1.2 * spread * (text_width(format_money(highest)) + 12) / kPlotArea.width);
     min_spending_ = std::max(0.0, lowest - 0.1 * spread);
     max_spending_ = highest + 0.1 * spread;
   }
 
   std::string draw_axes() {
-    const Localiser& i18n = format_.i18n;
+    const Localiser& i18n = formatter_.i18n;
     const double bottom = y_of(0);
     std::string out;
     std::string budget_label;
-    if (const std::optional<double> budget_s = format_.purchase.downtime_budget_s) {
+    if (const std::optional<double> budget_s = formatter_.purchase.yearly_downtime_budget_s) {
       const double y = y_of(*budget_s);
-      const std::string text = i18n("allowed: {}", "허용: {}", format_.exact_duration(*budget_s));
-      out +=
-          svg_rect({kPlotArea.x, kPlotArea.y, kPlotArea.width, y - kPlotArea.y}, fill("#f7e6de")) +
-          svg_rect({kPlotArea.x, y - 0.6, kPlotArea.width, 1.2}, fill(kMissColour));
-      budget_label = chart_label({kPlotArea.x + kPlotArea.width - 3, y - 4}, text, "end", "miss");
-      occupied_.push_back(
+      const std::string text =
+          i18n("allowed: {}", "허용: {}", formatter_.exact_duration(*budget_s));
+      out += svg_rect({kPlotArea.x, kPlotArea.y, kPlotArea.width, y - kPlotArea.y},
+                      svg_fill_attribute("#f7e6de")) +
+             svg_rect({kPlotArea.x, y - 0.6, kPlotArea.width, 1.2},
+                      svg_fill_attribute(kMissedObjectiveColour));
+      budget_label =
+          chart_label_svg({kPlotArea.x + kPlotArea.width - 3, y - 4}, text, "end", "miss");
+      occupied_boxes_.push_back(
           {kPlotArea.x + kPlotArea.width - text_width(text), y - 14, text_width(text), 15});
     }
     const double unit_s = max_downtime_s_ > 6 * 86400  ? 86400
                           : max_downtime_s_ > 3 * 3600 ? 3600
                           : max_downtime_s_ > 180      ? 60
                                                        : 1;
-    const double step_s = unit_s * round_step(max_downtime_s_ / unit_s / 4);
+    const double step_s = unit_s * round_up_tick_step(max_downtime_s_ / unit_s / 4);
     for (int i = 0; i * step_s <= max_downtime_s_; ++i) {
       const double y = y_of(i * step_s);
       out += svg_rect({kPlotArea.x, y, kPlotArea.width, i == 0 ? 0.9 : 0.4},
-                      fill(i == 0 ? "#1b2228" : "#cdd4d9")) +
-             chart_label({kPlotArea.x - 4, y + 3.5},
-                         i == 0 ? "0" : format_.exact_duration(i * step_s), "end", "soft");
+                      svg_fill_attribute(i == 0 ? "#1b2228" : "#cdd4d9")) +
+             chart_label_svg({kPlotArea.x - 4, y + 3.5},
+                             i == 0 ? "0" : formatter_.exact_duration(i * step_s), "end", "soft");
     }
-    for (auto i = std::llround(std::ceil(min_spending_ / spending_step_));
-         static_cast<double>(i) * spending_step_ <= max_spending_; ++i) {
-      const double amount = static_cast<double>(i) * spending_step_;
-      out += svg_rect({x_of(amount), bottom, 0.6, 4}, fill("#1b2228")) +
-             chart_label({x_of(amount), bottom + 14}, format_money(amount), "middle", "soft");
+    for (auto i = std::llround(std::ceil(min_spending_ / spending_tick_step_));
+         static_cast<double>(i) * spending_tick_step_ <= max_spending_; ++i) {
+      const double amount = static_cast<double>(i) * spending_tick_step_;
+      out += svg_rect({x_of(amount), bottom, 0.6, 4}, svg_fill_attribute("#1b2228")) +
+             chart_label_svg({x_of(amount), bottom + 14}, format_money(amount), "middle", "soft");
     }
     return out + budget_label +
-           chart_label({kPlotArea.x, 9}, i18n("Down in an average year", "연평균 중단"), "start",
-                       "soft") +
-           chart_label({kPlotArea.x + kPlotArea.width, bottom + 27},
-                       i18n("{} paid in {}", "{1} 동안 낼 돈({0})",
-                            escape_html(format_.purchase.currency), format_.lifetime_text()),
-                       "end", "soft");
+           chart_label_svg({kPlotArea.x, 9}, i18n("Down in an average year", "연평균 중단"),
+                           "start", "soft") +
+           chart_label_svg(
+               {kPlotArea.x + kPlotArea.width, bottom + 27},
+               i18n("{} paid in {}", "{1} 동안 낼 돈({0})",
+                    escape_html(formatter_.purchase.currency), formatter_.lifetime_text()),
+               "end", "soft");
   }
 
   /// Draws a design as a dot or, if its downtime is off the scale, as a triangle on the top edge.
   std::string draw_marker(const CandidateDesign& design) {
     const Point at = point_of(design);
-    const bool is_chosen = &design == format_.best() && format_.is_decided();
-    const char* const colour = is_chosen                                 ? kChosenColour
-                               : design.compliance == Compliance::misses ? kMissColour
-                                                                         : kOtherColour;
-    occupied_.push_back({at.x - 3, at.y - 3, 6, 6});
+    const bool is_chosen =
+        &design == formatter_.best_design() && formatter_.has_conclusive_choice();
+    const char* const colour = is_chosen ? kChosenColour
+                               : design.compliance == ObjectiveCompliance::misses
+                                   ? kMissedObjectiveColour
+                                   : kOtherColour;
+    occupied_boxes_.push_back({at.x - 3, at.y - 3, 6, 6});
     if (design.downtime_per_year_s.value <= max_downtime_s_)
-      return svg_circle(at, is_chosen ? 5 : 3.4, fill(colour));
-    return svg_path(fmt::format("M{:.1f} {:.1f}l4.5 8h-9z", at.x, at.y - 4), fill(colour));
+      return svg_circle(at, is_chosen ? 5 : 3.4, svg_fill_attribute(colour));
+    return svg_path(fmt::format("M{:.1f} {:.1f}l4.5 8h-9z", at.x, at.y - 4),
+                    svg_fill_attribute(colour));
   }
 
   /// Draws the design's name next to its marker. Returns "" if there is no free space.
   std::string draw_label(const CandidateDesign& design) {
     const Point at = point_of(design);
-    std::string text = escape_html(format_.short_name(design));
+    std::string text = escape_html(formatter_.short_design_name(design));
     if (design.downtime_per_year_s.value > max_downtime_s_)
-      text += ": " + format_.duration(design.downtime_per_year_s.value);
+      text += ": " + formatter_.rounded_duration_text(design.downtime_per_year_s.value);
     const double width = text_width(text);
     const double centred_x =
         std::clamp(at.x - width / 2, kPlotArea.x, std::max(kPlotArea.x, kChartWidth - width));
@@ -154,11 +165,11 @@ class CostDowntimePlot {
       const bool inside = corner.x >= kPlotArea.x && corner.x + width <= kChartWidth &&
                           corner.y >= 11 && corner.y + 12 <= y_of(0);
       if (!inside ||
-          std::ranges::any_of(occupied_, [&](const Box& b) { return boxes_overlap(b, box); }))
+          std::ranges::any_of(occupied_boxes_, [&](const Box& b) { return boxes_overlap(b, box); }))
         continue;
-      occupied_.push_back(box);
-      return chart_label({corner.x + width / 2, corner.y + 9.5}, text, "middle",
-                         &design == format_.best() ? "pick" : "");
+      occupied_boxes_.push_back(box);
+      return chart_label_svg({corner.x + width / 2, corner.y + 9.5}, text, "middle",
+                             &design == formatter_.best_design() ? "pick" : "");
     }
     return {};
   }
@@ -175,19 +186,19 @@ class CostDowntimePlot {
     return kPlotArea.y + kPlotArea.height * (1 - std::min(1.0, downtime_s / max_downtime_s_));
   }
   Point point_of(const CandidateDesign& d) const {
-    return {x_of(d.costs.spending()), y_of(d.downtime_per_year_s.value)};
+    return {x_of(d.costs.spending_excluding_losses()), y_of(d.downtime_per_year_s.value)};
   }
 
-  const PurchaseFormat& format_;
+  const PurchaseReportFormatter& formatter_;
   double max_downtime_s_ = 1.0;
   double min_spending_ = 0.0;
   double max_spending_ = 1.0;
-  double spending_step_ = 1.0;
-  std::vector<Box> occupied_;
+  double spending_tick_step_ = 1.0;
+  std::vector<Box> occupied_boxes_;
 };
 
 /// Splits 100 dots among the shares by largest remainder. A share below half a dot gets none.
-std::array<int, 3> allocate_dots(const std::array<Estimate, 3>& shares) {
+std::array<int, 3> split_100_dots_by_share(const std::array<Estimate, 3>& shares) {
   std::array<int, 3> dots{};
   for (int allocated = 0; allocated < 100; ++allocated) {
     const auto remainder = [&](std::size_t i) {
@@ -200,19 +211,20 @@ std::array<int, 3> allocate_dots(const std::array<Estimate, 3>& shares) {
   return dots;
 }
 
-std::string draw_dot_grid(const PurchaseFormat& p, const YearProbabilities& probabilities,
-                          double x) {
+std::string draw_waffle_chart(const PurchaseReportFormatter& p,
+                              const YearlyDowntimeProbabilities& probabilities, double x) {
   const Localiser& i18n = p.i18n;
-  const std::optional<double> budget_s = p.purchase.downtime_budget_s;
-  const std::array shares{probabilities.quiet, probabilities.within_budget,
+  const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s;
+  const std::array shares{probabilities.negligible, probabilities.non_negligible_within_budget,
                           probabilities.over_budget};
-  const std::array<int, 3> dots = allocate_dots(shares);
-  const std::array legend{i18n("up to {} down", "중단 {} 이하",
-                               p.exact_duration(std::min(kQuietYearDowntime_s,
-                                                         budget_s.value_or(kQuietYearDowntime_s)))),
-                          budget_s ? i18n("up to {}", "중단 {} 이하", p.exact_duration(*budget_s))
-                                   : i18n("longer", "그 이상"),
-                          i18n("more than allowed", "허용치 초과")};
+  const std::array<int, 3> dots = split_100_dots_by_share(shares);
+  const std::array legend{
+      i18n("up to {} down", "중단 {} 이하",
+           p.exact_duration(std::min(kNegligibleYearlyDowntime_s,
+                                     budget_s.value_or(kNegligibleYearlyDowntime_s)))),
+      budget_s ? i18n("up to {}", "중단 {} 이하", p.exact_duration(*budget_s))
+               : i18n("longer", "그 이상"),
+      i18n("more than allowed", "허용치 초과")};
   std::string out;
   int drawn = 0;
   double y = 61;
@@ -220,18 +232,18 @@ std::string draw_dot_grid(const PurchaseFormat& p, const YearProbabilities& prob
     for (int i = 0; i < dots.at(outcome); ++i, ++drawn) {
       const int row = drawn / 20;
       out += svg_circle({x + 3 + 6.8 * (drawn % 20), 18 + 7.0 * row}, 2.8,
-                        fill(kYearColours.at(outcome)));
+                        svg_fill_attribute(kYearOutcomeColours.at(outcome)));
     }
     if ((outcome == 2 && !budget_s) ||
-        (outcome == 1 && budget_s && *budget_s <= kQuietYearDowntime_s))
+        (outcome == 1 && budget_s && *budget_s <= kNegligibleYearlyDowntime_s))
       continue;
     const std::string upper_limit =
         fmt::format("&lt;{}", std::max(1.0, std::ceil(100 * shares.at(outcome).high)));
-    out += svg_circle({x + 3, y - 3.5}, 2.8, fill(kYearColours.at(outcome))) +
-           chart_label({x + 28, y},
-                       dots.at(outcome) > 0 ? std::to_string(dots.at(outcome)) : upper_limit, "end",
-                       "bold") +
-           chart_label({x + 32, y}, legend.at(outcome));
+    out += svg_circle({x + 3, y - 3.5}, 2.8, svg_fill_attribute(kYearOutcomeColours.at(outcome))) +
+           chart_label_svg({x + 28, y},
+                           dots.at(outcome) > 0 ? std::to_string(dots.at(outcome)) : upper_limit,
+                           "end", "bold") +
+           chart_label_svg({x + 32, y}, legend.at(outcome));
     y += 12;
   }
   return out;
@@ -239,22 +251,25 @@ std::string draw_dot_grid(const PurchaseFormat& p, const YearProbabilities& prob
 
 }  // namespace
 
-std::string cost_vs_downtime_chart(const PurchaseFormat& p) {
+std::string cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
   std::vector<const CandidateDesign*> designs;
   for (const CandidateDesign& design : p.purchase.designs) {
-    const bool is_shown = design.is_in_comparison ||
-                          (p.purchase.comparison_runs == 0 && design.assessment.is_pareto_optimal);
-    if (design.has_estimates() && (is_shown || &design == p.best())) designs.push_back(&design);
+    const bool is_shown = design.was_resimulated || (p.purchase.comparison_runs_per_design == 0 &&
+                                                     design.assessment.is_pareto_optimal);
+    if (design.has_estimates() && (is_shown || &design == p.best_design()))
+      designs.push_back(&design);
   }
   if (designs.size() < 2) return {};
   std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
-    return std::pair(d != p.best(), std::fabs(d->costs.spending() - p.best()->costs.spending()));
+    return std::pair(d != p.best_design(),
+                     std::fabs(d->costs.spending_excluding_losses() -
+                               p.best_design()->costs.spending_excluding_losses()));
   });
-  CostDowntimePlot plot(p, designs);
+  SpendingVsDowntimePlot plot(p, designs);
   std::string shapes = plot.draw_axes();
   for (const CandidateDesign* const design : designs)
-    shapes += design == p.best() ? "" : plot.draw_marker(*design);
-  shapes += plot.draw_marker(*p.best());  // drawn last, so that it is on top
+    shapes += design == p.best_design() ? "" : plot.draw_marker(*design);
+  shapes += plot.draw_marker(*p.best_design());  // drawn last, so that it is on top
   for (const CandidateDesign* const design : designs) shapes += plot.draw_label(*design);
   const std::size_t design_count = p.purchase.designs.size();
   return figure_html(p.i18n("What it costs, and how long it is down", "비용과 중단 시간"),
@@ -264,35 +279,36 @@ std::string cost_vs_downtime_chart(const PurchaseFormat& p) {
                      198, shapes);
 }
 
-std::string year_outcomes_chart(const PurchaseFormat& p) {
+std::string yearly_downtime_odds_chart(const PurchaseReportFormatter& p) {
   std::string shapes;
   double x = 0.0;
-  for (const CandidateDesign* const design : best_and_runner_up(p)) {
-    const std::optional<YearProbabilities> probabilities =
-        design->years.at(worst_year_index(p)).probabilities;
+  for (const CandidateDesign* const design : best_and_runner_up_with_forecasts(p)) {
+    const std::optional<YearlyDowntimeProbabilities> probabilities =
+        design->year_forecasts.at(index_of_year_with_most_downtime(p)).downtime_probabilities;
     if (!probabilities) break;
-    shapes += panel_title(p, *design, x) + draw_dot_grid(p, *probabilities, x);
-    x += kPanelStride;
+    shapes += panel_title_svg(p, *design, x) + draw_waffle_chart(p, *probabilities, x);
+    x += kPanelOffsetX;
   }
   if (shapes.empty()) return {};
   const std::string title =
-      p.purchase.years_differ
+      p.purchase.varies_by_year
           ? p.i18n("How year {} turns out, 100 times", "{}년 차를 100번 겪는다면",
-                   p.spell_number(worst_year_index(p) + 1))
+                   p.spell_number(index_of_year_with_most_downtime(p) + 1))
           : p.i18n("How 100 years turn out", "100년을 겪는다면");
   return figure_html(title, p.i18n("One dot is one possible year", "점 하나 = 1년"), 88, shapes);
 }
 
-std::string cost_by_year_chart(const PurchaseFormat& p) {
+std::string cost_by_year_chart(const PurchaseReportFormatter& p) {
   constexpr double kBaselineY = 108.0;
-  const std::vector<const CandidateDesign*> designs = best_and_runner_up(p);
+  const std::vector<const CandidateDesign*> designs = best_and_runner_up_with_forecasts(p);
   double max_cost = 0.0;
   for (const CandidateDesign* const design : designs) {
-    for (const PurchaseYear& year : design->years)
-      max_cost = std::max(max_cost, year.spending + year.losses);
+    for (const YearForecast& year : design->year_forecasts)
+      max_cost = std::max(max_cost, year.spending + year.monetary_losses);
   }
-  if (!(max_cost > 0) ||
-      std::ranges::any_of(designs, [](const CandidateDesign* d) { return d->years.size() < 2; }))
+  if (!(max_cost > 0) || std::ranges::any_of(designs, [](const CandidateDesign* d) {
+        return d->year_forecasts.size() < 2;
+      }))
     return {};
   std::string shapes =
       R"svg(<defs><pattern id="expected" width="4" height="4" patternUnits="userSpaceOnUse" )svg"
@@ -300,30 +316,33 @@ std::string cost_by_year_chart(const PurchaseFormat& p) {
       R"svg(<rect width="1.4" height="4" fill="#b4451c"/></pattern></defs>)svg";
   double x = 0.0;
   for (const CandidateDesign* const design : designs) {
-    const std::vector<PurchaseYear>& years = design->years;
+    const std::vector<YearForecast>& years = design->year_forecasts;
     const double slot_width = 132.0 / static_cast<double>(years.size());
     const auto bar_height = [&](double amount) { return 82.0 * std::max(0.0, amount) / max_cost; };
     for (std::size_t y = 0; y < years.size(); ++y) {
       const double left = x + slot_width * static_cast<double>(y);
       const double spending_height = bar_height(years[y].spending);
-      const double top = kBaselineY - spending_height - bar_height(years[y].losses);
-      shapes += svg_rect({left, kBaselineY - spending_height, 0.78 * slot_width, spending_height},
-                         fill(design == p.best() ? kChosenColour : kOtherColour)) +
-                svg_rect({left, top, 0.78 * slot_width, bar_height(years[y].losses)},
-                         fill("url(#expected)"));
+      const double top = kBaselineY - spending_height - bar_height(years[y].monetary_losses);
+      shapes +=
+          svg_rect({left, kBaselineY - spending_height, 0.78 * slot_width, spending_height},
+                   svg_fill_attribute(design == p.best_design() ? kChosenColour : kOtherColour)) +
+          svg_rect({left, top, 0.78 * slot_width, bar_height(years[y].monetary_losses)},
+                   svg_fill_attribute("url(#expected)"));
       if (y > 0 && y + 1 < years.size()) continue;
       // The label is wider than its bar, so it must also clear the neighbouring bar.
-      const PurchaseYear& neighbour = years[y == 0 ? 1 : y - 1];
+      const YearForecast& neighbour = years[y == 0 ? 1 : y - 1];
       const double label_y =
-          std::min(top, kBaselineY - bar_height(neighbour.spending + neighbour.losses)) - 3;
-      shapes += chart_label({y == 0 ? left : left + 0.78 * slot_width, label_y},
-                            format_significant(years[y].spending + years[y].losses, 3),
-                            y == 0 ? "start" : "end") +
-                chart_label({left + 0.39 * slot_width, kBaselineY + 11}, std::to_string(y + 1),
-                            "middle", "soft");
+          std::min(top, kBaselineY - bar_height(neighbour.spending + neighbour.monetary_losses)) -
+          3;
+      shapes += chart_label_svg({y == 0 ? left : left + 0.78 * slot_width, label_y},
+                                format_significant(years[y].spending + years[y].monetary_losses, 3),
+                                y == 0 ? "start" : "end") +
+                chart_label_svg({left + 0.39 * slot_width, kBaselineY + 11}, std::to_string(y + 1),
+                                "middle", "soft");
     }
-    shapes += panel_title(p, *design, x) + svg_rect({x, kBaselineY, 132, 0.8}, fill("#1b2228"));
-    x += kPanelStride;
+    shapes += panel_title_svg(p, *design, x) +
+              svg_rect({x, kBaselineY, 132, 0.8}, svg_fill_attribute("#1b2228"));
+    x += kPanelOffsetX;
   }
   return figure_html(
       p.i18n("Cost by year, {}", "연도별 비용({})", escape_html(p.purchase.currency)),
@@ -333,27 +352,28 @@ std::string cost_by_year_chart(const PurchaseFormat& p) {
       122, shapes);
 }
 
-std::string downtime_by_cause_chart(const PurchaseFormat& p) {
-  const std::vector<LabelledCause> causes = causes_of_best_design(p);
+std::string downtime_by_cause_chart(const PurchaseReportFormatter& p) {
+  const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
   std::string shapes;
   double y = 0.0;
   double rest = 1.0;
   const auto add_bar = [&](const std::string& text, double share) {
     const double width = 240 * share;
-    shapes += chart_label({0, y + 10}, escape_html(truncate_text(text, 48))) +
-              svg_rect({0, y + 14, width, 8}, fill(kOtherColour)) +
-              chart_label({width + 4, y + 22}, escape_html(p.i18n.rounded_percent(share)), "start",
-                          "bold");
+    shapes += chart_label_svg({0, y + 10}, escape_html(truncate_text(text, 48))) +
+              svg_rect({0, y + 14, width, 8}, svg_fill_attribute(kOtherColour)) +
+              chart_label_svg({width + 4, y + 22}, escape_html(p.i18n.rounded_percent(share)),
+                              "start", "bold");
     y += 27;
     rest -= share;
   };
-  for (const LabelledCause& cause : first_n(causes, 5)) {
+  for (const LabelledDowntimeCause& cause : first_n(causes, 5)) {
     if (cause.share.value >= 0.005) add_bar(cause.label, cause.share.value);
   }
   if (!shapes.empty() && rest >= 0.05) add_bar(p.i18n("all other causes", "그 밖의 원인"), rest);
   if (shapes.empty()) return {};
   return figure_html(p.i18n("Downtime by cause", "원인별 중단 시간"),
-                     p.is_single_design() ? "" : capitalise(p.design_name(*p.best())), y, shapes);
+                     p.is_single_design() ? "" : capitalise(p.design_name(*p.best_design())), y,
+                     shapes);
 }
 
 }  // namespace nines::report::purchase

@@ -11,8 +11,8 @@ namespace nines::report::purchase {
 namespace {
 
 /// Describes how often an RTO or RPO is violated: "violated in 7 of 100 cases".
-std::string violations_text(const PurchaseFormat& p, const ObjectiveResult& o) {
-  const std::string violations = p.out_of_100(
+std::string violation_frequency_text(const PurchaseReportFormatter& p, const ObjectiveResult& o) {
+  const std::string violations = p.cases_in_100_text(
       map_decreasing(o.share_met().value_or(Estimate{}), [](double met) { return 1.0 - met; }));
   return o.share_of_lifetimes_met
              ? p.i18n("violated in {} of 100 periods of {}", "{1}을 100번 겪으면 그중 {0} 위반",
@@ -35,77 +35,81 @@ std::string key_figure_html(const std::string& caption, const std::string& value
 
 /// Formats the total cost. A nearly exact total with small losses is rounded up to four digits,
 /// since at three digits it could appear to be less than the payments shown beside it.
-std::string total_cost_text(const PurchaseFormat& p, const LifetimeCosts& c) {
+std::string total_cost_text(const PurchaseReportFormatter& p, const LifetimeCosts& c) {
   const bool is_nearly_exact = c.total.high - c.total.low < 1e-3 * c.total.value;
-  if (!is_nearly_exact || c.losses() > 0.005 * c.spending()) return p.money(c.total);
+  if (!is_nearly_exact || c.outage_and_data_loss_cost() > 0.005 * c.spending_excluding_losses())
+    return p.rounded_money_text(c.total);
   const double last_digit = std::pow(10.0, std::floor(std::log10(c.total.value)) - 3.0);
   return p.exact_money(std::ceil(c.total.value / last_digit - 1e-6) * last_digit);
 }
 
-std::string key_figures_row(const PurchaseFormat& p, const CandidateDesign& design) {
+std::string key_figures_row_html(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
   const LifetimeCosts& c = design.costs;
   const std::string downtime = key_figure_html(
-      i18n("Down in an average year", "연평균 중단"), p.duration(design.downtime_per_year_s),
-      p.purchase.downtime_budget_s
-          ? i18n("allowed: {}", "허용: {}", p.exact_duration(*p.purchase.downtime_budget_s))
-      : p.has_service_hours() || p.purchase.prices_service_hours_only
+      i18n("Down in an average year", "연평균 중단"),
+      p.rounded_duration_text(design.downtime_per_year_s),
+      p.purchase.yearly_downtime_budget_s
+          ? i18n("allowed: {}", "허용: {}", p.exact_duration(*p.purchase.yearly_downtime_budget_s))
+      : p.has_service_hours_objective() || p.purchase.prices_service_hours_only
           ? i18n("closed hours included", "서비스 시간 밖 포함")
           : i18n("no limit on this figure", "이 수치는 허용치 없음"));
   if (p.purchase.currency.empty()) return html_tag("div", downtime, "four");
   const double deferred = c.capital - c.upfront;
-  const std::string payment_note = deferred >= 0.5
-                                       ? i18n("and {} later", "이후 {} 추가", p.money(deferred))
-                                   : c.upfront > 0 ? i18n("once", "한 번")
-                                                   : i18n("nothing to buy", "구매할 것 없음");
-  const double yearly = (c.running + c.repairs.value) / p.lifetime_years();
-  const bool is_fixed = c.repairs.high == 0 && design.compiled->system->costs.accrued_costs.empty();
+  const std::string payment_note =
+      deferred >= 0.5 ? i18n("and {} later", "이후 {} 추가", p.rounded_money_text(deferred))
+      : c.upfront > 0 ? i18n("once", "한 번")
+                      : i18n("nothing to buy", "구매할 것 없음");
+  const double yearly = (c.running_costs + c.repairs.value) / p.lifetime_years();
+  const bool is_fixed =
+      c.repairs.high == 0 && design.compiled->system->costs.scaled_member_running_costs.empty();
   const std::string purpose =
       c.repairs.value > 0 ? i18n("to run and repair", "운영비와 수리비") : i18n("to run", "운영비");
-  const Estimate losses{c.losses(), c.downtime.low + c.failed_requests.low + c.lost_data.low,
-                        c.downtime.high + c.failed_requests.high + c.lost_data.high};
+  const Estimate losses{c.outage_and_data_loss_cost(),
+                        c.downtime.low + c.failed_requests.low + c.data_loss_cost.low,
+                        c.downtime.high + c.failed_requests.high + c.data_loss_cost.high};
   return html_tag(
       "div",
       key_figure_html(i18n("To pay now", "지금 낼 돈"), p.exact_money(c.upfront), payment_note) +
           key_figure_html(i18n("To pay each year", "해마다 낼 돈"),
-                          is_fixed ? p.exact_money(yearly) : p.money(yearly),
-                          p.purchase.years_differ && !is_fixed
+                          is_fixed ? p.exact_money(yearly) : p.rounded_money_text(yearly),
+                          p.purchase.varies_by_year && !is_fixed
                               ? i18n("{}, on average", "{}(평균)", purpose)
                               : purpose) +
           key_figure_html(
               capitalise(i18n("{} in all", "{} 합계", p.lifetime_text())), total_cost_text(p, c),
               p.has_priced_losses() ? i18n("{} of it lost by {}", "그중 {1} 손실 {0}",
-                                           p.money(losses), p.priced_losses_text())
+                                           p.rounded_money_text(losses), p.priced_loss_kinds_text())
                                     : i18n("downtime has no price here", "중단 손실은 넣지 않음")) +
           downtime,
       "four");
 }
 
 /// Returns the sentences that list the objectives which the design meets.
-std::vector<std::string> objective_sentences(const PurchaseFormat& p,
-                                             const CandidateDesign& design) {
+std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& p,
+                                                 const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
   std::vector<std::string> sentences;
-  if (const std::optional<double> budget_s = p.purchase.downtime_budget_s) {
+  if (const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s) {
     const std::string allowed = p.exact_duration(*budget_s);
     if (design.downtime_per_year_s.high > *budget_s) {
       sentences.push_back(i18n("It is down about as long as allowed: {} in an average year.",
                                "중단 시간은 허용치인 연평균 {}에 가깝습니다.", allowed));
-    } else if (p.availability_target().empty()) {
+    } else if (p.availability_target_text().empty()) {
       sentences.push_back(i18n("It meets the objective of at most {} down in an average year.",
                                "연평균 중단 {} 이하라는 목표를 지킵니다.", allowed));
     } else {
-      sentences.push_back(
-          i18n("It meets the objective of {}, that is at most {} down in an average year.",
-               "목표 {}, 곧 연평균 중단 {} 이하를 지킵니다.", p.availability_target(), allowed));
+      sentences.push_back(i18n(
+          "It meets the objective of {}, that is at most {} down in an average year.",
+          "목표 {}, 곧 연평균 중단 {} 이하를 지킵니다.", p.availability_target_text(), allowed));
     }
   }
   std::vector<std::string> other_objectives;
   for (const ObjectiveResult& o : design.assessment.objectives) {
-    if (!is_downtime_objective(o) || !p.purchase.downtime_budget_s) {
-      other_objectives.push_back(p.measure_label(o.measure) + " (" + p.limit_text(o) +
-                                 (!o.mean && o.share_met() ? "; " + violations_text(p, o) : "") +
-                                 ")");
+    if (!is_downtime_objective(o) || !p.purchase.yearly_downtime_budget_s) {
+      other_objectives.push_back(
+          p.measure_label(o.measure) + " (" + p.limit_text(o) +
+          (!o.mean && o.share_met() ? "; " + violation_frequency_text(p, o) : "") + ")");
     }
   }
   if (!other_objectives.empty()) {
@@ -121,48 +125,53 @@ std::vector<std::string> objective_sentences(const PurchaseFormat& p,
 }
 
 /// Adds a sentence on years that exceed the downtime budget, which an average can hide.
-void add_bad_year_sentence(const PurchaseFormat& p, const CandidateDesign& design,
-                           std::vector<std::string>& sentences) {
+void add_over_budget_year_sentence(const PurchaseReportFormatter& p, const CandidateDesign& design,
+                                   std::vector<std::string>& sentences) {
   const PurchaseAnalysis& purchase = p.purchase;
-  if (!purchase.downtime_budget_s || design.years.empty()) return;
-  const PurchaseYear& worst = design.years[worst_year_index(p)];
+  if (!purchase.yearly_downtime_budget_s || design.year_forecasts.empty()) return;
+  const YearForecast& worst = design.year_forecasts[index_of_year_with_most_downtime(p)];
   const double year_length_y =
-      purchase.horizon_s / kYear_s / static_cast<double>(design.years.size());
-  const bool years_differ = purchase.years_differ && design.years.size() > 1;
+      purchase.horizon_s / kYear_s / static_cast<double>(design.year_forecasts.size());
+  const bool years_differ = purchase.varies_by_year && design.year_forecasts.size() > 1;
   const auto bad_years =
-      static_cast<std::size_t>(std::ranges::count_if(design.years, [&](const auto& y) {
-        return years_differ && y.downtime_s.low > *purchase.downtime_budget_s * year_length_y;
+      static_cast<std::size_t>(std::ranges::count_if(design.year_forecasts, [&](const auto& y) {
+        return years_differ &&
+               y.downtime_s.low > *purchase.yearly_downtime_budget_s * year_length_y;
       }));
   if (bad_years == 1) {
-    sentences.push_back(p.i18n(
-        "Year {} alone misses it: {} down.", "다만 {}년 차에는 중단 {}(으)로 목표를 넘습니다.",
-        p.spell_number(worst_year_index(p) + 1), p.duration(worst.downtime_s)));
+    sentences.push_back(p.i18n("Year {} alone misses it: {} down.",
+                               "다만 {}년 차에는 중단 {}(으)로 목표를 넘습니다.",
+                               p.spell_number(index_of_year_with_most_downtime(p) + 1),
+                               p.rounded_duration_text(worst.downtime_s)));
   } else if (bad_years > 1) {
     sentences.push_back(p.i18n("Year {} misses it with {} down, and {} more.",
                                "다만 {}년 차(중단 {})와 다른 {}개 연도는 목표를 넘습니다.",
-                               p.spell_number(worst_year_index(p) + 1),
-                               p.duration(worst.downtime_s), p.spell_number(bad_years - 1)));
-  } else if (worst.probabilities && worst.probabilities->over_budget.low > 0.1 && !years_differ) {
-    sentences.push_back(p.i18n("{} of 100 years are worse than that.",
-                               "그보다 나쁜 해는 100년 중 {}입니다.",
-                               capitalise(p.out_of_100(worst.probabilities->over_budget))));
+                               p.spell_number(index_of_year_with_most_downtime(p) + 1),
+                               p.rounded_duration_text(worst.downtime_s),
+                               p.spell_number(bad_years - 1)));
+  } else if (worst.downtime_probabilities && worst.downtime_probabilities->over_budget.low > 0.1 &&
+             !years_differ) {
+    sentences.push_back(
+        p.i18n("{} of 100 years are worse than that.", "그보다 나쁜 해는 100년 중 {}입니다.",
+               capitalise(p.cases_in_100_text(worst.downtime_probabilities->over_budget))));
   }
 }
 
-std::string choice_reason(const PurchaseFormat& p, const CandidateDesign& chosen) {
+std::string choice_reason_text(const PurchaseReportFormatter& p, const CandidateDesign& chosen) {
   const Localiser& i18n = p.i18n;
   const std::vector<CandidateDesign>& designs = p.purchase.designs;
-  const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up);
-  const double tolerance = p.purchase.cost_tolerance * p.lifetime_years();
-  if (runner_up != nullptr && runner_up->extra_cost.value < tolerance) {
-    if (!(runner_up->extra_downtime_s.low > 0) && !(runner_up->extra_downtime_s.high < 0)) {
+  const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up_index);
+  const double tolerance = p.purchase.cost_tolerance_per_year * p.lifetime_years();
+  if (runner_up != nullptr && runner_up->cost_vs_best.value < tolerance) {
+    if (!(runner_up->downtime_vs_best_s.low > 0) && !(runner_up->downtime_vs_best_s.high < 0)) {
       return i18n("It costs about as much as {}.", "비용은 다음 안과 거의 같습니다: {}.",
-                  p.relative_name(*runner_up));
+                  p.name_relative_to_best(*runner_up));
     }
     return i18n("It costs about as much as {}, and is down {} a year instead of {}.",
                 "비용은 다른 안({0})과 거의 같고, 연간 중단은 {2} 대신 {1}입니다.",
-                p.relative_name(*runner_up), p.duration(chosen.downtime_per_year_s),
-                p.duration(runner_up->downtime_per_year_s));
+                p.name_relative_to_best(*runner_up),
+                p.rounded_duration_text(chosen.downtime_per_year_s),
+                p.rounded_duration_text(runner_up->downtime_per_year_s));
   }
   const auto is_judged = [](const CandidateDesign& d) {
     return d.has_estimates() || !d.assessment.missed_objective.empty();
@@ -172,7 +181,7 @@ std::string choice_reason(const PurchaseFormat& p, const CandidateDesign& chosen
   if (count == "1")
     return i18n("The only design that could be judged.", "평가할 수 있었던 유일한 안입니다.");
   const bool cheapest_of_all = std::ranges::none_of(designs, [&](const CandidateDesign& d) {
-    return is_judged(d) && (!d.has_estimates() || d.extra_cost.value < 0);
+    return is_judged(d) && (!d.has_estimates() || d.cost_vs_best.value < 0);
   });
   const std::string losses_note =
       p.has_priced_losses() ? i18n(", losses included", "손실까지 합친 ") : "";
@@ -184,27 +193,27 @@ std::string choice_reason(const PurchaseFormat& p, const CandidateDesign& chosen
 }
 
 /// Adds a sentence for each group that scales: its size limits, or when members must be ordered.
-void add_scaling_sentences(const PurchaseFormat& p, const CandidateDesign& design,
+void add_scaling_sentences(const PurchaseReportFormatter& p, const CandidateDesign& design,
                            std::vector<std::string>& sentences) {
   for (const TopologyGroup& group : design.compiled->topology->groups) {
     if (!group.settings.has("scaling")) continue;
     const Settings& scaling = group.settings.map("scaling");
     int min_members = static_cast<int>(scaling.number("least"));
-    const std::vector<ScalingStage> stages = scaling_stages_of(scaling, group.members.size());
+    const std::vector<MinGroupSizeStage> stages = scaling_stages_of(scaling, group.members.size());
     if (!scales_by_schedule(scaling)) {
       sentences.push_back(p.i18n(
           "In {} {} members run at least, and up to {} as the load asks.",
           "{} 구성원은 최소 {}대이고, 부하에 따라 {}대까지 늘어납니다.", escape_html(group.name),
           min_members, scaling.number_or("most", static_cast<double>(group.members.size()))));
     }
-    // List orders only if the stages alone set the size, not the load or a weekly schedule.
+    // List purchase orders only if fixed stages set the group size, not load or a weekly schedule.
     if (stages.empty() || !scales_by_schedule(scaling) || !scaling.table("schedule").empty())
       continue;
     std::string orders = p.i18n("{} now", "지금 {}대", min_members);
-    for (const ScalingStage& stage : stages) {
-      if (stage.min_members <= min_members || stage.at_s >= p.purchase.horizon_s) continue;
+    for (const MinGroupSizeStage& stage : stages) {
+      if (stage.min_members <= min_members || stage.start_s >= p.purchase.horizon_s) continue;
       orders += p.i18n(", {} more after {}", ", {1} 뒤 {0}대 추가", stage.min_members - min_members,
-                       p.period_text(stage.at_s));
+                       p.period_text(stage.start_s));
       min_members = stage.min_members;
     }
     sentences.push_back(
@@ -212,7 +221,8 @@ void add_scaling_sentences(const PurchaseFormat& p, const CandidateDesign& desig
   }
 }
 
-PurchaseConclusion recommend_design(const PurchaseFormat& p, const CandidateDesign& chosen) {
+PurchaseConclusion recommend_design(const PurchaseReportFormatter& p,
+                                    const CandidateDesign& chosen) {
   const Localiser& i18n = p.i18n;
   const std::string name = p.design_name(chosen);
   const bool needs_no_colon = chosen.factor_settings.size() == 1 &&
@@ -220,31 +230,32 @@ PurchaseConclusion recommend_design(const PurchaseFormat& p, const CandidateDesi
                                name.find(": ") != std::string::npos);
   const char* const colon = needs_no_colon ? "" : ":";
   const bool has_purchases = chosen.costs.capital > 0;
-  PurchaseConclusion conclusion{p.is_all_none(chosen) && !has_purchases
+  PurchaseConclusion conclusion{p.are_all_factors_set_to_none(chosen) && !has_purchases
                                     ? i18n("Buy nothing", "구매하지 않음")
                                 : has_purchases ? i18n("Buy{} {}", "구매: {1}", colon, name)
                                                 : i18n("Choose{} {}", "선택: {1}", colon, name),
-                                {choice_reason(p, chosen)},
-                                key_figures_row(p, chosen)};
+                                {choice_reason_text(p, chosen)},
+                                key_figures_row_html(p, chosen)};
   add_scaling_sentences(p, chosen, conclusion.sentences);
-  append(conclusion.sentences, objective_sentences(p, chosen));
-  add_bad_year_sentence(p, chosen, conclusion.sentences);
+  append(conclusion.sentences, met_objective_sentences(p, chosen));
+  add_over_budget_year_sentence(p, chosen, conclusion.sentences);
   return conclusion;
 }
 
-PurchaseConclusion conclude_none_feasible(const PurchaseFormat& p, const CandidateDesign& nearest) {
+PurchaseConclusion conclude_none_feasible(const PurchaseReportFormatter& p,
+                                          const CandidateDesign& nearest) {
   const Localiser& i18n = p.i18n;
   const PurchaseAnalysis& purchase = p.purchase;
   PurchaseConclusion conclusion{i18n("None of the {} designs is enough", "{}개 안 모두 목표 미달",
                                      format_integer(purchase.designs.size())),
                                 {},
-                                key_figures_row(p, nearest)};
-  if (purchase.downtime_budget_s &&
-      nearest.downtime_per_year_s.value > *purchase.downtime_budget_s) {
+                                key_figures_row_html(p, nearest)};
+  if (purchase.yearly_downtime_budget_s &&
+      nearest.downtime_per_year_s.value > *purchase.yearly_downtime_budget_s) {
     conclusion.sentences.push_back(i18n("The nearest, {}, is {}; {} are allowed.",
                                         "가장 가까운 안({}): {}. 허용치는 {}입니다.",
                                         p.design_name(nearest), yearly_downtime_text(p, nearest),
-                                        p.exact_duration(*purchase.downtime_budget_s)));
+                                        p.exact_duration(*purchase.yearly_downtime_budget_s)));
   } else {
     conclusion.sentences.push_back(i18n("The nearest, {}, misses the objective for {}.",
                                         "가장 가까운 안({})도 다음 목표에 못 미칩니다: {}.",
@@ -258,19 +269,19 @@ PurchaseConclusion conclude_none_feasible(const PurchaseFormat& p, const Candida
   return conclusion;
 }
 
-PurchaseConclusion conclude_undecided(const PurchaseFormat& p) {
+PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
   constexpr std::size_t kMaxContenders = 5;
   const Localiser& i18n = p.i18n;
   std::vector<const CandidateDesign*> contenders;
   for (const CandidateDesign& design : p.purchase.designs) {
-    if (design.has_estimates() && design.compliance != Compliance::misses)
+    if (design.has_estimates() && design.compliance != ObjectiveCompliance::misses)
       contenders.push_back(&design);
   }
   std::ranges::stable_sort(contenders, {},
                            [](const CandidateDesign* d) { return d->costs.total.value; });
   // Drop designs that cost significantly more than a design that meets the objectives.
   const auto cheapest_feasible =
-      std::ranges::find(contenders, Compliance::meets, &CandidateDesign::compliance);
+      std::ranges::find(contenders, ObjectiveCompliance::meets, &CandidateDesign::compliance);
   const double max_cost =
       cheapest_feasible == contenders.end() ? HUGE_VAL : (*cheapest_feasible)->costs.total.high;
   std::erase_if(contenders,
@@ -288,16 +299,19 @@ PurchaseConclusion conclude_undecided(const PurchaseFormat& p) {
   for (const CandidateDesign* const d : first_n(contenders, kMaxContenders)) {
     const LifetimeCosts& c = d->costs;
     rows += html_tag(
-        "tr", html_tag("td", capitalise(p.design_name(*d))) +
-                  html_tag("td", p.exact_money(c.upfront), "n") +
-                  html_tag("td", p.money((c.running + c.repairs.value) / p.lifetime_years()), "n") +
-                  html_tag("td",
-                           c.total.high > c.total.low
-                               ? format_interval(c.total,
-                                                 [](double x) { return format_significant(x, 3); })
-                               : format_significant(c.total.value, 3),
-                           "n") +
-                  html_tag("td", p.duration(d->downtime_per_year_s), "n"));
+        "tr",
+        html_tag("td", capitalise(p.design_name(*d))) +
+            html_tag("td", p.exact_money(c.upfront), "n") +
+            html_tag("td",
+                     p.rounded_money_text((c.running_costs + c.repairs.value) / p.lifetime_years()),
+                     "n") +
+            html_tag(
+                "td",
+                c.total.high > c.total.low
+                    ? format_interval(c.total, [](double x) { return format_significant(x, 3); })
+                    : format_significant(c.total.value, 3),
+                "n") +
+            html_tag("td", p.rounded_duration_text(d->downtime_per_year_s), "n"));
   }
   if (rows.empty()) return conclusion;
   conclusion.key_figures_html =
@@ -309,15 +323,16 @@ PurchaseConclusion conclude_undecided(const PurchaseFormat& p) {
   return conclusion;
 }
 
-PurchaseConclusion conclude_single_design(const PurchaseFormat& p, const CandidateDesign& design) {
+PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
+                                          const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
   const std::string downtime =
-      i18n("down {} a year", "연간 중단 {}", p.duration(design.downtime_per_year_s));
-  PurchaseConclusion conclusion{capitalise(downtime), {}, key_figures_row(p, design)};
+      i18n("down {} a year", "연간 중단 {}", p.rounded_duration_text(design.downtime_per_year_s));
+  PurchaseConclusion conclusion{capitalise(downtime), {}, key_figures_row_html(p, design)};
   const std::vector<std::string> missed = describe_missed_objectives(p, design);
-  if (const std::optional<double> budget_s = p.purchase.downtime_budget_s) {
-    const std::string goal =
-        p.availability_target().empty() ? i18n("its objective", "목표") : p.availability_target();
+  if (const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s) {
+    const std::string goal = p.availability_target_text().empty() ? i18n("its objective", "목표")
+                                                                  : p.availability_target_text();
     conclusion.headline = design.downtime_per_year_s.low > *budget_s
                               ? i18n("Misses {}: {}", "{} 미달: {}", goal, downtime)
                           : design.downtime_per_year_s.high > *budget_s
@@ -327,14 +342,15 @@ PurchaseConclusion conclude_single_design(const PurchaseFormat& p, const Candida
     conclusion.sentences.push_back(i18n("At most {} are allowed in an average year.",
                                         "연평균 중단 허용치는 {}입니다.",
                                         p.exact_duration(*budget_s)));
-    const std::optional<YearProbabilities> probabilities =
-        design.years.empty() ? std::nullopt : design.years.front().probabilities;
-    if (p.purchase.years_differ) {
-      add_bad_year_sentence(p, design, conclusion.sentences);
+    const std::optional<YearlyDowntimeProbabilities> probabilities =
+        design.year_forecasts.empty() ? std::nullopt
+                                      : design.year_forecasts.front().downtime_probabilities;
+    if (p.purchase.varies_by_year) {
+      add_over_budget_year_sentence(p, design, conclusion.sentences);
     } else if (probabilities) {
-      conclusion.sentences.push_back(i18n("{} of 100 years are worse than that.",
-                                          "그보다 나쁜 해는 100년 중 {}입니다.",
-                                          capitalise(p.out_of_100(probabilities->over_budget))));
+      conclusion.sentences.push_back(
+          i18n("{} of 100 years are worse than that.", "그보다 나쁜 해는 100년 중 {}입니다.",
+               capitalise(p.cases_in_100_text(probabilities->over_budget))));
     }
   } else if (!design.compiled->topology->has_objectives() &&
              p.purchase.plan_settings.bounds.empty()) {
@@ -349,17 +365,17 @@ PurchaseConclusion conclude_single_design(const PurchaseFormat& p, const Candida
   return conclusion;
 }
 
-PurchaseConclusion base_conclusion(const PurchaseFormat& p) {
-  const CandidateDesign* const best = p.best();
+PurchaseConclusion conclusion_without_caveats(const PurchaseReportFormatter& p) {
+  const CandidateDesign* const best = p.best_design();
   if (best == nullptr || (!p.purchase.is_conclusive && !p.is_single_design()))
     return conclude_undecided(p);
   if (p.is_single_design()) return conclude_single_design(p, *best);
-  return p.purchase.chosen ? recommend_design(p, *best) : conclude_none_feasible(p, *best);
+  return p.purchase.chosen_index ? recommend_design(p, *best) : conclude_none_feasible(p, *best);
 }
 
 }  // namespace
 
-std::vector<std::string> describe_missed_objectives(const PurchaseFormat& p,
+std::vector<std::string> describe_missed_objectives(const PurchaseReportFormatter& p,
                                                     const CandidateDesign& design) {
   std::vector<std::string> names;
   for (const ObjectiveResult& o : design.assessment.objectives) {
@@ -369,11 +385,12 @@ std::vector<std::string> describe_missed_objectives(const PurchaseFormat& p,
     if (!misses && o.measure != design.assessment.missed_objective) continue;
     std::string detail;
     if (o.mean && !is_downtime_objective(o)) {
-      detail = p.i18n(" ({} instead of {})", "({}, 목표는 {})",
-                      p.measure_value(o.measure, o.mean->value, 0.5 * (o.mean->high - o.mean->low)),
-                      p.measure_value(o.measure, o.limit, 1e-6 * o.limit));
+      detail =
+          p.i18n(" ({} instead of {})", "({}, 목표는 {})",
+                 p.measure_value_text(o.measure, o.mean->value, 0.5 * (o.mean->high - o.mean->low)),
+                 p.measure_value_text(o.measure, o.limit, 1e-6 * o.limit));
     } else if (!o.mean && met) {
-      detail = " (" + violations_text(p, o) + ")";
+      detail = " (" + violation_frequency_text(p, o) + ")";
     }
     add_unique(names, p.measure_label(o.measure) + detail);
   }
@@ -382,36 +399,39 @@ std::vector<std::string> describe_missed_objectives(const PurchaseFormat& p,
   return names;
 }
 
-std::string yearly_downtime_text(const PurchaseFormat& p, const CandidateDesign& design) {
+std::string yearly_downtime_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const bool overloaded =
-      design.assessment.overload_cause && design.compliance == Compliance::misses;
+      design.assessment.overload_cause && design.compliance == ObjectiveCompliance::misses;
   double total_downtime_s = 0.0;
-  for (const PurchaseYear& year : design.years) total_downtime_s += year.downtime_s.value;
-  for (std::size_t y = 0; y < design.years.size() && design.years.size() > 1 && &design != p.best();
+  for (const YearForecast& year : design.year_forecasts) total_downtime_s += year.downtime_s.value;
+  for (std::size_t y = 0; y < design.year_forecasts.size() && design.year_forecasts.size() > 1 &&
+                          &design != p.best_design();
        ++y) {
-    if (!(design.years[y].downtime_s.value > 0.95 * total_downtime_s)) continue;
-    const std::string time = p.duration(design.years[y].downtime_s);
+    if (!(design.year_forecasts[y].downtime_s.value > 0.95 * total_downtime_s)) continue;
+    const std::string time = p.rounded_duration_text(design.year_forecasts[y].downtime_s);
     return overloaded ? p.i18n("overloaded for {} of year {}", "{1}년 차에 과부하 {0}", time,
                                p.spell_number(y + 1))
                       : p.i18n("down for {} of year {}", "{1}년 차에 중단 {0}", time,
                                p.spell_number(y + 1));
   }
-  return overloaded
-             ? p.i18n("overloaded {} a year", "연간 과부하 {}",
-                      p.duration(design.downtime_per_year_s))
-             : p.i18n("down {} a year", "연간 중단 {}", p.duration(design.downtime_per_year_s));
+  return overloaded ? p.i18n("overloaded {} a year", "연간 과부하 {}",
+                             p.rounded_duration_text(design.downtime_per_year_s))
+                    : p.i18n("down {} a year", "연간 중단 {}",
+                             p.rounded_duration_text(design.downtime_per_year_s));
 }
 
-std::size_t worst_year_index(const PurchaseFormat& p) {
-  if (p.best() == nullptr || !p.purchase.years_differ || p.best()->years.empty()) return 0;
-  const std::vector<PurchaseYear>& years = p.best()->years;
+std::size_t index_of_year_with_most_downtime(const PurchaseReportFormatter& p) {
+  if (p.best_design() == nullptr || !p.purchase.varies_by_year ||
+      p.best_design()->year_forecasts.empty())
+    return 0;
+  const std::vector<YearForecast>& years = p.best_design()->year_forecasts;
   const auto worst =
       std::ranges::max_element(years, {}, [](const auto& y) { return y.downtime_s.value; });
   return static_cast<std::size_t>(worst - years.begin());
 }
 
-PurchaseConclusion make_conclusion(const PurchaseFormat& p) {
-  PurchaseConclusion conclusion = base_conclusion(p);
+PurchaseConclusion make_conclusion(const PurchaseReportFormatter& p) {
+  PurchaseConclusion conclusion = conclusion_without_caveats(p);
   const auto unjudged_count =
       std::ranges::count_if(p.purchase.designs, [](const CandidateDesign& d) {
         return !d.assessment.invalid_reason.empty() && d.assessment.missed_objective.empty();
@@ -424,16 +444,17 @@ PurchaseConclusion make_conclusion(const PurchaseFormat& p) {
                         unjudged_count, p.purchase.designs.size()),
                  "miss"));
   }
-  if (p.best() != nullptr && p.best()->compiled->topology->services.size() > 1) {
-    conclusion.sentences.push_back(p.i18n(
-        "Downtime on this page is that of {}, the weakest service.",
-        "이 쪽의 중단 시간은 가장 취약한 서비스({}) 기준입니다.", escape_html(p.purchase.service)));
+  if (p.best_design() != nullptr && p.best_design()->compiled->topology->services.size() > 1) {
+    conclusion.sentences.push_back(
+        p.i18n("Downtime on this page is that of {}, the weakest service.",
+               "이 쪽의 중단 시간은 가장 취약한 서비스({}) 기준입니다.",
+               escape_html(p.purchase.reported_service_name)));
   }
   std::erase(conclusion.sentences, "");
   return conclusion;
 }
 
-std::string conclusion_html(const PurchaseFormat& p) {
+std::string conclusion_html(const PurchaseReportFormatter& p) {
   const PurchaseConclusion conclusion = make_conclusion(p);
   constexpr std::size_t kMaxHeadlineWidth = 42;
   return html_tag("h1", conclusion.headline,

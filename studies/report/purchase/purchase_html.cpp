@@ -11,7 +11,7 @@ namespace purchase {
 namespace {
 
 // All rules are scoped to `.sheet`, so that a sheet can be embedded in another page.
-constexpr const char* kSheetCss = R"(
+constexpr const char* kPrintPageCss = R"(
 .sheet{--ink:#1b2228;--soft:#56616b;--rule:#cdd4d9;--pick:#0b5573;--miss:#b4451c;
 box-sizing:border-box;
 width:210mm;min-height:296mm;margin:6mm auto;padding:14mm 15mm 11mm;background:#fff;
@@ -96,7 +96,7 @@ std::string text_column_html(std::vector<ReportSection> sections, Language langu
   constexpr double kMaxLines = 35.0;
   std::erase_if(sections, [](const ReportSection& section) { return section.paragraphs.empty(); });
   for (ReportSection& section : sections) {
-    const bool may_drop = section.paragraphs.size() > section.min_paragraphs;
+    const bool may_drop = section.paragraphs.size() > section.paragraphs_kept_on_overflow;
     if (may_drop && estimate_line_count(sections, language) > kMaxLines)
       section.paragraphs.pop_back();
   }
@@ -108,8 +108,8 @@ std::string text_column_html(std::vector<ReportSection> sections, Language langu
   return html_tag("div", out, estimate_line_count(sections, language) > kMaxLines ? "dense" : "");
 }
 
-std::string reasons_html(const PurchaseFormat& p, ChartMode charts) {
-  if (p.best() == nullptr) return {};
+std::string justification_html(const PurchaseReportFormatter& p, ChartInclusion charts) {
+  if (p.best_design() == nullptr) return {};
   if (!p.purchase.is_conclusive && !p.is_single_design()) {
     return html_tag("div",
                     text_column_html({assumptions_section(p)}, p.language) +
@@ -117,26 +117,27 @@ std::string reasons_html(const PurchaseFormat& p, ChartMode charts) {
                     "two");
   }
   std::string column =
-      p.is_decided() && !p.is_single_design()
+      p.has_conclusive_choice() && !p.is_single_design()
           ? text_column_html({cheaper_designs_section(p), costlier_designs_section(p),
                               residual_risk_section(p), assumptions_section(p)},
                              p.language)
           : text_column_html({causes_section(p), improvements_section(p), residual_risk_section(p),
                               assumptions_section(p)},
                              p.language);
-  if (charts == ChartMode::without_charts) return column;
+  if (charts == ChartInclusion::without_charts) return column;
   const std::string top_chart =
       p.is_single_design() ? downtime_by_cause_chart(p) : cost_vs_downtime_chart(p);
   return html_tag(
-      "div", column + html_tag("div", top_chart + year_outcomes_chart(p) + cost_by_year_chart(p)),
+      "div",
+      column + html_tag("div", top_chart + yearly_downtime_odds_chart(p) + cost_by_year_chart(p)),
       "two");
 }
 
 /// Returns the signature block, or "" if the report reaches no conclusion that could be approved.
-std::string signature_html(const PurchaseFormat& p) {
+std::string signature_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
-  if (!p.purchase.is_conclusive || p.best() == nullptr ||
-      (!p.is_single_design() && !p.is_decided()))
+  if (!p.purchase.is_conclusive || p.best_design() == nullptr ||
+      (!p.is_single_design() && !p.has_conclusive_choice()))
     return {};
   const std::string accept_label = p.is_single_design()
                                        ? i18n("Accepted as it is", "현재대로 승인")
@@ -152,21 +153,22 @@ std::string signature_html(const PurchaseFormat& p) {
                   "sign");
 }
 
-std::string sheet_html(const PurchaseFormat& p, const std::string& content,
-                       const std::string& footer) {
+std::string printable_page_html(const PurchaseReportFormatter& p, const std::string& content,
+                                const std::string& footer) {
   return fmt::format("<section class=\"sheet\" lang=\"{}\">{}{}</section>\n", p.i18n("en", "ko"),
                      content, html_tag("div", footer, "foot"));
 }
 
-std::string first_sheet_html(const PurchaseFormat& p, ChartMode charts, const std::string& footer) {
+std::string decision_page_html(const PurchaseReportFormatter& p, ChartInclusion charts,
+                               const std::string& footer) {
   const std::string subtitle = p.is_single_design() ? p.i18n("One design, no alternative compared",
                                                              "안 하나, 비교한 대안 없음")
                                                     : escape_html(p.purchase.topology_title);
-  return sheet_html(p,
-                    html_tag("p", subtitle, "for") +
-                        html_tag("p", escape_html(p.purchase.study_title), "ask") +
-                        conclusion_html(p) + reasons_html(p, charts) + signature_html(p),
-                    footer);
+  return printable_page_html(
+      p,
+      html_tag("p", subtitle, "for") + html_tag("p", escape_html(p.purchase.study_title), "ask") +
+          conclusion_html(p) + justification_html(p, charts) + signature_html(p),
+      footer);
 }
 
 }  // namespace
@@ -174,14 +176,16 @@ std::string first_sheet_html(const PurchaseFormat& p, ChartMode charts, const st
 
 std::string purchase_html(const PurchaseAnalysis& purchase, Language language,
                           const std::string& command) {
-  const purchase::PurchaseFormat p(purchase, language);
+  const purchase::PurchaseReportFormatter p(purchase, language);
   const std::string title = escape_html(purchase.study_title);
-  std::string sheets = purchase::first_sheet_html(
-      p, ChartMode::with_charts,
+  std::string sheets = purchase::decision_page_html(
+      p, ChartInclusion::with_charts,
       p.i18n("Next pages: assumptions and sources, all designs, causes, how it was computed",
              "다음 쪽: 가정과 출처, 모든 안, 중단 원인, 계산 방법"));
-  if (p.best() != nullptr) sheets += purchase::sheet_html(p, assumptions_html(p), title);
-  sheets += purchase::sheet_html(p, all_designs_html(p) + method_html(p, command), title);
+  if (p.best_design() != nullptr)
+    sheets += purchase::printable_page_html(p, assumptions_html(p), title);
+  sheets +=
+      purchase::printable_page_html(p, all_designs_html(p) + methodology_html(p, command), title);
   return fmt::format(
       "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, "
@@ -189,14 +193,15 @@ std::string purchase_html(const PurchaseAnalysis& purchase, Language language,
       "<style>body{{margin:0}}@media "
       "screen{{body{{background:#d9dee2}}}}@page{{size:A4;margin:0}}{}</style>\n"
       "</head>\n<body>\n{}</body>\n</html>\n",
-      p.i18n("en", "ko"), title, purchase::kSheetCss, sheets);
+      p.i18n("en", "ko"), title, purchase::kPrintPageCss, sheets);
 }
 
-const char* first_page_css() { return purchase::kSheetCss; }
+const char* first_page_css() { return purchase::kPrintPageCss; }
 
-std::string first_page_html(const PurchaseAnalysis& purchase, Language language, ChartMode charts) {
-  const purchase::PurchaseFormat p(purchase, language);
-  return purchase::first_sheet_html(
+std::string first_page_html(const PurchaseAnalysis& purchase, Language language,
+                            ChartInclusion charts) {
+  const purchase::PurchaseReportFormatter p(purchase, language);
+  return purchase::decision_page_html(
       p, charts,
       p.i18n("Next pages: the figures in full, and how they were computed",
              "다음 쪽: 전체 수치와 계산 방법"));

@@ -10,33 +10,35 @@ std::string lifetime_costs_text(const PurchaseAnalysis& purchase, const Candidat
                                 const AnsiStyle& style) {
   const LifetimeCosts& c = chosen.costs;
   const std::string note =
-      chosen.is_in_comparison ? ", by " + format_count(chosen.assessment.runs, "further run") : "";
+      chosen.was_resimulated ? ", by " + format_count(chosen.assessment.runs, "further run") : "";
   std::string out = "\n" +
-                    style.bold(fmt::format("Design {} over {}", chosen.assessment.index + 1,
-                                           format_period(purchase.lifetime_s))) +
+                    style.bold(fmt::format("Design {} over {}", chosen.assessment.design_index + 1,
+                                           format_period(purchase.asset_lifetime_s))) +
                     style.faint(note) + "\n";
   const auto add = [&](const char* label, const Estimate& e, const std::string& suffix = "") {
     if (!(e.high > 0)) return;
-    out += row(label, format_money(e.value) + " " + purchase.currency +
-                          (e.high > e.low ? style.interval(e, format_money) : "") + suffix);
+    out += labelled_line(label, format_money(e.value) + " " + purchase.currency +
+                                    (e.high > e.low ? style.interval_text(e, format_money) : "") +
+                                    suffix);
   };
   add("to buy", {c.capital, c.capital, c.capital},
       c.capital - c.upfront >= 0.5 ? ", " + format_money(c.upfront) + " of it on the first day"
                                    : "");
-  add("to run", {c.running, c.running, c.running});
+  add("to run", {c.running_costs, c.running_costs, c.running_costs});
   add("to repair", c.repairs);
   add("downtime", c.downtime);
   add("failed requests", c.failed_requests);
-  add("lost data", c.lost_data);
+  add("lost data", c.data_loss_cost);
   add("in all", c.total);
-  const std::vector<PurchaseYear>& years = chosen.years;
+  const std::vector<YearForecast>& years = chosen.year_forecasts;
   if (years.size() < 2) return out;
-  if (!purchase.years_differ && c.upfront == 0)
-    return out + row("to pay by year", format_money(years[0].spending) + " each");
-  return out + row("to pay by year",
-                   purchase.years_differ
+  if (!purchase.varies_by_year && c.upfront == 0)
+    return out + labelled_line("to pay by year", format_money(years[0].spending) + " each");
+  return out + labelled_line(
+                   "to pay by year",
+                   purchase.varies_by_year
                        ? join(years, " · ",
-                              [](const PurchaseYear& y) { return format_money(y.spending); })
+                              [](const YearForecast& y) { return format_money(y.spending); })
                        : fmt::format("{} in the first, then {}", format_money(years[0].spending),
                                      format_money(years[1].spending)));
 }
@@ -44,15 +46,16 @@ std::string lifetime_costs_text(const PurchaseAnalysis& purchase, const Candidat
 std::string break_even_text(const Study& study, const PurchaseAnalysis& purchase,
                             const AnsiStyle& style) {
   std::string out;
-  for (const auto& [winner, direction] : {std::pair(purchase.winner_at_lower_price, "less"),
-                                          std::pair(purchase.winner_at_higher_price, "more")}) {
+  for (const auto& [winner, direction] :
+       {std::pair(purchase.cheapest_if_downtime_price_falls, "less"),
+        std::pair(purchase.cheapest_if_downtime_price_rises, "more")}) {
     const std::optional<Estimate> price =
-        winner ? purchase.designs[*winner].break_even_price : std::nullopt;
+        winner ? purchase.designs[*winner].break_even_downtime_price : std::nullopt;
     if (!winner || !price) continue;
-    out +=
-        row(out.empty() ? "break-even" : "",
-            fmt::format("{} is the cheapest if an hour down costs {} than {}", study.label(*winner),
-                        direction, style.estimate(*price, format_money, purchase.currency)));
+    out += labelled_line(out.empty() ? "break-even" : "",
+                         fmt::format("{} is the cheapest if an hour down costs {} than {}",
+                                     study.design_label(*winner), direction,
+                                     style.estimate_text(*price, format_money, purchase.currency)));
   }
   return out;
 }
@@ -63,18 +66,18 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
   std::size_t tried = 0;
   std::size_t uncertain = 0;
   for (const InputAssumption& a : purchase.assumptions) {
-    tried += a.is_tested ? 1 : 0;
+    tried += a.was_sensitivity_tested ? 1 : 0;
     uncertain += a.is_uncertain() ? 1 : 0;
-    for (const SensitivityTrial& trial : a.trials) {
-      if (trial.is_conclusive && trial.chosen == purchase.chosen) continue;
+    for (const SensitivityTrial& trial : a.sensitivity_trials) {
+      if (trial.is_conclusive && trial.chosen_index == purchase.chosen_index) continue;
       lines += fmt::format("  if {} is {} and not {}{}: {}\n", a.input.display_name(),
-                           trial.value_text, a.input.text,
+                           trial.input_value_text, a.input.text_as_written,
                            a.varies_by_design
                                ? fmt::format(", and {} times its value in every other design",
-                                             format_number(trial.multiplier))
+                                             format_number(trial.input_multiplier))
                                : "",
                            !trial.is_conclusive ? "undecided"
-                           : trial.chosen       ? study.label(*trial.chosen)
+                           : trial.chosen_index ? study.design_label(*trial.chosen_index)
                                                 : "no design meets the objectives");
     }
   }
@@ -90,11 +93,11 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
 Json lifetime_costs_json(const LifetimeCosts& c) {
   return {{"buy", c.capital},
           {"buy_now", c.upfront},
-          {"run", c.running},
+          {"run", c.running_costs},
           {"repairs", estimate_json(c.repairs)},
           {"downtime", estimate_json(c.downtime)},
           {"failed_requests", estimate_json(c.failed_requests)},
-          {"lost_data", estimate_json(c.lost_data)},
+          {"lost_data", estimate_json(c.data_loss_cost)},
           {"all", estimate_json(c.total)}};
 }
 
@@ -102,38 +105,38 @@ Json lifetime_costs_json(const LifetimeCosts& c) {
 
 std::string purchase_text(const Study& study, const PurchaseAnalysis& purchase,
                           const AnsiStyle& style) {
-  if (!purchase.chosen) return {};
-  return lifetime_costs_text(purchase, purchase.designs[*purchase.chosen], style) +
+  if (!purchase.chosen_index) return {};
+  return lifetime_costs_text(purchase, purchase.designs[*purchase.chosen_index], style) +
          (purchase.is_conclusive ? break_even_text(study, purchase, style) : "") +
          sensitivity_text(study, purchase, style);
 }
 
 void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
-  if (!purchase.best_design) return;
-  plan["lifetime_s"] = purchase.lifetime_s;
+  if (!purchase.chosen_or_closest_design_index) return;
+  plan["lifetime_s"] = purchase.asset_lifetime_s;
   plan["currency"] = purchase.currency;
   for (const CandidateDesign& design : purchase.designs) {
     if (!design.has_estimates()) continue;
-    Json& entry = plan["designs"].elements().at(design.assessment.index);
+    Json& entry = plan["designs"].elements().at(design.assessment.design_index);
     entry["lifetime_costs"] = lifetime_costs_json(design.costs);
-    if (design.break_even_price)
-      entry["break_even_per_hour"] = estimate_json(*design.break_even_price);
-    if (design.years.empty()) continue;
+    if (design.break_even_downtime_price)
+      entry["break_even_per_hour"] = estimate_json(*design.break_even_downtime_price);
+    if (design.year_forecasts.empty()) continue;
     entry["years"] = Json::array();
-    for (const PurchaseYear& year : design.years) {
+    for (const YearForecast& year : design.year_forecasts) {
       Json year_json = {{"paid", year.spending},
-                        {"lost", year.losses},
+                        {"lost", year.monetary_losses},
                         {"downtime_s", estimate_json(year.downtime_s)}};
       entry["years"].push_back(std::move(year_json));
     }
   }
   Json trials = Json::array();
   for (const InputAssumption& a : purchase.assumptions) {
-    for (const SensitivityTrial& trial : a.trials) {
-      Json entry = {{"path", a.input.path},
-                    {"text", a.input.text},
-                    {"tried", trial.value_text},
-                    {"chosen", trial.chosen ? Json(*trial.chosen + 1) : Json(nullptr)},
+    for (const SensitivityTrial& trial : a.sensitivity_trials) {
+      Json entry = {{"path", a.input.key_path},
+                    {"text", a.input.text_as_written},
+                    {"tried", trial.input_value_text},
+                    {"chosen", trial.chosen_index ? Json(*trial.chosen_index + 1) : Json(nullptr)},
                     {"sure", trial.is_conclusive}};
       trials.push_back(std::move(entry));
     }

@@ -5,7 +5,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/estimate/data_loss.hpp"
-#include "studies/purchase/accounts.hpp"
+#include "studies/purchase/lifetime_costs.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
@@ -13,7 +13,8 @@ namespace nines::report::purchase {
 namespace {
 
 /// Formats the mean time between events of a yearly rate: "about 50 years", "20 to 400 years".
-std::string return_period_text(const PurchaseFormat& p, const Estimate& per_year) {
+std::string mean_time_between_events_text(const PurchaseReportFormatter& p,
+                                          const Estimate& per_year) {
   const auto years = [](double rate) { return format_significant(1 / rate, rate > 0.1 ? 1 : 2); };
   if (!has_wide_interval(per_year) || std::isinf(per_year.high))
     return p.i18n("about {} years", "약 {}년", years(per_year.value));
@@ -21,13 +22,13 @@ std::string return_period_text(const PurchaseFormat& p, const Estimate& per_year
   return p.i18n("{} to {} years", "{}~{}년", years(per_year.high), years(per_year.low));
 }
 
-std::string outage_frequency_text(const PurchaseFormat& p, const ServiceEstimates& s) {
+std::string outage_frequency_text(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
   const Localiser& i18n = p.i18n;
   const double per_year = s.outages_per_year.value;
   if (s.no_downtime_seen || !(per_year > 0)) {
     if (s.downtime_per_year_s.value > 0) return {};
     const double years =
-        static_cast<double>(p.best()->assessment.runs) * p.purchase.horizon_s / kYear_s;
+        static_cast<double>(p.best_design()->assessment.runs) * p.purchase.horizon_s / kYear_s;
     return i18n("No interruption in {} simulated years.",
                 "시뮬레이션한 {}년 동안 중단이 없었습니다.", format_significant(years, 3));
   }
@@ -35,26 +36,27 @@ std::string outage_frequency_text(const PurchaseFormat& p, const ServiceEstimate
       per_year < 10 ? format_money(per_year) : format_significant(per_year, 2);
   const std::string frequency =
       per_year < 0.67 ? i18n("One interruption in {}", "{}에 한 번 끊깁니다",
-                             return_period_text(p, s.outages_per_year))
+                             mean_time_between_events_text(p, s.outages_per_year))
       : count == "1"  ? i18n("About one interruption a year", "1년에 한 번쯤 끊깁니다")
                      : i18n("About {} interruptions a year", "1년에 {}번쯤 끊깁니다", count);
   const auto& durations = s.outage_duration_quantiles_s;
   if (!durations || !std::isfinite(durations->p95.high)) return frequency + ".";
   return frequency + i18n(", nearly all over within {}.", ". 거의 모두 {} 안에 끝납니다.",
-                          p.duration(durations->p95.high));
+                          p.rounded_duration_text(durations->p95.high));
 }
 
-std::string long_outages_text(const PurchaseFormat& p, const LongOutageRisk& risk) {
+std::string long_outages_text(const PurchaseReportFormatter& p, const LongOutageRisk& risk) {
   const Localiser& i18n = p.i18n;
   const std::string limit =
       risk.threshold_s == 3600 ? i18n("an hour", "한 시간") : p.exact_duration(risk.threshold_s);
   std::vector<std::string> parts;
-  if (risk.probability_per_year)
+  if (risk.probability_per_year) {
     parts.push_back(
-        i18n("in {} of 100 years", "100년 중 {}", p.out_of_100(*risk.probability_per_year)));
+        i18n("in {} of 100 years", "100년 중 {}", p.cases_in_100_text(*risk.probability_per_year)));
+  }
   if (risk.probability_per_lifetime && (p.lifetime_years() > 1 || parts.empty())) {
     parts.push_back(i18n("in {} of 100 periods of {}", "{1}을 100번 겪으면 그중 {0}",
-                         p.out_of_100(*risk.probability_per_lifetime), p.lifetime_text()));
+                         p.cases_in_100_text(*risk.probability_per_lifetime), p.lifetime_text()));
   }
   if (parts.empty()) return {};
   return i18n("One of more than {} comes {}.", "{} 넘는 중단이 생기는 빈도: {}.", limit,
@@ -62,10 +64,11 @@ std::string long_outages_text(const PurchaseFormat& p, const LongOutageRisk& ris
 }
 
 /// Returns the name of the load surge that triggers most of the downtime, or "" if none does.
-std::string dominant_surge(const PurchaseFormat& p) {
-  const ServiceEstimates& s = reported_service(p.purchase, p.best()->assessment.estimates);
+std::string dominant_load_surge_name(const PurchaseReportFormatter& p) {
+  const ServiceEstimates& s =
+      reported_service_estimates(p.purchase, p.best_design()->assessment.estimates);
   if (s.downtime_by_cause.empty() || s.downtime_by_cause.front().share.low <= 0.5) return {};
-  for (const TopologyService& service : p.best()->compiled->topology->services) {
+  for (const TopologyService& service : p.best_design()->compiled->topology->services) {
     for (const TableEntry& surge : service.settings.table("surges")) {
       const std::string& cause = s.downtime_by_cause.front().names.front();
       if (cause.starts_with(service.name) && cause.find(surge.name.name) != std::string::npos)
@@ -75,11 +78,11 @@ std::string dominant_surge(const PurchaseFormat& p) {
   return {};
 }
 
-std::string main_causes_text(const PurchaseFormat& p) {
-  const std::vector<LabelledCause> causes = causes_of_best_design(p);
+std::string main_causes_text(const PurchaseReportFormatter& p) {
+  const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
   if (causes.empty()) return {};
   std::string first_cause = escape_html(causes.front().label);
-  if (const std::string surge = dominant_surge(p); !surge.empty()) {
+  if (const std::string surge = dominant_load_surge_name(p); !surge.empty()) {
     first_cause = p.i18n("{} brings more load than the running servers carry",
                          "{} 때 가동 중인 서버의 용량을 넘는 부하", escape_html(surge));
   }
@@ -91,14 +94,14 @@ std::string main_causes_text(const PurchaseFormat& p) {
 }
 
 /// Describes the year with the most downtime. Returns "" if all years are alike.
-std::string worst_year_text(const PurchaseFormat& p) {
+std::string worst_year_text(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
-  const std::vector<PurchaseYear>& years = p.best()->years;
-  if (!p.purchase.years_differ || years.size() < 2) return {};
-  const PurchaseYear& worst = years[worst_year_index(p)];
-  const std::string year = p.spell_number(worst_year_index(p) + 1);
+  const std::vector<YearForecast>& years = p.best_design()->year_forecasts;
+  if (!p.purchase.varies_by_year || years.size() < 2) return {};
+  const YearForecast& worst = years[index_of_year_with_most_downtime(p)];
+  const std::string year = p.spell_number(index_of_year_with_most_downtime(p) + 1);
   double other_years_s = -worst.downtime_s.value;
-  for (const PurchaseYear& other_year : years) other_years_s += other_year.downtime_s.value;
+  for (const YearForecast& other_year : years) other_years_s += other_year.downtime_s.value;
   std::vector<std::string> sentences;
   if (worst.downtime_s.low > 19 * other_years_s) {
     sentences.push_back(i18n("Nearly all of the downtime comes in year {}.",
@@ -107,23 +110,24 @@ std::string worst_year_text(const PurchaseFormat& p) {
     sentences.push_back(
         i18n("Year {} has most of the downtime.", "중단은 대부분 {}년 차에 생깁니다.", year));
   }
-  sentences.push_back(load_vs_capacity_text(p, *p.best()));
-  if (worst.probabilities && p.purchase.downtime_budget_s &&
-      worst.probabilities->over_budget.value >= 0.005) {
+  sentences.push_back(load_vs_capacity_text(p, *p.best_design()));
+  if (worst.downtime_probabilities && p.purchase.yearly_downtime_budget_s &&
+      worst.downtime_probabilities->over_budget.value >= 0.005) {
     sentences.push_back(i18n("In {} of 100 cases year {} is down longer than a year allows.",
                              "{1}년 차에 연간 허용치를 넘는 경우는 100번 중 {0}입니다.",
-                             p.out_of_100(worst.probabilities->over_budget), year));
+                             p.cases_in_100_text(worst.downtime_probabilities->over_budget), year));
   }
   std::erase(sentences, "");
   return join(sentences, " ");
 }
 
 /// Names the month in which overload begins, if that is within a year after the horizon.
-std::string overload_month_text(const PurchaseFormat& p) {
+std::string overload_start_month_text(const PurchaseReportFormatter& p) {
   const double month_s = kYear_s / 12;
   const auto last_month = static_cast<int>(std::ceil(p.purchase.horizon_s / month_s - 1e-9));
   for (int month = last_month; month <= last_month + 12; ++month) {
-    const auto bottleneck = find_bottleneck(*p.best()->compiled->topology, (month - 0.5) * month_s);
+    const auto bottleneck =
+        find_bottleneck(*p.best_design()->compiled->topology, (month - 0.5) * month_s);
     if (!bottleneck || bottleneck->load_per_s <= bottleneck->capacity_per_s) continue;
     if (month == last_month) break;
     return p.i18n("From month {} on, the load is more than this design carries.",
@@ -134,16 +138,16 @@ std::string overload_month_text(const PurchaseFormat& p) {
 
 /// True if the downtime already includes the degraded time. A plan counts overload as downtime
 /// unless `serves_at_least` is set; degraded time over twice the downtime has some other cause.
-bool degraded_time_is_counted(const PurchaseFormat& p, const ServiceEstimates& s) {
-  const auto& services = p.best()->compiled->topology->services;
+bool downtime_includes_degraded_time(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
+  const auto& services = p.best_design()->compiled->topology->services;
   const auto service = std::ranges::find(services, s.name, &TopologyService::name);
-  return p.purchase.plan_runs > 0 && service != services.end() &&
+  return p.purchase.plan_run_count > 0 && service != services.end() &&
          !service->settings.is_explicit("serves_at_least") && s.degraded_per_year_s &&
          s.degraded_per_year_s->low <= 2 * s.downtime_per_year_s.high;
 }
 
-std::string data_loss_sentence(const PurchaseFormat& p) {
-  const Estimates& estimates = p.best()->assessment.estimates;
+std::string data_loss_sentence(const PurchaseReportFormatter& p) {
+  const Estimates& estimates = p.best_design()->assessment.estimates;
   Estimate per_year{0.0, 0.0, 0.0};  // the highest rate of any service
   for (const ServiceEstimates& service : estimates.services) {
     const std::optional<Estimate> rate = service_data_loss(estimates, service).data_losses_per_year;
@@ -151,28 +155,30 @@ std::string data_loss_sentence(const PurchaseFormat& p) {
   }
   if (!(per_year.value > 0)) return {};
   return p.i18n("All copies of some data are lost once in {}.",
-                "{}에 한 번 데이터의 모든 사본이 유실됩니다.", return_period_text(p, per_year));
+                "{}에 한 번 데이터의 모든 사본이 유실됩니다.",
+                mean_time_between_events_text(p, per_year));
 }
 
 }  // namespace
 
-std::vector<LabelledCause> causes_of_best_design(const PurchaseFormat& p) {
-  const CandidateDesign& best = *p.best();
+std::vector<LabelledDowntimeCause> best_design_downtime_causes(const PurchaseReportFormatter& p) {
+  const CandidateDesign& best = *p.best_design();
   const CampaignOutcome no_outcome;  // the causes depend only on the estimates
-  const RunReport report{*best.compiled->topology, best.compiled->campaign, no_outcome,
-                         best.assessment.estimates};
+  const RunReportData report{*best.compiled->topology, best.compiled->campaign, no_outcome,
+                             best.assessment.estimates};
   const SummaryOptions options{p.language};
   return downtime_causes(make_summary_context(report, options),
-                         reported_service(p.purchase, best.assessment.estimates));
+                         reported_service_estimates(p.purchase, best.assessment.estimates));
 }
 
-std::string load_vs_capacity_text(const PurchaseFormat& p, const CandidateDesign& design) {
+std::string load_vs_capacity_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const auto at_start = find_bottleneck(*design.compiled->topology, 0.0);
   const auto at_end = find_bottleneck(*design.compiled->topology, p.purchase.horizon_s);
-  if (!at_start || !at_end || at_start->group != at_end->group) return {};
+  if (!at_start || !at_end || at_start->group_name != at_end->group_name) return {};
   const auto load = [&](double per_s) {
-    return non_breaking(format_significant(per_s, per_s < 100 ? 3 : 4) +
-                        (at_end->unit.empty() ? "/s" : " " + escape_html(at_end->unit)));
+    return with_non_breaking_spaces(
+        format_significant(per_s, per_s < 100 ? 3 : 4) +
+        (at_end->load_unit.empty() ? "/s" : " " + escape_html(at_end->load_unit)));
   };
   if (at_end->load_per_s == at_start->load_per_s) {
     if (at_end->load_per_s < at_end->capacity_per_s) return {};
@@ -184,24 +190,24 @@ std::string load_vs_capacity_text(const PurchaseFormat& p, const CandidateDesign
                 load(at_end->load_per_s), load(at_end->capacity_per_s));
 }
 
-ReportSection causes_section(const PurchaseFormat& p) {
+ReportSection causes_section(const PurchaseReportFormatter& p) {
   ReportSection section{p.i18n("What takes it down", "중단 원인")};
-  const std::vector<LabelledCause> causes = causes_of_best_design(p);
-  const Estimate& downtime_s = p.best()->downtime_per_year_s;
-  for (const LabelledCause& cause : first_n(causes, 4)) {
+  const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
+  const Estimate& downtime_s = p.best_design()->downtime_per_year_s;
+  for (const LabelledDowntimeCause& cause : first_n(causes, 4)) {
     if (cause.share.value < 0.1 && !section.paragraphs.empty()) break;
     const Estimate cause_downtime_s{cause.share.value * downtime_s.value,
                                     cause.share.low * downtime_s.low,
                                     cause.share.high * downtime_s.high};
     section.paragraphs.push_back(
         html_tag("b", capitalise(escape_html(cause.label))) +
-        p.i18n(": {} a year.", ": 연간 {}.", p.duration(cause_downtime_s)));
+        p.i18n(": {} a year.", ": 연간 {}.", p.rounded_duration_text(cause_downtime_s)));
   }
   std::vector<std::string> spofs;
-  Estimates estimates = p.best()->assessment.estimates;
-  add_single_failures(*p.best()->compiled->topology, estimates);
-  for (const std::string& name : spof_names(reported_service(p.purchase, estimates))) {
-    spofs.push_back(escape_html(without_domain_prefix(name)));
+  Estimates estimates = p.best_design()->assessment.estimates;
+  add_single_failure_analysis(*p.best_design()->compiled->topology, estimates);
+  for (const std::string& name : spof_names(reported_service_estimates(p.purchase, estimates))) {
+    spofs.push_back(escape_html(strip_failure_domain_prefix(name)));
   }
   if (!spofs.empty()) {
     section.paragraphs.push_back(p.i18n("Nothing stands in for {}.", "대신할 것이 없는 부분: {}.",
@@ -210,14 +216,14 @@ ReportSection causes_section(const PurchaseFormat& p) {
   return section;
 }
 
-ReportSection improvements_section(const PurchaseFormat& p) {
+ReportSection improvements_section(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   ReportSection section{i18n("What would help most", "가장 효과가 큰 개선"), {}, 1};
-  const std::vector<LabelledCause> causes = causes_of_best_design(p);
+  const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
   if (causes.size() < 2 || !p.is_single_design()) return section;
-  const Estimate& downtime_s = p.best()->downtime_per_year_s;
-  const std::optional<double>& budget_s = p.purchase.downtime_budget_s;
-  // Shares by cause cover all hours, so they give no savings if only service hours have a price.
+  const Estimate& downtime_s = p.best_design()->downtime_per_year_s;
+  const std::optional<double>& budget_s = p.purchase.yearly_downtime_budget_s;
+  // Show no savings if only service hours have a price: the downtime shares cover all hours.
   const double cost_per_s = p.purchase.prices_service_hours_only
                                 ? 0.0
                                 : p.purchase.downtime_cost_per_h.value_or(0.0) / 3600.0;
@@ -227,15 +233,17 @@ ReportSection improvements_section(const PurchaseFormat& p) {
     const Estimate remaining_s{(1 - share.value) * downtime_s.value,
                                (1 - share.high) * downtime_s.low,
                                (1 - share.low) * downtime_s.high};
-    std::string text = html_tag("b", i18n("Without {}", "{} 제거", escape_html(label))) +
-                       i18n(": down {} a year", ": 연간 중단 {}", p.duration(remaining_s));
-    if (budget_s && p.best()->compliance == Compliance::misses && remaining_s.high < *budget_s)
+    std::string text =
+        html_tag("b", i18n("Without {}", "{} 제거", escape_html(label))) +
+        i18n(": down {} a year", ": 연간 중단 {}", p.rounded_duration_text(remaining_s));
+    if (budget_s && p.best_design()->compliance == ObjectiveCompliance::misses &&
+        remaining_s.high < *budget_s)
       text += i18n(", within the allowance", ", 허용치 이내");
     if (cost_per_s > 0) {
       text += i18n(". That saves {} of losses a year", ". 연간 손실 {} 감소",
-                   p.money({cost_per_s * share.value * downtime_s.value,
-                            cost_per_s * share.low * downtime_s.low,
-                            cost_per_s * share.high * downtime_s.high}));
+                   p.rounded_money_text({cost_per_s * share.value * downtime_s.value,
+                                         cost_per_s * share.low * downtime_s.low,
+                                         cost_per_s * share.high * downtime_s.high}));
     }
     section.paragraphs.push_back(text + ".");
   }
@@ -246,33 +254,35 @@ ReportSection improvements_section(const PurchaseFormat& p) {
   return section;
 }
 
-ReportSection residual_risk_section(const PurchaseFormat& p) {
-  const ServiceEstimates& s = reported_service(p.purchase, p.best()->assessment.estimates);
+ReportSection residual_risk_section(const PurchaseReportFormatter& p) {
+  const ServiceEstimates& s =
+      reported_service_estimates(p.purchase, p.best_design()->assessment.estimates);
   std::vector<std::string> sentences{outage_frequency_text(p, s)};
   if (p.purchase.long_outage_risk && !s.no_downtime_seen && !sentences.front().empty()) {
     sentences.push_back(long_outages_text(p, *p.purchase.long_outage_risk));
   }
-  if (p.is_decided() && !p.is_single_design()) sentences.push_back(main_causes_text(p));
+  if (p.has_conclusive_choice() && !p.is_single_design()) sentences.push_back(main_causes_text(p));
   sentences.push_back(data_loss_sentence(p));
   if (const std::string maintenance_note =
-          unfinished_maintenance_text(p.i18n, p.best()->assessment.estimates);
+          unfinished_maintenance_text(p.i18n, p.best_design()->assessment.estimates);
       !maintenance_note.empty())
     sentences.push_back(escape_html(maintenance_note) + ".");
-  if (failed_requests_dominate(s) && s.degraded_per_year_s && !degraded_time_is_counted(p, s)) {
+  if (failed_requests_dominate(s) && s.degraded_per_year_s &&
+      !downtime_includes_degraded_time(p, s)) {
     sentences.push_back(
         p.i18n("Some requests also fail for {} a year, which does not count as downtime.",
                "그 밖에 연간 {} 동안 일부 요청이 실패하지만, 중단으로 세지 않았습니다.",
-               p.duration(*s.degraded_per_year_s)));
+               p.rounded_duration_text(*s.degraded_per_year_s)));
   }
   if (may_underestimate_downtime(s)) {
     sentences.push_back(p.i18n("Rare, long outages may be missing from these figures.",
                                "드물고 긴 중단은 이 수치에서 빠졌을 수 있습니다."));
   }
   std::erase(sentences, "");
-  ReportSection section{p.is_decided() && !p.is_single_design()
+  ReportSection section{p.has_conclusive_choice() && !p.is_single_design()
                             ? p.i18n("What remains", "남는 위험")
                             : p.i18n("What to expect", "예상되는 일"),
-                        {worst_year_text(p), join(sentences, " "), overload_month_text(p)}};
+                        {worst_year_text(p), join(sentences, " "), overload_start_month_text(p)}};
   std::erase(section.paragraphs, "");
   return section;
 }

@@ -8,7 +8,8 @@ namespace nines::report {
 
 /// Returns the page, or "" if the runs are under a year, end at the first outage or were
 /// interrupted. May simulate more years for the forecast. `topology` must be that of `report`.
-std::string run_first_page_html(const PreparedTopologyPtr& topology, const RunReport& report,
-                                Language language, ChartMode charts);
+std::string single_run_decision_page_html(const PreparedTopologyPtr& topology,
+                                          const RunReportData& report, Language language,
+                                          ChartInclusion charts);
 
 }  // namespace nines::report

@@ -12,8 +12,8 @@ namespace {
 
 using SharesByLabel = std::map<std::string, Estimate>;
 
-void add_cause(SharesByLabel& shares, const std::string& label, const Estimate& share) {
-  add_share(shares.try_emplace(label, Estimate{0.0, 0.0, 0.0}).first->second, share);
+void add_cause_share(SharesByLabel& shares, const std::string& label, const Estimate& share) {
+  add_share_to_sum(shares.try_emplace(label, Estimate{0.0, 0.0, 0.0}).first->second, share);
 }
 
 /// Returns the English and Korean phrase for a cause category or a ": reason" suffix, or null.
@@ -53,7 +53,7 @@ const TopologyGroup* smallest_group_with(const Topology& topology,
                                          const std::vector<std::string>& names) {
   const TopologyGroup* found = nullptr;
   for (const TopologyGroup& group : topology.groups) {
-    const auto is_named = [&](EntityRef member) {
+    const auto is_named = [&](ComponentOrGroupRef member) {
       return contains(names, topology.name_of(member));
     };
     if (found != nullptr && found->members.size() <= group.members.size()) continue;
@@ -64,7 +64,7 @@ const TopologyGroup* smallest_group_with(const Topology& topology,
 
 /// True if the outages that the load triggered were real overloads. Otherwise, requests merely ran
 /// into a failure that had occurred during hours with no load.
-bool was_overloaded(const ServiceEstimates& service, const CauseShare& load_share) {
+bool load_caused_real_overload(const ServiceEstimates& service, const CauseShare& load_share) {
   const auto is_overload = [](const CauseShare& set) {
     const std::string& name = set.names.front();
     return name == kLoadOnlyLabel || name.ends_with(": full") || name.ends_with(": overload");
@@ -74,35 +74,35 @@ bool was_overloaded(const ServiceEstimates& service, const CauseShare& load_shar
          (service.saturated_per_year_s && service.saturated_per_year_s->high > 0.5 * triggered_s);
 }
 
-constexpr double kMaxUnexplainedShare = 0.19;  // largest share that may be left as "other"
+constexpr double kMaxUnexplainedShare = 0.19;  // limit on the downtime share listed as "other"
 
 /// Sums shares by label, merging causes that differ only in which similar component they name.
-class GroupedShares {
+class CauseShareGrouper {
  public:
   void add(const std::string& specific_label, const std::string& general_label,
            const Estimate& share) {
-    add_cause(by_general_label_[general_label], specific_label, share);
+    add_cause_share(shares_by_general_label_[general_label], specific_label, share);
   }
-  std::vector<LabelledCause> sorted() const {
+  std::vector<LabelledDowntimeCause> sorted() const {
     SharesByLabel shares;
-    for (const auto& [general, exact] : by_general_label_) {
+    for (const auto& [general, exact] : shares_by_general_label_) {
       for (const auto& [label, share] : exact)
-        add_cause(shares, exact.size() > 1 ? general : label, share);
+        add_cause_share(shares, exact.size() > 1 ? general : label, share);
     }
-    std::vector<LabelledCause> causes;
+    std::vector<LabelledDowntimeCause> causes;
     for (const auto& [label, share] : shares) causes.push_back({label, share});
     std::ranges::stable_sort(causes, std::greater<>(),
-                             [](const LabelledCause& c) { return c.share.value; });
+                             [](const LabelledDowntimeCause& c) { return c.share.value; });
     return causes;
   }
 
  private:
-  std::map<std::string, SharesByLabel> by_general_label_;
+  std::map<std::string, SharesByLabel> shares_by_general_label_;
 };
 
-bool top_causes_suffice(const std::vector<LabelledCause>& causes) {
+bool top_causes_cover_most_downtime(const std::vector<LabelledDowntimeCause>& causes) {
   double unexplained = 1.0;
-  for (const LabelledCause& cause : first_n(causes, 4)) unexplained -= cause.share.value;
+  for (const LabelledDowntimeCause& cause : first_n(causes, 4)) unexplained -= cause.share.value;
   return unexplained < kMaxUnexplainedShare;
 }
 
@@ -113,34 +113,34 @@ std::vector<CauseShare> with_minor_shares(std::vector<CauseShare> listed,
 }
 
 /// Returns the label of a category such as maintenance, human error or load; "" for a failure mode.
-std::string category_label(const SummaryContext& context, const ServiceEstimates& service,
-                           const std::string& category) {
+std::string cause_category_label(const SummaryContext& context, const ServiceEstimates& service,
+                                 const std::string& category) {
   const auto* const phrase = find_cause_phrase(category);
   if (phrase == nullptr) return {};
   const auto load_share = std::ranges::find(service.downtime_by_category, "load",
                                             [](const CauseShare& b) { return b.names.front(); });
   const bool load_is_incidental = category == "load" && !failed_requests_dominate(service) &&
                                   load_share != service.downtime_by_category.end() &&
-                                  !was_overloaded(service, *load_share);
+                                  !load_caused_real_overload(service, *load_share);
   return load_is_incidental ? context.i18n("failures", "고장")
                             : context.i18n(phrase->first, phrase->second);
 }
 
 /// Groups the triggers of outages or failed requests by failure mode and kind of component. If the
 /// top four then explain too little, groups them by failure mode alone.
-std::vector<LabelledCause> causes_by_trigger(const SummaryContext& context,
-                                             const ServiceEstimates& service,
-                                             const std::vector<CauseShare>& causes) {
+std::vector<LabelledDowntimeCause> causes_by_trigger(const SummaryContext& context,
+                                                     const ServiceEstimates& service,
+                                                     const std::vector<CauseShare>& causes) {
   const Localiser& i18n = context.i18n;
-  const SimilarComponents similar(context.report.topology, i18n);
-  GroupedShares by_component;
-  GroupedShares by_mode;
+  const ComponentFamilyLabeller similar(context.report.topology, i18n);
+  CauseShareGrouper by_component;
+  CauseShareGrouper by_mode;
   for (const CauseShare& cause : causes) {
     const std::string& name = cause.names.front();
     const std::string component = name.substr(0, name.find('/'));
-    const std::string category_text = category_label(context, service, cause.category);
+    const std::string category_text = cause_category_label(context, service, cause.category);
     const bool is_component_failure = category_text.empty() && similar.is_component(component);
-    // `counts_as` may supply a whole phrase, such as "hangs of pods", which needs no suffix.
+    // A user-defined category may be a phrase ("hangs of pods"); append "failures" only to a word.
     const bool is_one_word = cause.category.find(' ') == std::string::npos;
     const std::string mode = !category_text.empty() ? category_text
                              : is_component_failure && is_one_word
@@ -149,26 +149,26 @@ std::vector<LabelledCause> causes_by_trigger(const SummaryContext& context,
     const auto label_for = [&](const std::string& subject) {
       return is_component_failure ? i18n("{} ({})", "{}({})", mode, subject) : mode;
     };
-    by_component.add(label_for(without_domain_prefix(component)),
+    by_component.add(label_for(strip_failure_domain_prefix(component)),
                      label_for(similar.family_label(component)), cause.share);
     by_mode.add(mode, mode, cause.share);
   }
-  const std::vector<LabelledCause> detailed = by_component.sorted();
-  return top_causes_suffice(detailed) ? detailed : by_mode.sorted();
+  const std::vector<LabelledDowntimeCause> detailed = by_component.sorted();
+  return top_causes_cover_most_downtime(detailed) ? detailed : by_mode.sorted();
 }
 
 /// Groups the cut sets that kept the service down, merging those of similar components.
-std::vector<LabelledCause> causes_by_cut_set(const SummaryContext& context,
-                                             const ServiceEstimates& service) {
+std::vector<LabelledDowntimeCause> causes_by_cut_set(const SummaryContext& context,
+                                                     const ServiceEstimates& service) {
   const Topology& topology = context.report.topology;
-  const SimilarComponents similar(topology, context.i18n);
-  GroupedShares shares;
-  constexpr std::size_t kMaxExactLabels = 200;  // exact labels are slow in a large topology
+  const ComponentFamilyLabeller similar(topology, context.i18n);
+  CauseShareGrouper shares;
+  constexpr std::size_t kMaxExactLabels = 200;  // naming each cut set is slow if there are many
   std::size_t count = 0;
   for (const CauseShare& set :
        with_minor_shares(service.downtime_by_cut_set, service.minor_shares.downtime_by_cut_set)) {
     if (set.names.empty()) continue;
-    const std::string general = similar.describe_similar_sets(set.names);
+    const std::string general = similar.describe_similar_cut_sets(set.names);
     const bool is_exact = general.empty() || ++count <= kMaxExactLabels;
     const std::string exact =
         is_exact ? describe_cut_set(topology, context.i18n, set.names) : general;
@@ -179,7 +179,7 @@ std::vector<LabelledCause> causes_by_cut_set(const SummaryContext& context,
 
 }  // namespace
 
-void add_share(Estimate& sum, const Estimate& share) {
+void add_share_to_sum(Estimate& sum, const Estimate& share) {
   sum.value = std::min(1.0, sum.value + share.value);
   sum.low = std::min(sum.value, sum.low + std::max(0.0, share.low));
   sum.high = std::min(1.0, sum.high + share.high);
@@ -190,7 +190,7 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
   const std::string& first = names.front();
   if (names.size() == 1) {
     if (first == kMisplacedRoleLabel) return i18n(kMisplacedRoleLabel, "옮겨지지 않는 역할");
-    if (first == kManySetsLabel)
+    if (first == kOtherCutSetsLabel)
       return i18n("many different failures together", "여러 고장의 겹침");
     if (first == kNoHostLabel) return i18n("waiting for a host with room", "여유 있는 호스트 대기");
     if (first == kNoMembersLabel) return i18n(kNoMembersLabel, "새 구성원 대기");
@@ -198,7 +198,7 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
     if (colon == std::string::npos) {
       return first == kLoadOnlyLabel
                  ? i18n("too much load", "과부하")
-                 : i18n("failure of {}", "{} 고장", without_domain_prefix(first));
+                 : i18n("failure of {}", "{} 고장", strip_failure_domain_prefix(first));
     }
     const auto* const phrase = find_cause_phrase(first.substr(colon));
     if (phrase == nullptr) return first;
@@ -218,29 +218,29 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
   }
   std::vector<std::string> plain_names;
   for (const std::string& name : names)
-    plain_names.push_back(without_domain_prefix(name.substr(0, name.find(": "))));
+    plain_names.push_back(strip_failure_domain_prefix(name.substr(0, name.find(": "))));
   return i18n("{} down together", "{} 동시 고장", i18n.join_names(plain_names));
 }
 
-std::vector<LabelledCause> downtime_causes(const SummaryContext& context,
-                                           const ServiceEstimates& service) {
+std::vector<LabelledDowntimeCause> downtime_causes(const SummaryContext& context,
+                                                   const ServiceEstimates& service) {
   double non_failure_share = 0.0;
   for (const CauseShare& category : service.downtime_by_category) {
-    const std::string label = category_label(context, service, category.names.front());
+    const std::string label = cause_category_label(context, service, category.names.front());
     if (!label.empty() && label != context.i18n("failures", "고장"))
       non_failure_share += category.share.value;
   }
   if (non_failure_share < 0.1) {
-    std::vector<LabelledCause> sets = causes_by_cut_set(context, service);
-    if (top_causes_suffice(sets) || service.downtime_by_cause.empty()) return sets;
+    std::vector<LabelledDowntimeCause> sets = causes_by_cut_set(context, service);
+    if (top_causes_cover_most_downtime(sets) || service.downtime_by_cause.empty()) return sets;
   }
   return causes_by_trigger(
       context, service,
       with_minor_shares(service.downtime_by_cause, service.minor_shares.downtime_by_cause));
 }
 
-std::vector<LabelledCause> leading_causes(const SummaryContext& context,
-                                          const ServiceEstimates& service) {
+std::vector<LabelledDowntimeCause> leading_causes(const SummaryContext& context,
+                                                  const ServiceEstimates& service) {
   if (!failed_requests_dominate(service)) return downtime_causes(context, service);
   return causes_by_trigger(context, service,
                            with_minor_shares(service.failed_requests_by_cause,
@@ -248,12 +248,12 @@ std::vector<LabelledCause> leading_causes(const SummaryContext& context,
 }
 
 std::string causes_text(const SummaryContext& context, const ServiceEstimates& service) {
-  constexpr std::size_t kMaxLineWidth = 80;  // exceeded if too much would stay unexplained
+  constexpr std::size_t kMaxLineWidth = 80;  // exceeded if the named causes explain too little
   constexpr std::size_t kMaxCausesNamed = 10;
-  const std::vector<LabelledCause> sorted = leading_causes(context, service);
+  const std::vector<LabelledDowntimeCause> sorted = leading_causes(context, service);
   const Localiser& i18n = context.i18n;
   if (sorted.empty()) return {};
-  const bool is_brief = context.services.size() > 1;
+  const bool is_brief = context.top_level_services.size() > 1;
   const std::string& first = sorted.front().label;
   const std::string first_share = i18n.rounded_percent(sorted.front().share.value);
   std::string text =
@@ -262,7 +262,7 @@ std::string causes_text(const SummaryContext& context, const ServiceEstimates& s
           ? i18n("{}: {} of the failed requests", "{}: 실패한 요청의 {}", first, first_share)
           : i18n("{}: {} of the downtime", "{}: 중단 시간의 {}", first, first_share);
   double unexplained = 1.0 - sorted.front().share.value;
-  for (const LabelledCause& cause : first_n(sorted, kMaxCausesNamed).subspan(1)) {
+  for (const LabelledDowntimeCause& cause : first_n(sorted, kMaxCausesNamed).subspan(1)) {
     const std::string item = cause.label + " " + i18n.rounded_percent(cause.share.value);
     const bool fits = !is_brief && cause.share.value >= 0.01 &&
                       character_count(text) + character_count(item) <= kMaxLineWidth;

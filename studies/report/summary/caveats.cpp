@@ -14,8 +14,8 @@ namespace nines::report {
 namespace {
 
 std::string warning_text(const Localiser& i18n, const SamplingWarning& warning) {
-  const std::string cause = format_cause(warning.cause_names);
-  const bool is_about_losses = nines::is_loss_measure(warning.measure_key);
+  const std::string cause = format_outage_cause(warning.cause_names);
+  const bool is_about_losses = nines::is_data_loss_measure(warning.measure_key);
   const std::string measure_name = is_about_losses ? i18n("losses", "데이터 손실")
                                    : warning.measure_key == "unavailability"
                                        ? i18n("downtime", "중단 시간")
@@ -42,7 +42,7 @@ std::string warning_text(const Localiser& i18n, const SamplingWarning& warning) 
 }
 
 /// Warns if the runs stopped early or undersampled a cause; otherwise returns "".
-std::string run_quality_warning(const SummaryContext& context) {
+std::string insufficient_sampling_warning(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const StopReason stop_reason = context.report.outcome.stop_reason;
   if (stop_reason == StopReason::interrupt)
@@ -54,19 +54,19 @@ std::string run_quality_warning(const SummaryContext& context) {
     parts.push_back(i18n("--precision was not reached", "--precision에 도달하지 못함"));
   }
   std::vector<SamplingWarning> service_warnings;
-  for (const ServiceEstimates* const s : context.services)
+  for (const ServiceEstimates* const s : context.top_level_services)
     service_warnings.insert(service_warnings.end(), s->warnings.begin(), s->warnings.end());
   if (!service_warnings.empty()) {
     parts.push_back(warning_text(i18n, service_warnings.front()));
-  } else if (std::ranges::any_of(context.services,
+  } else if (std::ranges::any_of(context.top_level_services,
                                  [](const auto* s) { return may_underestimate_downtime(*s); })) {
     parts.push_back(i18n(
         "Rare, long outages may be missing, so that the range is too narrow: simulate more runs",
         "드물고 긴 장애가 빠져 범위가 너무 좁을 수 있음: 실행 횟수를 늘리세요"));
   }
   for (const GroupEstimates& group : context.report.estimates.groups) {
-    if (warnings_of(group).empty()) continue;
-    parts.push_back(warning_text(i18n, warnings_of(group).front()));
+    if (sampling_warnings_of(group).empty()) continue;
+    parts.push_back(warning_text(i18n, sampling_warnings_of(group).front()));
     break;
   }
   return join(parts, ". ");
@@ -75,9 +75,9 @@ std::string run_quality_warning(const SummaryContext& context) {
 std::string spof_warning(const SummaryContext& context) {
   std::vector<std::string> names;
   std::set<std::string> seen;
-  for (const ServiceEstimates* const s : context.services) {
+  for (const ServiceEstimates* const s : context.top_level_services) {
     for (const std::string& name : spof_names(*s)) {
-      if (seen.insert(name).second) names.push_back(without_domain_prefix(name));
+      if (seen.insert(name).second) names.push_back(strip_failure_domain_prefix(name));
     }
   }
   if (names.empty()) return {};
@@ -86,34 +86,37 @@ std::string spof_warning(const SummaryContext& context) {
 }
 
 std::string capacity_warning(const SummaryContext& context) {
-  const auto shortfall = find_shortfall(context.report.topology, context.report.campaign.horizon_s);
+  const auto shortfall =
+      find_capacity_shortfall(context.report.topology, context.report.campaign.horizon_s);
   if (!shortfall) return {};
   const Localiser& i18n = context.i18n;
-  const std::string condition = shortfall->lost_component.empty()
-                                    ? i18n("With everything up", "모두 정상이어도")
-                                    : i18n("Without {}", "{} 없이는", shortfall->lost_component);
+  const std::string condition =
+      shortfall->failed_domain_or_member.empty()
+          ? i18n("With everything up", "모두 정상이어도")
+          : i18n("Without {}", "{} 없이는", shortfall->failed_domain_or_member);
   return i18n("{}, {} serves {} of {} requests/s", "{0} {1} 그룹이 초당 요청 {3}건 중 {2}건만 처리",
-              condition, shortfall->bottleneck.group,
+              condition, shortfall->bottleneck.group_name,
               format_number(shortfall->bottleneck.capacity_per_s),
               format_number(shortfall->bottleneck.load_per_s));
 }
 
-std::string common_cause_omission(const SummaryContext& context, const BlindSpots& blind_spots) {
+std::string unmodelled_common_causes_text(const SummaryContext& context,
+                                          const FailureModelOmissions& blind_spots) {
   const Localiser& i18n = context.i18n;
   if (blind_spots.has_no_common_cause) {
     return i18n("Common causes (rack, power, network, zone): nothing in this file fails together",
                 "공통 원인(랙, 전원, 네트워크, 존): 모든 고장을 서로 독립으로 가정");
   }
-  if (blind_spots.independent_groups.empty()) return {};
-  const TopologyGroup& first = *blind_spots.independent_groups.front();
+  if (blind_spots.groups_without_common_cause.empty()) return {};
+  const TopologyGroup& first = *blind_spots.groups_without_common_cause.front();
   std::vector<std::string> names;
-  if (blind_spots.independent_groups.size() == 1 && first.members.size() == 2) {
-    for (const EntityRef member : first.members)
+  if (blind_spots.groups_without_common_cause.size() == 1 && first.members.size() == 2) {
+    for (const ComponentOrGroupRef member : first.members)
       names.push_back(context.report.topology.name_of(member));
     return i18n("A common cause for {}: they are assumed to fail independently",
                 "{} 공통 원인: 서로 독립적으로 고장 난다고 가정", i18n.join_names(names));
   }
-  for (const TopologyGroup* const group : blind_spots.independent_groups)
+  for (const TopologyGroup* const group : blind_spots.groups_without_common_cause)
     names.push_back(group->declared_name());
   return i18n("Common causes within {}: members are assumed to fail independently",
               "{} 그룹 안의 공통 원인: 구성원이 독립적으로 고장 난다고 가정",
@@ -121,9 +124,10 @@ std::string common_cause_omission(const SummaryContext& context, const BlindSpot
 }
 
 /// Counts the inputs by kind of source: "17 figures: 3 with a source, 14 marked as guessed".
-std::string input_sources_summary(const Localiser& i18n, const std::vector<InputEffect>& inputs) {
+std::string input_citation_counts_summary(const Localiser& i18n,
+                                          const std::vector<InputSensitivity>& inputs) {
   const auto published = static_cast<std::size_t>(std::ranges::count_if(
-      inputs, [](const auto& effect) { return effect.input.has_real_source(); }));
+      inputs, [](const auto& effect) { return effect.input.cites_evidence(); }));
   const auto guessed = static_cast<std::size_t>(
       std::ranges::count_if(inputs, [](const auto& effect) { return effect.input.is_guess(); }));
   std::vector<std::string> parts;
@@ -139,23 +143,24 @@ std::string input_sources_summary(const Localiser& i18n, const std::vector<Input
 }
 
 /// Names an input in words: "server disk mttr" becomes "the repair time of server disk".
-std::string input_label(const Localiser& i18n, const InputValue& input) {
+std::string input_label(const Localiser& i18n, const NumericModelInput& input) {
   const std::string& key = input.parameter->key;
   const std::string name = input.display_name();
-  const std::string owner = name.substr(0, name.rfind(' '));
+  const std::string subject = name.substr(0, name.rfind(' '));
   if (key == "mttr" || key == "time_to_repair")
-    return i18n("the repair time of {}", "{} 수리 시간", owner);
+    return i18n("the repair time of {}", "{} 수리 시간", subject);
   const bool is_rate = key == "mttf" || key == "afr" || key == "fit" || key == "time_to_failure";
-  return is_rate ? i18n("the failure rate of {}", "{} 고장률", owner) : input.display_name();
+  return is_rate ? i18n("the failure rate of {}", "{} 고장률", subject) : input.display_name();
 }
 
 /// Names the inputs that add most uncertainty to the service with the most downtime.
-std::vector<std::string> dominant_input_labels(const SummaryContext& context,
-                                               const std::vector<InputEffect>& inputs) {
-  const ServiceUncertainty* const uncertainty = context.uncertainty_of(*context.services.front());
+std::vector<std::string> most_influential_input_labels(
+    const SummaryContext& context, const std::vector<InputSensitivity>& inputs) {
+  const ServiceUncertainty* const uncertainty =
+      context.input_uncertainty_of(*context.top_level_services.front());
   std::vector<std::string> names;
   if (uncertainty == nullptr) return names;
-  for (const std::uint32_t offset : uncertainty->dominant_inputs) {
+  for (const std::uint32_t offset : uncertainty->dominant_input_offsets) {
     const auto at = std::ranges::find(inputs, offset,
                                       [](const auto& effect) { return effect.input.span.begin; });
     if (at != inputs.end()) names.push_back(input_label(context.i18n, at->input));
@@ -165,9 +170,9 @@ std::vector<std::string> dominant_input_labels(const SummaryContext& context,
 
 }  // namespace
 
-std::string describe_scope(const SummaryContext& context) {
+std::string describe_modelled_events(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
-  const ModelledEvents events = find_modelled_events(context.report.topology);
+  const ModelledEventKinds events = find_modelled_event_kinds(context.report.topology);
   std::vector<std::string> included{i18n("failures", "고장")};
   const auto add = [&](bool is_modelled, const char* english, const char* korean) {
     if (is_modelled) included.push_back(i18n(english, korean));
@@ -175,14 +180,14 @@ std::string describe_scope(const SummaryContext& context) {
   add(events.has_bad_releases, "releases", "배포");
   add(events.has_maintenance, "planned work", "계획된 작업");
   add(events.has_human_error, "mistakes", "작업 실수");
-  add(events.has_surges, "load peaks", "부하 급증");
-  add(events.has_growth, "growth", "부하 증가");
-  add(events.has_experiments, "experiments", "실험");
+  add(events.has_traffic_surges, "load peaks", "부하 급증");
+  add(events.has_traffic_growth, "growth", "부하 증가");
+  add(events.has_chaos_experiments, "experiments", "실험");
   add(events.has_scripted_faults, "scripted faults", "지정된 고장");
   std::string text = included.size() == 1
                          ? i18n("unplanned failures only", "고장만 반영")
                          : i18n("{}", "{} 반영", i18n.join_names(included, included.size()));
-  if (context.report.is_memoryless)
+  if (context.report.uses_exponential_distributions)
     text += i18n(", all times exponential", ", 모든 시간은 지수 분포");
   if (context.report.campaign.steady_state) text += i18n(", in the steady state", ", 정상 상태");
   return text;
@@ -204,8 +209,8 @@ std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& 
 SummaryLines warning_lines(const SummaryContext& context) {
   SummaryLines lines;
   for (const std::string& text :
-       {run_quality_warning(context), spof_warning(context), capacity_warning(context),
-        assumed_placement_text(context.i18n, context.report.topology),
+       {insufficient_sampling_warning(context), spof_warning(context), capacity_warning(context),
+        assumed_rack_awareness_warning(context.i18n, context.report.topology),
         unfinished_maintenance_text(context.i18n, context.report.estimates)}) {
     if (!text.empty())
       lines.push_back({context.i18n("Warning", "경고"), text, SummaryTone::warning});
@@ -213,19 +218,19 @@ SummaryLines warning_lines(const SummaryContext& context) {
   return lines;
 }
 
-SummaryLines omission_lines(const SummaryContext& context) {
+SummaryLines unmodelled_risk_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const Topology& topology = context.report.topology;
-  const BlindSpots blind_spots = find_blind_spots(topology);
-  const ModelledEvents events = find_modelled_events(topology);
+  const FailureModelOmissions blind_spots = find_failure_model_omissions(topology);
+  const ModelledEventKinds events = find_modelled_event_kinds(topology);
   SummaryLines lines;
   const auto add = [&](const std::string& text) {
     if (!text.empty()) lines.push_back({i18n("Left out", "빠진 것"), text});
   };
-  add(common_cause_omission(context, blind_spots));
-  if (!blind_spots.never_failing_components.empty()) {
+  add(unmodelled_common_causes_text(context, blind_spots));
+  if (!blind_spots.never_failing_infrastructure.empty()) {
     add(i18n("Failures of {}: assumed never to happen", "{} 고장: 일어나지 않는다고 가정",
-             i18n.join_names(blind_spots.never_failing_components)));
+             i18n.join_names(blind_spots.never_failing_infrastructure)));
   }
   if (!events.has_bad_releases && !events.has_maintenance) {
     add(events.has_human_error
@@ -236,33 +241,33 @@ SummaryLines omission_lines(const SummaryContext& context) {
   return lines;
 }
 
-SummaryLines input_lines(const SummaryContext& context) {
+SummaryLines input_quality_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
-  const std::vector<InputEffect> inputs = list_input_effects(context.report.topology).effects;
+  const std::vector<InputSensitivity> inputs = list_inputs_to_vary(context.report.topology).effects;
   if (inputs.empty()) return {};
   const std::string label = i18n("Inputs", "입력값");
-  const auto range_count = std::ranges::count_if(inputs, &InputEffect::has_range);
-  const std::string sources = input_sources_summary(i18n, inputs);
+  const auto range_count = std::ranges::count_if(inputs, &InputSensitivity::has_uncertainty_range);
+  const std::string sources = input_citation_counts_summary(i18n, inputs);
   if (range_count == 0) {
     return {{label, i18n("{}; how wrong they may be is not counted",
                          "{}; 입력값의 오차는 위 결과에 반영되지 않음", sources)}};
   }
-  if (context.report.uncertainty == nullptr) {
+  if (context.report.input_uncertainty == nullptr) {
     return {{label,
              i18n("{}; the ranges of {} are not in this result: --input-uncertainty 60",
                   "{}; {}개의 범위는 반영되지 않음: --input-uncertainty 60", sources, range_count),
              SummaryTone::warning}};
   }
   SummaryLines lines;
-  const std::vector<std::string> dominant = dominant_input_labels(context, inputs);
-  if (context.services.size() > 1) {
+  const std::vector<std::string> dominant = most_influential_input_labels(context, inputs);
+  if (context.top_level_services.size() > 1) {
     lines.push_back(
         {label, i18n("The ranges above are 90 % ranges of the average, as the inputs are uncertain",
                      "위의 범위는 입력값의 불확실성을 반영한 평균의 90% 범위")});
     if (!dominant.empty()) {
       lines.push_back(
           {label, i18n("That of {} is wide mainly because of {}", "{} 범위의 주된 원인: {}",
-                       context.services.front()->name, i18n.join_names(dominant))});
+                       context.top_level_services.front()->name, i18n.join_names(dominant))});
     }
   } else if (!dominant.empty()) {
     lines.push_back({label, i18n("The range is wide mainly because of {}", "범위의 주된 원인: {}",

@@ -18,14 +18,16 @@ std::string nines_text(double unavailability) {
 }
 
 std::string mean_downtime_text(const SummaryContext& context, const ServiceEstimates& s) {
-  return context.i18n("{} on average, {} nines", "평균 {}, {} 나인",
-                      context.per_period(context.i18n.duration(s.downtime_per_year_s.value)),
-                      nines_text(s.unavailability.value));
+  return context.i18n(
+      "{} on average, {} nines", "평균 {}, {} 나인",
+      context.with_per_year_or_run_suffix(context.i18n.duration(s.downtime_per_year_s.value)),
+      nines_text(s.unavailability.value));
 }
 
 /// Formats the 90 % range due to input uncertainty, widened to cover the confidence interval.
-std::string uncertain_downtime_text(const SummaryContext& context, const ServiceEstimates& s,
-                                    const MeasureUncertainty& spread) {
+std::string downtime_uncertainty_range_text(const SummaryContext& context,
+                                            const ServiceEstimates& s,
+                                            const MeasureUncertainty& spread) {
   const Localiser& i18n = context.i18n;
   const double low = std::min(spread.p05, s.unavailability.low);
   const double high = std::max(spread.p95, s.unavailability.high);
@@ -33,25 +35,26 @@ std::string uncertain_downtime_text(const SummaryContext& context, const Service
   const auto range = [&](const std::string& from, const std::string& to) {
     return from == to ? from : i18n("{} … {}", "{}~{}", from, to);
   };
-  return i18n(
-      "on average {}, {} nines", "평균 {}, {} 나인",
-      context.per_period(
-          range(i18n.rough_duration(low * period_s), i18n.rough_duration(high * period_s))),
-      !is_negligible(low) ? range(nines_text(low), nines_text(high)) : "≥ " + nines_text(high));
+  return i18n("on average {}, {} nines", "평균 {}, {} 나인",
+              context.with_per_year_or_run_suffix(
+                  range(i18n.rough_duration(low * period_s), i18n.rough_duration(high * period_s))),
+              !is_negligible_unavailability(low) ? range(nines_text(low), nines_text(high))
+                                                 : "≥ " + nines_text(high));
 }
 
 /// Describes the downtime, with its input uncertainty range if known, else its confidence interval.
 std::string downtime_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
-  if (is_beyond_nine_nines(s)) {
+  if (is_availability_above_nine_nines(s)) {
     return i18n(
         "beyond nine nines: the modelled causes are negligible, and unmodelled ones will dominate",
         "9 나인 초과: 모델에 넣은 원인은 무시할 만하며, 모델에 없는 원인이 좌우합니다");
   }
-  if (const ServiceUncertainty* const uncertainty = context.uncertainty_of(s);
+  if (const ServiceUncertainty* const uncertainty = context.input_uncertainty_of(s);
       uncertainty != nullptr && !s.no_downtime_seen) {
-    std::string range = uncertain_downtime_text(context, s, uncertainty->unavailability);
-    if (context.services.size() > 1) return range;  // the "Inputs" line explains the range
+    std::string range = downtime_uncertainty_range_text(context, s, uncertainty->unavailability);
+    if (context.top_level_services.size() > 1)
+      return range;  // the summary's "Inputs" line explains this range
     return range + i18n(": a 90 % range, as the inputs are uncertain",
                         "(입력값의 불확실성을 반영한 90% 범위)");
   }
@@ -60,10 +63,11 @@ std::string downtime_summary(const SummaryContext& context, const ServiceEstimat
                 "없음: 서비스에 필요한 것이 고장 나지 않습니다");
   }
   if (s.no_downtime_seen) {
-    return i18n("none was seen; probably less than {}, above {} nines",
-                "관측되지 않음. {} 미만, {} 나인 이상으로 추정",
-                context.per_period(i18n.rough_duration(s.downtime_per_year_s.high)),
-                nines_text(s.unavailability.high));
+    return i18n(
+        "none was seen; probably less than {}, above {} nines",
+        "관측되지 않음. {} 미만, {} 나인 이상으로 추정",
+        context.with_per_year_or_run_suffix(i18n.rough_duration(s.downtime_per_year_s.high)),
+        nines_text(s.unavailability.high));
   }
   const Estimate& downtime_per_year = s.downtime_per_year_s;
   return mean_downtime_text(context, s) +
@@ -74,7 +78,7 @@ std::string downtime_summary(const SummaryContext& context, const ServiceEstimat
 std::string requests_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   const Estimate failed_share = failed_request_share(s).value_or(Estimate{});
-  if (is_negligible(failed_share.value)) {
+  if (is_negligible_unavailability(failed_share.value)) {
     return i18n(
         "beyond nine nines: the modelled causes are negligible, and unmodelled ones will dominate",
         "9 나인 초과: 모델에 넣은 원인은 무시할 만하며, 모델에 없는 원인이 좌우합니다");
@@ -82,12 +86,13 @@ std::string requests_summary(const SummaryContext& context, const ServiceEstimat
   const double degraded_s = s.degraded_per_year_s.value_or(Estimate{}).value;
   const double share = degraded_s / (context.estimates.rate_basis.period_years() * kYear_s);
   const std::string degraded_time =
-      share < 0.05 ? context.per_period(i18n.rough_duration(degraded_s))
+      share < 0.05 ? context.with_per_year_or_run_suffix(i18n.rough_duration(degraded_s))
                    : i18n("{} of the time", "전체 시간의 {}", i18n.rounded_percent(share));
   return i18n(
       "{} % succeed, {} nines (noise ±{} of the failed ones); some fail for {} while it is up",
       "{}% 성공, {} 나인(실패율 오차 ±{}); 가동 중에도 {} 동안 일부 실패",
-      format_percent(1.0 - failed_share.value, failed_share.value), nines_text(failed_share.value),
+      format_percent_digits(1.0 - failed_share.value, failed_share.value),
+      nines_text(failed_share.value),
       i18n.rounded_percent(std::clamp(
           0.5 * (failed_share.high - failed_share.low) / failed_share.value, 0.01, 10.0)),
       degraded_time);
@@ -96,10 +101,12 @@ std::string requests_summary(const SummaryContext& context, const ServiceEstimat
 std::string outages_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   const double count = s.outages_per_year.value;
-  if (!(count > 0) || !s.outage_duration_s || is_beyond_nine_nines(s)) return {};
-  std::string text = count >= 0.5 || context.estimates.rate_basis.is_per_run
-                         ? context.per_period(i18n("{}", "{}회", format_rough(count)))
-                         : i18n("one in {} years", "{}년에 1회", format_rough(1.0 / count));
+  if (!(count > 0) || !s.outage_duration_s || is_availability_above_nine_nines(s)) return {};
+  std::string text =
+      count >= 0.5 || context.estimates.rate_basis.is_per_run
+          ? context.with_per_year_or_run_suffix(
+                i18n("{}", "{}회", format_two_significant_digits(count)))
+          : i18n("one in {} years", "{}년에 1회", format_two_significant_digits(1.0 / count));
   text +=
       i18n(", {} long on average", ", 평균 {}", i18n.rough_duration(s.outage_duration_s->value));
   const double p95_downtime_s = s.downtime_quantiles_s.p95.value;
@@ -118,11 +125,13 @@ std::string outages_summary(const SummaryContext& context, const ServiceEstimate
 SummaryLines data_loss_lines(const SummaryContext& context) {
   constexpr std::size_t kMaxLines = 2;
   std::vector<std::pair<std::string, ServiceDataLoss>> losses;
-  for (const ServiceEstimates* const s : context.services) {
+  for (const ServiceEstimates* const s : context.top_level_services) {
     ServiceDataLoss loss = service_data_loss(context.estimates, *s);
-    const bool is_listed = std::ranges::any_of(
-        losses, [&](const auto& entry) { return entry.second.data_groups == loss.data_groups; });
-    if (!loss.data_groups.empty() && !is_listed) losses.emplace_back(s->name, std::move(loss));
+    const bool is_listed = std::ranges::any_of(losses, [&](const auto& entry) {
+      return entry.second.storage_group_names == loss.storage_group_names;
+    });
+    if (!loss.storage_group_names.empty() && !is_listed)
+      losses.emplace_back(s->name, std::move(loss));
   }
   std::ranges::stable_sort(losses, std::greater<>(), [](const auto& entry) {
     return std::pair(entry.second.lost_writes_per_year.value_or(Estimate{}).value,
@@ -130,11 +139,12 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
   });
   SummaryLines lines;
   for (const auto& [service, loss] : first_n(losses, kMaxLines)) {
-    lines.push_back({context.i18n("Data", "데이터"),
-                     (losses.size() > 1 ? service + ": " : "") +
-                         data_loss_text(context.i18n, context.estimates.rate_basis, loss),
-                     loss.groups_with_losses.empty() ? SummaryTone::plain : SummaryTone::warning,
-                     loss.groups_with_losses.empty() && !loss.lacks_write_rate()});
+    lines.push_back(
+        {context.i18n("Data", "데이터"),
+         (losses.size() > 1 ? service + ": " : "") +
+             data_loss_text(context.i18n, context.estimates.rate_basis, loss),
+         loss.names_of_groups_with_losses.empty() ? SummaryTone::plain : SummaryTone::warning,
+         loss.names_of_groups_with_losses.empty() && !loss.lacks_write_rate()});
   }
   if (losses.size() > kMaxLines) {
     lines.back().text +=
@@ -144,27 +154,29 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
   return lines;
 }
 
-/// Returns a line on pauses (outages that end without a repair), using each component's longest.
-SummaryLines pause_lines(const SummaryContext& context) {
-  std::vector<ServicePause> pauses;
+/// Returns a line on outages that end without a repair (as by failover), the longest per component.
+SummaryLines transient_outage_lines(const SummaryContext& context) {
+  std::vector<SelfRecoveringOutage> pauses;
   std::set<std::string> seen;
-  for (const ServiceEstimates* const s : context.services) {
-    if (s->single_failures) append(pauses, s->single_failures->pauses);
+  for (const ServiceEstimates* const s : context.top_level_services) {
+    if (s->single_failures) append(pauses, s->single_failures->self_recovering_outages);
   }
-  std::ranges::stable_sort(pauses, std::greater<>(),
-                           [](const ServicePause& p) { return std::round(1e3 * p.duration_s); });
-  std::erase_if(
-      pauses, [&](const ServicePause& pause) { return !seen.insert(pause.component_name).second; });
+  std::ranges::stable_sort(pauses, std::greater<>(), [](const SelfRecoveringOutage& p) {
+    return std::round(1e3 * p.duration_s);
+  });
+  std::erase_if(pauses, [&](const SelfRecoveringOutage& pause) {
+    return !seen.insert(pause.component_name).second;
+  });
   if (pauses.empty()) return {};
-  return {
-      {context.i18n("Pauses", "일시 중단"), join(pause_phrases(context.i18n, pauses, 2), "; ")}};
+  return {{context.i18n("Pauses", "일시 중단"),
+           join(describe_transient_outages(context.i18n, pauses, 2), "; ")}};
 }
 
 }  // namespace
 
 SummaryLines single_service_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
-  const ServiceEstimates& s = *context.services.front();
+  const ServiceEstimates& s = *context.top_level_services.front();
   const std::string label = i18n("Downtime", "중단 시간");
   SummaryLines lines;
   const auto add = [&](SummaryLine line) {
@@ -176,11 +188,12 @@ SummaryLines single_service_lines(const SummaryContext& context) {
     add({i18n("Requests", "요청"), requests_summary(context, s)});
     add(causes);
   }
-  const bool has_input_range =
-      context.uncertainty_of(s) != nullptr && !s.no_downtime_seen && !is_beyond_nine_nines(s);
+  const bool has_input_range = context.input_uncertainty_of(s) != nullptr && !s.no_downtime_seen &&
+                               !is_availability_above_nine_nines(s);
   add({.label = label,
        .text = downtime_summary(context, s),
-       .is_caveat = !requests_dominate && (has_input_range || is_beyond_nine_nines(s))});
+       .is_downtime_caveat =
+           !requests_dominate && (has_input_range || is_availability_above_nine_nines(s))});
   if (has_input_range) {
     add({label, mean_downtime_text(context, s) +
                     i18n(" with the likeliest inputs, which the other lines assume",
@@ -195,13 +208,14 @@ SummaryLines per_service_lines(const SummaryContext& context) {
   constexpr std::size_t kMaxNameWidth = 20;
   const Localiser& i18n = context.i18n;
   SummaryLines lines;
-  for (const ServiceEstimates* const s : first_n(context.services, kMaxServicesInSummary)) {
+  for (const ServiceEstimates* const s :
+       first_n(context.top_level_services, kMaxServicesInSummary)) {
     const std::string label = truncate_text(s->name, kMaxNameWidth);
     const bool requests_dominate = failed_requests_dominate(*s);
     const std::string cause_list = causes_text(context, *s);
     const std::string causes = cause_list.empty() ? "" : i18n("; ", "; 원인: ") + cause_list;
-    const bool has_own_range =
-        s->no_downtime_seen || context.uncertainty_of(*s) != nullptr || is_beyond_nine_nines(*s);
+    const bool has_own_range = s->no_downtime_seen || context.input_uncertainty_of(*s) != nullptr ||
+                               is_availability_above_nine_nines(*s);
     const double relative_error =
         s->no_downtime_seen
             ? 0.0
@@ -213,30 +227,32 @@ SummaryLines per_service_lines(const SummaryContext& context) {
                                  i18n.rounded_percent(std::max(relative_error, 0.01)));
     SummaryLine verdict = service_verdict_line(context, *s);
     if (!verdict.text.empty()) lines.push_back({label, verdict.text, verdict.tone});
-    const std::string downtime_line =
-        (s->no_downtime_seen || is_beyond_nine_nines(*s) ? i18n("Downtime: ", "중단 시간: ")
-                                                         : i18n("Down ", "중단 시간: ")) +
-        downtime;
+    const std::string downtime_line = (s->no_downtime_seen || is_availability_above_nine_nines(*s)
+                                           ? i18n("Downtime: ", "중단 시간: ")
+                                           : i18n("Down ", "중단 시간: ")) +
+                                      downtime;
     lines.push_back({label, requests_dominate
                                 ? i18n("Requests: {}{}. {}", "요청: {}{}. {}",
                                        requests_summary(context, *s), causes, downtime_line)
                                 : downtime_line + causes});
   }
-  if (context.services.size() > kMaxServicesInSummary) {
-    lines.push_back({"…", i18n("{} more services, none of them down for longer",
-                               "중단 시간이 더 길지 않은 서비스 {}개 더",
-                               format_integer(context.services.size() - kMaxServicesInSummary))});
+  if (context.top_level_services.size() > kMaxServicesInSummary) {
+    lines.push_back(
+        {"…", i18n("{} more services, none of them down for longer",
+                   "중단 시간이 더 길지 않은 서비스 {}개 더",
+                   format_integer(context.top_level_services.size() - kMaxServicesInSummary))});
   }
   return lines;
 }
 
-SummaryLines loss_and_cost_lines(const SummaryContext& context) {
+SummaryLines data_loss_and_cost_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
-  SummaryLines lines = pause_lines(context);
+  SummaryLines lines = transient_outage_lines(context);
   append(lines, data_loss_lines(context));
   if (const auto& costs = context.estimates.costs) {
     lines.push_back({i18n("Cost", "비용"),
-                     context.per_period(format_money(costs->total.value) + " " + costs->currency),
+                     context.with_per_year_or_run_suffix(format_money(costs->total.value) + " " +
+                                                         costs->currency),
                      SummaryTone::plain, true});
   }
   return lines;

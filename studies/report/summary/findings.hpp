@@ -1,4 +1,4 @@
-// Phrases shared by the summary, `--details` and `nines spof`: pauses, data loss and placement.
+// Phrases on transient outages, data loss and replica placement that several outputs share.
 #pragma once
 
 #include "studies/estimate/data_loss.hpp"
@@ -7,22 +7,23 @@
 namespace nines::report {
 
 /// Returns up to `max_phrases` phrases like "35 s until a failover (pg-1)", in the order given.
-std::vector<std::string> pause_phrases(const Localiser& i18n,
-                                       const std::vector<ServicePause>& pauses,
-                                       std::size_t max_phrases);
-inline std::vector<std::string> pause_phrases(const Localiser& i18n,
-                                              const ServiceEstimates& service,
-                                              std::size_t max_phrases) {
-  return pause_phrases(i18n, service.single_failures.value_or(SingleFailures{}).pauses,
-                       max_phrases);
+std::vector<std::string> describe_transient_outages(const Localiser& i18n,
+                                                    const std::vector<SelfRecoveringOutage>& pauses,
+                                                    std::size_t max_phrases);
+inline std::vector<std::string> describe_transient_outages(const Localiser& i18n,
+                                                           const ServiceEstimates& service,
+                                                           std::size_t max_phrases) {
+  return describe_transient_outages(
+      i18n, service.single_failures.value_or(SingleFailureEffects{}).self_recovering_outages,
+      max_phrases);
 }
 
 /// Describes a service's data loss, or says that none was observed. The rates in `loss` must
 /// already be scaled to `basis`.
-std::string data_loss_text(const Localiser& i18n, const RateBasis& basis,
+std::string data_loss_text(const Localiser& i18n, const RateReportingPeriod& basis,
                            const ServiceDataLoss& loss);
 
 /// Warns of groups assumed to be rack-aware although the topology does not say so; "" if none.
-std::string assumed_placement_text(const Localiser& i18n, const Topology& topology);
+std::string assumed_rack_awareness_warning(const Localiser& i18n, const Topology& topology);
 
 }  // namespace nines::report

@@ -10,18 +10,18 @@ namespace nines::report {
 namespace {
 
 std::string headline_sentence(const SummaryContext& context, const ServiceEstimates& s,
-                              const std::vector<LabelledCause>& causes) {
+                              const std::vector<LabelledDowntimeCause>& causes) {
   const Localiser& i18n = context.i18n;
   if (failed_requests_dominate(s)) {
     const double failed_share = failed_request_share(s).value_or(Estimate{}).value;
     const std::string requests_sentence =
         i18n("{} serves {} % of its requests.", "{} 서비스는 요청의 {}%를 처리합니다.", s.name,
-             format_percent(1.0 - failed_share, failed_share));
+             format_percent_digits(1.0 - failed_share, failed_share));
     return causes.empty() ? requests_sentence
                           : i18n("{} Largest cause of failures: {}.", "{} 실패의 가장 큰 원인: {}.",
                                  requests_sentence, causes.front().label);
   }
-  if (is_beyond_nine_nines(s)) {
+  if (is_availability_above_nine_nines(s)) {
     return i18n("In this model the downtime of {} is negligible. Unmodelled causes will dominate.",
                 "이 모델에서 {} 서비스의 중단은 무시할 만합니다. 모델에 없는 원인이 좌우합니다.",
                 s.name);
@@ -40,7 +40,8 @@ std::string headline_sentence(const SummaryContext& context, const ServiceEstima
                       "{0} 서비스는 실행 {2}회 동안 한 번도 중단되지 않았습니다.", s.name,
                       format_count(runs, "run"), format_integer(runs));
   }
-  const std::string downtime = context.per_period(i18n.duration(s.downtime_per_year_s.value));
+  const std::string downtime =
+      context.with_per_year_or_run_suffix(i18n.duration(s.downtime_per_year_s.value));
   if (causes.empty()) return i18n("{} is down {}.", "{} 서비스는 {} 중단됩니다.", s.name, downtime);
   return causes.front().share.value >= 0.5
              ? i18n("{} is down {}. Main cause: {}.", "{} 서비스는 {} 중단됩니다. 주된 원인: {}.",
@@ -51,18 +52,21 @@ std::string headline_sentence(const SummaryContext& context, const ServiceEstima
 }
 
 /// Resolves the names in a cut set to component indices.
-class CauseResolver {
+class CauseToComponentResolver {
  public:
-  CauseResolver(const Topology& topology, const std::string& service) : topology_(topology) {
+  CauseToComponentResolver(const Topology& topology, const std::string& service)
+      : topology_(topology) {
     for (std::size_t c = 0; c < topology.components.size(); ++c)
       entity_by_name_[topology.components[c].name] = {false, c};
     for (std::size_t g = 0; g < topology.groups.size(); ++g) {
       entity_by_name_[topology.groups[g].name] = {true, g};
-      entity_by_name_.try_emplace(topology.groups[g].declared_name(), EntityRef{true, g});
+      entity_by_name_.try_emplace(topology.groups[g].declared_name(), ComponentOrGroupRef{true, g});
     }
     const auto match = std::ranges::find(topology.services, service, &TopologyService::name);
-    if (match != topology.services.end())
-      entity_by_name_.try_emplace(kLoadOnlyLabel, EntityRef{false, match->client});
+    if (match != topology.services.end()) {
+      entity_by_name_.try_emplace(kLoadOnlyLabel,
+                                  ComponentOrGroupRef{false, match->client_component});
+    }
   }
 
   std::vector<std::size_t> components_of(const std::string& name) const {
@@ -73,26 +77,27 @@ class CauseResolver {
 
  private:
   const Topology& topology_;
-  std::map<std::string, EntityRef> entity_by_name_;
+  std::map<std::string, ComponentOrGroupRef> entity_by_name_;
 };
 
 }  // namespace
 
-ServiceHeadline make_headline(const RunReport& report, Language language, std::size_t service) {
+ServiceHeadline make_headline(const RunReportData& report, Language language, std::size_t service) {
   const SummaryOptions options{language};
   const SummaryContext context = make_summary_context(report, options);
   const ServiceEstimates& s = context.estimates.services.at(service);
-  std::vector<LabelledCause> causes = leading_causes(context, s);
+  std::vector<LabelledDowntimeCause> causes = leading_causes(context, s);
   return {headline_sentence(context, s, causes),
-          objective_verdicts(context, context.estimates.services.at(s.parent.value_or(service))),
+          objective_verdicts(
+              context, context.estimates.services.at(s.parent_service_index.value_or(service))),
           std::move(causes)};
 }
 
-DowntimeAttribution attribute_downtime(const RunReport& report, Language language,
+DowntimeAttribution attribute_downtime(const RunReportData& report, Language language,
                                        std::size_t service) {
   const ServiceEstimates& s = report.estimates.services.at(service);
-  const CauseResolver resolver(report.topology,
-                               report.estimates.services[s.parent.value_or(service)].name);
+  const CauseToComponentResolver resolver(
+      report.topology, report.estimates.services[s.parent_service_index.value_or(service)].name);
   constexpr std::size_t kMaxLabelledSets = 200;
   DowntimeAttribution attribution;
   for (const CauseShare& set : s.downtime_by_cut_set) {
@@ -101,11 +106,15 @@ DowntimeAttribution attribute_downtime(const RunReport& report, Language languag
       for (const std::size_t c : resolver.components_of(name)) components.insert(c);
     }
     if (components.empty()) continue;
-    for (const std::size_t c : components)
-      add_share(attribution.share_by_component.try_emplace(c, Estimate{0, 0, 0}).first->second,
-                set.share);
-    if (set.names.size() == 2 && components.size() == 2)
-      attribution.pairs.push_back({*components.begin(), *components.rbegin(), set.share.value});
+    for (const std::size_t c : components) {
+      add_share_to_sum(
+          attribution.share_by_component.try_emplace(c, Estimate{0, 0, 0}).first->second,
+          set.share);
+    }
+    if (set.names.size() == 2 && components.size() == 2) {
+      attribution.two_component_cut_sets.push_back(
+          {*components.begin(), *components.rbegin(), set.share.value});
+    }
     const bool needs_label = attribution.cut_sets.size() < kMaxLabelledSets;
     attribution.cut_sets.push_back(
         {{components.begin(), components.end()},
@@ -115,15 +124,15 @@ DowntimeAttribution attribute_downtime(const RunReport& report, Language languag
   return attribution;
 }
 
-LabelledCause DowntimeAttribution::cause_involving(
+LabelledDowntimeCause DowntimeAttribution::total_share_involving(
     const std::vector<std::size_t>& components) const {
   const std::set<std::size_t> wanted(components.begin(), components.end());
-  LabelledCause total{{}, {0.0, 0.0, 0.0}};
+  LabelledDowntimeCause total{{}, {0.0, 0.0, 0.0}};
   std::map<std::string, double> share_by_label;
   for (const AttributedCutSet& set : cut_sets) {
     if (std::ranges::none_of(set.components, [&](std::size_t c) { return wanted.contains(c); }))
       continue;
-    add_share(total.share, set.cause.share);
+    add_share_to_sum(total.share, set.cause.share);
     if (!set.cause.label.empty()) share_by_label[set.cause.label] += set.cause.share.value;
   }
   const auto largest =

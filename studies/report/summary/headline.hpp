@@ -7,28 +7,28 @@
 
 namespace nines::report {
 
-struct LabelledCause {
+struct LabelledDowntimeCause {
   std::string label;
   Estimate share;  ///< fraction of the downtime; merged causes add up their confidence limits
 };
 
 struct ObjectiveVerdict {
-  std::string objective;  ///< such as "Outages of at most 1 h (RTO)"
-  std::string outcome;    ///< such as "met in 91 years of 100"
+  std::string objective_text;  ///< such as "Outages of at most 1 h (RTO)"
+  std::string outcome_text;    ///< such as "met in 91 years of 100"
   SummaryTone tone = SummaryTone::plain;
 };
 
 struct ServiceHeadline {
   std::string sentence;  ///< such as "shop is down 1 h 45 min a year. Main cause: releases."
   std::vector<ObjectiveVerdict> verdicts;
-  std::vector<LabelledCause> causes;  ///< largest share first
+  std::vector<LabelledDowntimeCause> causes;  ///< largest share first
 };
 
 /// Returns the headline of the service with this index in `Estimates::services`.
-ServiceHeadline make_headline(const RunReport& report, Language language, std::size_t service);
+ServiceHeadline make_headline(const RunReportData& report, Language language, std::size_t service);
 
-/// The share of a service's downtime that involves each component. A cut set counts for each of its
-/// components, a group's delay (such as a failover) for each member, overload for the client.
+/// The share of a service's downtime that involves each component. A cut set is attributed to each
+/// of its components, a group's failover or other delay to each member, overload to the client.
 struct DowntimeAttribution {
   std::map<std::size_t, Estimate> share_by_component;
   struct ComponentPair {
@@ -36,21 +36,22 @@ struct DowntimeAttribution {
     std::size_t second = 0;
     double share = 0.0;
   };
-  std::vector<ComponentPair> pairs;  ///< cut sets of two components, largest share first
+  std::vector<ComponentPair>
+      two_component_cut_sets;  ///< cut sets of two components, largest share first
   struct AttributedCutSet {
     std::vector<std::size_t> components;
-    LabelledCause cause;
+    LabelledDowntimeCause cause;
   };
   std::vector<AttributedCutSet> cut_sets;
 
   /// Returns the total share of the cut sets with any of `components`, labelled as the largest one.
-  LabelledCause cause_involving(const std::vector<std::size_t>& components) const;
+  LabelledDowntimeCause total_share_involving(const std::vector<std::size_t>& components) const;
 };
-DowntimeAttribution attribute_downtime(const RunReport& report, Language language,
+DowntimeAttribution attribute_downtime(const RunReportData& report, Language language,
                                        std::size_t service);
 
-/// Returns 0 for a share below 1 %, 1 below 10 %, 2 up to 50 %, and 3 above that.
-inline std::size_t share_colour_level(double share) {
+/// Returns a downtime share's heat-map colour: 0 below 1 %, 1 below 10 %, 2 to 50 %, else 3.
+inline std::size_t heat_level_of_share(double share) {
   return share < 0.01 ? 0 : share < 0.1 ? 1 : share <= 0.5 ? 2 : 3;
 }
 

@@ -10,7 +10,7 @@
 
 namespace nines::report {
 
-std::string format_rough(double value) {
+std::string format_two_significant_digits(double value) {
   if (!(value > 0) || std::isinf(value)) return format_number(value);
   const double last_digit = std::pow(10.0, std::floor(std::log10(value)) - 1.0);
   return format_number(std::round(value / last_digit) * last_digit);
@@ -41,7 +41,7 @@ std::string Localiser::rough_duration(double seconds) const {
        std::array{Unit{86400.0, " d"}, Unit{3600.0, " h"}, Unit{60.0, " min"}, Unit{1.0, " s"},
                   Unit{1e-3, " ms"}, Unit{1e-6, " µs"}}) {
     if (seconds >= (unit_s > 1.0 ? 1.5 : 1.0) * unit_s)
-      return translate_units(format_rough(seconds / unit_s) + unit);
+      return translate_units(format_two_significant_digits(seconds / unit_s) + unit);
   }
   return duration(seconds);
 }

@@ -14,7 +14,7 @@ class Localiser {
  public:
   explicit Localiser(Language language) : is_korean_(language == Language::korean) {}
 
-  /// Formats `args` with the pattern of the selected language. In a Korean pattern, never put a
+  /// Formats `args` with the selected language's format string. In the Korean one, never put a
   /// particle after a name, because its form depends on how the name is pronounced.
   template <class... Args>
   std::string operator()(const char* english, const char* korean, const Args&... args) const {
@@ -38,6 +38,6 @@ class Localiser {
 };
 
 /// Formats a value to two significant digits, with thousands separators.
-std::string format_rough(double value);
+std::string format_two_significant_digits(double value);
 
 }  // namespace nines::report

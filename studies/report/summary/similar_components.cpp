@@ -8,7 +8,7 @@ namespace nines::report {
 namespace {
 
 /// Replaces each number in a name with "*": "rack-2-host-14" becomes "rack-*-host-*".
-std::string name_pattern(const std::string& name) {
+std::string replace_numbers_with_wildcard(const std::string& name) {
   std::string pattern;
   for (const char c : name) {
     const bool is_digit = std::isdigit(static_cast<unsigned char>(c)) != 0;
@@ -19,33 +19,36 @@ std::string name_pattern(const std::string& name) {
 
 }  // namespace
 
-SimilarComponents::SimilarComponents(const Topology& topology, const Localiser& i18n)
+ComponentFamilyLabeller::ComponentFamilyLabeller(const Topology& topology, const Localiser& i18n)
     : i18n_(i18n) {
   for (const TopologyGroup& group : topology.groups) {
-    const std::vector<EntityRef>& members = group.all_members();
+    const std::vector<ComponentOrGroupRef>& members = group.members_across_shards();
     for (std::size_t m = 0; members.size() > 1 && m < members.size(); ++m) {
-      if (!members[m].is_group)
+      if (!members[m].is_group) {
         family_by_name_.try_emplace(topology.name_of(members[m]),
                                     Family{group.declared_name(), true});
+      }
     }
   }
-  for (const TopologyComponent& component : topology.components)
-    family_by_name_.try_emplace(component.name, Family{name_pattern(component.short_name())});
+  for (const TopologyComponent& component : topology.components) {
+    family_by_name_.try_emplace(component.name,
+                                Family{replace_numbers_with_wildcard(component.declared_name())});
+  }
   for (const auto& [name, family] : family_by_name_) ++family_sizes_[family];
 }
 
-std::string SimilarComponents::family_label(const std::string& name) const {
+std::string ComponentFamilyLabeller::family_label(const std::string& name) const {
   const auto match = family_by_name_.find(name);
   if (match == family_by_name_.end() || family_sizes_.at(match->second) < 2)
-    return without_domain_prefix(name);
+    return strip_failure_domain_prefix(name);
   const Family& family = match->second;
   return family.is_group ? i18n_("{} members", "{} 구성원", family.name) : family.name;
 }
 
-std::string SimilarComponents::describe_subset(const Family& family, std::size_t count,
-                                               const std::string& example) const {
+std::string ComponentFamilyLabeller::describe_n_of_family(const Family& family, std::size_t count,
+                                                          const std::string& example) const {
   const std::size_t size = family_sizes_.at(family);
-  if (size < 2) return without_domain_prefix(example);
+  if (size < 2) return strip_failure_domain_prefix(example);
   const std::string whole_family = family.is_group
                                        ? i18n_("{0} in {1}", "{1} 구성원 {0}개", size, family.name)
                                        : i18n_("{0} {1}", "{1} {0}개", size, family.name);
@@ -54,7 +57,8 @@ std::string SimilarComponents::describe_subset(const Family& family, std::size_t
                        : i18n_("any {0} of the {1}", "{1} 중 {0}개", count, whole_family);
 }
 
-std::string SimilarComponents::describe_similar_sets(const std::vector<std::string>& names) const {
+std::string ComponentFamilyLabeller::describe_similar_cut_sets(
+    const std::vector<std::string>& names) const {
   std::map<Family, std::pair<std::size_t, std::string>> counts;  // count and one example name
   bool any_has_similar = false;
   for (const std::string& name : names) {
@@ -66,8 +70,10 @@ std::string SimilarComponents::describe_similar_sets(const std::vector<std::stri
   }
   if (!any_has_similar) return {};
   std::vector<std::string> phrases;
-  for (const auto& [family, count_and_example] : counts)
-    phrases.push_back(describe_subset(family, count_and_example.first, count_and_example.second));
+  for (const auto& [family, count_and_example] : counts) {
+    phrases.push_back(
+        describe_n_of_family(family, count_and_example.first, count_and_example.second));
+  }
   if (names.size() > 1)
     return i18n_("{} down together", "{} 동시 고장", i18n_.join_names(phrases, phrases.size()));
   const std::size_t colon = names.front().find(": ");

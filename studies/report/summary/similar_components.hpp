@@ -8,16 +8,16 @@
 
 namespace nines::report {
 
-class SimilarComponents {
+class ComponentFamilyLabeller {
  public:
-  SimilarComponents(const Topology& topology, const Localiser& i18n);
+  ComponentFamilyLabeller(const Topology& topology, const Localiser& i18n);
 
   bool is_component(const std::string& name) const { return family_by_name_.contains(name); }
   /// Returns "web members" or "host-*", or the component's own name if no other is similar.
   std::string family_label(const std::string& name) const;
   /// Describes all cut sets like `names`: "any 2 of the 4 host-* down together". Returns "" if a
   /// name is not a component, or if none of the components has a similar one.
-  std::string describe_similar_sets(const std::vector<std::string>& names) const;
+  std::string describe_similar_cut_sets(const std::vector<std::string>& names) const;
 
  private:
   struct Family {
@@ -25,8 +25,8 @@ class SimilarComponents {
     bool is_group = false;
     auto operator<=>(const Family&) const = default;
   };
-  std::string describe_subset(const Family& family, std::size_t count,
-                              const std::string& example) const;
+  std::string describe_n_of_family(const Family& family, std::size_t count,
+                                   const std::string& example) const;
 
   const Localiser& i18n_;
   std::map<std::string, Family> family_by_name_;

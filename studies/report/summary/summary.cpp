@@ -12,7 +12,7 @@ namespace {
 constexpr std::size_t kMaxSummaryLines = 11;  // excludes the title and per-service lines
 
 std::string describe_runs(const SummaryContext& context) {
-  const RunReport& report = context.report;
+  const RunReportData& report = context.report;
   const std::uint64_t runs = report.outcome.summary.runs;
   const Localiser& i18n = context.i18n;
   const std::string plain_runs =
@@ -22,16 +22,16 @@ std::string describe_runs(const SummaryContext& context) {
           : i18n("{0} of {1}", "{3} 실행 {2}회", format_count(runs, "run"),
                  format_period(report.campaign.horizon_s), format_integer(runs),
                  i18n.duration(report.campaign.horizon_s));
-  return plain_runs + (report.outcome.branches
+  return plain_runs + (report.outcome.rare_event_summary
                            ? i18n(" and rare-event sampling", ", 희귀 이벤트 표본 추출")
                            : "");
 }
 
-SummaryLine next_step_line(const SummaryContext& context) {
+SummaryLine next_command_suggestion_line(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;
   const std::string file = shell_quote_path(context.options.topology_path);
-  const bool has_spof =
-      std::ranges::any_of(context.services, [](const auto* s) { return !spof_names(*s).empty(); });
+  const bool has_spof = std::ranges::any_of(context.top_level_services,
+                                            [](const auto* s) { return !spof_names(*s).empty(); });
   const std::string text = has_spof ? i18n("`nines spof {}` tells where to add redundancy",
                                            "`nines spof {}`: 먼저 이중화할 곳", file)
                                     : i18n("`nines sources {}` ranks the inputs by their effect",
@@ -39,7 +39,7 @@ SummaryLine next_step_line(const SummaryContext& context) {
   return {i18n("Next", "다음"), text};
 }
 
-/// Drops optional lines, then merges the shortest adjacent pairs with equal labels, until they fit.
+/// Fits `lines` in `max_lines`: drops optional ones, then joins the shortest same-label neighbours.
 void shorten_summary(SummaryLines& lines, std::size_t max_lines) {
   for (std::size_t i = lines.size(); i-- > 0 && lines.size() > max_lines;) {
     if (lines[i].is_optional) lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(i));
@@ -54,7 +54,8 @@ void shorten_summary(SummaryLines& lines, std::size_t max_lines) {
     }
     if (best == 0) return;
     lines[best - 1].text += ". " + lines[best].text;
-    lines[best - 1].is_caveat = lines[best - 1].is_caveat || lines[best].is_caveat;
+    lines[best - 1].is_downtime_caveat =
+        lines[best - 1].is_downtime_caveat || lines[best].is_downtime_caveat;
     lines[best - 1].tone = std::max(lines[best - 1].tone, lines[best].tone);
     lines.erase(lines.begin() + static_cast<std::ptrdiff_t>(best));
   }
@@ -62,62 +63,65 @@ void shorten_summary(SummaryLines& lines, std::size_t max_lines) {
 
 }  // namespace
 
-const ServiceUncertainty* SummaryContext::uncertainty_of(const ServiceEstimates& service) const {
-  if (report.uncertainty == nullptr) return nullptr;
-  const std::vector<ServiceUncertainty>& all = report.uncertainty->services;
+const ServiceUncertainty* SummaryContext::input_uncertainty_of(
+    const ServiceEstimates& service) const {
+  if (report.input_uncertainty == nullptr) return nullptr;
+  const std::vector<ServiceUncertainty>& all = report.input_uncertainty->services;
   const auto at = std::ranges::find(all, service.name, &ServiceUncertainty::service);
   return at != all.end() && at->unavailability.mean > 0 ? &*at : nullptr;
 }
 
-SummaryContext make_summary_context(const RunReport& report, const SummaryOptions& options) {
+SummaryContext make_summary_context(const RunReportData& report, const SummaryOptions& options) {
   SummaryContext context{
       report, options, Localiser(options.language),
       scale_to_period(report.estimates, report.estimates.rate_basis.period_years())};
   for (const ServiceEstimates& s : context.estimates.services) {
-    if (!s.parent) context.services.push_back(&s);
+    if (!s.parent_service_index) context.top_level_services.push_back(&s);
   }
-  std::ranges::stable_sort(context.services, std::greater<>(),
+  std::ranges::stable_sort(context.top_level_services, std::greater<>(),
                            [](const auto* s) { return s->unavailability.value; });
   return context;
 }
 
-RunSummary make_summary(const RunReport& report, const SummaryOptions& options) {
+RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& options) {
   const SummaryContext context = make_summary_context(report, options);
-  RunSummary summary{
-      report.topology.name + (options.what_if_options.empty() ? "" : " " + options.what_if_options),
-      describe_scope(context),
+  RunSummaryText summary{
+      report.topology.name +
+          (options.what_if_flags_text.empty() ? "" : " " + options.what_if_flags_text),
+      describe_modelled_events(context),
       describe_runs(context),
       {}};
   SummaryLines& lines = summary.lines;
-  if (context.services.empty()) {
+  if (context.top_level_services.empty()) {
     lines = {{context.i18n("Warning", "경고"),
               context.i18n("No run was finished", "끝난 실행이 없습니다"), SummaryTone::bad}};
     return summary;
   }
-  const bool is_single_service = context.services.size() == 1;
+  const bool is_single_service = context.top_level_services.size() == 1;
   const SummaryLines service_lines =
       is_single_service ? single_service_lines(context) : per_service_lines(context);
   SummaryLines warnings = warning_lines(context);
-  for (SummaryLine& line : warnings) line.is_caveat = true;
+  for (SummaryLine& line : warnings) line.is_downtime_caveat = true;
   for (const SummaryLines& section : {verdict_lines(context),
                                       service_lines,
-                                      loss_and_cost_lines(context),
+                                      data_loss_and_cost_lines(context),
                                       warnings,
-                                      omission_lines(context),
-                                      input_lines(context),
-                                      {next_step_line(context)}}) {
+                                      unmodelled_risk_lines(context),
+                                      input_quality_lines(context),
+                                      {next_command_suggestion_line(context)}}) {
     append(lines, section);
   }
-  summary.terminal_hint = context.i18n("; --details prints all", "; --details: 전체 결과");
+  summary.details_hint = context.i18n("; --details prints all", "; --details: 전체 결과");
   shorten_summary(lines, kMaxSummaryLines + (is_single_service ? 0 : service_lines.size()));
   return summary;
 }
 
-std::string summary_text(const RunSummary& summary, const AnsiStyle& style) {
+std::string summary_text(const RunSummaryText& summary, const AnsiStyle& style) {
   std::size_t width = 10;
   for (const SummaryLine& line : summary.lines) width = std::max(width, display_width(line.label));
-  std::string out = fmt::format("{}: {} {}\n", style.bold(summary.name), summary.scope_text,
-                                style.faint("(" + summary.runs_text + ")"));
+  std::string out =
+      fmt::format("{}: {} {}\n", style.bold(summary.topology_name), summary.modelled_events_text,
+                  style.faint("(" + summary.run_count_text + ")"));
   std::string previous_label;
   for (const auto& [label, text, tone, is_optional, is_caveat] : summary.lines) {
     const std::string shown_label = std::exchange(previous_label, label) == label ? "" : label;
@@ -129,7 +133,7 @@ std::string summary_text(const RunSummary& summary, const AnsiStyle& style) {
                                           : text;
     out += "\n";
   }
-  return out.insert(out.size() - 1, summary.terminal_hint);
+  return out.insert(out.size() - 1, summary.details_hint);
 }
 
 }  // namespace nines::report

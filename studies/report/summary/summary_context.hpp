@@ -7,28 +7,29 @@ namespace nines::report {
 
 /// The result of a run, with the options and the language in which to summarise it.
 struct SummaryContext {
-  const RunReport& report;
+  const RunReportData& report;
   const SummaryOptions& options;
   Localiser i18n;
   Estimates estimates;  ///< scaled to a year or to a run, according to `rate_basis`
-  std::vector<const ServiceEstimates*> services = {};  ///< top-level only, most downtime first
+  std::vector<const ServiceEstimates*> top_level_services = {};  ///< most downtime first
 
   bool has_one_year_runs() const { return std::fabs(report.campaign.horizon_s - kYear_s) < 1.0; }
   /// Appends the reporting period to an amount: "5 min a year" or "5 min a run".
-  std::string per_period(const std::string& amount) const {
+  std::string with_per_year_or_run_suffix(const std::string& amount) const {
     return estimates.rate_basis.is_per_run ? i18n("{} a run", "실행당 {}", amount)
                                            : i18n("{} a year", "연간 {}", amount);
   }
-  const ServiceUncertainty* uncertainty_of(const ServiceEstimates& service) const;
+  const ServiceUncertainty* input_uncertainty_of(const ServiceEstimates& service) const;
 };
 
-inline bool is_beyond_nine_nines(const ServiceEstimates& s) {
-  return s.no_downtime_seen ? s.unavailability.high > 0 && is_negligible(s.unavailability.high)
-                            : is_negligible(s.unavailability.value);
+inline bool is_availability_above_nine_nines(const ServiceEstimates& s) {
+  return s.no_downtime_seen
+             ? s.unavailability.high > 0 && is_negligible_unavailability(s.unavailability.high)
+             : is_negligible_unavailability(s.unavailability.value);
 }
 
 // Defined in summary.cpp.
-SummaryContext make_summary_context(const RunReport& report, const SummaryOptions& options);
+SummaryContext make_summary_context(const RunReportData& report, const SummaryOptions& options);
 
 // Defined in verdicts.cpp.
 SummaryLines verdict_lines(const SummaryContext& context);
@@ -44,29 +45,29 @@ std::vector<ObjectiveVerdict> objective_verdicts(const SummaryContext& context,
 SummaryLines single_service_lines(const SummaryContext& context);
 /// Returns a verdict line and a downtime line for each service, if there are several.
 SummaryLines per_service_lines(const SummaryContext& context);
-SummaryLines loss_and_cost_lines(const SummaryContext& context);
+SummaryLines data_loss_and_cost_lines(const SummaryContext& context);
 
 // Defined in causes.cpp.
-void add_share(Estimate& sum, const Estimate& share);
+void add_share_to_sum(Estimate& sum, const Estimate& share);
 /// Describes a cut set. Sets that differ only in which members of a group failed get the same text.
 std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
                              const std::vector<std::string>& names);
 /// Returns the causes of downtime, largest first. Similar components count as one cause; if four
 /// causes still explain too little, causes are merged by failure mode.
-std::vector<LabelledCause> downtime_causes(const SummaryContext& context,
-                                           const ServiceEstimates& service);
+std::vector<LabelledDowntimeCause> downtime_causes(const SummaryContext& context,
+                                                   const ServiceEstimates& service);
 /// Returns the causes of failed requests if `failed_requests_dominate`, otherwise of downtime.
-std::vector<LabelledCause> leading_causes(const SummaryContext& context,
-                                          const ServiceEstimates& service);
+std::vector<LabelledDowntimeCause> leading_causes(const SummaryContext& context,
+                                                  const ServiceEstimates& service);
 /// Formats `leading_causes` as one line. Returns "" if nothing failed in any run.
 std::string causes_text(const SummaryContext& context, const ServiceEstimates& service);
 
 // Defined in caveats.cpp.
-std::string describe_scope(const SummaryContext& context);
+std::string describe_modelled_events(const SummaryContext& context);
 /// Warns that maintenance is left unfinished at least once a year; otherwise returns "".
 std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& estimates);
 SummaryLines warning_lines(const SummaryContext& context);
-SummaryLines omission_lines(const SummaryContext& context);
-SummaryLines input_lines(const SummaryContext& context);
+SummaryLines unmodelled_risk_lines(const SummaryContext& context);
+SummaryLines input_quality_lines(const SummaryContext& context);
 
 }  // namespace nines::report

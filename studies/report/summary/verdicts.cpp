@@ -7,18 +7,19 @@
 namespace nines::report {
 namespace {
 
-constexpr double kRareMissShare = 0.01;  // below this share of missed runs, the verdict is "met"
+constexpr double kNegligibleMissShare = 0.01;  // an objective missed in fewer runs counts as met
 
-bool is_service_objective(const ObjectiveEstimate& o) {
+bool is_per_service_objective(const ObjectiveEstimate& o) {
   return !o.subject.empty() && o.name != "experiments";
 }
 
-std::string target_text(const SummaryContext& context, const ObjectiveEstimate& o) {
+std::string objective_target_text(const SummaryContext& context, const ObjectiveEstimate& o) {
   const Localiser& i18n = context.i18n;
   if (o.name == "availability") {
-    if (context.report.campaign.measure_options.service_hours)
+    if (context.report.campaign.measure_options.service_hours) {
       return i18n("Up {} of the service hours", "서비스 시간 가용성 {}",
                   i18n.exact_percent(o.target));
+    }
     const std::string allowed =
         i18n.rough_duration((1.0 - o.target) * context.report.campaign.horizon_s);
     return context.has_one_year_runs()
@@ -42,13 +43,13 @@ std::string target_text(const SummaryContext& context, const ObjectiveEstimate& 
 }
 
 /// Formats a share of the runs as a frequency: "8 years of 100", "1 year of 3,700".
-std::string frequency_text(const SummaryContext& context, double share) {
+std::string share_of_runs_text(const SummaryContext& context, double share) {
   share = std::max(share, 1e-9);
-  const bool is_rare = share < kRareMissShare;
+  const bool is_rare = share < kNegligibleMissShare;
   const double numerator = is_rare       ? 1.0
                            : share < 1.0 ? std::min(99.0, std::round(100.0 * share))
                                          : 100.0;
-  const std::string denominator = is_rare ? format_rough(1.0 / share) : "100";
+  const std::string denominator = is_rare ? format_two_significant_digits(1.0 / share) : "100";
   const char* const plural = numerator > 1 ? "s" : "";
   return context.has_one_year_runs()
              ? context.i18n("{0} year{2} of {1}", "{1}년 중 {0}년", numerator, denominator, plural)
@@ -57,33 +58,35 @@ std::string frequency_text(const SummaryContext& context, double share) {
 }
 
 /// Returns a note if the objective is missed clearly more often under input uncertainty, else "".
-std::string uncertainty_note(const SummaryContext& context, const ObjectiveEstimate& o) {
-  const InputUncertainty* const uncertainty = context.report.uncertainty;
+std::string input_uncertainty_note(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const InputUncertainty* const uncertainty = context.report.input_uncertainty;
   const auto objective_index = static_cast<std::size_t>(&o - context.estimates.objectives.data());
-  if (uncertainty == nullptr || objective_index >= uncertainty->objective_probabilities.size())
+  if (uncertainty == nullptr || objective_index >= uncertainty->objective_met_probabilities.size())
     return {};
-  const double miss_share = 1.0 - uncertainty->objective_probabilities[objective_index];
-  if (miss_share < 1.0 - o.met_probability.low + 2 * kRareMissShare) return {};
+  const double miss_share = 1.0 - uncertainty->objective_met_probabilities[objective_index];
+  if (miss_share < 1.0 - o.met_probability.low + 2 * kNegligibleMissShare) return {};
   return context.i18n("; over the ranges of the inputs missed in {}",
-                      "; 입력값 범위를 반영하면 {} 미달", frequency_text(context, miss_share));
+                      "; 입력값 범위를 반영하면 {} 미달", share_of_runs_text(context, miss_share));
 }
 
 /// Returns "violated in 8 years of 100", or an upper limit if no run had a violation.
 std::string violation_frequency_text(const SummaryContext& context, const ObjectiveEstimate& o) {
   const double violated = 1.0 - o.met_probability.value;
   return violated >= 1e-9
-             ? context.i18n("violated in {}", "{} 위반", frequency_text(context, violated))
+             ? context.i18n("violated in {}", "{} 위반", share_of_runs_text(context, violated))
              : context.i18n("violated in less than {}", "위반은 {} 미만",
-                            frequency_text(context, 1.0 - o.met_probability.low));
+                            share_of_runs_text(context, 1.0 - o.met_probability.low));
 }
 
-SummaryLine missed_by_requests_line(const SummaryContext& context, const ObjectiveEstimate& o) {
+SummaryLine missed_due_to_failed_requests_line(const SummaryContext& context,
+                                               const ObjectiveEstimate& o) {
   const Localiser& i18n = context.i18n;
-  const double miss_share = 1.0 - o.met_with_requests_probability.value_or(o.met_probability).value;
-  const std::string frequency =
-      miss_share > 1.0 - context.options.required_share.value_or(kDefaultRequiredShare)
-          ? i18n("in {}", "{}", frequency_text(context, miss_share))
-          : i18n("on average", "평균");
+  const double miss_share =
+      1.0 - o.met_probability_counting_failed_requests.value_or(o.met_probability).value;
+  const std::string frequency = miss_share > 1.0 - context.options.required_pass_fraction.value_or(
+                                                       kDefaultRequiredShareOfRuns)
+                                    ? i18n("in {}", "{}", share_of_runs_text(context, miss_share))
+                                    : i18n("on average", "평균");
   return {{},
           i18n("MISSED {}, as failed requests count unless the service sets serves_at_least",
                "{} 미달: serves_at_least가 없으면 실패한 요청도 셉니다", frequency),
@@ -91,22 +94,24 @@ SummaryLine missed_by_requests_line(const SummaryContext& context, const Objecti
 }
 
 /// Returns the outcome of an objective, such as "met in 91 years of 100", without label or target.
-SummaryLine outcome_line(const SummaryContext& context, const ObjectiveEstimate& o) {
+SummaryLine objective_outcome_line(const SummaryContext& context, const ObjectiveEstimate& o) {
   const Localiser& i18n = context.i18n;
-  const ObjectiveStatus status =
-      objective_status(o, context.options.required_share.value_or(kDefaultRequiredShare));
-  if (status == ObjectiveStatus::missed_by_requests) return missed_by_requests_line(context, o);
-  const double miss_share = 1.0 - o.met_with_requests_probability.value_or(o.met_probability).value;
-  const std::optional<double> required_share = context.options.required_share;
-  const std::string note = uncertainty_note(context, o);
+  const ObjectiveStatus status = objective_status(
+      o, context.options.required_pass_fraction.value_or(kDefaultRequiredShareOfRuns));
+  if (status == ObjectiveStatus::missed_by_requests)
+    return missed_due_to_failed_requests_line(context, o);
+  const double miss_share =
+      1.0 - o.met_probability_counting_failed_requests.value_or(o.met_probability).value;
+  const std::optional<double> required_share = context.options.required_pass_fraction;
+  const std::string note = input_uncertainty_note(context, o);
   if (status == ObjectiveStatus::missed) {
     const std::string allowed = required_share
                                     ? i18n("; --check allows {:.10g}", "; --check 허용치 {:.10g}",
                                            100.0 - 100.0 * *required_share)
                                     : "";
     return {{},
-            i18n("MISSED in {}", "{} 미달", frequency_text(context, miss_share)) +
-                (miss_share < kRareMissShare && required_share
+            i18n("MISSED in {}", "{} 미달", share_of_runs_text(context, miss_share)) +
+                (miss_share < kNegligibleMissShare && required_share
                      ? i18n("; --check asks for {}", "; --check 기준 {}",
                             i18n.exact_percent(*required_share))
                      : allowed) +
@@ -114,26 +119,28 @@ SummaryLine outcome_line(const SummaryContext& context, const ObjectiveEstimate&
             SummaryTone::bad};
   }
   if (status == ObjectiveStatus::missed_on_average) {
-    const std::string frequency = miss_share > 0 ? i18n(", though met in {}", "(단 {} 충족)",
-                                                        frequency_text(context, 1.0 - miss_share))
-                                                 : "";
+    const std::string frequency = miss_share > 0
+                                      ? i18n(", though met in {}", "(단 {} 충족)",
+                                             share_of_runs_text(context, 1.0 - miss_share))
+                                      : "";
     return {{}, i18n("MISSED on average", "평균 미달") + frequency + note, SummaryTone::bad};
   }
-  if (is_recovery_objective(o.name)) {
+  if (is_rto_or_rpo(o.name)) {
     const bool is_good =
-        miss_share < kRareMissShare && o.met_probability.low >= 0.95 && note.empty();
+        miss_share < kNegligibleMissShare && o.met_probability.low >= 0.95 && note.empty();
     return {{},
-            (miss_share < kRareMissShare
+            (miss_share < kNegligibleMissShare
                  ? i18n("met, {}", "충족, {}", violation_frequency_text(context, o))
                  : i18n("mostly met, but {}", "대체로 충족, 단 {}",
                         violation_frequency_text(context, o))) +
                 note,
             is_good ? SummaryTone::good : SummaryTone::warning};
   }
-  if (miss_share >= kRareMissShare)
+  if (miss_share >= kNegligibleMissShare) {
     return {{},
-            i18n("met in {}", "{} 충족", frequency_text(context, 1.0 - miss_share)) + note,
+            i18n("met in {}", "{} 충족", share_of_runs_text(context, 1.0 - miss_share)) + note,
             SummaryTone::warning};
+  }
   if (o.met_probability.low < 0.95) {
     return {{},
             i18n("met, but in only {0}", "충족, 단 실행이 {1}회뿐",
@@ -146,20 +153,21 @@ SummaryLine outcome_line(const SummaryContext& context, const ObjectiveEstimate&
 }
 
 SummaryLine objective_line(const SummaryContext& context, const ObjectiveEstimate& o) {
-  SummaryLine line = outcome_line(context, o);
-  line.text = target_text(context, o) + ": " + line.text;
+  SummaryLine line = objective_outcome_line(context, o);
+  line.text = objective_target_text(context, o) + ": " + line.text;
   return line;
 }
 
 /// Returns one line that lists the services by verdict: missed, mostly met or met.
-SummaryLines services_by_verdict(const SummaryContext& context) {
+SummaryLines services_by_verdict_lines(const SummaryContext& context) {
   std::map<std::string, SummaryTone> tones;
   for (const ObjectiveEstimate& o : context.estimates.objectives) {
-    if (is_service_objective(o))
+    if (is_per_service_objective(o))
       tones[o.subject] = std::max(tones[o.subject], objective_line(context, o).tone);
   }
   std::map<SummaryTone, std::vector<std::string>> names;
-  for (const ServiceEstimates* const s : context.services) names[tones[s->name]].push_back(s->name);
+  for (const ServiceEstimates* const s : context.top_level_services)
+    names[tones[s->name]].push_back(s->name);
   std::vector<std::string> parts;
   SummaryTone worst = SummaryTone::plain;
   const auto add = [&](SummaryTone tone, const char* english, const char* korean) {
@@ -172,9 +180,9 @@ SummaryLines services_by_verdict(const SummaryContext& context) {
       context.has_one_year_runs() ? "met in most years by {}" : "met in most runs by {}",
       "대체로 충족: {}");
   add(SummaryTone::good, "met by {}", "충족: {}");
-  const ObjectiveEstimate* riskiest = nullptr;  // the most violated RTO that is not missed
+  const ObjectiveEstimate* riskiest = nullptr;  // of the RTOs still met, the most often violated
   for (const ObjectiveEstimate& o : context.estimates.objectives) {
-    if (!is_service_objective(o) || o.name != "rto_s" || tones[o.subject] == SummaryTone::bad)
+    if (!is_per_service_objective(o) || o.name != "rto_s" || tones[o.subject] == SummaryTone::bad)
       continue;
     if (riskiest == nullptr || o.met_probability.value < riskiest->met_probability.value)
       riskiest = &o;
@@ -191,11 +199,11 @@ SummaryLines services_by_verdict(const SummaryContext& context) {
 SummaryLine service_verdict_line(const SummaryContext& context, const ServiceEstimates& service) {
   SummaryLines lines;
   for (const ObjectiveEstimate& o : context.estimates.objectives) {
-    if (is_service_objective(o) && o.subject == service.name)
+    if (is_per_service_objective(o) && o.subject == service.name)
       lines.push_back(objective_line(context, o));
   }
   if (lines.empty()) return {};
-  constexpr std::size_t kMaxLineWidth = 100;  // shorten by dropping verdicts that are met
+  constexpr std::size_t kMaxLineWidth = 100;  // longer lines omit objectives that are met
   std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
   while (lines.size() > 1 && lines.back().tone != SummaryTone::bad &&
          character_count(join(lines, ". ", &SummaryLine::text)) > kMaxLineWidth)
@@ -210,10 +218,10 @@ std::vector<ObjectiveVerdict> objective_verdicts(const SummaryContext& context,
   for (const ObjectiveEstimate& o : objectives) {
     const bool has_service_version =
         o.subject.empty() && std::ranges::any_of(objectives, [&](const auto& other) {
-          return other.name == o.name && is_service_objective(other);
+          return other.name == o.name && is_per_service_objective(other);
         });
-    if (has_service_version || (is_service_objective(o) && o.subject != service.name)) continue;
-    const std::string objective = target_text(context, o);
+    if (has_service_version || (is_per_service_objective(o) && o.subject != service.name)) continue;
+    const std::string objective = objective_target_text(context, o);
     const SummaryLine line = objective_line(context, o);
     verdicts.push_back({objective, line.text.substr(objective.size() + 2), line.tone});
   }
@@ -223,18 +231,18 @@ std::vector<ObjectiveVerdict> objective_verdicts(const SummaryContext& context,
 
 SummaryLines verdict_lines(const SummaryContext& context) {
   const std::vector<ObjectiveEstimate>& objectives = context.estimates.objectives;
-  const bool is_single_service = context.services.size() == 1;
-  SummaryLines lines = is_single_service ? SummaryLines{} : services_by_verdict(context);
+  const bool is_single_service = context.top_level_services.size() == 1;
+  SummaryLines lines = is_single_service ? SummaryLines{} : services_by_verdict_lines(context);
   const SummaryTone services_tone = lines.empty() ? SummaryTone::plain : lines.front().tone;
   std::vector<std::string> met;
   for (const ObjectiveEstimate& o : objectives) {
     const bool has_service_version =
         o.subject.empty() && std::ranges::any_of(objectives, [&](const auto& other) {
-          return other.name == o.name && is_service_objective(other);
+          return other.name == o.name && is_per_service_objective(other);
         });
-    if (is_single_service ? has_service_version : is_service_objective(o)) continue;
+    if (is_single_service ? has_service_version : is_per_service_objective(o)) continue;
     SummaryLine line = objective_line(context, o);
-    // Show the combined verdict only if it is missed although each service alone meets its own.
+    // Show the topology-wide objective only if it is missed although every service meets its own.
     if (has_service_version && (line.tone != SummaryTone::bad || services_tone == SummaryTone::bad))
       continue;
     if (has_service_version) {

@@ -49,7 +49,7 @@ bool is_on_network_file_system(const std::string& path) {
 
 Statement::Statement(sqlite3* database, const std::string& path, const std::string& sql)
     : database_(database), path_(path) {
-  check_result(sqlite3_prepare_v2(database, sql.c_str(), -1, &statement_, nullptr));
+  throw_on_sqlite_error(sqlite3_prepare_v2(database, sql.c_str(), -1, &statement_, nullptr));
 }
 
 Statement::~Statement() { sqlite3_finalize(statement_); }
@@ -58,7 +58,7 @@ bool Statement::step() {
   const int code = sqlite3_step(statement_);
   if (code == SQLITE_ROW) return true;
   reset();
-  if (code != SQLITE_DONE) check_result(code);
+  if (code != SQLITE_DONE) throw_on_sqlite_error(code);
   return false;
 }
 
@@ -80,44 +80,45 @@ bool Statement::is_null(int column) {
 }
 
 void Statement::bind_int64(int position, std::int64_t value) {
-  check_result(sqlite3_bind_int64(statement_, position, value));
+  throw_on_sqlite_error(sqlite3_bind_int64(statement_, position, value));
 }
 
 void Statement::bind(int position, std::string_view text) {
-  check_result(sqlite3_bind_text64(statement_, position, text.data(), text.size(), SQLITE_TRANSIENT,
-                                   SQLITE_UTF8));
+  throw_on_sqlite_error(sqlite3_bind_text64(statement_, position, text.data(), text.size(),
+                                            SQLITE_TRANSIENT, SQLITE_UTF8));
 }
 
 void Statement::bind(int position, Blob blob) {
-  check_result(sqlite3_bind_blob64(statement_, position, blob.bytes.data(), blob.bytes.size(),
-                                   SQLITE_STATIC));
+  throw_on_sqlite_error(sqlite3_bind_blob64(statement_, position, blob.bytes.data(),
+                                            blob.bytes.size(), SQLITE_STATIC));
 }
 
 void Statement::bind(int position, double value) {
-  check_result(std::isfinite(value) ? sqlite3_bind_double(statement_, position, value)
-                                    : sqlite3_bind_null(statement_, position));
+  throw_on_sqlite_error(std::isfinite(value) ? sqlite3_bind_double(statement_, position, value)
+                                             : sqlite3_bind_null(statement_, position));
 }
 
 void Statement::reset() { sqlite3_reset(statement_); }
 
-void Statement::check_result(int code) {
+void Statement::throw_on_sqlite_error(int code) {
   if (code != SQLITE_OK) throw_last_error(database_, path_);
 }
 
-WriterLock::WriterLock(const std::string& store_path) : path_(store_path + ".lock") {
+WriterLock::WriterLock(const std::string& store_path) : lock_file_path_(store_path + ".lock") {
   for (;;) {
-    fd_ = ::open(path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
+    fd_ = ::open(lock_file_path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
     if (fd_ < 0) {
-      throw StoreError(fmt::format("{}: cannot be made: {}", path_, std::strerror(errno)));
+      throw StoreError(
+          fmt::format("{}: cannot be made: {}", lock_file_path_, std::strerror(errno)));
     }
     if (flock(fd_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
       ::close(fd_);
       throw StoreError(fmt::format("{}: another process is writing to it", store_path));
     }
-    // The previous holder may have removed the file between our open and our flock.
+    // The lock's previous holder may have removed the lock file between our open and our flock.
     struct stat opened {};
     struct stat on_disk {};
-    if (fstat(fd_, &opened) == 0 && stat(path_.c_str(), &on_disk) == 0 &&
+    if (fstat(fd_, &opened) == 0 && stat(lock_file_path_.c_str(), &on_disk) == 0 &&
         opened.st_ino == on_disk.st_ino) {
       return;
     }
@@ -126,7 +127,7 @@ WriterLock::WriterLock(const std::string& store_path) : path_(store_path + ".loc
 }
 
 WriterLock::~WriterLock() {
-  ::unlink(path_.c_str());
+  ::unlink(lock_file_path_.c_str());
   ::close(fd_);
 }
 
@@ -134,7 +135,7 @@ Database::Database(std::string path, OpenMode mode) : path_(std::move(path)), mo
   try {
     if (mode != OpenMode::create) check_integrity();
     if (mode == OpenMode::read) {
-      // Opened for writing too, so that the last reader removes -wal and -shm (SQLite,
+      // Even readers open read-write, so that the last one removes the -wal and -shm files (SQLite,
       // "Write-Ahead Logging", section 4).
       connect_for_reading(SQLITE_OPEN_READWRITE);
       execute("PRAGMA query_only = ON");
@@ -217,7 +218,7 @@ void Database::connect_for_reading(int flags) {
   connect(flags);
   const int code =
       sqlite3_exec(connection_, "SELECT count(*) FROM study", nullptr, nullptr, nullptr);
-  // later queries report other errors
+  // Handle only the errors of a read-only folder here; later queries report all others.
   if (code != SQLITE_READONLY && code != SQLITE_CANTOPEN) return;
   for (const char* suffix : {"-wal", "-journal"}) {
     if (!has_journal_file(suffix)) continue;

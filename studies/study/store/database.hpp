@@ -49,7 +49,7 @@ class Statement {
   void bind(int position, Blob blob);
   void bind(int position, double value);  ///< binds NULL for infinity, which few tools can read
   void reset();
-  void check_result(int code);
+  void throw_on_sqlite_error(int code);
 
   sqlite3* database_;
   const std::string& path_;
@@ -67,7 +67,7 @@ class WriterLock {
   WriterLock& operator=(const WriterLock&) = delete;
 
  private:
-  std::string path_;
+  std::string lock_file_path_;
   int fd_ = -1;
 };
 

@@ -13,7 +13,7 @@
 
 #include <fmt/format.h>
 
-#include "studies/study/store/layout.hpp"
+#include "studies/study/store/schema.hpp"
 #include "studies/version/version.hpp"
 
 namespace nines {
@@ -25,14 +25,14 @@ using store::Statement;
 
 constexpr std::uint32_t kLastBlock = 0xFFFFFFFFU;
 constexpr const char* kDesignColumns = "id, label, stopped_by, simulator, build";
-constexpr std::string_view kReleaseSeparator = ", ";
+constexpr std::string_view kVersionSeparator = ", ";
 
-std::int64_t block_id(std::uint32_t design, std::uint32_t block) {
+std::int64_t block_row_id(std::uint32_t design, std::uint32_t block) {
   return (static_cast<std::int64_t>(design) + 1) << 32U | block;
 }
 
 /// Reads a row with the columns id, runs and summary.
-StoredBlock read_block_row(Statement& row) {
+SerializedBlockResult read_block_row(Statement& row) {
   const std::int64_t id = row.column_int(0);
   return {static_cast<std::uint32_t>((id >> 32) - 1),
           static_cast<std::uint32_t>(id),
@@ -42,7 +42,7 @@ StoredBlock read_block_row(Statement& row) {
 }
 
 /// Reads a row with kDesignColumns.
-StoredDesign read_design_row(Statement& row) {
+StoredDesignMetadata read_design_row(Statement& row) {
   return {static_cast<std::uint32_t>(row.column_int(0) - 1), row.column_text(1),
           row.is_null(2) ? std::nullopt : std::optional(row.column_text(2)), row.column_text(3),
           row.column_text(4)};
@@ -52,17 +52,17 @@ std::string_view null_if_empty(const std::string& text) {
   return text.empty() ? std::string_view() : text;
 }
 
-/// Appends to the comma-separated `list` each release in `additions` that it does not contain.
-void merge_release_lists(std::string& list, std::string_view additions) {
+/// Appends to the comma-separated `list` each version in `additions` that it does not contain.
+void merge_version_lists(std::string& list, std::string_view additions) {
   while (!additions.empty()) {
-    const std::size_t end = std::min(additions.find(kReleaseSeparator), additions.size());
+    const std::size_t end = std::min(additions.find(kVersionSeparator), additions.size());
     const auto delimited = [](std::string_view text) {
-      return fmt::format("{0}{1}{0}", kReleaseSeparator, text);
+      return fmt::format("{0}{1}{0}", kVersionSeparator, text);
     };
     if (delimited(list).find(delimited(additions.substr(0, end))) == std::string::npos) {
-      list.append(list.empty() ? "" : kReleaseSeparator).append(additions.substr(0, end));
+      list.append(list.empty() ? "" : kVersionSeparator).append(additions.substr(0, end));
     }
-    additions.remove_prefix(std::min(end + kReleaseSeparator.size(), additions.size()));
+    additions.remove_prefix(std::min(end + kVersionSeparator.size(), additions.size()));
   }
 }
 
@@ -92,11 +92,11 @@ struct Store::SharedFile {
 
   std::shared_ptr<store::WriterLock> lock;  ///< null for a reader; outlives the connection
   Database database;
-  std::string design_table_sql = "design";  ///< a subquery when reading an older layout
+  std::string design_table_sql = "design";  ///< a subquery when reading an older schema
 };
 
 Store::Store(std::shared_ptr<SharedFile> file, std::uint32_t archive)
-    : file_(std::move(file)), archive_(archive) {}
+    : file_(std::move(file)), archive_number_(archive) {}
 
 Store Store::create(const std::string& path, const LoadedStudy& study, const StoreShard& shard,
                     const std::function<void(Store&)>& fill) {
@@ -106,7 +106,7 @@ Store Store::create(const std::string& path, const LoadedStudy& study, const Sto
     throw StoreError(fmt::format("{}: cannot be made: {}", path, std::strerror(errno)));
   }
   const auto lock = std::make_shared<store::WriterLock>(path);
-  // The lock reserves this name, so an existing file was left behind by a killed process.
+  // We hold the writer lock, so any existing temporary file was left by a killed process.
   const std::string temporary_path = path + ".creating";
   const auto remove_temporary = [&] {
     ::unlink(temporary_path.c_str());
@@ -128,7 +128,7 @@ Store Store::create(const std::string& path, const LoadedStudy& study, const Sto
     throw_if_exists(path);
     // SQLite would replay the journal of a deleted store of this name into the new one.
     store::remove_journals(path);
-    // Not link(2), which FAT, exFAT and some shared folders do not support.
+    // Use rename, not link(2), which FAT, exFAT and some shared folders do not support.
     if (std::rename(temporary_path.c_str(), path.c_str()) != 0) {
       throw StoreError(fmt::format("{}: {}", path, std::strerror(errno)));
     }
@@ -150,7 +150,7 @@ Store Store::open(const std::string& path, Access access) {
   }
   auto file = std::make_shared<SharedFile>(std::make_shared<store::WriterLock>(path), path,
                                            Database::OpenMode::write);
-  store::migrate_layout(file->database);
+  store::migrate_schema(file->database);
   file->database.choose_journal_mode();
   return {std::move(file), 0};
 }
@@ -167,19 +167,19 @@ void Store::in_transaction(const std::function<void()>& work) {
 
 /// Returns the table or subquery to put after `SELECT ... FROM`.
 std::string Store::table_sql(const std::string& name) const {
-  if (archive_ == 0) return name == "design" ? file_->design_table_sql : name;
-  return fmt::format("(SELECT * FROM archived_{} WHERE archive = {})", name, archive_);
+  if (archive_number_ == 0) return name == "design" ? file_->design_table_sql : name;
+  return fmt::format("(SELECT * FROM archived_{} WHERE archive = {})", name, archive_number_);
 }
 
 std::string Store::insert_sql(const char* verb, const char* name, const char* values) const {
-  if (archive_ == 0) return fmt::format("{} INTO {} VALUES({})", verb, name, values);
-  return fmt::format("{} INTO archived_{} VALUES({}, {})", verb, name, archive_, values);
+  if (archive_number_ == 0) return fmt::format("{} INTO {} VALUES({})", verb, name, values);
+  return fmt::format("{} INTO archived_{} VALUES({}, {})", verb, name, archive_number_, values);
 }
 
 /// Returns the table and WHERE clause to put after `DELETE FROM`.
-std::string Store::delete_target_sql(const char* name, const char* condition) const {
-  if (archive_ == 0) return fmt::format("{} WHERE {}", name, condition);
-  return fmt::format("archived_{} WHERE archive = {} AND {}", name, archive_, condition);
+std::string Store::delete_from_clause_sql(const char* name, const char* condition) const {
+  if (archive_number_ == 0) return fmt::format("{} WHERE {}", name, condition);
+  return fmt::format("archived_{} WHERE archive = {} AND {}", name, archive_number_, condition);
 }
 
 // ---- The study ---------------------------------------------------------------------------------
@@ -199,31 +199,31 @@ void Store::set_setting(const std::string& key, const std::string& value) {
   file_->database.prepare(insert_sql("REPLACE", "study", "?, ?")).bind_all(key, value).step();
 }
 
-/// Stores the data files, which the current study and all archives share, like the topology.
-void Store::add_files(const DataFiles& files) {
+/// Saves the files that the topology refers to. The current study and all archives share them.
+void Store::add_data_files(const ReferencedDataFiles& files) {
   Statement insert = file_->database.prepare("INSERT OR IGNORE INTO file VALUES(?, ?)");
   for (const auto& [name, content] : files.contents) insert.bind_all(name, Blob{*content}).step();
 }
 
-StudyTexts Store::texts() const {
-  StudyTexts texts;
+StudySourceTexts Store::study_source_texts() const {
+  StudySourceTexts texts;
   for (const auto& [key, text] : kStudyTextKeys) texts.*text = setting(key);
-  texts.uses_legacy_stopping = !find_setting("precise");
-  texts.plain_runs_only = !find_setting("copies");
-  texts.warnings_widen_differences = find_setting("differences").has_value();
+  texts.stops_despite_sampling_warnings = !find_setting("precise");
+  texts.rare_event_sampling_disabled = !find_setting("copies");
+  texts.undersampling_widens_differences = find_setting("differences").has_value();
   if (const auto seed = find_setting("plan")) {
     texts.plan_seed = std::strtoull(seed->c_str(), nullptr, 10);
   }
   Statement file = file_->database.prepare("SELECT name, content FROM file");
   while (file.step()) {
-    texts.files.contents[file.column_text(0)] =
+    texts.data_files.contents[file.column_text(0)] =
         std::make_shared<const std::string>(file.column_text(1));
   }
   return texts;
 }
 
-std::string Store::machine() const { return setting("machine"); }
-std::string Store::input_hash() const { return setting("input_hash"); }
+std::string Store::creator_host() const { return setting("machine"); }
+std::string Store::topology_hash() const { return setting("input_hash"); }
 
 StoreShard Store::shard() const {
   StoreShard shard;
@@ -238,31 +238,32 @@ StoreShard Store::shard() const {
 void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
   const Database& database = file_->database;
   const Study& study = *loaded.study;
-  const StudyTexts& texts = loaded.texts;
+  const StudySourceTexts& texts = loaded.texts;
   in_transaction([&] {
     database.execute(
         "DELETE FROM study WHERE key NOT IN ('version', 'machine'); DELETE FROM level");
     set_setting("title", study.title);
     set_setting("seed", fmt::format("{}", study.campaign.seed));
     for (const auto& [key, text] : kStudyTextKeys) set_setting(key, texts.*text);
-    set_setting("input_hash", loaded.base->topology->input_hash);
+    set_setting("input_hash", loaded.base_topology->topology->input_hash);
     set_setting("shard", fmt::format("{}/{}", shard.number, shard.count));
-    if (!texts.uses_legacy_stopping) set_setting("precise", "past doubt");
-    if (texts.warnings_widen_differences) set_setting("differences", "widened by warnings");
-    if (texts.plan_seed ? !texts.plain_runs_only : samples_rare_events(study.campaign.sampling)) {
+    if (!texts.stops_despite_sampling_warnings) set_setting("precise", "past doubt");
+    if (texts.undersampling_widens_differences) set_setting("differences", "widened by warnings");
+    if (texts.plan_seed ? !texts.rare_event_sampling_disabled
+                        : samples_rare_events(study.campaign.sampling)) {
       set_setting("copies", "where outages are rare");
     }
     if (texts.plan_seed) set_setting("plan", fmt::format("{}", *texts.plan_seed));
-    add_files(texts.files);
+    add_data_files(texts.data_files);
     database.prepare("DELETE FROM design WHERE id > ?").bind_all(study.designs.size()).step();
     Statement design = database.prepare(
         "INSERT INTO design(id, label) VALUES(?1, ?2) ON CONFLICT(id) DO UPDATE SET label = ?2");
     Statement level = database.prepare("INSERT INTO level VALUES(?, ?, ?)");
     for (std::size_t d = 0; d < study.designs.size(); ++d) {
-      design.bind_all(d + 1, study.label(d)).step();
+      design.bind_all(d + 1, study.design_label(d)).step();
       for (std::size_t f = 0; f < study.factors.size(); ++f) {
         const Factor& factor = study.factors[f];
-        const auto& level_index = study.designs[d].levels[f];
+        const auto& level_index = study.designs[d].level_index_by_factor[f];
         level
             .bind_all(d + 1, factor.name,
                       level_index ? factor.levels[*level_index].label : std::string_view())
@@ -278,34 +279,34 @@ void Store::copy_study_settings(const Store& source) {
       source.file_->database.prepare("SELECT key, value FROM " + source.table_sql("study"));
   while (query.step()) settings.emplace_back(query.column_text(0), query.column_text(1));
   in_transaction([&] {
-    file_->database.execute("DELETE FROM " + delete_target_sql("study", "true"));
+    file_->database.execute("DELETE FROM " + delete_from_clause_sql("study", "true"));
     for (const auto& [key, value] : settings) set_setting(key, value);
     set_setting("shard", "1/1");
-    add_files(source.texts().files);
+    add_data_files(source.study_source_texts().data_files);
   });
 }
 
 // ---- Designs and blocks ------------------------------------------------------------------------
 
-std::vector<StoredDesign> Store::designs() const {
+std::vector<StoredDesignMetadata> Store::designs() const {
   Statement query = file_->database.prepare(
       fmt::format("SELECT {} FROM {} ORDER BY id", kDesignColumns, table_sql("design")));
-  std::vector<StoredDesign> results;
+  std::vector<StoredDesignMetadata> results;
   while (query.step()) results.push_back(read_design_row(query));
   return results;
 }
 
-std::optional<StoredDesign> Store::find_design(std::uint32_t index) const {
+std::optional<StoredDesignMetadata> Store::find_design(std::uint32_t index) const {
   Statement query = file_->database.prepare(
       fmt::format("SELECT {} FROM {} WHERE id = ?", kDesignColumns, table_sql("design")));
   return query.bind_all(index + 1).step() ? std::optional(read_design_row(query)) : std::nullopt;
 }
 
-void Store::save_design(const StoredDesign& design) {
+void Store::save_design(const StoredDesignMetadata& design) {
   file_->database.prepare(insert_sql("REPLACE", "design", "?, ?, ?, ?, ?"))
       .bind_all(design.index + 1, design.label,
                 design.stop_reason ? std::string_view(*design.stop_reason) : std::string_view(),
-                null_if_empty(design.releases), null_if_empty(design.build))
+                null_if_empty(design.simulator_versions), null_if_empty(design.last_build_id))
       .step();
 }
 
@@ -314,25 +315,29 @@ std::size_t Store::count_finished_designs() const {
       file_->database.query_int("SELECT count(stopped_by) FROM " + table_sql("design")));
 }
 
-void Store::add_distributions(std::uint32_t design, const std::string& content) {
+void Store::add_response_time_distributions(std::uint32_t design, const std::string& content) {
   file_->database.prepare(insert_sql("INSERT OR IGNORE", "law", "?, ?"))
       .bind_all(design + 1, Blob{content})
       .step();
 }
 
-void Store::add_blocks(const std::vector<StoredBlock>& blocks) {
+void Store::add_blocks(const std::vector<SerializedBlockResult>& blocks) {
   Statement insert = file_->database.prepare(insert_sql("INSERT", "block", "?, ?, ?"));
   in_transaction([&] {
-    std::optional<StoredDesign> last;
-    for (const StoredBlock& block : blocks) {
-      insert.bind_all(block_id(block.design, block.index), block.runs, Blob{block.summary}).step();
-      if (!block.new_distributions.empty())
-        add_distributions(block.design, block.new_distributions);
-      if (last && last->index == block.design) continue;
-      last = find_design(block.design).value();
-      const std::string old_releases = last->releases;
-      merge_release_lists(last->releases, version_with_commit());
-      if (std::exchange(last->build, build_id()) != build_id() || last->releases != old_releases) {
+    std::optional<StoredDesignMetadata> last;
+    for (const SerializedBlockResult& block : blocks) {
+      insert
+          .bind_all(block_row_id(block.design_index, block.block_index), block.runs,
+                    Blob{block.serialized_summary})
+          .step();
+      if (!block.new_response_time_distributions.empty())
+        add_response_time_distributions(block.design_index, block.new_response_time_distributions);
+      if (last && last->index == block.design_index) continue;
+      last = find_design(block.design_index).value();
+      const std::string old_versions = last->simulator_versions;
+      merge_version_lists(last->simulator_versions, version_with_commit());
+      if (std::exchange(last->last_build_id, build_id()) != build_id() ||
+          last->simulator_versions != old_versions) {
         save_design(*last);
       }
     }
@@ -342,51 +347,51 @@ void Store::add_blocks(const std::vector<StoredBlock>& blocks) {
 void Store::finish_design(std::uint32_t index, const std::string& stop_reason,
                           const std::vector<NamedEstimate>& estimates) {
   Statement insert = file_->database.prepare(insert_sql("REPLACE", "estimate", "?, ?, ?, ?, ?, ?"));
-  StoredDesign finished = find_design(index).value();
+  StoredDesignMetadata finished = find_design(index).value();
   finished.stop_reason = stop_reason;
   in_transaction([&] {
     for (const NamedEstimate& f : estimates) {
       const Estimate& e = f.estimate;
-      insert.bind_all(index + 1, f.subject, f.measure, e.value, e.low, e.high).step();
+      insert.bind_all(index + 1, f.service_or_group, f.measure, e.value, e.low, e.high).step();
     }
     save_design(finished);
   });
 }
 
-void Store::reopen_design(std::uint32_t index) {
-  StoredDesign reopened = find_design(index).value();
+void Store::mark_design_verified_and_unfinished(std::uint32_t index) {
+  StoredDesignMetadata reopened = find_design(index).value();
   reopened.stop_reason.reset();
-  reopened.build = build_id();
+  reopened.last_build_id = build_id();
   in_transaction([&] {
-    file_->database.prepare("DELETE FROM " + delete_target_sql("estimate", "design = ?"))
+    file_->database.prepare("DELETE FROM " + delete_from_clause_sql("estimate", "design = ?"))
         .bind_all(index + 1)
         .step();
     save_design(reopened);
   });
 }
 
-void Store::for_each_distribution(std::uint32_t design,
-                                  const std::function<void(const std::string&)>& callback) const {
+void Store::for_each_response_time_distribution(
+    std::uint32_t design, const std::function<void(const std::string&)>& callback) const {
   Statement query =
       file_->database.prepare("SELECT content FROM " + table_sql("law") + " WHERE design = ?");
   query.bind_all(design + 1);
   while (query.step()) callback(query.column_text(0));
 }
 
-void Store::for_each_block(std::uint32_t design,
-                           const std::function<void(const StoredBlock&)>& callback) const {
+void Store::for_each_block(
+    std::uint32_t design, const std::function<void(const SerializedBlockResult&)>& callback) const {
   Statement query = file_->database.prepare("SELECT id, runs, summary FROM " + table_sql("block") +
                                             " WHERE id BETWEEN ? AND ? ORDER BY id");
-  query.bind_all(block_id(design, 0), block_id(design, kLastBlock));
+  query.bind_all(block_row_id(design, 0), block_row_id(design, kLastBlock));
   while (query.step()) callback(read_block_row(query));
 }
 
-std::vector<BlockInfo> Store::list_blocks(std::uint32_t design) const {
+std::vector<StoredBlockMetadata> Store::list_blocks(std::uint32_t design) const {
   Statement query =
       file_->database.prepare("SELECT id, runs, length(summary) FROM " + table_sql("block") +
                               " WHERE id BETWEEN ? AND ? ORDER BY id");
-  query.bind_all(block_id(design, 0), block_id(design, kLastBlock));
-  std::vector<BlockInfo> results;
+  query.bind_all(block_row_id(design, 0), block_row_id(design, kLastBlock));
+  std::vector<StoredBlockMetadata> results;
   while (query.step()) {
     results.push_back({static_cast<std::uint32_t>(query.column_int(0)),
                        static_cast<std::uint32_t>(query.column_int(1)),
@@ -395,14 +400,15 @@ std::vector<BlockInfo> Store::list_blocks(std::uint32_t design) const {
   return results;
 }
 
-std::optional<StoredBlock> Store::find_block(std::uint32_t design, std::uint32_t block) const {
+std::optional<SerializedBlockResult> Store::find_block(std::uint32_t design,
+                                                       std::uint32_t block) const {
   Statement query = file_->database.prepare("SELECT id, runs, summary FROM " + table_sql("block") +
                                             " WHERE id = ?");
-  return query.bind_all(block_id(design, block)).step() ? std::optional(read_block_row(query))
-                                                        : std::nullopt;
+  return query.bind_all(block_row_id(design, block)).step() ? std::optional(read_block_row(query))
+                                                            : std::nullopt;
 }
 
-std::size_t Store::count_plain_blocks() const {
+std::size_t Store::count_monte_carlo_blocks() const {
   return static_cast<std::size_t>(
       file_->database.query_int("SELECT count(*) FROM " + table_sql("block") + " WHERE runs > 0"));
 }
@@ -410,29 +416,35 @@ std::size_t Store::count_plain_blocks() const {
 void Store::copy_design(const Store& source, std::uint32_t source_index, std::uint32_t target_index,
                         const BlockFilter& filter) {
   const Database& database = file_->database;
-  const StoredDesign source_design = source.find_design(source_index).value();
-  StoredDesign target_design =
+  const StoredDesignMetadata source_design = source.find_design(source_index).value();
+  StoredDesignMetadata target_design =
       find_design(target_index)
-          .value_or(StoredDesign{target_index, source_design.label, {}, {}, {}});
+          .value_or(StoredDesignMetadata{target_index, source_design.label, {}, {}, {}});
   if (source_design.stop_reason) target_design.stop_reason = source_design.stop_reason;
-  if (!source_design.build.empty()) target_design.build = source_design.build;
-  merge_release_lists(target_design.releases, source_design.releases);
+  if (!source_design.last_build_id.empty())
+    target_design.last_build_id = source_design.last_build_id;
+  merge_version_lists(target_design.simulator_versions, source_design.simulator_versions);
   in_transaction([&] {
     save_design(target_design);
     Statement insert = database.prepare(insert_sql("INSERT", "block", "?, ?, ?"));
-    source.for_each_block(source_index, [&](const StoredBlock& copied) {
-      if (filter && !filter({copied.index, copied.runs, copied.summary.size()})) return;
-      const std::optional<StoredBlock> existing = find_block(target_index, copied.index);
+    source.for_each_block(source_index, [&](const SerializedBlockResult& copied) {
+      if (filter && !filter({copied.block_index, copied.runs, copied.serialized_summary.size()}))
+        return;
+      const std::optional<SerializedBlockResult> existing =
+          find_block(target_index, copied.block_index);
       if (!existing) {
-        insert.bind_all(block_id(target_index, copied.index), copied.runs, Blob{copied.summary})
+        insert
+            .bind_all(block_row_id(target_index, copied.block_index), copied.runs,
+                      Blob{copied.serialized_summary})
             .step();
-      } else if (existing->runs != copied.runs || existing->summary != copied.summary) {
+      } else if (existing->runs != copied.runs ||
+                 existing->serialized_summary != copied.serialized_summary) {
         throw StoreError(fmt::format("{}: block {} of design {} differs from that of another part",
-                                     source.path(), copied.index, source_index + 1));
+                                     source.path(), copied.block_index, source_index + 1));
       }
     });
-    source.for_each_distribution(source_index, [&](const std::string& content) {
-      add_distributions(target_index, content);
+    source.for_each_response_time_distribution(source_index, [&](const std::string& content) {
+      add_response_time_distributions(target_index, content);
     });
     Statement query =
         source.file_->database.prepare("SELECT subject, measure, value, low, high FROM " +
@@ -447,23 +459,24 @@ void Store::copy_design(const Store& source, std::uint32_t source_index, std::ui
   });
 }
 
-void Store::clear_design(std::uint32_t index) {
+void Store::delete_design_results(std::uint32_t index) {
   const Database& database = file_->database;
   in_transaction([&] {
-    database.prepare("DELETE FROM " + delete_target_sql("block", "id BETWEEN ? AND ?"))
-        .bind_all(block_id(index, 0), block_id(index, kLastBlock))
+    database.prepare("DELETE FROM " + delete_from_clause_sql("block", "id BETWEEN ? AND ?"))
+        .bind_all(block_row_id(index, 0), block_row_id(index, kLastBlock))
         .step();
     for (const char* name : {"law", "estimate"}) {
-      database.prepare("DELETE FROM " + delete_target_sql(name, "design = ?"))
+      database.prepare("DELETE FROM " + delete_from_clause_sql(name, "design = ?"))
           .bind_all(index + 1)
           .step();
     }
-    if (archive_ == 0) return save_design({index, find_design(index).value().label, {}, {}, {}});
-    database.prepare("DELETE FROM " + delete_target_sql("design", "id = ?"))
+    if (archive_number_ == 0)
+      return save_design({index, find_design(index).value().label, {}, {}, {}});
+    database.prepare("DELETE FROM " + delete_from_clause_sql("design", "id = ?"))
         .bind_all(index + 1)
         .step();
     if (database.query_int("SELECT EXISTS(SELECT 1 FROM " + table_sql("design") + ")") == 0) {
-      database.execute("DELETE FROM " + delete_target_sql("study", "true"));
+      database.execute("DELETE FROM " + delete_from_clause_sql("study", "true"));
     }
   });
 }
@@ -472,18 +485,18 @@ void Store::clear_design(std::uint32_t index) {
 
 std::vector<std::uint32_t> Store::archive_numbers() const {
   std::vector<std::uint32_t> numbers;
-  if (file_->design_table_sql != "design") return numbers;  // older layouts have no archives
+  if (file_->design_table_sql != "design") return numbers;  // older schemas have no archives
   Statement query =
       file_->database.prepare("SELECT DISTINCT archive FROM archived_study ORDER BY 1");
   while (query.step()) numbers.push_back(static_cast<std::uint32_t>(query.column_int(0)));
   return numbers;
 }
 
-Store Store::archive(std::uint32_t number) const { return {file_, number}; }
+Store Store::open_archive(std::uint32_t number) const { return {file_, number}; }
 
 Store Store::create_archive(const Store& source) {
   const std::int64_t last = file_->database.query_int("SELECT max(archive) FROM archived_study");
-  Store created = archive(static_cast<std::uint32_t>(last) + 1);
+  Store created = open_archive(static_cast<std::uint32_t>(last) + 1);
   created.copy_study_settings(source);
   return created;
 }
@@ -491,8 +504,9 @@ Store Store::create_archive(const Store& source) {
 void Store::delete_archives(const std::vector<std::uint32_t>& numbers) {
   in_transaction([&] {
     for (const std::uint32_t number : numbers) {
-      Store deleted = archive(number);
-      for (const StoredDesign& stored : deleted.designs()) deleted.clear_design(stored.index);
+      Store deleted = open_archive(number);
+      for (const StoredDesignMetadata& stored : deleted.designs())
+        deleted.delete_design_results(stored.index);
     }
   });
   file_->database.execute("VACUUM");

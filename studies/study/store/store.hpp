@@ -1,6 +1,6 @@
 // Store: a crash-safe SQLite file that holds a study and its simulated blocks.
 //
-// Start at `Store`. layout.hpp has the tables, and database.hpp wraps SQLite.
+// Start at `Store`. schema.hpp has the tables, and database.hpp wraps SQLite.
 #pragma once
 
 #include <cstdint>
@@ -23,21 +23,22 @@ class StoreError : public std::runtime_error {
   using std::runtime_error::runtime_error;
 };
 
-/// Blocks of rare-event sampling are numbered from here. Their `runs` is 0, since it counts plain
-/// runs. If such a block's summary also has no runs, the design has no failures to force.
-inline constexpr std::uint32_t kFirstBranchBlock = 0xC0000000U;
-/// Earlier releases, which did not force rare draws, numbered their branch blocks from here. These
-/// blocks are used only for a design that such a release finished.
-inline constexpr std::uint32_t kFirstLegacyBranchBlock = 0x80000000U;
+/// Index of the first rare-event block. `SerializedBlockResult::runs` counts plain Monte Carlo
+/// runs, so it is 0 for these blocks. If their summary has no runs either, the design has no
+/// failures to sample.
+inline constexpr std::uint32_t kFirstRareEventBlock = 0xC0000000U;
+/// Earlier releases, with an older method of rare-event sampling, numbered its blocks from here.
+/// These blocks are used only for a design that such a release finished.
+inline constexpr std::uint32_t kFirstLegacyRareEventBlock = 0x80000000U;
 
 /// The result of one block of runs, serialised for a store or an MPI message.
-struct StoredBlock {
-  std::uint32_t design = 0;
-  std::uint32_t index = 0;
+struct SerializedBlockResult {
+  std::uint32_t design_index = 0;
+  std::uint32_t block_index = 0;
   std::uint32_t runs = 0;
-  std::string summary;            ///< the output of `serialize_summary`
-  std::string new_distributions;  ///< response-time distributions that first occur here
-  /// Saves deserialising `summary`. Null if the block came from a store or from another rank.
+  std::string serialized_summary;               ///< the output of `serialize_summary`
+  std::string new_response_time_distributions;  ///< encoded; those not in an earlier block
+  /// The summary as an object, to avoid parsing it. Null if read from a store or another MPI rank.
   std::shared_ptr<const RunsSummary> parsed_summary = nullptr;
 };
 
@@ -52,21 +53,21 @@ struct StoreShard {
 bool is_sqlite_file(const std::string& path);
 
 /// What a store records of one design, besides its blocks.
-struct StoredDesign {
+struct StoredDesignMetadata {
   std::uint32_t index = 0;  ///< zero-based index in the study
   std::string label;
   std::optional<std::string> stop_reason;  ///< nullopt if the design is not finished
-  std::string releases;  ///< the releases that wrote its blocks; empty if it has no blocks
-  std::string build;     ///< `build_id()` of the program that last wrote or replayed a block
+  std::string simulator_versions;          ///< comma-separated; empty if the design has no blocks
+  std::string last_build_id;  ///< `build_id()` of the program that last wrote or replayed a block
 };
 
 /// The metadata of a stored block, without its summary.
-struct BlockInfo {
+struct StoredBlockMetadata {
   std::uint32_t index = 0;
   std::uint32_t runs = 0;
   std::size_t size_bytes = 0;
 };
-using BlockFilter = std::function<bool(const BlockInfo&)>;
+using BlockFilter = std::function<bool(const StoredBlockMetadata&)>;
 
 /// A study and its results. A file also holds archives: results that were removed from the study,
 /// each with the study that it belonged to. `archive` returns one as a `Store` on the same
@@ -77,7 +78,7 @@ class Store {
   static Store create(const std::string& path, const LoadedStudy& study, const StoreShard& shard,
                       const std::function<void(Store&)>& fill = {});
   enum class Access : unsigned char { read, write };
-  /// Opens a store of this release or an earlier one; for writing, an older layout is migrated.
+  /// Opens a store of this release or an earlier one; for writing, an older schema is migrated.
   /// Other files, and damaged ones, are refused and left unchanged. There is one writer at a time.
   static Store open(const std::string& path, Access access);
 
@@ -88,10 +89,10 @@ class Store {
 
   // ---- The study
 
-  StudyTexts texts() const;
-  std::string machine() const;  ///< returns the host on which the store was created
+  StudySourceTexts study_source_texts() const;
+  std::string creator_host() const;
   /// Returns the topology's `input_hash`, as computed by the release that last set the study.
-  std::string input_hash() const;
+  std::string topology_hash() const;
   StoreShard shard() const;
   /// Replaces the study and its list of designs. Blocks stay attached to design indices, so first
   /// move the results of any design that changes to an archive.
@@ -102,59 +103,59 @@ class Store {
   // ---- Designs and blocks
 
   /// Returns all designs of the current study, or those that an archive holds, in order.
-  std::vector<StoredDesign> designs() const;
-  std::optional<StoredDesign> find_design(std::uint32_t index) const;
+  std::vector<StoredDesignMetadata> designs() const;
+  std::optional<StoredDesignMetadata> find_design(std::uint32_t index) const;
   std::size_t count_finished_designs() const;
   /// Adds blocks that this program has simulated, in one transaction.
-  void add_blocks(const std::vector<StoredBlock>& blocks);
+  void add_blocks(const std::vector<SerializedBlockResult>& blocks);
   /// Marks a design as finished, and stores its estimates for SQL queries.
   void finish_design(std::uint32_t design, const std::string& stop_reason,
                      const std::vector<NamedEstimate>& estimates);
   /// Records that this build reproduces a design's blocks, and marks the design as not finished.
-  void reopen_design(std::uint32_t design);
+  void mark_design_verified_and_unfinished(std::uint32_t design);
   /// Calls `callback` with each encoded set of response-time distributions that a design uses.
-  void for_each_distribution(std::uint32_t design,
-                             const std::function<void(const std::string&)>& callback) const;
+  void for_each_response_time_distribution(
+      std::uint32_t design, const std::function<void(const std::string&)>& callback) const;
   /// Calls `callback` with each block of a design, in index order.
   void for_each_block(std::uint32_t design,
-                      const std::function<void(const StoredBlock&)>& callback) const;
-  std::vector<BlockInfo> list_blocks(std::uint32_t design) const;
-  std::optional<StoredBlock> find_block(std::uint32_t design, std::uint32_t block) const;
-  /// Returns the number of blocks of plain runs, over all designs.
-  std::size_t count_plain_blocks() const;
+                      const std::function<void(const SerializedBlockResult&)>& callback) const;
+  std::vector<StoredBlockMetadata> list_blocks(std::uint32_t design) const;
+  std::optional<SerializedBlockResult> find_block(std::uint32_t design, std::uint32_t block) const;
+  /// Returns the number of plain Monte Carlo blocks, over all designs.
+  std::size_t count_monte_carlo_blocks() const;
   /// Adds the results of design `source_index` of `source` to design `target_index`, keeping the
   /// blocks that `filter` accepts. Throws if a block already exists with different content.
   void copy_design(const Store& source, std::uint32_t source_index, std::uint32_t target_index,
                    const BlockFilter& filter = {});
   /// Deletes the results of a design. An archive that becomes empty is deleted too.
-  void clear_design(std::uint32_t design);
+  void delete_design_results(std::uint32_t design);
 
   // ---- Archives, numbered from 1
 
   std::vector<std::uint32_t> archive_numbers() const;
-  Store archive(std::uint32_t number) const;
+  Store open_archive(std::uint32_t number) const;
   /// Creates an empty archive for results of the study in `source`.
   Store create_archive(const Store& source);
   /// Returns the number of this archive, or 0 for the current study.
-  std::uint32_t archive_number() const { return archive_; }
+  std::uint32_t archive_number() const { return archive_number_; }
   /// Deletes archives permanently, and shrinks the file.
   void delete_archives(const std::vector<std::uint32_t>& numbers);
 
  private:
   struct SharedFile;
-  Store(std::shared_ptr<SharedFile> file, std::uint32_t archive);
+  Store(std::shared_ptr<SharedFile> file, std::uint32_t open_archive);
   std::string table_sql(const std::string& name) const;
   std::string insert_sql(const char* verb, const char* name, const char* values) const;
-  std::string delete_target_sql(const char* name, const char* condition) const;
+  std::string delete_from_clause_sql(const char* name, const char* condition) const;
   std::optional<std::string> find_setting(const char* key) const;
   std::string setting(const char* key) const;
   void set_setting(const std::string& key, const std::string& value);
-  void add_files(const DataFiles& files);
-  void add_distributions(std::uint32_t design, const std::string& content);
-  void save_design(const StoredDesign& design);
+  void add_data_files(const ReferencedDataFiles& files);
+  void add_response_time_distributions(std::uint32_t design, const std::string& content);
+  void save_design(const StoredDesignMetadata& design);
 
   std::shared_ptr<SharedFile> file_;
-  std::uint32_t archive_;
+  std::uint32_t archive_number_;
 };
 
 /// Returns the host name, operating system and processor.

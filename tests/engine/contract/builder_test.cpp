@@ -36,8 +36,8 @@ TEST(ContractDeathTest, StartingAPendingTimerIsAnError) {
   ModelBuilder b;
   const TimerId timer = b.add_timer("t");
   const DistributionId one = b.add_distribution(deterministic(1));
-  b.add_reaction("r", make_reaction([=](Context& context, Wake why) {
-                   if (why.by != Wake::By::begin) return;
+  b.add_reaction("r", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind != WakeReason::Kind::run_start) return;
                    context.start(timer, one);
                    context.start(timer, one);
                  }),
@@ -53,7 +53,7 @@ TEST(ContractDeathTest, SettingTheSpeedOfAnUncontrolledComponentIsAnError) {
   const auto model = b.build();
   Simulator simulator(*model, {1});
   simulator.begin_run(0);
-  EXPECT_DEATH(simulator.set_operating_speed(c, 0.5), "c is not declared as governed");
+  EXPECT_DEATH(simulator.set_aging_speed(c, 0.5), "c is not declared as governed");
 }
 
 }  // namespace

@@ -13,28 +13,28 @@
 
 namespace nines::contract_test {
 
-/// Records which slot fired at what time.
+/// Records which event source fired at what time.
 struct EventLog final : EventObserver {
   struct Event {
     double t_s;
-    SlotId slot;
+    EventSourceId source;
     bool operator==(const Event&) const = default;
   };
   std::vector<Event> events;
-  void on_event(double t_s, SlotId slot, const StateView&) override {
-    events.push_back({t_s, slot});
+  void on_event(double t_s, EventSourceId source, const StateView&) override {
+    events.push_back({t_s, source});
   }
-  std::vector<double> times(SlotId slot) const {
+  std::vector<double> firing_times_of(EventSourceId source) const {
     std::vector<double> out;
     for (const Event& event : events) {
-      if (event.slot == slot) out.push_back(event.t_s);
+      if (event.source == source) out.push_back(event.t_s);
     }
     return out;
   }
 };
 
-/// Records rewards, changes of observed signals, and the numeric outputs of evaluations.
-struct OutputLog final : Observer {
+/// Records rewards, changes of observed signals, and the numeric outputs of signal functions.
+struct ObserverCallLog final : Observer {
   struct Reward {
     double t_s;
     MeasureId measure;
@@ -45,30 +45,31 @@ struct OutputLog final : Observer {
     double t_s;
     SignalId signal;
     bool value;
-    SlotId root_cause;
+    EventSourceId root_cause;
     bool operator==(const SignalChange&) const = default;
   };
   std::vector<Reward> rewards;
-  std::vector<double> first_numbers;  ///< an evaluation's first number, at each change
-  void on_numbers_change(const Snapshot&, EvaluationId, std::span<const double> now) override {
-    first_numbers.push_back(now[0]);
+  std::vector<double> numeric_output_0_history;  ///< numeric output 0, at each change
+  void on_numeric_outputs_change(const ObserverRunView&, SignalFunctionId,
+                                 std::span<const double> now) override {
+    numeric_output_0_history.push_back(now[0]);
   }
-  std::vector<SignalChange> changes;
-  void on_reward(const Snapshot& m, MeasureId measure, double amount) override {
+  std::vector<SignalChange> signal_changes;
+  void on_reward(const ObserverRunView& m, MeasureId measure, double amount) override {
     rewards.push_back({m.time_s, measure, amount});
   }
-  void on_signal_change(const Snapshot& m, SignalId signal, bool value,
-                        SlotId root_cause) override {
-    changes.push_back({m.time_s, signal, value, root_cause});
+  void on_signal_change(const ObserverRunView& m, SignalId signal, bool value,
+                        EventSourceId root_cause) override {
+    signal_changes.push_back({m.time_s, signal, value, root_cause});
   }
 };
 
 /// Adapts a function to `Reaction`. Like every reaction, the function must be stateless.
 class LambdaReaction final : public Reaction {
  public:
-  using Function = std::function<void(Context&, Wake)>;
+  using Function = std::function<void(ReactionContext&, WakeReason)>;
   explicit LambdaReaction(Function function) : function_(std::move(function)) {}
-  void wake(Context& context, Wake why) const override { function_(context, why); }
+  void wake(ReactionContext& context, WakeReason why) const override { function_(context, why); }
 
  private:
   Function function_;
@@ -80,25 +81,27 @@ inline std::unique_ptr<const Reaction> make_reaction(LambdaReaction::Function fu
 
 struct RunLog {
   EventLog trace;
-  OutputLog outputs;
+  ObserverCallLog outputs;
 };
 
 /// Simulates one run in both simulators, expects identical logs, and returns the log.
-inline RunLog run_both(const Model& model, double horizon_s, std::uint32_t run = 0,
-                       std::uint64_t seed = 1) {
+inline RunLog run_both_simulators(const Model& model, double horizon_s, std::uint32_t run = 0,
+                                  std::uint64_t seed = 1) {
   RunLog fast;
   RunLog slow;
-  Simulator simulator(model, {seed, StartCondition::all_new, SimdWidth::automatic, horizon_s},
+  Simulator simulator(model,
+                      {seed, StartCondition::all_components_new, SimdWidth::automatic, horizon_s},
                       {&fast.outputs}, &fast.trace);
   simulator.begin_run(run);
   simulator.advance(horizon_s);
   simulator.end_run();
-  ReferenceSimulator reference(model, seed, StartCondition::all_new, {&slow.outputs}, &slow.trace);
+  ReferenceSimulator reference(model, seed, StartCondition::all_components_new, {&slow.outputs},
+                               &slow.trace);
   reference.run(run, horizon_s);
   EXPECT_EQ(fast.trace.events, slow.trace.events);
   EXPECT_EQ(fast.outputs.rewards, slow.outputs.rewards);
-  EXPECT_EQ(fast.outputs.changes, slow.outputs.changes);
-  EXPECT_EQ(fast.outputs.first_numbers, slow.outputs.first_numbers);
+  EXPECT_EQ(fast.outputs.signal_changes, slow.outputs.signal_changes);
+  EXPECT_EQ(fast.outputs.numeric_output_0_history, slow.outputs.numeric_output_0_history);
   return fast;
 }
 

@@ -15,27 +15,27 @@ TEST(Fluid, FlowsLinearlyBetweenItsLimits) {
   const TimerId clock = b.add_timer("clock");
   const DistributionId wait = b.add_distribution(deterministic(60));
   const MeasureId level = b.add_measure("level");
-  b.add_reaction("r", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::begin) {
-                     context.set_flow(fluid, 2.0);
-                     context.start_at_level(fluid, 80.0, at_80);
-                     context.start_at_level(fluid, 101.0, unreachable);
+  b.add_reaction("r", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) {
+                     context.set_flow_rate(fluid, 2.0);
+                     context.fire_timer_at_level(fluid, 80.0, at_80);
+                     context.fire_timer_at_level(fluid, 101.0, unreachable);
                      context.start(clock, wait);
                    } else if (why.is(clock)) {
                      // the level has been at its maximum since t = 40
                      context.add_reward(level, {1.0, kNone<DistributionId>, fluid});
-                     context.set_flow(fluid, -4.0);
-                     context.start_at_level(fluid, 0.0, at_zero);
+                     context.set_flow_rate(fluid, -4.0);
+                     context.fire_timer_at_level(fluid, 0.0, at_zero);
                    } else if (why.is(at_zero)) {
                      context.add_reward(level, {1.0, kNone<DistributionId>, fluid});
                    }
                  }),
                  {});
   const auto model = b.build();
-  const RunLog log = run_both(*model, 1000);
-  EXPECT_EQ(log.trace.times(model->slot(at_80)), Times{30});
-  EXPECT_EQ(log.trace.times(model->slot(at_zero)), Times{85});
-  EXPECT_TRUE(log.trace.times(model->slot(unreachable)).empty());
+  const RunLog log = run_both_simulators(*model, 1000);
+  EXPECT_EQ(log.trace.firing_times_of(model->event_source(at_80)), Times{30});
+  EXPECT_EQ(log.trace.firing_times_of(model->event_source(at_zero)), Times{85});
+  EXPECT_TRUE(log.trace.firing_times_of(model->event_source(unreachable)).empty());
   EXPECT_EQ(log.outputs.rewards[0].amount, 100.0);
   EXPECT_EQ(log.outputs.rewards[1].amount, 0.0);
 }
@@ -46,10 +46,10 @@ TEST(Fluid, CrossingTimeFollowsAChangeOfRelaxationRate) {
   const TimerId low = b.add_timer("low");
   const TimerId clock = b.add_timer("clock");
   const DistributionId wait = b.add_distribution(deterministic(5));
-  b.add_reaction("r", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::begin) {
+  b.add_reaction("r", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) {
                      context.relax_towards(fluid, 0.0, 0.1);
-                     context.start_at_level(fluid, 10.0, low);
+                     context.fire_timer_at_level(fluid, 10.0, low);
                      context.start(clock, wait);
                    } else if (why.is(clock)) {
                      context.relax_towards(fluid, 0.0, 0.4);
@@ -57,11 +57,11 @@ TEST(Fluid, CrossingTimeFollowsAChangeOfRelaxationRate) {
                  }),
                  {});
   const auto model = b.build();
-  const RunLog log = run_both(*model, 1000);
+  const RunLog log = run_both_simulators(*model, 1000);
   // The level is 100 exp(-0.5) after 5 s, and then decays as exp(-0.4 t) until it reaches 10.
   const double expected = 5.0 + std::log(100.0 * std::exp(-0.5) / 10.0) / 0.4;
-  ASSERT_EQ(log.trace.times(model->slot(low)).size(), 1u);
-  EXPECT_NEAR(log.trace.times(model->slot(low))[0], expected, 1e-12 * expected);
+  ASSERT_EQ(log.trace.firing_times_of(model->event_source(low)).size(), 1u);
+  EXPECT_NEAR(log.trace.firing_times_of(model->event_source(low))[0], expected, 1e-12 * expected);
 }
 
 TEST(LevelCrossing, TimeIsBitIdenticalAfterReloadingTheState) {
@@ -69,10 +69,10 @@ TEST(LevelCrossing, TimeIsBitIdenticalAfterReloadingTheState) {
   const ComponentId c = b.add_component("c", {{"f", deterministic(7), deterministic(3)}});
   const FluidId fluid = b.add_fluid({"f", 0.0, 1e9, 0.0});
   const TimerId timer = b.add_timer("t");
-  b.add_reaction("r", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::begin) {
-                     context.set_flow(fluid, 0.1);
-                     context.start_at_level(fluid, 1.7, timer);
+  b.add_reaction("r", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) {
+                     context.set_flow_rate(fluid, 0.1);
+                     context.fire_timer_at_level(fluid, 1.7, timer);
                    }
                  }),
                  {{b.up_signal(c)}, {}});
@@ -87,7 +87,8 @@ TEST(LevelCrossing, TimeIsBitIdenticalAfterReloadingTheState) {
     second.advance(t);
     second.load(State(second.current_state()));
   }
-  EXPECT_EQ(uninterrupted.times(model->slot(timer)), reloaded.times(model->slot(timer)));
+  EXPECT_EQ(uninterrupted.firing_times_of(model->event_source(timer)),
+            reloaded.firing_times_of(model->event_source(timer)));
 }
 
 }  // namespace

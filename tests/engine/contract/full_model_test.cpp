@@ -9,7 +9,7 @@ namespace {
 
 /// Builds a model that uses the whole contract with random times: nodes with several modes, a
 /// detection timer, a random failover target, a backlog, an induced failure, and rewards.
-std::shared_ptr<const Model> full_model(int extra_components = 0) {
+std::shared_ptr<const Model> model_with_every_feature(int extra_components = 0) {
   ModelBuilder b;
   const auto node = [&](const std::string& name) {
     return b.add_component(name,
@@ -20,14 +20,14 @@ std::shared_ptr<const Model> full_model(int extra_components = 0) {
   };
   const ComponentId first = node("first");
   const ComponentId second = node("second");
-  b.mark_controlled(second);
-  b.mark_controlled(first);
+  b.allow_reaction_control(second);
+  b.allow_reaction_control(first);
   const ComponentId link = b.add_component("line", {{"cut", exponential(300), exponential(30)}});
   for (int i = 0; i < extra_components; ++i) {
     b.add_component("extra-" + std::to_string(i), {{"f", exponential(100), exponential(10)}});
   }
-  const CellId active = b.add_cell({"active", 0, 2, 1});
-  const CellId is_full = b.add_cell({"full", 0, 1, 0});
+  const VariableId active = b.add_variable({"active", 0, 2, 1});
+  const VariableId is_full = b.add_variable({"full", 0, 1, 0});
   const FluidId backlog = b.add_fluid({"backlog", 0.0, 500.0, 0.0});
   const MeasureId lost = b.add_measure("lost");
   const MeasureId failover_cost = b.add_measure("toll");
@@ -36,12 +36,12 @@ std::shared_ptr<const Model> full_model(int extra_components = 0) {
   const DistributionId cost = b.add_distribution(lognormal(10, 0.5));
   const SignalId serving = b.nonzero_signal(active);
   const SignalId service_up = b.add_gate("whole", 3, {{serving, 2}, {b.up_signal(link), 1}});
-  b.observe(service_up);
-  b.add_reaction("failover", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::begin) {
-                     context.set_operating_speed(second, 0.3);
-                   } else if (why.by == Wake::By::signal) {
-                     const int now = context.cell(active);
+  b.mark_observed(service_up);
+  b.add_reaction("failover", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) {
+                     context.set_aging_speed(second, 0.3);
+                   } else if (why.kind == WakeReason::Kind::signal) {
+                     const int now = context.variable(active);
                      const bool active_is_up =
                          now == 1 ? context.is_up(first) : now == 2 && context.is_up(second);
                      if (!active_is_up && !context.is_pending(detection_timer))
@@ -51,7 +51,7 @@ std::shared_ptr<const Model> full_model(int extra_components = 0) {
                                                context.is_up(second) ? 1.0 : 0.0, 0.2};
                      const int chosen = static_cast<int>(context.choose(weights)) + 1;
                      context.set(active, chosen == 3 ? 0 : chosen);
-                     context.set_operating_speed(second, chosen == 2 ? 1.0 : 0.3);
+                     context.set_aging_speed(second, chosen == 2 ? 1.0 : 0.3);
                      context.add_reward(lost, {1.0, kNone<DistributionId>, backlog});
                      context.add_reward(failover_cost, {1.0, cost});
                      if (chosen == 3) context.start(detection_timer, detection);
@@ -59,40 +59,40 @@ std::shared_ptr<const Model> full_model(int extra_components = 0) {
                  }),
                  {{b.up_signal(first), b.up_signal(second)}, {}});
   const TimerId overflow = b.add_timer("overflow");
-  b.add_reaction("stream", make_reaction([=](Context& context, Wake why) {
+  b.add_reaction("stream", make_reaction([=](ReactionContext& context, WakeReason why) {
                    if (why.is(overflow)) {
                      context.set(is_full, 1);
-                     context.fail(ModeId{0});
+                     context.fail(FailureModeId{0});
                    } else if (context.is_up(link)) {
                      context.set(is_full, 0);
                      context.cancel(overflow);
                      context.relax_towards(backlog, 0.0, 0.2);
                    } else {
-                     context.set_flow(backlog, 5.0);
+                     context.set_flow_rate(backlog, 5.0);
                      if (!context.is_pending(overflow))
-                       context.start_at_level(backlog, 200.0, overflow);
+                       context.fire_timer_at_level(backlog, 200.0, overflow);
                    }
                  }),
                  {{b.up_signal(link)}, {}});
   return b.build();
 }
 
-TEST(FullModel, BothSimulatorsAgree) {
-  const auto model = full_model();
+TEST(FullModel, FastAndReferenceSimulatorsAgree) {
+  const auto model = model_with_every_feature();
   std::size_t event_count = 0;
   for (std::uint32_t run = 0; run < 40; ++run) {
-    const RunLog log = run_both(*model, 20'000, run, 77);
+    const RunLog log = run_both_simulators(*model, 20'000, run, 77);
     event_count += log.trace.events.size();
     EXPECT_FALSE(log.outputs.rewards.empty());
-    EXPECT_FALSE(log.outputs.changes.empty());
+    EXPECT_FALSE(log.outputs.signal_changes.empty());
   }
   EXPECT_GT(event_count, 20'000u);
 }
 
 EventLog record_events(const Model& model, SimdWidth width, std::vector<Observer*> observers = {}) {
   EventLog trace;
-  Simulator simulator(model, {3, StartCondition::all_new, width, 20'000}, std::move(observers),
-                      &trace);
+  Simulator simulator(model, {3, StartCondition::all_components_new, width, 20'000},
+                      std::move(observers), &trace);
   for (std::uint32_t run = 0; run < 5; ++run) {
     simulator.begin_run(run);
     simulator.advance(20'000);
@@ -102,31 +102,31 @@ EventLog record_events(const Model& model, SimdWidth width, std::vector<Observer
 }
 
 TEST(FullModel, IsBitIdenticalAtEverySimdWidth) {
-  const auto model = full_model();
+  const auto model = model_with_every_feature();
   const EventLog scalar = record_events(*model, SimdWidth::scalar);
   EXPECT_EQ(record_events(*model, SimdWidth::avx2).events, scalar.events);
   EXPECT_EQ(record_events(*model, SimdWidth::avx512).events, scalar.events);
 }
 
 TEST(FullModel, IsUnaffectedByObservers) {
-  const auto model = full_model();
-  OutputLog outputs;
+  const auto model = model_with_every_feature();
+  ObserverCallLog outputs;
   EXPECT_EQ(record_events(*model, SimdWidth::automatic, {&outputs}).events,
             record_events(*model, SimdWidth::automatic).events);
 }
 
 TEST(FullModel, IsUnaffectedByUnconnectedComponents) {
-  const auto base = full_model(0);
-  const auto extended = full_model(3);
-  const std::size_t modes = base->modes.size();
+  const auto base = model_with_every_feature(0);
+  const auto extended = model_with_every_feature(3);
+  const std::size_t modes = base->failure_modes.size();
   const EventLog a = record_events(*base, SimdWidth::automatic);
   const EventLog b = record_events(*extended, SimdWidth::automatic);
   std::size_t extra = 0;
   std::vector<std::pair<double, std::string>> base_events, extended_events;
   for (const auto& event : a.events)
-    base_events.emplace_back(event.t_s, base->slot_name(event.slot));
+    base_events.emplace_back(event.t_s, base->event_source_name(event.source));
   for (const auto& event : b.events) {
-    const std::string name = extended->slot_name(event.slot);
+    const std::string name = extended->event_source_name(event.source);
     name.starts_with("extra-") ? void(++extra)
                                : void(extended_events.emplace_back(event.t_s, name));
   }
@@ -135,8 +135,8 @@ TEST(FullModel, IsUnaffectedByUnconnectedComponents) {
   EXPECT_EQ(base_events, extended_events);
 }
 
-TEST(State, CopyHasTheSameFuture) {
-  const auto model = full_model();
+TEST(State, CopyProducesTheSameLaterEvents) {
+  const auto model = model_with_every_feature();
   EventLog first;
   Simulator simulator(*model, {5}, {}, &first);
   simulator.begin_run(9);
@@ -153,8 +153,8 @@ TEST(State, CopyHasTheSameFuture) {
   EXPECT_EQ(first.events, second.events);
 }
 
-TEST(Branch, HasItsOwnReproducibleFuture) {
-  const auto model = full_model();
+TEST(Branch, DivergesFromTheOriginalRunReproducibly) {
+  const auto model = model_with_every_feature();
   Simulator simulator(*model, {5});
   simulator.begin_run(9);
   simulator.advance(3000);
@@ -175,7 +175,7 @@ TEST(Branch, HasItsOwnReproducibleFuture) {
 }
 
 TEST(Branch, DoesNotAffectLaterRunsOfTheSimulator) {
-  const auto model = full_model();
+  const auto model = model_with_every_feature();
   const auto run_three = [&](Simulator& simulator, EventLog& trace) {
     trace.events.clear();
     simulator.begin_run(3);
@@ -205,8 +205,8 @@ TEST(Branch, DrawsResidualLifetimesFromTheConditionalDistribution) {
     simulator.advance(700);
     if (simulator.current_state().mode_failed[0] != 0) continue;
     const State snapshot = make_branch(*model, simulator.current_state(), 11, 1);
-    const double lifetime = 700 + snapshot.slots[0].remaining_s;
-    // uniform on (0, 1) if the draws are correct
+    const double lifetime = 700 + snapshot.scheduled_events[0].remaining_s;
+    // This ratio is uniform on (0, 1) if the draws are correct.
     ratios.push_back(distribution.survival(lifetime) / distribution.survival(700));
   }
   std::sort(ratios.begin(), ratios.end());
@@ -221,16 +221,17 @@ TEST(Branch, DrawsResidualLifetimesFromTheConditionalDistribution) {
 }
 
 TEST(InjectedFailure, DoesNotShiftTheDrawsOfOtherComponents) {
-  const auto model = full_model();
+  const auto model = model_with_every_feature();
   const auto link_events = [&](bool inject) {
     EventLog trace;
     Simulator simulator(*model, {5}, {}, &trace);
     simulator.begin_run(2);
     simulator.advance(100);
-    if (inject) simulator.inject_failure(ModeId{1});
+    if (inject) simulator.inject_failure(FailureModeId{1});
     simulator.advance(20'000);
-    // the mode of component "line"
-    return trace.times(model->slot(ModeId{model->components[2].first_mode}));
+    // Return the failure and repair times of the component "line".
+    return trace.firing_times_of(
+        model->event_source(FailureModeId{model->components[2].first_mode}));
   };
   EXPECT_GT(link_events(true).size(), 50u);
   EXPECT_EQ(link_events(true), link_events(false));

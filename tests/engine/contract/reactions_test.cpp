@@ -1,4 +1,4 @@
-// Tests what reactions can do and what wakes them: timers, choices, rewards, cells and signals.
+// Tests what reactions can do and what wakes them: timers, choices, rewards, variables and signals.
 #include <cmath>
 
 #include "tests/engine/contract/contract_fixtures.hpp"
@@ -12,8 +12,8 @@ TEST(Timer, CanBePausedSlowedAndCancelled) {
   const TimerId cancelled = b.add_timer("gone");
   const TimerId clock = b.add_timer("clock");
   const DistributionId ten = b.add_distribution(deterministic(10));
-  b.add_reaction("r", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::begin) {
+  b.add_reaction("r", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) {
                      context.start(slow, ten);
                      context.set_speed(slow, 0.0);
                      context.start(cancelled, ten);
@@ -27,24 +27,24 @@ TEST(Timer, CanBePausedSlowedAndCancelled) {
                  }),
                  {});
   const auto model = b.build();
-  const RunLog log = run_both(*model, 1000);
-  EXPECT_EQ(log.trace.times(model->slot(slow)), Times{50});
-  EXPECT_TRUE(log.trace.times(model->slot(cancelled)).empty());
+  const RunLog log = run_both_simulators(*model, 1000);
+  EXPECT_EQ(log.trace.firing_times_of(model->event_source(slow)), Times{50});
+  EXPECT_TRUE(log.trace.firing_times_of(model->event_source(cancelled)).empty());
 }
 
 TEST(Choice, FollowsItsWeights) {
   ModelBuilder b;
   const ComponentId c = b.add_component("c", {{"a", deterministic(1), deterministic(1)}});
-  const ModeId mode = b.mode(c, 0);
+  const FailureModeId mode = b.failure_mode(c, 0);
   const MeasureId choice = b.add_measure("which");
-  b.add_reaction("r", make_reaction([=](Context& context, Wake) {
+  b.add_reaction("r", make_reaction([=](ReactionContext& context, WakeReason) {
                    if (!context.has_failed(mode)) return;
                    const double weights[] = {1.0, 0.0, 3.0};
                    context.add_reward(choice, {static_cast<double>(context.choose(weights))});
                  }),
                  {{}, {mode}});
   const auto model = b.build();
-  const RunLog log = run_both(*model, 80'001);
+  const RunLog log = run_both_simulators(*model, 80'001);
   double twos = 0;
   for (const auto& e : log.outputs.rewards) {
     EXPECT_NE(e.amount, 1.0);
@@ -58,14 +58,14 @@ TEST(Choice, FollowsItsWeights) {
 TEST(Reward, IsAConstantARandomDrawOrAFluidLevel) {
   ModelBuilder b;
   const ComponentId c = b.add_component("c", {{"a", deterministic(10), deterministic(10)}});
-  const ModeId mode = b.mode(c, 0);
+  const FailureModeId mode = b.failure_mode(c, 0);
   const FluidId fluid = b.add_fluid({"backlog", 0.0, 1e9, 0.0});
   const MeasureId constant = b.add_measure("constant");
   const MeasureId drawn = b.add_measure("drawn");
   const MeasureId level = b.add_measure("level");
   const DistributionId distribution = b.add_distribution(exponential(8));
-  b.add_reaction("r", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::begin) context.set_flow(fluid, 3.0);
+  b.add_reaction("r", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) context.set_flow_rate(fluid, 3.0);
                    if (!why.is(mode) || !context.has_failed(mode)) return;
                    context.add_reward(constant, {2.5});
                    context.add_reward(drawn, {0.5, distribution});
@@ -74,7 +74,7 @@ TEST(Reward, IsAConstantARandomDrawOrAFluidLevel) {
                  }),
                  {{}, {mode}});
   const auto model = b.build();
-  const RunLog log = run_both(*model, 400'000);
+  const RunLog log = run_both_simulators(*model, 400'000);
   double sum = 0, n = 0;
   std::vector<double> levels;
   for (const auto& e : log.outputs.rewards) {
@@ -95,18 +95,18 @@ TEST(SimultaneousEvents, CauseNoOutageOfZeroLength) {
   const ComponentId a = b.add_component("a", {{"f", deterministic(100), deterministic(50)}});
   const ComponentId c = b.add_component("b", {{"f", deterministic(90), deterministic(10)}});
   const SignalId pair = b.add_gate("pair", 1, {b.up_signal(a), b.up_signal(c)});
-  b.observe(pair);
+  b.mark_observed(pair);
   const auto model = b.build();
-  const RunLog log = run_both(*model, 149);
-  EXPECT_TRUE(log.outputs.changes.empty());
+  const RunLog log = run_both_simulators(*model, 149);
+  EXPECT_TRUE(log.outputs.signal_changes.empty());
 }
 
-TEST(EndlessLoop, ErrorNamesTheReaction) {
+TEST(EndlessEventLoop, ErrorNamesTheReaction) {
   ModelBuilder b;
-  const CellId cell = b.add_cell({"tick", 0, 1, 0});
-  const SignalId flag = b.nonzero_signal(cell);
-  b.add_reaction("restless", make_reaction([=](Context& context, Wake) {
-                   context.set(cell, 1 - context.cell(cell));
+  const VariableId variable = b.add_variable({"tick", 0, 1, 0});
+  const SignalId flag = b.nonzero_signal(variable);
+  b.add_reaction("restless", make_reaction([=](ReactionContext& context, WakeReason) {
+                   context.set(variable, 1 - context.variable(variable));
                  }),
                  {{flag}, {}});
   const auto model = b.build();
@@ -114,18 +114,18 @@ TEST(EndlessLoop, ErrorNamesTheReaction) {
   try {
     simulator.begin_run(0);
     FAIL() << "an endless loop ended";
-  } catch (const EndlessLoop& loop) {
+  } catch (const EndlessEventLoop& loop) {
     EXPECT_NE(std::string(loop.what()).find("restless"), std::string::npos) << loop.what();
   }
 }
 
-TEST(EndlessLoop, OfInstantFailuresAndRepairsIsDetected) {
+TEST(EndlessEventLoop, OfInstantFailuresAndRepairsIsDetected) {
   ModelBuilder b;
   b.add_component("mayfly", {{"f", deterministic(0), deterministic(0)}});
   const auto model = b.build();
   Simulator simulator(*model, {});
   simulator.begin_run(0);
-  EXPECT_THROW(simulator.advance(1.0), EndlessLoop);
+  EXPECT_THROW(simulator.advance(1.0), EndlessEventLoop);
 }
 
 TEST(Timer, DrawsANewDurationAtEachStart) {
@@ -136,25 +136,25 @@ TEST(Timer, DrawsANewDurationAtEachStart) {
   const ComponentId y = b.add_component("y", {{"f", deterministic(120), deterministic(1e6)}});
   const TimerId timer = b.add_timer("t");
   const DistributionId wait = b.add_distribution(exponential(1e-3));
-  b.add_reaction("r", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::signal) context.start(timer, wait);
+  b.add_reaction("r", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::signal) context.start(timer, wait);
                  }),
                  {{b.up_signal(x), b.up_signal(y)}, {}});
   const auto model = b.build();
-  const RunLog log = run_both(*model, 160);
-  const Times fired = log.trace.times(model->slot(timer));
+  const RunLog log = run_both_simulators(*model, 160);
+  const Times fired = log.trace.firing_times_of(model->event_source(timer));
   ASSERT_EQ(fired.size(), 3u);
   EXPECT_NE(fired[0] - 100, fired[2] - 150);
   EXPECT_NE(fired[0] - 100, fired[1] - 120);
 }
 
-TEST(Cell, ChangeBetweenNonzeroValuesWakesWatchers) {
+TEST(StateVariable, ChangeBetweenNonzeroValuesWakesWatchers) {
   ModelBuilder b;
-  const CellId role = b.add_cell({"role", 0, 2, 1});
+  const VariableId role = b.add_variable({"role", 0, 2, 1});
   const TimerId timer = b.add_timer("t");
   const DistributionId ten = b.add_distribution(deterministic(10));
-  b.add_reaction("changer", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::begin) {
+  b.add_reaction("changer", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) {
                      context.start(timer, ten);
                    } else {
                      context.set(role, 2);
@@ -162,47 +162,48 @@ TEST(Cell, ChangeBetweenNonzeroValuesWakesWatchers) {
                  }),
                  {});
   const MeasureId seen_role = b.add_measure("seen");
-  b.add_reaction("watcher", make_reaction([=](Context& context, Wake why) {
+  b.add_reaction("watcher", make_reaction([=](ReactionContext& context, WakeReason why) {
                    if (why.is(role))
-                     context.add_reward(seen_role, {static_cast<double>(context.cell(role))});
+                     context.add_reward(seen_role, {static_cast<double>(context.variable(role))});
                  }),
                  {{}, {}, {role}});
-  b.add_evaluation({"doubled",
-                    {b.equals_signal(role, 2)},
-                    {},
-                    1,
-                    [](const std::uint64_t* pattern, std::uint8_t*, double* numbers) {
-                      numbers[0] = (pattern[0] & 1U) != 0 ? 4.0 : 2.0;
-                    }});
+  b.add_signal_function({"doubled",
+                         {b.equals_signal(role, 2)},
+                         {},
+                         1,
+                         [](const std::uint64_t* input_bits, std::uint8_t*, double* numbers) {
+                           numbers[0] = (input_bits[0] & 1U) != 0 ? 4.0 : 2.0;
+                         }});
   const auto model = b.build();
-  const RunLog log = run_both(*model, 20);
+  const RunLog log = run_both_simulators(*model, 20);
   ASSERT_EQ(log.outputs.rewards.size(), 1u);
   EXPECT_EQ(log.outputs.rewards[0].amount, 2.0);
-  EXPECT_EQ(log.outputs.first_numbers, (std::vector<double>{2.0, 4.0}));
+  EXPECT_EQ(log.outputs.numeric_output_0_history, (std::vector<double>{2.0, 4.0}));
 }
 
 TEST(Signal, GlitchWithinOneChangeWakesNoReaction) {
-  // When the cell goes from 1 to 2, one flag falls and the other rises, so their OR stays true.
+  // When the variable goes from 1 to 2, one signal falls and the other rises: their OR stays true.
   ModelBuilder b;
-  const CellId cell = b.add_cell({"cell", 0, 2, 1});
-  const SignalId one = b.equals_signal(cell, 1);
-  const SignalId two = b.equals_signal(cell, 2);
+  const VariableId variable = b.add_variable({"cell", 0, 2, 1});
+  const SignalId one = b.equals_signal(variable, 1);
+  const SignalId two = b.equals_signal(variable, 2);
   const SignalId any = b.add_gate("any", 1, std::vector<SignalId>{one, two});
   const MeasureId woken = b.add_measure("woken");
-  b.add_reaction("watcher", make_reaction([=](Context& context, Wake why) {
+  b.add_reaction("watcher", make_reaction([=](ReactionContext& context, WakeReason why) {
                    if (why.is(any)) context.add_reward(woken, {});
                  }),
                  {{any}, {}});
   const TimerId timer = b.add_timer("t");
   const DistributionId ten = b.add_distribution(deterministic(10));
-  b.add_reaction("changer", make_reaction([=](Context& context, Wake why) {
-                   if (why.by == Wake::By::timer) context.set(cell, (context.cell(cell) + 1) % 3);
+  b.add_reaction("changer", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::timer)
+                     context.set(variable, (context.variable(variable) + 1) % 3);
                    context.start(timer, ten);
                  }),
                  {});
   const auto model = b.build();
-  const RunLog log = run_both(*model, 35);
-  // The gate is unchanged at t = 10 (cell = 2), falls at 20 (cell = 0) and rises at 30 (cell = 1).
+  const RunLog log = run_both_simulators(*model, 35);
+  // The gate is unchanged at t = 10 (variable = 2), falls at 20 (0) and rises at 30 (1).
   ASSERT_EQ(log.outputs.rewards.size(), 2u);
   EXPECT_EQ(log.outputs.rewards[0].t_s, 20.0);
   EXPECT_EQ(log.outputs.rewards[1].t_s, 30.0);

@@ -40,27 +40,32 @@ TEST(UniformDraw, IsNeverZeroOrOne) {
 class SimdWidths : public testing::TestWithParam<SimdWidth> {};
 
 TEST_P(SimdWidths, MatchTheScalarKernelsBitForBit) {
-  const SimdKernels& wide = simd_kernels(GetParam());
+  const SimdKernels& simd = simd_kernels(GetParam());
   const SimdKernels& scalar = simd_kernels(SimdWidth::scalar);
-  std::vector<double> a0(64), a1(64), b0(64), b1(64);
+  std::vector<double> simd_first(64), simd_second(64), scalar_first(64), scalar_second(64);
   for (const std::uint32_t first : {0U, 5U, 0xFFFFFFF0U}) {
-    wide.uniforms_by_index(42, 0x0123456789ABCDEFULL, 7, first, 64, a0.data(), a1.data());
-    scalar.uniforms_by_index(42, 0x0123456789ABCDEFULL, 7, first, 64, b0.data(), b1.data());
-    EXPECT_EQ(a0, b0) << wide.name << " from index " << first;
-    EXPECT_EQ(a1, b1) << wide.name << " from index " << first;
+    simd.uniforms_by_index(42, 0x0123456789ABCDEFULL, 7, first, 64, simd_first.data(),
+                           simd_second.data());
+    scalar.uniforms_by_index(42, 0x0123456789ABCDEFULL, 7, first, 64, scalar_first.data(),
+                             scalar_second.data());
+    EXPECT_EQ(simd_first, scalar_first) << simd.name << " from index " << first;
+    EXPECT_EQ(simd_second, scalar_second) << simd.name << " from index " << first;
   }
   std::vector<std::uint64_t> streams;
   for (std::uint64_t i = 0; i < 64; ++i) streams.push_back(hash_mix(i));
-  wide.uniforms_by_stream(9, streams.data(), 3, 11, 64, a0.data(), a1.data());
-  scalar.uniforms_by_stream(9, streams.data(), 3, 11, 64, b0.data(), b1.data());
-  EXPECT_EQ(a0, b0);
-  EXPECT_EQ(a1, b1);
+  simd.uniforms_by_stream(9, streams.data(), 3, 11, 64, simd_first.data(), simd_second.data());
+  scalar.uniforms_by_stream(9, streams.data(), 3, 11, 64, scalar_first.data(),
+                            scalar_second.data());
+  EXPECT_EQ(simd_first, scalar_first);
+  EXPECT_EQ(simd_second, scalar_second);
   for (std::size_t count = 1; count <= 17; ++count) {
-    std::vector<double> x(a0.begin(), a0.begin() + static_cast<std::ptrdiff_t>(count)), y = x;
-    wide.log(x.data(), count);
+    std::vector<double> x(simd_first.begin(),
+                          simd_first.begin() + static_cast<std::ptrdiff_t>(count)),
+        y = x;
+    simd.log(x.data(), count);
     scalar.log(y.data(), count);
     EXPECT_EQ(x, y) << "log of " << count;
-    wide.exp(x.data(), count);
+    simd.exp(x.data(), count);
     scalar.exp(y.data(), count);
     EXPECT_EQ(x, y) << "exp of " << count;
   }
@@ -190,7 +195,7 @@ double ks_statistic(std::vector<double> draws, auto cdf) {
 }
 
 constexpr int kDraws = 20'000;
-// at significance 1e-6: sqrt(-ln(5e-7) / 2) / sqrt(kDraws)
+// The Kolmogorov–Smirnov critical value at significance 1e-6: sqrt(-ln(5e-7) / 2) / sqrt(kDraws).
 constexpr double kKsCriticalValue = 2.7 / 141.42;
 
 TEST_P(Distributions, ResidualDrawsFollowTheConditionalDistribution) {
@@ -225,7 +230,7 @@ TEST_P(Distributions, ResidualDrawsAreAccurateDeepInTheTail) {
 TEST_P(Distributions, EquilibriumDrawsFollowRenewalTheory) {
   std::vector<double> draws;
   for (int i = 0; i < kDraws; ++i) {
-    draws.push_back(distribution().draw_equilibrium(
+    draws.push_back(distribution().draw_stationary_residual(
         draw_uniforms(7, {3, 0, static_cast<std::uint32_t>(i)}).first));
   }
   EXPECT_LT(ks_statistic(draws,
@@ -242,7 +247,7 @@ TEST(Deterministic, AlwaysGivesItsValue) {
   const DistributionPtr distribution = deterministic(30);
   EXPECT_EQ(distribution->draw(0.3), 30);
   EXPECT_EQ(distribution->draw_residual(10, 0.9), 20);
-  EXPECT_EQ(distribution->draw_equilibrium(0.25), 7.5);
+  EXPECT_EQ(distribution->draw_stationary_residual(0.25), 7.5);
   EXPECT_EQ(distribution->survival(29.999), 1.0);
   EXPECT_EQ(distribution->survival(30), 0.0);
 }
@@ -265,7 +270,8 @@ TEST(Mixture, HasQuantilesWhenOneComponentIsInfinite) {
   EXPECT_TRUE(std::isinf(distribution->quantile(0.2)));
 }
 
-/// `probability_within` and `draw_within` stay accurate for very short windows at any age.
+/// `probability_of_ending_within` and `draw_residual_within` stay accurate for very short windows
+/// at any age.
 TEST(ConditionalDraw, IsAccurateForShortWindows) {
   for (const double age : {0.0, 0.3, 2.0}) {
     for (const double span : {1e-13, 1e-9, 1e-4, 0.7}) {
@@ -275,25 +281,27 @@ TEST(ConditionalDraw, IsAccurateForShortWindows) {
                                       ? hazard_so_far * std::expm1(shape * std::log1p(span / age))
                                       : std::pow(span, shape);
       const DistributionPtr wear = weibull(shape, 1.0);
-      EXPECT_NEAR(probability_within(*wear, age, span) / -std::expm1(-added_hazard), 1.0, 1e-5)
+      EXPECT_NEAR(probability_of_ending_within(*wear, age, span) / -std::expm1(-added_hazard), 1.0,
+                  1e-5)
           << age << " " << span;
-      EXPECT_NEAR(probability_within(*exponential(3.0), age, span) / -std::expm1(-span / 3.0), 1.0,
-                  1e-12);
+      EXPECT_NEAR(
+          probability_of_ending_within(*exponential(3.0), age, span) / -std::expm1(-span / 3.0),
+          1.0, 1e-12);
       for (const DistributionPtr& distribution :
            {wear, lognormal(1.0, 0.8), gamma_distribution(1.7, 2.0)}) {
-        const double p = probability_within(*distribution, age, span);
-        const double median = draw_within(*distribution, age, span, 0.5);
-        EXPECT_NEAR(probability_within(*distribution, age, median) / p, 0.5, 1e-4)
+        const double p = probability_of_ending_within(*distribution, age, span);
+        const double median = draw_residual_within(*distribution, age, span, 0.5);
+        EXPECT_NEAR(probability_of_ending_within(*distribution, age, median) / p, 0.5, 1e-4)
             << distribution->to_string();
       }
     }
   }
-  EXPECT_EQ(probability_within(*deterministic(5.0), 1.0, 2.0), 0.0);
-  EXPECT_EQ(probability_within(*deterministic(5.0), 4.0, 2.0), 1.0);
-  EXPECT_EQ(draw_within(*deterministic(5.0), 4.0, 2.0, 0.3), 1.0);
+  EXPECT_EQ(probability_of_ending_within(*deterministic(5.0), 1.0, 2.0), 0.0);
+  EXPECT_EQ(probability_of_ending_within(*deterministic(5.0), 4.0, 2.0), 1.0);
+  EXPECT_EQ(draw_residual_within(*deterministic(5.0), 4.0, 2.0, 0.3), 1.0);
 }
 
-/// Draws from the proposal half of the time, as branches do, and weights by the likelihood ratio.
+/// Importance sampling: draws from the proposal half of the time, weighted by the likelihood ratio.
 TEST(TailProposal, EstimatesProbabilitiesOfOneInAMillion) {
   const DistributionPtr rare_mixture =
       mixture({{1.0 - 1e-6, exponential(1.0)}, {1e-6, exponential(1e4)}});
@@ -303,9 +311,10 @@ TEST(TailProposal, EstimatesProbabilitiesOfOneInAMillion) {
     double total_weight = 0.0;
     double tail_weight = 0.0;
     for (std::uint64_t i = 0; i < kTailDraws; ++i) {
-      const DrawSource source = i % 2 == 0 ? DrawSource::original : DrawSource::tail_proposal;
-      const TailDraw draw = distribution->draw_for_tail(0.0, hash_mix(i), source);
-      const double weight = 1.0 / (0.5 + 0.5 * draw.proposal_ratio) / kTailDraws;
+      const SamplingDensity source =
+          i % 2 == 0 ? SamplingDensity::original : SamplingDensity::tail_proposal;
+      const ImportanceSample draw = distribution->draw_importance_sample(0.0, hash_mix(i), source);
+      const double weight = 1.0 / (0.5 + 0.5 * draw.proposal_density_ratio) / kTailDraws;
       total_weight += weight;
       if (draw.value_s > threshold_s) tail_weight += weight;
     }

@@ -1,4 +1,4 @@
-// Tests `run_blocks`: results do not depend on the thread count, and campaigns stop cleanly.
+// Tests `run_blocks`: results do not depend on the thread count, and simulations stop cleanly.
 #include <chrono>
 #include <stdexcept>
 #include <thread>
@@ -12,31 +12,31 @@
 namespace nines::blocks_test {
 namespace {
 
-struct RunNumbers final : BlockSummary {
+struct RunIndexList final : BlockSummary {
   std::vector<std::uint32_t> runs;
 };
 
-class RunNumberWorker final : public BlockWorker {
+class RunIndexWorker final : public BlockWorker {
  public:
   SimulatedBlock simulate_block(std::uint32_t first, std::uint32_t count,
                                 const std::atomic<bool>& cancelled) override {
     // Sleep for a varying time, so that blocks finish out of order.
     std::this_thread::sleep_for(std::chrono::microseconds(hash_mix(first) % 800));
     if (cancelled.load()) return {};
-    auto numbers = std::make_unique<RunNumbers>();
+    auto numbers = std::make_unique<RunIndexList>();
     for (std::uint32_t i = 0; i < count; ++i) numbers->runs.push_back(first + i);
     return {std::move(numbers), count};
   }
 };
 
-std::vector<std::uint32_t> collect_runs(
-    BlocksPlan plan, BlocksOutcome& outcome,
+std::vector<std::uint32_t> collect_merged_run_indices(
+    RunBlocksOptions options, RunBlocksResult& outcome,
     const std::function<bool(std::uint64_t)>& should_stop = {}) {
   std::vector<std::uint32_t> merged_runs;
   outcome = run_blocks(
-      plan, [] { return std::make_unique<RunNumberWorker>(); },
+      options, [] { return std::make_unique<RunIndexWorker>(); },
       [&](const BlockSummary& s, std::uint32_t) {
-        const auto& numbers = static_cast<const RunNumbers&>(s).runs;
+        const auto& numbers = static_cast<const RunIndexList&>(s).runs;
         merged_runs.insert(merged_runs.end(), numbers.begin(), numbers.end());
       },
       [&](std::uint64_t runs) { return should_stop && should_stop(runs); });
@@ -51,24 +51,24 @@ std::vector<std::uint32_t> first_n_runs(std::uint32_t n) {
 
 TEST(Blocks, AreMergedInOrderForAnyThreadCount) {
   for (const unsigned threads : {1U, 2U, 7U}) {
-    BlocksPlan plan;
-    plan.max_runs = 64 * 50 + 13;
-    plan.threads = threads;
-    BlocksOutcome outcome;
-    EXPECT_EQ(collect_runs(plan, outcome), first_n_runs(64 * 50 + 13)) << threads;
+    RunBlocksOptions options;
+    options.max_runs = 64 * 50 + 13;
+    options.threads = threads;
+    RunBlocksResult outcome;
+    EXPECT_EQ(collect_merged_run_indices(options, outcome), first_n_runs(64 * 50 + 13)) << threads;
     EXPECT_EQ(outcome.stop_reason, StopReason::run_limit);
-    EXPECT_EQ(outcome.runs, 64u * 50 + 13);
+    EXPECT_EQ(outcome.finished_run_count, 64u * 50 + 13);
   }
 }
 
 TEST(Blocks, StopAtTheSameRunForAnyThreadCount) {
   for (const unsigned threads : {1U, 2U, 7U}) {
-    BlocksPlan plan;
-    plan.max_runs = 1'000'000;
-    plan.threads = threads;
-    BlocksOutcome outcome;
-    const auto merged_runs =
-        collect_runs(plan, outcome, [](std::uint64_t runs) { return runs >= 1000; });
+    RunBlocksOptions options;
+    options.max_runs = 1'000'000;
+    options.threads = threads;
+    RunBlocksResult outcome;
+    const auto merged_runs = collect_merged_run_indices(
+        options, outcome, [](std::uint64_t runs) { return runs >= 1000; });
     // precision is checked after 1, 2, 3, 4, 5, 7, 9, 12, 15, 19 blocks
     EXPECT_EQ(merged_runs, first_n_runs(19 * 64)) << threads;
     EXPECT_EQ(outcome.stop_reason, StopReason::precision);
@@ -77,47 +77,47 @@ TEST(Blocks, StopAtTheSameRunForAnyThreadCount) {
 
 TEST(Blocks, PrecisionChecksAreSpacedGeometrically) {
   std::vector<std::uint64_t> checkpoints;
-  for (std::uint64_t n = next_precision_check(0); n < 30; n = next_precision_check(n))
+  for (std::uint64_t n = next_precision_check_block(0); n < 30; n = next_precision_check_block(n))
     checkpoints.push_back(n);
   EXPECT_EQ(checkpoints, (std::vector<std::uint64_t>{1, 2, 3, 4, 5, 7, 9, 12, 15, 19, 24}));
 }
 
 TEST(Blocks, KeepAContiguousPrefixAtTheTimeLimit) {
-  BlocksPlan plan;
-  plan.max_runs = 1'000'000'000;
-  plan.threads = 2;
-  plan.time_limit_s = 0.1;
-  BlocksOutcome outcome;
-  const auto merged_runs = collect_runs(plan, outcome);
+  RunBlocksOptions options;
+  options.max_runs = 1'000'000'000;
+  options.threads = 2;
+  options.time_limit_s = 0.1;
+  RunBlocksResult outcome;
+  const auto merged_runs = collect_merged_run_indices(options, outcome);
   EXPECT_EQ(outcome.stop_reason, StopReason::time_limit);
-  EXPECT_EQ(merged_runs.size(), outcome.runs);
-  EXPECT_EQ(merged_runs, first_n_runs(static_cast<std::uint32_t>(outcome.runs)));
-  EXPECT_GT(outcome.runs, 64u);
+  EXPECT_EQ(merged_runs.size(), outcome.finished_run_count);
+  EXPECT_EQ(merged_runs, first_n_runs(static_cast<std::uint32_t>(outcome.finished_run_count)));
+  EXPECT_GT(outcome.finished_run_count, 64u);
 }
 
 TEST(Blocks, StopWhenInterrupted) {
   std::atomic<bool> interrupted = false;
-  BlocksPlan plan;
-  plan.max_runs = 1'000'000'000;
-  plan.threads = 2;
-  plan.interrupted = &interrupted;
+  RunBlocksOptions options;
+  options.max_runs = 1'000'000'000;
+  options.threads = 2;
+  options.interrupted = &interrupted;
   std::thread interrupter([&] {
     std::this_thread::sleep_for(std::chrono::milliseconds(50));
     interrupted = true;
   });
-  BlocksOutcome outcome;
-  const auto merged_runs = collect_runs(plan, outcome);
+  RunBlocksResult outcome;
+  const auto merged_runs = collect_merged_run_indices(options, outcome);
   interrupter.join();
   EXPECT_EQ(outcome.stop_reason, StopReason::interrupt);
-  EXPECT_EQ(merged_runs, first_n_runs(static_cast<std::uint32_t>(outcome.runs)));
+  EXPECT_EQ(merged_runs, first_n_runs(static_cast<std::uint32_t>(outcome.finished_run_count)));
 }
 
-/// A block of 30 ms runs takes 2 s, so the time limit cuts it short. Its finished runs still count.
+/// Each run takes 30 ms, so the time limit cuts a block (2 s) short. Its finished runs still count.
 TEST(Blocks, KeepTheFinishedRunsOfACancelledBlock) {
   struct SlowWorker final : BlockWorker {
     SimulatedBlock simulate_block(std::uint32_t first, std::uint32_t count,
                                   const std::atomic<bool>& cancelled) override {
-      auto numbers = std::make_unique<RunNumbers>();
+      auto numbers = std::make_unique<RunIndexList>();
       for (std::uint32_t i = 0; i < count && !cancelled.load(); ++i) {
         std::this_thread::sleep_for(std::chrono::milliseconds(30));
         numbers->runs.push_back(first + i);
@@ -126,22 +126,22 @@ TEST(Blocks, KeepTheFinishedRunsOfACancelledBlock) {
       return {std::move(numbers), runs};
     }
   };
-  BlocksPlan plan;
-  plan.max_runs = 1'000'000;
-  plan.threads = 2;
-  plan.time_limit_s = 0.2;
+  RunBlocksOptions options;
+  options.max_runs = 1'000'000;
+  options.threads = 2;
+  options.time_limit_s = 0.2;
   std::vector<std::uint32_t> merged_runs;
-  const BlocksOutcome outcome = run_blocks(
-      plan, [] { return std::make_unique<SlowWorker>(); },
+  const RunBlocksResult outcome = run_blocks(
+      options, [] { return std::make_unique<SlowWorker>(); },
       [&](const BlockSummary& s, std::uint32_t) {
-        const auto& numbers = static_cast<const RunNumbers&>(s).runs;
+        const auto& numbers = static_cast<const RunIndexList&>(s).runs;
         merged_runs.insert(merged_runs.end(), numbers.begin(), numbers.end());
       },
       [](std::uint64_t) { return false; });
   EXPECT_EQ(outcome.stop_reason, StopReason::time_limit);
-  EXPECT_GT(outcome.runs, 0u);
-  EXPECT_LT(outcome.runs, 64u);  // the second block is dropped: it would leave a gap
-  EXPECT_EQ(merged_runs, first_n_runs(static_cast<std::uint32_t>(outcome.runs)));
+  EXPECT_GT(outcome.finished_run_count, 0u);
+  EXPECT_LT(outcome.finished_run_count, 64u);  // the second block is dropped: it would leave a gap
+  EXPECT_EQ(merged_runs, first_n_runs(static_cast<std::uint32_t>(outcome.finished_run_count)));
 }
 
 TEST(Blocks, PropagateAWorkersException) {
@@ -150,10 +150,10 @@ TEST(Blocks, PropagateAWorkersException) {
       throw std::runtime_error("broken");
     }
   };
-  BlocksPlan plan;
-  plan.max_runs = 1000;
+  RunBlocksOptions options;
+  options.max_runs = 1000;
   EXPECT_THROW(run_blocks(
-                   plan, [] { return std::make_unique<ThrowingWorker>(); },
+                   options, [] { return std::make_unique<ThrowingWorker>(); },
                    [](const BlockSummary&, std::uint32_t) {}, [](std::uint64_t) { return false; }),
                std::runtime_error);
 }

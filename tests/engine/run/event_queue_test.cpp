@@ -19,50 +19,50 @@ struct HashRng {
 class EventQueueOrder : public testing::TestWithParam<std::tuple<std::size_t, double, double>> {};
 
 TEST_P(EventQueueOrder, MatchesASortedSet) {
-  const auto [slots, gap_s, spread] = GetParam();
-  const double spread_s = spread;  // a lambda cannot capture a structured binding
+  const auto [source_count, gap_s, spread] = GetParam();
+  const double event_time_spread_s = spread;  // a lambda cannot capture a structured binding
   constexpr double kNever = std::numeric_limits<double>::infinity();
-  EventQueue queue(slots, gap_s, 1e4);
-  std::set<std::pair<double, std::uint32_t>> reference;
-  std::vector<double> times(slots, kNever);
-  HashRng rng{slots};
+  EventQueue queue(source_count, gap_s, 1e4);
+  std::set<std::pair<double, std::uint32_t>> reference_queue;
+  std::vector<double> time_by_source(source_count, kNever);
+  HashRng rng{source_count};
   double now = 0.0;
-  const auto update_reference = [&](std::uint32_t slot, double time) {
-    reference.erase({times[slot], slot});
-    times[slot] = time;
-    if (time < kNever) reference.insert({time, slot});
+  const auto update_reference = [&](std::uint32_t source, double time) {
+    reference_queue.erase({time_by_source[source], source});
+    time_by_source[source] = time;
+    if (time < kNever) reference_queue.insert({time, source});
   };
   const auto random_time = [&] {
     const double kind = rng.uniform();
     if (kind < 0.1) return kNever;
-    if (kind < 0.2) return now;                                   // the current instant
-    if (kind < 0.3) return now + 10.0;                            // many simultaneous events
-    if (kind < 0.4) return now + spread_s * 1e4 * rng.uniform();  // the far future
-    return now + spread_s * rng.uniform();
+    if (kind < 0.2) return now;         // the current instant
+    if (kind < 0.3) return now + 10.0;  // many simultaneous events
+    if (kind < 0.4) return now + event_time_spread_s * 1e4 * rng.uniform();  // the far future
+    return now + event_time_spread_s * rng.uniform();
   };
   for (int round = 0; round < 3; ++round) {
     queue.clear();
-    reference.clear();
+    reference_queue.clear();
     now = 0.0;
-    for (std::uint32_t s = 0; s < slots; ++s) {
-      times[s] = kNever;
+    for (std::uint32_t s = 0; s < source_count; ++s) {
+      time_by_source[s] = kNever;
       const double time = random_time();
-      queue.schedule_new(SlotId(s), time);
+      queue.schedule_first_event_of(EventSourceId(s), time);
       update_reference(s, time);
     }
     for (int step = 0; step < 20'000; ++step) {
-      const double expected = reference.empty() ? kNever : reference.begin()->first;
+      const double expected = reference_queue.empty() ? kNever : reference_queue.begin()->first;
       ASSERT_EQ(queue.next_time_s(), expected) << "step " << step;
       if (expected < kNever) {
-        ASSERT_EQ(index(queue.next_slot()), reference.begin()->second) << "step " << step;
+        ASSERT_EQ(index(queue.next_source()), reference_queue.begin()->second) << "step " << step;
         now = expected;
       }
       const double time = random_time();
       const bool move_earliest = rng.uniform() < 0.7 && expected < kNever;
-      const auto slot = move_earliest ? reference.begin()->second
-                                      : static_cast<std::uint32_t>(rng.next() % slots);
-      move_earliest ? queue.reschedule_next(time) : queue.schedule(SlotId(slot), time);
-      update_reference(slot, time);
+      const auto source = move_earliest ? reference_queue.begin()->second
+                                        : static_cast<std::uint32_t>(rng.next() % source_count);
+      move_earliest ? queue.reschedule_earliest(time) : queue.schedule(EventSourceId(source), time);
+      update_reference(source, time);
     }
   }
 }

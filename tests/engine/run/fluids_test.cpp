@@ -1,5 +1,5 @@
-// Tests windowed fluids, adding one fluid to another, and how reactions read the numeric outputs of
-// evaluations.
+// Tests fluids with an inflow window, adding one fluid to another, and how reactions read the
+// numeric outputs of signal functions.
 #include <cmath>
 
 #include <gtest/gtest.h>
@@ -18,7 +18,7 @@ template <class Function>
 class LambdaReaction final : public Reaction {
  public:
   explicit LambdaReaction(Function function) : function_(std::move(function)) {}
-  void wake(Context& context, Wake why) const override { function_(context, why); }
+  void wake(ReactionContext& context, WakeReason why) const override { function_(context, why); }
 
  private:
   Function function_;
@@ -31,7 +31,9 @@ std::unique_ptr<const Reaction> make_reaction(Function function) {
 class RewardLog final : public Observer {
  public:
   std::vector<double> amounts;
-  void on_reward(const Snapshot&, MeasureId, double amount) override { amounts.push_back(amount); }
+  void on_reward(const ObserverRunView&, MeasureId, double amount) override {
+    amounts.push_back(amount);
+  }
 };
 
 /// Returns the rewards of one run, and expects both simulators to give bit-identical values.
@@ -42,20 +44,20 @@ std::vector<double> simulate_rewards(const Model& model, double horizon_s, std::
   simulator.advance(horizon_s);
   simulator.end_run();
   RewardLog slow;
-  ReferenceSimulator(model, 3, StartCondition::all_new, {&slow}).run(run, horizon_s);
+  ReferenceSimulator(model, 3, StartCondition::all_components_new, {&slow}).run(run, horizon_s);
   EXPECT_EQ(fast.amounts, slow.amounts);
   return fast.amounts;
 }
 
 /// Builds the model with a reaction that calls `on_tick(context, n)` at t = 10 n seconds.
 template <class OnTick>
-std::shared_ptr<const Model> build_with_ticks(ModelBuilder& b, OnTick on_tick) {
+std::shared_ptr<const Model> build_model_with_periodic_reaction(ModelBuilder& b, OnTick on_tick) {
   const TimerId tick = b.add_timer("tick");
   const DistributionId ten = b.add_distribution(deterministic(10));
-  const CellId count = b.add_cell({"count", 0, 100, 0});
-  b.add_reaction("r", make_reaction([=](Context& c, Wake why) {
-                   on_tick(c, c.cell(count));
-                   c.set(count, c.cell(count) + 1);
+  const VariableId count = b.add_variable({"count", 0, 100, 0});
+  b.add_reaction("r", make_reaction([=](ReactionContext& c, WakeReason why) {
+                   on_tick(c, c.variable(count));
+                   c.set(count, c.variable(count) + 1);
                    c.start(tick, ten);
                    (void)why;
                  }),
@@ -68,11 +70,11 @@ TEST(FluidWindow, HoldsOnlyTheRecentInflow) {
   const FluidId fluid = b.add_fluid({"f", 0.0, 1e9, 0.0, b.add_distribution(deterministic(15))});
   const MeasureId content = b.add_measure("held");
   // The inflow is 3/s for 20 s, zero for 10 s, then 7/s.
-  const auto model = build_with_ticks(b, [=](Context& c, int n) {
+  const auto model = build_model_with_periodic_reaction(b, [=](ReactionContext& c, int n) {
     if (n > 0) c.add_reward(content, {1.0, kNone<DistributionId>, fluid});
-    if (n == 0) c.set_flow(fluid, 3.0);
-    if (n == 2) c.set_flow(fluid, 0.0);
-    if (n == 3) c.set_flow(fluid, 7.0);
+    if (n == 0) c.set_flow_rate(fluid, 3.0);
+    if (n == 2) c.set_flow_rate(fluid, 0.0);
+    if (n == 3) c.set_flow_rate(fluid, 7.0);
     if (n == 6) c.set_level(fluid, 0.0);
   });
   const std::vector<double> expected{30.0, 45.0, 15.0, 70.0, 105.0, 105.0, 70.0, 105.0};
@@ -83,8 +85,8 @@ TEST(FluidWindow, LengthIsDrawnAtEachRead) {
   ModelBuilder b;
   const FluidId fluid = b.add_fluid({"f", 0.0, 1e9, 0.0, b.add_distribution(exponential(5))});
   const MeasureId content = b.add_measure("held");
-  const auto model = build_with_ticks(b, [=](Context& c, int n) {
-    if (n == 0) c.set_flow(fluid, 2.0);
+  const auto model = build_model_with_periodic_reaction(b, [=](ReactionContext& c, int n) {
+    if (n == 0) c.set_flow_rate(fluid, 2.0);
     if (n == 1) c.add_reward(content, {1.0, kNone<DistributionId>, fluid});
   });
   double sum = 0.0;
@@ -101,8 +103,8 @@ TEST(FluidLevel, IsRaisedAndLoweredByAnotherFluid) {
   const FluidId f = b.add_fluid({"f", 0.0, 1e9, 1.0});
   const FluidId cap = b.add_fluid({"cap", 0.0, 1e9, 30.0});
   const MeasureId level = b.add_measure("level");
-  const auto model = build_with_ticks(b, [=](Context& c, int n) {
-    if (n == 0) c.set_flow(a, 2.0);         // a = 25 at 10 s, 45 at 20 s
+  const auto model = build_model_with_periodic_reaction(b, [=](ReactionContext& c, int n) {
+    if (n == 0) c.set_flow_rate(a, 2.0);    // a = 25 at 10 s, 45 at 20 s
     if (n == 1) c.raise_level(f, a);        // f = 1 + 25
     if (n == 2) c.raise_level(f, a, cap);   // f = min(26 + 45, 30)
     if (n == 3) c.lower_level(f, a, true);  // f = max(30 - 65, 0)
@@ -117,19 +119,19 @@ TEST(FluidLevel, IsRaisedAndLoweredByAnotherFluid) {
 TEST(FluidLevel, ExactMeanMatchesClosedFormAndSimulation) {
   ModelBuilder b;
   const ComponentId component = b.add_component("part", {{"m", exponential(10), exponential(4)}});
-  const ModeId mode = b.mode(component, 0);
+  const FailureModeId mode = b.failure_mode(component, 0);
   const FluidId in = b.add_fluid({"in", 0.0, INFINITY, 0.0, b.add_distribution(exponential(2))});
   const FluidId sum = b.add_fluid({"sum", 0.0, INFINITY, 0.0});
   const MeasureId reward = b.add_measure("got");
-  b.add_reaction("r", make_reaction([=](Context& c, Wake) {
+  b.add_reaction("r", make_reaction([=](ReactionContext& c, WakeReason) {
                    if (!c.has_failed(mode)) {
                      c.set_level(in, 0.0);
-                     c.set_flow(in, 3.0);
-                     c.set_flow(sum, 0.0);
+                     c.set_flow_rate(in, 3.0);
+                     c.set_flow_rate(sum, 0.0);
                    } else {
                      c.raise_level(sum, in);
-                     c.set_flow(in, 0.0);
-                     c.set_flow(sum, 1.0);
+                     c.set_flow_rate(in, 0.0);
+                     c.set_flow_rate(sum, 1.0);
                      c.add_reward(reward, {1.0, kNone<DistributionId>, sum});
                      c.scale_level(sum, 0.5);
                    }
@@ -140,10 +142,10 @@ TEST(FluidLevel, ExactMeanMatchesClosedFormAndSimulation) {
   modules.merge_all();
   class NullVisitor final : public StateVisitor {
     void visit(StateId, const StateView&,
-               const std::function<std::span<const double>(EvaluationId)>&) override {}
+               const std::function<std::span<const double>(SignalFunctionId)>&) override {}
   } visitor;
   const auto explored =
-      explore_module(*model, modules, modules.active_modules().front(), {}, visitor);
+      explore_module(*model, modules, modules.modules_with_events().front(), {}, visitor);
   ASSERT_TRUE(explored);
   const MarkovChain& chain = explored->chain;
   const Vector p =
@@ -170,28 +172,28 @@ TEST(FluidLevel, ExactMeanMatchesClosedFormAndSimulation) {
   EXPECT_NEAR(mean / count, at_failure, 0.02 * at_failure);
 }
 
-TEST(Evaluation, ChangedNumbersWakeWatchers) {
+TEST(SignalFunction, ChangedNumericOutputsWakeWatchingReactions) {
   ModelBuilder b;
   const ComponentId component =
       b.add_component("part", {{"m", deterministic(10), deterministic(5)}});
-  EvaluationSpec spec;
+  SignalFunctionSpec spec;
   spec.name = "rate";
   spec.inputs = {b.up_signal(component)};
   spec.output_names = {"any"};
-  spec.number_count = 1;
-  spec.function = [](const std::uint64_t* pattern, std::uint8_t* outputs, double* numbers) {
+  spec.numeric_output_count = 1;
+  spec.compute = [](const std::uint64_t* input_bits, std::uint8_t* outputs, double* numbers) {
     outputs[0] = 1;
-    numbers[0] = (pattern[0] & 1U) != 0 ? 4.0 : 1.5;
+    numbers[0] = (input_bits[0] & 1U) != 0 ? 4.0 : 1.5;
   };
-  b.add_evaluation(std::move(spec));
-  const EvaluationId rate = b.last_evaluation();
+  b.add_signal_function(std::move(spec));
+  const SignalFunctionId rate = b.last_added_signal_function();
   const MeasureId reported_rate = b.add_measure("told");
   WatchList watches;
-  watches.evaluations = {rate};
-  b.add_reaction("r", make_reaction([=](Context& c, Wake why) {
-                   if (why.by == Wake::By::begin) return;
-                   EXPECT_EQ(why.by, Wake::By::evaluation);
-                   c.add_reward(reported_rate, {c.number(rate, 0)});
+  watches.signal_functions = {rate};
+  b.add_reaction("r", make_reaction([=](ReactionContext& c, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) return;
+                   EXPECT_EQ(why.kind, WakeReason::Kind::signal_function);
+                   c.add_reward(reported_rate, {c.numeric_output(rate, 0)});
                  }),
                  std::move(watches));
   const auto model = b.build();

@@ -13,8 +13,8 @@ TEST(PublishedChain, B12_WorkstationCluster) {
   const auto below = [](int k) {
     return [k](const std::vector<int>& s) { return !cluster::meets_service_level(s, k); };
   };
-  const MarkedChain minimum =
-      explore_chain(cluster::cell_specs(2), cluster::transitions(2), below(1));
+  const ChainWithStateMask minimum =
+      explore_chain(cluster::workstation_cluster_variables(2), cluster::transitions(2), below(1));
   const MarkovChain& chain = minimum.space.chain;
   EXPECT_EQ(chain.size(), 276U);
   const SteadyState steady = solve_steady_state(chain, minimum.mask);
@@ -23,8 +23,8 @@ TEST(PublishedChain, B12_WorkstationCluster) {
   // This published value differs from ours by 1.7e-10, perhaps because its iteration stopped early.
   // Two derivations in public.json agree with ours.
   EXPECT_NEAR(1.0 - sum_over_mask(steady.probability, minimum.mask), 0.99999766034263426, 2e-10);
-  const MarkedChain premium =
-      explore_chain(cluster::cell_specs(2), cluster::transitions(2), below(2));
+  const ChainWithStateMask premium =
+      explore_chain(cluster::workstation_cluster_variables(2), cluster::transitions(2), below(2));
   EXPECT_NEAR(sum_over_mask(steady.probability, premium.mask), 3.8466437637154164e-05, 3.8e-14);
   const TransientSolution at_100h = solve_transient(chain, 100.0);
   EXPECT_NEAR(sum_over_mask(at_100h.probability, minimum.mask), 2.3397873548347773e-06, 2.3e-15);
@@ -38,8 +38,8 @@ TEST(PublishedChain, B12_RepairsOfTheWorkstationCluster) {
   const double repair_rates[] = {0.0, 2.0, 2.0, 0.25, 0.25, 0.125};
   double total = 0.0;
   for (int unit = 1; unit <= 5; ++unit) {
-    const MarkedChain busy = explore_chain(
-        cluster::cell_specs(2), cluster::transitions(2),
+    const ChainWithStateMask busy = explore_chain(
+        cluster::workstation_cluster_variables(2), cluster::transitions(2),
         [unit](const std::vector<int>& s) { return s[cluster::kRepairUnit] == unit; });
     total += repair_rates[unit] *
              sum_over_mask(solve_transient(busy.space.chain, 100.0).occupation_time_s, busy.mask);
@@ -49,11 +49,12 @@ TEST(PublishedChain, B12_RepairsOfTheWorkstationCluster) {
 
 /// Cardiac assist system of Boudali, Crouzen and Stoelinga (2007): no repair, arbitrary time unit.
 TEST(PublishedChain, B13_CardiacAssistSystem) {
-  // CPU cells: primary and spare; the trigger fails both. Motor cells: A, B and the switch, which
-  // matters only if it fails before A. Pump cell: pumps left, of two running and one spare.
+  // Each subsystem is its own chain. The CPU's variables are a primary and a spare; a trigger event
+  // fails both. The motor's are motors A and B and a switch, which matters only if it fails before
+  // A. The pump's variable counts the working pumps, out of two running and one spare.
   const auto cpu_failed = [](const std::vector<int>& s) { return s[0] + s[1] == 0; };
   const TransitionFunction cpu_transitions = [](const std::vector<int>& s) {
-    std::vector<CellTransition> outgoing;
+    std::vector<ChainTransition> outgoing;
     if (s[0] != 0) outgoing.push_back({0.5, {0, s[1]}});
     if (s[1] != 0) outgoing.push_back({s[0] != 0 ? 0.25 : 0.5, {s[0], 0}});
     if (s[0] + s[1] > 0) outgoing.push_back({0.4, {0, 0}});
@@ -63,7 +64,7 @@ TEST(PublishedChain, B13_CardiacAssistSystem) {
     return s[0] == 0 && (s[1] == 0 || s[2] == 0);
   };
   const TransitionFunction motor_transitions = [](const std::vector<int>& s) {
-    std::vector<CellTransition> outgoing;
+    std::vector<ChainTransition> outgoing;
     if (s[0] != 0) {
       outgoing.push_back({1.0, {0, s[1], s[2]}});
       if (s[2] != 0) outgoing.push_back({0.01, {1, s[1], 0}});
@@ -74,14 +75,14 @@ TEST(PublishedChain, B13_CardiacAssistSystem) {
   };
   const auto pumps_failed = [](const std::vector<int>& s) { return s[0] == 0; };
   const TransitionFunction pump_transitions = [](const std::vector<int>& s) {
-    std::vector<CellTransition> outgoing;
+    std::vector<ChainTransition> outgoing;
     if (s[0] > 0) outgoing.push_back({std::min(s[0], 2) * 1.0, {s[0] - 1}});
     return outgoing;
   };
   const auto unreliability_at_1 =
-      [](const std::vector<CellSpec>& cells, const TransitionFunction& transitions,
+      [](const std::vector<VariableSpec>& variables, const TransitionFunction& transitions,
          const std::function<bool(const std::vector<int>&)>& is_failed) {
-        const MarkedChain marked = explore_chain(cells, transitions, is_failed);
+        const ChainWithStateMask marked = explore_chain(variables, transitions, is_failed);
         return sum_over_mask(solve_transient(marked.space.chain, 1.0).probability, marked.mask);
       };
   const double c =
@@ -99,17 +100,17 @@ TEST(PublishedChain, B13_CardiacAssistSystem) {
 /// Goyal, Shahabuddin and Nicola's database (Heidelberger, "Fast simulation of rare events in
 /// queueing and reliability models", 1995, section 4): two processor pairs, two controller pairs,
 /// six clusters of four disks, two equally likely failure modes, one repairer. A processor failure
-/// spreads to the other pair with probability 0.01. Each pair and cluster has a cell, 8 n1 + n2 for
-/// n1 and n2 failures in the two modes. A last cell holds the repairer's current job.
+/// spreads to the other pair with probability 0.01. Each pair and cluster has a variable, 8 n1 + n2
+/// for n1 and n2 failures in the two modes. A last variable holds the repairer's current job.
 namespace database {
 
 constexpr int kMaxFailed = 7;  // of 32 components; relative truncation error 1e-9
 constexpr std::size_t kPairCount = 4;
 constexpr std::size_t kUnitCount = 10;
 
-int failed_in_mode(int state, int mode) { return mode == 0 ? state / 8 : state % 8; }
+int failure_count_in_mode(int state, int mode) { return mode == 0 ? state / 8 : state % 8; }
 int failed_count(int state) { return state / 8 + state % 8; }
-int mode_increment(int mode) { return mode == 0 ? 8 : 1; }
+int encoding_of_one_failure(int mode) { return mode == 0 ? 8 : 1; }
 
 bool is_down(const std::vector<int>& s) {
   for (std::size_t u = 0; u < kUnitCount; ++u) {
@@ -135,7 +136,7 @@ std::vector<int> canonical_state(std::vector<int> s) {
 /// failed components share the repairer equally (processor sharing).
 TransitionFunction transitions(bool non_preemptive) {
   return [non_preemptive](const std::vector<int>& s) {
-    std::vector<CellTransition> outgoing;
+    std::vector<ChainTransition> outgoing;
     int total_failed = 0;
     for (std::size_t u = 0; u < kUnitCount; ++u) total_failed += failed_count(s[u]);
     // Adds a transition. An idle repairer then picks a failed component uniformly at random.
@@ -149,7 +150,7 @@ TransitionFunction transitions(bool non_preemptive) {
       if (count == 0) outgoing.push_back({rate, canonical_state(to)});
       for (std::size_t u = 0; u < kUnitCount && count > 0; ++u) {
         for (int mode = 0; mode < 2; ++mode) {
-          const int in_mode = failed_in_mode(to[u], mode);
+          const int in_mode = failure_count_in_mode(to[u], mode);
           if (in_mode == 0) continue;
           std::vector<int> in_repair = to;
           in_repair[kUnitCount] = static_cast<int>(u) * 2 + mode + 1;
@@ -163,13 +164,13 @@ TransitionFunction transitions(bool non_preemptive) {
       if (rate == 0.0) continue;
       for (int mode = 0; mode < 2; ++mode) {
         std::vector<int> to = s;
-        to[u] += mode_increment(mode);
+        to[u] += encoding_of_one_failure(mode);
         const std::size_t other = 1 - u;  // the other processor pair, if u < 2
         if (u < 2 && failed_count(s[other]) < 2 && total_failed + 1 < kMaxFailed) {
           add(0.5 * rate * 0.99, to);
           for (int other_mode = 0; other_mode < 2; ++other_mode) {
             std::vector<int> both = to;
-            both[other] += mode_increment(other_mode);
+            both[other] += encoding_of_one_failure(other_mode);
             add(0.5 * rate * 0.01 * 0.5, both);
           }
         } else {
@@ -179,10 +180,10 @@ TransitionFunction transitions(bool non_preemptive) {
     }
     for (std::size_t u = 0; u < kUnitCount; ++u) {
       for (int mode = 0; mode < 2; ++mode) {
-        const int in_mode = failed_in_mode(s[u], mode);
+        const int in_mode = failure_count_in_mode(s[u], mode);
         const double rate = mode == 0 ? 1.0 : 0.5;
         std::vector<int> to = s;
-        to[u] -= mode_increment(mode);
+        to[u] -= encoding_of_one_failure(mode);
         if (non_preemptive) {
           if (s[kUnitCount] != static_cast<int>(u) * 2 + mode + 1) continue;
           to[kUnitCount] = 0;
@@ -197,10 +198,11 @@ TransitionFunction transitions(bool non_preemptive) {
 }
 
 double unavailability(bool non_preemptive) {
-  std::vector<CellSpec> cells;
-  for (std::size_t u = 0; u < kUnitCount; ++u) cells.push_back({"u" + std::to_string(u), 0, 40, 0});
-  if (non_preemptive) cells.push_back({"works at", 0, 2 * kUnitCount, 0});
-  const MarkedChain marked = explore_chain(cells, transitions(non_preemptive), is_down);
+  std::vector<VariableSpec> variables;
+  for (std::size_t u = 0; u < kUnitCount; ++u)
+    variables.push_back({"u" + std::to_string(u), 0, 40, 0});
+  if (non_preemptive) variables.push_back({"works at", 0, 2 * kUnitCount, 0});
+  const ChainWithStateMask marked = explore_chain(variables, transitions(non_preemptive), is_down);
   return sum_over_mask(solve_steady_state(marked.space.chain, marked.mask).probability,
                        marked.mask);
 }
@@ -222,7 +224,7 @@ TEST(PublishedChain, B05_ImperfectCoverage) {
   const double l = 1.0 / 1000, mu = 1.0 / 5, failover = 120.0, reboot = 6.0, coverage = 0.95;
   // States: 0 both up, 1 failover, 2 reboot, 3 one up, 4 both down.
   const TransitionFunction transitions =
-      [=](const std::vector<int>& s) -> std::vector<CellTransition> {
+      [=](const std::vector<int>& s) -> std::vector<ChainTransition> {
     switch (s[0]) {
       case 0:
         return {{2 * l * coverage, {1}}, {2 * l * (1 - coverage), {2}}};
@@ -239,7 +241,7 @@ TEST(PublishedChain, B05_ImperfectCoverage) {
   const auto is_down = [](const std::vector<int>& s) {
     return s[0] == 1 || s[0] == 2 || s[0] == 4;
   };
-  const MarkedChain marked = explore_chain({{"s", 0, 4, 0}}, transitions, is_down);
+  const ChainWithStateMask marked = explore_chain({{"s", 0, 4, 0}}, transitions, is_down);
   const SteadyState steady = solve_steady_state(marked.space.chain, marked.mask);
   EXPECT_NEAR(sum_over_mask(steady.probability, marked.mask), 8.167649672180242e-05, 8e-15);
   const double outages_per_h = probability_flux(marked.space.chain, steady.probability,

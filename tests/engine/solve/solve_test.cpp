@@ -16,16 +16,16 @@ namespace {
 /// Uses the workstation cluster with 8 workstations on each side, which has thousands of states.
 TEST(SteadyState, MultilevelAgreesWithElimination) {
   const int n = 8;
-  const MarkedChain marked =
-      explore_chain(cluster::cell_specs(n), cluster::transitions(n),
+  const ChainWithStateMask marked =
+      explore_chain(cluster::workstation_cluster_variables(n), cluster::transitions(n),
                     [](const std::vector<int>& s) { return !cluster::meets_service_level(s, 6); });
   const MarkovChain& chain = marked.space.chain;
   SteadyStateOptions direct;
-  direct.max_direct_states = 10'000;
+  direct.max_direct_solve_states = 10'000;
   const SteadyState exact = solve_steady_state(chain, marked.mask, direct);
   EXPECT_EQ(exact.method, "elimination");
   SteadyStateOptions iterative;
-  iterative.max_direct_states = 10;
+  iterative.max_direct_solve_states = 10;
   const SteadyState multilevel = solve_steady_state(chain, marked.mask, iterative);
   EXPECT_EQ(multilevel.method, "multilevel");
   EXPECT_LE(multilevel.residual, 1e-12);
@@ -42,11 +42,14 @@ TEST(SteadyState, HandlesProbabilitiesThatUnderflow) {
   const double failure_rate = 1e-3 / 0.999;  // per second; the repair rate is 1 per second
   MarkovChain chain;
   for (int down = 0; down <= n; ++down) {
-    if (down > 0) chain.outgoing.add(static_cast<StateId>(down - 1), down);
-    if (down < n) chain.outgoing.add(static_cast<StateId>(down + 1), (n - down) * failure_rate);
-    chain.outgoing.end_row();
+    if (down > 0) chain.outgoing_rates.append_to_current_row(static_cast<StateId>(down - 1), down);
+    if (down < n) {
+      chain.outgoing_rates.append_to_current_row(static_cast<StateId>(down + 1),
+                                                 (n - down) * failure_rate);
+    }
+    chain.outgoing_rates.end_row();
   }
-  chain.initial = {{0, 1.0}};
+  chain.initial_probabilities = {{0, 1.0}};
   StateMask mask(chain.size(), 0);
   std::fill(mask.begin() + 16, mask.end(), 1);
   const SteadyState steady = solve_steady_state(chain, mask);
@@ -60,14 +63,14 @@ TEST(SteadyState, HandlesProbabilitiesThatUnderflow) {
 TEST(SteadyState, WeightsClosedClassesByAbsorptionProbability) {
   // State 0 goes to 1 with probability 1/4 and to 2 with 3/4. States 1 and 3 then alternate.
   const TransitionFunction transitions =
-      [](const std::vector<int>& s) -> std::vector<CellTransition> {
+      [](const std::vector<int>& s) -> std::vector<ChainTransition> {
     if (s[0] == 0) return {{1.0, {1}}, {3.0, {2}}};
     if (s[0] == 1) return {{2.0, {3}}};
     if (s[0] == 3) return {{6.0, {1}}};
     return {};
   };
   const auto probability_of = [&](int state) {
-    const MarkedChain marked = explore_chain(
+    const ChainWithStateMask marked = explore_chain(
         {{"s", 0, 3, 0}}, transitions, [&](const std::vector<int>& s) { return s[0] == state; });
     return sum_over_mask(solve_steady_state(marked.space.chain, marked.mask).probability,
                          marked.mask);
@@ -80,12 +83,12 @@ TEST(SteadyState, WeightsClosedClassesByAbsorptionProbability) {
 
 TEST(MeanFirstPassage, IsInfiniteIfTheTargetMayNeverBeReached) {
   const TransitionFunction transitions =
-      [](const std::vector<int>& s) -> std::vector<CellTransition> {
+      [](const std::vector<int>& s) -> std::vector<ChainTransition> {
     if (s[0] == 0) return {{1.0, {1}}, {3.0, {2}}};
     return {};
   };
   const auto mean_time_to = [&](auto is_target) {
-    const MarkedChain marked = explore_chain({{"s", 0, 2, 0}}, transitions, is_target);
+    const ChainWithStateMask marked = explore_chain({{"s", 0, 2, 0}}, transitions, is_target);
     return mean_first_passage_s(marked.space.chain, marked.mask);
   };
   EXPECT_TRUE(std::isinf(mean_time_to([](const std::vector<int>& s) { return s[0] == 1; })));
@@ -95,17 +98,17 @@ TEST(MeanFirstPassage, IsInfiniteIfTheTargetMayNeverBeReached) {
 
 TEST(Transient, MethodsAgree) {
   const int n = 3;
-  const MarkedChain marked =
-      explore_chain(cluster::cell_specs(n), cluster::transitions(n),
+  const ChainWithStateMask marked =
+      explore_chain(cluster::workstation_cluster_variables(n), cluster::transitions(n),
                     [](const std::vector<int>& s) { return !cluster::meets_service_level(s, 2); });
   const MarkovChain& chain = marked.space.chain;
   for (const double t : {0.1, 3.0, 200.0}) {
     TransientOptions uniformise;
-    uniformise.max_doubling_states = 0;
+    uniformise.max_states_for_matrix_squaring = 0;
     TransientOptions doubling;
-    doubling.max_doubling_states = 10'000;
+    doubling.max_states_for_matrix_squaring = 10'000;
     TransientOptions contour;
-    contour.max_doubling_states = 0;
+    contour.max_states_for_matrix_squaring = 0;
     contour.max_uniformisation_work = 0;
     const TransientSolution a = solve_transient(chain, t, uniformise);
     const TransientSolution c = solve_transient(chain, t, contour);
@@ -135,14 +138,14 @@ TEST(Explore, RejectsAndListsAllNonExponentialTimes) {
   model.add_component("a", {{"f", deterministic(10.0), exponential(1.0)}});
   model.add_component("b", {{"f", exponential(10.0), uniform(1.0, 2.0)}});
   const auto built = model.build();
-  StateMarker marker([](const StateView&) { return false; });
+  PredicateMaskVisitor marker([](const StateView&) { return false; });
   try {
-    explore_all(*built, marker);
+    explore_as_one_module(*built, marker);
     FAIL();
   } catch (const NotMarkovian& error) {
     ASSERT_EQ(error.reasons().size(), 2U);
-    EXPECT_EQ(error.reasons()[0].slot_name, "a/f");
-    EXPECT_EQ(error.reasons()[1].slot_name, "b/f");
+    EXPECT_EQ(error.reasons()[0].source_name, "a/f");
+    EXPECT_EQ(error.reasons()[1].source_name, "b/f");
   }
 }
 
@@ -152,14 +155,14 @@ TEST(Explore, StopsEarlyAtTheStateLimit) {
     model.add_component("n" + std::to_string(i), {{"f", exponential(10.0), exponential(1.0)}});
   }
   const auto built = model.build();
-  StateMarker marker([](const StateView&) { return false; });
+  PredicateMaskVisitor marker([](const StateView&) { return false; });
   ExploreOptions options;
   options.max_states = 4096;
-  EXPECT_EQ(explore_all(*built, marker, options).chain.size(), 4096U);
+  EXPECT_EQ(explore_as_one_module(*built, marker, options).chain.size(), 4096U);
   options.max_states = 4095;
   int visited = 0;
-  StateMarker counting_marker([&visited](const StateView&) { return ++visited < 0; });
-  EXPECT_THROW(explore_all(*built, counting_marker, options), TooManyStates);
+  PredicateMaskVisitor counting_marker([&visited](const StateView&) { return ++visited < 0; });
+  EXPECT_THROW(explore_as_one_module(*built, counting_marker, options), TooManyStates);
   EXPECT_LE(visited, 512) << "any of the twelve can be down with any other: that is known early";
 }
 
@@ -177,14 +180,14 @@ TEST(CombineMarginals, SolvesKOutOfNWithoutTheProductSpace) {
   std::vector<ModuleMarginal> marginals;
   for (int i = 0; i < kNodes; ++i) {
     ModuleMarginal marginal;
-    marginal.leaves = {up_signals[static_cast<std::size_t>(i)]};
-    marginal.patterns = {{{1}, 0.99}, {{0}, 0.01}};
+    marginal.leaf_signals = {up_signals[static_cast<std::size_t>(i)]};
+    marginal.assignments = {{{1}, 0.99}, {{0}, 0.01}};
     marginal.transitions = {{0, 1, 0.99 / 99.0}, {1, 0, 0.01}};
     marginals.push_back(marginal);
   }
   std::vector<const ModuleMarginal*> modules;
   for (const ModuleMarginal& marginal : marginals) modules.push_back(&marginal);
-  const SignalMetrics combined = combine_marginals(*built, modules, gate);
+  const SignalUnavailability combined = combine_marginals(*built, modules, gate);
   double up = 0.0;
   double outages_per_s = 0.0;
   for (int k = 0; k <= 2; ++k) {

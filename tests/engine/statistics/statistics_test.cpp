@@ -86,7 +86,7 @@ TEST(QuantileSketch, ReportsConstantValuesExactly) {
 /// Every run has the same two outages of fixed length, so the estimates have no sampling error.
 TEST(ConfidenceInterval, HasZeroWidthForConstantData) {
   for (const double second_outage_s : {60.0, 0.1, 1.0 / 3.0, 1e-9, 12'345.678}) {
-    PairSums part, total_sums, length;
+    BivariateRunSums part, total_sums, length;
     for (int run = 0; run < 10'000; ++run) {
       part.add(3600.0, 0.0);
       part.xy += 3600.0 * (3600.0 + second_outage_s);
@@ -144,7 +144,7 @@ TEST(MeanEstimate, UsesThePoissonUpperBoundForZeroEvents) {
 }
 
 TEST(RatioEstimate, AssumesExponentialLengthsForASingleRun) {
-  PairSums sums;
+  BivariateRunSums sums;
   sums.add(10.0, 1.0);
   const Estimate e = estimate_ratio(sums, 0.95);
   EXPECT_NEAR(e.low, 10.0 / 3.688879, 1e-5);
@@ -158,7 +158,7 @@ TEST(RatioEstimate, CoversTheMeanLengthOfExponentialOutages) {
   int covered = 0;
   const int trials = 1000;
   for (int t = 0; t < trials; ++t) {
-    PairSums sums;
+    BivariateRunSums sums;
     for (int run = 0; run < 200; ++run) {
       const int n = count(random);
       double total = 0;
@@ -173,13 +173,12 @@ TEST(RatioEstimate, CoversTheMeanLengthOfExponentialOutages) {
 }
 
 TEST(QuantileRanks, EncloseTheQuantile) {
-  // Of 100 values, ranks 40 and 61 enclose the median with at least 95 % confidence (Conover, table
-  // A3).
-  const RankInterval median = quantile_ranks(100, 0.5, 0.95);
+  // Ranks 40 and 61 of 100 enclose the median with at least 95 % confidence (Conover, table A3).
+  const RankInterval median = quantile_interval_ranks(100, 0.5, 0.95);
   EXPECT_EQ(median.low, 40u);
   EXPECT_EQ(median.high, 61u);
-  EXPECT_FALSE(quantile_ranks(5, 0.99, 0.95).high) << "five values bound no 99 % quantile";
-  EXPECT_FALSE(quantile_ranks(0, 0.5, 0.95).low);
+  EXPECT_FALSE(quantile_interval_ranks(5, 0.99, 0.95).high) << "five values bound no 99 % quantile";
+  EXPECT_FALSE(quantile_interval_ranks(0, 0.5, 0.95).low);
 }
 
 TEST(CensoredTimes, MedianIntervalHasNominalCoverage) {
@@ -191,7 +190,7 @@ TEST(CensoredTimes, MedianIntervalHasNominalCoverage) {
   int covered = 0;
   const int trials = 300;
   for (int t = 0; t < trials; ++t) {
-    CensoredTimes samples;
+    DurationsWithCensoring samples;
     for (std::uint32_t run = 0; run < 400; ++run) {
       const double x = length(random);
       const double h = horizon(random);
@@ -210,7 +209,7 @@ TEST(CensoredTimes, MedianIntervalHasNominalCoverage) {
 TEST(CensoredTimes, CorrelationWithinRunsWidensTheInterval) {
   std::mt19937_64 random(6);
   std::exponential_distribution<double> length(0.1);
-  CensoredTimes correlated, independent;
+  DurationsWithCensoring correlated, independent;
   for (std::uint32_t run = 0; run < 200; ++run) {
     const double x = length(random);
     for (int i = 0; i < 20; ++i) {
@@ -223,8 +222,8 @@ TEST(CensoredTimes, CorrelationWithinRunsWidensTheInterval) {
 }
 
 TEST(ShareOfTotal, MatchesClopperPearsonAtZeroAndOne) {
-  PairSums all;
-  PairSums none;
+  BivariateRunSums all;
+  BivariateRunSums none;
   for (int i = 0; i < 30; ++i) all.add(2.0, 2.0);
   EXPECT_NEAR(estimate_share_of_total(all, all.y, all.yy, 30, 0.95).low,
               estimate_proportion(30, 30, 0.95).low, 1e-9);

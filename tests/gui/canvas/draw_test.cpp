@@ -14,7 +14,6 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
   MainWindow& w = window();
   CanvasView& view = w.canvas();
   ASSERT_TRUE(document().text().empty());
-  // Add components by dragging them from the palette.
   drop_from_palette("client", {0, 0});
   w.action("free")->trigger();
   drag_on_canvas(component_position("users"), {-300, 0});
@@ -24,13 +23,13 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
   drop_from_palette("switch", {-220, 160});
   drop_from_palette("storage", {200, -50});
   // Add a component by pressing Enter in the palette.
-  w.palette_list().setCurrentRow(7);
-  w.palette_list().setFocus();
-  QTest::keyClick(&w.palette_list(), Qt::Key_Return);
-  EXPECT_EQ(w.scene().components().size(), 10u);
-  EXPECT_NE(w.scene().component("users"), nullptr);
-  EXPECT_NE(w.scene().component("lb-2"), nullptr);
-  EXPECT_NE(w.scene().component("node-5"), nullptr);
+  w.component_palette().setCurrentRow(7);
+  w.component_palette().setFocus();
+  QTest::keyClick(&w.component_palette(), Qt::Key_Return);
+  EXPECT_EQ(w.scene().component_items().size(), 10u);
+  EXPECT_NE(w.scene().find_component_item("users"), nullptr);
+  EXPECT_NE(w.scene().find_component_item("lb-2"), nullptr);
+  EXPECT_NE(w.scene().find_component_item("node-5"), nullptr);
 
   // Move a component with the mouse, then with an arrow key.
   const QPointF before = component_position("storage-1");
@@ -41,7 +40,6 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
   QTest::keyClick(&view, Qt::Key_Right);
   EXPECT_EQ(component_position("storage-1"), before + QPointF(70, 40));
 
-  // Draw links with the connect tool.
   w.action("connect")->trigger();
   drag_on_canvas(component_position("switch-1"), component_position("users"));
   for (const char* end :
@@ -61,11 +59,11 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
   w.action("domain")->trigger();
   w.scene().clearSelection();
   w.action("service")->trigger();
-  EXPECT_EQ(w.scene().areas().size(), 3u);
+  EXPECT_EQ(w.scene().area_items().size(), 3u);
 
   // Add a failure mode to a node and edit it in the property sheet.
   w.property_sheet().show_element("node-1");
-  ASSERT_TRUE(document().apply_edit("failures", [](DocumentEdit& edit) {
+  ASSERT_TRUE(document().apply_edit("failures", [](EditableYamlText& edit) {
     return edit.set({"components", "node-1", "failures", "crash"}, "{mttf: 60d, mttr: 5min}");
   }));
   QTreeWidgetItem* row = w.property_sheet().find_row({"failures", "crash", "mttr"});
@@ -74,19 +72,19 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
   EXPECT_NE(document().text().find("mttr: 10min"), std::string::npos);
   w.property_sheet().set_value(w.property_sheet().find_row({"needs"}), "storage-1");
 
-  ASSERT_TRUE(document().topology())
-      << format_diagnostics(document().loaded().errors, document().loaded().source);
-  const QString path = file("drawn.yaml");
+  ASSERT_TRUE(document().validated_topology())
+      << format_diagnostics(document().load_result().errors, document().load_result().source);
+  const QString path = path_in_home("drawn.yaml");
   ASSERT_TRUE(w.save_as(path));
   EXPECT_FALSE(document().is_modified());
   const std::string text = document().text();
-  const std::string hash = document().topology()->input_hash;
+  const std::string hash = document().validated_topology()->input_hash;
 
   // Reopening the saved file gives the same text, topology and positions.
   ASSERT_TRUE(w.open(path));
   EXPECT_EQ(document().text(), text);
-  EXPECT_EQ(document().topology()->input_hash, hash);
-  EXPECT_EQ(w.scene().components().size(), 10u);
+  EXPECT_EQ(document().validated_topology()->input_hash, hash);
+  EXPECT_EQ(w.scene().component_items().size(), 10u);
   EXPECT_EQ(component_position("storage-1"), before + QPointF(70, 40));
   EXPECT_EQ(read_file_bytes(path), QByteArray::fromStdString(text));
 }
@@ -107,8 +105,8 @@ TEST_F(CanvasEditing, NextStepButtonBuildsAValidTopologyWithFailureModes) {
   drop_from_palette("node", {0, 0});
   for (int i = 0; i < 5; ++i) w.next_step_bar().button()->click();
   EXPECT_FALSE(w.next_step_bar().isVisible());
-  ASSERT_TRUE(document().topology()) << document().text();
-  EXPECT_EQ(document().topology()->components[0].settings->table("failures").size(), 2U)
+  ASSERT_TRUE(document().validated_topology()) << document().text();
+  EXPECT_EQ(document().validated_topology()->components[0].settings->table("failures").size(), 2U)
       << document().text();
 }
 
@@ -120,8 +118,8 @@ TEST_F(CanvasEditing, RenamesAComponentInline) {
   ASSERT_NE(field, nullptr);
   QTest::keyClicks(field, "shop");
   QTest::keyClick(field, Qt::Key_Return);
-  EXPECT_NE(w.scene().component("shop"), nullptr);
-  EXPECT_EQ(w.scene().component("node-1"), nullptr);
+  EXPECT_NE(w.scene().find_component_item("shop"), nullptr);
+  EXPECT_EQ(w.scene().find_component_item("node-1"), nullptr);
 }
 
 TEST_F(CanvasEditing, UndoAndRedoRestoreTheTextByteForByte) {
@@ -136,7 +134,7 @@ TEST_F(CanvasEditing, UndoAndRedoRestoreTheTextByteForByte) {
   w.scene().select({"node-2"});
   w.canvas().duplicate_selected();
   w.scene().select({"node-1", "node-2", "node-3"});
-  w.canvas().align(CanvasView::Alignment::left);
+  w.canvas().align_selected(CanvasView::Alignment::left);
   w.action("domain")->trigger();
   w.action("service")->trigger();
   w.scene().select({"node-3"});
@@ -160,7 +158,7 @@ TEST_F(CanvasEditing, UndoAndRedoRestoreTheTextByteForByte) {
   }
   EXPECT_GE(steps, 11);
   EXPECT_EQ(document().text(), "");
-  EXPECT_TRUE(w.scene().components().empty());
+  EXPECT_TRUE(w.scene().component_items().empty());
   while (document().undo_stack().canRedo()) {
     w.action("redo")->trigger();
     EXPECT_EQ(document().text(), states.back());
@@ -175,15 +173,15 @@ TEST_F(CanvasEditing, PasteIncludesTheLinksBetweenCopiedComponents) {
   drop_from_palette("node", {0, 0});
   drop_from_palette("switch", {150, 0});
   w.scene().select({"node-1", "switch-1"});
-  w.canvas().link_selected();
+  w.canvas().link_selected_to_hub();
   EXPECT_EQ(w.scene().edges().size(), 1u);
   w.canvas().select_all();
   w.canvas().copy_selected();
   w.canvas().paste();
-  EXPECT_EQ(w.scene().components().size(), 4u);
+  EXPECT_EQ(w.scene().component_items().size(), 4u);
   EXPECT_EQ(w.scene().edges().size(), 2u);
   w.canvas().cut_selected();
-  EXPECT_EQ(w.scene().components().size(), 2u);
+  EXPECT_EQ(w.scene().component_items().size(), 2u);
 }
 
 TEST_F(CanvasEditing, DeletesOneComponentOfANameRangeAndKeepsTheOthers) {
@@ -191,11 +189,11 @@ TEST_F(CanvasEditing, DeletesOneComponentOfANameRangeAndKeepsTheOthers) {
   w.open_library_topology("web-shop");
   w.scene().select({"web-2"});
   w.canvas().remove_selected();
-  EXPECT_EQ(w.scene().component("web-2"), nullptr);
-  EXPECT_NE(w.scene().component("web-3"), nullptr);
+  EXPECT_EQ(w.scene().find_component_item("web-2"), nullptr);
+  EXPECT_NE(w.scene().find_component_item("web-3"), nullptr);
   EXPECT_NE(document().text().find("# A web shop: two load balancers"), std::string::npos);
   w.action("undo")->trigger();
-  EXPECT_NE(w.scene().component("web-2"), nullptr);
+  EXPECT_NE(w.scene().find_component_item("web-2"), nullptr);
 }
 
 TEST_F(CanvasEditing, MarksAnErrorAtItsLineInTheTextEditor) {
@@ -216,7 +214,7 @@ TEST_F(CanvasEditing, MarksAnErrorAtItsLineInTheTextEditor) {
   EXPECT_EQ(w.problems_table().rowCount(), 1);
   EXPECT_EQ(w.problems_table().item(0, 0)->text(), QString::number(line));
   // The canvas keeps the diagram. Activating the problem's row moves the cursor to its line.
-  EXPECT_NE(w.scene().component("web-1"), nullptr);
+  EXPECT_NE(w.scene().find_component_item("web-1"), nullptr);
   w.editor().moveCursor(QTextCursor::Start);
   Q_EMIT w.problems_table().cellActivated(0, 0);
   EXPECT_EQ(w.editor().textCursor().blockNumber() + 1, line);
@@ -229,14 +227,14 @@ TEST_F(CanvasEditing, MarksAnErrorAtItsLineInTheTextEditor) {
 TEST_F(CanvasEditing, InvalidYamlKeepsTheLastValidDiagram) {
   MainWindow& w = window();
   w.open_library_topology("web-shop");
-  const std::size_t count = w.scene().components().size();
+  const std::size_t count = w.scene().component_items().size();
   w.editor().moveCursor(QTextCursor::End);
   QTest::keyClicks(&w.editor(), "x: {a: [");
   EXPECT_FALSE(document().is_valid_yaml());
-  EXPECT_EQ(w.scene().components().size(), count);
+  EXPECT_EQ(w.scene().component_items().size(), count);
   EXPECT_FALSE(w.editor().error_lines().empty());
   // The canvas refuses to add a component while the text is not valid YAML.
-  EXPECT_TRUE(w.canvas().add_from_palette("node").isEmpty());
+  EXPECT_TRUE(w.canvas().add_palette_entry_to_design("node").isEmpty());
 }
 
 TEST_F(CanvasEditing, ReplicationArrowToAnUnreachableReplicaIsMarkedBroken) {
@@ -253,7 +251,7 @@ TEST_F(CanvasEditing, ReplicationArrowToAnUnreachableReplicaIsMarkedBroken) {
         "services: {shop: {from: users, through: [web, db]}}\n");
     const auto arrow = w.scene().edges().find(QString("db") + QChar(0x2192) + "db-2");
     EXPECT_TRUE(arrow != w.scene().edges().end());
-    return arrow != w.scene().edges().end() && arrow->second->is_broken();
+    return arrow != w.scene().edges().end() && arrow->second->is_unreachable();
   };
   EXPECT_TRUE(is_broken(""));
   EXPECT_FALSE(is_broken("  c: {between: [db-1, db-2]}\n"));
@@ -271,7 +269,7 @@ TEST_F(CanvasEditing, PropertySheetShowsInheritedValuesAndErrors) {
   EXPECT_FALSE(w.property_sheet().find_row({"need"})->toolTip(1).isEmpty());
   w.property_sheet().set_value(w.property_sheet().find_row({"need"}), "3");
   EXPECT_EQ(w.problems_table().rowCount(), 0)
-      << format_diagnostics(document().loaded().errors, document().loaded().source);
+      << format_diagnostics(document().load_result().errors, document().load_result().source);
   w.property_sheet().set_value(w.property_sheet().find_row({"need"}), "");
   EXPECT_EQ(document().text().find("need"), std::string::npos);
   // A value inherited from the component's type is shown, with a plot of its distribution.
@@ -281,12 +279,12 @@ TEST_F(CanvasEditing, PropertySheetShowsInheritedValuesAndErrors) {
   ASSERT_NE(distribution_row, nullptr);
   EXPECT_EQ(distribution_row->text(1), "weibull(shape=1.2 mean=4y)");
   w.property_sheet().tree()->setCurrentItem(distribution_row, 0);
-  EXPECT_FALSE(w.property_sheet().distribution_view()->chart_data().empty());
+  EXPECT_FALSE(w.property_sheet().distribution_chart_view()->chart_data().empty());
 }
 
 TEST_F(CanvasEditing, PropertySheetEditsAllSelectedComponentsAtOnce) {
   MainWindow& w = window();
-  document().open_unsaved(
+  document().open_text_as_modified(
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  a-1: {kind: node, capacity: 100/s, failures: {crash: {mttf: 90d, mttr: 1h}}}\n"
       "  a-2: {kind: node, capacity: 200/s, failures: {crash: {mttf: 30d, mttr: 1h}}}\n"
@@ -316,7 +314,7 @@ TEST_F(CanvasEditing, PropertySheetEditsAllSelectedComponentsAtOnce) {
 
 TEST_F(CanvasEditing, StartPageOffersExamplesRecentFilesLessonsAndANewDesign) {
   MainWindow& w = window();
-  const QString path = file("mine.yaml");
+  const QString path = path_in_home("mine.yaml");
   w.open_library_topology("web-shop");
   ASSERT_TRUE(w.save_as(path));
   w.show_start_page();
@@ -347,7 +345,7 @@ TEST_F(CanvasEditing, StartPageOffersExamplesRecentFilesLessonsAndANewDesign) {
 }
 
 TEST_F(CanvasEditing, ImportsAnHaproxyConfigurationWithTranslatedRemarks) {
-  const QString configuration = file("haproxy.cfg");
+  const QString configuration = path_in_home("haproxy.cfg");
   write_file_bytes(
       configuration,
       "listen shop :80\n  server web-1 10.0.0.1:80\n  server web-2 10.0.0.2:80\n"
@@ -356,7 +354,7 @@ TEST_F(CanvasEditing, ImportsAnHaproxyConfigurationWithTranslatedRemarks) {
   for (const char* language : {"ko", "en"}) {
     window().set_language(language);
     ASSERT_TRUE(window().open(configuration));
-    EXPECT_TRUE(document().topology());
+    EXPECT_TRUE(document().validated_topology());
     EXPECT_TRUE(document().is_modified());
     EXPECT_TRUE(document().path().isEmpty());
     auto* remarks = window().findChild<QMessageBox*>("import-remarks");
@@ -392,8 +390,8 @@ TEST_F(CanvasEditing, OpeningAFieldWithoutTypingLeavesTheDocumentUnchanged) {
 
 TEST_F(CanvasEditing, SaveIncludesTheFieldBeingEdited) {
   MainWindow& w = window();
-  ASSERT_TRUE(w.open(QString::fromStdString(library_path("web-shop"))));
-  ASSERT_TRUE(w.save_as(file("a.yaml")));
+  ASSERT_TRUE(w.open(QString::fromStdString(library_topology_path("web-shop"))));
+  ASSERT_TRUE(w.save_as(path_in_home("a.yaml")));
   w.property_sheet().show_element("web");
   w.property_sheet().tree()->setCurrentItem(w.property_sheet().find_row({"need"}), 1);
   w.show_side_tab(MainWindow::SideTab::properties);
@@ -404,14 +402,14 @@ TEST_F(CanvasEditing, SaveIncludesTheFieldBeingEdited) {
   field->selectAll();
   QTest::keyClicks(field, "3");
   w.action("save")->trigger();
-  EXPECT_NE(read_file_bytes(file("a.yaml")).indexOf("need: 3"), -1);
+  EXPECT_NE(read_file_bytes(path_in_home("a.yaml")).indexOf("need: 3"), -1);
   EXPECT_FALSE(document().is_modified());
 }
 
 TEST_F(CanvasEditing, SaveIncludesTheFieldBeingEditedInAnInactiveWindow) {
   MainWindow& w = window();
-  ASSERT_TRUE(w.open(QString::fromStdString(library_path("web-shop"))));
-  ASSERT_TRUE(w.save_as(file("a.yaml")));
+  ASSERT_TRUE(w.open(QString::fromStdString(library_topology_path("web-shop"))));
+  ASSERT_TRUE(w.save_as(path_in_home("a.yaml")));
   w.property_sheet().show_element("web");
   QWidget other;
   other.show();
@@ -423,13 +421,13 @@ TEST_F(CanvasEditing, SaveIncludesTheFieldBeingEditedInAnInactiveWindow) {
   ASSERT_NE(field, nullptr);
   field->setText("3");
   w.action("save")->trigger();
-  EXPECT_NE(read_file_bytes(file("a.yaml")).indexOf("need: 3"), -1);
+  EXPECT_NE(read_file_bytes(path_in_home("a.yaml")).indexOf("need: 3"), -1);
   EXPECT_FALSE(document().is_modified());
 }
 
 TEST_F(CanvasEditing, ListsAreEditedAsCommaSeparatedText) {
   MainWindow& w = window();
-  document().open_unsaved(
+  document().open_text_as_modified(
       "nines: 1\ncomponents:\n  a: {kind: node}\n  b: {kind: node}\n  u: {kind: client}\n"
       "groups:\n  g:\n    policy: active_active\n    members:\n      - a\n"
       "services:\n  s: {from: u, through: g}\n",
@@ -439,15 +437,16 @@ TEST_F(CanvasEditing, ListsAreEditedAsCommaSeparatedText) {
   EXPECT_EQ(w.property_sheet().find_row({"members"})->text(1).toStdString(), "a");
   w.property_sheet().set_value(w.property_sheet().find_row({"members"}), "a, b");
   EXPECT_NE(document().text().find("members: [a, b]"), std::string::npos) << document().text();
-  EXPECT_TRUE(document().topology());
+  EXPECT_TRUE(document().validated_topology());
 }
 
 TEST_F(CanvasEditing, SavePreservesCrlfLineEndings) {
-  write_file_bytes(file("windows.yaml"), "nines: 1\r\ncomponents:\r\n  a: {kind: node}\r\n");
-  ASSERT_TRUE(window().open(file("windows.yaml")));
-  ASSERT_FALSE(window().canvas().add_from_palette("node").isEmpty());
+  write_file_bytes(path_in_home("windows.yaml"),
+                   "nines: 1\r\ncomponents:\r\n  a: {kind: node}\r\n");
+  ASSERT_TRUE(window().open(path_in_home("windows.yaml")));
+  ASSERT_FALSE(window().canvas().add_palette_entry_to_design("node").isEmpty());
   ASSERT_TRUE(window().save());
-  const QByteArray saved = read_file_bytes(file("windows.yaml"));
+  const QByteArray saved = read_file_bytes(path_in_home("windows.yaml"));
   EXPECT_EQ(saved.count('\n'), saved.count("\r\n"));
   EXPECT_TRUE(saved.contains("  a: {kind: node}\r\n"));
 }
@@ -477,15 +476,15 @@ TEST_F(CanvasEditing, SelectingAnOutlineRowSelectsTheComponentOnTheCanvas) {
   ASSERT_GE(row, 0);
   w.outline_table().setCurrentCell(row, 1);
   EXPECT_EQ(w.scene().selected_names(), QStringList{"web-3"});
-  EXPECT_EQ(w.property_sheet().element(), "web-3");
+  EXPECT_EQ(w.property_sheet().shown_element_name(), "web-3");
 }
 
 TEST_F(CanvasEditing, UnsavedChangesAreRecoverableAfterACrash) {
-  const QString folder = file("settings");
+  const QString folder = path_in_home("settings");
   {
     Document document;
     auto crashed = std::make_unique<Recovery>(document, folder + "/recovery");
-    document.set_typed_text("nines: 1\n");
+    document.set_text_from_editor("nines: 1\n");
     crashed->save_snapshot();
     // Simulate a crash, which leaves the snapshot file behind without its lock.
     const QStringList snapshot_files = QDir(folder + "/recovery").entryList({"*.json"});
@@ -517,12 +516,12 @@ TEST_F(CanvasEditing, PromptsBeforeDiscardingUnsavedChanges) {
   };
   w.action("new")->trigger();
   EXPECT_EQ(prompts, 1);
-  EXPECT_EQ(w.scene().components().size(), 1u);
+  EXPECT_EQ(w.scene().component_items().size(), 1u);
   EXPECT_FALSE(w.close());
   EXPECT_EQ(prompts, 2);
   w.ask_about_changes = [&] { return MainWindow::SaveChoice::discard; };
   w.action("new")->trigger();
-  EXPECT_TRUE(w.scene().components().empty());
+  EXPECT_TRUE(w.scene().component_items().empty());
   // A library topology is closed without a prompt unless the user has edited it.
   prompts = 0;
   w.ask_about_changes = [&] {

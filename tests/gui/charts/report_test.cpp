@@ -20,7 +20,7 @@ namespace {
 namespace fs = std::filesystem;
 using nines::test::file_contents;
 
-const std::string kNinesProgram = nines::test::nines_program();
+const std::string kNinesProgram = nines::test::nines_executable_path();
 const fs::path kStudyFilesDirectory = nines::test::source_path("tests/studies/files");
 
 struct CommandResult {
@@ -147,7 +147,7 @@ TEST_F(HtmlReport, RendersAndPrintsInChromium) {
   EXPECT_GT(pdf.size(), 40'000u);
 }
 
-TEST_F(HtmlReport, ExplainsThatChartsNeedNinesFiguresIfItIsMissing) {
+TEST_F(HtmlReport, ExplainsThatTheChartProgramIsMissing) {
   make_study_report();
   // Install only `nines`, as on a server: nines-figures is neither next to it nor on the PATH.
   fs::copy_file(kNinesProgram, temp_path("nines"));

@@ -8,7 +8,7 @@
 namespace nines::gui::test::file_on_disk_test {
 namespace {
 
-using Conflict = MainWindow::ConflictChoice;
+using Conflict = MainWindow::FileConflictChoice;
 
 constexpr const char* kOriginal = "nines: 1\n";
 constexpr const char* kOurs = "nines: 1\ntitle: ours\n";
@@ -27,14 +27,14 @@ class FileOnDisk : public MainWindowTest {
     window().activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
     window().ask_about_conflict = [this] {
-      ++conflict_prompts_;
+      ++conflict_prompt_count_;
       return conflict_answer_;
     };
   }
 
   /// Simulates a crash, calls `before_restart`, opens a new window and accepts the recovery prompt.
   void crash_and_recover(const std::function<void()>& before_restart) {
-    const QDir folder(file("recovery"));
+    const QDir folder(path_in_home("recovery"));
     ASSERT_TRUE(wait_for([&] { return !folder.entryList({"*.json"}).isEmpty(); }));
     const QString snapshot_path = folder.filePath(folder.entryList({"*.json"}).front());
     const QByteArray content = read_file_bytes(snapshot_path);
@@ -47,12 +47,12 @@ class FileOnDisk : public MainWindowTest {
           ->button(QMessageBox::Yes)
           ->click();
     });
-    ASSERT_TRUE(window().offer_recoveries());
+    ASSERT_TRUE(window().offer_crash_recovery());
     EXPECT_EQ(document().text(), kOurs);
   }
 
-  QString path_ = file("shop.yaml");
-  int conflict_prompts_ = 0;
+  QString path_ = path_in_home("shop.yaml");
+  int conflict_prompt_count_ = 0;
   Conflict conflict_answer_ = Conflict::cancel;
 };
 
@@ -67,28 +67,28 @@ TEST_F(FileOnDisk, UnmodifiedDocumentReloadsWhenTheFileChanges) {
     ASSERT_TRUE(wait_for([&] { return document().text() == text; }));
   }
   EXPECT_FALSE(document().is_modified());
-  EXPECT_EQ(conflict_prompts_, 0);
+  EXPECT_EQ(conflict_prompt_count_, 0);
 }
 
 TEST_F(FileOnDisk, ModifiedDocumentPromptsWhenTheFileChangesAndAgainOnSave) {
-  document().set_typed_text(kOurs);
+  document().set_text_from_editor(kOurs);
   write_file_bytes(path_, kTheirs);
-  ASSERT_TRUE(wait_for([&] { return conflict_prompts_ == 1; }));
+  ASSERT_TRUE(wait_for([&] { return conflict_prompt_count_ == 1; }));
   EXPECT_FALSE(window().save());
-  EXPECT_EQ(conflict_prompts_, 2);
+  EXPECT_EQ(conflict_prompt_count_, 2);
   EXPECT_EQ(read_file_bytes(path_), kTheirs);
   EXPECT_EQ(document().text(), kOurs);
   conflict_answer_ = Conflict::overwrite;
   EXPECT_TRUE(window().save());
   EXPECT_EQ(read_file_bytes(path_), kOurs);
-  document().set_typed_text(kOriginal);
+  document().set_text_from_editor(kOriginal);
   EXPECT_TRUE(window().save());
-  EXPECT_EQ(conflict_prompts_, 3);
+  EXPECT_EQ(conflict_prompt_count_, 3);
 }
 
 TEST_F(FileOnDisk, ReloadingCanBeUndone) {
   conflict_answer_ = Conflict::reload;
-  document().set_typed_text(kOurs);
+  document().set_text_from_editor(kOurs);
   write_file_bytes(path_, kTheirs);
   ASSERT_TRUE(wait_for([&] { return document().text() == kTheirs; }));
   EXPECT_FALSE(document().is_modified());
@@ -98,18 +98,18 @@ TEST_F(FileOnDisk, ReloadingCanBeUndone) {
 }
 
 TEST_F(FileOnDisk, RecoveredDocumentPromptsIfTheFileHasChanged) {
-  document().set_typed_text(kOurs);
+  document().set_text_from_editor(kOurs);
   crash_and_recover([&] { write_file_bytes(path_, kTheirs); });
-  EXPECT_EQ(conflict_prompts_, 1);
+  EXPECT_EQ(conflict_prompt_count_, 1);
   EXPECT_FALSE(window().save());
   EXPECT_EQ(read_file_bytes(path_), kTheirs);
 }
 
 TEST_F(FileOnDisk, RecoveredDocumentSavesWithoutAPromptIfTheFileIsUnchanged) {
-  document().set_typed_text(kOurs);
+  document().set_text_from_editor(kOurs);
   crash_and_recover([] {});
   EXPECT_TRUE(window().save());
-  EXPECT_EQ(conflict_prompts_, 0);
+  EXPECT_EQ(conflict_prompt_count_, 0);
   EXPECT_EQ(read_file_bytes(path_), kOurs);
 }
 

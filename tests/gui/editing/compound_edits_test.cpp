@@ -39,16 +39,17 @@ std::string describe_diff(const LoadResult& from, const LoadResult& to) {
     const char* const kind = change.kind == DesignChange::Kind::removed ? "-"
                              : change.kind == DesignChange::Kind::added ? "+"
                                                                         : " ";
-    return join(change.names, ",") + kind + change.key +
-           (change.key.empty() ? "" : " " + change.old_value + ">" + change.new_value);
+    return join(change.element_names, ",") + kind + change.setting_key +
+           (change.setting_key.empty() ? "" : " " + change.old_value + ">" + change.new_value);
   });
 }
 
 TEST(NextSteps, LeadFromAnEmptyDocumentToADesignWithAnObjective) {
-  DocumentEdit edit("");
-  std::vector<NextStep> steps;
-  for (NextStep step{};
-       steps.size() < 9 && (step = suggest_next_step(parse_topology(edit))) != NextStep::none;) {
+  EditableYamlText edit("");
+  std::vector<SuggestedDesignStep> steps;
+  for (SuggestedDesignStep step{};
+       steps.size() < 9 &&
+       (step = suggest_next_step(parse_topology(edit))) != SuggestedDesignStep::none;) {
     steps.push_back(step);
     ASSERT_TRUE(apply_next_step(edit, step));
     if (steps.size() == 1) {
@@ -56,15 +57,17 @@ TEST(NextSteps, LeadFromAnEmptyDocumentToADesignWithAnObjective) {
     }
     EXPECT_EQ(diagnostic_messages(load_yaml(edit.text())), "") << edit.text();
   }
-  EXPECT_EQ(steps, (std::vector{NextStep::add_client_and_server, NextStep::add_power_failures,
-                                NextStep::add_objective}));
+  EXPECT_EQ(steps, (std::vector{SuggestedDesignStep::add_client_and_server,
+                                SuggestedDesignStep::add_power_failures,
+                                SuggestedDesignStep::add_objective}));
 }
 
-TEST(AddRack, TakesAShareOfEachGroupAndAddsAPowerFailureMode) {
-  DocumentEdit edit(kShopYaml);
+TEST(AddRack, MovesSomeMembersOfEachGroupAndAddsAPowerFailureMode) {
+  EditableYamlText edit(kShopYaml);
   std::vector<std::string> members_by_rack;
   for (const char* rack : {"rack-a", "rack-b", "rack-c"}) {
-    const std::vector<std::string> rack_members = choose_rack_members(parse_topology(edit));
+    const std::vector<std::string> rack_members =
+        choose_components_for_new_rack(parse_topology(edit));
     members_by_rack.push_back(join(rack_members, " "));
     ASSERT_TRUE(add_rack(edit, rack, rack_members));
   }
@@ -72,32 +75,34 @@ TEST(AddRack, TakesAShareOfEachGroupAndAddsAPowerFailureMode) {
   const LoadResult loaded = load_yaml(edit.text());
   ASSERT_TRUE(loaded.topology) << diagnostic_messages(loaded);
   for (const TopologyComponent& c : loaded.topology->components) {
-    EXPECT_EQ(c.domains.size(), c.has_network_role(NetworkRole::end_point) ? 1U : 0U) << c.name;
+    EXPECT_EQ(c.failure_domains.size(), c.has_network_role(NetworkRole::end_point) ? 1U : 0U)
+        << c.name;
     EXPECT_EQ(c.failure_modes().empty(), c.has_network_role(NetworkRole::client)) << c.name;
   }
 }
 
 TEST(AddRack, KeepsComponentsInTheirZone) {
-  const LoadResult two_regions = load_topology_file(library_path("two-regions"));
+  const LoadResult two_regions = load_topology_file(library_topology_path("two-regions"));
   const auto domains_after_adding_rack = [&](const std::vector<std::string>& rack_members) {
-    DocumentEdit edit(two_regions.source.text());
+    EditableYamlText edit(two_regions.source.text());
     EXPECT_TRUE(add_rack(edit, "rack-1", rack_members));
     const Topology after = parse_topology(edit);
     std::vector<std::string> domains;
     for (const auto& [domain, members] : after.members_by_domain()) {
       if (std::ranges::any_of(
               members, [&](std::size_t c) { return after.components[c].name == rack_members[0]; }))
-        domains.push_back(after.components[domain].short_name());
+        domains.push_back(after.components[domain].declared_name());
     }
     return join(domains, " ");
   };
   EXPECT_EQ(domains_after_adding_rack({"db-1a"}), "region-1 zone-1a rack-1");
   EXPECT_EQ(domains_after_adding_rack({"db-1a", "db-2a"}), "region-1 zone-1a rack-1");
-  EXPECT_EQ(join(choose_rack_members(*two_regions.topology), " "), "gw-1a app-1a-1 app-1a-2 db-1a");
+  EXPECT_EQ(join(choose_components_for_new_rack(*two_regions.topology), " "),
+            "gw-1a app-1a-1 app-1a-2 db-1a");
 }
 
 TEST(CloneElement, CopiesTheSettingsOfLinksAndReplicationStreams) {
-  DocumentEdit edit(kShopYaml);
+  EditableYamlText edit(kShopYaml);
   ASSERT_TRUE(edit.set({"streams", "far"}, "{to: db-2, lag: 9s}") &&
               add_component(edit, "sw", "{kind: switch}", {}) &&
               edit.set({"links", "cable"},
@@ -112,7 +117,7 @@ TEST(CloneElement, CopiesTheSettingsOfLinksAndReplicationStreams) {
 }
 
 TEST(MoveToGroup, RemovesTheMembersWeightFromItsOldGroup) {
-  DocumentEdit edit(kShopYaml);
+  EditableYamlText edit(kShopYaml);
   ASSERT_TRUE(move_to_group(edit, "web-2", "db"));
   EXPECT_NE(
       edit.text().find("members: [web-1, web-3], need: 3, balance: weighted, weights: [1, 3]"),
@@ -122,20 +127,20 @@ TEST(MoveToGroup, RemovesTheMembersWeightFromItsOldGroup) {
 }
 
 TEST(CloneElement, GivesTheCloneTheGroupRackAndLinksOfTheOriginal) {
-  const LoadResult before = load_topology_file(library_path("web-shop-two-racks"));
-  const LoadResult after = with_clone(before, "web-2");
+  const LoadResult before = load_topology_file(library_topology_path("web-shop-two-racks"));
+  const LoadResult after = with_cloned_component(before, "web-2");
   EXPECT_EQ(describe_diff(before, after), "in-rack-b.web-5,web-5+");
   EXPECT_EQ(after.topology->groups[1].members.size(), 5U);
   const LoadResult shop = load_yaml(kShopYaml);
-  EXPECT_EQ(describe_diff(shop, with_clone(shop, "db-2")), "db-3+");
+  EXPECT_EQ(describe_diff(shop, with_cloned_component(shop, "db-2")), "db-3+");
 }
 
 TEST(Alternatives, DifferFromTheOriginalOnlyByTheRequestedChange) {
   const LoadResult shop = load_yaml(kShopYaml);
-  EXPECT_EQ(describe_diff(shop, without_element(shop, "web-3")), "web-3-; web need 3>2");
-  EXPECT_EQ(describe_diff(shop, with_double_load(shop)),
+  EXPECT_EQ(describe_diff(shop, design_without_element(shop, "web-3")), "web-3-; web need 3>2");
+  EXPECT_EQ(describe_diff(shop, with_doubled_workload(shop)),
             "shop workload reads 90/s>180/s; shop workload writes 10/s>20/s");
-  const LoadResult with_vm = with_catalogue_entry(shop, {"db-1"}, "virtual-machine");
+  const LoadResult with_vm = with_failure_modes_from_catalogue(shop, {"db-1"}, "virtual-machine");
   ASSERT_TRUE(with_vm.topology) << diagnostic_messages(with_vm);
   for (const TopologyComponent& c : with_vm.topology->components) {
     EXPECT_EQ(join(c.failure_modes(), " ", [](const TableEntry& mode) { return mode.name.name; }),
@@ -145,39 +150,40 @@ TEST(Alternatives, DifferFromTheOriginalOnlyByTheRequestedChange) {
   }
 }
 
-/// Applies `change` to the shop. Describes the first problem's quick fix and any problems left.
-std::string quick_fix_after(const std::function<bool(DocumentEdit&)>& change) {
-  DocumentEdit edit(kShopYaml);
+/// Applies `change` to kShopYaml. Describes the first problem's quick fix and any problems left.
+std::string describe_quick_fix_after(const std::function<bool(EditableYamlText&)>& change) {
+  EditableYamlText edit(kShopYaml);
   EXPECT_TRUE(change(edit));
   const LoadResult loaded = load_yaml(edit.text());
   if (loaded.errors_or_warnings().empty()) return "no problem";
   const std::optional<QuickFix> fix = find_quick_fix(loaded, loaded.errors_or_warnings().front());
   if (!fix) return "no mend: " + diagnostic_messages(loaded);
   constexpr std::array kKindLabels{"write ", "link", "single ", "take out "};
-  return kKindLabels.at(static_cast<std::size_t>(fix->kind)) + fix->subject +
-         diagnostic_messages(load_yaml(fix->fixed_text));
+  return kKindLabels.at(static_cast<std::size_t>(fix->kind)) + fix->written_or_removed_text +
+         diagnostic_messages(load_yaml(fix->fixed_document_text));
 }
 
 TEST(QuickFixes, ResolveProblemsCausedByDiagramEdits) {
-  EXPECT_EQ(quick_fix_after([](auto& edit) { return remove_elements(edit, {"db-2"}); }),
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) { return remove_elements(edit, {"db-2"}); }),
             "single db");
-  EXPECT_EQ(quick_fix_after([](auto& edit) {
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) {
               return remove_elements(edit, {"db-2"}) && edit.set({"groups", "db", "colour"}, "red");
             }).substr(0, 15),
             "take out colour");
-  EXPECT_EQ(quick_fix_after([](auto& edit) { return remove_elements(edit, {"web-2"}); }),
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) { return remove_elements(edit, {"web-2"}); }),
             "write need: 2");
-  EXPECT_EQ(quick_fix_after([](auto& edit) { return add_link(edit, "users", "web-1"); }), "link");
-  EXPECT_EQ(quick_fix_after([](auto& edit) {
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) { return add_link(edit, "users", "web-1"); }),
+            "link");
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) {
               return add_component(edit, "sw", "{kind: switch}", {}) &&
                      add_link(edit, "users", "sw");
             }),
             "link");
-  EXPECT_EQ(quick_fix_after([](auto& edit) {
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) {
               return edit.set({"services", "shop", "from"}, "user");
             }),
             "write users");
-  EXPECT_EQ(quick_fix_after([](auto& edit) {
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) {
               return edit.set({"groups", "web", "colour"}, "red");
             }),
             "take out colour");
@@ -200,8 +206,8 @@ TEST(QuickFixes, ReduceTheErrorCountOfInvalidFiles) {
                          : find_quick_fix(loaded, loaded.errors_or_warnings().front());
     if (!fix) continue;
     ++fixable_count;
-    const LoadResult after =
-        load_topology(files[i].string(), fix->fixed_text, loaded.files, ComputeHash::no);
+    const LoadResult after = load_topology(files[i].string(), fix->fixed_document_text,
+                                           loaded.data_files, ComputeHash::no);
     EXPECT_LT(after.errors.size(), std::max<std::size_t>(1, loaded.errors.size())) << files[i];
   }
   EXPECT_GT(2 * fixable_count, file_count);
@@ -209,7 +215,7 @@ TEST(QuickFixes, ReduceTheErrorCountOfInvalidFiles) {
 }
 
 TEST(CloneElement, ClonesADomainWithAllItsContents) {
-  DocumentEdit edit(R"(nines: 1
+  EditableYamlText edit(R"(nines: 1
 domains:
   feed: {failures: {cut: {availability: 99 %}}}
   site-a: {needs: feed, failures: {fire: {availability: 99.9 %}}}
@@ -221,7 +227,7 @@ components:
 groups: {web: {policy: active_active, members: web-*}}
 services: {shop: {from: users, through: web, needs: dns}}
 )");
-  DocumentEdit dns_edit = edit;
+  EditableYamlText dns_edit = edit;
   ASSERT_EQ(clone_element(dns_edit, "dns"), "dns-2");
   EXPECT_EQ(dns_edit.find({"services", "shop", "needs_any"}), nullptr);
   ASSERT_EQ(clone_element(edit, "domain:site-a"), "domain:site-2");

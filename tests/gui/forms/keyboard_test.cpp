@@ -38,9 +38,9 @@ class Keyboard : public MainWindowTest {
     MainWindowTest::SetUp();
     window().activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
-    document().open_copy(kShop, "shop.yaml");
+    document().open_text_as_unmodified(kShop, "shop.yaml");
     wait_until_idle();
-    ASSERT_TRUE(document().topology());
+    ASSERT_TRUE(document().validated_topology());
   }
 
   static QWidget* focused() { return QApplication::focusWidget(); }
@@ -79,18 +79,18 @@ class Keyboard : public MainWindowTest {
     ASSERT_EQ(current(), name);
   }
   std::string yaml_value_at(const KeyPath& path) {
-    const YamlValue* const node = find_node(document().loaded().root, path);
+    const YamlValue* const node = find_node(document().load_result().root, path);
     return node != nullptr ? node->text : "nothing";
   }
 };
 
-TEST_F(Keyboard, FillsInTheBriefFormOfAService) {
+TEST_F(Keyboard, FillsInTheShortPropertyFormOfAService) {
   press(Qt::Key_0, Qt::AltModifier);
   fill_fields({"400/s", "20/s", "99.99 %"});
   EXPECT_EQ(yaml_value_at({"services", "shop", "workload", "reads"}), "400/s");
   EXPECT_EQ(yaml_value_at({"services", "shop", "workload", "writes"}), "20/s");
   EXPECT_EQ(yaml_value_at({"objectives", "availability"}), "99.99 %");
-  EXPECT_FALSE(window().playback_panel().is_active());
+  EXPECT_FALSE(window().playback_panel().is_in_playback_mode());
   press(Qt::Key_Backtab, Qt::ShiftModifier);
   type("99.9 %");
   press(Qt::Key_Return);
@@ -98,7 +98,7 @@ TEST_F(Keyboard, FillsInTheBriefFormOfAService) {
   EXPECT_EQ(focused_name(), "Objective");
 }
 
-TEST_F(Keyboard, FillsInTheBriefFormsOfComponentsDomainsAndGroups) {
+TEST_F(Keyboard, FillsInTheShortPropertyFormsOfComponentsDomainsAndGroups) {
   select_in_outline("db-1");
   press(Qt::Key_0, Qt::AltModifier);
   press(Qt::Key_Down);  // changes the rack from rack-a to rack-b
@@ -110,7 +110,7 @@ TEST_F(Keyboard, FillsInTheBriefFormsOfComponentsDomainsAndGroups) {
   fill_fields({"5y", "8h"});
   const auto& components = document().displayed_topology().components;
   const auto db = std::ranges::find(components, "db-1", &TopologyComponent::name);
-  EXPECT_EQ(components.at(db->domains.at(0)).short_name(), "rack-b");
+  EXPECT_EQ(components.at(db->failure_domains.at(0)).declared_name(), "rack-b");
   EXPECT_EQ(yaml_value_at({"components", "db-1", "capacity"}), "250/s");
   EXPECT_EQ(yaml_value_at({"components", "db-1", "failures", "crash", "mttf"}), "120d");
   EXPECT_EQ(yaml_value_at({"components", "db-1", "failures", "crash", "mttr"}), "1.5h");
@@ -132,7 +132,7 @@ TEST_F(Keyboard, FillsInTheBriefFormsOfComponentsDomainsAndGroups) {
 }
 
 /// Editing web-2 alone splits it from the range `web-[1..2]`, changing the form's title and paths.
-TEST_F(Keyboard, KeepsTheFocusWhenTheBriefFormIsRebuilt) {
+TEST_F(Keyboard, KeepsTheFocusWhenTheShortPropertyFormIsRebuilt) {
   select_in_outline("web-2");
   press(Qt::Key_0, Qt::AltModifier);
   tab_to("to-all");
@@ -159,7 +159,7 @@ TEST_F(Keyboard, ClickingAnotherFieldCommitsTheTypedValue) {
 TEST_F(Keyboard, FillsInEveryFieldOfThePropertySheet) {
   int number = 1000;
   for (const QString element_name : {"", "db-1", "users", "domain:rack-a", "web", "db", "shop"}) {
-    document().open_copy(kShop, "shop.yaml");
+    document().open_text_as_unmodified(kShop, "shop.yaml");
     if (!element_name.isEmpty()) select_in_outline(element_name);
     press(Qt::Key_5, Qt::AltModifier);
     QTreeWidget& tree = *window().property_sheet().tree();
@@ -223,7 +223,7 @@ TEST_F(Keyboard, TypesIntoTheYamlEditor) {
   EXPECT_TRUE(wait_for([&] { return yaml_value_at({"title"}) == "1.5, 2"; }));
 }
 
-TEST_F(Keyboard, FillsInThePlanForm) {
+TEST_F(Keyboard, FillsInThePurchasePlanningForm) {
   press(Qt::Key_F7, Qt::ShiftModifier);
   tab_to("values of web");
   fill_fields({"2, 3, 5"});
@@ -232,8 +232,8 @@ TEST_F(Keyboard, FillsInThePlanForm) {
   EXPECT_EQ(focused()->objectName(), "add-factor");
   press(Qt::Key_Tab);
   fill_fields({"99.95 %", "3", "150 ms", "40"});
-  const PlanRequest request = window().findChild<PlanForm*>()->question();
-  EXPECT_EQ(request.factors.at(0).second, "2, 3, 5");
+  const PurchaseStudyRequest request = window().findChild<PlanForm*>()->study_request();
+  EXPECT_EQ(request.values_by_parameter.at(0).second, "2, 3, 5");
   const decltype(request.objectives) objectives{{"availability", "99.95 %"},
                                                 {"outages_per_year", "3"},
                                                 {"response_time_s", "150 ms"},
@@ -249,7 +249,7 @@ TEST_F(Keyboard, FillsInTheSimulationSettings) {
   fill_fields({"128", "90d", "7"});
   press(Qt::Key_R, Qt::ControlModifier);
   wait_until_idle();
-  const Campaign& campaign = window().results_page().raw_result()->campaign;
+  const Campaign& campaign = window().results_page().result_without_symmetry_averaging()->campaign;
   EXPECT_EQ(campaign.runs, 128U);
   EXPECT_EQ(campaign.horizon_s, 90 * 86400.0);
   EXPECT_EQ(campaign.seed, 7U);
@@ -257,7 +257,7 @@ TEST_F(Keyboard, FillsInTheSimulationSettings) {
 
 TEST_F(Keyboard, AnswerFieldHasTheFocusInEveryCalculationExercise) {
   int calculations = 0;
-  for (const QString& path : lesson_paths()) {
+  for (const QString& path : lesson_paths_for_ui_language()) {
     const Lesson lesson = read_lesson(to_utf8(path));
     if (std::ranges::count(lesson.steps, StepAction::calculation_exercise, &LessonStep::action) ==
         0)
@@ -270,7 +270,7 @@ TEST_F(Keyboard, AnswerFieldHasTheFocusInEveryCalculationExercise) {
       ++calculations;
       type("99.95");
       EXPECT_EQ(panel.exercise_box().typed_answer(), "99.95") << to_utf8(path);
-      EXPECT_FALSE(window().playback_panel().is_active());
+      EXPECT_FALSE(window().playback_panel().is_in_playback_mode());
     }
     panel.end_lesson();
   }
@@ -280,7 +280,7 @@ TEST_F(Keyboard, AnswerFieldHasTheFocusInEveryCalculationExercise) {
 TEST_F(Keyboard, ShortcutsWithoutAModifierWorkOnlyInTheirOwnView) {
   window().canvas().setFocus();
   type(".,");
-  EXPECT_FALSE(window().playback_panel().is_active());
+  EXPECT_FALSE(window().playback_panel().is_in_playback_mode());
   press(Qt::Key_F9);
   type(".");
   const double stepped_s = window().playback_panel().playback()->now_s();

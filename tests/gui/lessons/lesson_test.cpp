@@ -37,24 +37,28 @@ class LessonUi : public MainWindowTest {
     window().scene().select({element});
     press(button_name);
   }
-  std::string goals_text() {
-    return to_utf8(window().findChild<PaintedPageView*>("goals")->page().texts().join("; ").replace(
-        QChar(0x00A0), ' '));
+  std::string exercise_goals_text() {
+    return to_utf8(window()
+                       .findChild<PaintedPageView*>("goals")
+                       ->page()
+                       .screen_reader_texts()
+                       .join("; ")
+                       .replace(QChar(0x00A0), ' '));
   }
-  QString text_of(const char* name) {
+  QString text_of_widget(const char* name) {
     return window().findChild<QTextBrowser*>(name)->toPlainText();
   }
 };
 
-/// Always picks the first answer. The result of the step's action decides which is marked correct.
+/// Picks the first answer to each quiz question. The step's computed result decides which is right.
 TEST_F(LessonUi, BundledLessonsRunFromTheFirstToTheLastStep) {
   const std::vector<std::vector<int>> correct_answers{{-1, 2, 0}, {1, 2},    {1, 1, 2}, {1, 2},
                                                       {0, 1},     {1, 2, 1}, {1, 1},    {1, 0, 2},
                                                       {2, 2},     {1, 1},    {2, 1}};
   MainWindow& w = window();
-  w.compare_page().set_runs(1'280);  // enough, because the compared designs differ widely
+  w.compare_page().set_run_count(1'280);  // enough, because the compared designs differ widely
   LessonPanel& panel = w.lesson_panel();
-  const std::vector<QString> paths = lesson_paths();
+  const std::vector<QString> paths = lesson_paths_for_ui_language();
   for (std::size_t l = 0; l < correct_answers.size(); ++l) {
     const bool is_slow = l == 7 || l == 9;  // these two take as long as all other lessons together
     if (nines::test::quick_or_long(is_slow, false)) continue;
@@ -96,7 +100,7 @@ TEST_F(LessonUi, BundledLessonsRunFromTheFirstToTheLastStep) {
 
 TEST_F(LessonUi, FailoverDemonstrationCanBeReplayed) {
   MainWindow& w = window();
-  w.begin_lesson(lesson_paths()[3]);
+  w.begin_lesson(lesson_paths_for_ui_language()[3]);
   LessonPanel& panel = w.lesson_panel();
   panel.select_answer(1);
   auto* action_button = panel.findChild<QPushButton*>("deed");
@@ -112,18 +116,18 @@ TEST_F(LessonUi, FailoverDemonstrationCanBeReplayed) {
 TEST_F(LessonUi, EndingALessonRestoresThePreviouslyOpenDocument) {
   MainWindow& w = window();
   w.open_library_topology("web-shop");
-  const QString path = file("own.yaml");
+  const QString path = path_in_home("own.yaml");
   ASSERT_TRUE(w.save_as(path));
   int prompts = 0;
   w.ask_about_changes = [&] {
     ++prompts;
     return MainWindow::SaveChoice::cancel;
   };
-  w.begin_lesson(lesson_paths()[0]);
+  w.begin_lesson(lesson_paths_for_ui_language()[0]);
   // An edit made during a lesson step is discarded at the next step.
-  w.canvas().add_from_palette("node");
+  w.canvas().add_palette_entry_to_design("node");
   w.lesson_panel().next_step();
-  EXPECT_EQ(w.scene().component("node-1"), nullptr);
+  EXPECT_EQ(w.scene().find_component_item("node-1"), nullptr);
   w.lesson_panel().end_lesson();
   EXPECT_EQ(prompts, 0);
   EXPECT_EQ(document().path(), path);
@@ -133,52 +137,54 @@ TEST_F(LessonUi, EndingALessonRestoresThePreviouslyOpenDocument) {
 TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
   MainWindow& w = window();
   w.resize(1366, 744);
-  w.begin_lesson(lesson_paths()[13]);
+  w.begin_lesson(lesson_paths_for_ui_language()[13]);
   auto* answer_field = w.findChild<QLineEdit*>("figure");
   answer_field->setText("3 h");
   press("check");
-  EXPECT_EQ(goals_text(), "Calculate the downtime of a year: too low");
+  EXPECT_EQ(exercise_goals_text(), "Calculate the downtime of a year: too low");
   press("hint");
-  EXPECT_TRUE(text_of("lesson").contains("Hint 1: Work out the hours"));
+  EXPECT_TRUE(text_of_widget("lesson").contains("Hint 1: Work out the hours"));
   answer_field->setText("27 h");
   press("check");
   press("next");
   select_and_press("server-1", "exercise-twin");
   press("check");
-  EXPECT_EQ(goals_text(),
+  EXPECT_EQ(exercise_goals_text(),
             "At least 99.9 % available; now 99.9446 %; At most 15,000 EUR; now 14,000 EUR");
   press("next");
   w.lesson_panel().select_answer(0);
   press("deed");
   press("next");
   select_and_press("server-1", "check");
-  EXPECT_EQ(goals_text(), "Select the part that causes the most downtime: it is not server-1");
+  EXPECT_EQ(exercise_goals_text(),
+            "Select the part that causes the most downtime: it is not server-1");
   press("hint");
   press("solution");
   EXPECT_EQ(w.scene().selected_names(), QStringList{"domain:site-1"});
   press("next");
   select_and_press("domain:site-1", "exercise-twin");
   press("check");
-  EXPECT_TRUE(goals_text().ends_with("At most 22,000 EUR; now 28,000 EUR")) << goals_text();
+  EXPECT_TRUE(exercise_goals_text().ends_with("At most 22,000 EUR; now 28,000 EUR"))
+      << exercise_goals_text();
   press("previous");
   press("next");  // returning to the exercise restores the student's edits
   select_and_press("server-2", "exercise-delete");
-  EXPECT_EQ(goals_text(),
+  EXPECT_EQ(exercise_goals_text(),
             "At least 99.99 % available; No single point of failure; At most 22,000 EUR");
   select_and_press("server-4", "exercise-delete");
   press("check");
   EXPECT_EQ(w.size(), QSize(1366, 744));
   press("next");
   w.findChild<QLineEdit*>("pupil")->setText("Kim <b>");
-  w.last_page().save_homework(file("kim.yaml"));
-  w.last_page().save(file("kim.html"));
-  w.last_page().save(file("kim.pdf"));
-  EXPECT_TRUE(text_of("last-page").contains("3 of 5 right"));
-  EXPECT_TRUE(read_file_bytes(file("kim.html")).contains("Kim &lt;b&gt;: 3 of 5 right"));
-  EXPECT_EQ(read_file_bytes(file("kim.html")).count("src=\"data:image/png"), 2);
-  EXPECT_TRUE(read_file_bytes(file("kim.pdf")).startsWith("%PDF"));
+  w.lesson_score_page().save_homework(path_in_home("kim.yaml"));
+  w.lesson_score_page().save_score_sheet(path_in_home("kim.html"));
+  w.lesson_score_page().save_score_sheet(path_in_home("kim.pdf"));
+  EXPECT_TRUE(text_of_widget("last-page").contains("3 of 5 right"));
+  EXPECT_TRUE(read_file_bytes(path_in_home("kim.html")).contains("Kim &lt;b&gt;: 3 of 5 right"));
+  EXPECT_EQ(read_file_bytes(path_in_home("kim.html")).count("src=\"data:image/png"), 2);
+  EXPECT_TRUE(read_file_bytes(path_in_home("kim.pdf")).startsWith("%PDF"));
   const Lesson& lesson = w.lesson_panel().lesson();
-  const Homework submitted = read_homework(lesson, to_utf8(file("kim.yaml")));
+  const HomeworkSubmission submitted = read_homework(lesson, to_utf8(path_in_home("kim.yaml")));
   EXPECT_EQ(submitted.student_name, "Kim <b>");
   EXPECT_TRUE(grade_attempt(lesson.steps[4], submitted.attempts[4], false).is_correct);
   EXPECT_TRUE(submitted.attempts[3].saw_solution);
@@ -186,35 +192,37 @@ TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
 
 TEST_F(LessonUi, SinglePointsOfFailureAreSelectedAndFixedWithTheMouse) {
   MainWindow& w = window();
-  w.begin_lesson(lesson_paths()[12]);
+  w.begin_lesson(lesson_paths_for_ui_language()[12]);
   for (int step = 1; step < 4; ++step) w.lesson_panel().next_step();
   wait_until_idle();
   const auto click = [&](QPointF at, Qt::KeyboardModifiers keys) {
     QTest::mouseClick(w.canvas().viewport(), Qt::LeftButton, keys, w.canvas().mapFromScene(at));
   };
-  const auto rack = [&](const char* name) { return w.scene().areas().at(name)->box(); };
+  const auto rack = [&](const char* name) { return w.scene().area_items().at(name)->box(); };
   click(component_position("files-1"), {});
   click(rack("domain:rack-2").topLeft() + QPointF(30, 16), Qt::ControlModifier);
   press("check");
-  EXPECT_EQ(goals_text(), "Select all single points of failure: rack-2 and files-1");
+  EXPECT_EQ(exercise_goals_text(), "Select all single points of failure: rack-2 and files-1");
   press("next");
   for (const auto& [element, to] :
-       {std::pair("web-2", "domain:rack-2"), std::pair("db-1", "domain:rack-1")})
+       {std::pair("web-2", "domain:rack-2"), std::pair("db-1", "domain:rack-1")}) {
     drag_on_canvas(component_position(element),
                    {rack(to).center().x(), component_position(element).y()});
+  }
   press("check");
-  EXPECT_TRUE(w.lesson_panel().progress().grade().value_or(Grade{}).is_correct) << goals_text();
+  EXPECT_TRUE(w.lesson_panel().progress().current_grade().value_or(Grade{}).is_correct)
+      << exercise_goals_text();
 }
 
 TEST_F(LessonUi, KeepsTheFirstAnswerAndPromptsBeforeDiscardingExercises) {
   MainWindow& w = window();
-  w.begin_lesson(lesson_paths()[12]);
+  w.begin_lesson(lesson_paths_for_ui_language()[12]);
   w.lesson_panel().select_answer(0);
   w.findChild<QPushButton*>("deed")->click();
   w.lesson_panel().next_step();
   w.lesson_panel().previous_step();
   w.lesson_panel().select_answer(1);
-  EXPECT_EQ(w.lesson_panel().progress().attempt().answer_index, 0U);
+  EXPECT_EQ(w.lesson_panel().progress().current_attempt().answer_index, 0U);
   w.lesson_panel().next_step();
   press("check");
   QTimer::singleShot(0, [&] { w.findChild<QDialog*>()->reject(); });
@@ -224,19 +232,20 @@ TEST_F(LessonUi, KeepsTheFirstAnswerAndPromptsBeforeDiscardingExercises) {
 
 TEST_F(LessonUi, CustomLessonStaysAvailableAfterItsFilesAreDeleted) {
   MainWindow& w = window();
-  write_file_bytes(file("school.yaml"), kSchoolYaml);
+  write_file_bytes(path_in_home("school.yaml"), kSchoolYaml);
   QImage picture(2000, 1000, QImage::Format_RGB32);
   picture.fill(Qt::red);
-  ASSERT_TRUE(picture.save(file("our room.png")));
+  ASSERT_TRUE(picture.save(path_in_home("our room.png")));
   write_file_bytes(
-      file("own.yaml"),
+      path_in_home("own.yaml"),
       "nines-lesson: 1\ntitle: Our school\nauthor: Lee\nsteps:\n"
       "- {title: a, topology: school, text: '![](our room.png) **(DB)**를', question: q, "
       "answers: [{text: x, "
       "right: true}]}\n");
-  ASSERT_TRUE(w.open(file("own.yaml")));
+  ASSERT_TRUE(w.open(path_in_home("own.yaml")));
   w.lesson_panel().end_lesson();
-  for (const char* name : {"own.yaml", "school.yaml", "our room.png"}) QFile::remove(file(name));
+  for (const char* name : {"own.yaml", "school.yaml", "our room.png"})
+    QFile::remove(path_in_home(name));
   SetUp();  // restarts the GUI with the same settings folder
   QListWidgetItem* const first = window().lessons_page().lesson_list()->item(0);
   EXPECT_EQ(first->text(), "Our school");
@@ -254,19 +263,20 @@ TEST_F(LessonUi, CustomLessonStaysAvailableAfterItsFilesAreDeleted) {
 }
 
 TEST_F(LessonUi, DialogWithManyLessonErrorsFitsInTheWindow) {
-  write_file_bytes(file("wrong.yaml"), "nines-lesson: 1\ntitle: t\nsteps:\n" +
-                                           QByteArray("- {title: one, two}\n").repeated(40));
+  write_file_bytes(
+      path_in_home("wrong.yaml"),
+      "nines-lesson: 1\ntitle: t\nsteps:\n" + QByteArray("- {title: one, two}\n").repeated(40));
   QTimer::singleShot(0, [&] {
     auto* dialog = window().findChild<QDialog*>();
     EXPECT_LT(dialog->height(), window().height());
     EXPECT_EQ(dialog->findChild<QPlainTextEdit*>()->toPlainText().count("write \"one, two\""), 40);
     dialog->reject();
   });
-  EXPECT_FALSE(window().open(file("wrong.yaml")));
+  EXPECT_FALSE(window().open(path_in_home("wrong.yaml")));
 }
 
 TEST_F(LessonUi, AddingARedundantSwitchKeepsComponentsInTheirRows) {
-  document().open_copy(kSchoolYaml, "school.yaml");
+  document().open_text_as_unmodified(kSchoolYaml, "school.yaml");
   const auto y_positions = [&] {
     std::vector<double> all;
     for (const char* name : {"class", "router", "switch", "server-1", "server-2"})
@@ -278,22 +288,23 @@ TEST_F(LessonUi, AddingARedundantSwitchKeepsComponentsInTheirRows) {
   EXPECT_EQ(y_positions(), before);
   EXPECT_EQ(component_position("switch-2").y(), component_position("switch").y());
   EXPECT_EQ(component_position("server-1").y(), component_position("server-2").y());
-  EXPECT_EQ(compute_spof_result(*document().topology(), false).culprit_names,
+  EXPECT_EQ(compute_spof_result(*document().validated_topology(), false).weak_point_names,
             std::vector<std::string>{"router"});
 }
 
 TEST_F(LessonUi, ReportsAnObjectiveMetInMostYearsAsMissedOnAverage) {
-  document().open_copy(kSchoolYaml, "school.yaml");
+  document().open_text_as_unmodified(kSchoolYaml, "school.yaml");
   window().run_simulation();
   wait_until_idle();
-  const QString summary = window().results_page().summary_page().texts().join("\n");
+  const QString summary =
+      window().results_page().painted_summary().screen_reader_texts().join("\n");
   EXPECT_TRUE(summary.contains("missed on average", Qt::CaseInsensitive)) << to_utf8(summary);
 }
 
 TEST_F(LessonUi, ExactResultOfTwoOutOfThreeGivesEachPairAThirdOfTheDowntime) {
-  window().open_copy(
+  window().open_as_unsaved_copy(
       to_qstring(nines::test::source_path("studies/lessons/designs/two-of-three.yaml")));
-  window().results_page().solve_exactly();
+  window().results_page().solve_markov_chain();
   const auto* table = window().findChild<QTableWidget*>("exact");
   ASSERT_TRUE(wait_for([&] { return table->rowCount() > 0; }));
   EXPECT_EQ(table->findItems("99.9702 %", Qt::MatchExactly).size(), 1);

@@ -31,9 +31,9 @@ constexpr const char* kServersListedSeparately =
 class PurchasePlanning : public MainWindowTest {
  protected:
   PlanPage& page() { return window().plan_page(); }
-  void open(const char* servers) {
-    write_file_bytes(file("shop.yaml"), QByteArray(kYamlWithoutServers) + servers);
-    ASSERT_TRUE(window().open(file("shop.yaml")));
+  void open_design_with(const char* servers) {
+    write_file_bytes(path_in_home("shop.yaml"), QByteArray(kYamlWithoutServers) + servers);
+    ASSERT_TRUE(window().open(path_in_home("shop.yaml")));
     window().show_page(MainWindow::Page::plan);
     wait_until_idle();
   }
@@ -46,57 +46,58 @@ class PurchasePlanning : public MainWindowTest {
     QTest::mouseClick(page().findChild<QPushButton*>(button), Qt::LeftButton);
     wait_until_idle();
   }
-  void plan_for(const char* availability) {
+  void run_planning_for(const char* availability) {
     type("availability", availability);
     press("start-plan");
   }
   /// Returns the chosen design's factor levels, such as "2;", or the page's text if there is none.
   std::string chosen_design_labels() {
-    const PurchaseAnalysis* const analysis = page().purchase();
-    if (analysis == nullptr || !analysis->chosen)
-      return to_utf8(page().summary_page().texts().join('\n'));
+    const PurchaseAnalysis* const analysis = page().purchase_analysis();
+    if (analysis == nullptr || !analysis->chosen_index)
+      return to_utf8(page().painted_summary().screen_reader_texts().join('\n'));
     std::string labels;
-    for (const FactorSetting& option : analysis->designs[*analysis->chosen].factor_settings)
+    for (const FactorSetting& option : analysis->designs[*analysis->chosen_index].factor_settings)
       labels += option.level_label + ";";
     return labels;
   }
 };
 
-TEST_F(PurchasePlanning, ServerCountMatchesTheClosedFormForRangesAndLists) {
+TEST_F(PurchasePlanning, ServerCountMatchesTheClosedFormHoweverServersAreDeclared) {
   for (const char* servers : {kServersAsRange, kServersListedSeparately}) {
-    open(servers);
-    plan_for("99.9 %");
+    open_design_with(servers);
+    run_planning_for("99.9 %");
     ASSERT_EQ(chosen_design_labels(), "2;");
-    for (const CandidateDesign& design : page().purchase()->designs)
+    for (const CandidateDesign& design : page().purchase_analysis()->designs)
       EXPECT_EQ(design.costs.upfront, 1000 * std::stod(design.factor_settings[0].level_label));
-    EXPECT_NEAR(page().purchase()->designs[1].downtime_per_year_s.value / kYear_s, 1e-4, 1e-5);
+    EXPECT_NEAR(page().purchase_analysis()->designs[1].downtime_per_year_s.value / kYear_s, 1e-4,
+                1e-5);
     type("values of web", " 1,2 , 3, 4,");
     EXPECT_TRUE(contains_text(page(), "has changed since"));
-    plan_for("99.999 %");
+    run_planning_for("99.999 %");
     EXPECT_EQ(chosen_design_labels(), "3;");
     EXPECT_FALSE(contains_text(page(), "has changed since"));
   }
 }
 
-TEST_F(PurchasePlanning, VariesTheRepairTimeAsAFactor) {
-  open(kServersAsRange);
+TEST_F(PurchasePlanning, ComparesDesignsWithDifferentRepairTimes) {
+  open_design_with(kServersAsRange);
   press("remove web");
   auto* const add_factor_box = page().findChild<QComboBox*>("add-factor");
   add_factor_box->setCurrentIndex(add_factor_box->findText("server hardware mttr"));
   Q_EMIT add_factor_box->activated(add_factor_box->currentIndex());
   type("values of server hardware mttr", "100h, 10h");
-  plan_for("99.9 %");
+  run_planning_for("99.9 %");
   EXPECT_EQ(chosen_design_labels(), "10h;");
 }
 
 TEST_F(PurchasePlanning, ShowsTheClickedDesignAndOpensItOnTheCanvas) {
-  open(kServersListedSeparately);
-  plan_for("99.9 %");
+  open_design_with(kServersListedSeparately);
+  run_planning_for("99.9 %");
   EXPECT_TRUE(contains_text(page(), "Recommended"));
   auto* const view = page().findChild<PaintedPageView*>();
   const auto click = [&](std::size_t design) {
     const QPointF at =
-        view->page_to_viewport().map(page().summary_page().hotspots().at(design).box.center());
+        view->page_to_viewport().map(page().painted_summary().hotspots().at(design).box.center());
     QTest::mouseClick(view->viewport(), Qt::LeftButton, {}, at.toPoint());
   };
   click(0);
@@ -104,64 +105,64 @@ TEST_F(PurchasePlanning, ShowsTheClickedDesignAndOpensItOnTheCanvas) {
   click(2);
   EXPECT_TRUE(contains_text(page(), "Meets the objectives"));
   press("draw-design");
-  ASSERT_TRUE(document().topology());
-  EXPECT_EQ(document().topology()->groups.front().all_members().size(), 3U);
+  ASSERT_TRUE(document().validated_topology());
+  EXPECT_EQ(document().validated_topology()->groups.front().members_across_shards().size(), 3U);
   EXPECT_TRUE(document().path().isEmpty());
 }
 
 TEST_F(PurchasePlanning, SavedStudyGivesTheSameResultOnTheCommandLine) {
-  open(kServersListedSeparately);
-  plan_for("99.9 %");
-  page().save_report(file("window.html"));
-  page().save_study(file("buy.yaml"));
-  EXPECT_THROW(page().save_study(file("shop.yaml")), std::runtime_error);
+  open_design_with(kServersListedSeparately);
+  run_planning_for("99.9 %");
+  page().save_report(path_in_home("window.html"));
+  page().save_study(path_in_home("buy.yaml"));
+  EXPECT_THROW(page().save_study(path_in_home("shop.yaml")), std::runtime_error);
   QProcess nines;
-  nines.start(
-      to_qstring(nines::test::nines_program()),
-      {"plan", file("buy.yaml"), "--quiet", "--language", "en", "--report", file("command.html")});
+  nines.start(to_qstring(nines::test::nines_executable_path()),
+              {"plan", path_in_home("buy.yaml"), "--quiet", "--language", "en", "--report",
+               path_in_home("command.html")});
   ASSERT_TRUE(nines.waitForFinished(300'000));
   ASSERT_EQ(nines.exitCode(), 0);
   const auto first_page = [&](const char* name) {
-    return QString::fromUtf8(read_file_bytes(file(name))).section("</section>", 0, 0);
+    return QString::fromUtf8(read_file_bytes(path_in_home(name))).section("</section>", 0, 0);
   };
   EXPECT_TRUE(first_page("window.html").contains("Signature"));
   EXPECT_EQ(to_utf8(first_page("window.html")), to_utf8(first_page("command.html")));
   window().new_document();
-  page().use_study(file("buy.yaml"));
+  page().use_study_file(path_in_home("buy.yaml"));
   wait_until_idle();
   EXPECT_EQ(chosen_design_labels(), "2;");
 }
 
 TEST_F(PurchasePlanning, ReportsMissingOrInvalidFormInput) {
-  open(kServersListedSeparately);
+  open_design_with(kServersListedSeparately);
   press("start-plan");
   EXPECT_TRUE(contains_text(page(), "objective")) << chosen_design_labels();
-  plan_for("much");
+  run_planning_for("much");
   EXPECT_TRUE(contains_text(page(), "much")) << chosen_design_labels();
   type("values of web", "2, many");
-  plan_for("99 %");
+  run_planning_for("99 %");
   EXPECT_TRUE(contains_text(page(), "expected a whole number from 1 to 34"))
       << chosen_design_labels();
-  EXPECT_EQ(page().purchase(), nullptr);
+  EXPECT_EQ(page().purchase_analysis(), nullptr);
 }
 
 TEST_F(PurchasePlanning, StoppingKeepsThePartialResult) {
-  open(kServersAsRange);
+  open_design_with(kServersAsRange);
   type("availability", "99.9 %");
-  page().start();
+  page().start_cheapest_design_search();
   press("start-plan");
-  ASSERT_NE(page().purchase(), nullptr) << chosen_design_labels();
-  page().save_report(file("page.html"));
-  EXPECT_TRUE(read_file_bytes(file("page.html")).endsWith("</html>\n"));
+  ASSERT_NE(page().purchase_analysis(), nullptr) << chosen_design_labels();
+  page().save_report(path_in_home("page.html"));
+  EXPECT_TRUE(read_file_bytes(path_in_home("page.html")).endsWith("</html>\n"));
 }
 
 TEST_F(PurchasePlanning, SavesAnHtmlReportForASingleSimulatedDesign) {
-  open(kServersAsRange);
-  window().results_page().start(640, "1y", 1);
+  open_design_with(kServersAsRange);
+  window().results_page().start_simulation(640, "1y", 1);
   wait_until_idle();
-  window().results_page().save_report(file("run.html"));
+  window().results_page().save_report(path_in_home("run.html"));
   wait_until_idle();
-  const QByteArray html = read_file_bytes(file("run.html"));
+  const QByteArray html = read_file_bytes(path_in_home("run.html"));
   EXPECT_TRUE(html.contains("One design, no alternative compared"));
   EXPECT_TRUE(html.contains("<figure"));
 }

@@ -18,7 +18,7 @@ TEST_F(ClassroomDisplay, LessonsUseLargeTextAndFitAProjector) {
   MainWindow& w = window();
   w.resize(1366, 768);
   const int default_font_px = QFontInfo(QApplication::font()).pixelSize();
-  for (const QString& path : lesson_paths()) {
+  for (const QString& path : lesson_paths_for_ui_language()) {
     w.begin_lesson(path);
     QTest::qWait(50);
     ASSERT_TRUE(w.lesson_panel().is_active());
@@ -28,9 +28,11 @@ TEST_F(ClassroomDisplay, LessonsUseLargeTextAndFitAProjector) {
         << path.toStdString();
     // Component names are enlarged to compensate for zooming out, up to the size of their box.
     const double zoom = w.canvas().zoom();
-    EXPECT_GE(zoom * readable_font(FontSize::body, FontWeight::normal, zoom, 32).pixelSize(), 15.0)
+    EXPECT_GE(
+        zoom * font_readable_at_zoom(FontSize::body, FontWeight::normal, zoom, 32).pixelSize(),
+        15.0)
         << path.toStdString();
-    EXPECT_FALSE(w.palette_list().isVisible());
+    EXPECT_FALSE(w.component_palette().isVisible());
     EXPECT_FALSE(w.property_sheet().isVisible());
   }
   w.lesson_panel().findChild<QPushButton*>("end-lesson")->click();
@@ -56,7 +58,7 @@ TEST_F(ClassroomDisplay, InjectingAFailureSwitchesToRealTimeAndZoomsTheTimeline)
   EXPECT_GT(seek_target_s, 90 * 86400.0 - 2.0);
   EXPECT_LT(seek_target_s, 90 * 86400.0 + 3600.0);
   // The "." and "," keys step forward and back even if another widget has the focus.
-  w.palette_list().setFocus();
+  w.component_palette().setFocus();
   const double before_s = panel.playback()->now_s();
   QTest::keyClick(&w, Qt::Key_Period);
   EXPECT_GT(panel.playback()->now_s(), before_s);
@@ -71,12 +73,12 @@ TEST_F(ClassroomDisplay, InjectingAFailureSwitchesToRealTimeAndZoomsTheTimeline)
 
 TEST_F(ClassroomDisplay, ReportsThatADesignWithoutFailureModesIsNeverDown) {
   MainWindow& w = window();
-  document().open_unsaved(
+  document().open_text_as_modified(
       "nines: 1\ncomponents: {users: {kind: client}, n: {kind: node}}\n"
       "groups: {g: {policy: active_active, members: n}}\n"
       "services: {s: {from: users, through: g}}\n",
       {}, "safe.yaml");
-  w.results_page().start(640, "1y", 1);
+  w.results_page().start_simulation(640, "1y", 1);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   EXPECT_TRUE(contains_text(w.results_page(), "is never down"));
@@ -111,7 +113,7 @@ TEST_F(ClassroomDisplay, DisabledControlsHaveEnoughContrastInBothThemes) {
               2.4)
         << theme.is_dark;
     EXPECT_GE(contrast_ratio(theme.disabled_color(), theme.background), 2.4) << theme.is_dark;
-    EXPECT_GE(contrast_ratio(theme.on_accent, theme.accent), 4.5) << theme.is_dark;
+    EXPECT_GE(contrast_ratio(theme.text_on_accent, theme.accent), 4.5) << theme.is_dark;
     // Icons also change colour when they are disabled or selected.
     const auto icon_image = [&](QIcon::Mode mode) {
       return themed_icon("stop", theme)

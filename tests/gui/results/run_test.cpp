@@ -39,18 +39,20 @@ constexpr bool kSanitizerBuild = false;
 class EventLoopStallMeter final : public QObject {
  public:
   EventLoopStallMeter() {
-    last_.start();
+    since_last_tick_.start();
     startTimer(1);
   }
   /// Returns the longest stall since the previous call, and resets it to 0.
-  qint64 take_longest_ms() { return std::exchange(longest_ms_, 0); }
+  qint64 take_longest_stall_ms() { return std::exchange(longest_stall_ms_, 0); }
 
  protected:
-  void timerEvent(QTimerEvent*) override { longest_ms_ = std::max(longest_ms_, last_.restart()); }
+  void timerEvent(QTimerEvent*) override {
+    longest_stall_ms_ = std::max(longest_stall_ms_, since_last_tick_.restart());
+  }
 
  private:
-  QElapsedTimer last_;
-  qint64 longest_ms_ = 0;
+  QElapsedTimer since_last_tick_;
+  qint64 longest_stall_ms_ = 0;
 };
 
 TEST_F(SimulationRun, ResultsMatchTheCommandLineExactly) {
@@ -59,22 +61,23 @@ TEST_F(SimulationRun, ResultsMatchTheCommandLineExactly) {
       kSanitizerBuild ? std::vector<std::string>{"one-server"}
                       : std::vector<std::string>{"etcd-three", "three-of-everything",
                                                  "web-shop-two-racks", "order-queue"};
-  QStringList options{"--json"};  // the first two topologies use the GUI and CLI defaults
+  QStringList options{"--json"};  // the first two topologies use the default run count
   for (const std::string& name : names) {
     if (name == "web-shop-two-racks") {
       w.results_page().findChild<QSpinBox*>("runs")->setValue(1'280);
       options = {"--json", "--runs", "1280"};
     }
-    ASSERT_TRUE(w.open(QString::fromStdString(library_path(name))));
+    ASSERT_TRUE(w.open(QString::fromStdString(library_topology_path(name))));
     w.run_simulation();
     ASSERT_TRUE(
         wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
     QProcess nines;
-    nines.start(QString::fromStdString(nines::test::nines_program()),
-                QStringList{"run", QString::fromStdString(library_path(name))} + options);
+    nines.start(QString::fromStdString(nines::test::nines_executable_path()),
+                QStringList{"run", QString::fromStdString(library_topology_path(name))} + options);
     ASSERT_TRUE(nines.waitForFinished(120'000));
     const QByteArray out = nines.readAllStandardOutput();
-    EXPECT_EQ(format_result_json(*document().topology(), *w.results_page().raw_result()),
+    EXPECT_EQ(format_result_json(*document().validated_topology(),
+                                 *w.results_page().result_without_symmetry_averaging()),
               out.toStdString());
 
     // The estimates table must have the same values; its tooltips hold them at full precision.
@@ -117,7 +120,7 @@ TEST_F(SimulationRun, ResultsMatchTheCommandLineExactly) {
     }
     EXPECT_GE(compared, 21) << name;
     // The headline shows nines to two decimals: request-based if so labelled, else time-based.
-    const QStringList summary_texts = w.results_page().summary_page().texts();
+    const QStringList summary_texts = w.results_page().painted_summary().screen_reader_texts();
     const auto& first = *json.at("services").begin();
     const double headline_nines =
         summary_texts.filter("of requests succeed").isEmpty()
@@ -134,28 +137,30 @@ TEST_F(SimulationRun, CanBePausedResumedAndStopped) {
   w.open_library_topology("web-shop");
   ResultsPage& page = w.results_page();
   w.show_page(MainWindow::Page::results);
-  page.start(50'000'000, "1y", 1);
-  ASSERT_TRUE(wait_for([&] { return page.raw_result() != nullptr; }));
+  page.start_simulation(50'000'000, "1y", 1);
+  ASSERT_TRUE(wait_for([&] { return page.result_without_symmetry_averaging() != nullptr; }));
   QTest::mouseClick(button(page, "pause"), Qt::LeftButton);
   EXPECT_EQ(page.job().state(), SimulationJob::State::paused);
   QTest::qWait(300);  // wait for the results of runs that were already in progress
-  const auto paused = page.raw_result()->outcome.summary.runs;
+  const auto paused = page.result_without_symmetry_averaging()->outcome.summary.runs;
   QTest::qWait(400);
-  EXPECT_EQ(page.raw_result()->outcome.summary.runs, paused);
+  EXPECT_EQ(page.result_without_symmetry_averaging()->outcome.summary.runs, paused);
   QTest::mouseClick(button(page, "pause"), Qt::LeftButton);
-  ASSERT_TRUE(wait_for([&] { return page.raw_result()->outcome.summary.runs > paused; }));
+  ASSERT_TRUE(wait_for(
+      [&] { return page.result_without_symmetry_averaging()->outcome.summary.runs > paused; }));
   QTest::mouseClick(button(page, "stop"), Qt::LeftButton);
   ASSERT_TRUE(wait_for([&] { return page.job().state() == SimulationJob::State::idle; }));
   // Stopping keeps the results of the finished runs.
-  EXPECT_EQ(page.raw_result()->outcome.stop_reason, StopReason::interrupt);
-  EXPECT_GT(page.raw_result()->outcome.summary.runs, paused);
+  EXPECT_EQ(page.result_without_symmetry_averaging()->outcome.stop_reason, StopReason::interrupt);
+  EXPECT_GT(page.result_without_symmetry_averaging()->outcome.summary.runs, paused);
   EXPECT_FALSE(page.charts().empty());
 }
 
 TEST_F(SimulationRun, WindowClosesPromptlyDuringASimulation) {
   window().open_library_topology("web-shop");
-  window().results_page().start(50'000'000, "1y", 1);
-  ASSERT_TRUE(wait_for([&] { return window().results_page().raw_result() != nullptr; }));
+  window().results_page().start_simulation(50'000'000, "1y", 1);
+  ASSERT_TRUE(wait_for(
+      [&] { return window().results_page().result_without_symmetry_averaging() != nullptr; }));
   EXPECT_TRUE(window().close());
   QElapsedTimer time;
   time.start();
@@ -167,19 +172,22 @@ TEST_F(SimulationRun, ContinuesWhenTheUiLanguageChanges) {
   MainWindow& w = window();
   w.open_library_topology("web-shop-two-racks");
   w.show_page(MainWindow::Page::results);
-  w.results_page().start(2'000'000, "1y", 1);
-  ASSERT_TRUE(wait_for([&] { return w.results_page().raw_result() != nullptr; }));
+  w.results_page().start_simulation(2'000'000, "1y", 1);
+  ASSERT_TRUE(
+      wait_for([&] { return w.results_page().result_without_symmetry_averaging() != nullptr; }));
   const QString before = button(w.results_page(), "start")->text();
   w.action("korean")->trigger();
   QTest::qWait(50);
   EXPECT_EQ(w.results_page().job().state(), SimulationJob::State::running);
   EXPECT_NE(button(w.results_page(), "start")->text().toStdString(), before.toStdString());
-  const auto runs = w.results_page().raw_result()->outcome.summary.runs;
-  ASSERT_TRUE(wait_for([&] { return w.results_page().raw_result()->outcome.summary.runs > runs; }));
+  const auto runs = w.results_page().result_without_symmetry_averaging()->outcome.summary.runs;
+  ASSERT_TRUE(wait_for([&] {
+    return w.results_page().result_without_symmetry_averaging()->outcome.summary.runs > runs;
+  }));
   w.action("english")->trigger();
   QTest::qWait(50);
   EXPECT_EQ(button(w.results_page(), "start")->text().toStdString(), before.toStdString());
-  w.results_page().job().stop();
+  w.results_page().job().stop_with_partial_result();
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
 }
@@ -189,7 +197,7 @@ using EventLoop = SimulationRun;
 TEST_F(EventLoop, IsNeverBlockedForLong) {
   constexpr qint64 kMaxStall_ms = kSanitizerBuild ? 3'000 : 50;
   MainWindow& w = window();
-  write_file_bytes(file("large.yaml"),
+  write_file_bytes(path_in_home("large.yaml"),
                    QByteArray::fromStdString(nines::test::rack_network_yaml(500)));
   // A stall caused by the GUI occurs every time, while one caused by machine load does not. So
   // each stage counts its best result out of up to three attempts.
@@ -198,16 +206,16 @@ TEST_F(EventLoop, IsNeverBlockedForLong) {
     w.new_document();
     EventLoopStallMeter stall_meter;
     const auto record_stage = [&](const char* stage) {
-      const qint64 ms = stall_meter.take_longest_ms();
+      const qint64 ms = stall_meter.take_longest_stall_ms();
       const auto [at, inserted] = longest_ms.emplace(stage, ms);
       if (!inserted) at->second = std::min(at->second, ms);
     };
-    EXPECT_TRUE(w.open(file("large.yaml")));
-    EXPECT_TRUE(document().topology())
-        << format_diagnostics(document().loaded().errors, document().loaded().source);
+    EXPECT_TRUE(w.open(path_in_home("large.yaml")));
+    EXPECT_TRUE(document().validated_topology())
+        << format_diagnostics(document().load_result().errors, document().load_result().source);
     QTest::qWait(100);
     record_stage("opening");
-    w.results_page().start(100'000, "1y", 1);
+    w.results_page().start_simulation(100'000, "1y", 1);
     for (int i = 0; i < 40; ++i) {
       w.canvas().horizontalScrollBar()->setValue(w.canvas().horizontalScrollBar()->value() + 20);
       QTest::qWait(20);
@@ -225,7 +233,7 @@ TEST_F(EventLoop, IsNeverBlockedForLong) {
       QTest::qWait(20);
     }
     record_stage("typing");
-    w.results_page().job().stop();
+    w.results_page().job().stop_with_partial_result();
     EXPECT_TRUE(
         wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
     w.show_bottom_panel(MainWindow::BottomPanel::playback);
@@ -254,29 +262,30 @@ TEST_F(SimulationRun, ShowsStructuralAnalysisAndExactSolverResults) {
   w.action("spof")->trigger();
   ASSERT_TRUE(wait_for([&] { return !w.structure_panel().analyses().empty(); }));
   ASSERT_EQ(w.structure_panel().analyses()[0].spofs.size(), 1u);
-  EXPECT_EQ(w.scene().component("lb")->mark().style, Mark::Style::down);
-  EXPECT_EQ(w.scene().component("web-1")->mark().style, Mark::Style::normal);
+  EXPECT_EQ(w.scene().find_component_item("lb")->mark().style, StatusMark::Style::down);
+  EXPECT_EQ(w.scene().find_component_item("web-1")->mark().style, StatusMark::Style::normal);
   w.structure_panel().show_on_canvas(StructurePanel::StructureOverlay::cut_sets);
   for (int row = 0; row < w.structure_panel().table()->rowCount(); ++row) {
     w.structure_panel().table()->setCurrentCell(row, 0);
     int highlighted = 0;
-    for (const auto& [name, item] : w.scene().components()) {
-      highlighted += item->mark().style == Mark::Style::down ? 1 : 0;
+    for (const auto& [name, item] : w.scene().component_items()) {
+      highlighted += item->mark().style == StatusMark::Style::down ? 1 : 0;
     }
     EXPECT_EQ(QString::number(highlighted), w.structure_panel().table()->item(row, 2)->text());
   }
   w.structure_panel().show_on_canvas(StructurePanel::StructureOverlay::importance);
-  EXPECT_EQ(w.scene().component("lb")->mark().style, Mark::Style::high_share);
+  EXPECT_EQ(w.scene().find_component_item("lb")->mark().style, StatusMark::Style::high_share);
   // Editing the topology clears the structural analysis, which is now out of date.
   w.scene().select({"web-2"});
   w.canvas().remove_selected();
   EXPECT_TRUE(w.structure_panel().analyses().empty());
 
   w.open_library_topology("one-server");
-  w.results_page().solve_exactly();
+  w.results_page().solve_markov_chain();
   // Lognormal repair times are not memoryless, so the page must report that it cannot solve this.
-  EXPECT_TRUE(wait_for([&] { return w.results_page().exact_note().contains("Not solved"); }));
-  w.document().open_unsaved(QString::fromStdString(R"(
+  EXPECT_TRUE(
+      wait_for([&] { return w.results_page().markov_solver_note().contains("Not solved"); }));
+  w.document().open_text_as_modified(QString::fromStdString(R"(
 nines: 1
 components:
   users: {kind: client}
@@ -284,11 +293,11 @@ components:
 groups: {g: {policy: active_active, members: [a]}}
 services: {app: {from: users, through: [g]}}
 )"),
-                            {}, "one.yaml");
-  w.results_page().start(640, "1y", 1);
+                                     {}, "one.yaml");
+  w.results_page().start_simulation(640, "1y", 1);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
-  w.results_page().solve_exactly();
+  w.results_page().solve_markov_chain();
   QTableWidget* exact = w.results_page().findChild<QTableWidget*>("exact");
   ASSERT_TRUE(wait_for([&] { return exact->rowCount() > 0; }));
   // Unavailability = MTTR / (MTTF + MTTR).
@@ -304,7 +313,7 @@ TEST_F(InteractivePlayback, SteppingBackThroughAFailoverRestoresEachState) {
   panel.inject_failure("db-1");
   const State failed = panel.playback()->state();
   const int lines = panel.event_list()->count();
-  EXPECT_EQ(w.scene().component("db-1")->mark().caption, "failed");
+  EXPECT_EQ(w.scene().find_component_item("db-1")->mark().caption, "failed");
   std::vector<State> states{failed};
   for (int i = 0; i < 4; ++i) {
     panel.step_forward();
@@ -316,7 +325,7 @@ TEST_F(InteractivePlayback, SteppingBackThroughAFailoverRestoresEachState) {
     EXPECT_TRUE(panel.playback()->state() == states[static_cast<std::size_t>(i)]) << i;
   }
   EXPECT_EQ(panel.event_list()->count(), lines);
-  EXPECT_EQ(w.scene().component("db-1")->mark().caption, "failed");
+  EXPECT_EQ(w.scene().find_component_item("db-1")->mark().caption, "failed");
 }
 
 TEST_F(InteractivePlayback, FailingThePrimaryFromTheContextMenuShowsAFailover) {
@@ -325,7 +334,7 @@ TEST_F(InteractivePlayback, FailingThePrimaryFromTheContextMenuShowsAFailover) {
   PlaybackPanel& panel = w.playback_panel();
   ASSERT_TRUE(panel.begin_playback());
   panel.seek(60.0);
-  EXPECT_EQ(w.scene().component("db-1")->mark().caption, "active");
+  EXPECT_EQ(w.scene().find_component_item("db-1")->mark().caption, "active");
   // Fail the primary from its context menu.
   QMenu* menu = panel.make_context_menu("db-1");
   QAction* fail = nullptr;
@@ -335,10 +344,11 @@ TEST_F(InteractivePlayback, FailingThePrimaryFromTheContextMenuShowsAFailover) {
   ASSERT_NE(fail, nullptr);
   fail->trigger();
   menu->close();
-  EXPECT_EQ(w.scene().component("db-1")->mark().caption, "failed");
+  EXPECT_EQ(w.scene().find_component_item("db-1")->mark().caption, "failed");
   panel.set_speed(10.0);
   panel.play();
-  ASSERT_TRUE(wait_for([&] { return w.scene().component("db-2")->mark().caption == "active"; }));
+  ASSERT_TRUE(
+      wait_for([&] { return w.scene().find_component_item("db-2")->mark().caption == "active"; }));
   panel.pause();
   bool failover_listed = false;
   for (int i = 0; i < panel.event_list()->count(); ++i) {
@@ -347,15 +357,15 @@ TEST_F(InteractivePlayback, FailingThePrimaryFromTheContextMenuShowsAFailover) {
   }
   EXPECT_TRUE(failover_listed);
   panel.repair("db-1");
-  EXPECT_NE(w.scene().component("db-1")->mark().caption, "failed");
+  EXPECT_NE(w.scene().find_component_item("db-1")->mark().caption, "failed");
   // The canvas is read-only until playback ends.
   EXPECT_TRUE(w.canvas().is_read_only());
   panel.end_playback();
   EXPECT_FALSE(w.canvas().is_read_only());
-  EXPECT_EQ(w.scene().component("db-1")->mark(), Mark{});
+  EXPECT_EQ(w.scene().find_component_item("db-1")->mark(), StatusMark{});
 }
 
-TEST_F(InteractivePlayback, ScenarioShowsEachFailoverStageForAtLeastASecond) {
+TEST_F(InteractivePlayback, ShowsEachFailoverStageOfAScenarioForAtLeastASecond) {
   MainWindow& w = window();
   w.open_library_topology("checks-patient");
   PlaybackPanel& panel = w.playback_panel();
@@ -371,20 +381,20 @@ TEST_F(InteractivePlayback, ScenarioShowsEachFailoverStageForAtLeastASecond) {
   });
   bool finished = false;
   QObject::connect(&panel, &PlaybackPanel::scenario_finished, &panel, [&] { finished = true; });
-  panel.play_scenario([&](Playback&) {
+  panel.play_injected_failures([&](Playback&) {
     panel.seek(60.0);
     panel.inject_failure("web-1");
   });
   // The group's caption on the canvas shows the failover stage and its remaining time.
   const auto shows_countdown = [&] {
-    return w.scene().areas().at("web")->mark().caption.contains("left");
+    return w.scene().area_items().at("web")->mark().caption.contains("left");
   };
   EXPECT_TRUE(wait_for(shows_countdown));
-  EXPECT_EQ(w.scene().component("users")->mark().caption, "no answer");
+  EXPECT_EQ(w.scene().find_component_item("users")->mark().caption, "no answer");
   ASSERT_TRUE(wait_for([&] { return finished; }));
-  EXPECT_TRUE(w.scene().component("users")->mark().caption.isEmpty());
+  EXPECT_TRUE(w.scene().find_component_item("users")->mark().caption.isEmpty());
   EXPECT_FALSE(panel.is_playing());
-  EXPECT_EQ(w.scene().component("web-2")->mark().caption, "active");
+  EXPECT_EQ(w.scene().find_component_item("web-2")->mark().caption, "active");
   EXPECT_LT(panel.playback()->now_s(), 120.0) << "playback should stop when the failover ends";
   ASSERT_GE(shown_ms.size(), 3u) << "failure, detection, takeover";
   for (auto at = std::next(shown_ms.begin()); at != shown_ms.end(); ++at) {
@@ -402,20 +412,21 @@ TEST_F(InteractivePlayback, PartitioningTwoRacksMarksLinksAsDown) {
   PlaybackPanel& panel = w.playback_panel();
   ASSERT_TRUE(panel.begin_playback());
   panel.seek(60.0);
-  panel.partition("domain:rack-a", "domain:rack-b");
+  panel.partition_network("domain:rack-a", "domain:rack-b");
   int cut_links = 0;
   for (const auto& [name, edge] : w.scene().edges())
-    cut_links += edge->mark().style == Mark::Style::down ? 1 : 0;
+    cut_links += edge->mark().style == StatusMark::Style::down ? 1 : 0;
   EXPECT_GE(cut_links, 1);
 }
 
 TEST_F(SimulationRun, ComparesTwoDesignsAndAllowsRenamingThem) {
   MainWindow& w = window();
   ComparePage& page = w.compare_page();
-  page.add_file(QString::fromStdString(library_path("two-sites-synchronous")));
-  page.add_file(QString::fromStdString(library_path("two-sites-asynchronous")));
-  page.set_runs(2'000);
-  page.start();
+  page.add_design_from_file(QString::fromStdString(library_topology_path("two-sites-synchronous")));
+  page.add_design_from_file(
+      QString::fromStdString(library_topology_path("two-sites-asynchronous")));
+  page.set_run_count(2'000);
+  page.start_comparison();
   ASSERT_TRUE(wait_for([&] { return page.comparison() != nullptr; }));
   EXPECT_EQ(page.comparison()->designs.size(), 2u);
   EXPECT_GT(w.compare_page().findChild<QTableWidget*>("differences")->rowCount(), 3);
@@ -432,7 +443,7 @@ TEST_F(SimulationRun, ComparesTwoDesignsAndAllowsRenamingThem) {
 
 TEST_F(SimulationRun, ComparisonReportsMismatchedServicesAndCurrencies) {
   const auto design = [&](const QString& name, const char* service, const char* price) {
-    QString path = file(name + ".yaml");
+    QString path = path_in_home(name + ".yaml");
     write_file_bytes(path, QStringLiteral("nines: 1\ncomponents:\n  users: {kind: client}\n"
                                           "  n: {kind: node, cost: {run: %2}, "
                                           "failures: {f: {mttf: 30d, mttr: 1h}}}\n"
@@ -443,10 +454,10 @@ TEST_F(SimulationRun, ComparisonReportsMismatchedServicesAndCurrencies) {
     return path;
   };
   ComparePage& page = window().compare_page();
-  page.add_file(design("a", "shop", "100 EUR/month"));
-  page.add_file(design("b", "store", "200 EUR/month"));
-  page.set_runs(1'280);
-  page.start();
+  page.add_design_from_file(design("a", "shop", "100 EUR/month"));
+  page.add_design_from_file(design("b", "store", "200 EUR/month"));
+  page.set_run_count(1'280);
+  page.start_comparison();
   ASSERT_TRUE(wait_for([&] { return page.comparison() != nullptr; }));
   EXPECT_TRUE(contains_text(page, "b has no service called shop"));
   auto* designs = page.findChild<QTableWidget*>("designs");
@@ -456,9 +467,9 @@ TEST_F(SimulationRun, ComparisonReportsMismatchedServicesAndCurrencies) {
   QString status;
   QObject::connect(&page, &ComparePage::status_message, &page,
                    [&](const QString& text) { status = text; });
-  page.add_file(design("c", "shop", "100 EUR/month"));
-  page.add_file(design("d", "shop", "100 USD/month"));
-  page.start();
+  page.add_design_from_file(design("c", "shop", "100 EUR/month"));
+  page.add_design_from_file(design("d", "shop", "100 USD/month"));
+  page.start_comparison();
   EXPECT_FALSE(page.is_running());
   EXPECT_TRUE(status.contains("one currency")) << status.toStdString();
 }
@@ -467,18 +478,19 @@ TEST_F(SimulationRun, ComparisonReportsMismatchedServicesAndCurrencies) {
 /// outage duration chart must have a labelled axis even with a single outage.
 TEST_F(SimulationRun, WarnsAboutAnEstimateBasedOnOneOutage) {
   MainWindow& w = window();
-  document().open_unsaved(
+  document().open_text_as_modified(
       "nines: 1\ncomponents:\n  users: {kind: client}\n  n: {kind: node}\n"
       "groups: {g: {policy: active_active, members: n}}\n"
       "services: {s: {from: users, through: g}}\n"
       "faults: [{at: 100d, component: n, for: 10min}]\n",
       {}, "one.yaml");
-  w.results_page().start(1, "1y", 1);
+  w.results_page().start_simulation(1, "1y", 1);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
   EXPECT_TRUE(contains_text(w.results_page(), "the range is too narrow"));
   ChartView duration_chart;
-  duration_chart.show_chart(make_outage_duration_chart(*w.results_page().raw_result(), 0));
+  duration_chart.show_chart(
+      make_outage_duration_chart(*w.results_page().result_without_symmetry_averaging(), 0));
   auto* axis =
       qobject_cast<QCategoryAxis*>(duration_chart.chart()->axes(Qt::Horizontal).constFirst());
   EXPECT_GE(axis->categoriesLabels().size(), 2);

@@ -65,7 +65,7 @@ Qt::Orientations scrollable_directions(const QWidget* widget) {
 QStringList find_text_defects(QWidget& window, int& text_count) {
   QStringList defects;
   for (QWidget* const widget : window.findChildren<QWidget*>()) {
-    // Skip line edits, which scroll, and the property sheet, whose help shows long values in full.
+    // Clipping is fine in line edits (they scroll) and the property sheet (its help has the value).
     const bool is_input_field =
         widget->inherits("QLineEdit") || widget->parentWidget()->objectName() == "properties";
     if (!widget->isVisible() || is_input_field) continue;
@@ -109,13 +109,13 @@ QStringList find_text_defects(QWidget& window, int& text_count) {
 
 TEST_F(Rendering, NoTextIsClippedOrOverlapsOnAnyScreen) {
   // Unless NINES_LONG is set, skip the dark theme (same layout) and large screens (more room).
-  std::vector<Appearance> appearances = all_appearances();
-  std::erase_if(appearances, [](const Appearance& a) {
+  std::vector<WindowAppearance> appearances = all_appearances();
+  std::erase_if(appearances, [](const WindowAppearance& a) {
     return nines::test::quick_or_long(a.dark || a.size.width() > 1366, false);
   });
   int text_count = 0;
-  visit_screens(window(), home_, [&](const QString& screen) {
-    for (const Appearance& appearance : appearances) {
+  visit_screens(window(), home_folder_, [&](const QString& screen) {
+    for (const WindowAppearance& appearance : appearances) {
       appearance.apply_to(window());
       QStringList defects = find_text_defects(window(), text_count);
       if (window().width() > appearance.size.width() ||
@@ -129,7 +129,7 @@ TEST_F(Rendering, NoTextIsClippedOrOverlapsOnAnyScreen) {
     std::ranges::reverse(appearances);  // start the next screen with the current appearance
   });
   EXPECT_GT(text_count, 2000);
-  Appearance{}.apply_to(window());
+  WindowAppearance{}.apply_to(window());
 }
 
 TEST_F(Rendering, DefectCheckDetectsAClippedLabel) {
@@ -150,20 +150,21 @@ TEST_F(Rendering, EveryMeasureHasADisplayLabel) {
 
 TEST_F(Rendering, ReportDiagramUsesTheSameColorsAsTheWindow) {
   window().open_library_topology("web-shop-in-use");
-  window().results_page().start(128, "1y", 1);
+  window().results_page().start_simulation(128, "1y", 1);
   wait_until_idle();
   const std::string svg = report::topology_svg(window().results_page().snapshot().report(),
                                                report::Language::english, 0);
   for (const Theme& theme : {light_theme(), dark_theme()}) {
-    for (const QColor& color :
-         {theme.surface, theme.domain_fill, theme.border, theme.text, theme.heat_scale[1],
-          theme.heat_scale[2], theme.heat_scale[3], theme.on_heat_scale[3]})
+    for (const QColor& color : {theme.panel_background, theme.failure_domain_fill, theme.border,
+                                theme.text, theme.heat_scale[1], theme.heat_scale[2],
+                                theme.heat_scale[3], theme.text_on_heat_scale[3]})
       EXPECT_NE(svg.find(to_utf8(color.name())), std::string::npos) << to_utf8(color.name());
   }
   window().results_page().show_view(ResultsPage::View::downtime_shares);
-  for (const auto& [name, item] : window().results_page().drawing().diagram().components()) {
+  for (const auto& [name, item] :
+       window().results_page().result_diagram().diagram().component_items()) {
     std::size_t share_level = 0;
-    while (style_for_share_level(share_level) != item->mark().style) ++share_level;
+    while (style_for_heat_level(share_level) != item->mark().style) ++share_level;
     EXPECT_NE(svg.find(fmt::format("<g class=\"s{}\"><title>{}:", share_level, to_utf8(name))),
               std::string::npos)
         << to_utf8(name);

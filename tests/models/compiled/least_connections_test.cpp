@@ -11,7 +11,7 @@
 namespace nines::test::least_connections_test {
 namespace {
 
-struct Scenario {
+struct FailingMemberScenario {
   double requests_per_s;
   int healthy_members;
   int failing_members;
@@ -20,7 +20,7 @@ struct Scenario {
 };
 
 /// Returns the share of requests sent to failing members. Members have no concurrency limit.
-double simulate_failing_member_share(const Scenario& scenario, int requests) {
+double simulate_failing_member_share(const FailingMemberScenario& scenario, int requests) {
   std::mt19937_64 random(17);
   std::exponential_distribution<> interarrival_s(scenario.requests_per_s);
   std::exponential_distribution<> service_time_s(1.0 / scenario.mean_service_s);
@@ -58,10 +58,10 @@ TEST(LeastConnections, IsWithinFourPercentagePointsOfARequestLevelSimulation) {
         {100.0, 2, 1, 30.0},
         {500.0, 9, 1, 3.0}}) {
     for (const double mean_service_s : {0.005, 0.01, 0.05, 0.2, 0.5, 2.0}) {
-      const Scenario scenario{per_s, healthy_members, failing_members, mean_service_s,
-                              fails_after_s};
+      const FailingMemberScenario scenario{per_s, healthy_members, failing_members, mean_service_s,
+                                           fails_after_s};
       double share = 0.0;
-      for (const double member_share : failed_member_shares(
+      for (const double member_share : failed_member_request_shares(
                per_s, {healthy_members, mean_service_s},
                std::vector<double>(static_cast<std::size_t>(failing_members), fails_after_s))) {
         share += member_share;

@@ -47,7 +47,7 @@ TEST(MmcQueues, ResponseTimesMatchClosedForms) {
       EXPECT_NEAR(queue.wait_probability, c, 1e-12 + 1e-10 * c) << servers << " " << utilisation;
       const double mean_s = c / (capacity * (1 - utilisation)) + 1 / rate;
       EXPECT_NEAR(queue.mean_response_s(), mean_s, 1e-12 * mean_s);
-      ResponseDistribution distribution;
+      ResponseTimeDistribution distribution;
       distribution.stages.push_back({{{1.0, true, queue}}});
       for (const double multiple : {0.1, 0.5, 1.0, 2.0, 5.0}) {
         const double t = multiple * mean_s;
@@ -61,10 +61,10 @@ TEST(MmcQueues, ResponseTimesMatchClosedForms) {
 
 TEST(MmcQueues, InSeriesHaveTheDistributionOfTheSum) {
   // Two M/M/1 queues: hypoexponential with rates 10 and 4.
-  ResponseDistribution distribution;
+  ResponseTimeDistribution distribution;
   distribution.stages.push_back({{{1.0, true, MmcQueue(90.0, 100.0, 1)}}});
   distribution.stages.push_back({{{1.0, true, MmcQueue(46.0, 50.0, 1)}}});
-  distribution.latency_s = 0.02;
+  distribution.network_latency_s = 0.02;
   EXPECT_NEAR(distribution.mean_s(), 0.1 + 0.25 + 0.02, 1e-12);
   for (const double t : {0.05, 0.2, 0.5, 1.0, 2.0}) {
     const double exact = (10 * std::exp(-4 * t) - 4 * std::exp(-10 * t)) / 6;
@@ -74,9 +74,9 @@ TEST(MmcQueues, InSeriesHaveTheDistributionOfTheSum) {
 }
 
 TEST(MmcQueues, StageWithoutServiceTimeAddsNoDelay) {
-  ResponseDistribution distribution;
+  ResponseTimeDistribution distribution;
   distribution.stages.push_back({{{1.0, false, {}}}});
-  distribution.latency_s = 0.004;
+  distribution.network_latency_s = 0.004;
   EXPECT_EQ(distribution.mean_s(), 0.004);
   EXPECT_EQ(distribution.survival(0.003), 1.0);
   EXPECT_EQ(distribution.survival(0.005), 0.0);
@@ -128,7 +128,7 @@ TEST(ResponseTime, IsAMixtureOverSystemStates) {
       "  n-[1..2]: {kind: node, capacity: 100/s, failures: {f: {mttf: 9d, mttr: 1d}}}\n"
       "groups: {g: {policy: active_active, members: n-*}}\n"
       "services: {s: {from: users, through: g, workload: {reads: 60/s}}}\n",
-      steady_runs(3000));
+      one_year_steady_state_campaign(3000));
   // Weights: 0.81 with both up (30/s each), and 0.18 with one up (60/s).
   const double both_up_share = 0.81 / 0.99;
   const double mean_s = both_up_share / 70 + (1 - both_up_share) / 40;
@@ -153,11 +153,12 @@ TEST(ResponseTime, IsAMixtureOverSystemStates) {
 struct HealthySystem {
   std::unique_ptr<System> system;
   /// Returns the throughput and response time of `service` with all components up.
-  ServiceNumbers service_numbers(const std::string& service) const {
+  ServiceStateMetrics service_metrics(const std::string& service) const {
     const WhatIfState state(*system->model);
     for (const CompiledService& s : system->services) {
       if (s.name != service) continue;
-      return ServiceNumbers::read(state.numbers(s.evaluation).data() + s.first_number);
+      return ServiceStateMetrics::read(state.numeric_outputs(s.metrics_source).data() +
+                                       s.metrics_offset);
     }
     return {};
   }
@@ -177,9 +178,9 @@ TEST(Throughput, CapsEachMembersShareAtItsCapacity) {
       "  c: {kind: node, capacity: 200/s}\n",
       "  g: {policy: active_active, members: [a, b, c]}\n",
       "  s: {from: users, through: g, workload: {reads: 300/s}}\n");
-  EXPECT_DOUBLE_EQ(healthy.service_numbers("s").served_per_s, 240.0);
+  EXPECT_DOUBLE_EQ(healthy.service_metrics("s").served_per_s, 240.0);
   EXPECT_TRUE(
-      std::isinf(healthy.service_numbers("s").response_s));  // a's queue grows without bound
+      std::isinf(healthy.service_metrics("s").mean_response_s));  // a's queue grows without bound
 }
 
 TEST(Throughput, OfASharedMemberIsSplitInProportionToLoad) {
@@ -188,8 +189,8 @@ TEST(Throughput, OfASharedMemberIsSplitInProportionToLoad) {
       "  g: {policy: active_active, members: a}\n  h: {policy: active_active, members: a}\n",
       "  s: {from: users, through: g, workload: {reads: 60/s}}\n"
       "  t: {from: users, through: h, workload: {reads: 120/s}}\n");
-  EXPECT_DOUBLE_EQ(healthy.service_numbers("s").served_per_s, 30.0);
-  EXPECT_DOUBLE_EQ(healthy.service_numbers("t").served_per_s, 60.0);
+  EXPECT_DOUBLE_EQ(healthy.service_metrics("s").served_per_s, 30.0);
+  EXPECT_DOUBLE_EQ(healthy.service_metrics("t").served_per_s, 60.0);
 }
 
 TEST(Throughput, ConvergesWhenChainsShareMembersInOppositeOrder) {
@@ -203,8 +204,8 @@ TEST(Throughput, ConvergesWhenChainsShareMembersInOppositeOrder) {
   // x² = 80 x + 8000, so x = 40 + sqrt(1600 + 8000). Each service's throughput is 80 r².
   const double x = 40.0 + std::sqrt(9600.0);
   const double r = 100.0 / x;
-  EXPECT_NEAR(healthy.service_numbers("s").served_per_s, 80.0 * r * r, 1e-6);
-  EXPECT_NEAR(healthy.service_numbers("t").served_per_s, 80.0 * r * r, 1e-6);
+  EXPECT_NEAR(healthy.service_metrics("s").served_per_s, 80.0 * r * r, 1e-6);
+  EXPECT_NEAR(healthy.service_metrics("t").served_per_s, 80.0 * r * r, 1e-6);
 }
 
 TEST(Throughput, MultipliesOverAllBranchesAndSplitsOverAnyBranches) {
@@ -218,13 +219,13 @@ TEST(Throughput, MultipliesOverAllBranchesAndSplitsOverAnyBranches) {
       healthy_system(nodes, groups,
                      "  s: {from: users, through: [g, {all: [a-tier, b-tier]}], "
                      "workload: {reads: 100/s}}\n");
-  EXPECT_DOUBLE_EQ(all.service_numbers("s").served_per_s, 40.0);
+  EXPECT_DOUBLE_EQ(all.service_metrics("s").served_per_s, 40.0);
   // `any`: each branch gets half of the load, which is within its capacity.
   const HealthySystem any =
       healthy_system(nodes, groups,
                      "  s: {from: users, through: [g, {any: [a-tier, b-tier]}], "
                      "workload: {reads: 100/s}}\n");
-  EXPECT_DOUBLE_EQ(any.service_numbers("s").served_per_s, 100.0);
+  EXPECT_DOUBLE_EQ(any.service_metrics("s").served_per_s, 100.0);
 }
 
 TEST(Throughput, NestedGroupsSplitLoadAmongSubgroupsFirst) {
@@ -234,7 +235,7 @@ TEST(Throughput, NestedGroupsSplitLoadAmongSubgroupsFirst) {
       "  one: {policy: active_active, members: a}\n  two: {policy: active_active, members: b-*}\n"
       "  both: {policy: active_active, members: [one, two]}\n",
       "  s: {from: users, through: both, workload: {reads: 120/s}}\n");
-  EXPECT_DOUBLE_EQ(healthy.service_numbers("s").served_per_s, 110.0);
+  EXPECT_DOUBLE_EQ(healthy.service_metrics("s").served_per_s, 110.0);
 }
 
 TEST(RequestClasses, ReadsAndWritesHaveSeparatePathsAndResults) {
@@ -247,7 +248,7 @@ TEST(RequestClasses, ReadsAndWritesHaveSeparatePathsAndResults) {
       "  primary: {policy: active_active, members: db-1}\n"
       "services:\n  s: {from: users, reads: any-db, writes: primary, "
       "workload: {reads: 60/s, writes: 20/s}}\n";
-  const SimulatedTopology result = run_topology(text, steady_runs(5000));
+  const SimulatedTopology result = run_topology(text, one_year_steady_state_campaign(5000));
   ASSERT_EQ(result.estimates.services.size(), 3u);
   EXPECT_EQ(result.estimates.services[1].name, "s/reads");
   EXPECT_EQ(result.estimates.services[2].name, "s/writes");
@@ -256,8 +257,8 @@ TEST(RequestClasses, ReadsAndWritesHaveSeparatePathsAndResults) {
   expect_agrees(result.service(2).availability, 0.9, "writes", true);
   // With both up, the primary gets 30 reads/s and 20 writes/s.
   const HealthySystem healthy{compile(topology_from_yaml(text))};
-  EXPECT_NEAR(healthy.service_numbers("s/writes").response_s, 1.0 / 50, 1e-12);
-  EXPECT_NEAR(healthy.service_numbers("s/reads").response_s, 0.5 / 50 + 0.5 / 70, 1e-12);
+  EXPECT_NEAR(healthy.service_metrics("s/writes").mean_response_s, 1.0 / 50, 1e-12);
+  EXPECT_NEAR(healthy.service_metrics("s/reads").mean_response_s, 0.5 / 50 + 0.5 / 70, 1e-12);
 }
 
 TEST(Latency, IsTheRoundTripOnTheShortestPath) {
@@ -270,7 +271,7 @@ TEST(Latency, IsTheRoundTripOnTheShortestPath) {
       "  l-d: {between: [sw, d], latency: 4ms}\n  x: {between: [w, far]}\n"
       "  y: {between: [far, d]}\n");
   // One way: 2 + 1 + 3 ms to the web server, then 3 + 1 + 4 ms to the database.
-  EXPECT_NEAR(healthy.service_numbers("s").response_s, 2 * 0.014, 1e-12);
+  EXPECT_NEAR(healthy.service_metrics("s").mean_response_s, 2 * 0.014, 1e-12);
 }
 
 TEST(RequestClasses, ReadsCountAsServedWhileWritesAreDown) {
@@ -281,7 +282,7 @@ TEST(RequestClasses, ReadsCountAsServedWhileWritesAreDown) {
       "groups:\n  g: {policy: active_active, members: web}\n"
       "  d: {policy: active_active, members: db}\n"
       "services: {s: {from: users, reads: g, writes: d, workload: {reads: 90/s, writes: 10/s}}}\n",
-      steady_runs(4000));
+      one_year_steady_state_campaign(4000));
   expect_agrees(result.service().availability, 0.9, "available", true);
   expect_agrees(*result.service().request_availability, 0.99, "requests", true);
 }
@@ -302,10 +303,10 @@ TEST(UntilFirstOutage, IsRejectedIfTheLoadProfileNeverCausesAnOutage) {
   campaign.measure_options.until_first_outage = true;
   EXPECT_THROW(run_topology(text + "190 %}}}}\n", campaign), std::invalid_argument);
   const SimulatedTopology result = run_topology(text + "300 %}}}}\n", campaign);
-  EXPECT_NEAR(result.service().first_outage_s->value, 12 * kHour_s, 1e-6);
+  EXPECT_NEAR(result.service().time_to_first_outage_s->value, 12 * kHour_s, 1e-6);
 }
 
-TEST(ServesAtLeast, ServiceIsDownBelowTheThreshold) {
+TEST(MinServedShare, ServiceIsDownBelowTheThreshold) {
   // With one of four servers down 75 % is served: down at a threshold of 80 %, degraded at 70 %.
   const auto simulate_with = [](const std::string& threshold) {
     return run_topology(
@@ -314,7 +315,7 @@ TEST(ServesAtLeast, ServiceIsDownBelowTheThreshold) {
         "groups: {g: {policy: active_active, members: n-*}}\n"
         "services: {s: {from: users, through: g, workload: {reads: 100/s}, serves_at_least: " +
             threshold + "}}\n",
-        steady_runs(4000));
+        one_year_steady_state_campaign(4000));
   };
   const double all_up = std::pow(0.99, 4);
   expect_agrees(simulate_with("80 %").service().unavailability, 1 - all_up, "80 %");

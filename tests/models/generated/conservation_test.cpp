@@ -18,28 +18,29 @@ namespace {
 std::string format_estimates(const Estimates& estimates) {
   std::string lines;
   for (const NamedEstimate& named : flatten_estimates(estimates)) {
-    lines += fmt::format("{} {} {}\n", named.subject, named.measure, named.estimate.value);
+    lines += fmt::format("{} {} {}\n", named.service_or_group, named.measure, named.estimate.value);
   }
   return lines;
 }
 
 struct EventLog final : EventObserver {
   std::vector<std::pair<double, std::uint32_t>> events;
-  void on_event(double t_s, SlotId slot, const StateView&) override {
+  void on_event(double t_s, EventSourceId slot, const StateView&) override {
     events.emplace_back(t_s, static_cast<std::uint32_t>(slot));
   }
 };
 
-/// The reference simulator scans all slots for the next event, so it is slow but easy to verify.
+/// The reference simulator finds each next event by linear scan, so it is slow but easy to verify.
 TEST(GeneratedTopologies, ProduceTheSameEventsAsInTheReferenceSimulator) {
   check_property([](const Topology& topology) -> std::string {
     const auto system = compile(topology);
     EventLog actual;
-    Simulator simulator(*system->model, {1, StartCondition::all_new}, {}, &actual);
+    Simulator simulator(*system->model, {1, StartCondition::all_components_new}, {}, &actual);
     simulator.begin_run(3);
     simulator.advance(20 * kDay_s);
     EventLog expected;
-    ReferenceSimulator reference(*system->model, 1, StartCondition::all_new, {}, &expected);
+    ReferenceSimulator reference(*system->model, 1, StartCondition::all_components_new, {},
+                                 &expected);
     reference.run(3, 20 * kDay_s);
     return actual.events == expected.events ? "" : "the simulators tell two stories";
   });
@@ -62,9 +63,9 @@ std::string service_inconsistencies(const ServiceEstimates& s, const ServiceSumm
   std::string errors =
       describe_mismatch("downtime", s.unavailability.value * kYear_s, s.downtime_per_year_s.value) +
       describe_mismatch("availability", 1.0 - s.unavailability.value, s.availability.value) +
-      describe_mismatch("downtime of all runs", totals.downtime.x / observed_s,
+      describe_mismatch("downtime of all runs", totals.downtime_and_outage_sums.x / observed_s,
                         s.unavailability.value);
-  if (totals.downtime.x > 0) {
+  if (totals.downtime_and_outage_sums.x > 0) {
     errors += describe_mismatch("shares of the causes", total_share(s.downtime_by_cause), 1.0) +
               describe_mismatch("shares of their kinds", total_share(s.downtime_by_category), 1.0) +
               describe_mismatch("shares of the sets", total_share(s.downtime_by_cut_set), 1.0);
@@ -83,10 +84,11 @@ std::string service_inconsistencies(const ServiceEstimates& s, const ServiceSumm
               describe_mismatch("failed requests", totals.failed_requests.x * kYear_s / observed_s,
                                 s.failed_requests_per_year->value);
   }
-  if (totals.failed_requests.x > 0)
+  if (totals.failed_requests.x > 0) {
     errors += describe_mismatch("causes of failed requests",
                                 total_share(s.failed_requests_by_cause), 1.0);
-  if (s.max_downtime_per_year_s < s.downtime_quantiles_s.p99.value * (1.0 - 1e-6))
+  }
+  if (s.worst_run_downtime_per_year_s < s.downtime_quantiles_s.p99.value * (1.0 - 1e-6))
     errors += "a quantile above the largest. ";
   return errors;
 }
@@ -94,23 +96,23 @@ std::string service_inconsistencies(const ServiceEstimates& s, const ServiceSumm
 TEST(GeneratedTopologies, HaveConsistentDowntimeRequestAndCostTotals) {
   check_property([](const Topology& topology) -> std::string {
     const auto system = compile(topology);
-    Campaign campaign = few_runs(topology);
+    Campaign campaign = short_test_campaign(topology);
     campaign.runs = 16;
     const CampaignOutcome outcome = run_campaign(*system, campaign);
     const Estimates estimates = estimate(*system, campaign, outcome);
     std::string errors;
     for (std::size_t s = 0; s < estimates.services.size(); ++s) {
       const std::string service_errors = service_inconsistencies(
-          estimates.services[s], outcome.summary.services[s], outcome.summary.observed_s);
+          estimates.services[s], outcome.summary.services[s], outcome.summary.total_simulated_s);
       if (!service_errors.empty()) errors += system->services[s].name + ": " + service_errors;
     }
     for (const GroupSummary& group : outcome.summary.groups) {
-      if (group.completed.x + group.failed.x > group.started.x)
+      if (group.failovers_completed.x + group.failovers_failed.x > group.failovers_started.x)
         errors += "more takeovers ended than began. ";
     }
     if (const auto& costs = estimates.costs) {
       errors += describe_mismatch("costs", costs->total.value,
-                                  costs->capital + costs->running + costs->repairs.value +
+                                  costs->capital + costs->operating + costs->repairs.value +
                                       costs->downtime.value + costs->lost_writes.value);
     }
     return errors;
@@ -141,7 +143,8 @@ TEST(GeneratedTopologies, GiveTheSameResultsInOtherTimeUnits) {
     };
   };
   check_property([&](const Topology& topology) -> std::string {
-    std::string converted = replace_matches(write_yaml(topology), hours, scale_to_unit(60, "min"));
+    std::string converted =
+        replace_matches(to_expanded_yaml_text(topology), hours, scale_to_unit(60, "min"));
     converted = replace_matches(converted, days, scale_to_unit(24, "h"));
     converted = replace_matches(converted, years, scale_to_unit(12, "month"));
     return result_fingerprint(topology_from_yaml(converted)) == result_fingerprint(topology)
@@ -157,7 +160,7 @@ TEST(GeneratedTopologies, NeverServeALargerFractionUnderHigherLoad) {
   check_property([&](const Topology& topology) -> std::string {
     if (topology.groups.front().settings.has("scaling")) return "";  // autoscaling adds capacity
     const std::string text =
-        replace_matches(write_yaml(topology), rates, [](const std::string& rate) {
+        replace_matches(to_expanded_yaml_text(topology), rates, [](const std::string& rate) {
           const std::size_t value_at = rate.find(' ') + 1;
           return fmt::format("{}{}/s", rate.substr(0, value_at),
                              1.5 * std::stod(rate.substr(value_at)));
@@ -166,7 +169,7 @@ TEST(GeneratedTopologies, NeverServeALargerFractionUnderHigherLoad) {
     if (!higher_load.topology) return "";  // rejected: capacity is too low for the higher load
     const auto served_fractions = [](const Topology& variant) {
       const auto system = compile(variant);
-      const CampaignOutcome outcome = run_campaign(*system, few_runs(variant));
+      const CampaignOutcome outcome = run_campaign(*system, short_test_campaign(variant));
       std::vector<double> shares;
       for (const ServiceSummary& s : outcome.summary.services) {
         shares.push_back(s.offered_requests > 0 ? 1.0 - s.failed_requests.x / s.offered_requests
@@ -187,25 +190,25 @@ TEST(GeneratedTopologies, NeverServeALargerFractionUnderHigherLoad) {
   EXPECT_GT(compared, 250);
 }
 
-/// A study of one design on two threads gives the same estimates as a single-threaded campaign.
-TEST(GeneratedTopologies, GiveTheSameResultsInAStudyAsInADirectRun) {
+/// A study of one design on two threads gives the same estimates as a single-threaded simulation.
+TEST(GeneratedTopologies, GiveTheSameResultsViaTheStudySchedulerAsInADirectRun) {
   const auto find_violation = [](const Topology& topology) -> std::string {
-    StudyTexts texts;
-    texts.text = "nines-study: 1\ntopology: base.yaml\nruns: 64\nhorizon: 2d\n";
+    StudySourceTexts texts;
+    texts.study_text = "nines-study: 1\ntopology: base.yaml\nruns: 64\nhorizon: 2d\n";
     texts.topology_path = "base.yaml";
-    texts.topology_text = write_yaml(topology);
+    texts.topology_text = to_expanded_yaml_text(topology);
     const LoadedStudy loaded = load_study(std::move(texts));
     if (!loaded.study) return format_study_errors(loaded);
     DesignCache designs(loaded);
     std::string study_results;
     StudyScheduler scheduler(designs, nullptr, {}, {},
-                             [&](std::size_t, std::unique_ptr<DesignResult> result) {
+                             [&](std::size_t, std::unique_ptr<DesignResultAccumulator> result) {
                                study_results = format_estimates(result->estimates());
                              });
     const std::atomic<bool> not_cancelled{false};
     run_on_threads(scheduler, designs, 2, not_cancelled);
     const auto system = compile(topology);
-    Campaign campaign = few_runs(topology);
+    Campaign campaign = short_test_campaign(topology);
     campaign.runs = 64;
     campaign.horizon_s = 2 * kDay_s;
     const std::string direct_results =
@@ -224,7 +227,7 @@ TEST(GeneratedTopologies, GiveIdenticalServicesIdenticalEstimates) {
   check_property(
       [&](const Topology& topology) -> std::string {
         if (topology.services.front().settings.has("surges")) return "";
-        std::string text = write_yaml(topology);
+        std::string text = to_expanded_yaml_text(topology);
         const std::size_t begin = text.find("\nservices:\n  s:\n") + 11;
         std::size_t end = begin;
         do {
@@ -237,11 +240,12 @@ TEST(GeneratedTopologies, GiveIdenticalServicesIdenticalEstimates) {
         if (!with_twin.topology) return "";  // rejected: capacity is too low for two services
         ++compared;
         const auto system = compile(*with_twin.topology);
-        const Campaign campaign = few_runs(*with_twin.topology);
+        const Campaign campaign = short_test_campaign(*with_twin.topology);
         std::map<std::string, std::string> by_subject;
         for (const NamedEstimate& named :
              flatten_estimates(estimate(*system, campaign, run_campaign(*system, campaign)))) {
-          by_subject[named.subject] += fmt::format("{} {}\n", named.measure, named.estimate.value);
+          by_subject[named.service_or_group] +=
+              fmt::format("{} {}\n", named.measure, named.estimate.value);
         }
         return by_subject["s"] == by_subject["twin"]
                    ? ""

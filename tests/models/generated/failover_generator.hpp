@@ -12,13 +12,13 @@ namespace nines::test {
 
 /// Generates a chain of groups (one to three by default) with a valid random mix of detection,
 /// failover, load balancing and sessions. Some topologies have two switches or two racks.
-class FailoverTopology {
+class FailoverTopologyGenerator {
  public:
   /// `max_members` limits the size of each group, and `max_groups` the length of the chain.
-  explicit FailoverTopology(std::uint64_t seed, int max_members = 4, int max_groups = 3)
+  explicit FailoverTopologyGenerator(std::uint64_t seed, int max_members = 4, int max_groups = 3)
       : random_(seed), max_members_(max_members), max_groups_(max_groups) {}
 
-  std::string text(bool without_faults = false) {
+  std::string generate_yaml(bool without_faults = false) {
     has_network_ = chance(50);
     has_racks_ = chance(40);
     has_load_ = chance(70);
@@ -70,7 +70,7 @@ class FailoverTopology {
   std::string random_delay() {
     return pick({"0s", "30s", "uniform(1min 20min)", "exponential(mean=1h)"});
   }
-  std::string health_check() {
+  std::string random_health_check_yaml() {
     const int fall = random_int(1, 4);
     std::string text = fmt::format("{{health_check: {{interval: {}, fall: {}, rise: {}",
                                    pick({"2s", "1min", "10min"}), fall, random_int(1, 3));
@@ -79,7 +79,7 @@ class FailoverTopology {
     if (fall >= 3 && chance(50)) text += ", errs: 5 %";
     return text + "}}";
   }
-  std::string external_detection() {
+  std::string random_external_detection_yaml() {
     switch (random_int(1, 4)) {
       case 1:
         return "perfect";
@@ -88,7 +88,7 @@ class FailoverTopology {
       case 3:
         return fmt::format("{{delay: {{down: {}, up: {}}}}}", random_delay(), random_delay());
       default:
-        return health_check();
+        return random_health_check_yaml();
     }
   }
 
@@ -110,7 +110,7 @@ class FailoverTopology {
     }
   }
 
-  std::string failover_keys() {
+  std::string random_failover_keys() {
     std::string text = fmt::format(", takeover: {}", random_delay());
     if (chance(30)) text += ", automatic: 70 %, otherwise: exponential(mean=2h)";
     return text;
@@ -128,11 +128,11 @@ class FailoverTopology {
       text += chance(50) ? "sticky" : fmt::format("{{copies: {}}}", random_int(2, size));
     }
     if (!standby) {
-      text += ", policy: active_active, detection: " + external_detection();
+      text += ", policy: active_active, detection: " + random_external_detection_yaml();
       const int min_healthy = random_int(1, 2);
       text += fmt::format(", need: {}", min_healthy);
       text += min_healthy < size && chance(30) ? fmt::format(", backup: n-{}-{}", g, size)
-                                               : failover_keys();
+                                               : random_failover_keys();
       if (chance(30)) text += ", balance: least_connections";
       return text + "}\n";
     }
@@ -148,9 +148,9 @@ class FailoverTopology {
       if (chance(30)) text += ", fencing: true";
       if (chance(30)) text += ", quorum: true";
     } else {
-      text += ", detection: " + external_detection();
+      text += ", detection: " + random_external_detection_yaml();
     }
-    text += failover_keys();
+    text += random_failover_keys();
     if (!vrrp && chance(40)) {
       text += fmt::format(", failback: {}, failback_after: {}, failback_takes: {}",
                           chance(50) ? "automatic" : "manual", random_delay(), random_delay());

@@ -38,8 +38,8 @@ inline void check_property(const std::function<std::string(const Topology&)>& fi
   }
 }
 
-/// Returns a cheap campaign: four runs of 20 days on one thread.
-inline Campaign few_runs(const Topology& topology) {
+/// Returns cheap simulation settings: four runs of 20 days on one thread.
+inline Campaign short_test_campaign(const Topology& topology) {
   Campaign campaign = default_campaign(topology);
   campaign.runs = 4;
   campaign.horizon_s = 20 * kDay_s;
@@ -47,14 +47,16 @@ inline Campaign few_runs(const Topology& topology) {
   return campaign;
 }
 
-/// Returns the summary and all estimates of `few_runs` as one string, for exact comparison.
+/// Returns the summary and all estimates of `short_test_campaign` as one string, for exact
+/// comparison.
 inline std::string result_fingerprint(const Topology& topology) {
   const auto system = compile(topology);
-  const Campaign campaign = few_runs(topology);
+  const Campaign campaign = short_test_campaign(topology);
   const CampaignOutcome outcome = run_campaign(*system, campaign);
   std::string fingerprint = serialize_summary(outcome.summary);
   for (const NamedEstimate& named : flatten_estimates(estimate(*system, campaign, outcome))) {
-    fingerprint += fmt::format("{} {} {}\n", named.subject, named.measure, named.estimate.value);
+    fingerprint +=
+        fmt::format("{} {} {}\n", named.service_or_group, named.measure, named.estimate.value);
   }
   return fingerprint;
 }

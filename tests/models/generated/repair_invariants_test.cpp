@@ -14,11 +14,11 @@ namespace {
 
 /// Generates a web tier and a database with scripted faults, maintenance, a bad release, alerts and
 /// on-call crews. All faults, maintenance and releases start within the first two days.
-class OnCallTopology {
+class OnCallTopologyGenerator {
  public:
-  explicit OnCallTopology(std::uint64_t seed) : random_(seed) {}
+  explicit OnCallTopologyGenerator(std::uint64_t seed) : random_(seed) {}
 
-  std::string text() {
+  std::string generate_yaml() {
     std::string text = "nines: 1\ncomponents:\n  users: {kind: client}\n";
     text +=
         "  monitor: {kind: node, failures: {f: {time_to_failure: never, mttr: 3h}}}\n"
@@ -27,25 +27,26 @@ class OnCallTopology {
     for (const char* name : {"web", "db"}) {
       group_sizes_.push_back(random_int(2, 4));
       text += fmt::format("  {}-[1..{}]: {{kind: node, capacity: 60/s, failures: {{{}}}}}\n", name,
-                          group_sizes_.back(), failure_modes());
+                          group_sizes_.back(), random_failure_modes_yaml());
     }
     text += fmt::format(
         "groups:\n  web: {{policy: active_active, members: 'web-*'{}}}\n"
         "  db: {{policy: {}, members: 'db-*', detection: {{delay: {{down: {}}}}}, automatic: {}, "
         "otherwise: {}}}\n",
-        human_error_keys(), pick({"active_standby", "primary_replica, replication: {lag: 1s}"}),
-        pick({"0s", "1min"}), pick({"0 %", "50 %"}), task_duration(true));
+        random_human_error_keys(),
+        pick({"active_standby", "primary_replica, replication: {lag: 1s}"}), pick({"0s", "1min"}),
+        pick({"0 %", "50 %"}), random_task_duration(true));
     text +=
         "services: {shop: {from: users, through: [web, db], workload: {reads: 50/s, writes: 2/s}";
     if (chance(30)) text += ", serves_at_least: 60 %";
-    text += "}}\nwork:\n" + bad_release();
+    text += "}}\nwork:\n" + random_bad_release_yaml();
     if (chance(50)) {
       text += fmt::format("  patches: {{of: {}, when: {{at: {}h}}, takes: {}}}\n",
                           pick({"web", "db"}), random_int(0, 48), pick({"1min", "2h"}));
     }
     text += "faults:\n";
-    for (int i = random_int(1, 5); i > 0; --i) text += fault();
-    return text + alerts() + crews();
+    for (int i = random_int(1, 5); i > 0; --i) text += random_fault_yaml();
+    return text + random_alerts_yaml() + random_crews_yaml();
   }
 
  private:
@@ -55,33 +56,35 @@ class OnCallTopology {
     return *(options.begin() + random_int(0, static_cast<int>(options.size()) - 1));
   }
   std::string random_duration() { return pick({"0s", "5min", "1h", "exponential(mean=40min)"}); }
-  std::string task_duration(bool always_by_crew = false) {
+  std::string random_task_duration(bool always_by_crew = false) {
     if (!always_by_crew && chance(30)) return random_duration();
     return fmt::format("by({} {})", pick({"ops", "ops", "devs"}), random_duration());
   }
-  std::string failure_modes() {
+  std::string random_failure_modes_yaml() {
     return fmt::format(
         "crash: {{time_to_failure: never, time_to_repair: {}}}, "
         "hang: {{effect: hang, time_to_failure: never, time_to_repair: {}}}, "
         "slow: {{degraded: {} %, time_to_failure: never, time_to_repair: {}}}",
-        task_duration(), task_duration(), random_int(1, 99), task_duration());
+        random_task_duration(), random_task_duration(), random_int(1, 99), random_task_duration());
   }
-  std::string human_error_keys() {
-    return chance(30) ? fmt::format(", mistakes: {{share: 30 %, takes: {}}}", task_duration()) : "";
+  std::string random_human_error_keys() {
+    return chance(30)
+               ? fmt::format(", mistakes: {{share: 30 %, takes: {}}}", random_task_duration())
+               : "";
   }
-  std::string bad_release() {
+  std::string random_bad_release_yaml() {
     std::string text = fmt::format(
         "  release: {{of: web, when: {{at: {}h}}, takes: {}, bad: {{share: 100 %, shows: {}, "
         "noticed: {}, undone: {}",
         random_int(0, 48), pick({"0s", "2min"}), pick({"errors", "crash", "never_ready"}),
-        task_duration(), task_duration());
+        random_task_duration(), random_task_duration());
     const bool returns_errors = text.find("errors") != std::string::npos;
     if (returns_errors) text += fmt::format(", fails: {} %", random_int(1, 100));
     if (returns_errors && chance(30))
       text += fmt::format(", check: {{failed_checks: {}}}", random_int(1, 5));
     return text + "}}\n";
   }
-  std::string fault() {
+  std::string random_fault_yaml() {
     const int group = random_int(0, 1);
     const std::string component =
         chance(15) ? "monitor"
@@ -91,7 +94,7 @@ class OnCallTopology {
                        component,
                        component == "monitor" ? "f" : pick({"crash", "crash", "hang", "slow"}));
   }
-  std::string alerts() {
+  std::string random_alerts_yaml() {
     const int count = random_int(0, 3);
     if (count == 0) return "";
     std::string text = "alerts:\n";
@@ -112,7 +115,7 @@ class OnCallTopology {
     }
     return text;
   }
-  std::string crews() {
+  std::string random_crews_yaml() {
     std::string text = "crews:\n";
     for (const char* name : {"ops", "devs"}) {
       text += fmt::format("  {}: {{size: {}, discipline: {}", name, random_int(1, 3),
@@ -137,10 +140,10 @@ std::string unresolved_problems(const System& system, const Simulator& simulator
   for (const CompiledService& service : system.services) {
     if (!simulator.value(service.available)) problems += service.name + " is down; ";
   }
-  for (std::size_t c = 0; c < model.cells.size(); ++c) {
-    const std::string& name = model.cells[c].name;
+  for (std::size_t c = 0; c < model.variables.size(); ++c) {
+    const std::string& name = model.variables[c].name;
     if (!name.starts_with("crew#") || !name.ends_with("/state")) continue;
-    const auto phase = IncidentPhase(simulator.cell(CellId(static_cast<std::uint32_t>(c))));
+    const auto phase = IncidentPhase(simulator.variable(VariableId(static_cast<std::uint32_t>(c))));
     const std::string job = name.substr(0, name.size() - 6);
     const bool can_be_noticed =
         std::any_of(model.timers.begin(), model.timers.end(),
@@ -151,7 +154,7 @@ std::string unresolved_problems(const System& system, const Simulator& simulator
     if (name.find("false alarm") == std::string::npos) problems += job + " is not done; ";
   }
   for (const CompiledComponent& component : system.components) {
-    for (const CompiledComponent::ErrorSource& errors : component.error_sources) {
+    for (const CompiledComponent::BadReleaseErrors& errors : component.bad_release_errors) {
       if (!simulator.value(errors.is_ok)) problems += component.name + " has a bad version; ";
     }
     if (component.in_service != kNone<SignalId> && !simulator.value(component.in_service)) {
@@ -163,7 +166,7 @@ std::string unresolved_problems(const System& system, const Simulator& simulator
 
 TEST(GeneratedOnCall, RepairsEveryFailureThatOperatorsAreNotifiedOf) {
   for (std::uint64_t seed = 1; seed <= quick_or_long(200U, 5000U); ++seed) {
-    const std::string text = OnCallTopology(seed).text();
+    const std::string text = OnCallTopologyGenerator(seed).generate_yaml();
     const auto system = compile(topology_from_yaml(text));
     Simulator simulator(*system->model, {}, {});
     simulator.begin_run(0);

@@ -20,15 +20,16 @@ const auto kTopologyCount = quick_or_long<std::uint64_t>(300, 2000);
 
 /// Generates a primary-replica group of two to four members with random replication modes, failures
 /// and failover settings. Half of the topologies have a network with two routers.
-class ReplicatedTopology {
+class ReplicatedTopologyGenerator {
  public:
-  explicit ReplicatedTopology(std::uint64_t seed) : random_(seed) {}
+  explicit ReplicatedTopologyGenerator(std::uint64_t seed) : random_(seed) {}
 
   bool promotes_standby = true;
-  int cascading_streams = 0;         ///< number of streams whose source is another replica
-  bool strictly_synchronous = true;  ///< synchronous, never degrades, promotes, destroys no data
+  int cascading_stream_count = 0;  ///< number of streams whose source is another replica
+  /// Replication and failures are such that no write may be lost.
+  bool strictly_synchronous = true;
 
-  std::string text() {
+  std::string generate_yaml() {
     const int members = one_of({2, 2, 3, 3, 4});
     const bool networked = chance(0.5);
     const bool destroys_data = chance(0.3);
@@ -54,11 +55,11 @@ class ReplicatedTopology {
       streams += fmt::format(
           "  s-{0}: {{to: db-{0}, from: db-{1}, {2}}}\n", m, m - 1,
           chance(0.5) ? "delay: 2min" : "lag: 5min, failures: {f: {mttf: 60h, mttr: 3h}}");
-      ++cascading_streams;
+      ++cascading_stream_count;
     }
     for (int m = 1; !cascading && m <= members; ++m) {
       if (!chance(0.4)) continue;
-      std::string keys = chance(0.6) ? random_mode_keys() : std::string();
+      std::string keys = chance(0.6) ? random_replication_mode_keys() : std::string();
       if (chance(0.5)) {
         keys += fmt::format(", failures: {{f: {{mttf: {}h, mttr: {}h}}}}", one_of({40, 100}),
                             one_of({1, 5}));
@@ -66,7 +67,7 @@ class ReplicatedTopology {
       streams += fmt::format("  s-{}: {{to: db-{}{}}}\n", m, m, keys);
     }
     if (!streams.empty()) out += "streams:\n" + streams;
-    std::string replication_keys = random_mode_keys();
+    std::string replication_keys = random_replication_mode_keys();
     if (cascading) {
       replication_keys = chance(0.5) ? ", lag: 10min" : ", lag: exponential(mean=10min)";
       strictly_synchronous = false;
@@ -113,7 +114,7 @@ class ReplicatedTopology {
     return values[std::uniform_int_distribution<std::size_t>(0, values.size() - 1)(random_)];
   }
   bool chance(double p) { return std::uniform_real_distribution<double>(0.0, 1.0)(random_) < p; }
-  std::string random_mode_keys() {
+  std::string random_replication_mode_keys() {
     switch (one_of({0, 0, 1, 1, 2, 3})) {
       case 0: {
         strictly_synchronous = false;
@@ -137,72 +138,75 @@ class ReplicatedTopology {
 };
 
 /// Counts a group's writes from served rates and reported losses, and checks backlogs against them.
-class WriteLedger final : public Observer {
+class WriteConservationChecker final : public Observer {
  public:
-  explicit WriteLedger(const System& system) : system_(system), model_(*system.model) {
+  explicit WriteConservationChecker(const System& system) : system_(system), model_(*system.model) {
     for (std::size_t f = 0; f < model_.fluids.size(); ++f) {
       if (model_.fluids[f].name.ends_with("/behind")) backlog_fluids_.push_back(f);
-      if (model_.fluids[f].name.ends_with("/doomed")) doomed_fluid_ = f;
+      if (model_.fluids[f].name.ends_with("/doomed")) former_primary_writes_fluid_index_ = f;
     }
-    const auto find_cell = [&](const std::string& name) {
-      for (std::size_t c = 0; c < model_.cells.size(); ++c) {
-        if (model_.cells[c].name == name) return c;
+    const auto find_variable = [&](const std::string& name) {
+      for (std::size_t c = 0; c < model_.variables.size(); ++c) {
+        if (model_.variables[c].name == name) return c;
       }
       ADD_FAILURE() << name;
       return std::size_t{0};
     };
-    primary_index_cell_ = find_cell("db/head");
-    second_writer_cell_ = find_cell("db/old acts");
+    primary_index_variable_ = find_variable("db/head");
+    former_primary_active_variable_ = find_variable("db/old acts");
     for (const CompiledGroup::Member& member : system.groups[0].members) {
-      sync_state_cells_.push_back(find_cell("db/" + member.name() + "/standing"));
-      has_data_cells_.push_back(find_cell("db/" + member.name() + "/whole"));
+      sync_state_variables_.push_back(find_variable("db/" + member.name() + "/standing"));
+      has_data_variables_.push_back(find_variable("db/" + member.name() + "/whole"));
     }
   }
   const Simulator* simulator = nullptr;
   bool promotes_standby = true;
-  double acknowledged = 0.0;
-  double lost = 0.0;
-  double rejected = 0.0;
-  double offered = 0.0;
+  double acknowledged_writes = 0.0;
+  double lost_writes = 0.0;
+  double rejected_writes = 0.0;
+  double offered_writes = 0.0;
   std::uint64_t loss_events = 0;
-  std::uint64_t backlog_checks = 0;  ///< checks of a disconnected replica's backlog growth
+  std::uint64_t backlog_check_count = 0;  ///< checks of a disconnected replica's backlog growth
 
-  void on_run_begin(const Snapshot& snapshot) override {
-    ++snapshot.control.instant_subscribers;
-    acknowledged = lost = rejected = offered = last_update_s_ = 0.0;
-    served_per_s_ = former_primary_per_s_ = offered_per_s_ = 0.0;
-    previous_sample_.clear();
-    has_second_writer_ = false;
+  void on_run_begin(const ObserverRunView& snapshot) override {
+    ++snapshot.control.instant_end_subscriber_count;
+    acknowledged_writes = lost_writes = rejected_writes = offered_writes = last_update_s_ = 0.0;
+    served_per_s_ = former_primary_writes_per_s_ = offered_per_s_ = 0.0;
+    previous_snapshot_.clear();
+    former_primary_active_ = false;
   }
-  void on_numbers_change(const Snapshot& snapshot, EvaluationId id,
-                         std::span<const double> numbers) override {
-    for (const WriteSource& source : system_.groups[0].replication->writes) {
-      if (source.evaluation != id) continue;
+  void on_numeric_outputs_change(const ObserverRunView& snapshot, SignalFunctionId id,
+                                 std::span<const double> numbers) override {
+    for (const WriteSource& source : system_.groups[0].replication_measures->writes) {
+      if (source.rate_source != id) continue;
       integrate_until(snapshot.time_s);
-      served_per_s_ = numbers[source.rate_number];
-      former_primary_per_s_ = numbers[source.former_primary_number];
-      offered_per_s_ = numbers[source.rate_number - ServiceNumbers::kServed];
+      served_per_s_ = numbers[source.served_rate_index];
+      former_primary_writes_per_s_ = numbers[source.former_primary_rate_index];
+      offered_per_s_ = numbers[source.served_rate_index - ServiceStateMetrics::kServedRateOffset];
       EXPECT_LE(served_per_s_, offered_per_s_ * (1.0 + 1e-12));
-      EXPECT_LE(former_primary_per_s_, served_per_s_ * (1.0 + 1e-12));
+      EXPECT_LE(former_primary_writes_per_s_, served_per_s_ * (1.0 + 1e-12));
     }
   }
-  void on_reward(const Snapshot& snapshot, MeasureId measure, double amount) override {
-    if (measure != system_.groups[0].replication->lost_writes) return;
+  void on_reward(const ObserverRunView& snapshot, MeasureId measure, double amount) override {
+    if (measure != system_.groups[0].replication_measures->lost_writes) return;
     integrate_until(snapshot.time_s);
     EXPECT_GE(amount, 0.0);
-    lost += amount;
+    lost_writes += amount;
     loss_events += amount > 0 ? 1 : 0;
-    EXPECT_LE(lost, acknowledged + tolerance()) << "more writes were lost than acknowledged";
+    EXPECT_LE(lost_writes, acknowledged_writes + tolerance())
+        << "more writes were lost than acknowledged";
   }
-  void on_instant(const Snapshot& snapshot) override {
+  void on_instant_end(const ObserverRunView& snapshot) override {
     integrate_until(snapshot.time_s);
     check_invariants(snapshot.time_s);
   }
-  void on_run_end(const Snapshot& snapshot) override { integrate_until(snapshot.time_s); }
-  double doomed_writes() const { return level(doomed_fluid_, simulator->current_state().now_s); }
+  void on_run_end(const ObserverRunView& snapshot) override { integrate_until(snapshot.time_s); }
+  double former_primary_writes() const {
+    return fluid_level(former_primary_writes_fluid_index_, simulator->current_state().now_s);
+  }
 
  private:
-  struct Sample {
+  struct BacklogSnapshot {
     double t_s;
     int primary;
     bool primary_alive;
@@ -211,78 +215,80 @@ class WriteLedger final : public Observer {
     double primary_writes;  ///< total writes acknowledged by primaries up to `t_s`
   };
   double primary_writes_per_s() const {
-    if (!has_second_writer_) return served_per_s_;
-    if (promotes_standby) return served_per_s_ - former_primary_per_s_;
-    return primary_active_ ? (primary_superseded_ ? former_primary_per_s_
-                                                  : served_per_s_ - former_primary_per_s_)
+    if (!former_primary_active_) return served_per_s_;
+    if (promotes_standby) return served_per_s_ - former_primary_writes_per_s_;
+    return primary_active_ ? (primary_superseded_ ? former_primary_writes_per_s_
+                                                  : served_per_s_ - former_primary_writes_per_s_)
                            : 0.0;
   }
-  double tolerance() const { return 1e-9 * acknowledged + 1e-6; }
-  double level(std::size_t fluid, double t_s) const {
+  double tolerance() const { return 1e-9 * acknowledged_writes + 1e-6; }
+  double fluid_level(std::size_t fluid, double t_s) const {
     return level_at(simulator->current_state().fluids[fluid], model_.fluids[fluid], t_s);
   }
   void integrate_until(double t_s) {
-    acknowledged += served_per_s_ * (t_s - last_update_s_);
+    acknowledged_writes += served_per_s_ * (t_s - last_update_s_);
     // A primary that has lost its role still counts as the primary until a replica is promoted.
     primary_writes_ += primary_writes_per_s() * (t_s - last_update_s_);
-    rejected += (offered_per_s_ - served_per_s_) * (t_s - last_update_s_);
-    offered += offered_per_s_ * (t_s - last_update_s_);
+    rejected_writes += (offered_per_s_ - served_per_s_) * (t_s - last_update_s_);
+    offered_writes += offered_per_s_ * (t_s - last_update_s_);
     last_update_s_ = t_s;
   }
   void check_invariants(double t_s) {
     const State& now = simulator->current_state();
-    Sample sample{t_s, now.cells[primary_index_cell_], false, {}, {}, primary_writes_};
-    // No replica's backlog may exceed the surviving writes: acknowledged - lost - doomed.
-    const double surviving = acknowledged - lost - level(doomed_fluid_, t_s);
+    BacklogSnapshot sample{
+        t_s, now.variables[primary_index_variable_], false, {}, {}, primary_writes_};
+    // No replica's backlog may exceed the surviving writes: acknowledged - lost - split-brain.
+    const double surviving =
+        acknowledged_writes - lost_writes - fluid_level(former_primary_writes_fluid_index_, t_s);
     EXPECT_GE(surviving, -tolerance());
     for (std::size_t m = 0; m < backlog_fluids_.size(); ++m) {
-      sample.sync_states.push_back(now.cells[sync_state_cells_[m]]);
-      sample.backlogs.push_back(level(backlog_fluids_[m], t_s));
+      sample.sync_states.push_back(now.variables[sync_state_variables_[m]]);
+      sample.backlogs.push_back(fluid_level(backlog_fluids_[m], t_s));
       EXPECT_GE(sample.backlogs[m], 0.0);
       EXPECT_LE(sample.backlogs[m], surviving + tolerance()) << m;
     }
     EXPECT_NEAR(sample.backlogs[static_cast<std::size_t>(sample.primary)], 0.0, tolerance());
     // A disconnected replica's backlog grows by exactly the writes that the primary acknowledges.
-    if (!previous_sample_.empty() && previous_sample_.back().primary == sample.primary &&
+    if (!previous_snapshot_.empty() && previous_snapshot_.back().primary == sample.primary &&
         loss_events == previous_loss_events_) {
-      const Sample& previous = previous_sample_.back();
+      const BacklogSnapshot& previous = previous_snapshot_.back();
       for (std::size_t m = 0; m < backlog_fluids_.size(); ++m) {
         const bool stayed_disconnected =
-            previous.sync_states[m] == ReplicationPlan::kDisconnected &&
-            sample.sync_states[m] == ReplicationPlan::kDisconnected;
+            previous.sync_states[m] == ReplicationConfig::kDisconnected &&
+            sample.sync_states[m] == ReplicationConfig::kDisconnected;
         if (!stayed_disconnected || static_cast<int>(m) == sample.primary) continue;
         EXPECT_NEAR(sample.backlogs[m] - previous.backlogs[m],
                     sample.primary_writes - previous.primary_writes, tolerance())
             << m;
-        ++backlog_checks;
+        ++backlog_check_count;
       }
     }
     previous_loss_events_ = loss_events;
-    has_second_writer_ = now.cells[second_writer_cell_] != 0;
+    former_primary_active_ = now.variables[former_primary_active_variable_] != 0;
     const CompiledGroup::Member& primary =
         system_.groups[0].members[static_cast<std::size_t>(sample.primary)];
-    primary_active_ = now.cells[index(primary.active)] != 0;
-    primary_superseded_ = now.cells[index(primary.superseded)] != 0;
+    primary_active_ = now.variables[index(primary.active)] != 0;
+    primary_superseded_ = now.variables[index(primary.superseded)] != 0;
     // A primary that accepts writes must have its data.
     if (primary_writes_per_s() > 0) {
-      EXPECT_EQ(now.cells[has_data_cells_[static_cast<std::size_t>(sample.primary)]], 1);
+      EXPECT_EQ(now.variables[has_data_variables_[static_cast<std::size_t>(sample.primary)]], 1);
     }
-    previous_sample_.assign(1, sample);
+    previous_snapshot_.assign(1, sample);
   }
 
   const System& system_;
   const Model& model_;
-  std::vector<std::size_t> backlog_fluids_, sync_state_cells_, has_data_cells_;
-  std::size_t doomed_fluid_ = 0;
-  std::size_t primary_index_cell_ = 0;
-  std::size_t second_writer_cell_ = 0;
-  bool has_second_writer_ = false;
+  std::vector<std::size_t> backlog_fluids_, sync_state_variables_, has_data_variables_;
+  std::size_t former_primary_writes_fluid_index_ = 0;
+  std::size_t primary_index_variable_ = 0;
+  std::size_t former_primary_active_variable_ = 0;
+  bool former_primary_active_ = false;
   bool primary_active_ = true;
   bool primary_superseded_ = false;
-  std::vector<Sample> previous_sample_;
+  std::vector<BacklogSnapshot> previous_snapshot_;
   std::uint64_t previous_loss_events_ = 0;
   double served_per_s_ = 0.0;
-  double former_primary_per_s_ = 0.0;
+  double former_primary_writes_per_s_ = 0.0;
   double primary_writes_ = 0.0;
   double offered_per_s_ = 0.0;
   double last_update_s_ = 0.0;
@@ -299,16 +305,16 @@ TEST(GeneratedReplication, AccountsForEveryWrite) {
   std::uint64_t seed = 0;
   while (valid_count < kTopologyCount) {
     ++seed;
-    ReplicatedTopology generated(seed);
-    const std::string text = generated.text();
+    ReplicatedTopologyGenerator generated(seed);
+    const std::string text = generated.generate_yaml();
     SCOPED_TRACE(fmt::format("seed {}\n{}", seed, text));
     // Skip topologies that are rejected because a key has no effect in any stream's mode.
     const LoadResult loaded = load_topology("generated.yaml", text, "");
     if (!loaded.topology) continue;
     ++valid_count;
     const auto system = compile(*loaded.topology);
-    WriteLedger ledger(*system);
-    TallyObserver tally(*system->model, system->groups, system->services, {});
+    WriteConservationChecker ledger(*system);
+    GroupAndSessionObserver tally(*system->model, system->groups, system->services, {});
     OutageObserver outages(*system->model, system->services, {});
     EventRecorder actual;
     Simulator simulator(*system->model, {seed}, {&ledger, &tally, &outages, &actual}, &actual);
@@ -318,7 +324,7 @@ TEST(GeneratedReplication, AccountsForEveryWrite) {
     outages.start_counting(simulator.snapshot(), 0);
     tally.start_counting(simulator.snapshot(), 0);
     simulator.advance(kHorizon_s);
-    const double doomed = ledger.doomed_writes();
+    const double doomed = ledger.former_primary_writes();
     RunsSummary summary;
     summary.groups.resize(system->groups.size());
     summary.services.resize(system->services.size());
@@ -326,30 +332,31 @@ TEST(GeneratedReplication, AccountsForEveryWrite) {
     tally.stop_counting(simulator.snapshot(), summary);
     simulator.end_run();
 
-    EXPECT_NEAR(ledger.offered, ledger.acknowledged + ledger.rejected, 1e-9 * ledger.offered);
+    EXPECT_NEAR(ledger.offered_writes, ledger.acknowledged_writes + ledger.rejected_writes,
+                1e-9 * ledger.offered_writes);
     const auto outage_summary = outages.take_summary();
-    EXPECT_NEAR(outage_summary->services[2].failed_requests.x, ledger.rejected,
-                1e-6 * ledger.offered);
+    EXPECT_NEAR(outage_summary->services[2].failed_requests.x, ledger.rejected_writes,
+                1e-6 * ledger.offered_writes);
     // The summary's lost writes are the reported losses plus writes held only by a former primary.
     EXPECT_NEAR(summary.groups[0].lost_writes.x,
-                ledger.lost + (generated.promotes_standby ? doomed : 0.0),
-                1e-9 * ledger.acknowledged + 1e-6);
-    EXPECT_LE(summary.groups[0].lost_writes.x, ledger.acknowledged + 1e-6);
+                ledger.lost_writes + (generated.promotes_standby ? doomed : 0.0),
+                1e-9 * ledger.acknowledged_writes + 1e-6);
+    EXPECT_LE(summary.groups[0].lost_writes.x, ledger.acknowledged_writes + 1e-6);
     if (generated.strictly_synchronous) {
-      EXPECT_EQ(ledger.lost, 0.0) << "strictly synchronous replication lost writes";
+      EXPECT_EQ(ledger.lost_writes, 0.0) << "strictly synchronous replication lost writes";
       ++strict_count;
     }
-    cascading_streams += generated.cascading_streams;
-    acknowledged += ledger.acknowledged;
-    lost += ledger.lost;
+    cascading_streams += generated.cascading_stream_count;
+    acknowledged += ledger.acknowledged_writes;
+    lost += ledger.lost_writes;
     loss_events += ledger.loss_events;
-    backlog_checks += ledger.backlog_checks;
+    backlog_checks += ledger.backlog_check_count;
 
     EventRecorder expected;
-    ReferenceSimulator reference(*system->model, seed, StartCondition::all_new, {&expected},
-                                 &expected);
+    ReferenceSimulator reference(*system->model, seed, StartCondition::all_components_new,
+                                 {&expected}, &expected);
     reference.run(0, kHorizon_s);
-    EXPECT_TRUE(actual.lines == expected.lines) << "the simulators differ";
+    EXPECT_TRUE(actual.trace == expected.trace) << "the simulators differ";
     if (HasFailure()) break;
   }
   fmt::print(

@@ -1,5 +1,5 @@
 // Generates random topologies with any policy and mechanism. Keys are drawn from the schema, so a
-// new key is covered automatically. Keys that only work in combination are listed in `recipes()`.
+// new key is covered automatically. Keys that only work together are in `feature_recipes()`.
 #pragma once
 
 #include <algorithm>
@@ -61,23 +61,23 @@ struct YamlNode {
 
 class GeneratedTopology {
  public:
-  /// Generates a group with `policy`, then tries `attempts` times to add a recipe or a random key.
+  /// Generates a group with `policy`, then tries `attempts` times to add a feature or random key.
   GeneratedTopology(std::uint64_t seed, const Policy& policy, int attempts = 16)
       : random_(seed), policy_(policy) {
-    for (int i = 0; i < 500 && text_.empty(); ++i) try_base_topology();
+    for (int i = 0; i < 500 && text_.empty(); ++i) try_generate_base_topology();
     for (int i = 0; i < attempts && !text_.empty(); ++i)
-      i % 2 == 0 ? apply_random_recipe() : add_random_key();
+      i % 2 == 0 ? add_random_feature() : add_random_key();
   }
 
   /// Returns the YAML, or "" if no valid topology could be generated for the policy.
   const std::string& text() const { return text_; }
-  const Topology& topology() const { return *loaded_.topology; }
-  /// Returns the names of the recipes and keys that were added, such as "work", "groups.balance".
-  const std::vector<std::string>& added() const { return added_; }
+  const Topology& topology() const { return *load_result_.topology; }
+  /// Returns the names of the features and keys that were added, such as "work", "groups.balance".
+  const std::vector<std::string>& added_feature_names() const { return added_feature_names_; }
 
   /// Returns the schema keys in use, such as "groups.balance" or "components.failures.mttf".
   /// With `only_maps`, returns only keys whose value is a map, as is the case for mechanisms.
-  std::set<std::string> keys(bool only_maps = false) const {
+  std::set<std::string> used_schema_keys(bool only_maps = false) const {
     YamlNode root = root_;
     std::vector<std::pair<std::string, YamlNode*>> maps;
     collect_maps(root, "", maps);
@@ -87,7 +87,7 @@ class GeneratedTopology {
         const Parameter* const p = find_parameter(*map->schema, key);
         if (only_maps && value.entries.empty()) continue;
         found.insert(path + key);
-        if (!only_maps && p != nullptr && !p->keywords.empty()) {
+        if (!only_maps && p != nullptr && !p->allowed_keywords.empty()) {
           found.insert(path + key + " " + value.to_yaml());
         }
       }
@@ -105,7 +105,8 @@ class GeneratedTopology {
     auto& [key, value] = map.entries[static_cast<std::size_t>(
         random_int(0, static_cast<int>(map.entries.size()) - 1))];
     const Parameter* const p = find_parameter(*map.schema, key);
-    if (p == nullptr || p->refers_to == "component or group" || key == "policy") return false;
+    if (p == nullptr || p->referenced_kinds == "component or group" || key == "policy")
+      return false;
     const std::string before = value.to_yaml();
     value = random_value(*p);
     return value.to_yaml() != before && accept_if_valid(std::move(root), "");
@@ -136,11 +137,11 @@ class GeneratedTopology {
 
  private:
   using ApplyRecipe = void (*)(GeneratedTopology&, YamlNode& root);
-  struct Recipe {
+  struct FeatureRecipe {
     const char* name;
     ApplyRecipe apply;
   };
-  static const std::vector<Recipe>& recipes();
+  static const std::vector<FeatureRecipe>& feature_recipes();
 
   bool chance(int percent) { return random_int(1, 100) <= percent; }
   int random_int(int low, int high) { return std::uniform_int_distribution<>(low, high)(random_); }
@@ -152,11 +153,12 @@ class GeneratedTopology {
 
   // ---- The base topology and additions to it ----
 
-  void try_base_topology() {
+  void try_generate_base_topology() {
     YamlNode root{{}, &document_schema(), {}};
     root["nines"] = "1";
     root["components"]["users"]["kind"] = "client";
-    const ComponentKind& kind = *find_kind(policy_.schema.name == "raid" ? "volume" : "node");
+    const ComponentKind& kind =
+        *find_component_kind(policy_.schema.name == "raid" ? "volume" : "node");
     const std::string member_names = fmt::format("a-[1..{}]", random_int(2, 5));
     YamlNode& a = root["components"][member_names];
     a.schema = &kind.schema;
@@ -168,14 +170,14 @@ class GeneratedTopology {
     group.schema = &policy_.schema;
     group["policy"] = policy_.schema.name.c_str();
     group["members"] = "a-*";
-    fill_keys(group, policy_.schema);
+    add_required_and_random_keys(group, policy_.schema);
     YamlNode& service = root["services"]["s"];
     service.schema = &service_schema();
     service["from"] = "users";
     service["through"] = "a";
     service["workload"]["writes"] = "20/s";
     if (!policy_.buffers_writes || chance(50)) service["workload"]["reads"] = "60/s";
-    if (policy_.is_look_aside || policy_.buffers_writes) {
+    if (policy_.is_look_aside_cache || policy_.buffers_writes) {
       add_nodes(root, "b-[1..2]");
       root["groups"]["b"].schema = &find_policy("active_active")->schema;
       root["groups"]["b"]["policy"] = "active_active";
@@ -192,10 +194,10 @@ class GeneratedTopology {
     return mode;
   }
   static const MapSchema* failure_mode_schema() {
-    return find_parameter(find_kind("node")->schema, "failures")->schema.get();
+    return find_parameter(find_component_kind("node")->schema, "failures")->nested_schema.get();
   }
   YamlNode maintenance_entry(const char* target) {
-    YamlNode maintenance{{}, find_parameter(document_schema(), "work")->schema.get(), {}};
+    YamlNode maintenance{{}, find_parameter(document_schema(), "work")->nested_schema.get(), {}};
     maintenance["of"] = target;
     maintenance["when"]["every"] = "5d";
     maintenance["takes"] = "20min";
@@ -203,12 +205,12 @@ class GeneratedTopology {
     // Use a maintenance window that can close before all members are done.
     maintenance["when"]["hours"] = "02:00-04:00";
     maintenance["takes"] = "lognormal(median=40min p95=2h)";
-    if (policy_.needs_handover) maintenance["clients_follow"] = "10s";
+    if (policy_.needs_role_handover) maintenance["clients_follow"] = "10s";
     return maintenance;
   }
   void add_nodes(YamlNode& root, const std::string& names) {
     YamlNode& nodes = root["components"][names];
-    nodes.schema = &find_kind("node")->schema;
+    nodes.schema = &find_component_kind("node")->schema;
     nodes["kind"] = "node";
     nodes["failures"]["f"] = failure_mode("200h", "1h");
   }
@@ -228,8 +230,8 @@ class GeneratedTopology {
     if (!loaded.topology) return false;
     root_ = std::move(root);
     text_ = std::move(text);
-    loaded_ = std::move(loaded);
-    if (!addition_name.empty()) added_.push_back(addition_name);
+    load_result_ = std::move(loaded);
+    if (!addition_name.empty()) added_feature_names_.push_back(addition_name);
     return true;
   }
 
@@ -243,8 +245,8 @@ class GeneratedTopology {
     }
   }
 
-  void apply_random_recipe() {
-    const Recipe& recipe = pick(recipes());
+  void add_random_feature() {
+    const FeatureRecipe& recipe = pick(feature_recipes());
     YamlNode root = root_;
     recipe.apply(*this, root);
     accept_if_valid(std::move(root), recipe.name);
@@ -257,9 +259,10 @@ class GeneratedTopology {
     collect_maps(root, "", maps);
     const auto& [path, map] = pick(maps);
     const Parameter& p = pick(map->schema->parameters);
-    if (!p.missing_feature.empty() || map->has(p.key) || p.key == "title" || p.key == "layout")
+    if (!p.unimplemented_feature.empty() || map->has(p.key) || p.key == "title" ||
+        p.key == "layout")
       return;
-    for (const auto& set : map->schema->exactly_one_of) {
+    for (const auto& set : map->schema->exactly_one_of_keys) {
       if (std::count(set.begin(), set.end(), p.key) == 0) continue;
       for (const std::string& other : set) map->remove(other);
     }
@@ -278,9 +281,9 @@ class GeneratedTopology {
   // ---- Random values ----
 
   /// Adds the required keys to `map` and, in a nested map, each optional key with 20 % chance.
-  void fill_keys(YamlNode& map, const MapSchema& schema) {
+  void add_required_and_random_keys(YamlNode& map, const MapSchema& schema) {
     std::vector<std::string> excluded;
-    for (const auto& set : schema.exactly_one_of) {
+    for (const auto& set : schema.exactly_one_of_keys) {
       const std::string& chosen = pick(set);
       for (const std::string& key : set) {
         if (key != chosen) excluded.push_back(key);
@@ -290,7 +293,7 @@ class GeneratedTopology {
     for (const Parameter& p : schema.parameters) {
       const bool wanted = p.is_required || (nesting_depth_ > 0 && chance(20));
       const bool is_excluded = std::count(excluded.begin(), excluded.end(), p.key) > 0;
-      if (wanted && !is_excluded && p.missing_feature.empty() && !map.has(p.key))
+      if (wanted && !is_excluded && p.unimplemented_feature.empty() && !map.has(p.key))
         map[p.key] = random_value(p);
     }
   }
@@ -313,7 +316,7 @@ class GeneratedTopology {
       case ValueType::numbers:
         return {one_of({"[3, 2]", "[2, 1, 1]", "[4, 3, 2, 1]"})};
       case ValueType::keyword:
-        return {pick(p.keywords)};
+        return {pick(p.allowed_keywords)};
       case ValueType::boolean:
         return {one_of({"true", "false"})};
       case ValueType::hours:
@@ -322,7 +325,7 @@ class GeneratedTopology {
         return {one_of({"mon-fri", "sat-sun", "wed"})};
       case ValueType::names:
       case ValueType::tagged_names:
-        return {random_reference(p)};
+        return {random_name_reference(p)};
       default:
         return {one_of({"f", "1", "2", "50 %", "all"})};  // types with their own syntax
     }
@@ -330,13 +333,13 @@ class GeneratedTopology {
 
   YamlNode random_map(const Parameter& p) {
     ++nesting_depth_;
-    YamlNode inner{{}, p.schema.get(), {}};
+    YamlNode inner{{}, p.nested_schema.get(), {}};
     if (p.type == ValueType::choice) {
       inner.schema = nullptr;
-      const Parameter& choice = pick(p.schema->parameters);
+      const Parameter& choice = pick(p.nested_schema->parameters);
       inner[choice.key] = random_value(choice);
     } else {
-      fill_keys(inner, *p.schema);
+      add_required_and_random_keys(inner, *p.nested_schema);
     }
     --nesting_depth_;
     if (p.type == ValueType::list) return {"[" + inner.to_yaml() + "]"};
@@ -386,10 +389,10 @@ class GeneratedTopology {
   }
 
   /// Returns a random name that parameter `p` may refer to, or "users" if there is none.
-  std::string random_reference(const Parameter& p) {
+  std::string random_name_reference(const Parameter& p) {
     std::vector<std::string> names;
     const auto add_names_from = [&](const char* noun, const char* section) {
-      if (p.refers_to.find(noun) == std::string::npos || !root_.has(section)) return;
+      if (p.referenced_kinds.find(noun) == std::string::npos || !root_.has(section)) return;
       for (const auto& [name, value] : root_[section].entries) names.push_back(name);
     };
     for (const auto& [noun, section] :
@@ -398,36 +401,37 @@ class GeneratedTopology {
           std::pair("experiment", "experiments")}) {
       add_names_from(noun, section);
     }
-    if (p.refers_to.find("component") != std::string::npos ||
-        p.refers_to.find("member") != std::string::npos) {
+    if (p.referenced_kinds.find("component") != std::string::npos ||
+        p.referenced_kinds.find("member") != std::string::npos) {
       for (const TopologyComponent& c : topology_components()) names.push_back(c.name);
       names.emplace_back("a-*");
     }
-    if (p.refers_to.find("failure mode") != std::string::npos) names.emplace_back("f");
+    if (p.referenced_kinds.find("failure mode") != std::string::npos) names.emplace_back("f");
     return names.empty() ? "users" : pick(names);
   }
   const std::vector<TopologyComponent>& topology_components() const {
     static const std::vector<TopologyComponent> none;
-    return loaded_.topology ? loaded_.topology->components : none;
+    return load_result_.topology ? load_result_.topology->components : none;
   }
 
   std::mt19937_64 random_;
   const Policy& policy_;
   YamlNode root_;
   std::string text_;
-  LoadResult loaded_{SourceText("", "")};
-  std::vector<std::string> added_;
+  LoadResult load_result_{SourceText("", "")};
+  std::vector<std::string> added_feature_names_;
   int nesting_depth_ = 0;
   int table_entry_count_ = 0;
 };
 
 /// Returns the recipes: sets of keys that are added together, since each alone is invalid or inert.
-inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes() {
+inline const std::vector<GeneratedTopology::FeatureRecipe>& GeneratedTopology::feature_recipes() {
   using G = GeneratedTopology;
-  static const std::vector<Recipe> kRecipes{
+  static const std::vector<FeatureRecipe> kRecipes{
       {"crew",
        [](G& g, YamlNode& root) {
-         root["crews"]["ops"].schema = find_parameter(document_schema(), "crews")->schema.get();
+         root["crews"]["ops"].schema =
+             find_parameter(document_schema(), "crews")->nested_schema.get();
          root["crews"]["ops"]["size"] = g.one_of({"1", "2"});
          YamlNode& mode = member_component(root)["failures"]["f"];
          mode.remove("mttr");
@@ -436,14 +440,14 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
       {"alert",
        [](G& g, YamlNode& root) {
          YamlNode& alert = root["alerts"]["down"];
-         alert.schema = find_parameter(document_schema(), "alerts")->schema.get();
+         alert.schema = find_parameter(document_schema(), "alerts")->nested_schema.get();
          alert["watches"] = g.one_of({"a", "s", "a-*"});
          alert["calls"] = "ops";
        }},
       {"domains",
        [](G& g, YamlNode& root) {
          YamlNode& domain = root["domains"]["d-[1..2]"];
-         domain.schema = &find_kind("domain")->schema;
+         domain.schema = &find_component_kind("domain")->schema;
          domain["failures"]["power"] = g.failure_mode("300h", "2h");
          member_component(root)["domain"] = g.one_of({"{spread: [d-1, d-2]}", "[d-1, d-2]"});
        }},
@@ -451,7 +455,8 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
        [](G& g, YamlNode& root) {
          g.add_nodes(root, "w-[1..3]");
          YamlNode& runs_on = member_component(root)["runs_on"];
-         runs_on.schema = find_parameter(find_kind("node")->schema, "runs_on")->schema.get();
+         runs_on.schema =
+             find_parameter(find_component_kind("node")->schema, "runs_on")->nested_schema.get();
          runs_on["hosts"] = g.one_of({"w-*", "[w-3, w-1]"});
        }},
       {"work on hosts",
@@ -474,7 +479,7 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
       {"links",
        [](G& g, YamlNode& root) {
          YamlNode& device = root["components"]["sw-[1..2]"];
-         device.schema = &find_kind("switch")->schema;
+         device.schema = &find_component_kind("switch")->schema;
          device["kind"] = "switch";
          device["failures"]["f"] = g.failure_mode("400h", "1h");
          YamlNode& links = root["links"];
@@ -482,7 +487,7 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
          links["one"]["between"] = "[sw-1, a-*]";
          links["two"]["between"] = g.one_of({"[sw-2, a-*]", "[sw-2, a-1]"});
          links["trunk"]["between"] = "[sw-1, sw-2]";
-         links["trunk"].schema = &find_kind("link")->schema;
+         links["trunk"].schema = &find_component_kind("link")->schema;
          for (const auto& [name, group] : root["groups"].entries) {
            if (name != "a") links[name]["between"] = ("[sw-2, " + name + "-*]").c_str();
          }
@@ -490,7 +495,7 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
       {"streams",
        [](G& g, YamlNode& root) {
          YamlNode& stream = root["streams"]["to-2"];
-         stream.schema = &find_kind("stream")->schema;
+         stream.schema = &find_component_kind("stream")->schema;
          stream["to"] = "a-2";
          stream["failures"]["cut"] = g.failure_mode("200h", "1h");
        }},
@@ -504,7 +509,7 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
       {"experiment on parts",
        [](G& g, YamlNode& root) {
          YamlNode& experiment = root["experiments"]["trial"];
-         experiment.schema = find_parameter(document_schema(), "experiments")->schema.get();
+         experiment.schema = find_parameter(document_schema(), "experiments")->nested_schema.get();
          experiment["of"] = g.one_of({"d-*", "one", "[a-1, a-2]", "w-*"});
          experiment["when"] = g.one_of({"{every: 1d, days: tue-fri}", "{mean: 3d}"});
          experiment["for"] = g.one_of({"1h", "exponential(mean=1h)"});
@@ -523,7 +528,7 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
          member_component(root)["capacity"] = "40/s";
          YamlNode& scaling = root["groups"]["a"]["scaling"];
          scaling.schema =
-             find_parameter(find_policy("active_active")->schema, "scaling")->schema.get();
+             find_parameter(find_policy("active_active")->schema, "scaling")->nested_schema.get();
          scaling["start"] = g.one_of({"2min", "uniform(1min 3min)"});
        }},
       {"sessions",
@@ -543,10 +548,11 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
          component.remove("failures");
          component["type"] = "server";
        }},
-      // Recipes that include a second crew, failure mode, service or group.
+      // Features that add a second crew, failure mode, service or group.
       {"second crew",
        [](G& g, YamlNode& root) {
-         root["crews"]["others"].schema = find_parameter(document_schema(), "crews")->schema.get();
+         root["crews"]["others"].schema =
+             find_parameter(document_schema(), "crews")->nested_schema.get();
          root["crews"]["others"]["response"] = "10min";
          YamlNode mode = g.failure_mode("150h", "1h");
          mode.remove("mttr");
@@ -557,7 +563,7 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
       {"urgent repairs",
        [](G& g, YamlNode& root) {
          YamlNode& crew = root["crews"]["ops"];
-         crew.schema = find_parameter(document_schema(), "crews")->schema.get();
+         crew.schema = find_parameter(document_schema(), "crews")->nested_schema.get();
          crew["discipline"] = g.one_of({"preemptive", "priority"});
          crew["diagnosis"] = "1h";
          int priority = 2;
@@ -593,7 +599,7 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
        [](G& g, YamlNode& root) {
          YamlNode service = root["services"]["s"];
          service["workload"] =
-             YamlNode{{}, find_parameter(service_schema(), "workload")->schema.get(), {}};
+             YamlNode{{}, find_parameter(service_schema(), "workload")->nested_schema.get(), {}};
          service["workload"]["reads"] = g.one_of({"5/s", "50/s"});
          service["serves_at_least"] = g.one_of({"50 %", "90 %"});
          root["services"]["t"] = std::move(service);
@@ -630,7 +636,7 @@ inline const std::vector<GeneratedTopology::Recipe>& GeneratedTopology::recipes(
       {"storage",
        [](G& g, YamlNode& root) {
          YamlNode& san = root["components"]["san"];
-         san.schema = &find_kind("storage")->schema;
+         san.schema = &find_component_kind("storage")->schema;
          san["kind"] = "storage";
          san["failures"]["f"] = g.failure_mode("400h", "1h");
          member_component(root)["needs"] = "san";

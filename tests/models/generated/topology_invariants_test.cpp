@@ -17,14 +17,14 @@ TEST(GeneratedTopologies, GiveTheSameResultsAfterAYamlRoundTrip) {
   check_property(
       [](const Topology& topology) -> std::string {
         const std::string fingerprint = result_fingerprint(topology);
-        const std::string yaml = write_yaml(topology);
+        const std::string yaml = to_expanded_yaml_text(topology);
         const LoadResult reloaded = load_topology("again.yaml", yaml, {});
         if (!reloaded.topology) return format_diagnostics(reloaded.errors, reloaded.source);
         if (reloaded.topology->input_hash != topology.input_hash) return "another hash:\n" + yaml;
-        if (write_yaml(*reloaded.topology) != yaml) return "another text:\n" + yaml;
+        if (to_expanded_yaml_text(*reloaded.topology) != yaml) return "another text:\n" + yaml;
         if (result_fingerprint(*reloaded.topology) != fingerprint) return "other figures:\n" + yaml;
-        const Topology trimmed =
-            *trim_topology(std::make_shared<PreparedTopology>(topology), {.failures_only = true});
+        const Topology trimmed = *filter_topology_events(
+            std::make_shared<LazilyCompiledTopology>(topology), {.failures_only = true});
         const bool was_trimmed = trimmed.input_hash != topology.input_hash;
         return result_fingerprint(trimmed) == fingerprint || was_trimmed
                    ? ""
@@ -44,8 +44,8 @@ TEST(GeneratedTopologies, HaveADifferentInputHashIfTheirResultsDiffer) {
       ++changed;
       if (generated.topology().input_hash != before.input_hash) continue;
       EXPECT_TRUE(result_fingerprint(generated.topology()) == result_fingerprint(before))
-          << write_yaml(before) << "\n"
-          << write_yaml(generated.topology());
+          << to_expanded_yaml_text(before) << "\n"
+          << to_expanded_yaml_text(generated.topology());
     }
   }
   EXPECT_GT(changed, 250);
@@ -56,21 +56,24 @@ TEST(GeneratedTopologies, HaveADifferentInputHashIfTheirResultsDiffer) {
 class OpenIncidentTracker final : public Observer {
  public:
   explicit OpenIncidentTracker(const Model& model) : model_(model) {}
-  void on_run_begin(const Snapshot& snapshot) override { ++snapshot.control.instant_subscribers; }
-  void on_instant(const Snapshot& snapshot) override {
-    for (std::uint32_t m = 0; m < model_.modes.size(); ++m) {
-      update_incident(model_.modes[m].name, snapshot.state.has_failed(ModeId(m)), snapshot.time_s);
+  void on_run_begin(const ObserverRunView& snapshot) override {
+    ++snapshot.control.instant_end_subscriber_count;
+  }
+  void on_instant_end(const ObserverRunView& snapshot) override {
+    for (std::uint32_t m = 0; m < model_.failure_modes.size(); ++m) {
+      update_incident(model_.failure_modes[m].name, snapshot.state.has_failed(FailureModeId(m)),
+                      snapshot.time_s);
     }
-    for (std::uint32_t c = 0; c < model_.cells.size(); ++c) {
-      if (!model_.cells[c].name.ends_with("/stage")) continue;
+    for (std::uint32_t c = 0; c < model_.variables.size(); ++c) {
+      if (!model_.variables[c].name.ends_with("/stage")) continue;
       constexpr int kStopped = 2;
-      update_incident(model_.cells[c].name, snapshot.state.cell(CellId(c)) == kStopped,
+      update_incident(model_.variables[c].name, snapshot.state.variable(VariableId(c)) == kStopped,
                       snapshot.time_s);
     }
   }
   /// Returns an incident that operators know of and that started before `t_s`, or "" if none.
-  std::string known_incident_before(double t_s, const StateView& state) const {
-    for (const auto& [incident, start_s] : start_times_s_) {
+  std::string known_incident_open_since_before(double t_s, const StateView& state) const {
+    for (const auto& [incident, start_s] : incident_start_times_s_) {
       if (start_s < t_s && !is_unnoticed(incident, state)) return incident;
     }
     return "";
@@ -78,25 +81,25 @@ class OpenIncidentTracker final : public Observer {
 
  private:
   void update_incident(const std::string& incident, bool is_open, double t_s) {
-    is_open ? static_cast<void>(start_times_s_.emplace(incident, t_s))
-            : static_cast<void>(start_times_s_.erase(incident));
+    is_open ? static_cast<void>(incident_start_times_s_.emplace(incident, t_s))
+            : static_cast<void>(incident_start_times_s_.erase(incident));
   }
   bool is_unnoticed(const std::string& mode, const StateView& state) const {
-    for (std::uint32_t c = 0; c < model_.cells.size(); ++c) {
-      if (!model_.cells[c].name.ends_with("/" + mode + "/state")) continue;
-      return IncidentPhase(state.cell(CellId(c))) == IncidentPhase::unnoticed;
+    for (std::uint32_t c = 0; c < model_.variables.size(); ++c) {
+      if (!model_.variables[c].name.ends_with("/" + mode + "/state")) continue;
+      return IncidentPhase(state.variable(VariableId(c))) == IncidentPhase::unnoticed;
     }
     return false;
   }
   const Model& model_;
-  std::map<std::string, double> start_times_s_;
+  std::map<std::string, double> incident_start_times_s_;
 };
 
-/// Generated repairs take weeks at most, unless they have a start condition (`repair_starts`).
+/// Generated repairs take weeks at most. Skips topologies where `repair_starts` can delay one.
 TEST(GeneratedTopologies, EventuallyResolveEveryIncidentThatOperatorsKnowOf) {
   check_property([](const Topology& topology) -> std::string {
     for (const TopologyComponent& c : topology.components) {
-      if (!c.repair_conditions.empty()) return "";
+      if (!c.repair_preconditions_by_mode.empty()) return "";
       // Skip overloaded crews: they never get to the repairs with the lowest priority.
       for (const TableEntry& mode : c.failure_modes()) {
         const Settings& s = mode.settings;
@@ -104,7 +107,8 @@ TEST(GeneratedTopologies, EventuallyResolveEveryIncidentThatOperatorsKnowOf) {
           return "";
       }
     }
-    for (const PlannedWork& experiment : topology.experiments) {  // skip back-to-back experiments
+    for (const PlannedWork& experiment :
+         topology.chaos_experiments) {  // skip back-to-back experiments
       const Settings& when = experiment.settings.map("when");
       if (experiment.settings.distribution("for")->mean() >= when.number_or("every", kYear_s))
         return "";
@@ -114,7 +118,7 @@ TEST(GeneratedTopologies, EventuallyResolveEveryIncidentThatOperatorsKnowOf) {
     Simulator simulator(*system->model, {}, {&incidents});
     simulator.begin_run(0);
     simulator.advance(400 * kDay_s);
-    return incidents.known_incident_before(200 * kDay_s, simulator);
+    return incidents.known_incident_open_since_before(200 * kDay_s, simulator);
   });
 }
 
@@ -126,7 +130,7 @@ Topology with_permanent_faults(const Topology& topology, bool all_members) {
     if (!c.name.starts_with("a-") || (!all_members && !faults.empty())) continue;
     faults += fmt::format("  - {{at: 10d, component: {}, for: 100y}}\n", c.name);
   }
-  std::string text = write_yaml(topology);
+  std::string text = to_expanded_yaml_text(topology);
   const std::string section = "faults:\n";
   const std::size_t section_at = text.find("\n" + section);
   section_at == std::string::npos ? text += section + faults
@@ -137,7 +141,7 @@ Topology with_permanent_faults(const Topology& topology, bool all_members) {
 /// Returns true if the only maintenance takes one member at a time and waits for failed members.
 bool maintenance_waits_for_failed_members(const Topology& topology) {
   return topology.planned_work.size() == 1 && topology.planned_work[0].settings.boolean("waits") &&
-         topology.planned_work[0].settings.how_many("at_a_time").number == 1 &&
+         topology.planned_work[0].settings.count_or_share("at_a_time").value == 1 &&
          !topology.planned_work[0].settings.has("rolling");
 }
 
@@ -164,7 +168,7 @@ TEST(GeneratedTopologies, NeverTreatAPermanentlyFailedMemberAsUsable) {
           }
           is_first_member = false;
         }
-        if (all_members && !group->policy->is_look_aside &&
+        if (all_members && !group->policy->is_look_aside_cache &&
             simulator.value(system->services[0].available)) {
           return "nobody serves";
         }

@@ -19,7 +19,7 @@ std::string k_of_n_yaml(int need, int nodes, const std::string& node_keys = "",
       "services: {{s: {{from: users, through: g{}}}}}\n",
       nodes, node_keys, need, workload);
 }
-constexpr double kUp = 10.0 / 11.0;
+constexpr double kNodeAvailability = 10.0 / 11.0;
 
 const MeasureEstimate& find_measure(const std::vector<MeasureEstimate>& measures, const char* key) {
   const auto it =
@@ -34,14 +34,15 @@ void expect_state_measure(const std::string& text, const char* key, double servi
                           double component_value) {
   const auto system = compile(topology_from_yaml(text));
   const ExactSolution exact = solve_exact(*system, {});
-  const MeasureEstimate& exact_measure = find_measure(exact.services[0].metrics, key);
+  const MeasureEstimate& exact_measure = find_measure(exact.services[0].extra_measures, key);
   EXPECT_NEAR(exact_measure.estimate.value, service_value, 1e-9);
   for (const auto& [component, component_estimate] : exact_measure.by_component)
     EXPECT_NEAR(component_estimate.value, component_value, 1e-9);
-  Campaign campaign = steady_runs(5'120);
+  Campaign campaign = one_year_steady_state_campaign(5'120);
   campaign.confidence = 0.9999;
   const SimulatedTopology result = run_topology(text, campaign);
-  expect_covers(find_measure(result.service().extra_measures, key).estimate, service_value, 0.1);
+  expect_interval_covers(find_measure(result.service().extra_measures, key).estimate, service_value,
+                         0.1);
 }
 
 /// Two members are each patched for 1 h every 100 h, so one is in maintenance 2 % of the time.
@@ -60,15 +61,18 @@ TEST(TimeInMaintenance, IsReportedForTheServiceAndEachMember) {
 }
 
 TEST(TimeAtRisk, IsTheFractionOfTimeWithoutRedundancy) {
-  expect_state_measure(k_of_n_yaml(1, 1), "time_at_risk", kUp, kUp);
-  expect_state_measure(k_of_n_yaml(1, 2), "time_at_risk", 2 * kUp * (1 - kUp), kUp * (1 - kUp));
-  expect_state_measure(k_of_n_yaml(2, 3), "time_at_risk", 3 * kUp * kUp * (1 - kUp),
-                       2 * kUp * kUp * (1 - kUp));
+  expect_state_measure(k_of_n_yaml(1, 1), "time_at_risk", kNodeAvailability, kNodeAvailability);
+  expect_state_measure(k_of_n_yaml(1, 2), "time_at_risk",
+                       2 * kNodeAvailability * (1 - kNodeAvailability),
+                       kNodeAvailability * (1 - kNodeAvailability));
+  expect_state_measure(k_of_n_yaml(2, 3), "time_at_risk",
+                       3 * kNodeAvailability * kNodeAvailability * (1 - kNodeAvailability),
+                       2 * kNodeAvailability * kNodeAvailability * (1 - kNodeAvailability));
 }
 
 /// 180 requests/s on four members of 100/s give 45 %. Once the load balancer has detected the loss
 /// of one member, the other three are at 60 %.
-TEST(Utilisation, AfterALossIsThatOfTheSurvivors) {
+TEST(Utilisation, NMinusOneIsThatOfTheSurvivors) {
   const SimulatedTopology result = run_topology(
       "nines: 1\ncomponents:\n  u: {kind: client}\n  w-[1..4]: {kind: node, capacity: 100/s, "
       "failures: {f: {mttf: 1000000y, mttr: 1h}}}\n"
@@ -83,25 +87,26 @@ TEST(Utilisation, AfterALossIsThatOfTheSurvivors) {
       0.6, 1e-9);
 }
 
-double utilisation_after_loss(const std::string& text) {
+double n_minus_one_utilisation(const std::string& text) {
   const SimulatedTopology result = run_topology(text, fixed_runs(100 * 24 * kHour_s, 64));
   return find_measure(result.service().extra_measures, "utilisation_with_one_lost").estimate.value;
 }
 
 /// 90 requests/s on two members of 100/s. While one is down, losing the other leaves no survivor,
 /// so both the simulation and the exact solution exclude that time from the mean.
-TEST(Utilisation, AfterALossExcludesTimeWithoutSurvivors) {
+TEST(Utilisation, NMinusOneExcludesTimeWithoutSurvivors) {
   const std::string text = k_of_n_yaml(1, 2, ", capacity: 100/s", ", workload: {reads: 90/s}");
-  EXPECT_NEAR(utilisation_after_loss(text), 0.9, 1e-9);
+  EXPECT_NEAR(n_minus_one_utilisation(text), 0.9, 1e-9);
   const auto system = compile(topology_from_yaml(text));
-  const ExactSolution exact = solve_exact(*system, ExactRequest{});
-  EXPECT_NEAR(find_measure(exact.services[0].metrics, "utilisation_with_one_lost").estimate.value,
-              0.9, 1e-9);
+  const ExactSolution exact = solve_exact(*system, ExactSolverOptions{});
+  EXPECT_NEAR(
+      find_measure(exact.services[0].extra_measures, "utilisation_with_one_lost").estimate.value,
+      0.9, 1e-9);
 }
 
 /// 250 requests/s on four members of 100/s, doubled for one hour of the day, load three survivors
 /// to 83 % and 167 %. Queues that take hours to drain must not change the result.
-TEST(Utilisation, AfterALossIgnoresQueuedRequests) {
+TEST(Utilisation, NMinusOneIgnoresQueuedRequests) {
   const double expected = (23 * 250.0 + 500.0) / 24 / 300.0;
   for (const std::string overload :
        {"", ", overload: {gives_up_after: 2s, tries_again: 3, budget: 20 %}",
@@ -122,7 +127,7 @@ TEST(Utilisation, AfterALossIgnoresQueuedRequests) {
 }
 
 /// Two zones have two servers each, at 60 %. Losing one zone loads the other to 120 %.
-TEST(Utilisation, AfterALossAssumesTheLargestFailureDomainFails) {
+TEST(Utilisation, NMinusOneAssumesTheLargestFailureDomainFails) {
   const std::string zones =
       "nines: 1\n"
       "domains: {\"zone-[1..2]\": {failures: {outage: {mttf: 1y, mttr: 2h}}}}\n"
@@ -131,11 +136,12 @@ TEST(Utilisation, AfterALossAssumesTheLargestFailureDomainFails) {
   const std::string rest =
       "}}\ngroups: {web: {policy: active_active, members: web-*}}\n"
       "services: {shop: {from: users, through: web, workload: {reads: 2400/s}}}\n";
-  EXPECT_NEAR(utilisation_after_loss(zones + rest), 1.2, 1e-9);
-  EXPECT_NEAR(utilisation_after_loss(zones + ", failures: {crash: {mttf: 1000y, mttr: 1h}}" + rest),
-              1.2, 1e-6);
+  EXPECT_NEAR(n_minus_one_utilisation(zones + rest), 1.2, 1e-9);
+  EXPECT_NEAR(
+      n_minus_one_utilisation(zones + ", failures: {crash: {mttf: 1000y, mttr: 1h}}" + rest), 1.2,
+      1e-6);
   // One of three hosts runs half of the pods. Only hosts fail.
-  EXPECT_NEAR(utilisation_after_loss(
+  EXPECT_NEAR(n_minus_one_utilisation(
                   "nines: 1\n"
                   "components:\n"
                   "  users: {kind: client}\n"
@@ -150,8 +156,8 @@ TEST(Utilisation, AfterALossAssumesTheLargestFailureDomainFails) {
 
 /// The active load balancer and the active database are in different racks. After the loss of
 /// either rack the standby takes over, and two servers of 100/s receive 240 requests/s.
-TEST(Utilisation, AfterALossAssumesFailoverHasCompleted) {
-  EXPECT_NEAR(utilisation_after_loss(
+TEST(Utilisation, NMinusOneAssumesFailoverHasCompleted) {
+  EXPECT_NEAR(n_minus_one_utilisation(
                   "nines: 1\n"
                   "domains: {\"rack-[1..2]\": {failures: {power: {mttf: 1000000y, mttr: 2h}}}}\n"
                   "components:\n"
@@ -168,8 +174,8 @@ TEST(Utilisation, AfterALossAssumesFailoverHasCompleted) {
 }
 
 /// 2,900 requests/s on 30 servers of 100/s and 30 of 50/s. After one loss, each gets 2,900/59.
-TEST(Utilisation, AfterALossIsReportedForLargeGroups) {
-  EXPECT_NEAR(utilisation_after_loss(
+TEST(Utilisation, NMinusOneIsReportedForLargeGroups) {
+  EXPECT_NEAR(n_minus_one_utilisation(
                   "nines: 1\n"
                   "components:\n"
                   "  u: {kind: client}\n"
@@ -184,9 +190,10 @@ TEST(Utilisation, AfterALossIsReportedForLargeGroups) {
 
 TEST(Utilisation, RisesWhileAnotherMemberIsDown) {
   const std::string text = k_of_n_yaml(1, 2, ", capacity: 100/s", ", workload: {reads: 60/s}");
-  const double p_up_alone = kUp * (1 - kUp);
-  expect_state_measure(text, "utilisation", kUp * kUp * 0.3 + 2 * p_up_alone * 0.6,
-                       kUp * kUp * 0.3 + p_up_alone * 0.6);
+  const double p_up_alone = kNodeAvailability * (1 - kNodeAvailability);
+  expect_state_measure(text, "utilisation",
+                       kNodeAvailability * kNodeAvailability * 0.3 + 2 * p_up_alone * 0.6,
+                       kNodeAvailability * kNodeAvailability * 0.3 + p_up_alone * 0.6);
 }
 
 TEST(Utilisation, InTheBusiestHourSumsTheLoadOfAllServices) {

@@ -14,11 +14,11 @@ SimulatedTopology simulate_yaml(const std::string& yaml, double horizon_s = 10 *
 }
 
 /// Returns the failed requests per run, as equivalent minutes of full outage at 100 requests/s.
-double equivalent_outage_min(const SimulatedTopology& result, double horizon_s = 10 * kHour_s) {
+double equivalent_outage_minutes(const SimulatedTopology& result, double horizon_s = 10 * kHour_s) {
   return result.service().failed_requests_per_year->value / (kYear_s / horizon_s) / 100.0 /
          kMinute_s;
 }
-double downtime_min(const SimulatedTopology& result, double horizon_s = 10 * kHour_s) {
+double downtime_minutes(const SimulatedTopology& result, double horizon_s = 10 * kHour_s) {
   return result.service().downtime_per_year_s.value / (kYear_s / horizon_s) / kMinute_s;
 }
 
@@ -44,8 +44,9 @@ TEST(BadReleaseAlerts, NoticedReleaseIsRolledBackRegardlessOfAlerts) {
     for (const char* bad_release_keys :
          {"fails: 20 %, noticed: 10min, undone: by(ops 5min)",
           "fails: 20 %, noticed: 10min, undone: by(ops 5min), shows: errors"}) {
-      EXPECT_NEAR(equivalent_outage_min(simulate_yaml(bad_release_yaml(bad_release_keys, alert))),
-                  0.2 * 15, 1e-9)
+      EXPECT_NEAR(
+          equivalent_outage_minutes(simulate_yaml(bad_release_yaml(bad_release_keys, alert))),
+          0.2 * 15, 1e-9)
           << alert;
     }
   }
@@ -62,7 +63,7 @@ TEST(BadReleaseAlerts, AlertThatCannotFireDoesNotDelayDetection) {
         "fails: 20 %, noticed: by(ops 10min), undone: by(ops 5min)";
     std::string yaml = bad_release_yaml(bad_release_keys, alert);
     yaml.replace(yaml.find("{kind: node}"), 12, "{kind: node, capacity: 50/s}");
-    EXPECT_NEAR(equivalent_outage_min(simulate_yaml(yaml)), 0.2 * 15, 1e-9) << alert;
+    EXPECT_NEAR(equivalent_outage_minutes(simulate_yaml(yaml)), 0.2 * 15, 1e-9) << alert;
   }
   // If new members crash or never become ready, the rollout stalls and the service stays up.
   for (const auto& [symptom, usable_members] : {std::pair{"crash", 2}, {"never_ready", 3}}) {
@@ -85,19 +86,20 @@ TEST(Crew, DiagnosesOnceWhenItBothDetectsAndRollsBackARelease) {
         simulate_yaml(bad_release_yaml("noticed: by(ops 3min), undone: by(ops 10min), fails: 50 %",
                                        "watches: shop, failing_above: 5 %, for: 5min",
                                        std::string(crew) + "response: 10min, diagnosis: 5min"));
-    EXPECT_NEAR(equivalent_outage_min(result), 0.5 * (7 + 10 + 5 + 3 + 10), 1e-6) << crew;
+    EXPECT_NEAR(equivalent_outage_minutes(result), 0.5 * (7 + 10 + 5 + 3 + 10), 1e-6) << crew;
   }
   // A canary check stops the release before the crew has responded. The response does not restart.
   std::string yaml = bad_release_yaml(
       "noticed: by(ops 1h), undone: by(ops 10min), check: {interval: 12min}",
       "watches: shop, failing_above: 5 %, for: 5min", "response: 10min, diagnosis: 5min");
   yaml.replace(yaml.find("takes: 0s"), 9, "takes: 0s, steps: [{members: 1, pause: 1h}]");
-  EXPECT_NEAR(equivalent_outage_min(simulate_yaml(yaml)), 0.25 * (7 + 10 + 5 + 10), 1e-6);
+  EXPECT_NEAR(equivalent_outage_minutes(simulate_yaml(yaml)), 0.25 * (7 + 10 + 5 + 10), 1e-6);
   // If a different crew rolls back, that crew adds its own response and diagnosis times.
   yaml = bad_release_yaml(
       "noticed: by(ops 3min), undone: by(devs 10min), fails: 50 %", "",
       "response: 10min, diagnosis: 5min}, devs: {response: 20min, diagnosis: 1min");
-  EXPECT_NEAR(equivalent_outage_min(simulate_yaml(yaml)), 0.5 * (10 + 5 + 3 + 20 + 1 + 10), 1e-6);
+  EXPECT_NEAR(equivalent_outage_minutes(simulate_yaml(yaml)), 0.5 * (10 + 5 + 3 + 20 + 1 + 10),
+              1e-6);
 }
 
 /// Returns the YAML of a pair whose active node fails at 1 h for 8 h. Manual failover takes 10 min.
@@ -122,21 +124,21 @@ TEST(ManualFailover, WaitsForAnAlertOnlyIfOneCoversTheFailure) {
         {"watches: shop", alert_delay_min},
         {"watches: shop, failing_above: 5 %, for: 5min", alert_delay_min + 5},
         {"watches: db-2", 0.0},                       // db-2 is healthy
-        {"watches: shop, latency_above: 50ms", 0.0},  // no responses to time
+        {"watches: shop, latency_above: 50ms", 0.0},  // no responses, so no latency
         {"watches: db, utilisation_above: 90 %", 0.0}}) {
-    EXPECT_NEAR(downtime_min(simulate_yaml(standby_pair_yaml(alert))), wait_min + 10, 1e-6)
+    EXPECT_NEAR(downtime_minutes(simulate_yaml(standby_pair_yaml(alert))), wait_min + 10, 1e-6)
         << alert;
   }
   // Samples come every 7 min but expire after 5 min, so the rule never holds for all of `for`.
   const char* never_fires = "watches: shop, scrape: 7min, for: 5min";
-  EXPECT_NEAR(downtime_min(simulate_yaml(standby_pair_yaml(never_fires, "notices_after: 1h"))),
+  EXPECT_NEAR(downtime_minutes(simulate_yaml(standby_pair_yaml(never_fires, "notices_after: 1h"))),
               60 + 10, 1e-6);
-  EXPECT_NEAR(downtime_min(simulate_yaml(standby_pair_yaml(never_fires))), 8 * 60, 1e-6);
-  // The rule does hold for 4 min. The first scrape after the failure is at 63 min.
+  EXPECT_NEAR(downtime_minutes(simulate_yaml(standby_pair_yaml(never_fires))), 8 * 60, 1e-6);
+  // With `for: 4min` the alert does fire. The first scrape after the failure is at 63 min.
   EXPECT_NEAR(
-      downtime_min(simulate_yaml(standby_pair_yaml("watches: shop, scrape: 7min, for: 4min"))),
+      downtime_minutes(simulate_yaml(standby_pair_yaml("watches: shop, scrape: 7min, for: 4min"))),
       3 + 5 + 10, 1e-6);
-  EXPECT_NEAR(downtime_min(simulate_yaml(
+  EXPECT_NEAR(downtime_minutes(simulate_yaml(
                   standby_pair_yaml("watches: shop, scrape: 7min, for: 5min, lookback: 10min"))),
               3 + 6 + 10, 1e-6);
 }
@@ -157,13 +159,13 @@ TEST(Outage, IsNoticedImmediatelyIfNoAlertCanDetectIt) {
                     "faults: [{{at: 1h, component: n, mode: f}}]\n"
                     "crews: {{ops: {{}}}}\nalerts: {{a: {{calls: ops, {}}}}}\n",
                     alert));
-    EXPECT_NEAR(downtime_min(result), wait_min + 30, 1e-6) << alert;
+    EXPECT_NEAR(downtime_minutes(result), wait_min + 30, 1e-6) << alert;
   }
 }
 
 /// The server runs at half capacity. The crew waits for an alert only if that alert can detect the
 /// degradation.
-TEST(DegradedServers, RepairWaitsOnlyForAnAlertThatCanDetectThem) {
+TEST(DegradedServers, RepairWaitsOnlyForAnAlertThatDetectsDegradation) {
   for (const auto& [alert, wait_min] : {std::pair{"", 0.0},
                                         {"watches: shop", 0.0},
                                         {"watches: n", 0.0},  // n is still up
@@ -177,7 +179,7 @@ TEST(DegradedServers, RepairWaitsOnlyForAnAlertThatCanDetectThem) {
         "services: {{shop: {{from: users, through: g, workload: {{reads: 100/s}}}}}}\n"
         "faults: [{{at: 1h, component: n, mode: slow}}]\ncrews: {{ops: {{}}}}\n{}",
         *alert == '\0' ? "" : fmt::format("alerts: {{a: {{calls: ops, {}}}}}\n", alert)));
-    EXPECT_NEAR(equivalent_outage_min(result), 0.5 * (wait_min + 30), 1e-6) << alert;
+    EXPECT_NEAR(equivalent_outage_minutes(result), 0.5 * (wait_min + 30), 1e-6) << alert;
   }
 }
 
@@ -194,7 +196,7 @@ TEST(Restore, StartsEvenThoughNoDiskAlertIsFiring) {
         "faults:\n  - {{at: 1h, component: d-1, mode: disk}}\n"
         "  - {{at: 1h, component: d-2, mode: disk}}\ncrews: {{ops: {{}}}}\n{}",
         *alert == '\0' ? "" : fmt::format("alerts: {{a: {{calls: ops, {}}}}}\n", alert)));
-    EXPECT_NEAR(downtime_min(result), 3 * 60, 1e-6) << alert;
+    EXPECT_NEAR(downtime_minutes(result), 3 * 60, 1e-6) << alert;
   }
 }
 

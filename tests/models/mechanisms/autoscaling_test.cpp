@@ -22,7 +22,7 @@ std::string scaling_group_yaml(double load_per_s, double new_load_per_s, const s
       group_keys, scaling, load_per_s, 100.0 * new_load_per_s / load_per_s, duration_s);
 }
 
-int members_after(double load_per_s, double new_load_per_s, double after_s = 600.0) {
+int group_size_after_load_change(double load_per_s, double new_load_per_s, double after_s = 600.0) {
   return usable_count_at(scaling_group_yaml(load_per_s, new_load_per_s, "target: 50 %, start: 10s"),
                          {kLoadChange_s + after_s})
       .front();
@@ -31,17 +31,17 @@ int members_after(double load_per_s, double new_load_per_s, double after_s = 600
 /// Kubernetes documentation 1.36, "Horizontal Pod Autoscaling", algorithm details: ceil(replicas *
 /// utilization / target), with no change within a tolerance of 10 %.
 TEST(Autoscaling, FollowsTheKubernetesFormula) {
-  EXPECT_EQ(members_after(20, 36, 60), 8);  // 4 members at 90 %
-  EXPECT_EQ(members_after(50, 45), 10);     // at 45 %
-  EXPECT_EQ(members_after(50, 55.9), 10);   // 55.9 % is truncated to 55 %
-  EXPECT_EQ(members_after(50, 44.9), 9);
-  EXPECT_EQ(members_after(50, 56, 60), 12);
+  EXPECT_EQ(group_size_after_load_change(20, 36, 60), 8);  // 4 members at 90 %
+  EXPECT_EQ(group_size_after_load_change(50, 45), 10);     // at 45 %
+  EXPECT_EQ(group_size_after_load_change(50, 55.9), 10);   // 55.9 % is truncated to 55 %
+  EXPECT_EQ(group_size_after_load_change(50, 44.9), 9);
+  EXPECT_EQ(group_size_after_load_change(50, 56, 60), 12);
 }
 
-/// The group size depends on the earlier load, so it is not a function of the current load alone.
+/// At 50/s the group has 11 members if the load was 55/s before, but 10 if it was always 50/s.
 TEST(Autoscaling, KeepsASurplusMemberWithinTheTolerance) {
-  EXPECT_EQ(members_after(55, 50), 11);
-  EXPECT_EQ(members_after(50, 50), 10);
+  EXPECT_EQ(group_size_after_load_change(55, 50), 11);
+  EXPECT_EQ(group_size_after_load_change(50, 50), 10);
 }
 
 /// Kubernetes 1.36, `calculateScaleUpLimit`: one step grows n members to max(2n, 4). With
@@ -88,8 +88,8 @@ TEST(Autoscaling, CatchesUpWithAFivefoldLoadInFiveSteps) {
   double expected = 0.0;
   for (const int members : {10, 14, 19, 26, 35}) expected += 90.0 * (375 - 10 * members);
   EXPECT_EQ(expected, 75'150);
-  expect_agrees(per_run(*result.service().failed_requests_per_year, 2 * kHour_s), expected,
-                "requests until 47 members serve");
+  expect_agrees(rescale_to_one_run(*result.service().failed_requests_per_year, 2 * kHour_s),
+                expected, "requests until 47 members serve");
 }
 
 /// Returns the unavailability of a one-member group whose member (MTTF 100 h) is auto-replaced.
@@ -201,7 +201,7 @@ TEST(Autoscaling, ChargesOnlyForRunningMembers) {
   const SimulatedTopology result = run_topology(yaml, fixed_runs(24 * kHour_s, 1));
   const double expected = (24.0 * 10 + (1 + 5.0 / 60) * 10) * 365;
   EXPECT_NEAR(result.estimates.costs->total.value, expected, 1e-3 * expected);
-  EXPECT_NEAR(result.estimates.costs->running, expected, 1e-3 * expected);
+  EXPECT_NEAR(result.estimates.costs->operating, expected, 1e-3 * expected);
 }
 
 /// Each host fits four members, so 16 members need a fourth host. It is added when a member cannot

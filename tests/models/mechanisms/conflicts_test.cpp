@@ -36,35 +36,39 @@ std::string two_sites_yaml(const std::string& faults, bool users_at_both_sites,
 }
 
 TEST(MultiPrimary, LosesAShareOfTheWritesAcceptedDuringAPartition) {
-  const ReplicaRun run = replica_run(two_sites_yaml(fault("trunk", 100, 200), true));
-  ASSERT_EQ(run.amounts.size(), 1U);
-  EXPECT_EQ(run.at_s[0], 300.0);
-  EXPECT_NEAR(run.amounts[0], 0.05 * 200.0 * 10.0, 1e-9);
+  const ReplicationRunResult run =
+      simulate_replica_run(two_sites_yaml(scripted_fault_yaml("trunk", 100, 200), true));
+  ASSERT_EQ(run.writes_per_loss.size(), 1U);
+  EXPECT_EQ(run.loss_times_s[0], 300.0);
+  EXPECT_NEAR(run.writes_per_loss[0], 0.05 * 200.0 * 10.0, 1e-9);
 }
 
 TEST(MultiPrimary, HasNoConflictsIfOnlyOneSideAcceptsWrites) {
-  EXPECT_TRUE(replica_run(two_sites_yaml(fault("trunk", 100, 200), false)).amounts.empty());
-  EXPECT_TRUE(replica_run(two_sites_yaml(fault("db-1", 100, 200), true)).amounts.empty());
+  EXPECT_TRUE(simulate_replica_run(two_sites_yaml(scripted_fault_yaml("trunk", 100, 200), false))
+                  .writes_per_loss.empty());
+  EXPECT_TRUE(simulate_replica_run(two_sites_yaml(scripted_fault_yaml("db-1", 100, 200), true))
+                  .writes_per_loss.empty());
 }
 
 TEST(MultiPrimary, MemberOutOfRotationAcceptsNoWrites) {
   // When the partition starts, db-2 has recovered but has not been marked up yet.
-  std::string text = two_sites_yaml(fault("db-2", 100, 50) + fault("trunk", 160, 100), true);
+  std::string text = two_sites_yaml(
+      scripted_fault_yaml("db-2", 100, 50) + scripted_fault_yaml("trunk", 160, 100), true);
   text.replace(text.find("replication: {conflicts"), 0,
                "detection: {delay: {down: 1s, up: 200s}}, ");
-  EXPECT_TRUE(replica_run(text).amounts.empty());
+  EXPECT_TRUE(simulate_replica_run(text).writes_per_loss.empty());
 }
 
 TEST(MultiPrimary, ConflictsAreCountedOnceBothMembersReconnect) {
   // db-2 fails during the partition. Its conflicts are counted only when it returns, at 550 s.
-  const ReplicaRun run =
-      replica_run(two_sites_yaml(fault("trunk", 100, 200) + fault("db-2", 150, 400), true));
-  ASSERT_EQ(run.amounts.size(), 1U);
-  EXPECT_EQ(run.at_s[0], 550.0);
-  EXPECT_NEAR(run.amounts[0], 0.05 * 50.0 * 10.0, 1e-9);
+  const ReplicationRunResult run = simulate_replica_run(two_sites_yaml(
+      scripted_fault_yaml("trunk", 100, 200) + scripted_fault_yaml("db-2", 150, 400), true));
+  ASSERT_EQ(run.writes_per_loss.size(), 1U);
+  EXPECT_EQ(run.loss_times_s[0], 550.0);
+  EXPECT_NEAR(run.writes_per_loss[0], 0.05 * 50.0 * 10.0, 1e-9);
 }
 
-TEST(MultiPrimary, SimulationAndChainAgree) {
+TEST(MultiPrimary, SimulationAgreesWithTheMarkovChain) {
   const std::string text = two_sites_yaml("", true, ", failures: {crash: {mttf: 80h, mttr: 4h}}");
   const auto system = compile(topology_from_yaml(text), DistributionForm::memoryless);
   const ExactSolution exact = solve_exact(*system, {});
@@ -74,8 +78,8 @@ TEST(MultiPrimary, SimulationAndChainAgree) {
   Campaign campaign = fixed_runs(20'000 * kHour_s, 300);
   campaign.confidence = 0.9999;
   const Estimates simulated = estimate(*system, campaign, run_campaign(*system, campaign));
-  expect_covers(simulated.groups[0].losses->lost_writes_per_year,
-                0.05 * 10.0 * partitioned_share * kYear_s, 0.1);
+  expect_interval_covers(simulated.groups[0].losses->lost_writes_per_year,
+                         0.05 * 10.0 * partitioned_share * kYear_s, 0.1);
 }
 
 }  // namespace

@@ -13,13 +13,13 @@
 namespace nines::test::detection_test {
 namespace {
 
-constexpr std::size_t kSamples = 20'000;
+constexpr std::size_t kSampleCount = 20'000;
 constexpr double kSignificanceLevel = 1e-4;  // probability of rejecting a correct distribution
 
 std::vector<double> draw_samples(const DistributionPtr& distribution, std::uint64_t seed) {
   std::mt19937_64 random(seed);
   std::vector<double> values;
-  for (std::size_t i = 0; i < kSamples; ++i) {
+  for (std::size_t i = 0; i < kSampleCount; ++i) {
     values.push_back(distribution->draw(std::uniform_real_distribution<>(1e-15, 1.0)(random)));
   }
   return values;
@@ -30,7 +30,7 @@ void expect_same_distribution(const DistributionPtr& distribution,
                               const std::string& label) {
   // The tolerance of 1e-9 absorbs rounding errors between samples that should be equal.
   EXPECT_LE(ks_distance(draw_samples(distribution, 7), reference_samples, 1e-9),
-            ks_critical(kSamples, reference_samples.size(), kSignificanceLevel))
+            ks_critical_value(kSampleCount, reference_samples.size(), kSignificanceLevel))
       << label;
 }
 
@@ -40,59 +40,59 @@ class HealthCheckSimulator {
   HealthCheckSimulator(const HealthCheck& check, std::uint64_t seed)
       : check_(check), random_(seed) {}
 
-  struct Delays {
+  struct MarkDownAndUpDelays {
     double down_s = -1.0;  ///< from the start of the fault until marked down; < 0: never
     double up_s = -1.0;    ///< from the end of the fault until marked up
   };
-  Delays simulate_fault(ObservedSign sign) {
+  MarkDownAndUpDelays simulate_fault(ObservedSymptom symptom) {
     const double cycle_s = check_.interval_s + check_.timeout_s;
     fault_start_s_ = uniform(40 * cycle_s, 50 * cycle_s);
     fault_end_s_ = fault_start_s_ + uniform(2000 * cycle_s, 2100 * cycle_s);
-    sign_ = sign;
+    symptom_ = symptom;
     double start_s = uniform(0.0, check_.interval_s);
     bool marked_up = true;
     int consecutive_checks = 0;
-    Delays delays;
+    MarkDownAndUpDelays delays;
     while (delays.up_s < 0.0) {
       const auto [passed, end_s] = run_check(start_s);
       consecutive_checks = passed == marked_up ? 0 : consecutive_checks + 1;
-      if (marked_up && consecutive_checks == check_.fall) {
+      if (marked_up && consecutive_checks == check_.failures_to_mark_down) {
         marked_up = false;
         consecutive_checks = 0;
         delays.down_s = end_s - fault_start_s_;
-      } else if (!marked_up && consecutive_checks == check_.rise) {
+      } else if (!marked_up && consecutive_checks == check_.successes_to_mark_up) {
         marked_up = true;
         delays.up_s = end_s - fault_end_s_;
       }
       if (end_s > fault_end_s_ + 100 * cycle_s) break;  // the fault was never detected
-      const double gap_s = consecutive_checks > 0 ? check_.fast_interval_s
+      const double gap_s = consecutive_checks > 0 ? check_.interval_while_transitioning_s
                            : marked_up            ? check_.interval_s
-                                                  : check_.down_interval_s;
-      start_s = std::max(end_s, (check_.paced_by_start ? start_s : end_s) + gap_s);
+                                                  : check_.interval_while_down_s;
+      start_s = std::max(end_s, (check_.interval_from_check_start ? start_s : end_s) + gap_s);
     }
     return delays;
   }
 
   /// Returns the time until a healthy server is wrongly marked down, and how long it stays so.
-  Delays simulate_false_alarm() {
+  MarkDownAndUpDelays simulate_false_alarm() {
     double at_s = uniform(0.0, check_.interval_s);
     bool marked_up = true;
     int consecutive_checks = 0;
-    Delays delays;
+    MarkDownAndUpDelays delays;
     while (true) {
       const bool passed = uniform(0.0, 1.0) >= check_.false_failure_probability;
       consecutive_checks = passed == marked_up ? 0 : consecutive_checks + 1;
-      if (marked_up && consecutive_checks == check_.fall) {
+      if (marked_up && consecutive_checks == check_.failures_to_mark_down) {
         marked_up = false;
         consecutive_checks = 0;
         delays.down_s = at_s;
-      } else if (!marked_up && consecutive_checks == check_.rise) {
+      } else if (!marked_up && consecutive_checks == check_.successes_to_mark_up) {
         delays.up_s = at_s - delays.down_s;
         return delays;
       }
-      at_s += consecutive_checks > 0 ? check_.fast_interval_s
+      at_s += consecutive_checks > 0 ? check_.interval_while_transitioning_s
               : marked_up            ? check_.interval_s
-                                     : check_.down_interval_s;
+                                     : check_.interval_while_down_s;
     }
   }
 
@@ -104,11 +104,11 @@ class HealthCheckSimulator {
   /// Returns whether a check that starts at `start_s` passes, and the time at which it ends.
   std::pair<bool, double> run_check(double start_s) const {
     if (is_healthy(start_s)) return {true, start_s};
-    if (sign_ == ObservedSign::refused) return {false, start_s};
-    if (sign_ == ObservedSign::hangs && check_.layer == 4) return {true, start_s};
-    const double end_s = start_s + check_.failed_check_duration_s(sign_);
+    if (symptom_ == ObservedSymptom::refused) return {false, start_s};
+    if (symptom_ == ObservedSymptom::hangs && check_.osi_layer == 4) return {true, start_s};
+    const double end_s = start_s + check_.failed_check_duration_s(symptom_);
     // A hung process that resumes answers the pending check. A silent host has dropped the packet.
-    if (sign_ == ObservedSign::hangs && fault_end_s_ < end_s) return {true, fault_end_s_};
+    if (symptom_ == ObservedSymptom::hangs && fault_end_s_ < end_s) return {true, fault_end_s_};
     return {false, end_s};
   }
 
@@ -116,7 +116,7 @@ class HealthCheckSimulator {
   std::mt19937_64 random_;
   double fault_start_s_ = 0.0;
   double fault_end_s_ = 0.0;
-  ObservedSign sign_ = ObservedSign::refused;
+  ObservedSymptom symptom_ = ObservedSymptom::refused;
 };
 
 struct HealthCheckCase {
@@ -129,63 +129,65 @@ std::vector<HealthCheckCase> health_check_cases() {
   HealthCheck haproxy;  // `HealthCheck` has HAProxy's defaults
   cases.push_back({"HAProxy", haproxy});
   HealthCheck fast = haproxy;
-  fast.fast_interval_s = 0.5;
-  fast.down_interval_s = 5.0;
+  fast.interval_while_transitioning_s = 0.5;
+  fast.interval_while_down_s = 5.0;
   fast.timeout_s = 1.0;
-  fast.rise = 3;
+  fast.successes_to_mark_up = 3;
   cases.push_back({"HAProxy with fastinter, downinter and a time-out", fast});
   HealthCheck kubernetes;
   kubernetes.connect_timeout_s = 1.0;
-  kubernetes.interval_s = kubernetes.fast_interval_s = kubernetes.down_interval_s = 10.0;
+  kubernetes.interval_s = kubernetes.interval_while_transitioning_s =
+      kubernetes.interval_while_down_s = 10.0;
   kubernetes.timeout_s = 1.0;
-  kubernetes.rise = 1;
-  kubernetes.paced_by_start = true;
+  kubernetes.successes_to_mark_up = 1;
+  kubernetes.interval_from_check_start = true;
   cases.push_back({"Kubernetes", kubernetes});
   HealthCheck single_check;
-  single_check.fall = 1;
-  single_check.rise = 1;
+  single_check.failures_to_mark_down = 1;
+  single_check.successes_to_mark_up = 1;
   cases.push_back({"one check", single_check});
   return cases;
 }
 
 TEST(HealthCheckDelay, MatchesACheckByCheckSimulation) {
   for (const HealthCheckCase& c : health_check_cases()) {
-    for (const ObservedSign sign :
-         {ObservedSign::refused, ObservedSign::hangs, ObservedSign::silent}) {
+    for (const ObservedSymptom symptom :
+         {ObservedSymptom::refused, ObservedSymptom::hangs, ObservedSymptom::silent}) {
       HealthCheckSimulator checker(c.check, 11);
       std::vector<double> mark_down_delays_s;
       std::vector<double> mark_up_delays_s;
-      for (std::size_t i = 0; i < kSamples; ++i) {
-        const HealthCheckSimulator::Delays delays = checker.simulate_fault(sign);
+      for (std::size_t i = 0; i < kSampleCount; ++i) {
+        const HealthCheckSimulator::MarkDownAndUpDelays delays = checker.simulate_fault(symptom);
         mark_down_delays_s.push_back(delays.down_s);
         mark_up_delays_s.push_back(delays.up_s);
       }
-      const std::string label = fmt::format("{}, looks {}", c.name, static_cast<int>(sign));
-      expect_same_distribution(c.check.detection_delay(sign), mark_down_delays_s, label + ": down");
-      expect_same_distribution(c.check.recovery_delay(sign), mark_up_delays_s, label + ": up");
+      const std::string label = fmt::format("{}, looks {}", c.name, static_cast<int>(symptom));
+      expect_same_distribution(c.check.detection_delay(symptom), mark_down_delays_s,
+                               label + ": down");
+      expect_same_distribution(c.check.mark_up_delay(symptom), mark_up_delays_s, label + ": up");
     }
   }
 }
 
 TEST(HealthCheckDelay, Layer4CheckNeverDetectsAHang) {
   HealthCheck check;
-  check.layer = 4;
-  EXPECT_EQ(check.detection_delay(ObservedSign::hangs), nullptr);
+  check.osi_layer = 4;
+  EXPECT_EQ(check.detection_delay(ObservedSymptom::hangs), nullptr);
   HealthCheckSimulator checker(check, 3);
-  EXPECT_LT(checker.simulate_fault(ObservedSign::hangs).down_s, 0.0);
-  EXPECT_GT(checker.simulate_fault(ObservedSign::silent).down_s, 0.0);
+  EXPECT_LT(checker.simulate_fault(ObservedSymptom::hangs).down_s, 0.0);
+  EXPECT_GT(checker.simulate_fault(ObservedSymptom::silent).down_s, 0.0);
 }
 
 TEST(HealthCheckDelay, FalseAlarmTimesMatchACheckByCheckSimulation) {
   HealthCheck check;
   check.false_failure_probability = 0.12;
-  check.down_interval_s = 3.0;
-  check.fast_interval_s = 2.0;
+  check.interval_while_down_s = 3.0;
+  check.interval_while_transitioning_s = 2.0;
   HealthCheckSimulator checker(check, 5);
   std::vector<double> times_to_alarm_s;
   std::vector<double> alarm_durations_s;
-  for (std::size_t i = 0; i < kSamples; ++i) {
-    const HealthCheckSimulator::Delays delays = checker.simulate_false_alarm();
+  for (std::size_t i = 0; i < kSampleCount; ++i) {
+    const HealthCheckSimulator::MarkDownAndUpDelays delays = checker.simulate_false_alarm();
     times_to_alarm_s.push_back(delays.down_s);
     alarm_durations_s.push_back(delays.up_s);
   }
@@ -205,28 +207,30 @@ TEST(VrrpDelay, MatchesASimulationOfIndividualAdvertisements) {
       Vrrp vrrp;
       vrrp.version = version;
       vrrp.advertisement_interval_s = advertisement_s;
-      vrrp.script_interval_s = 2.0;
-      vrrp.script_fall = 3;
+      vrrp.track_script_interval_s = 2.0;
+      vrrp.track_script_failure_limit = 3;
       const double priority = 100.0;
       std::vector<double> master_loss_delays_s;
       std::vector<double> script_delays_s;
-      for (std::size_t i = 0; i < kSamples; ++i) {
+      for (std::size_t i = 0; i < kSampleCount; ++i) {
         const double failure_time_s = uniform(20 * advertisement_s, 30 * advertisement_s);
-        double master_down_s = vrrp.master_down_s(priority);  // expiry of the backup's timer
+        double master_down_s =
+            vrrp.master_down_interval_s(priority);  // expiry of the backup's timer
         for (double t = uniform(0.0, advertisement_s); t < failure_time_s; t += advertisement_s) {
-          master_down_s = t + vrrp.master_down_s(priority);  // each advertisement resets the timer
+          master_down_s =
+              t + vrrp.master_down_interval_s(priority);  // each advertisement resets the timer
         }
         master_loss_delays_s.push_back(master_down_s - failure_time_s);
         // The tracked script fails on every run after the fault. After `script_fall` failures the
         // master advertises priority 0, and the backup waits only for its skew time.
         int failed_script_runs = 0;
-        double t = uniform(0.0, vrrp.script_interval_s);
+        double t = uniform(0.0, vrrp.track_script_interval_s);
         const double script_failure_time_s = uniform(20.0, 30.0);
-        while (failed_script_runs < vrrp.script_fall) {
-          t += vrrp.script_interval_s;
+        while (failed_script_runs < vrrp.track_script_failure_limit) {
+          t += vrrp.track_script_interval_s;
           if (t >= script_failure_time_s) ++failed_script_runs;
         }
-        script_delays_s.push_back(t + vrrp.skew_s(priority) - script_failure_time_s);
+        script_delays_s.push_back(t + vrrp.skew_time_s(priority) - script_failure_time_s);
       }
       const std::string label = fmt::format("version {}, {} s", version, advertisement_s);
       expect_same_distribution(vrrp.detection_delay(priority), master_loss_delays_s, label);
@@ -243,24 +247,24 @@ TEST(HeartbeatDelay, MatchesASimulationOfIndividualHeartbeats) {
       "groups: {g: {policy: active_standby, members: n-*, detection: {heartbeat: {interval: 2s, "
       "misses: 5}}}}\n"
       "services: {s: {from: users, through: g}}\n");
-  const Detection detection = detection_of(topology.groups.front().settings, 2);
+  const DetectionConfig detection = detection_of(topology.groups.front().settings, 2);
   std::mt19937_64 random(17);
   const auto uniform = [&](double low, double high) {
     return std::uniform_real_distribution<>(low, high)(random);
   };
   std::vector<double> detection_delays_s;
-  for (std::size_t i = 0; i < kSamples; ++i) {
+  for (std::size_t i = 0; i < kSampleCount; ++i) {
     const double failure_time_s = uniform(40.0, 60.0);
     double last_heartbeat_s = 0.0;
     for (double t = uniform(0.0, 2.0); t < failure_time_s; t += 2.0) last_heartbeat_s = t;
     detection_delays_s.push_back(last_heartbeat_s + 5 * 2.0 - failure_time_s);
   }
-  expect_same_distribution(detection.detection_delay(1, ObservedSign::silent), detection_delays_s,
-                           "heartbeat");
+  expect_same_distribution(detection.detection_delay(1, ObservedSymptom::silent),
+                           detection_delays_s, "heartbeat");
 }
 
-Detection detection_from_yaml(const std::string& policy, const std::string& detection,
-                              int members) {
+DetectionConfig detection_from_yaml(const std::string& policy, const std::string& detection,
+                                    int members) {
   const Topology topology = topology_from_yaml(
       fmt::format("nines: 1\ncomponents:\n  users: {{kind: client}}\n"
                   "  n-[1..{}]: {{kind: node, failures: {{f: {{mttf: 90d, mttr: 4h}}}}}}\n"
@@ -274,19 +278,19 @@ Detection detection_from_yaml(const std::string& policy, const std::string& dete
 /// survivor formed its own cluster after 6.58, 6.19, 6.43, 6.05 and 6.20 s.
 TEST(Corosync, DetectionTakesTheTokenTimeoutPlusTheConsensusTimeout) {
   const DistributionPtr distribution = detection_from_yaml("active_standby", "heartbeat", 2)
-                                           .detection_delay(1, ObservedSign::silent);
+                                           .detection_delay(1, ObservedSymptom::silent);
   EXPECT_NEAR(distribution->mean(), 6.29, 0.1);
   EXPECT_LE(distribution->quantile(0.01), 6.12);
   EXPECT_GE(distribution->quantile(0.99), 6.58);
   // corosync.conf(5): the token timeout grows by 650 ms for each node beyond two, and the consensus
   // timeout is 1.2 times the token timeout.
   EXPECT_NEAR(detection_from_yaml("active_standby", "heartbeat", 4)
-                  .detection_delay(1, ObservedSign::silent)
+                  .detection_delay(1, ObservedSymptom::silent)
                   ->quantile(1),
               2.2 * 4.3, 1e-9);
   // An explicit `interval` turns off the Corosync defaults: detection takes at most 3 * 1 s.
   EXPECT_NEAR(detection_from_yaml("active_standby", "{heartbeat: {interval: 1s}}", 2)
-                  .detection_delay(1, ObservedSign::silent)
+                  .detection_delay(1, ObservedSymptom::silent)
                   ->quantile(1),
               3.0, 1e-9);
 }
@@ -296,19 +300,20 @@ TEST(Corosync, DetectionTakesTheTokenTimeoutPlusTheConsensusTimeout) {
 /// * 10 s, plus 5 s on average until the first attempt.
 TEST(HealthCheckDelay, IncludesTheConnectTimeoutForASilentHost) {
   for (const char* layer : {"4", "7"}) {
-    const Detection detection = detection_from_yaml(
+    const DetectionConfig detection = detection_from_yaml(
         "active_standby",
         fmt::format("{{health_check: {{interval: 10s, timeout: 63s, fall: 7, layer: {}}}}}", layer),
         2);
-    EXPECT_NEAR(detection.detection_delay(0, ObservedSign::silent)->mean(), 506.0, 1e-9) << layer;
+    EXPECT_NEAR(detection.detection_delay(0, ObservedSymptom::silent)->mean(), 506.0, 1e-9)
+        << layer;
   }
   // `connect_timeout` applies to a silent host, while `timeout` still applies to a hung process.
-  const Detection with_connect_timeout = detection_from_yaml(
+  const DetectionConfig with_connect_timeout = detection_from_yaml(
       "active_active",
       "{health_check: {interval: 10s, fast_interval: 1s, timeout: 4s, connect_timeout: 2s}}", 2);
-  EXPECT_NEAR(with_connect_timeout.detection_delay(0, ObservedSign::silent)->mean(),
+  EXPECT_NEAR(with_connect_timeout.detection_delay(0, ObservedSymptom::silent)->mean(),
               5 + 2 * 1 + 3 * 2, 1e-9);
-  EXPECT_NEAR(with_connect_timeout.detection_delay(0, ObservedSign::hangs)->mean(),
+  EXPECT_NEAR(with_connect_timeout.detection_delay(0, ObservedSymptom::hangs)->mean(),
               5 + 2 * 1 + 3 * 4, 1e-9);
 }
 
@@ -316,21 +321,22 @@ TEST(HealthCheckDelay, IncludesTheConnectTimeoutForASilentHost) {
 /// is marked down after 2.21 s on average with `timeout check 100ms`, and after 2.19 s without.
 TEST(Haproxy, ShortCheckTimeoutDoesNotShortenTheConnectTimeout) {
   for (const char* timeout : {"", ", timeout: 100ms, connect_timeout: 400ms"}) {
-    const Detection detection = detection_from_yaml(
+    const DetectionConfig detection = detection_from_yaml(
         "active_active", fmt::format("{{health_check: {{interval: 400ms{}}}}}", timeout), 2);
-    EXPECT_NEAR(detection.detection_delay(0, ObservedSign::silent)->mean(), 2.2, 0.02) << timeout;
+    EXPECT_NEAR(detection.detection_delay(0, ObservedSymptom::silent)->mean(), 2.2, 0.02)
+        << timeout;
   }
 }
 
 TEST(Kubernetes, DetectsHostLossAndProcessExitWithoutProbes) {
-  const Detection detection = detection_from_yaml(
+  const DetectionConfig detection = detection_from_yaml(
       "active_active",
       "{health_check: {interval: 10s, timeout: 1s, rise: 1, paced: start, process_ends: 1s, "
       "host_is_lost: uniform(40s 45s)}}",
       3);
-  EXPECT_EQ(detection.detection_delay(0, ObservedSign::refused)->mean(), 1.0);
-  EXPECT_EQ(detection.detection_delay(0, ObservedSign::silent)->mean(), 42.5);
-  EXPECT_NEAR(detection.detection_delay(0, ObservedSign::hangs)->mean(), 26.0, 1e-9);
+  EXPECT_EQ(detection.detection_delay(0, ObservedSymptom::refused)->mean(), 1.0);
+  EXPECT_EQ(detection.detection_delay(0, ObservedSymptom::silent)->mean(), 42.5);
+  EXPECT_NEAR(detection.detection_delay(0, ObservedSymptom::hangs)->mean(), 26.0, 1e-9);
 }
 
 TEST(PassiveDetectionDelay, MatchesASimulationOfPoissonRequests) {
@@ -338,13 +344,13 @@ TEST(PassiveDetectionDelay, MatchesASimulationOfPoissonRequests) {
   for (const int error_limit : {1, 10}) {
     std::exponential_distribution<> interarrival_time(30.0);
     std::vector<double> detection_delays_s;
-    for (std::size_t i = 0; i < kSamples; ++i) {
+    for (std::size_t i = 0; i < kSampleCount; ++i) {
       double t = 0.0;
       for (int k = 0; k < error_limit; ++k) t += interarrival_time(random);
       detection_delays_s.push_back(t + 5.0);  // a request fails after the 5 s connect timeout
     }
-    expect_same_distribution(time_to_error_limit(error_limit, 30.0, 5.0), detection_delays_s,
-                             fmt::format("{} errors", error_limit));
+    expect_same_distribution(failed_request_detection_delay(error_limit, 30.0, 5.0),
+                             detection_delays_s, fmt::format("{} errors", error_limit));
   }
 }
 
@@ -371,8 +377,8 @@ TEST(PassiveDetectionDelay, DependsOnTheRequestRateOfTheFailedMember) {
 
 /// Returns the mean number of failed requests in a one-hour run of the topology `text`.
 Estimate failed_requests_per_hour(const std::string& text) {
-  return per_run(*run_topology(text, fixed_runs(kHour_s, 5000)).service().failed_requests_per_year,
-                 kHour_s);
+  return rescale_to_one_run(
+      *run_topology(text, fixed_runs(kHour_s, 5000)).service().failed_requests_per_year, kHour_s);
 }
 
 /// A refused request is redispatched, but error responses reach the client until they are detected.
@@ -410,7 +416,7 @@ TEST(FailureEffect, ErrorResponsesAreNotRetried) {
 
 /// A request that a member refuses or does not answer is retried on that member, as in HAProxy
 /// without `redispatch`, or when no other member is eligible.
-TEST(Retries, OnTheSameMemberHideAShortOutage) {
+TEST(Retries, RetryingTheSameMemberHidesAShortOutage) {
   const auto failed_requests = [](const std::string& group, const char* effect,
                                   const char* duration) {
     return failed_requests_per_hour(
@@ -505,7 +511,7 @@ TEST(HealthCheck, NextCheckRunsAFullIntervalAfterAFailedOne) {
 
 /// A host is silent for 1.9 s, and its process then takes 1.9 s to restart. Neither phase alone is
 /// long enough to miss three heartbeats or fail two checks, but together they trigger a failover.
-TEST(Detection, KeepsItsProgressWhenTheFailureSymptomChanges) {
+TEST(Detection, DetectionKeepsItsProgressWhenTheSymptomChanges) {
   for (const char* group_keys :
        {"policy: active_standby, detection: {heartbeat: {interval: 1s, misses: 3}}",
         "policy: active_standby, detection: {health_check: {interval: 1s, timeout: "

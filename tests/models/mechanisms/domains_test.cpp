@@ -10,20 +10,20 @@ namespace {
 
 struct Event {
   double t_s;
-  std::string slot_name;
+  std::string source_name;
   bool operator==(const Event&) const = default;
 };
 
 struct EventLog final : EventObserver {
   const Model* model = nullptr;
   std::vector<Event> entries;
-  void on_event(double t_s, SlotId slot, const StateView&) override {
-    entries.push_back({t_s, model->slot_name(slot)});
+  void on_event(double t_s, EventSourceId slot, const StateView&) override {
+    entries.push_back({t_s, model->event_source_name(slot)});
   }
-  std::vector<Event> with_prefix(const std::string& prefix) const {
+  std::vector<Event> events_with_name_prefix(const std::string& prefix) const {
     std::vector<Event> matching;
     std::copy_if(entries.begin(), entries.end(), std::back_inserter(matching),
-                 [&](const Event& event) { return event.slot_name.starts_with(prefix); });
+                 [&](const Event& event) { return event.source_name.starts_with(prefix); });
     return matching;
   }
 };
@@ -54,10 +54,11 @@ TEST(DomainOutage, DoesNotShiftTheFailureTimesOfMembers) {
   // the time or never.
   const EventLog unreliable_rack = record_events(rack_yaml("mttf: 1d, mttr: 1d"), 5);
   const EventLog reliable_rack = record_events(rack_yaml("time_to_failure: never, mttr: 1d"), 5);
-  EXPECT_GT(unreliable_rack.with_prefix("domain:rack").size(), 1000u);
-  EXPECT_TRUE(reliable_rack.with_prefix("domain:rack").empty());
-  EXPECT_GT(unreliable_rack.with_prefix("n-").size(), 400u);
-  EXPECT_EQ(unreliable_rack.with_prefix("n-"), reliable_rack.with_prefix("n-"));
+  EXPECT_GT(unreliable_rack.events_with_name_prefix("domain:rack").size(), 1000u);
+  EXPECT_TRUE(reliable_rack.events_with_name_prefix("domain:rack").empty());
+  EXPECT_GT(unreliable_rack.events_with_name_prefix("n-").size(), 400u);
+  EXPECT_EQ(unreliable_rack.events_with_name_prefix("n-"),
+            reliable_rack.events_with_name_prefix("n-"));
 }
 
 TEST(DomainOutage, IsIndependentOfMemberFailures) {
@@ -69,7 +70,7 @@ TEST(DomainOutage, IsIndependentOfMemberFailures) {
       "  n: {kind: node, domain: rack, failures: {f: {mttf: 9d, mttr: 1d}}}\n"
       "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: users, through: "
       "g}}\n";
-  const SimulatedTopology result = run_topology(text, steady_runs(20'000));
+  const SimulatedTopology result = run_topology(text, one_year_steady_state_campaign(20'000));
   EXPECT_TRUE(result.outcome.warm_up.starts_in_equilibrium);
   expect_agrees(result.service().availability, 30.0 / 33 * 40 / 44 * 0.9, "availability", true);
 }
@@ -84,11 +85,11 @@ TEST(DomainOutage, RestartsTheMembersWhenItEnds) {
       "time_to_repair: 9h}}}\ngroups: {g: {policy: active_active, members: n}}\n"
       "services: {s: {from: users, through: g}}\n",
       155 * kHour_s / kYear_s);
-  const std::vector<Event> node_events = events.with_prefix("n");
+  const std::vector<Event> node_events = events.events_with_name_prefix("n");
   ASSERT_EQ(node_events.size(), 2U);
-  EXPECT_EQ(node_events[0].slot_name, "n#restart");
+  EXPECT_EQ(node_events[0].source_name, "n#restart");
   EXPECT_NEAR(node_events[0].t_s, 110.5 * kHour_s, 1e-6);
-  EXPECT_EQ(node_events[1].slot_name, "n/f");
+  EXPECT_EQ(node_events[1].source_name, "n/f");
   EXPECT_NEAR(node_events[1].t_s, 150.5 * kHour_s, 1e-6);
 }
 
@@ -99,7 +100,7 @@ TEST(DomainOutage, OfADualFeedRackRequiresBothFeedsToFail) {
       "components:\n  users: {kind: client}\n  n: {kind: node, domain: rack}\n"
       "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: users, through: "
       "g}}\n";
-  const SimulatedTopology result = run_topology(text, steady_runs(20'000));
+  const SimulatedTopology result = run_topology(text, one_year_steady_state_campaign(20'000));
   expect_agrees(result.service().unavailability, 0.01, "both feeds down");
   // The cut set of the outage contains both feeds, not only the one that failed last.
   ASSERT_FALSE(result.service().downtime_by_cut_set.empty());
@@ -119,17 +120,18 @@ TEST(CommonCauseFailure, HitsEachMemberIndependentlyWithTheGivenProbability) {
       "g}}\n";
   const EventLog events = record_events(text, 10, 40);
   const double shocks = 365.0 * 40;
-  const std::vector<Event> repairs = events.with_prefix("n-");  // one per hit, 1 h after the shock
+  const std::vector<Event> repairs =
+      events.events_with_name_prefix("n-");  // one per hit, 1 h after the shock
   const auto hits = static_cast<double>(repairs.size());
   EXPECT_NEAR(hits / shocks, 3.0, 5.0 * std::sqrt(2.1 / shocks));
   // Hits are independent: a given node is hit by 30 % of the shocks, and a given pair by 9 %.
-  const std::vector<Event> repairs_of_first_node = events.with_prefix("n-1/");
+  const std::vector<Event> repairs_of_first_node = events.events_with_name_prefix("n-1/");
   EXPECT_NEAR(static_cast<double>(repairs_of_first_node.size()) / shocks, 0.3,
               5.0 * std::sqrt(0.21 / shocks));
   int joint_hits = 0;
   for (std::size_t i = 0; i + 1 < repairs.size(); ++i) {
     // The repairs that follow one shock are adjacent in the log, in order of node name.
-    if (repairs[i].slot_name == "n-1/hit" && repairs[i + 1].slot_name == "n-2/hit" &&
+    if (repairs[i].source_name == "n-1/hit" && repairs[i + 1].source_name == "n-2/hit" &&
         repairs[i].t_s == repairs[i + 1].t_s) {
       ++joint_hits;
     }
@@ -149,9 +151,11 @@ TEST(CommonCauseFailure, AddingMembersDoesNotChangeTheEventsOfExistingOnes) {
   };
   const EventLog two_members = record_events(yaml_with(2), 10);
   const EventLog nine_members = record_events(yaml_with(9), 10);
-  EXPECT_GT(two_members.with_prefix("n-1").size(), 100u);
-  EXPECT_EQ(two_members.with_prefix("n-1"), nine_members.with_prefix("n-1"));
-  EXPECT_EQ(two_members.with_prefix("n-2"), nine_members.with_prefix("n-2"));
+  EXPECT_GT(two_members.events_with_name_prefix("n-1").size(), 100u);
+  EXPECT_EQ(two_members.events_with_name_prefix("n-1"),
+            nine_members.events_with_name_prefix("n-1"));
+  EXPECT_EQ(two_members.events_with_name_prefix("n-2"),
+            nine_members.events_with_name_prefix("n-2"));
 }
 
 TEST(DomainSpread, AssignsComponentsToDomainsRoundRobin) {
@@ -164,9 +168,9 @@ TEST(DomainSpread, AssignsComponentsToDomainsRoundRobin) {
   std::vector<std::string> zones;
   for (const TopologyComponent& component : topology.components) {
     if (!component.name.starts_with("n-")) continue;
-    ASSERT_EQ(component.domains.size(), 2u);
-    EXPECT_EQ(topology.components[component.domains[0]].name, "domain:power");
-    zones.push_back(topology.components[component.domains[1]].name.substr(7));
+    ASSERT_EQ(component.failure_domains.size(), 2u);
+    EXPECT_EQ(topology.components[component.failure_domains[0]].name, "domain:power");
+    zones.push_back(topology.components[component.failure_domains[1]].name.substr(7));
   }
   EXPECT_EQ(zones, (std::vector<std::string>{"zone-1", "zone-2", "zone-3", "zone-1", "zone-2"}));
   // The selector `domain:zone-1` matches every component in that domain.

@@ -7,10 +7,10 @@ namespace {
 
 /// Simulates a database pair with 200 writes/s whose primary loses its data at 100 s and restarts
 /// `outage_s` later. The default `detection` takes 19 to 20 s.
-ReplicaRun run_with_wiped_primary(
+ReplicationRunResult run_with_wiped_primary(
     double outage_s, const std::string& replication,
     const std::string& detection = "heartbeat: {interval: 1s, misses: 20}") {
-  return replica_run(fmt::format(
+  return simulate_replica_run(fmt::format(
       "nines: 1\ncomponents:\n  users: {{kind: client}}\n"
       "  db-[1..2]: {{kind: node, failures: {{disk: {{time_to_failure: never, time_to_repair: 1h, "
       "destroys_data: true}}}}}}\n"
@@ -18,7 +18,7 @@ ReplicaRun run_with_wiped_primary(
       "{{{}}}, takeover: 1s, backup: {{every: 1d, restore: 60s}}}}\n"
       "services: {{s: {{from: users, through: db, workload: {{writes: 200/s}}}}}}\n"
       "faults:\n{}",
-      replication, detection, fault("db-1", 100, outage_s, ", mode: disk")));
+      replication, detection, scripted_fault_yaml("db-1", 100, outage_s, ", mode: disk")));
 }
 
 /// Redis documentation, "Replication": a master without persistence that restarts automatically
@@ -26,31 +26,33 @@ ReplicaRun run_with_wiped_primary(
 TEST(EmptyPrimary, WipesItsReplicasIfItReturnsBeforeDetection) {
   for (const char* detection : {"heartbeat: {interval: 1s, misses: 20}", "delay: {down: 20s}",
                                 "health_check: {interval: 10s, timeout: 1s, fall: 3}"}) {
-    const ReplicaRun run = run_with_wiped_primary(14, "lag: 10ms", detection);
-    EXPECT_EQ(run.data_losses, 1);
-    ASSERT_EQ(run.amounts.size(), 1U);
-    EXPECT_NEAR(run.amounts[0], 200.0 * 100.0, 1e-6);
+    const ReplicationRunResult run = run_with_wiped_primary(14, "lag: 10ms", detection);
+    EXPECT_EQ(run.total_data_loss_count, 1);
+    ASSERT_EQ(run.writes_per_loss.size(), 1U);
+    EXPECT_NEAR(run.writes_per_loss[0], 200.0 * 100.0, 1e-6);
     EXPECT_NEAR(run.down_s, 14.0 + 60.0, 1e-9);  // outage plus restore from backup
   }
 }
 
 TEST(EmptyPrimary, IsReplacedIfItsFailureIsDetectedFirst) {
-  const ReplicaRun run = run_with_wiped_primary(30, "lag: 10ms");
-  EXPECT_EQ(run.data_losses, 0);
-  ASSERT_EQ(run.amounts.size(), 1U);
-  EXPECT_NEAR(run.amounts[0], 2.0, 1e-6);
+  const ReplicationRunResult run = run_with_wiped_primary(30, "lag: 10ms");
+  EXPECT_EQ(run.total_data_loss_count, 0);
+  ASSERT_EQ(run.writes_per_loss.size(), 1U);
+  EXPECT_NEAR(run.writes_per_loss[0], 2.0, 1e-6);
   EXPECT_NEAR(run.down_s, 20.5, 0.5);
 }
 
 /// PostgreSQL does not start without its data, and synchronous replicas keep acknowledged writes.
-TEST(EmptyPrimary, IsReplacedIfConfiguredOrReplicationIsSynchronous) {
-  const ReplicaRun postgres = run_with_wiped_primary(14, "lag: 10ms, empty_primary: replaced");
-  EXPECT_EQ(postgres.data_losses, 0);
-  EXPECT_NEAR(postgres.amounts.at(0), 2.0, 1e-6);
+TEST(EmptyPrimary, FailsOverIfSoConfiguredOrReplicationIsSynchronous) {
+  const ReplicationRunResult postgres =
+      run_with_wiped_primary(14, "lag: 10ms, empty_primary: replaced");
+  EXPECT_EQ(postgres.total_data_loss_count, 0);
+  EXPECT_NEAR(postgres.writes_per_loss.at(0), 2.0, 1e-6);
   EXPECT_NEAR(postgres.down_s, 20.5, 0.5);
-  const ReplicaRun synchronous = run_with_wiped_primary(14, "mode: synchronous, degrade_after: 0s");
-  EXPECT_EQ(synchronous.data_losses, 0);
-  EXPECT_TRUE(synchronous.amounts.empty());
+  const ReplicationRunResult synchronous =
+      run_with_wiped_primary(14, "mode: synchronous, degrade_after: 0s");
+  EXPECT_EQ(synchronous.total_data_loss_count, 0);
+  EXPECT_TRUE(synchronous.writes_per_loss.empty());
 }
 
 /// A disk repair takes hours, so by default the primary is not assumed to return before detection.
@@ -76,22 +78,22 @@ TEST(EmptyPrimary, IsReplacedByDefaultIfRepairsAreSlow) {
 TEST(EmptyPrimary, IsReplacedInAShardedGroup) {
   for (const char* replication_keys :
        {"mode: semi_synchronous", "lag: 10ms, empty_primary: replaced"}) {
-    const ReplicaRun run = replica_run(fmt::format(
+    const ReplicationRunResult run = simulate_replica_run(fmt::format(
         "nines: 1\ncomponents:\n  users: {{kind: client}}\n  r-[1..6]: {{kind: node, failures: "
         "{{disk: {{time_to_failure: never, time_to_repair: 1h, destroys_data: true}}}}}}\n"
         "groups:\n  g: {{policy: primary_replica, members: r-*, shards: 3, copies: 2, voters: "
         "primaries, replication: {{{}}}, detection: {{heartbeat: {{interval: 1s, misses: 20}}}}, "
         "takeover: 1s, backup: {{every: 1d, restore: 60s}}}}\n"
         "services: {{s: {{from: users, through: g, workload: {{writes: 30/s}}}}}}\nfaults:\n{}",
-        replication_keys, fault("r-1", 100, 5, ", mode: disk")));
-    EXPECT_EQ(run.data_losses, 0) << replication_keys;
+        replication_keys, scripted_fault_yaml("r-1", 100, 5, ", mode: disk")));
+    EXPECT_EQ(run.total_data_loss_count, 0) << replication_keys;
     EXPECT_NEAR(run.down_s, 20.5, 0.5) << replication_keys;
   }
 }
 
 /// A quorum group elects only a leader whose log is complete.
 TEST(EmptyPrimary, CausesNoDataLossInAQuorumGroup) {
-  const ReplicaRun run = replica_run(
+  const ReplicationRunResult run = simulate_replica_run(
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  n-[1..3]: {kind: node, failures: {disk: {time_to_failure: never, time_to_repair: 1h, "
       "destroys_data: true}}}\n"
@@ -99,9 +101,9 @@ TEST(EmptyPrimary, CausesNoDataLossInAQuorumGroup) {
       "1h}\n"
       "services: {s: {from: users, through: g, workload: {writes: 200/s}}}\n"
       "faults:\n" +
-      fault("n-1", 100, 5, ", mode: disk"));
-  EXPECT_EQ(run.data_losses, 0);
-  EXPECT_TRUE(run.amounts.empty());
+      scripted_fault_yaml("n-1", 100, 5, ", mode: disk"));
+  EXPECT_EQ(run.total_data_loss_count, 0);
+  EXPECT_TRUE(run.writes_per_loss.empty());
   EXPECT_NEAR(run.down_s, 12.0, 1e-9);
 }
 

@@ -18,7 +18,7 @@ std::string ten_pods_yaml(const std::string& victims, int min_healthy) {
          victims + ", for: 1h}}\n";
 }
 
-double group_measure(const SimulatedTopology& result, const std::string& key) {
+double first_group_measure_value(const SimulatedTopology& result, const std::string& key) {
   for (const MeasureEstimate& entry : result.estimates.groups[0].extra_measures) {
     if (entry.measure->key == key) return entry.estimate.value;
   }
@@ -31,22 +31,22 @@ double group_measure(const SimulatedTopology& result, const std::string& key) {
 TEST(ChaosExperiment, KillsAsManyPodsAsChaosMesh) {
   const Campaign campaign = fixed_runs(1000 * kDay_s, 640);
   const SimulatedTopology needs_all = run_topology(ten_pods_yaml("up to 50 %", 10), campaign);
-  EXPECT_NEAR(group_measure(needs_all, "victims_per_year") /
-                  group_measure(needs_all, "experiments_per_year"),
+  EXPECT_NEAR(first_group_measure_value(needs_all, "victims_per_year") /
+                  first_group_measure_value(needs_all, "experiments_per_year"),
               150.0 / 51.0, 0.01);
   // If all ten pods are needed, any victim causes an outage. If six are, it takes five victims.
-  EXPECT_NEAR(group_measure(needs_all, "experiments_failed_per_year") /
-                  group_measure(needs_all, "experiments_per_year"),
+  EXPECT_NEAR(first_group_measure_value(needs_all, "experiments_failed_per_year") /
+                  first_group_measure_value(needs_all, "experiments_per_year"),
               50.0 / 51.0, 0.004);
   const SimulatedTopology needs_six = run_topology(ten_pods_yaml("up to 50 %", 6), campaign);
-  EXPECT_NEAR(group_measure(needs_six, "experiments_failed_per_year") /
-                  group_measure(needs_six, "experiments_per_year"),
+  EXPECT_NEAR(first_group_measure_value(needs_six, "experiments_failed_per_year") /
+                  first_group_measure_value(needs_six, "experiments_per_year"),
               10.0 / 51.0, 0.004);
   // A fixed percentage is also rounded up: 1 % of ten pods is one pod.
   const SimulatedTopology one_victim = run_topology(ten_pods_yaml("1 %", 9), campaign);
-  EXPECT_DOUBLE_EQ(group_measure(one_victim, "victims_per_year"),
-                   group_measure(one_victim, "experiments_per_year"));
-  EXPECT_EQ(group_measure(one_victim, "experiments_failed_per_year"), 0.0);
+  EXPECT_DOUBLE_EQ(first_group_measure_value(one_victim, "victims_per_year"),
+                   first_group_measure_value(one_victim, "experiments_per_year"));
+  EXPECT_EQ(first_group_measure_value(one_victim, "experiments_failed_per_year"), 0.0);
   EXPECT_EQ(one_victim.estimates.objectives.front().met_probability.value, 1.0);
 }
 
@@ -67,7 +67,7 @@ TEST(ChaosExperiment, ExactSolutionMatchesTheClosedForm) {
 /// The recovery plan breaks silently 0.98 times a year and is tested every eight months, so it is
 /// broken in 27 % of disasters (Symantec, Disaster Recovery Research, 2007: 48 % of tests fail).
 /// The standby site is then unusable until the plan is fixed.
-TEST(DisasterRecovery, PlanFailureProbabilityFollowsFromTheDrillInterval) {
+TEST(DisasterRecovery, ProbabilityOfABrokenRecoveryPlanFollowsFromTheDrillInterval) {
   const std::string text = R"(
 nines: 1
 components:
@@ -124,7 +124,7 @@ services: {s: {from: users, through: db, workload: {writes: 1/s}}}
                 "age of the newest backup");
 }
 
-double downtime_per_run_min(const SimulatedTopology& result, double horizon_s) {
+double downtime_minutes_per_run(const SimulatedTopology& result, double horizon_s) {
   return result.service().downtime_per_year_s.value / (kYear_s / horizon_s) / 60.0;
 }
 
@@ -184,7 +184,7 @@ TEST(PublishedOutage, SilentPagerAtBuildkite) {
         "or_after: 219min}}}}\ngroups: {g: {policy: active_active, members: db}}\nservices: {s: "
         "{from: users, through: g}}\nfaults: [{at: 1h, component: db, mode: full}" +
         pager_fault + "]\n";
-    return downtime_per_run_min(run_topology(text, fixed_runs(kDay_s, 64)), kDay_s);
+    return downtime_minutes_per_run(run_topology(text, fixed_runs(kDay_s, 64)), kDay_s);
   };
   EXPECT_NEAR(downtime_min(", {at: 1min, component: pager, for: 2d}"), 349, 1e-6);
   EXPECT_NEAR(downtime_min(""), 130, 1e-6);
@@ -201,7 +201,7 @@ TEST(PublishedOutage, ExpiredCertificateAtDfds) {
         "services: {s: {from: users, through: web}}\nfaults: [{at: 90d, component: certificate, "
         "for: sum(" +
         step_durations + ")}]\n";
-    return downtime_per_run_min(run_topology(text, fixed_runs(100 * kDay_s, 64)), 100 * kDay_s);
+    return downtime_minutes_per_run(run_topology(text, fixed_runs(100 * kDay_s, 64)), 100 * kDay_s);
   };
   EXPECT_NEAR(downtime_min("5min 10min 4min 24min 13min 16min 12min"), 84, 0.1);
   EXPECT_NEAR(downtime_min("5min 10min 4min 16min 12min"), 47, 0.1);

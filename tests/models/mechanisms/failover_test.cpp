@@ -155,22 +155,24 @@ TEST(Capacity, RemainingMembersServeUpToTheirCapacityAfterAFailure) {
 // ---- Failover and split brain -----------------------------------------------------------------
 
 /// A single simulation run that a test advances to chosen times to inspect its state.
-class SteppedRun {
+class SteppableFailoverRun {
  public:
-  explicit SteppedRun(const std::string& text, std::uint32_t run = 0)
+  explicit SteppableFailoverRun(const std::string& text, std::uint32_t run = 0)
       : system_(compile(topology_from_yaml(text))), simulator_(*system_->model, {}) {
     simulator_.begin_run(run);
   }
-  SteppedRun& advance_to(double t_s) {
+  SteppableFailoverRun& advance_to(double t_s) {
     simulator_.advance(t_s);
     return *this;
   }
   bool is_active(std::size_t member, std::size_t group = 0) {
     const auto& m = system_->groups[group].members[member];
-    return simulator_.cell(m.active) != 0;
+    return simulator_.variable(m.active) != 0;
   }
   bool is_available() { return simulator_.value(system_->services[0].available); }
-  bool has_split_brain() { return !simulator_.value(system_->groups[0].failovers.no_split_brain); }
+  bool has_split_brain() {
+    return !simulator_.value(system_->groups[0].failover_measures.no_split_brain);
+  }
 
  private:
   std::unique_ptr<System> system_;
@@ -203,7 +205,7 @@ const char* const kHeartbeatKeys =
 const char* const kTrunkCutFault = "  - {at: 100s, component: trunk, effect: silent, for: 100s}\n";
 
 TEST(SplitBrain, StartsDuringAPartitionAndEndsWhenItHeals) {
-  SteppedRun run(standby_pair_yaml(kHeartbeatKeys, kTrunkCutFault));
+  SteppableFailoverRun run(standby_pair_yaml(kHeartbeatKeys, kTrunkCutFault));
   EXPECT_TRUE(run.advance_to(99).is_active(0));
   EXPECT_FALSE(run.advance_to(101).is_active(1));  // detection takes at least 2 s
   EXPECT_TRUE(run.advance_to(109).is_active(0));   // after detection (<= 3 s) and failover (5 s)
@@ -218,7 +220,7 @@ TEST(SplitBrain, StartsDuringAPartitionAndEndsWhenItHeals) {
 TEST(SplitBrain, IsPreventedByFencing) {
   // Users still reach the active member, so the standby is fenced. After its restart the standby
   // does not fence a peer that it has not heard from since.
-  SteppedRun run(
+  SteppableFailoverRun run(
       standby_pair_yaml(std::string(kHeartbeatKeys) + ", fencing: true", kTrunkCutFault));
   for (const double t_s : {101.0, 110.0, 150.0, 199.0, 300.0}) {
     EXPECT_TRUE(run.advance_to(t_s).is_active(0)) << t_s;
@@ -227,7 +229,7 @@ TEST(SplitBrain, IsPreventedByFencing) {
     EXPECT_TRUE(run.is_available()) << t_s;
   }
   // A fully isolated active member is itself fenced, and the standby takes over.
-  SteppedRun isolated(
+  SteppableFailoverRun isolated(
       standby_pair_yaml(std::string(kHeartbeatKeys) + ", fencing: true",
                         "  - {at: 100s, component: l-a, effect: silent, for: 100s}\n"));
   EXPECT_FALSE(isolated.advance_to(104).is_active(0));
@@ -239,7 +241,7 @@ TEST(SplitBrain, IsPreventedByFencing) {
 
 TEST(Vrrp, AdvertisementsDoNotCrossARouter) {
   const auto splits_across = [](const std::string& device_kind) {
-    SteppedRun run(
+    SteppableFailoverRun run(
         "nines: 1\ncomponents:\n  users: {kind: client}\n  left: {kind: switch}\n"
         "  right: {kind: switch}\n  middle: {kind: " +
         device_kind +
@@ -257,7 +259,7 @@ TEST(Vrrp, AdvertisementsDoNotCrossARouter) {
 
 TEST(SplitBrain, IsPreventedByAQuorum) {
   // After the partition each member has one of two votes. Neither has a majority, so both stop.
-  SteppedRun no_witness(
+  SteppableFailoverRun no_witness(
       standby_pair_yaml(std::string(kHeartbeatKeys) + ", quorum: true", kTrunkCutFault));
   EXPECT_TRUE(no_witness.advance_to(99).is_active(0));
   EXPECT_FALSE(no_witness.advance_to(110).is_active(0));
@@ -268,13 +270,13 @@ TEST(SplitBrain, IsPreventedByAQuorum) {
   // The member on the witness's side of the partition wins: b on the right, a on the left.
   const std::string witness = "  w: {kind: node}\n";
   const std::string witness_keys = std::string(kHeartbeatKeys) + ", witness: w";
-  SteppedRun witness_right(
+  SteppableFailoverRun witness_right(
       standby_pair_yaml(witness_keys, kTrunkCutFault, witness, "  l-w: {between: [right, w]}\n"));
   EXPECT_FALSE(witness_right.advance_to(110).is_active(0));
   EXPECT_TRUE(witness_right.is_active(1));
   EXPECT_FALSE(witness_right.has_split_brain());
   EXPECT_TRUE(witness_right.is_available());
-  SteppedRun witness_left(
+  SteppableFailoverRun witness_left(
       standby_pair_yaml(witness_keys, kTrunkCutFault, witness, "  l-w: {between: [left, w]}\n"));
   EXPECT_TRUE(witness_left.advance_to(110).is_active(0));
   EXPECT_FALSE(witness_left.is_active(1));
@@ -296,14 +298,14 @@ TEST(Quorum, IsLostWhenTheDedicatedHeartbeatNetworkFails) {
            "}}\nservices: {shop: {from: users, through: vm}}\n"
            "faults: [{at: 600s, component: ring, for: 90s}]\n";
   };
-  SteppedRun any_path(cluster_yaml("", ""));
+  SteppableFailoverRun any_path(cluster_yaml("", ""));
   EXPECT_TRUE(any_path.advance_to(670).is_available());
-  SteppedRun dedicated(cluster_yaml(", over: ring", ""));
+  SteppableFailoverRun dedicated(cluster_yaml(", over: ring", ""));
   EXPECT_TRUE(dedicated.advance_to(655).is_available());
   EXPECT_FALSE(dedicated.advance_to(665).is_available());
   EXPECT_FALSE(dedicated.advance_to(745).is_available());
   EXPECT_TRUE(dedicated.advance_to(755).is_available());  // restarted after heartbeats resume
-  SteppedRun rebooting(cluster_yaml(", over: ring", ", resets: true"));
+  SteppableFailoverRun rebooting(cluster_yaml(", over: ring", ", resets: true"));
   EXPECT_FALSE(rebooting.advance_to(665).is_available());
   EXPECT_FALSE(rebooting.advance_to(755).is_available());  // the reboot must also be detected
   EXPECT_TRUE(rebooting.advance_to(785).is_available());
@@ -312,7 +314,7 @@ TEST(Quorum, IsLostWhenTheDedicatedHeartbeatNetworkFails) {
 
 TEST(SplitBrain, OccursWhenTheVrrpDaemonDiesOnARunningHost) {
   const std::string daemon_fault = "  - {at: 100s, component: a, effect: mute, for: 100s}\n";
-  SteppedRun vrrp(standby_pair_yaml("detection: vrrp", daemon_fault));
+  SteppableFailoverRun vrrp(standby_pair_yaml("detection: vrrp", daemon_fault));
   EXPECT_TRUE(vrrp.advance_to(110).is_active(0));  // the old master keeps the virtual IP
   EXPECT_TRUE(vrrp.is_active(1));
   EXPECT_TRUE(vrrp.has_split_brain());
@@ -330,7 +332,7 @@ TEST(Vrrp, FailsOverOnlyForTrackedModesOrHostLoss) {
         "groups: {g: {policy: active_standby, members: lb-*, detection: {vrrp: {" +
         vrrp_keys + "}}}}\nservices: {s: {from: users, through: g}}\n" +
         "faults: [{at: 100s, component: lb-1, mode: " + mode + ", for: 100s}]\n";
-    SteppedRun run(text);
+    SteppableFailoverRun run(text);
     EXPECT_TRUE(run.advance_to(99).is_available());
     EXPECT_FALSE(run.advance_to(100.5).is_available());
     return run.advance_to(110).is_available();
@@ -346,11 +348,11 @@ TEST(ManualFailover, WaitsForTheOperatorAndIsCancelledIfTheMemberRecovers) {
       "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1..2]: {kind: node}\n"
       "groups: {g: {policy: active_standby, members: n-*, detection: perfect, automatic: 0 %, "
       "otherwise: 20min}}\nservices: {s: {from: users, through: g}}\n";
-  SteppedRun long_fault(text + "faults: [{at: 100s, component: n-1, for: 1h}]\n");
+  SteppableFailoverRun long_fault(text + "faults: [{at: 100s, component: n-1, for: 1h}]\n");
   EXPECT_FALSE(long_fault.advance_to(1290).is_available());
   EXPECT_TRUE(long_fault.advance_to(1301).is_available());
   EXPECT_TRUE(long_fault.advance_to(8000).is_active(1));
-  SteppedRun short_fault(text + "faults: [{at: 100s, component: n-1, for: 5min}]\n");
+  SteppableFailoverRun short_fault(text + "faults: [{at: 100s, component: n-1, for: 5min}]\n");
   EXPECT_FALSE(short_fault.advance_to(399).is_available());
   EXPECT_TRUE(short_fault.advance_to(401).is_available());
   EXPECT_TRUE(short_fault.is_active(0));
@@ -358,7 +360,7 @@ TEST(ManualFailover, WaitsForTheOperatorAndIsCancelledIfTheMemberRecovers) {
 }
 
 TEST(Failover, CompletesEvenIfTheFailedMemberRecovers) {
-  SteppedRun run(
+  SteppableFailoverRun run(
       "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1..2]: {kind: node}\n"
       "groups: {g: {policy: active_standby, members: n-*, detection: perfect, takeover: 10min}}\n"
       "services: {s: {from: users, through: g}}\n"
@@ -368,7 +370,7 @@ TEST(Failover, CompletesEvenIfTheFailedMemberRecovers) {
 }
 
 TEST(Failover, DoesNotStartIfTheFaultEndsBeforeDetection) {
-  SteppedRun run(
+  SteppableFailoverRun run(
       "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1..2]: {kind: node}\n"
       "groups: {g: {policy: active_standby, members: n-*, detection: {heartbeat: {misses: 5}}}}\n"
       "services: {s: {from: users, through: g}}\n"
@@ -380,7 +382,7 @@ TEST(Failover, DoesNotStartIfTheFaultEndsBeforeDetection) {
 }
 
 TEST(Failback, ManualFailbackStartsAfterItsDelayAndCausesAnOutage) {
-  SteppedRun run(
+  SteppableFailoverRun run(
       "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1..2]: {kind: node}\n"
       "groups: {g: {policy: active_standby, members: n-*, detection: perfect, failback: manual, "
       "failback_after: 10min, failback_takes: 20s}}\n"
@@ -394,7 +396,7 @@ TEST(Failback, ManualFailbackStartsAfterItsDelayAndCausesAnOutage) {
 /// In an N+1 group the standby replaces the first active member that fails. A second failure finds
 /// no standby and causes an outage.
 TEST(Standby, SharedStandbyReplacesOnlyOneActiveMember) {
-  SteppedRun run(
+  SteppableFailoverRun run(
       "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1..4]: {kind: node}\n"
       "groups: {g: {policy: active_standby, members: n-*, active: 3, detection: heartbeat, "
       "takeover: 10s}}\nservices: {s: {from: users, through: g}}\n"
@@ -447,11 +449,11 @@ TEST(SplitBrain, IsolatedStandbyDoesNotDisturbTheOtherMembers) {
       "services: {s: {from: users, through: edge, workload: {reads: 90/s}}}\n"
       "faults: [{at: 100s, component: l-3, effect: silent, for: 10min}]\n";
   const SimulatedTopology result = run_topology(text, fixed_runs(kHour_s, 200));
-  EXPECT_EQ(result.outcome.summary.groups[0].started.x, 200.0);
+  EXPECT_EQ(result.outcome.summary.groups[0].failovers_started.x, 200.0);
   EXPECT_EQ(result.outcome.summary.groups[0].failbacks.x, 0.0);
-  EXPECT_EQ(result.summary().downtime.x, 0.0);
+  EXPECT_EQ(result.summary().downtime_and_outage_sums.x, 0.0);
   EXPECT_EQ(result.summary().failed_requests.x, 0.0);
-  SteppedRun run(text);
+  SteppableFailoverRun run(text);
   EXPECT_TRUE(run.advance_to(600).is_active(0));
   EXPECT_TRUE(run.is_active(2));
   EXPECT_TRUE(run.has_split_brain());
@@ -463,7 +465,7 @@ TEST(Quorum, CountsEachVoteOnce) {
   const std::string witness = "  w: {kind: node}\n";
   const std::string witness_keys = std::string(kHeartbeatKeys) + ", witness: w";
   // Only the link between a and b is cut. Both still reach the witness.
-  SteppedRun run(
+  SteppableFailoverRun run(
       "nines: 1\ncomponents:\n  users: {kind: client}\n  a: {kind: node}\n  b: {kind: node}\n"
       "  w: {kind: node}\n"
       "links:\n  ua: {between: [users, a]}\n  ub: {between: [users, b]}\n  ab: {between: [a, b]}\n"
@@ -479,13 +481,13 @@ TEST(Quorum, CountsEachVoteOnce) {
       standby_pair_yaml(witness_keys, kTrunkCutFault, witness, "  l-w: {between: [right, w]}\n"),
       fixed_runs(kHour_s, 2'000));
   EXPECT_EQ(result.outcome.summary.groups[0].split_brain_s.x, 0.0);
-  EXPECT_EQ(result.outcome.summary.groups[0].completed.x, 2'000.0);
+  EXPECT_EQ(result.outcome.summary.groups[0].failovers_completed.x, 2'000.0);
 }
 
-TEST(Detection, DependsOnTheSymptomThatTheCheckerObserves) {
+TEST(Detection, DetectionDependsOnTheSymptomThatTheCheckerObserves) {
   // A layer 4 check misses the hang at 100 s, but detects the loss of the rack at 500 s.
   for (const std::string policy : {"active_standby", "active_active"}) {
-    SteppedRun run(
+    SteppableFailoverRun run(
         "nines: 1\ndomains: {rack: {}}\ncomponents:\n  users: {kind: client}\n"
         "  n-1: {kind: node, domain: rack}\n  n-2: {kind: node}\n"
         "groups: {g: {policy: " +
@@ -556,14 +558,15 @@ TEST(ManualFailover, IsCancelledByRecoveryInActiveStandbyButNotActiveActive) {
             "services: {s: {from: users, through: g}}\n"
             "faults: [{at: 100s, component: l-1, effect: silent, for: 1min}]\n",
         fixed_runs(4 * kHour_s, 1));
-    EXPECT_NEAR(result.summary().downtime.x, policy == "active_active" ? 7200.0 : 60.0, 1e-6)
+    EXPECT_NEAR(result.summary().downtime_and_outage_sums.x,
+                policy == "active_active" ? 7200.0 : 60.0, 1e-6)
         << policy;
   }
 }
 
 TEST(BackupMembers, OnlyTheFirstOneMarkedUpServes) {
   for (const std::string workload_key : {"", ", workload: {reads: 10/s}"}) {
-    SteppedRun run(
+    SteppableFailoverRun run(
         "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1..3]: {kind: node}\n"
         "groups: {g: {policy: active_active, members: n-*, backup: [n-2, n-3], detection: {delay: "
         "{down: 60s}}}}\nservices: {s: {from: users, through: g" +
@@ -582,13 +585,14 @@ TEST(Dependency, ComponentIsDownWhileTheGroupItNeedsFailsOver) {
        {"",
         "links:\n  u: {between: [users, sw]}\n  l-w: {between: [sw, front]}\n"
         "  l-1: {between: [sw, n-1]}\n  l-2: {between: [sw, n-2]}\n"}) {
-    SteppedRun run("nines: 1\ncomponents:\n  users: {kind: client}\n" +
-                   std::string(links.empty() ? "" : "  sw: {kind: switch}\n") +
-                   "  n-[1..2]: {kind: node}\n  front: {kind: node, needs: db}\n" + links +
-                   "groups:\n  web: {policy: active_active, members: front}\n"
-                   "  db: {policy: active_standby, members: n-*, detection: {delay: {down: 10s}}, "
-                   "takeover: 20s}\nservices: {s: {from: users, through: web}}\n"
-                   "faults: [{at: 100s, component: n-1, for: 2h}]\n");
+    SteppableFailoverRun run(
+        "nines: 1\ncomponents:\n  users: {kind: client}\n" +
+        std::string(links.empty() ? "" : "  sw: {kind: switch}\n") +
+        "  n-[1..2]: {kind: node}\n  front: {kind: node, needs: db}\n" + links +
+        "groups:\n  web: {policy: active_active, members: front}\n"
+        "  db: {policy: active_standby, members: n-*, detection: {delay: {down: 10s}}, "
+        "takeover: 20s}\nservices: {s: {from: users, through: web}}\n"
+        "faults: [{at: 100s, component: n-1, for: 2h}]\n");
     EXPECT_TRUE(run.advance_to(99).is_available()) << links;
     EXPECT_FALSE(run.advance_to(129).is_available()) << links;
     EXPECT_TRUE(run.advance_to(131).is_available()) << links;

@@ -116,9 +116,9 @@ TEST(Hosts, EvictedPodMovesToTheHostWithTheFewestPods) {
   simulator.begin_run(0);
   const auto is_on = [&](int pod, int worker) {
     const std::string name = "pod-" + std::to_string(pod) + "/host";
-    const auto& cells = system->model->cells;
+    const auto& cells = system->model->variables;
     for (std::size_t c = 0; c < cells.size(); ++c) {
-      if (cells[c].name == name) return simulator.current_state().cells[c] == worker;
+      if (cells[c].name == name) return simulator.current_state().variables[c] == worker;
     }
     return false;
   };

@@ -103,7 +103,7 @@ TEST(Maintenance, ReportsARolloutThatNeverFinishes) {
 /// waits for the resync. With `waits: false` it stops the only complete replica for 12 min.
 struct ReplicatedGroupCase {
   const char* name;
-  const char* group;
+  const char* group_yaml;
 };
 class MaintenanceOfReplicas : public testing::TestWithParam<ReplicatedGroupCase> {};
 TEST_P(MaintenanceOfReplicas, WaitsForAResyncToFinish) {
@@ -116,7 +116,7 @@ TEST_P(MaintenanceOfReplicas, WaitsForAResyncToFinish) {
         "faults: [{{at: 119h, component: db-1, mode: disk}}]\n"
         "work: {{upgrade: {{of: db, when: {{every: 1week, day: sat, hours: 00:00-04:00}}, takes: "
         "12min{}}}}}\n",
-        GetParam().group, extra_keys);
+        GetParam().group_yaml, extra_keys);
     const SimulatedTopology result = run_topology(yaml, fixed_runs(7 * 86400.0, 1));
     return result.service().downtime_per_year_s.value * 7 / 365;
   };
@@ -186,8 +186,8 @@ TEST(Maintenance, RoundsCanaryStepsLikeArgoRollouts) {
                                                    {2, 1, 1},
                                                    {2, 99, 1},
                                                    {1, 50, 1}}) {
-    const auto step_size = parse_how_many(fmt::format("{} %", percent));
-    EXPECT_EQ(canary_step_members(*step_size, static_cast<std::size_t>(members)), expected)
+    const auto step_size = parse_count_or_share(fmt::format("{} %", percent));
+    EXPECT_EQ(canary_step_member_count(*step_size, static_cast<std::size_t>(members)), expected)
         << percent << " % of " << members;
   }
 }
@@ -204,7 +204,7 @@ TEST(Maintenance, FailsRequestsOnlyIfTheyAreRoutedToAStoppedMember) {
                          "paced: start}}",
                          "when: {every: 30d}, takes: 1min, " + extra_keys),
                      fixed_runs(kHour_s, 6'400));
-    return per_run(*result.service().failed_requests_per_year, kHour_s);
+    return rescale_to_one_run(*result.service().failed_requests_per_year, kHour_s);
   };
   EXPECT_EQ(failed_requests("announced: true").value, 0.0);
   expect_agrees(failed_requests("announced: false"), 4 * 25.0 * 22.5, "requests of four restarts");
@@ -241,7 +241,7 @@ TEST(Maintenance, OfAQuorumGroupCausesOneLeaderChange) {
   EXPECT_NEAR(down_s("{delay: {takes: 10s, handover: 2s}}", fault), 10.0, 1e-9);
 }
 
-/// 50/s fail for the hour before the resize, all 100/s during its ten minutes, and none afterwards.
+/// Of 100 requests/s, 50 fail in the hour before the resize, all during it (10 min), none after.
 TEST(Maintenance, ResizesAMember) {
   const std::string yaml =
       "nines: 1\ncomponents: {users: {kind: client}, m: {kind: node, capacity: 50/s}}\n"
@@ -255,8 +255,8 @@ TEST(Maintenance, ResizesAMember) {
 
 /// Returns the fraction of time that both machines are down, if they are maintained in turn with
 /// `waits: false`. They fail independently. Maintenance suspends failures but not repairs.
-double both_down_fraction(double mttf_h, double mttr_h, double interval_h, double duration_h,
-                          double horizon_h) {
+double expected_both_down_fraction(double mttf_h, double mttr_h, double interval_h,
+                                   double duration_h, double horizon_h) {
   constexpr double kStep_h = 0.01;
   double p_failed[] = {0.0, 0.0};
   double both_down_h = 0.0;
@@ -286,7 +286,7 @@ TEST(Maintenance, OfAPairCausesAnOutageIfTheOtherMemberFails) {
     return result.service().unavailability;
   };
   const Estimate without_waiting = unavailability("false");
-  expect_agrees(without_waiting, both_down_fraction(240, 10, 40, 2, 8760), "by the clock");
+  expect_agrees(without_waiting, expected_both_down_fraction(240, 10, 40, 2, 8760), "by the clock");
   EXPECT_LT(unavailability("true").high, 0.6 * without_waiting.low);
 }
 
@@ -338,7 +338,7 @@ TEST(Maintenance, RevertsASwitchoverIfTheStandbyFails) {
       "work: {up: {of: g, members: 1, when: {every: 30d, hours: 01:00-05:00}, takes: 10min}}\n"
       "faults: [{at: 3630s, component: n-2, for: 2h}]\n",
       fixed_runs(12 * kHour_s, 64));
-  // Downtime: half a switchover, a full one back, and another when the standby has returned.
+  // Downtime: 30 s of the aborted switchover, 60 s to switch back, and 60 s for the later retry.
   EXPECT_NEAR(result.service().downtime_per_year_s.value / (kYear_s / (12 * kHour_s)), 30 + 60 + 60,
               1e-6);
 }
@@ -413,7 +413,7 @@ TEST(Maintenance, DrainsHostsWithinTheDisruptionBudget) {
   EXPECT_EQ(down_s(drained_workers_yaml(3, 2, ", budget: {min_available: 1}")), 0.0);
   const auto unfinished_rollouts = [](const std::string& yaml) {
     const SimulatedTopology result =
-        run_topology(yaml, fixed_runs(100 * 86400.0, 64));  // the drain restarts three times
+        run_topology(yaml, fixed_runs(100 * 86400.0, 64));  // the monthly drain recurs three times
     for (const MeasureEstimate& extra : result.estimates.groups.at(0).extra_measures) {
       if (extra.measure == &kUnfinishedRollouts) return extra.estimate.value * 100 / 365;
     }
@@ -513,13 +513,13 @@ TEST(Maintenance, DrainsHostsThatAlsoFailAtRandom) {
 
 /// Kubernetes, "Disruptions": `min_available: 50 %` of seven pods is four, so three may be evicted.
 TEST(Maintenance, RoundsAPercentageDisruptionBudgetUp) {
-  EXPECT_EQ(parse_how_many("50 %")->count_of(7, Rounding::up), 4);
+  EXPECT_EQ(parse_count_or_share("50 %")->to_count(7, Rounding::up), 4);
   const auto system =
       compile(topology_from_yaml(drained_workers_yaml(8, 7, ", budget: {min_available: 50 %}")));
   Simulator simulator(*system->model, {}, {});
   simulator.begin_run(0);
   int min_usable_pods = 7;
-  while (simulator.step(kHour_s)) {
+  while (simulator.process_next_instant(kHour_s)) {
     const auto pods = std::count_if(
         system->components.begin(), system->components.end(),
         [&](const auto& c) { return c.name.starts_with("pod") && simulator.value(c.usable); });

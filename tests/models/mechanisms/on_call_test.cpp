@@ -21,7 +21,7 @@ SimulatedTopology run_for_years(const std::string& yaml, double years, std::uint
   return run_topology(yaml, fixed_runs(years * kYear_s, runs));
 }
 
-double phase_downtime_share(const ServiceEstimates& service, const std::string& phase) {
+double incident_phase_downtime_share(const ServiceEstimates& service, const std::string& phase) {
   for (const CauseShare& share : service.downtime_by_crew_phase) {
     if (share.names.front() == phase) return share.share.value;
   }
@@ -37,10 +37,10 @@ TEST(OnCall, SplitsDowntimeByIncidentPhase) {
       1.0, 400);
   const ServiceEstimates& service = result.service();
   expect_agrees(service.unavailability, 0.5 / 100.5, "answer, diagnosis and repair");
-  EXPECT_NEAR(phase_downtime_share(service, "unanswered"), 1.0 / 6, 1e-3);
-  EXPECT_NEAR(phase_downtime_share(service, "diagnosis"), 1.0 / 3, 1e-3);
-  EXPECT_NEAR(phase_downtime_share(service, "repair"), 1.0 / 2, 1e-3);
-  EXPECT_EQ(phase_downtime_share(service, "unnoticed"), 0.0);
+  EXPECT_NEAR(incident_phase_downtime_share(service, "unanswered"), 1.0 / 6, 1e-3);
+  EXPECT_NEAR(incident_phase_downtime_share(service, "diagnosis"), 1.0 / 3, 1e-3);
+  EXPECT_NEAR(incident_phase_downtime_share(service, "repair"), 1.0 / 2, 1e-3);
+  EXPECT_EQ(incident_phase_downtime_share(service, "unnoticed"), 0.0);
 }
 
 /// The primary fails at 1 h. One operator diagnoses it (10 min), fails over (5 min) and repairs it
@@ -99,7 +99,7 @@ TEST(OnCall, PagesTheOperatorOnceForOverlappingFailures) {
                 (two_paged + two_working) / total_weight, "two machines and one person");
 }
 
-TEST(Alerts, PatternMatchesDomainsOnlyIfItMatchesNoComponent) {
+TEST(Alerts, WildcardMatchesDomainsOnlyIfItMatchesNoComponent) {
   const auto watched_names = [](const std::string& name) {
     const Topology topology = topology_from_yaml(
         "nines: 1\ndomains: {rack-a: {failures: {f: {mttf: 9h, mttr: 1h}}}, rack-b: {}}\n"
@@ -111,7 +111,7 @@ TEST(Alerts, PatternMatchesDomainsOnlyIfItMatchesNoComponent) {
         "alerts: {down: {watches: \"" +
         name + "\", calls: ops}}\n");
     std::vector<std::string> names;
-    for (const EntityRef ref : topology.alerts[0].watched_entities) {
+    for (const ComponentOrGroupRef ref : topology.alerts[0].watched_components_and_groups) {
       names.push_back(topology.components[ref.index].name);
     }
     return names;
@@ -130,7 +130,7 @@ TEST(Alerts, NotifyTheCrewOnlyWhileMonitoringIsUp) {
       run_for_years(crew_topology_yaml(node, "size: 1", alert + "}}\n"), 1.0, 400);
   const double down_h = (6.5 + 10) / 60;
   expect_agrees(result.service().unavailability, down_h / (100 + down_h), "noticed by an alert");
-  EXPECT_NEAR(phase_downtime_share(result.service(), "unnoticed"), 6.5 / 16.5, 5e-3);
+  EXPECT_NEAR(incident_phase_downtime_share(result.service(), "unnoticed"), 6.5 / 16.5, 5e-3);
 
   // Monitoring is down half of the time, which delays the alert by 48 h on average. It was up at
   // the last repair, so it is down at the next failure with probability slightly below 0.5.
@@ -245,7 +245,8 @@ TEST(Alerts, FireOnReplicationLag) {
   const double with_lag_alert =
       yearly_lost_writes("}}\nalerts: {lag: {watches: db, lag_above: 1h, calls: ops}}\n");
   EXPECT_GT(without_alert, 0);
-  EXPECT_NEAR(with_lag_alert / without_alert, 4.0, 0.8);  // twice the exposure, twice the loss
+  // A disconnection twice as long doubles both the chance of a failover and the writes it loses.
+  EXPECT_NEAR(with_lag_alert / without_alert, 4.0, 0.8);
 }
 
 /// The only operator performs the manual failover before starting the 8 h repair.

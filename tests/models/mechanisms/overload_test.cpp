@@ -105,7 +105,7 @@ TEST(Overload, RequestsServedBeforeTheTimeoutDoNotFail) {
     yaml.replace(yaml.find("gives_up_after: 1s"), 18, overload_keys);
     yaml.replace(yaml.find("lasts: 5min"), 11, "lasts: 1min");
     const SimulatedTopology result = run_topology(yaml, fixed_runs(2 * kHour_s, 1));
-    return per_run(*result.service().failed_requests_per_year, 2 * kHour_s).value;
+    return rescale_to_one_run(*result.service().failed_requests_per_year, 2 * kHour_s).value;
   };
   EXPECT_EQ(failed_requests_with("gives_up_after: 60s"), 0.0);
   // If the wait is capped at 10 s, the excess is rejected: 50/s for 40 s.
@@ -127,7 +127,7 @@ TEST(Overload, OfSipRegistrarsOutlastsTheBurst) {
             "services: {register: {from: users, through: sip, workload: {reads: 45/s}, profile: "
             "{burst: {hours: 12:00-12:15, load: 217 %}}}}\n",
         fixed_runs(24 * kHour_s, 1));
-    return per_run(result.service().downtime_per_year_s, 24 * kHour_s).value / 60;
+    return rescale_to_one_run(result.service().downtime_per_year_s, 24 * kHour_s).value / 60;
   };
   // The downtime includes the last 76 s of the burst, when the wait already exceeds the timeout.
   EXPECT_GT(downtime_min("90 %"), 10 + 76 / 60.0);
@@ -141,8 +141,8 @@ TEST(Overload, IsInterruptedByACircuitBreaker) {
   EXPECT_LE(downtime_after_surge_s(", tries_again: 3, breaker: 10s"), 10.0);
   const SimulatedTopology result =
       run_topology(surge_yaml(", tries_again: 3, breaker: 10s"), fixed_runs(2 * kHour_s, 1));
-  EXPECT_NEAR(per_run(result.service().downtime_per_year_s, 2 * kHour_s).value, 300 * 10 / 12.0,
-              1e-6);
+  EXPECT_NEAR(rescale_to_one_run(result.service().downtime_per_year_s, 2 * kHour_s).value,
+              300 * 10 / 12.0, 1e-6);
 }
 
 /// Returns the number of requests that fail in 2 h. `groups` may use the nodes a, b and c.
@@ -154,7 +154,7 @@ double failed_requests_in_two_hours(const std::string& groups, const std::string
       "groups:\n" +
           groups + "services: {s: {from: users, through: " + through + ", " + load + "}}\n",
       fixed_runs(2 * kHour_s, 1));
-  return per_run(*result.service().failed_requests_per_year, 2 * kHour_s).value;
+  return rescale_to_one_run(*result.service().failed_requests_per_year, 2 * kHour_s).value;
 }
 
 /// With load 80/s and capacity 50/s, the wait reaches 10 s after 10 / 0.6 s, and the breaker opens
@@ -221,7 +221,7 @@ TEST(Load, RandomSurgesFailTheRequestsAboveCapacity) {
   const double failed = failed_requests_per_run(
       "surges: {flood: {when: {mean: 1week}, load: 400 %, lasts: 1h}}", kYear_s, 3'200);
   const double expected = kYear_s / (7 * 86400.0) * 3600 * 100;
-  // The tolerance allows for overlapping surges: a fraction exp(-1/168) do not overlap the next.
+  // The tolerance allows for overlapping surges: each overlaps the next with p = 1 - exp(-1/168).
   EXPECT_NEAR(failed, expected, 0.02 * expected);
 }
 

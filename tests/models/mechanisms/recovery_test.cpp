@@ -8,7 +8,7 @@ namespace {
 
 /// Amazon Kinesis, 25 November 2020: all servers had to be restarted, a few hundred per hour.
 /// Restarting N members at rate r takes N/r. With k cells, one cell takes 1/k of that time.
-TEST(Recovery, MassRestartTakesMemberCountOverRestartRate) {
+TEST(Recovery, MassRestartTimeIsMemberCountDividedByRestartRate) {
   const auto restart_h = [](int members) {
     const std::string yaml = fmt::format(
         "nines: 1\ncomponents:\n  users: {{kind: client}}\n"
@@ -22,7 +22,7 @@ TEST(Recovery, MassRestartTakesMemberCountOverRestartRate) {
         "faults: [{{at: 1h, component: 'domain:cell', mode: limit}}]\n",
         members);
     const SimulatedTopology result = run_topology(yaml, fixed_runs(24 * kHour_s, 1));
-    return per_run(result.service().downtime_per_year_s, 24 * kHour_s).value / kHour_s;
+    return rescale_to_one_run(result.service().downtime_per_year_s, 24 * kHour_s).value / kHour_s;
   };
   EXPECT_NEAR(restart_h(370), 370 / 30.0, 1e-9);
   EXPECT_NEAR(restart_h(74), 370 / 30.0 / 5, 1e-9);

@@ -27,7 +27,7 @@ std::string deployment_yaml(int members, const std::string& release_keys,
       members, group_keys, when, release_keys);
 }
 
-int count_serving(const System& system, const Simulator& simulator) {
+int count_serving_pods(const System& system, const Simulator& simulator) {
   return static_cast<int>(std::count_if(
       system.components.begin(), system.components.end(), [&](const CompiledComponent& component) {
         return component.id != kNone<ComponentId> && simulator.value(component.usable);
@@ -36,16 +36,16 @@ int count_serving(const System& system, const Simulator& simulator) {
 
 struct RolloutStats {
   double duration_s = 0.0;
-  int min_serving = 1'000'000;
+  int min_serving_pods = 1'000'000;
   int max_pods = 0;  ///< includes pods that are not ready yet
 };
 
 RolloutStats simulate_rollout(const System& system, Simulator& simulator, std::uint32_t run) {
   simulator.begin_run(run);
   RolloutStats stats;
-  while (simulator.step(86'000.0)) {
+  while (simulator.process_next_instant(86'000.0)) {
     stats.duration_s = simulator.current_state().now_s;
-    const int serving_pods = count_serving(system, simulator);
+    const int serving_pods = count_serving_pods(system, simulator);
     int total_pods = serving_pods;
     for (std::size_t t = 0; t < system.model->timers.size(); ++t) {
       const bool is_starting_pod =
@@ -54,7 +54,7 @@ RolloutStats simulate_rollout(const System& system, Simulator& simulator, std::u
       total_pods +=
           is_starting_pod && simulator.is_pending(TimerId(static_cast<std::uint32_t>(t))) ? 1 : 0;
     }
-    stats.min_serving = std::min(stats.min_serving, serving_pods);
+    stats.min_serving_pods = std::min(stats.min_serving_pods, serving_pods);
     stats.max_pods = std::max(stats.max_pods, total_pods);
   }
   return stats;
@@ -64,41 +64,41 @@ RolloutStats simulate_rollout(const System& system, Simulator& simulator, std::u
 /// if a start always takes R, and r·((N−m)/m + harmonic(m)) if it is exponential with mean r.
 struct DeploymentCase {
   int pods;
-  const char* rolling;
-  int min_serving, max_pods;
-  int rounds;
+  const char* rolling_update_yaml;
+  int min_serving_pods, max_pods;
+  int expected_update_rounds;
   int parallel_updates;
 };
 class Deployment : public testing::TestWithParam<DeploymentCase> {};
 TEST_P(Deployment, RolloutMatchesTheKubernetesDocumentation) {
   const DeploymentCase& test_case = GetParam();
-  const std::string keys = fmt::format("rolling: {}, ", test_case.rolling);
-  const auto constant =
-      compile(topology_from_yaml(deployment_yaml(test_case.pods, keys + "takes: 1min")));
-  Simulator constant_simulator(*constant->model, {}, {});
-  const RolloutStats stats = simulate_rollout(*constant, constant_simulator, 0);
-  EXPECT_EQ(stats.min_serving, test_case.min_serving);
+  const std::string rolling_keys = fmt::format("rolling: {}, ", test_case.rolling_update_yaml);
+  const auto constant_time_system =
+      compile(topology_from_yaml(deployment_yaml(test_case.pods, rolling_keys + "takes: 1min")));
+  Simulator constant_time_simulator(*constant_time_system->model, {}, {});
+  const RolloutStats stats = simulate_rollout(*constant_time_system, constant_time_simulator, 0);
+  EXPECT_EQ(stats.min_serving_pods, test_case.min_serving_pods);
   EXPECT_EQ(stats.max_pods, test_case.max_pods);
-  EXPECT_DOUBLE_EQ(stats.duration_s, test_case.rounds * kMinute_s);
+  EXPECT_DOUBLE_EQ(stats.duration_s, test_case.expected_update_rounds * kMinute_s);
 
-  const auto random = compile(
-      topology_from_yaml(deployment_yaml(test_case.pods, keys + "takes: exponential(mean=1min)")));
-  Simulator random_simulator(*random->model, {}, {});
+  const auto random_time_system = compile(topology_from_yaml(
+      deployment_yaml(test_case.pods, rolling_keys + "takes: exponential(mean=1min)")));
+  Simulator random_time_simulator(*random_time_system->model, {}, {});
   constexpr int kRollouts = 4000;
   double sum = 0.0, sum_of_squares = 0.0;
   for (std::uint32_t run = 0; run < kRollouts; ++run) {
     const double duration_min =
-        simulate_rollout(*random, random_simulator, run).duration_s / kMinute_s;
+        simulate_rollout(*random_time_system, random_time_simulator, run).duration_s / kMinute_s;
     sum += duration_min;
     sum_of_squares += duration_min * duration_min;
   }
-  double expected =
+  double expected_mean_minutes =
       static_cast<double>(test_case.pods - test_case.parallel_updates) / test_case.parallel_updates;
-  for (int i = 1; i <= test_case.parallel_updates; ++i) expected += 1.0 / i;
+  for (int i = 1; i <= test_case.parallel_updates; ++i) expected_mean_minutes += 1.0 / i;
   const double mean = sum / kRollouts;
   const double standard_error = std::sqrt((sum_of_squares / kRollouts - mean * mean) / kRollouts);
-  EXPECT_NEAR(mean, expected, 5.0 * standard_error);
-  EXPECT_LT(standard_error, 0.02 * expected);
+  EXPECT_NEAR(mean, expected_mean_minutes, 5.0 * standard_error);
+  EXPECT_LT(standard_error, 0.02 * expected_mean_minutes);
 }
 INSTANTIATE_TEST_SUITE_P(
     Kubernetes, Deployment,
@@ -126,11 +126,11 @@ TEST(Deployment, StallsOnAVersionThatNeverBecomesReady) {
 
 constexpr double kHorizon_s = 6 * kHour_s;
 double minutes_per_run(const Estimate& yearly) {
-  return per_run(yearly, kHorizon_s).value / kMinute_s;
+  return rescale_to_one_run(yearly, kHorizon_s).value / kMinute_s;
 }
 
 /// Returns the failed requests of one release, as equivalent minutes of full outage.
-double equivalent_outage_min(const std::string& yaml) {
+double equivalent_outage_minutes(const std::string& yaml) {
   const SimulatedTopology result = run_topology(yaml, fixed_runs(kHorizon_s, 64));
   return minutes_per_run(*result.service().failed_requests_per_year) / 100.0;
 }
@@ -141,12 +141,12 @@ constexpr const char* kInstantRolloutKeys =
 TEST(BadRelease, ImpactDependsOnTheRolloutStrategy) {
   // Blue-green: all traffic gets the bad version until it is noticed and switched back.
   EXPECT_NEAR(
-      equivalent_outage_min(deployment_yaml(
+      equivalent_outage_minutes(deployment_yaml(
           10, std::string(kInstantRolloutKeys) + "bad: {share: 100 %, fails: 5 %, noticed: 5min, "
                                                  "undone: 1min}")),
       0.05 * 6, 1e-9);
   // Canary: 10 % of the members get the bad version, which is noticed before the pause ends.
-  EXPECT_NEAR(equivalent_outage_min(deployment_yaml(
+  EXPECT_NEAR(equivalent_outage_minutes(deployment_yaml(
                   10, std::string(kInstantRolloutKeys) +
                           "steps: [{members: 10 %, pause: 30min}], bad: {share: 100 "
                           "%, fails: 5 %, noticed: 20min}")),
@@ -155,7 +155,7 @@ TEST(BadRelease, ImpactDependsOnTheRolloutStrategy) {
   std::string steps;
   for (int i = 1; i < 10; ++i) steps += fmt::format("{{members: {}, pause: 1min}}, ", i);
   for (const int k : {3, 7}) {
-    EXPECT_NEAR(equivalent_outage_min(deployment_yaml(
+    EXPECT_NEAR(equivalent_outage_minutes(deployment_yaml(
                     10, fmt::format("{}steps: [{}], bad: {{share: 100 %, noticed: "
                                     "{}min}}",
                                     kInstantRolloutKeys, steps.substr(0, steps.size() - 2), k))),
@@ -166,7 +166,7 @@ TEST(BadRelease, ImpactDependsOnTheRolloutStrategy) {
 /// With rollout time R, rollback after D and error rate s, the cost is s·D²/(2R) of full outage.
 TEST(BadRelease, ImpactGrowsWithTheDetectionTime) {
   const auto outage_min = [](double detection_min) {
-    return equivalent_outage_min(
+    return equivalent_outage_minutes(
         deployment_yaml(500, fmt::format("takes: 0.1min, rolling: {{max_surge: 1, "
                                          "max_unavailable: 0}}, bad: {{share: 100 %, fails: 80 "
                                          "%, noticed: {}min}}",
@@ -178,7 +178,7 @@ TEST(BadRelease, ImpactGrowsWithTheDetectionTime) {
 
 /// A check fails if more than 1 % of the canary's requests in one minute fail. The canary gets 10 %
 /// or 2 % of 100 requests/s, and its error count is Poisson.
-TEST(BadRelease, CanaryCheckWithFewRequestsCanMissIt) {
+TEST(BadRelease, CanBeMissedByACanaryCheckWithFewRequests) {
   for (const auto& [members, error_rate] :
        {std::pair{10, 0.005}, {10, 0.01}, {10, 0.02}, {50, 0.005}, {50, 0.01}, {50, 0.05}}) {
     const Campaign campaign = fixed_runs(90.0, 20'000);
@@ -211,7 +211,7 @@ TEST(BadRelease, CanaryCheckWithFewRequestsCanMissIt) {
 /// one. With a limit of five, 10 % of requests fail for five intervals before the rollback starts.
 TEST(BadRelease, IsRolledBackAfterTheConfiguredNumberOfFailedChecks) {
   const auto outage_min = [](int checks, const char* pause) {
-    return equivalent_outage_min(deployment_yaml(
+    return equivalent_outage_minutes(deployment_yaml(
         10,
         fmt::format("{}steps: [{{members: 10 %, pause: {}}}], bad: {{share: 100 %, noticed: 1d, "
                     "undone: 2min, check: {{interval: 1min, failed_checks: {}}}}}",
@@ -257,7 +257,7 @@ TEST(BadRelease, RollbackDoesNotInterruptOtherMaintenance) {
 /// A defect that appears only after 2 h passes the canary step, whose checks have ended by then.
 TEST(BadRelease, WithDelayedSymptomsPassesTheCanary) {
   const auto outage_min = [](const char* symptom_delay) {
-    return equivalent_outage_min(deployment_yaml(
+    return equivalent_outage_minutes(deployment_yaml(
         10, fmt::format("{}steps: [{{members: 10 %, pause: 15min}}], bad: {{share: 100 %, after: "
                         "{}, noticed: 30min, check: {{interval: 1min, threshold: 1 %}}}}",
                         kInstantRolloutKeys, symptom_delay)));
@@ -277,7 +277,7 @@ TEST(BadRelease, YearlyDowntimeMatchesTheDoraMetrics) {
 
 /// A load balancer's health checks do not detect members that respond with errors.
 TEST(BadRelease, IsNotDetectedByHealthChecks) {
-  EXPECT_NEAR(equivalent_outage_min(deployment_yaml(
+  EXPECT_NEAR(equivalent_outage_minutes(deployment_yaml(
                   4, std::string(kInstantRolloutKeys) + "bad: {share: 100 %, noticed: 30min}",
                   ", detection: {health_check: {interval: 2s}}")),
               30, 1e-9);
@@ -292,7 +292,7 @@ TEST(BadRelease, IsNotDetectedByHealthChecks) {
 /// Cloudflare, 2 July 2019: 80 % of the traffic was lost for 27 min, until the rollback.
 TEST(PublishedOutage, CloudflareRuleDeployedEverywhereAtOnce) {
   const auto outage_min_with = [](const std::string& steps) {
-    return equivalent_outage_min(
+    return equivalent_outage_minutes(
         deployment_yaml(10, kInstantRolloutKeys + steps +
                                 "bad: {share: 100 %, fails: 80 %, noticed: "
                                 "27min}"));
@@ -332,7 +332,7 @@ TEST(PublishedOutage, OpenAiAlertFiredAfterMostClustersWereUpdated) {
     simulator.advance(22 * kMinute_s);
     int affected = 0;
     for (const CompiledComponent& component : system->components) {
-      for (const auto& errors : component.error_sources)
+      for (const auto& errors : component.bad_release_errors)
         affected += simulator.value(errors.is_ok) ? 0 : 1;
     }
     return affected;
@@ -359,7 +359,7 @@ TEST(PublishedOutage, DfdsScaleInRemovedTheHealthyNodes) {
     for (std::uint32_t run = 0; run < kRuns; ++run) {
       simulator.begin_run(run);
       simulator.advance(15 * kMinute_s);
-      sum += count_serving(*system, simulator);
+      sum += count_serving_pods(*system, simulator);
     }
     return sum / kRuns;
   };

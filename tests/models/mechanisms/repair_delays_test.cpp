@@ -17,7 +17,7 @@ DistributionPtr distribution_from(const std::string& text) {
 
 /// Uses the documented Prometheus defaults: one scrape and one evaluation per minute, and 30 s
 /// until a new alert group is sent.
-TEST(AlertDelay, AddsScrapeEvaluationForAndGroupWait) {
+TEST(AlertDelay, SumsScrapeRuleEvaluationPendingAndGroupWaitTimes) {
   const DistributionPtr with_defaults = distribution_from("alert(for=5min)");
   EXPECT_NEAR(with_defaults->mean(), 6.5 * 60, 1e-9);
   EXPECT_NEAR(with_defaults->quantile(0.0001), 5.5 * 60, 2.0);
@@ -73,7 +73,7 @@ TEST(TimeOfDay, SlowNightFailoversCoincideWithLowTraffic) {
     }
   }
   const SimulatedTopology result = run_topology(yaml, fixed_runs(8 * 86400.0, 6'400));
-  expect_agrees(per_run(*result.service().failed_requests_per_year, 8 * 86400.0),
+  expect_agrees(rescale_to_one_run(*result.service().failed_requests_per_year, 8 * 86400.0),
                 expected_failed_writes, "writes until somebody promotes");
 }
 

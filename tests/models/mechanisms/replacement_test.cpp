@@ -11,7 +11,8 @@ namespace {
 
 constexpr double kDay_s = 24 * kHour_s;
 
-std::string single_part_yaml(const std::string& wear_keys, const std::string& group_keys = "") {
+std::string single_component_yaml(const std::string& wear_keys,
+                                  const std::string& group_keys = "") {
   return "nines: 1\ncomponents:\n  users: {kind: client}\n  part: {kind: node, failures: {wear: {" +
          wear_keys + "}}}\ngroups: {g: {policy: active_active, members: part" + group_keys +
          "}}\nservices: {s: {from: users, through: g}}\n";
@@ -23,11 +24,11 @@ SimulatedTopology run_long_horizon(const std::string& text,
   return run_topology(text, fixed_runs(years * kYear_s, runs));
 }
 
-/// A part is renewed at a fixed age or on failure. Unavailability = mean downtime / mean cycle.
-TEST(Replacement, AgeReplacementReducesTheDowntimeOfAWearingPart) {
+/// A component is renewed at a fixed age or on failure. Unavailability = downtime / cycle length.
+TEST(Replacement, AgeReplacementReducesTheDowntimeOfAComponentThatWearsOut) {
   const auto yaml_with = [](const std::string& replacement_keys) {
-    return single_part_yaml("time_to_failure: weibull(shape=2 mean=1000d), time_to_repair: 8h" +
-                            replacement_keys);
+    return single_component_yaml(
+        "time_to_failure: weibull(shape=2 mean=1000d), time_to_repair: 8h" + replacement_keys);
   };
   expect_agrees(run_long_horizon(yaml_with("")).service().unavailability, 3.3322e-4,
                 "until it fails");
@@ -52,7 +53,7 @@ TEST(Replacement, CostIsLowestAtTheOptimalReplacementAge) {
         "replaced: {{after: {}d, takes: 1s, cost: 1 USD}}",
         age * scale_d);
     const Estimate cost_per_year =
-        run_long_horizon(single_part_yaml(wear_keys)).estimates.costs->repairs;
+        run_long_horizon(single_component_yaml(wear_keys)).estimates.costs->repairs;
     expect_agrees(cost_per_year, exact_cost_rate(age) * kYear_s / (scale_d * kDay_s),
                   "cost of repairs a year");
     costs.push_back(cost_per_year.value);
@@ -60,11 +61,11 @@ TEST(Replacement, CostIsLowestAtTheOptimalReplacementAge) {
   EXPECT_TRUE(costs[1] < costs[0] && costs[1] < costs[2]);
 }
 
-/// Block replacement renews the part every T, whatever its age. The mean number of failures per
+/// Block replacement renews the component every T, whatever its age. The mean failure count per
 /// interval is the renewal function M(T), here of an Erlang-2 time to failure.
 TEST(Replacement, FailuresUnderBlockReplacementMatchTheRenewalFunction) {
   const std::string text =
-      single_part_yaml(
+      single_component_yaml(
           "time_to_failure: gamma(shape=2 scale=500d), time_to_repair: 1s, repair_cost: 1 USD") +
       "work: {renewal: {of: g, when: {every: 1500d}, takes: 1s, waits: false, renews: true}}\n";
   expect_agrees(run_long_horizon(text).estimates.costs->repairs, 1.2506 * kYear_s / (1500 * kDay_s),
@@ -77,7 +78,7 @@ TEST(Replacement, CostWithMinimalRepairIsLowestAtTheOptimalInterval) {
   std::vector<double> costs;
   for (const double interval : {0.3, 0.4472, 0.65}) {
     const std::string text =
-        single_part_yaml(
+        single_component_yaml(
             "time_to_failure: weibull(shape=2 scale=1000d), time_to_repair: 1s, repair_cost: 5 "
             "USD, renews: false") +
         fmt::format(
@@ -99,9 +100,10 @@ TEST(HumanError, AddsDowntimeToAShareOfRepairs) {
   const double mttf_s = 10 * kDay_s;
   const double repair_s = 60.0;
   const double mistake_downtime_s = 0.05 * 3600.0;
-  const SimulatedTopology result = run_long_horizon(
-      single_part_yaml("mttf: 10d, time_to_repair: 1min", ", mistakes: {share: 5 %, takes: 1h}"),
-      64, 200);
+  const SimulatedTopology result =
+      run_long_horizon(single_component_yaml("mttf: 10d, time_to_repair: 1min",
+                                             ", mistakes: {share: 5 %, takes: 1h}"),
+                       64, 200);
   expect_agrees(result.service().unavailability,
                 (repair_s + mistake_downtime_s) / (mttf_s + repair_s + mistake_downtime_s),
                 "with mistakes");

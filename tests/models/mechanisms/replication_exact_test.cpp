@@ -27,7 +27,7 @@ TEST(ReplicationExact, TwoSiteTopologiesMatchTheirClosedForms) {
   const double both_up = 1.0 / (1.0 + one_up * (1.0 + only_stale_up + none_up));
   for (const double latency_s : {0.001, 0.060}) {
     const auto library_yaml = [&](const std::string& name) {
-      std::ifstream file(library_path(name));
+      std::ifstream file(library_topology_path(name));
       std::string yaml(std::istreambuf_iterator<char>(file), {});
       return yaml.replace(yaml.find("latency: 60ms"), 13, fmt::format("latency: {}s", latency_s));
     };
@@ -37,7 +37,7 @@ TEST(ReplicationExact, TwoSiteTopologiesMatchTheirClosedForms) {
       SCOPED_TRACE(fmt::format("{} over {} s", name, latency_s));
       const auto system =
           compile(topology_from_yaml(library_yaml(name)), DistributionForm::memoryless);
-      const ExactSolution exact = solve_exact(*system, ExactRequest{});
+      const ExactSolution exact = solve_exact(*system, ExactSolverOptions{});
       EXPECT_NEAR(exact.services[1].unavailability, 1.0 - read_availability,
                   1e-9 * (1.0 - read_availability));
       EXPECT_NEAR(exact.services[2].unavailability, 1.0 - write_availability,
@@ -105,12 +105,12 @@ TEST(ReplicationExact, SimulationAgreesWithTheMarkovChain) {
             "1/s}}}}}}\n",
             has_disk_loss ? ", disk: {mttf: 900h, mttr: 9h, destroys_data: true}" : "", keys)),
         DistributionForm::memoryless);
-    const ExactSolution exact = solve_exact(*system, ExactRequest{});
+    const ExactSolution exact = solve_exact(*system, ExactSolverOptions{});
     Campaign campaign = fixed_runs(40'000 * kHour_s, quick_or_long<std::uint64_t>(192, 500));
     campaign.confidence = 0.9999;
     const Estimates simulated = estimate(*system, campaign, run_campaign(*system, campaign));
     const auto expect_yearly_rate = [](const Estimate& e, double per_s, const char* what) {
-      if (e.value > 0) return expect_covers(e, per_s * kYear_s, 0.5, what);
+      if (e.value > 0) return expect_interval_covers(e, per_s * kYear_s, 0.5, what);
       EXPECT_LE(per_s * kYear_s, e.high) << what;
     };
     for (std::size_t s = 0; s < exact.services.size(); ++s) {

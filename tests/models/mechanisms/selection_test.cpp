@@ -20,20 +20,20 @@ std::string two_regions_yaml(const std::string& section, const std::string& fail
       section, failures, servers_per_region);
 }
 
-std::string usable_servers_at(const std::string& section, std::vector<double> hours) {
+std::string server_usable_flags_at(const std::string& section, std::vector<double> hours) {
   for (double& t : hours) t *= kHour_s;
   return usable_flags_at(two_regions_yaml(section), {"e-1", "e-2", "w-1", "w-2"}, hours);
 }
 
 TEST(TargetSelection, DrainsARegionForADayEachQuarter) {
-  EXPECT_EQ(usable_servers_at("work: {drain: {of: east, when: {every: 91d}, takes: 1d}}",
-                              {1, 23, 25, 91 * 24 + 1, 92 * 24 + 1}),
+  EXPECT_EQ(server_usable_flags_at("work: {drain: {of: east, when: {every: 91d}, takes: 1d}}",
+                                   {1, 23, 25, 91 * 24 + 1, 92 * 24 + 1}),
             "0011 0011 1111 0011 1111");
 }
 
 TEST(TargetSelection, MaintainsDomainsAsAWholeAndGroupsMemberByMember) {
   const auto usable_flags = [](const char* targets, const char* extra_keys = "") {
-    return usable_servers_at(
+    return server_usable_flags_at(
         fmt::format("work: {{w: {{of: {}, when: {{at: 1h}}, takes: 1h{}}}}}", targets, extra_keys),
         {1.5, 2.5, 3.5});
   };
@@ -72,7 +72,7 @@ double hours_down_in_four_weeks(const std::string& section) {
   return result.service().unavailability.value * 28 * 24;
 }
 
-TEST(WhenKey, MeansTheSameInMaintenanceExperimentsAndFaults) {
+TEST(ScheduleKey, MeansTheSameInMaintenanceExperimentsAndFaults) {
   for (const auto& [when, occurrences] :
        {std::pair("at: 3d", 1), std::pair("every: 7d, days: sun, hours: 02:00-06:00", 4),
         std::pair("every: 1d, days: mon-fri, hours: 09:00-12:00", 20),
@@ -89,7 +89,7 @@ TEST(WhenKey, MeansTheSameInMaintenanceExperimentsAndFaults) {
 
 /// Faults arrive at rate λ, last m on average, and are skipped while one is active. Unavailability
 /// is λm / (1 + λm) for any duration distribution (Erlang's loss formula for one server).
-TEST(ForKey, AcceptsADistributionInExperimentsAndFaults) {
+TEST(DurationKey, AcceptsADistributionInExperimentsAndFaults) {
   for (const char* section :
        {"experiments: {x: {of: line, when: {mean: 8h}, for: lognormal(mean=2h cv=1)}}",
         "faults: [{of: line, when: {mean: 8h}, for: exponential(mean=2h)}]"}) {
@@ -101,8 +101,8 @@ TEST(ForKey, AcceptsADistributionInExperimentsAndFaults) {
 
 TEST(TargetSelection, ExperimentFailsOneWholeDomainAtATime) {
   const std::string flags =
-      usable_servers_at("experiments: {x: {of: [east, west], when: {every: 2h}, for: 1h}}",
-                        {0.5, 2.5, 4.5, 6.5, 8.5, 10.5, 12.5, 14.5, 16.5, 18.5});
+      server_usable_flags_at("experiments: {x: {of: [east, west], when: {every: 2h}, for: 1h}}",
+                             {0.5, 2.5, 4.5, 6.5, 8.5, 10.5, 12.5, 14.5, 16.5, 18.5});
   for (std::size_t offset = 0; offset < flags.size(); offset += 5) {
     EXPECT_TRUE(flags.substr(offset, 4) == "0011" || flags.substr(offset, 4) == "1100") << flags;
   }
@@ -111,10 +111,10 @@ TEST(TargetSelection, ExperimentFailsOneWholeDomainAtATime) {
 }
 
 TEST(TargetSelection, FaultFailsAllItsTargetsAtOnce) {
-  EXPECT_EQ(
-      usable_servers_at("faults: [{of: [east, w-1], when: {at: 1h}, for: 1h}]", {0.5, 1.5, 2.5}),
-      "1111 0001 1111");
-  EXPECT_EQ(usable_servers_at("faults: [{of: g, when: {at: 1h}, for: 1h}]", {1.5}), "0000");
+  EXPECT_EQ(server_usable_flags_at("faults: [{of: [east, w-1], when: {at: 1h}, for: 1h}]",
+                                   {0.5, 1.5, 2.5}),
+            "1111 0001 1111");
+  EXPECT_EQ(server_usable_flags_at("faults: [{of: g, when: {at: 1h}, for: 1h}]", {1.5}), "0000");
 }
 
 TEST(LegacyScheduleKeys, GiveTheSameResultsAsTheCurrentOnes) {

@@ -8,8 +8,9 @@
 namespace nines::test::sessions_test {
 namespace {
 
-double lost_sessions(const std::string& group_keys, const std::string& faults,
-                     const std::string& extra_sections = "", const std::string& extra_groups = "") {
+double simulate_lost_session_count(const std::string& group_keys, const std::string& faults,
+                                   const std::string& extra_sections = "",
+                                   const std::string& extra_groups = "") {
   const SimulatedTopology result = run_topology(
       "nines: 1\n" + extra_sections +
           "components:\n  users: {kind: client}\n  n-[1..4]: {kind: node, domain: {spread: [r-1, "
@@ -27,19 +28,20 @@ double lost_sessions(const std::string& group_keys, const std::string& faults,
 TEST(Sessions, AreLostOnlyWhenAllTheirReplicasFail) {
   const std::string server_fault = "  - {at: 10min, component: n-1, for: 10min}\n";
   const std::string rack_fault = "  - {at: 10min, component: r-1, for: 10min}\n";
-  EXPECT_NEAR(lost_sessions("sessions: sticky", server_fault), 300.0, 1e-6);
-  EXPECT_NEAR(lost_sessions("sessions: sticky", rack_fault), 600.0, 1e-6);
+  EXPECT_NEAR(simulate_lost_session_count("sessions: sticky", server_fault), 300.0, 1e-6);
+  EXPECT_NEAR(simulate_lost_session_count("sessions: sticky", rack_fault), 600.0, 1e-6);
   // Each session is on two of the four servers. One of the six pairs is entirely in the rack.
-  EXPECT_NEAR(lost_sessions("sessions: {copies: 2}", server_fault), 0.0, 1e-6);
-  EXPECT_NEAR(lost_sessions("sessions: {copies: 2}", rack_fault), 200.0, 1e-6);
-  EXPECT_NEAR(lost_sessions("sessions: {copies: 3}", rack_fault), 0.0, 1e-6);
+  EXPECT_NEAR(simulate_lost_session_count("sessions: {copies: 2}", server_fault), 0.0, 1e-6);
+  EXPECT_NEAR(simulate_lost_session_count("sessions: {copies: 2}", rack_fault), 200.0, 1e-6);
+  EXPECT_NEAR(simulate_lost_session_count("sessions: {copies: 3}", rack_fault), 0.0, 1e-6);
   // Sessions in a session store are lost only when the whole store fails.
   const std::string store_group = "  stores: {policy: active_active, members: store-*}\n";
-  EXPECT_NEAR(lost_sessions("sessions: {store: stores}", rack_fault, "", store_group), 0.0, 1e-6);
-  EXPECT_NEAR(lost_sessions("sessions: {store: stores}",
-                            "  - {at: 10min, component: store-1, for: 10min}\n"
-                            "  - {at: 15min, component: store-2, for: 10min}\n",
-                            "", store_group),
+  EXPECT_NEAR(simulate_lost_session_count("sessions: {store: stores}", rack_fault, "", store_group),
+              0.0, 1e-6);
+  EXPECT_NEAR(simulate_lost_session_count("sessions: {store: stores}",
+                                          "  - {at: 10min, component: store-1, for: 10min}\n"
+                                          "  - {at: 15min, component: store-2, for: 10min}\n",
+                                          "", store_group),
               1200.0, 1e-6);
 }
 
@@ -59,7 +61,7 @@ TEST(Sessions, SimultaneousLossesCountAsOneEvent) {
                "  - {at: 100s, component: u, effect: silent, for: 1min}\n");
   EXPECT_NEAR(partitioned.summary().lost_sessions.x, 1000.0, 1e-9);
   EXPECT_EQ(partitioned.summary().lost_sessions.y, 1.0);
-  EXPECT_NEAR(partitioned.summary().max_session_loss, 1000.0, 1e-9);
+  EXPECT_NEAR(partitioned.summary().max_sessions_lost_at_once, 1000.0, 1e-9);
   // A standby holds the second replica of each session.
   const SimulatedTopology replicated =
       simulate("policy: active_standby, sessions: {copies: 2}, detection: heartbeat",
@@ -75,9 +77,9 @@ TEST(Sessions, SimultaneousLossesCountAsOneEvent) {
 TEST(Sessions, RebalanceAtARateSetByTheSessionLength) {
   // 300 sessions are lost at 10 min. New ones go to three servers, which tend to 400 each. Ten
   // minutes later n-2 holds 300 + 100 (1 - exp(-10 / 30)).
-  const double lost = lost_sessions("sessions: sticky",
-                                    "  - {at: 10min, component: n-1, for: 40min}\n"
-                                    "  - {at: 20min, component: n-2, for: 30min}\n");
+  const double lost = simulate_lost_session_count("sessions: sticky",
+                                                  "  - {at: 10min, component: n-1, for: 40min}\n"
+                                                  "  - {at: 20min, component: n-2, for: 30min}\n");
   EXPECT_NEAR(lost, 300.0 + 300.0 + 100.0 * (1.0 - std::exp(-1.0 / 3.0)), 1e-6);
 }
 

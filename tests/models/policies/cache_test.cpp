@@ -30,40 +30,42 @@ std::string cached_database_yaml(const std::string& faults, const std::string& f
       failures, cache_keys, load, faults.empty() ? std::string() : "faults:\n" + faults);
 }
 
-struct Impact {
+struct FaultImpact {
   double failed_requests;
   double down_s;
 };
 
-Impact simulate_impact(const std::string& text) {
+FaultImpact simulate_impact(const std::string& text) {
   const SimulatedTopology a = run_topology(text, fixed_runs(5000.0, 1));
-  return {per_run(*a.service().failed_requests_per_year, 5000.0).value,
-          per_run(a.service().downtime_per_year_s, 5000.0).value};
+  return {rescale_to_one_run(*a.service().failed_requests_per_year, 5000.0).value,
+          rescale_to_one_run(a.service().downtime_per_year_s, 5000.0).value};
 }
 
 TEST(Cache, ReadsOfAFailedMemberGoToTheDatabase) {
   EXPECT_EQ(simulate_impact(cached_database_yaml("")).failed_requests,
             0.0);  // 40 misses/s fit the database
   // One member down: 220 reads/s miss and the database serves 100, until repair and warm-up end.
-  const Impact one_down = simulate_impact(cached_database_yaml(fault("mem-1", 100, 150)));
+  const FaultImpact one_down =
+      simulate_impact(cached_database_yaml(scripted_fault_yaml("mem-1", 100, 150)));
   EXPECT_NEAR(one_down.failed_requests, 120.0 * (150.0 + 50.0), 1e-6);
   EXPECT_EQ(one_down.down_s, 0.0);
   // Both members down: all 400 reads/s miss.
-  const Impact both_down =
-      simulate_impact(cached_database_yaml(fault("mem-1", 100, 150) + fault("mem-2", 100, 150)));
+  const FaultImpact both_down = simulate_impact(cached_database_yaml(
+      scripted_fault_yaml("mem-1", 100, 150) + scripted_fault_yaml("mem-2", 100, 150)));
   EXPECT_NEAR(both_down.failed_requests, 300.0 * 200.0, 1e-6);
 }
 
 TEST(Cache, ServesHitsWhileTheDatabaseIsDown) {
-  const Impact database_down = simulate_impact(cached_database_yaml(fault("db", 100, 150)));
+  const FaultImpact database_down =
+      simulate_impact(cached_database_yaml(scripted_fault_yaml("db", 100, 150)));
   EXPECT_NEAR(database_down.failed_requests, 40.0 * 150.0, 1e-6);
   EXPECT_NEAR(database_down.down_s, 150.0, 1e-9);  // misses cannot be served
 }
 
 TEST(Cache, IsBypassedByWrites) {
-  const Impact writes =
-      simulate_impact(cached_database_yaml(fault("mem-1", 100, 150) + fault("mem-2", 100, 150), "",
-                                           "warm_up: 50s", "reads: 40/s, writes: 60/s"));
+  const FaultImpact writes = simulate_impact(cached_database_yaml(
+      scripted_fault_yaml("mem-1", 100, 150) + scripted_fault_yaml("mem-2", 100, 150), "",
+      "warm_up: 50s", "reads: 40/s, writes: 60/s"));
   EXPECT_EQ(writes.failed_requests, 0.0);  // 40 reads/s + 60 writes/s equal the database's capacity
 }
 
@@ -89,19 +91,20 @@ TEST(Cache, FailedRequestRateMatchesClosedForm) {
   Campaign campaign = fixed_runs(20'000 * kHour_s, 200);
   campaign.confidence = 0.9999;
   const Estimates simulated = estimate(*system, campaign, run_campaign(*system, campaign));
-  expect_covers(*simulated.services[0].failed_requests_per_year, failed_per_s * kYear_s, 0.05);
+  expect_interval_covers(*simulated.services[0].failed_requests_per_year, failed_per_s * kYear_s,
+                         0.05);
 }
 
 TEST(Cache, UnreachableCacheSendsAllReadsToTheDatabase) {
   // An unreachable cache acts like a failed one, but does not block the path to the database.
-  std::string text = cached_database_yaml(fault("c", 100, 150), "", "warm_up: 50s");
+  std::string text = cached_database_yaml(scripted_fault_yaml("c", 100, 150), "", "warm_up: 50s");
   const std::string switches = "  sw-[1..2]: {kind: switch}\n";
   text.replace(text.find("  mem-"), 0, switches);
   text.replace(text.find("groups:"), 0,
                "links:\n  a: {between: [app, sw-1]}\n  b: {between: [sw-1, db]}\n"
                "  c: {between: [sw-1, sw-2]}\n  d: {between: [sw-2, mem-1]}\n"
                "  e: {between: [sw-2, mem-2]}\n");
-  const Impact partitioned = simulate_impact(text);
+  const FaultImpact partitioned = simulate_impact(text);
   EXPECT_NEAR(partitioned.failed_requests, 300.0 * 150.0, 1e-6);  // no warm-up after the partition
   EXPECT_EQ(partitioned.down_s, 0.0);
 }

@@ -94,7 +94,7 @@ TEST(PauseMinority, PausesMembersThatSeeHalfOfTheGroupOrLess) {
   EXPECT_EQ(four_members.service().outages_per_year.value, 1.0);
 }
 
-TEST(PauseMinority, CrashesPauseOnlyTheSurvivorAndShortCutsPauseNoMember) {
+TEST(PauseMinority, CrashesPauseOnlyTheSurvivorAndBriefPartitionsPauseNoMember) {
   const std::string two_crashes =
       "{at: 10min, component: a-1, effect: crash, for: 10min}, "
       "{at: 10min, component: b-1, effect: crash, for: 10min}";

@@ -30,7 +30,7 @@ GroupEstimates estimate_queue_group(const std::string& text, double horizon_s,
   return run_topology(text, campaign).estimates.groups.at(0);
 }
 
-const std::string kStoreOutage = fault("store", 100, 100);  // from 100 s to 200 s
+const std::string kStoreOutage = scripted_fault_yaml("store", 100, 100);  // from 100 s to 200 s
 
 TEST(WriteQueues, FillDuringAnOutageAndDrainAfterIt) {
   // The backlog is a triangle: it peaks at 2,000 at 200 s, and drains at a net 80/s in 25 s.
@@ -40,16 +40,16 @@ TEST(WriteQueues, FillDuringAnOutageAndDrainAfterIt) {
               2000.0, 1e-6);
   EXPECT_NEAR(estimates.queue->mean_backlog.value, 0.5 * 2000 * 125 / 1000, 1e-9);
   EXPECT_NEAR(estimates.queue->mean_wait_s.value, 0.5 * 2000 * 125 / 20000, 1e-9);
-  const ReplicaRun run = replica_runs(queue_yaml("", kStoreOutage), 1)[0];
-  EXPECT_EQ(run.rejected, 0.0);
-  EXPECT_TRUE(run.amounts.empty());
+  const ReplicationRunResult run = simulate_replica_runs(queue_yaml("", kStoreOutage), 1)[0];
+  EXPECT_EQ(run.rejected_requests, 0.0);
+  EXPECT_TRUE(run.writes_per_loss.empty());
 }
 
 TEST(WriteQueues, RejectWritesWhileFull) {
   // The queue is full after 50 s. It accepts again once 1 % (10 writes) has drained, in 0.1 s.
   const std::string text = queue_yaml(", size: 1000 writes", kStoreOutage);
-  const ReplicaRun run = replica_runs(text, 1)[0];
-  EXPECT_NEAR(run.rejected, 20 * 50.1, 1e-6);
+  const ReplicationRunResult run = simulate_replica_runs(text, 1)[0];
+  EXPECT_NEAR(run.rejected_requests, 20 * 50.1, 1e-6);
   EXPECT_NEAR(run.down_s, 50.1, 1e-9);
   EXPECT_NEAR(estimate_queue_group(text, 1000).queue->max_backlog, 1000.0, 1e-6);
 }
@@ -59,52 +59,67 @@ TEST(WriteQueues, LoseTheBacklogWhenItsLastReplicaIsDestroyed) {
     return fmt::format("  - {{at: {}s, component: {}, mode: disk, for: 5s}}\n", at_s, broker);
   };
   // The only broker is destroyed with a backlog of 1,000 writes.
-  const ReplicaRun single_broker =
-      replica_runs(queue_yaml("", kStoreOutage + disk_failure("mq-1", 150)), 1)[0];
-  ASSERT_EQ(single_broker.amounts.size(), 1U);
-  EXPECT_NEAR(single_broker.amounts[0], 1000.0, 1e-6);
-  EXPECT_NEAR(single_broker.rejected, 100.0, 1e-9);
+  const ReplicationRunResult single_broker =
+      simulate_replica_runs(queue_yaml("", kStoreOutage + disk_failure("mq-1", 150)), 1)[0];
+  ASSERT_EQ(single_broker.writes_per_loss.size(), 1U);
+  EXPECT_NEAR(single_broker.writes_per_loss[0], 1000.0, 1e-6);
+  EXPECT_NEAR(single_broker.rejected_requests, 100.0, 1e-9);
   // The queue then refills from empty for only 45 s, so the maximum stays at 1,000.
   EXPECT_NEAR(estimate_queue_group(queue_yaml("", kStoreOutage + disk_failure("mq-1", 150)), 1000)
                   .queue->max_backlog,
               1000.0, 1e-6);
   // The broker is destroyed at the instant when the queue becomes full.
-  const ReplicaRun full = replica_runs(
+  const ReplicationRunResult full = simulate_replica_runs(
       queue_yaml(", size: 1000 writes", kStoreOutage + disk_failure("mq-1", 150)), 1)[0];
-  ASSERT_EQ(full.amounts.size(), 1U);
-  EXPECT_NEAR(full.amounts[0], 1000.0, 1e-6);
+  ASSERT_EQ(full.writes_per_loss.size(), 1U);
+  EXPECT_NEAR(full.writes_per_loss[0], 1000.0, 1e-6);
   EXPECT_NEAR(full.down_s, 5.0, 1e-6);
   // With two brokers, the second one still has the backlog.
-  EXPECT_TRUE(replica_runs(queue_yaml("", kStoreOutage + disk_failure("mq-1", 150), 2), 1)[0]
-                  .amounts.empty());
-  // The second broker was down while the whole backlog arrived.
-  const ReplicaRun peer_was_down = replica_runs(
-      queue_yaml("", kStoreOutage + fault("mq-2", 90, 100) + disk_failure("mq-1", 150), 2), 1)[0];
-  ASSERT_EQ(peer_was_down.amounts.size(), 1U);
-  EXPECT_NEAR(peer_was_down.amounts[0], 1000.0, 1e-6);
-  // The second broker returned and caught up before the first was destroyed.
   EXPECT_TRUE(
-      replica_runs(
-          queue_yaml("", kStoreOutage + fault("mq-2", 90, 50) + disk_failure("mq-1", 150), 2), 1)[0]
-          .amounts.empty());
+      simulate_replica_runs(queue_yaml("", kStoreOutage + disk_failure("mq-1", 150), 2), 1)[0]
+          .writes_per_loss.empty());
+  // The second broker was down while the whole backlog arrived.
+  const ReplicationRunResult peer_was_down = simulate_replica_runs(
+      queue_yaml(
+          "", kStoreOutage + scripted_fault_yaml("mq-2", 90, 100) + disk_failure("mq-1", 150), 2),
+      1)[0];
+  ASSERT_EQ(peer_was_down.writes_per_loss.size(), 1U);
+  EXPECT_NEAR(peer_was_down.writes_per_loss[0], 1000.0, 1e-6);
+  // The second broker returned and caught up before the first was destroyed.
+  EXPECT_TRUE(simulate_replica_runs(queue_yaml("",
+                                               kStoreOutage + scripted_fault_yaml("mq-2", 90, 50) +
+                                                   disk_failure("mq-1", 150),
+                                               2),
+                                    1)[0]
+                  .writes_per_loss.empty());
 }
 
 TEST(WriteQueues, StayDownUntilABrokerWithTheBacklogReturns) {
   // mq-2 lacks the writes that arrived while it was down, so it cannot serve until mq-1 is back.
-  const ReplicaRun run = replica_runs(
-      queue_yaml("", kStoreOutage + fault("mq-2", 110, 40) + fault("mq-1", 140, 30), 2), 1)[0];
+  const ReplicationRunResult run =
+      simulate_replica_runs(queue_yaml("",
+                                       kStoreOutage + scripted_fault_yaml("mq-2", 110, 40) +
+                                           scripted_fault_yaml("mq-1", 140, 30),
+                                       2),
+                            1)[0];
   EXPECT_NEAR(run.down_s, 30.0, 1e-9);
-  EXPECT_TRUE(run.amounts.empty());
+  EXPECT_TRUE(run.writes_per_loss.empty());
 }
 
 TEST(WriteQueues, StaleBrokerServesImmediatelyOnceTheBacklogHasDrained) {
   // There is no backlog for mq-1 to miss, so it accepts writes as soon as it is back.
-  const ReplicaRun run =
-      replica_runs(queue_yaml("", fault("mq-1", 500, 50) + fault("mq-2", 540, 100), 2), 1)[0];
+  const ReplicationRunResult run = simulate_replica_runs(
+      queue_yaml("", scripted_fault_yaml("mq-1", 500, 50) + scripted_fault_yaml("mq-2", 540, 100),
+                 2),
+      1)[0];
   EXPECT_NEAR(run.down_s, 10.0, 1e-9);
   // The same holds after a store outage, whose backlog has drained 25 s after the store is back.
-  const ReplicaRun after_outage = replica_runs(
-      queue_yaml("", kStoreOutage + fault("mq-1", 150, 90) + fault("mq-2", 230, 100), 2), 1)[0];
+  const ReplicationRunResult after_outage =
+      simulate_replica_runs(queue_yaml("",
+                                       kStoreOutage + scripted_fault_yaml("mq-1", 150, 90) +
+                                           scripted_fault_yaml("mq-2", 230, 100),
+                                       2),
+                            1)[0];
   EXPECT_NEAR(after_outage.down_s, 10.0, 1e-9);
 }
 
@@ -147,11 +162,12 @@ TEST(WriteQueues, AcceptWritesDuringADatabaseFailover) {
       "  orders: {policy: queue, members: mq, drains: 100/s}\n"
       "services: {s: {from: users, through: [orders, db], workload: {reads: 5/s, writes: 20/s}}}\n"
       "faults:\n" +
-      fault("db-1", 100, 500);
-  const ReplicaRun run = replica_runs(text, 1, 1000, 2)[0];  // service 2: the writes
-  ASSERT_EQ(run.amounts.size(), 1U);
-  EXPECT_NEAR(run.amounts[0], 40.0, 1e-9);  // 2 s of replication lag at 20 writes/s
-  EXPECT_EQ(run.rejected, 0.0);             // the queue covers the failover
+      scripted_fault_yaml("db-1", 100, 500);
+  const ReplicationRunResult run =
+      simulate_replica_runs(text, 1, 1000, 2)[0];  // service 2: the writes
+  ASSERT_EQ(run.writes_per_loss.size(), 1U);
+  EXPECT_NEAR(run.writes_per_loss[0], 40.0, 1e-9);  // 2 s of replication lag at 20 writes/s
+  EXPECT_EQ(run.rejected_requests, 0.0);            // the queue covers the failover
 }
 
 TEST(WriteQueues, DrainWhileTheClientsAreDisconnected) {
@@ -170,7 +186,7 @@ TEST(WriteQueues, DrainWhileTheClientsAreDisconnected) {
       "  db: {policy: active_active, members: store}\n"
       "services: {s: {from: users, through: [orders, db], workload: {writes: 20/s}}}\n"
       "faults:\n" +
-      kStoreOutage + fault("u", 200, 100);
+      kStoreOutage + scripted_fault_yaml("u", 200, 100);
   EXPECT_NEAR(estimate_queue_group(text, 1000).queue->mean_backlog.value, 0.5 * 2000 * 120 / 1000,
               1e-9);
 }
@@ -193,7 +209,7 @@ TEST(WriteQueues, MeanBacklogMatchesClosedForm) {
   const double mttr_s = 2 * kHour_s;
   const double expected_backlog =
       0.5 * 20.0 * (1.0 + 20.0 / 80.0) * 2.0 * mttr_s * mttr_s / (1002 * kHour_s);
-  expect_covers(estimates.queue->mean_backlog, expected_backlog, 0.1);
+  expect_interval_covers(estimates.queue->mean_backlog, expected_backlog, 0.1);
   // Little's law: mean backlog = arrival rate * mean wait.
   EXPECT_NEAR(estimates.queue->mean_wait_s.value * 20.0 / estimates.queue->mean_backlog.value, 1.0,
               1e-3);

@@ -29,10 +29,11 @@ std::string quorum_group_yaml(const std::string& keys, const std::string& faults
 std::vector<double> first_outage_lengths_s(const std::string& text, double from_s,
                                            std::uint32_t runs, std::size_t service = 0) {
   const auto system = compile(topology_from_yaml(text));
-  class FirstOutageRecorder final : public Observer {
+  class FirstOutageDurationRecorder final : public Observer {
    public:
-    explicit FirstOutageRecorder(SignalId signal) : signal_(signal) {}
-    void on_signal_change(const Snapshot& snapshot, SignalId signal, bool value, SlotId) override {
+    explicit FirstOutageDurationRecorder(SignalId signal) : signal_(signal) {}
+    void on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool value,
+                          EventSourceId) override {
       if (signal != signal_ || snapshot.time_s < from_s) return;
       if (!value) outage_start_s = snapshot.time_s;
       if (value && length_s < 0) length_s = snapshot.time_s - outage_start_s;
@@ -94,26 +95,30 @@ TEST(Elections, DurationMatchesAReferenceSimulationOfRaftTimeouts) {
         fmt::format(", election: {{raft: {{heartbeat: {}s, timeout: {}s, vote_window: {}s}}}}",
                     config.heartbeat_s, config.timeout_s, config.window_s);
     const std::vector<double> simulated_s = first_outage_lengths_s(
-        quorum_group_yaml(keys, fault("n-1", 100, 500), config.members), 0.0, 20'000);
+        quorum_group_yaml(keys, scripted_fault_yaml("n-1", 100, 500), config.members), 0.0, 20'000);
     EXPECT_LT(ks_distance(reference_s, simulated_s, 0.0),
-              ks_critical(reference_s.size(), simulated_s.size(), 0.001));
+              ks_critical_value(reference_s.size(), simulated_s.size(), 0.001));
   }
 }
 
 TEST(Elections, FollowerFailuresCauseAnElectionOnlyAfterALongQuorumLoss) {
   const std::vector<double> one_follower_down =
-      first_outage_lengths_s(quorum_group_yaml("", fault("n-2", 100, 50)), 0.0, 50);
+      first_outage_lengths_s(quorum_group_yaml("", scripted_fault_yaml("n-2", 100, 50)), 0.0, 50);
   for (const double length_s : one_follower_down) EXPECT_EQ(length_s, -1.0);
   // With both followers down there is no majority. One returns after 0.5 s, before the leader's
   // timeout makes it step down, so no election is needed.
-  for (const double length_s : first_outage_lengths_s(
-           quorum_group_yaml("", fault("n-2", 100, 50) + fault("n-3", 149.5, 50)), 0.0, 50)) {
+  for (const double length_s :
+       first_outage_lengths_s(quorum_group_yaml("", scripted_fault_yaml("n-2", 100, 50) +
+                                                        scripted_fault_yaml("n-3", 149.5, 50)),
+                              0.0, 50)) {
     EXPECT_NEAR(length_s, 0.5, 1e-9);
   }
   // After a long loss of majority the leader has stepped down. The election waits for the residual
   // of a timeout that is uniform on [E, 2 E], which has mean 7/9 E.
-  const std::vector<double> long_quorum_loss = first_outage_lengths_s(
-      quorum_group_yaml("", fault("n-2", 100, 50) + fault("n-3", 120, 50)), 0.0, 4'000);
+  const std::vector<double> long_quorum_loss =
+      first_outage_lengths_s(quorum_group_yaml("", scripted_fault_yaml("n-2", 100, 50) +
+                                                       scripted_fault_yaml("n-3", 120, 50)),
+                             0.0, 4'000);
   double sum_s = 0.0;
   for (const double length_s : long_quorum_loss) sum_s += length_s - 30.0;
   EXPECT_NEAR(sum_s / 4'000, 7.0 / 9.0, 0.03);
@@ -122,18 +127,22 @@ TEST(Elections, FollowerFailuresCauseAnElectionOnlyAfterALongQuorumLoss) {
 TEST(Elections, WriteQuorumCanExceedTheMajority) {
   // Writes need four of five members. With two down, the leader remains but accepts no writes.
   const std::string quorum_of_four = ", write_quorum: 4, election: {delay: {takes: 2s}}";
-  EXPECT_EQ(
-      first_outage_lengths_s(quorum_group_yaml(quorum_of_four, fault("n-2", 100, 50), 5), 0.0, 1)
-          .front(),
-      -1.0);
   EXPECT_EQ(first_outage_lengths_s(
-                quorum_group_yaml(quorum_of_four, fault("n-2", 100, 50) + fault("n-3", 110, 70), 5),
+                quorum_group_yaml(quorum_of_four, scripted_fault_yaml("n-2", 100, 50), 5), 0.0, 1)
+                .front(),
+            -1.0);
+  EXPECT_EQ(first_outage_lengths_s(
+                quorum_group_yaml(
+                    quorum_of_four,
+                    scripted_fault_yaml("n-2", 100, 50) + scripted_fault_yaml("n-3", 110, 70), 5),
                 0.0, 1)
                 .front(),
             40.0);
   // If the leader fails first, the first outage is only the 2 s election.
   EXPECT_EQ(first_outage_lengths_s(
-                quorum_group_yaml(quorum_of_four, fault("n-1", 100, 50) + fault("n-3", 110, 70), 5),
+                quorum_group_yaml(
+                    quorum_of_four,
+                    scripted_fault_yaml("n-1", 100, 50) + scripted_fault_yaml("n-3", 110, 70), 5),
                 0.0, 1)
                 .front(),
             2.0);
@@ -279,8 +288,8 @@ TEST(Quorum, ResponseTimeIncludesTheSlowestRequiredAcknowledgement) {
     std::vector<double> times_s;
     for (const CompiledService& service : system->services) {
       const double* service_values =
-          state.numbers(service.evaluation).data() + service.first_number;
-      times_s.push_back(ServiceNumbers::read(service_values).response_s);
+          state.numeric_outputs(service.metrics_source).data() + service.metrics_offset;
+      times_s.push_back(ServiceStateMetrics::read(service_values).mean_response_s);
     }
     return times_s;
   };
@@ -305,7 +314,7 @@ TEST(Quorum, ResponseTimeIncludesTheSlowestRequiredAcknowledgement) {
 
 // ---- Weighted votes -----------------------------------------------------------------------------
 
-/// Source: Gifford, "Weighted voting for replicated data", 1979.
+/// The voting scheme is from Gifford, "Weighted voting for replicated data", 1979.
 TEST(Votes, QuorumsCountWeightedVotes) {
   const auto unavailability_with = [](const std::string& keys, int members) {
     return solve_exact(

@@ -44,11 +44,11 @@ TEST(Raid6, MeanTimeToDataLossMatchesBirthDeathChain) {
   const std::string keys = "level: 6, rebuild: exponential(mean=100h), restore: 1h";
   const SimulatedTopology parallel =
       run_topology(disk_array_yaml(8, keys), campaign_until_first_outage(6000));
-  expect_agrees(*parallel.service().first_outage_s, mttdl_h(8, 2, 1000, 100, 8) * kHour_s,
+  expect_agrees(*parallel.service().time_to_first_outage_s, mttdl_h(8, 2, 1000, 100, 8) * kHour_s,
                 "parallel");
   const SimulatedTopology serial = run_topology(
       disk_array_yaml(8, keys + ", rebuilds: one_at_a_time"), campaign_until_first_outage(6000));
-  expect_agrees(*serial.service().first_outage_s, mttdl_h(8, 2, 1000, 100, 1) * kHour_s,
+  expect_agrees(*serial.service().time_to_first_outage_s, mttdl_h(8, 2, 1000, 100, 1) * kHour_s,
                 "one at a time");
 }
 
@@ -56,7 +56,7 @@ TEST(Raid1, ThreeWayMirrorToleratesTwoFailures) {
   const SimulatedTopology result =
       run_topology(disk_array_yaml(3, "level: 1, rebuild: exponential(mean=100h), restore: 1h"),
                    campaign_until_first_outage(6000));
-  expect_agrees(*result.service().first_outage_s, mttdl_h(3, 2, 1000, 100, 3) * kHour_s,
+  expect_agrees(*result.service().time_to_first_outage_s, mttdl_h(3, 2, 1000, 100, 3) * kHour_s,
                 "three mirrors");
 }
 

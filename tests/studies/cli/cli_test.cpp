@@ -20,20 +20,20 @@ namespace {
 namespace fs = std::filesystem;
 using nines::test::CommandResult;
 using nines::test::file_contents;
-using nines::test::nines;
-using nines::test::nines_program;
+using nines::test::nines_executable_path;
+using nines::test::run_nines_cli;
 using nines::test::source_path;
 using nines::test::TempDir;
 using nines::test::write_temp_file;
 
 TEST(Cli, JsonOutputIsReproducible) {
-  const CommandResult a = nines("run web-shop --runs 500 --json --threads 1");
+  const CommandResult a = run_nines_cli("run web-shop --runs 500 --json --threads 1");
   const CommandResult b =
-      nines("run web-shop --runs 500 --json --threads 2 --quiet --color always");
-  EXPECT_EQ(a.code, 0) << a.err;
-  EXPECT_EQ(a.err, "");
-  EXPECT_EQ(a.out, b.out);
-  const auto json = nlohmann::json::parse(a.out);
+      run_nines_cli("run web-shop --runs 500 --json --threads 2 --quiet --color always");
+  EXPECT_EQ(a.exit_code, 0) << a.stderr_text;
+  EXPECT_EQ(a.stderr_text, "");
+  EXPECT_EQ(a.stdout_text, b.stdout_text);
+  const auto json = nlohmann::json::parse(a.stdout_text);
   EXPECT_EQ(json.at("schema_version"), 1);
   EXPECT_EQ(json.at("topology"), "web-shop");
   EXPECT_EQ(json.at("runs"), 500);
@@ -41,31 +41,33 @@ TEST(Cli, JsonOutputIsReproducible) {
   EXPECT_EQ(json.at("objectives").at("availability").at("target"), 0.9999);
 }
 
-TEST(Cli, ColourIsOffInAFileUnlessForced) {
-  EXPECT_EQ(nines("run one-server --runs 64").out.find('\x1b'), std::string::npos);
-  EXPECT_NE(nines("run one-server --runs 64 --color always").out.find('\x1b'), std::string::npos);
+TEST(Cli, ColourIsOffWhenRedirectedUnlessForced) {
+  EXPECT_EQ(run_nines_cli("run one-server --runs 64").stdout_text.find('\x1b'), std::string::npos);
+  EXPECT_NE(run_nines_cli("run one-server --runs 64 --color always").stdout_text.find('\x1b'),
+            std::string::npos);
 }
 
 TEST(Cli, WritesMachineReadableCsv) {
-  const CommandResult r = nines("run one-server --runs 200 --csv");
-  EXPECT_EQ(r.code, 0) << r.err;
-  EXPECT_TRUE(r.out.starts_with("service,measure,value,low,high\r\nsite,unavailability,")) << r.out;
+  const CommandResult r = run_nines_cli("run one-server --runs 200 --csv");
+  EXPECT_EQ(r.exit_code, 0) << r.stderr_text;
+  EXPECT_TRUE(r.stdout_text.starts_with("service,measure,value,low,high\r\nsite,unavailability,"))
+      << r.stdout_text;
 }
 
 TEST(Cli, ReadsAStudyFromStandardInput) {
   const TempDir folder;
   const std::string run = "cd " + folder.path().string() +
                           " && printf 'nines-study: 1\ntopology: one-server\nruns: 640\n' | " +
-                          nines_program() + " study run - --quiet >out";
+                          nines_executable_path() + " study run - --quiet >out";
   EXPECT_EQ(std::system(run.c_str()), 0);
-  const CommandResult status = nines("study status " + (folder / "study.db") + " --json");
-  EXPECT_EQ(nlohmann::json::parse(status.out).at("study"), "study") << status.err;
+  const CommandResult status = run_nines_cli("study status " + (folder / "study.db") + " --json");
+  EXPECT_EQ(nlohmann::json::parse(status.stdout_text).at("study"), "study") << status.stderr_text;
 }
 
-TEST(Cli, FailuresOnlyModeOmitsOperationalCauses) {
+TEST(Cli, FailuresOnlyModeOmitsReleasesSurgesAndHumanError) {
   const auto simulate_shop = [](const std::string& arguments) {
-    const auto result =
-        nlohmann::json::parse(nines("run " + arguments + " --runs 640 --json --quiet").out);
+    const auto result = nlohmann::json::parse(
+        run_nines_cli("run " + arguments + " --runs 640 --json --quiet").stdout_text);
     return result["services"]["shop"];
   };
   const auto with_operations = simulate_shop("web-shop-in-use");
@@ -81,8 +83,8 @@ TEST(Cli, FailuresOnlyModeOmitsOperationalCauses) {
             simulate_shop("web-shop")["unavailability"]);
 }
 
-/// `--untouched` must accept groups, crews and alerts that serve only the work that it removes.
-TEST(Cli, FailuresOnlyModeDropsEntriesUsedOnlyByMaintenance) {
+/// `--untouched` (failures only) must accept groups, crews and alerts that only maintenance uses.
+TEST(Cli, FailuresOnlyModeDropsGroupsAndCrewsUsedOnlyByMaintenance) {
   const std::string text =
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  w-[1..3]: {kind: node, failures: {f: {mttf: 60d, time_to_repair: by( ops 4h)}}}\n"
@@ -103,66 +105,67 @@ TEST(Cli, FailuresOnlyModeDropsEntriesUsedOnlyByMaintenance) {
       write_temp_file("alone.yaml", text.substr(0, text.find("  hosts:")) +
                                         text.substr(text.find("  app:")) + services + "}\n");
   const auto simulate_services = [](const std::string& arguments) {
-    const CommandResult result = nines("run " + arguments + " --runs 640 --json --quiet");
-    EXPECT_EQ(result.code, 0) << result.err;
-    return nlohmann::json::parse(result.out)["services"];
+    const CommandResult result = run_nines_cli("run " + arguments + " --runs 640 --json --quiet");
+    EXPECT_EQ(result.exit_code, 0) << result.stderr_text;
+    return nlohmann::json::parse(result.stdout_text)["services"];
   };
   EXPECT_EQ(simulate_services(path.string() + " --untouched"),
             simulate_services(failures_only_path.string()));
   const auto report = path.parent_path() / "touched.html";
-  EXPECT_EQ(nines("run " + path.string() + " --untouched --runs 64 --quiet --no-figures --report " +
-                  report.string())
-                .code,
+  EXPECT_EQ(run_nines_cli("run " + path.string() +
+                          " --untouched --runs 64 --quiet --no-figures --report " + report.string())
+                .exit_code,
             0);
 }
 
 /// A leading zero does not mean octal: 010 is ten.
 TEST(Cli, ParsesLeadingZerosAsDecimal) {
-  const auto json =
-      nlohmann::json::parse(nines("run one-server --runs 010 --seed 010 --threads 08 --json").out);
+  const auto json = nlohmann::json::parse(
+      run_nines_cli("run one-server --runs 010 --seed 010 --threads 08 --json").stdout_text);
   EXPECT_EQ(json.at("runs"), 10);
   EXPECT_EQ(json.at("seed"), 10);
 }
 
 TEST(Cli, CheckExitsWithOneWhenAnObjectiveIsMissed) {
-  EXPECT_EQ(nines("run --check web-shop --runs 200").code, 0);
+  EXPECT_EQ(run_nines_cli("run --check web-shop --runs 200").exit_code, 0);
   // The objective is met in 97 % of simulated years.
   const std::string check_command =
       "run one-server --runs 2000 --set objectives.availability=99.8% --check ";
-  EXPECT_EQ(nines(check_command + "95%").code, 0);
-  EXPECT_EQ(nines(check_command + "99.9%").code, 1);
-  EXPECT_EQ(nines(check_command + "95").code, 2);
+  EXPECT_EQ(run_nines_cli(check_command + "95%").exit_code, 0);
+  EXPECT_EQ(run_nines_cli(check_command + "99.9%").exit_code, 1);
+  EXPECT_EQ(run_nines_cli(check_command + "95").exit_code, 2);
   const fs::path path = write_temp_file(
       "strict.yaml",
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  n: {kind: node, failures: {f: {mttf: 10d, mttr: 4h}}}\n"
       "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: users, through: g}}\n"
       "objectives: {availability: 99.999 %}\n");
-  EXPECT_EQ(nines("run " + path.string() + " --runs 200 --check").code, 1);
+  EXPECT_EQ(run_nines_cli("run " + path.string() + " --runs 200 --check").exit_code, 1);
 }
 
 TEST(Cli, StopsAtTheTimeLimit) {
-  const CommandResult limited = nines("run web-shop --time-limit 300ms --json");
-  EXPECT_EQ(limited.code, 0);
-  const auto json = nlohmann::json::parse(limited.out);
+  const CommandResult limited = run_nines_cli("run web-shop --time-limit 300ms --json");
+  EXPECT_EQ(limited.exit_code, 0);
+  const auto json = nlohmann::json::parse(limited.stdout_text);
   EXPECT_EQ(json.at("stopped_by"), "time");
   EXPECT_GT(json.at("runs").get<long>(), 64);
 }
 
 TEST(Cli, HelpIncludesAnExample) {
   for (const char* command : {"run", "solve", "spof", "validate", "trace", "schema"}) {
-    const CommandResult r = nines(std::string(command) + " --help");
-    EXPECT_EQ(r.code, 0) << command;
-    EXPECT_NE(r.out.find("Example:"), std::string::npos) << command;
+    const CommandResult r = run_nines_cli(std::string(command) + " --help");
+    EXPECT_EQ(r.exit_code, 0) << command;
+    EXPECT_NE(r.stdout_text.find("Example:"), std::string::npos) << command;
   }
-  EXPECT_EQ(nines("--version").code, 0);
+  EXPECT_EQ(run_nines_cli("--version").exit_code, 0);
 }
 
 TEST(Cli, ReferencePageAndSchemaFileAreUpToDate) {
-  EXPECT_EQ(nines("schema --reference").out,
+  EXPECT_EQ(run_nines_cli("schema --reference").stdout_text,
             file_contents(source_path("docs/reference/language.md")))
       << "run: nines schema --reference > docs/reference/language.md";
-  EXPECT_EQ(nines("schema").out, file_contents(source_path("topologies/topology.schema.json")))
+  EXPECT_EQ(run_nines_cli("schema").stdout_text,
+            file_contents(source_path("topologies/topology.schema.json")))
       << "run: nines schema > topologies/topology.schema.json";
 }
 
@@ -208,7 +211,7 @@ TEST(Cli, JsonResultsMatchTheirSchemas) {
                           "factors: {servers: {count: \"s-[1..2]\", values: [1, 2, 3]}}\n")
           .string();
   const std::string store = small_plan + ".db";
-  ASSERT_EQ(nines("study run health-check-interval --quiet --store " + store).code, 0);
+  ASSERT_EQ(run_nines_cli("study run health-check-interval --quiet --store " + store).exit_code, 0);
   for (const auto& [command, argument_lists] :
        {std::pair<std::string, std::vector<std::string>>{
             "run",
@@ -228,15 +231,16 @@ TEST(Cli, JsonResultsMatchTheirSchemas) {
         {"plan", {small_plan}},
         {"study", {"export " + store}},
         {"trace", {"web-shop --run 3", "on-call --run 1"}}}) {
-    std::string files =
-        write_temp_file(command + ".schema.json", nines("schema --result " + command).out).string();
+    std::string files = write_temp_file(command + ".schema.json",
+                                        run_nines_cli("schema --result " + command).stdout_text)
+                            .string();
     int number = 0;
     for (const std::string& arguments : argument_lists) {
-      const CommandResult result = nines(fmt::format("{} {} --json", command, arguments));
-      EXPECT_LE(result.code, 1) << command << " " << arguments << "\n" << result.err;
-      files +=
-          " " +
-          write_temp_file(std::to_string(++number) + "-" + command + ".json", result.out).string();
+      const CommandResult result = run_nines_cli(fmt::format("{} {} --json", command, arguments));
+      EXPECT_LE(result.exit_code, 1) << command << " " << arguments << "\n" << result.stderr_text;
+      files += " " + write_temp_file(std::to_string(++number) + "-" + command + ".json",
+                                     result.stdout_text)
+                         .string();
     }
     const std::string check_command =
         "python3 " + source_path("tests/studies/follows_schema.py") + " ";
@@ -246,7 +250,8 @@ TEST(Cli, JsonResultsMatchTheirSchemas) {
   for (const std::string& file :
        {quorum_of_one, with_service_hours, with_prices, small_plan, store})
     fs::remove(file);
-  EXPECT_EQ(nines("schema --result").out, nines("schema --result run").out);
+  EXPECT_EQ(run_nines_cli("schema --result").stdout_text,
+            run_nines_cli("schema --result run").stdout_text);
 }
 
 /// The JSON schema and the loader must both reject malformed files and both accept valid ones.
@@ -256,12 +261,12 @@ TEST(Cli, SchemaAndLoaderAgreeOnValidFiles) {
   EXPECT_EQ(WEXITSTATUS(status), 0);
 }
 
-/// The terminal may have been closed, or the program may have been started without one.
+/// The program may run with stdin, stdout or stderr closed, or redirected to a full device.
 TEST(Cli, HandlesClosedOrFullStandardStreams) {
   const std::string out = (fs::path(testing::TempDir()) / std::to_string(getpid())).string();
   const auto exit_code = [&](const std::string& arguments, const std::string& redirections) {
     const int status =
-        std::system((nines_program() + " " + arguments + " " + redirections).c_str());
+        std::system((nines_executable_path() + " " + arguments + " " + redirections).c_str());
     return WIFEXITED(status) ? WEXITSTATUS(status) : -1;
   };
   EXPECT_EQ(exit_code("validate no-such-file", "2>&-"), 4);
@@ -272,17 +277,18 @@ TEST(Cli, HandlesClosedOrFullStandardStreams) {
   fs::remove(out);
 }
 
-TEST(Cli, CheckExactComparesWithTheMarkovSolution) {
-  const CommandResult run = nines("run two-and-two --memoryless --runs 640 --check-exact --json");
-  EXPECT_EQ(run.code, 0) << run.err;
-  const auto exact = nlohmann::json::parse(run.out).at("exact");
-  EXPECT_EQ(exact.at("states"), 30);  // 45 states before symmetric ones are lumped
+TEST(Cli, CheckExactOptionComparesWithTheMarkovSolution) {
+  const CommandResult run =
+      run_nines_cli("run two-and-two --memoryless --runs 640 --check-exact --json");
+  EXPECT_EQ(run.exit_code, 0) << run.stderr_text;
+  const auto exact = nlohmann::json::parse(run.stdout_text).at("exact");
+  EXPECT_EQ(exact.at("states"), 30);  // 45 Markov states before lumping by symmetry
   EXPECT_TRUE(exact.at("services").at("site").at("outages_per_year").contains("inside"));
   // `one-server` has non-exponential distributions, so it has no Markov chain.
-  EXPECT_EQ(nines("run one-server --check-exact --runs 64").code, 3);
+  EXPECT_EQ(run_nines_cli("run one-server --check-exact --runs 64").exit_code, 3);
 }
 
-/// A mistyped output path must not destroy a topology or a store that took hours to compute.
+/// A mistyped output path must not overwrite a topology, or a database with hours of results.
 TEST(Cli, RefusesToOverwriteInputFiles) {
   const TempDir folder;
   const auto path_of = [&](const char* name) { return folder / name; };
@@ -290,7 +296,9 @@ TEST(Cli, RefusesToOverwriteInputFiles) {
       << "nines-study: 1\ntopology: " << path_of("one.yaml") << "\nruns: 640\n";
   fs::copy_file(source_path("topologies/library/one-server.yaml"), path_of("one.yaml"));
   ASSERT_EQ(
-      nines("study run " + path_of("s.yaml") + " --store " + path_of("s.db") + " --quiet").code, 0);
+      run_nines_cli("study run " + path_of("s.yaml") + " --store " + path_of("s.db") + " --quiet")
+          .exit_code,
+      0);
   fs::copy_file(path_of("s.db"), path_of("other.db"));
   const std::string original_store = file_contents(path_of("s.db"));
   const std::string original_topology = file_contents(path_of("one.yaml"));
@@ -299,42 +307,43 @@ TEST(Cli, RefusesToOverwriteInputFiles) {
         "study export " + path_of("s.db") + " --csv -o " + path_of("other.db"),
         "study report " + path_of("s.db") + " --no-figures -o " + path_of("s.db"),
         "run " + path_of("one.yaml") + " --runs 64 --no-figures --report " + path_of("one.yaml")}) {
-    const CommandResult r = nines(arguments);
-    EXPECT_EQ(r.code, 2) << arguments;
-    EXPECT_NE(r.err.find("write to another file"), std::string::npos) << r.err;
+    const CommandResult r = run_nines_cli(arguments);
+    EXPECT_EQ(r.exit_code, 2) << arguments;
+    EXPECT_NE(r.stderr_text.find("write to another file"), std::string::npos) << r.stderr_text;
   }
   EXPECT_EQ(file_contents(path_of("s.db")), original_store);
   EXPECT_EQ(file_contents(path_of("other.db")), original_store);
   EXPECT_EQ(file_contents(path_of("one.yaml")), original_topology);
-  EXPECT_EQ(
-      nines("study report " + path_of("s.db") + " --no-figures --quiet -o " + path_of("s.html"))
-          .code,
-      0);
-  // Read-only commands leave the store unchanged, with no WAL or shared-memory file beside it.
-  EXPECT_EQ(nines("study status " + path_of("s.db")).code, 0);
+  EXPECT_EQ(run_nines_cli("study report " + path_of("s.db") + " --no-figures --quiet -o " +
+                          path_of("s.html"))
+                .exit_code,
+            0);
+  // Read-only commands leave the database unchanged, with no SQLite -wal or -shm file.
+  EXPECT_EQ(run_nines_cli("study status " + path_of("s.db")).exit_code, 0);
   EXPECT_FALSE(fs::exists(path_of("s.db-wal")));
   EXPECT_FALSE(fs::exists(path_of("s.db-shm")));
   EXPECT_EQ(file_contents(path_of("s.db")), original_store);
-  EXPECT_EQ(nines("spof " + path_of("one.yaml") + " --svg " + path_of("one.yaml")).code, 2);
+  EXPECT_EQ(
+      run_nines_cli("spof " + path_of("one.yaml") + " --svg " + path_of("one.yaml")).exit_code, 2);
   EXPECT_EQ(file_contents(path_of("one.yaml")), original_topology);
   // A write that fails, here at a file size limit, leaves the existing output file intact.
   std::ofstream(path_of("older.csv")) << "older";
   const int size_limited_status = std::system(
-      ("sh -c 'trap \"\" XFSZ; ulimit -f 1; exec " + nines_program() + " study export " +
+      ("sh -c 'trap \"\" XFSZ; ulimit -f 1; exec " + nines_executable_path() + " study export " +
        path_of("s.db") + " -o " + path_of("older.csv") + "' 2>/dev/null")
           .c_str());
   EXPECT_EQ(WEXITSTATUS(size_limited_status), 4);
   EXPECT_EQ(file_contents(path_of("older.csv")), "older");
   for (const char* command : {" study export ", " study status ", " study export --csv "}) {
-    const int status = std::system(
-        (nines_program() + std::string(command) + path_of("s.db") + " >/dev/full 2>/dev/null")
-            .c_str());
+    const int status = std::system((nines_executable_path() + std::string(command) +
+                                    path_of("s.db") + " >/dev/full 2>/dev/null")
+                                       .c_str());
     EXPECT_EQ(WEXITSTATUS(status), 4) << command;
   }
   for (const char* command :
        {" run one-server --runs 64 --json", " compare one-server web-shop --csv"}) {
-    const int status =
-        std::system((nines_program() + std::string(command) + " >/dev/full 2>/dev/null").c_str());
+    const int status = std::system(
+        (nines_executable_path() + std::string(command) + " >/dev/full 2>/dev/null").c_str());
     EXPECT_EQ(WEXITSTATUS(status), 4) << command;
   }
 }
@@ -351,10 +360,11 @@ TEST(Cli, CompareRejectsMixedCurrencies) {
   };
   const fs::path usd = write_temp_file("usd.yaml", topology_priced_in("USD"));
   const fs::path eur = write_temp_file("eur.yaml", topology_priced_in("EUR"));
-  const CommandResult r = nines("compare " + usd.string() + " one-server " + eur.string());
-  EXPECT_EQ(r.code, 3);
-  EXPECT_NE(r.err.find("has prices in EUR, those before it in USD"), std::string::npos) << r.err;
-  EXPECT_EQ(nines("compare " + usd.string() + " one-server --runs 1280").code, 0);
+  const CommandResult r = run_nines_cli("compare " + usd.string() + " one-server " + eur.string());
+  EXPECT_EQ(r.exit_code, 3);
+  EXPECT_NE(r.stderr_text.find("has prices in EUR, those before it in USD"), std::string::npos)
+      << r.stderr_text;
+  EXPECT_EQ(run_nines_cli("compare " + usd.string() + " one-server --runs 1280").exit_code, 0);
 }
 
 }  // namespace

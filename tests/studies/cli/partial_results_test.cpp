@@ -20,7 +20,7 @@ using Json = nlohmann::json;
 Json json_after_interrupt(const std::string& arguments, double after_s) {
   const fs::path out = write_temp_file("stopped.json", "");
   const auto [seconds, code] =
-      time_to_stop(arguments + " --json", "kill -INT $p;", out.string(), after_s);
+      measure_exit_after_signal(arguments + " --json", "kill -INT $p;", out.string(), after_s);
   EXPECT_EQ(code, 130) << arguments;
   const std::string text = file_contents(out);
   fs::remove(out);
@@ -31,7 +31,7 @@ Json json_after_interrupt(const std::string& arguments, double after_s) {
 
 /// Writes a topology whose cut sets take minutes to find: 40 servers, each linked to a different
 /// subset of 8 switches.
-fs::path write_large_topology() {
+fs::path write_topology_with_slow_cut_sets() {
   std::string text =
       "nines: 1\ncomponents:\n  users: {kind: client}\n  sw-[1..8]: {kind: switch, failures: {f: "
       "{mttf: 1y, mttr: 1h}}}\n  n-[1..40]: {kind: node, failures: {f: {mttf: 1y, mttr: 1h}}}\n"
@@ -52,13 +52,13 @@ fs::path write_large_topology() {
                              "services: {s: {from: users, through: [g, d]}}\n");
 }
 
-TEST(Interruption, SpofKeepsSinglePointsFoundSoFar) {
-  const std::string spof = "spof " + write_large_topology().string() + " --order 6";
+TEST(Interruption, SpofReportsSinglePointsOfFailureFoundSoFar) {
+  const std::string spof = "spof " + write_topology_with_slow_cut_sets().string() + " --order 6";
   const Json json = json_after_interrupt(spof, 2.0);
   EXPECT_EQ(json.at("stopped_by"), "interrupt");
   EXPECT_EQ(json.at("services").at("s").at("single_points").at(0).at("component"), "db");
   EXPECT_FALSE(json.at("services").at("s").at("minimal_cuts_complete"));
-  EXPECT_EQ(nines(spof + " --time-limit 200ms").code, 4);
+  EXPECT_EQ(run_nines_cli(spof + " --time-limit 200ms").exit_code, 4);
 }
 
 /// Every command must exit within 1 s, plus 0.5 s for a busy machine. Two signals in quick
@@ -74,15 +74,16 @@ TEST(Interruption, CommandsExitPromptly) {
       "}}\ngroups: {g: {policy: active_active, members: n-*}}\n"
       "services: {s: {from: users, through: g}}\n";
   const fs::path out = write_temp_file("soon.json", "");
-  for (const std::string& command : {"spof " + write_large_topology().string() + " --order 6",
-                                     "solve --lump never --most-states 100000000 " +
-                                         write_temp_file("many.yaml", many_modes_yaml).string(),
-                                     std::string("run web-shop --runs 3000000000 --json")}) {
+  for (const std::string& command :
+       {"spof " + write_topology_with_slow_cut_sets().string() + " --order 6",
+        "solve --lump never --most-states 100000000 " +
+            write_temp_file("many.yaml", many_modes_yaml).string(),
+        std::string("run web-shop --runs 3000000000 --json")}) {
     for (const auto& [signal, expected_code] :
          {std::pair{"kill -INT $p;", 130}, {"kill -TERM $p; kill -TERM $p;", 143}}) {
       const bool is_simulation = command.starts_with("run");
       const auto [seconds, exit_code] =
-          time_to_stop(command, signal, out.string(), is_simulation ? 1.0 : 0.5);
+          measure_exit_after_signal(command, signal, out.string(), is_simulation ? 1.0 : 0.5);
       EXPECT_LT(seconds, 1.5) << command;
       EXPECT_EQ(exit_code, expected_code) << command;
       if (!is_simulation) continue;
@@ -94,7 +95,7 @@ TEST(Interruption, CommandsExitPromptly) {
   fs::remove(out);
 }
 
-/// The chain has 13,700 states. Its steady state is quick; 1000 transient solutions take a minute.
+/// With 13,700 Markov states, the steady state is quick but 1000 transient solutions take a minute.
 TEST(Interruption, SolveKeepsTheSteadyStateResult) {
   const fs::path file = write_temp_file(
       "crew.yaml",
@@ -107,7 +108,7 @@ TEST(Interruption, SolveKeepsTheSteadyStateResult) {
   for (int year = 1; year <= 1000; ++year) times += fmt::format(" --at {}y", year);
   const Json json = json_after_interrupt(solve + times, 3.0);
   EXPECT_EQ(json.at("stopped_by"), "interrupt");
-  const Json uninterrupted = Json::parse(nines(solve + " --json").out);
+  const Json uninterrupted = Json::parse(run_nines_cli(solve + " --json").stdout_text);
   const auto unavailability = [](const Json& result) {
     return result.at("services").at("s").at("unavailability").at("value").get<double>();
   };
@@ -125,9 +126,10 @@ TEST(Interruption, CompareReportsTheFinishedRuns) {
   EXPECT_EQ(runs % 64, 0U);
   for (const Json& design : json.at("designs")) EXPECT_FALSE(design.at("estimates").empty());
   EXPECT_FALSE(json.at("designs").at(1).at("differences").empty());
-  const CommandResult limited = nines(compare + " --time-limit 3s");
-  EXPECT_EQ(limited.code, 4);
-  EXPECT_NE(limited.out.find("interrupted: partial result"), std::string::npos) << limited.out;
+  const CommandResult limited = run_nines_cli(compare + " --time-limit 3s");
+  EXPECT_EQ(limited.exit_code, 4);
+  EXPECT_NE(limited.stdout_text.find("interrupted: partial result"), std::string::npos)
+      << limited.stdout_text;
 }
 
 /// Designs with 3 or 9 servers lack capacity, so the first valid design becomes the baseline.
@@ -148,15 +150,18 @@ TEST(Study, ReportNamesTheBaselineDesign) {
   for (const auto& [name, baseline] : {std::pair{"full", "2"}, std::pair{"one", "3"}}) {
     const std::string store = path_of(name) + ".db";
     const std::string html = path_of(name) + ".html";
-    const CommandResult result = nines("study run " + path_of(name) + ".yaml --store " + store);
-    EXPECT_EQ(result.code, 0) << result.err;
-    EXPECT_EQ(result.out.find("from the design as it is"), std::string::npos) << result.out;
-    EXPECT_EQ(nines(fmt::format("study report {} --no-figures --quiet -o {}", store, html)).code,
+    const CommandResult result =
+        run_nines_cli("study run " + path_of(name) + ".yaml --store " + store);
+    EXPECT_EQ(result.exit_code, 0) << result.stderr_text;
+    EXPECT_EQ(result.stdout_text.find("from the design as it is"), std::string::npos)
+        << result.stdout_text;
+    EXPECT_EQ(run_nines_cli(fmt::format("study report {} --no-figures --quiet -o {}", store, html))
+                  .exit_code,
               0);
     EXPECT_NE(file_contents(html).find(std::string("Differences from design ") + baseline + "<"),
               std::string::npos);
   }
-  EXPECT_EQ(nines("study export " + path_of("one.db") + " --design 1").code, 4);
+  EXPECT_EQ(run_nines_cli("study export " + path_of("one.db") + " --design 1").exit_code, 4);
 }
 
 }  // namespace

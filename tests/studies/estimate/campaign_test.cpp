@@ -42,10 +42,10 @@ TEST(PublicApi, MatchesADirectCampaign) {
 }
 
 /// Covers an ordinary design, and one with ten nines in which plain runs see no outage.
-TEST(PublicApi, RunAsNeededMatchesTheCliCsv) {
+TEST(PublicApi, AsNeededSamplingMatchesTheCliCsvOutput) {
   for (const std::string name : {"etcd-three", "three-of-everything"}) {
     const Results results = Simulation(name).run_as_needed();
-    const std::string rows = nines("run " + name + " --csv --quiet").out;
+    const std::string rows = run_nines_cli("run " + name + " --csv --quiet").stdout_text;
     std::size_t count = 0;
     for (const auto& [subject, metrics] : results.figures) {
       for (const auto& [measure, range] : metrics) {
@@ -123,13 +123,16 @@ TEST(PublicApi, PassesEveryOptionToTheCampaign) {
                                     .threads = 1,
                                     .steady_state = true});
   const Estimate& unavailability = expected.services[0].unavailability;
-  EXPECT_GT(unavailability.low, 0.0);  // a bound of 0 would not test the confidence level
+  // A lower limit of 0 is the same at any confidence level, so it would hide an ignored option.
+  EXPECT_GT(unavailability.low, 0.0);
   EXPECT_EQ(results.at("site", "unavailability").value, unavailability.value);
   EXPECT_EQ(results.at("site", "unavailability").low, unavailability.low);
   EXPECT_EQ(results.at("site", "unavailability").high, unavailability.high);
 }
 
-std::string library_yaml(const std::string& name) { return file_contents(library_path(name)); }
+std::string library_yaml(const std::string& name) {
+  return file_contents(library_topology_path(name));
+}
 
 std::string simulate_to_json(const std::string& text, const Campaign& campaign) {
   const Topology topology = topology_from_yaml(text);
@@ -172,18 +175,19 @@ TEST(SteadyState, RejectsOneOffEvents) {
       "experiments: {k: {of: g, victims: all, when: {at: 1h}, for: 5min}}\n";
   for (const std::string& one_off :
        {kill_experiment, std::string("work: {k: {of: g, when: {at: 1h}, takes: 5min}}\n")}) {
-    EXPECT_THROW(prepare_campaign(*compile(topology_from_yaml(text + one_off)), campaign),
-                 std::invalid_argument);
+    EXPECT_THROW(
+        check_campaign_and_find_warm_up(*compile(topology_from_yaml(text + one_off)), campaign),
+        std::invalid_argument);
   }
   const Topology topology = topology_from_yaml(text + kill_experiment);
   campaign.horizon_s = experiment_horizon_s(topology, "k");
-  const auto system =
-      compile(*trim_topology(std::make_shared<PreparedTopology>(topology), {false, "k"}));
+  const auto system = compile(
+      *filter_topology_events(std::make_shared<LazilyCompiledTopology>(topology), {false, "k"}));
   const CampaignOutcome outcome = run_campaign(*system, campaign);
   EXPECT_EQ(outcome.summary.services[0].runs_with_outage, 64u);
 }
 
-/// A run's first patch comes sooner than later ones. That must not bias the steady state.
+/// A run's first maintenance window comes sooner than later ones. That must not bias steady state.
 TEST(SteadyState, MaintenanceDowntimeMatchesTheExactSolution) {
   const auto system = compile(
       topology_from_yaml("nines: 1\ncomponents:\n  users: {kind: client}\n  web: {kind: node}\n"
@@ -242,13 +246,13 @@ Campaign short_campaign(const std::string& text) {
   return campaign;
 }
 
-class Library : public testing::TestWithParam<std::string> {};
+class LibraryTopologySimulation : public testing::TestWithParam<std::string> {};
 
-TEST_P(Library, OutputIsIdenticalForAnyThreadCountAndSimdWidth) {
+TEST_P(LibraryTopologySimulation, OutputIsIdenticalForAnyThreadCountAndSimdWidth) {
   const std::string text = library_yaml(GetParam());
   Campaign campaign = short_campaign(text);
   campaign.runs = quick_or_long<std::uint64_t>(170, 1500);  // several blocks; the last is partial
-  campaign.measure_options.sample_times_s = {3600.0, 1e6};
+  campaign.measure_options.point_availability_times_s = {3600.0, 1e6};
   campaign.threads = 1;
   const std::string golden = simulate_to_json(text, campaign);
   for (const unsigned threads : quick_or_long<std::vector<unsigned>>({7}, {2, 7})) {
@@ -263,7 +267,7 @@ TEST_P(Library, OutputIsIdenticalForAnyThreadCountAndSimdWidth) {
   EXPECT_NE(simulate_to_json(text, campaign), golden);
 }
 
-TEST_P(Library, PrecisionStopIsIdenticalForAnyThreadCount) {
+TEST_P(LibraryTopologySimulation, PrecisionStopIsIdenticalForAnyThreadCount) {
   const std::string text = library_yaml(GetParam());
   Campaign campaign = short_campaign(text);
   campaign.runs = quick_or_long<std::uint64_t>(450, 4000);
@@ -274,9 +278,10 @@ TEST_P(Library, PrecisionStopIsIdenticalForAnyThreadCount) {
   EXPECT_EQ(simulate_to_json(text, campaign), golden);
 }
 
-TEST_P(Library, SteadyStateOutputIsIdenticalForAnyThreadCount) {
+TEST_P(LibraryTopologySimulation, SteadyStateOutputIsIdenticalForAnyThreadCount) {
   const std::string text = library_yaml(GetParam());
-  if (compile(topology_from_yaml(text))->has_scripted_events) return;  // no steady state exists
+  if (compile(topology_from_yaml(text))->has_scripted_faults_growth_or_one_offs)
+    return;  // no steady state exists
   Campaign campaign = short_campaign(text);
   const bool has_many_events = campaign.horizon_s < kYear_s;
   campaign.runs =
@@ -290,51 +295,52 @@ TEST_P(Library, SteadyStateOutputIsIdenticalForAnyThreadCount) {
 }
 
 struct EventRecorder final : EventObserver {
-  std::vector<std::pair<double, std::uint32_t>> entries;
-  void on_event(double t_s, SlotId slot, const StateView&) override {
-    entries.emplace_back(t_s, static_cast<std::uint32_t>(slot));
+  std::vector<std::pair<double, std::uint32_t>> times_and_event_ids;
+  void on_event(double t_s, EventSourceId event, const StateView&) override {
+    times_and_event_ids.emplace_back(t_s, static_cast<std::uint32_t>(event));
   }
 };
 
-/// Records every change of a signal and of an evaluation's numbers.
-struct ChangeRecorder final : Observer {
+/// Records every change of a signal, and of the numeric outputs of a signal function.
+struct SignalAndOutputChangeRecorder final : Observer {
   struct Change {
     double t_s;
-    std::uint32_t source_id;
-    std::uint32_t origin;
+    std::uint32_t signal_or_function_id;
+    std::uint32_t root_cause;
     std::vector<double> values;
     bool operator==(const Change&) const = default;
   };
   std::vector<Change> changes;
-  void on_signal_change(const Snapshot& snapshot, SignalId signal, bool value,
-                        SlotId origin) override {
-    changes.push_back({snapshot.time_s,
+  void on_signal_change(const ObserverRunView& m, SignalId signal, bool value,
+                        EventSourceId root_cause) override {
+    changes.push_back({m.time_s,
                        static_cast<std::uint32_t>(signal),
-                       static_cast<std::uint32_t>(origin),
+                       static_cast<std::uint32_t>(root_cause),
                        {value ? 1.0 : 0.0}});
   }
-  void on_numbers_change(const Snapshot& snapshot, EvaluationId id,
-                         std::span<const double> numbers) override {
+  void on_numeric_outputs_change(const ObserverRunView& m, SignalFunctionId id,
+                                 std::span<const double> numbers) override {
     changes.push_back(
-        {snapshot.time_s, static_cast<std::uint32_t>(id), 0, {numbers.begin(), numbers.end()}});
+        {m.time_s, static_cast<std::uint32_t>(id), 0, {numbers.begin(), numbers.end()}});
   }
 };
 
-TEST_P(Library, MatchesTheReferenceSimulator) {
+TEST_P(LibraryTopologySimulation, MatchesTheReferenceSimulator) {
   const auto system = compile(topology_from_yaml(library_yaml(GetParam())));
   OutageObserver outage_observer(*system->model, system->services, {});
   EventRecorder fast_events, reference_events;
-  ChangeRecorder fast_changes, reference_changes;
+  SignalAndOutputChangeRecorder fast_changes, reference_changes;
   Simulator simulator(*system->model, {4}, {&outage_observer, &fast_changes}, &fast_events);
-  ReferenceSimulator reference(*system->model, 4, StartCondition::all_new, {&reference_changes},
-                               &reference_events);
+  ReferenceSimulator reference(*system->model, 4, StartCondition::all_components_new,
+                               {&reference_changes}, &reference_events);
   // The reference simulator recomputes everything at each event, so large models get shorter runs.
-  const bool is_large = system->model->cells.size() > 300;
+  const bool is_large = system->model->variables.size() > 300;
   const std::uint32_t runs = is_large ? quick_or_long(1U, 3U) : quick_or_long(5U, 30U);
   const double max_horizon_s = (is_large ? quick_or_long(3, 10) : 10) * kYear_s;
   const double signal_count = static_cast<double>(system->model->signals.size());
-  const bool autoscales = std::any_of(system->groups.begin(), system->groups.end(),
-                                      [](const CompiledGroup& group) { return group.needs_usage; });
+  const bool autoscales =
+      std::any_of(system->groups.begin(), system->groups.end(),
+                  [](const CompiledGroup& group) { return group.needs_utilisation; });
   const double max_events = std::max(300.0, quick_or_long(3e5, 1e8) / signal_count);
   const double horizon_s = autoscales || is_large
                                ? horizon_for_event_budget_s(*system, max_horizon_s, max_events)
@@ -346,8 +352,8 @@ TEST_P(Library, MatchesTheReferenceSimulator) {
     simulator.end_run();
     reference.run(run, horizon_s);
   }
-  EXPECT_GT(fast_events.entries.size(), 100u);
-  EXPECT_EQ(fast_events.entries, reference_events.entries);
+  EXPECT_GT(fast_events.times_and_event_ids.size(), 100u);
+  EXPECT_EQ(fast_events.times_and_event_ids, reference_events.times_and_event_ids);
   EXPECT_TRUE(fast_changes.changes == reference_changes.changes);
 
   // Without an event observer the simulator uses a faster loop for plain failure modes. That loop
@@ -364,20 +370,20 @@ TEST_P(Library, MatchesTheReferenceSimulator) {
       const State& a = unobserved.current_state();
       const State& b = observed.current_state();
       ASSERT_EQ(a.mode_failed, b.mode_failed);
-      ASSERT_EQ(a.cells, b.cells);
+      ASSERT_EQ(a.variables, b.variables);
       ASSERT_EQ(a.signal_values, b.signal_values);
-      ASSERT_EQ(a.gate_sums, b.gate_sums);
-      for (std::size_t i = 0; i < a.slots.size(); ++i) {
-        ASSERT_EQ(a.slots[i].since_s, b.slots[i].since_s)
-            << system->model->slot_name(SlotId(static_cast<std::uint32_t>(i)));
-        ASSERT_EQ(a.slots[i].remaining_s, b.slots[i].remaining_s);
-        ASSERT_EQ(a.slots[i].draw_index, b.slots[i].draw_index);
+      ASSERT_EQ(a.gate_input_sums, b.gate_input_sums);
+      for (std::size_t i = 0; i < a.scheduled_events.size(); ++i) {
+        ASSERT_EQ(a.scheduled_events[i].updated_at_s, b.scheduled_events[i].updated_at_s)
+            << system->model->event_source_name(EventSourceId(static_cast<std::uint32_t>(i)));
+        ASSERT_EQ(a.scheduled_events[i].remaining_s, b.scheduled_events[i].remaining_s);
+        ASSERT_EQ(a.scheduled_events[i].draw_index, b.scheduled_events[i].draw_index);
       }
     }
   }
 }
 
-TEST_P(Library, AddingAComponentLeavesOtherEventTimesUnchanged) {
+TEST_P(LibraryTopologySimulation, AddingAComponentLeavesOtherEventTimesUnchanged) {
   const double horizon_s = horizon_for_event_budget_s(
       *compile(topology_from_yaml(library_yaml(GetParam()))), 5 * kYear_s, 1e4);
   const auto event_times = [&](const std::string& text) {
@@ -389,8 +395,8 @@ TEST_P(Library, AddingAComponentLeavesOtherEventTimesUnchanged) {
       simulator.begin_run(run);
       simulator.advance(horizon_s);
     }
-    for (const auto& [t, slot] : events.entries) {
-      const std::string name = system->model->slot_name(SlotId(slot));
+    for (const auto& [t, event] : events.times_and_event_ids) {
+      const std::string name = system->model->event_source_name(EventSourceId(event));
       if (!name.starts_with("a-stranger")) timeline.emplace_back(t, name);
     }
     return timeline;
@@ -404,8 +410,8 @@ TEST_P(Library, AddingAComponentLeavesOtherEventTimesUnchanged) {
 }
 
 /// Returns every third library topology, offset to skip the slowest. Long test runs get them all.
-std::vector<std::string> sample_library_names() {
-  const std::vector<std::string> all = library_names();
+std::vector<std::string> library_topology_name_subset() {
+  const std::vector<std::string> all = library_topology_names();
   std::vector<std::string> sample;
   for (std::size_t i = quick_or_long<std::size_t>(2, 0); i < all.size();
        i += quick_or_long<std::size_t>(3, 1))
@@ -413,7 +419,9 @@ std::vector<std::string> sample_library_names() {
   return sample;
 }
 
-INSTANTIATE_TEST_SUITE_P(All, Library, testing::ValuesIn(sample_library_names()), test_name);
+INSTANTIATE_TEST_SUITE_P(All, LibraryTopologySimulation,
+                         testing::ValuesIn(library_topology_name_subset()),
+                         sanitized_test_param_name);
 
 TEST(Mser5, DropsOnlyTheTransient) {
   std::vector<double> series;
@@ -497,8 +505,8 @@ TEST(DowntimeAttribution, SharesAreProportionalToMttrOverMttf) {
 TEST(Dormancy, WarmStandbyMatchesTheBirthDeathChain) {
   // A warm standby with independent repairs is a birth–death chain on the number of failed nodes.
   // Failure rates: (1 + d) l, l. Repair rates: m, 2 m. Unavailability is p2 (Trivedi, section 8).
-  const double l = 1.0 / 500, snapshot = 1.0 / 20, d = 0.5;
-  const double p1 = (1 + d) * l / snapshot, p2 = p1 * l / (2 * snapshot);
+  const double l = 1.0 / 500, m = 1.0 / 20, d = 0.5;
+  const double p1 = (1 + d) * l / m, p2 = p1 * l / (2 * m);
   const double exact = p2 / (1 + p1 + p2);
   Campaign campaign;
   campaign.runs = quick_or_long<std::uint64_t>(6'000, 20'000);
@@ -634,8 +642,9 @@ TEST(Memory, DoesNotGrowWithTheHorizon) {
     simulator.begin_run(0);
     simulator.advance(years * kYear_s);
     const State& s = simulator.current_state();
-    return s.slots.capacity() * sizeof(Slot) + s.cells.capacity() + s.signal_values.capacity() +
-           s.mode_failed.capacity() + s.timers.capacity() * sizeof(TimerState);
+    return s.scheduled_events.capacity() * sizeof(ScheduledEvent) + s.variables.capacity() +
+           s.signal_values.capacity() + s.mode_failed.capacity() +
+           s.timers.capacity() * sizeof(TimerProvenance);
   };
   EXPECT_EQ(state_bytes_after(1), state_bytes_after(100));
 }

@@ -40,15 +40,15 @@ const std::string kPricedServerYaml =
 /// A node's failure modes do not age while it is under repair. The node is therefore up for a share
 /// A = 1 / (1 + sum of MTTR / MTTF) of the time, and each mode fails at the rate A / MTTF.
 TEST(Costs, MatchTheClosedForm) {
-  const test::SimulatedTopology answer =
+  const test::SimulatedTopology result =
       simulate_steady_state(kPricedServerYaml, test::quick_or_long<std::uint64_t>(20'000, 64'000));
-  const CostEstimates& costs = answer.estimates.costs.value();
+  const CostEstimates& costs = result.estimates.costs.value();
   const double up = 1.0 / (1.0 + 0.25 / 20 + 0.5 / 100);
   const double crashes = up * 365 / 20;
   const double disk_failures = up * 365 / 100;
   EXPECT_EQ(costs.currency, "USD");
   EXPECT_DOUBLE_EQ(costs.capital, 1000.0);
-  EXPECT_NEAR(costs.running, 12 * 90.0, 1e-9);
+  EXPECT_NEAR(costs.operating, 12 * 90.0, 1e-9);
   const double repairs = 20 * crashes + 350 * disk_failures;
   const double downtime = (1 - up) * 365 * 24 * 1000;
   test::expect_agrees(costs.repair_visits_per_year, crashes + disk_failures, "visits");
@@ -57,7 +57,7 @@ TEST(Costs, MatchTheClosedForm) {
   test::expect_agrees(costs.total, 1000 + 1080 + repairs + downtime, "in all");
   // The total is the sum of the cost items in every run.
   EXPECT_NEAR(costs.total.value,
-              costs.capital + costs.running + costs.repairs.value + costs.downtime.value, 1e-6);
+              costs.capital + costs.operating + costs.repairs.value + costs.downtime.value, 1e-6);
 }
 
 /// The total's confidence interval has the nominal coverage, although its items are correlated.
@@ -82,7 +82,7 @@ TEST(Costs, IntervalOfTheTotalCoversTheExactValue) {
 }
 
 TEST(Costs, LostWritesCostTheirCountTimesTheirPrice) {
-  const test::SimulatedTopology answer = simulate_steady_state(
+  const test::SimulatedTopology result = simulate_steady_state(
       "nines: 1\n"
       "components:\n"
       "  users: {kind: client}\n"
@@ -92,10 +92,10 @@ TEST(Costs, LostWritesCostTheirCountTimesTheirPrice) {
       "services: {app: {from: users, through: [db], workload: {writes: 10/s}}}\n"
       "costs: {lost_write: 3 EUR}\n",
       6400);
-  const CostEstimates& costs = answer.estimates.costs.value();
+  const CostEstimates& costs = result.estimates.costs.value();
   EXPECT_EQ(costs.currency, "EUR");
   double lost_writes = 0.0;
-  for (const GroupEstimates& g : answer.estimates.groups) {
+  for (const GroupEstimates& g : result.estimates.groups) {
     lost_writes += g.losses->lost_writes_per_year.value;
     EXPECT_NEAR(g.losses->max_recovery_point_s, 2.0, 0.05) << "as far back as the replica lags";
   }
@@ -108,7 +108,7 @@ TEST(Costs, LostWritesCostTheirCountTimesTheirPrice) {
 TEST(Costs, UpperBoundAllowsForUnobservedRepairs) {
   Campaign campaign;
   campaign.runs = 640;
-  const test::SimulatedTopology answer = test::run_topology(
+  const test::SimulatedTopology result = test::run_topology(
       "nines: 1\n"
       "components: {users: {kind: client}, a: {kind: node, failures: {often: {mttf: 20d, mttr: "
       "1h}, "
@@ -116,7 +116,7 @@ TEST(Costs, UpperBoundAllowsForUnobservedRepairs) {
       "groups: {g: {policy: active_active, members: [a]}}\n"
       "services: {app: {from: users, through: [g], downtime_cost: 10 USD/h}}\n",
       campaign);
-  const CostEstimates& costs = answer.estimates.costs.value();
+  const CostEstimates& costs = result.estimates.costs.value();
   EXPECT_GT(costs.downtime.value, 0.0);
   ASSERT_EQ(costs.repairs.value, 0.0) << "for this test it may not be seen";
   EXPECT_GT(costs.repairs.high, 9.0);  // the true yearly repair cost
@@ -124,20 +124,20 @@ TEST(Costs, UpperBoundAllowsForUnobservedRepairs) {
 }
 
 TEST(Costs, AreAbsentWithoutPrices) {
-  const test::SimulatedTopology answer = simulate_steady_state(
+  const test::SimulatedTopology result = simulate_steady_state(
       "nines: 1\n"
       "components: {users: {kind: client}, a: {kind: node, failures: {f: {mttf: 9d, mttr: 1h}}}}\n"
       "groups: {g: {policy: active_active, members: [a]}}\n"
       "services: {app: {from: users, through: [g]}}\n",
       64);
-  EXPECT_FALSE(answer.estimates.costs);
+  EXPECT_FALSE(result.estimates.costs);
 }
 
 /// Every measure that a library topology reports is listed in `known_measure_keys`.
 TEST(NamedEstimates, UseKnownMeasureKeys) {
   const std::set<std::string> known_keys(known_measure_keys().begin(), known_measure_keys().end());
-  for (const std::string& name : library_names()) {
-    const LoadResult loaded = load_topology_file(library_path(name));
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
     const auto system = compile(*loaded.topology);
     Campaign campaign = default_campaign(*loaded.topology);
     campaign.runs = 64;
@@ -168,16 +168,16 @@ std::string server_with_mttf(const char* mttf) {
 
 /// The unavailability is u = mttr / (mttf + mttr), and log(mttf) is triangular from 10 to 80 days
 /// with its mode at 20. The expected moments come from the midpoint rule.
-TEST(InputUncertainty, SpreadWithoutNoiseMatchesTheIntegral) {
+TEST(InputUncertainty, SpreadFromInputsMatchesNumericalIntegration) {
   const LoadResult loaded = load_topology("test.yaml", server_with_mttf("20d (10d..80d)"), "");
   ASSERT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
-  ASSERT_EQ(loaded.topology->input_ranges.size(), 1u);
+  ASSERT_EQ(loaded.topology->uncertainty_ranges.size(), 1u);
   const double a = std::log(10.0);
   const double c = std::log(20.0);
   const double b = std::log(80.0);
   double mean = 0.0;
   double mean_square = 0.0;
-  double cdf = 0.0;  // of the MTTF, for the quantiles
+  double cdf = 0.0;  // CDF of the MTTF, for the quantiles
   double u_at_mttf_p05 = 0.0;
   double u_at_mttf_p95 = 0.0;
   constexpr int kSteps = 200'000;

@@ -19,20 +19,20 @@
 namespace nines::test::coverage_test {
 namespace {
 
-constexpr int kEstimateCount = 400;
+constexpr int kEstimatesPerCase = 400;
 
-struct TrueValues {
+struct ExactAvailabilityMetrics {
   double unavailability;
   double outages_per_year;
   double mean_outage_s;  ///< expected downtime / expected number of outages
 };
 
-struct CoverageCase {
+struct IntervalCoverageCase {
   std::string name;
   std::string yaml;
   Campaign campaign;
-  TrueValues exact;
-  double expected_outages;  ///< in all runs of one estimate
+  ExactAvailabilityMetrics true_values;
+  double expected_outages;  ///< summed over all runs of one estimate
 };
 
 std::string node_group_yaml(const std::string& count, const std::string& mode_keys,
@@ -51,12 +51,12 @@ Campaign make_campaign(std::uint64_t runs, bool steady_state) {
 }
 
 /// In steady state, a period T has expected downtime U T and f T expected outages.
-TrueValues steady_state_values(double unavailability, double outages_per_h) {
+ExactAvailabilityMetrics steady_state_values(double unavailability, double outages_per_h) {
   return {unavailability, outages_per_h * 8760, unavailability / outages_per_h * kHour_s};
 }
 
-std::vector<CoverageCase> coverage_cases() {
-  std::vector<CoverageCase> out;
+std::vector<IntervalCoverageCase> coverage_cases() {
+  std::vector<IntervalCoverageCase> out;
   {
     // A node that starts new and runs for one year: transient means of the two-state chain.
     const double l = 1.0 / 1000, m = 1.0 / 4, t = 8760;
@@ -113,14 +113,15 @@ std::vector<CoverageCase> coverage_cases() {
   return out;
 }
 
-class IntervalCoverage : public testing::TestWithParam<CoverageCase> {};
+class IntervalCoverage : public testing::TestWithParam<IntervalCoverageCase> {};
 
 TEST_P(IntervalCoverage, IsCloseToTheConfidenceLevel) {
-  const CoverageCase& c = GetParam();
+  const IntervalCoverageCase& c = GetParam();
   const auto system = compile(topology_from_yaml(c.yaml));
-  int unavailability_hits = 0, outage_rate_hits = 0, duration_hits = 0, duration_estimates = 0;
-  double max_width_ratio = 0.0;
-  for (int i = 0; i < kEstimateCount; ++i) {
+  int unavailability_covered_count = 0, outage_rate_covered_count = 0, duration_covered_count = 0,
+      duration_estimate_count = 0;
+  double max_width_over_poisson_width = 0.0;
+  for (int i = 0; i < kEstimatesPerCase; ++i) {
     Campaign campaign = c.campaign;
     campaign.seed = 1000 + static_cast<std::uint64_t>(i);
     const CampaignOutcome outcome = run_campaign(*system, campaign);
@@ -128,19 +129,20 @@ TEST_P(IntervalCoverage, IsCloseToTheConfidenceLevel) {
     const auto covers = [](const Estimate& x, double exact) {
       return x.low <= exact && exact <= x.high ? 1 : 0;
     };
-    unavailability_hits += covers(s.unavailability, c.exact.unavailability);
-    outage_rate_hits += covers(s.outages_per_year, c.exact.outages_per_year);
+    unavailability_covered_count += covers(s.unavailability, c.true_values.unavailability);
+    outage_rate_covered_count += covers(s.outages_per_year, c.true_values.outages_per_year);
     if (s.outage_duration_s) {
-      ++duration_estimates;
-      duration_hits += covers(*s.outage_duration_s, c.exact.mean_outage_s);
+      ++duration_estimate_count;
+      duration_covered_count += covers(*s.outage_duration_s, c.true_values.mean_outage_s);
     }
     // Garwood's exact Poisson interval for the observed number of outages.
     const double n = outcome.summary.services[0].outage_counts.x;
     const double low = n > 0 ? boost::math::gamma_p_inv(n, 0.025) : 0.0;
     const double high = boost::math::gamma_p_inv(n + 1, 0.975);
     const double years = static_cast<double>(outcome.summary.runs);
-    max_width_ratio = std::max(
-        max_width_ratio, (s.outages_per_year.high - s.outages_per_year.low) * years / (high - low));
+    max_width_over_poisson_width =
+        std::max(max_width_over_poisson_width,
+                 (s.outages_per_year.high - s.outages_per_year.low) * years / (high - low));
   }
   const auto expect_coverage = [&](const char* metric, int covered, int total) {
     const double share = static_cast<double>(covered) / total;
@@ -152,14 +154,14 @@ TEST_P(IntervalCoverage, IsCloseToTheConfidenceLevel) {
       EXPECT_LE(share, 0.99) << metric;
     }
   };
-  expect_coverage("unavailability", unavailability_hits, kEstimateCount);
-  expect_coverage("outages", outage_rate_hits, kEstimateCount);
-  expect_coverage("mean_outage_length", duration_hits, duration_estimates);
-  EXPECT_GE(duration_estimates, 0.99 * kEstimateCount);
+  expect_coverage("unavailability", unavailability_covered_count, kEstimatesPerCase);
+  expect_coverage("outages", outage_rate_covered_count, kEstimatesPerCase);
+  expect_coverage("mean_outage_length", duration_covered_count, duration_estimate_count);
+  EXPECT_GE(duration_estimate_count, 0.99 * kEstimatesPerCase);
   if (c.expected_outages < 30) {
     std::printf("%s: at most %.2f times as wide as the exact Poisson interval\n", c.name.c_str(),
-                max_width_ratio);
-    EXPECT_LE(max_width_ratio, 2.0);
+                max_width_over_poisson_width);
+    EXPECT_LE(max_width_over_poisson_width, 2.0);
   }
 }
 
@@ -170,7 +172,7 @@ INSTANTIATE_TEST_SUITE_P(Intervals, IntervalCoverage, testing::ValuesIn(coverage
 /// 400 confidence intervals, at most 8 % may miss the true value without a sampling warning.
 class UndersampledCoverage : public testing::TestWithParam<std::string> {};
 
-TEST_P(UndersampledCoverage, MissesComeWithAWarning) {
+TEST_P(UndersampledCoverage, IntervalsThatMissTheTrueValueHaveAWarning) {
   const LoadResult loaded =
       GetParam() == "six-pairs"
           ? load_topology("six-pairs.yaml",
@@ -185,7 +187,7 @@ TEST_P(UndersampledCoverage, MissesComeWithAWarning) {
                           "  f: {policy: active_active, members: [n-11, n-12]}\n"
                           "services: {s: {from: users, through: [a, b, c, d, e, f]}}\n",
                           "")
-          : load_topology_file(library_path(GetParam()));
+          : load_topology_file(library_topology_path(GetParam()));
   ASSERT_TRUE(loaded.topology);
   const Topology& topology = *loaded.topology;
   const auto system = compile(topology, DistributionForm::memoryless);
@@ -195,23 +197,23 @@ TEST_P(UndersampledCoverage, MissesComeWithAWarning) {
   };
   std::vector<std::vector<Sample>> samples(system->services.size());
   std::vector<double> true_value(samples.size(), 0.0);
-  for (int seed = 1; seed <= kEstimateCount; ++seed) {
+  for (int seed = 1; seed <= kEstimatesPerCase; ++seed) {
     Campaign campaign = default_campaign(topology);
     campaign.seed = static_cast<std::uint64_t>(seed);
     const CampaignOutcome outcome = run_campaign(*system, campaign);
     Estimates estimates = estimate(*system, campaign, outcome);
-    warn_from_cut_sets(topology, *system, campaign, outcome.summary, estimates);
+    warn_of_undersampled_cut_sets(topology, *system, campaign, outcome.summary, estimates);
     for (std::size_t s = 0; s < samples.size(); ++s) {
       const ServiceEstimates& service = estimates.services[s];
       samples[s].push_back({service.unavailability, !service.warnings.empty()});
-      true_value[s] += service.unavailability.value / kEstimateCount;
+      true_value[s] += service.unavailability.value / kEstimatesPerCase;
     }
   }
   // If the model has too many states for the solver, the mean of all estimates is the reference.
   try {
-    ExactRequest request;
+    ExactSolverOptions request;
     request.max_states = 1'000'000;
-    request.interchangeable_sets = find_interchangeable(topology, *system);
+    request.interchangeable_sets = find_interchangeable_components(topology, *system);
     const nines::ExactSolution exact = solve_exact(*system, request);
     for (std::size_t s = 0; s < true_value.size(); ++s)
       true_value[s] = exact.services[s].unavailability;
@@ -228,44 +230,46 @@ TEST_P(UndersampledCoverage, MissesComeWithAWarning) {
     }
     std::printf("%s, %s, unavailable %.3g: %d of %d missed, %d without a word\n",
                 GetParam().c_str(), system->services[s].name.c_str(), true_value[s], missed,
-                kEstimateCount, missed_silently);
-    if (system->services[s].parent) continue;
-    EXPECT_LE(missed_silently, 8 * kEstimateCount / 100);
+                kEstimatesPerCase, missed_silently);
+    if (system->services[s].parent_service_index) continue;
+    EXPECT_LE(missed_silently, 8 * kEstimatesPerCase / 100);
   }
 }
 
 INSTANTIATE_TEST_SUITE_P(Intervals, UndersampledCoverage,
                          testing::Values("haproxy-keepalived", "six-pairs", "kubernetes-deployment",
                                          "capacity-n-plus-2", "ceph-pools", "three-of-everything"),
-                         test_name);
+                         sanitized_test_param_name);
 
 /// Compares rare-event sampling, stopped at 10 % precision, with the exact Markov solution.
 class RareEventCoverage : public testing::TestWithParam<std::string> {};
 
 TEST_P(RareEventCoverage, IntervalsCoverTheExactValue) {
-  const Topology topology = *load_topology_file(library_path(GetParam())).topology;
+  const Topology topology = *load_topology_file(library_topology_path(GetParam())).topology;
   const auto system = compile(topology, DistributionForm::memoryless);
-  ExactRequest request;
+  ExactSolverOptions request;
   request.horizon_s = kYear_s;
   const nines::ExactSolution exact = solve_exact(*system, request);
   const ExactService& first_service = exact.services.front();
   const double true_value =
       first_service.horizon ? first_service.horizon->unavailability : first_service.unavailability;
-  int too_low = 0;
-  int too_high = 0;
-  for (int seed = 1; seed <= kEstimateCount; ++seed) {
+  int too_low_count = 0;
+  int too_high_count = 0;
+  for (int seed = 1; seed <= kEstimatesPerCase; ++seed) {
     Campaign campaign;
     campaign.seed = static_cast<std::uint64_t>(seed);
     campaign.precision = kDefaultPrecision;
     campaign.threads = 1;
     const Estimate u =
         estimate_from_branches_only(topology, *system, campaign).services[0].unavailability;
-    too_low += u.high < true_value ? 1 : 0;
-    too_high += u.low > true_value ? 1 : 0;
+    too_low_count += u.high < true_value ? 1 : 0;
+    too_high_count += u.low > true_value ? 1 : 0;
   }
-  const double share = 1.0 - static_cast<double>(too_low + too_high) / kEstimateCount;
+  const double share =
+      1.0 - static_cast<double>(too_low_count + too_high_count) / kEstimatesPerCase;
   std::printf("%s, unavailable %.3g: covered in %.1f %%, too low in %d, too high in %d of %d\n",
-              GetParam().c_str(), true_value, 100 * share, too_low, too_high, kEstimateCount);
+              GetParam().c_str(), true_value, 100 * share, too_low_count, too_high_count,
+              kEstimatesPerCase);
   // The target is 93 % coverage, less the sampling error of 400 estimates.
   EXPECT_GE(share, 0.91);
   EXPECT_LE(share, 0.99);
@@ -276,7 +280,7 @@ INSTANTIATE_TEST_SUITE_P(Intervals, RareEventCoverage,
                                          "glusterfs-replica", "haproxy-keepalived",
                                          "mongodb-replica-set", "n-plus-one-standby", "raid-6",
                                          "three-of-everything", "two-and-two", "web-shop"),
-                         test_name);
+                         sanitized_test_param_name);
 
 }  // namespace
 }  // namespace nines::test::coverage_test

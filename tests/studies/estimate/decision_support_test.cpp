@@ -74,20 +74,21 @@ TEST(Objectives, PerServiceProbabilitiesMatchThePoissonDistribution) {
   EXPECT_THROW(met_probability(estimates, "requests", "a"), std::invalid_argument);
 }
 
-TEST(Objectives, PerServiceResultsAreOmittedForOldSummaries) {
+TEST(Objectives, PerServiceResultsAreOmittedForSummariesOfOlderReleases) {
   const LoadResult loaded = load_or_throw(kThreeServicesYaml);
   const System& system = loaded.topology->system();
   Campaign campaign = default_campaign(*loaded.topology);
   campaign.runs = 64;
   const RunsSummary current_summary = run_campaign(system, campaign).summary;
   RunsSummary old_summary = current_summary;
-  for (ServiceSummary& service : old_summary.services) service.keyed_sums.erase(kViolatingRuns);
+  for (ServiceSummary& service : old_summary.services)
+    service.extra_measure_sums.erase(kViolatingRuns);
   EXPECT_THROW(met_probability(estimate(system, campaign, old_summary), "availability", "a"),
                std::invalid_argument);
 }
 
 /// Returns a redundant pair. Its unavailability, (mttr / mttf)², is too small for plain runs.
-std::string pair_yaml(const std::string& mode_keys) {
+std::string redundant_pair_yaml(const std::string& mode_keys) {
   return fmt::format(R"(components:
   users: {{kind: client}}
   lb: {{kind: node, failures: {{f: {{mttf: 1e9y (1e8y..1e10y), mttr: 1s}}}}}}
@@ -98,18 +99,19 @@ services: {{app: {{from: users, through: [edge, g]}}}}
                      mode_keys);
 }
 
-Campaign as_needed_campaign() {
+Campaign adaptive_sampling_campaign() {
   Campaign campaign;
   campaign.sampling = Sampling::as_needed;
   return campaign;
 }
 
 TEST(QuickUncertainty, RangeOfARareOutageMatchesItsFormula) {
-  const LoadResult loaded = load_or_throw(pair_yaml("mttf: 4y (1y..16y), mttr: 1h (59min..61min)"));
-  const CampaignOutcome outcome =
-      run_campaign(loaded.topology->system(), as_needed_campaign(), {}, loaded.topology.get());
+  const LoadResult loaded =
+      load_or_throw(redundant_pair_yaml("mttf: 4y (1y..16y), mttr: 1h (59min..61min)"));
+  const CampaignOutcome outcome = run_campaign(
+      loaded.topology->system(), adaptive_sampling_campaign(), {}, loaded.topology.get());
   const ServiceUncertainty uncertainty =
-      propagate_uncertainty_quickly(loaded, as_needed_campaign(), outcome)
+      propagate_uncertainty_within_cpu_budget(loaded, adaptive_sampling_campaign(), outcome)
           .value_or(InputUncertainty{})
           .services.at(0);
   // The 95th percentile of a symmetric triangular distribution on [-1, 1] is 1 - sqrt(0.1).
@@ -118,8 +120,8 @@ TEST(QuickUncertainty, RangeOfARareOutageMatchesItsFormula) {
   // The Latin hypercube has 60 strata; at these percentiles one stratum spans a factor of 1.16.
   EXPECT_NEAR(std::log(uncertainty.unavailability.p95 / nominal), std::log(p95_factor), 0.25);
   EXPECT_NEAR(std::log(uncertainty.unavailability.p05 / nominal), -std::log(p95_factor), 0.25);
-  ASSERT_EQ(uncertainty.dominant_inputs.size(), 1U);
-  EXPECT_EQ(uncertainty.dominant_inputs[0], loaded.source.text().find("4y (1y"));
+  ASSERT_EQ(uncertainty.dominant_input_offsets.size(), 1U);
+  EXPECT_EQ(uncertainty.dominant_input_offsets[0], loaded.source.text().find("4y (1y"));
 }
 
 TEST(QuickUncertainty, ReturnsNothingIfASampleIsAnInvalidTopology) {
@@ -131,25 +133,25 @@ services: {s: {from: users, through: g, serves_at_least: 90 %, workload: {reads:
 )");
   Campaign campaign;
   campaign.runs = 64;
-  EXPECT_FALSE(propagate_uncertainty_quickly(loaded, campaign,
-                                             run_campaign(loaded.topology->system(), campaign)));
+  EXPECT_FALSE(propagate_uncertainty_within_cpu_budget(
+      loaded, campaign, run_campaign(loaded.topology->system(), campaign)));
 }
 
 TEST(InputEffects, AreQuadraticForARedundantPair) {
-  const InputEffects sensitivity = measure_input_effects(
-      load_or_throw(pair_yaml("mttf: 1y, time_to_repair: lognormal(median=3h p95=9h)")),
-      as_needed_campaign());
+  const InputSensitivityResults sensitivity = measure_input_effects(
+      load_or_throw(redundant_pair_yaml("mttf: 1y, time_to_repair: lognormal(median=3h p95=9h)")),
+      adaptive_sampling_campaign());
   ASSERT_EQ(sensitivity.effects.size(), 4U);
-  for (const InputEffect& effect : sensitivity.effects) {
+  for (const InputSensitivity& effect : sensitivity.effects) {
     const double ratio_when_doubled = effect.input.display_name() == "n-[1..2] f mttf" ? 0.25
-                                      : effect.input.path.ends_with("repair")          ? 4.0
+                                      : effect.input.key_path.ends_with("repair")      ? 4.0
                                                                                        : 1.0;
-    EXPECT_NEAR(effect.downtime_ratios[1].value_or(0.0), ratio_when_doubled,
+    EXPECT_NEAR(effect.low_and_high_downtime_ratios[1].value_or(0.0), ratio_when_doubled,
                 0.15 * ratio_when_doubled)
-        << effect.input.path;
-    EXPECT_NEAR(effect.downtime_ratios[0].value_or(0.0), 1.0 / ratio_when_doubled,
+        << effect.input.key_path;
+    EXPECT_NEAR(effect.low_and_high_downtime_ratios[0].value_or(0.0), 1.0 / ratio_when_doubled,
                 0.15 / ratio_when_doubled)
-        << effect.input.path;
+        << effect.input.key_path;
     EXPECT_EQ(effect.magnitude() > 0, &effect < &sensitivity.effects[2]);
   }
 }
@@ -172,35 +174,36 @@ services: {{shop: {{from: users, through: [web, db], workload: {{reads: 850/s}}}
 
 TEST(BlindSpots, DisappearWhenTheMissingFailuresAreModelled) {
   const LoadResult perfect_zones = load_or_throw(two_zone_yaml("{}"));
-  EXPECT_EQ(find_blind_spots(*perfect_zones.topology).never_failing_components,
+  EXPECT_EQ(find_failure_model_omissions(*perfect_zones.topology).never_failing_infrastructure,
             (std::vector<std::string>{"zone-1", "zone-2"}));
-  EXPECT_TRUE(find_blind_spots(*perfect_zones.topology).has_no_common_cause);
+  EXPECT_TRUE(find_failure_model_omissions(*perfect_zones.topology).has_no_common_cause);
   const LoadResult failing_zones = load_or_throw(two_zone_yaml("{part: zone}"));
-  const BlindSpots spots = find_blind_spots(*failing_zones.topology);
-  EXPECT_TRUE(spots.never_failing_components.empty() && !spots.has_no_common_cause);
-  ASSERT_EQ(spots.independent_groups.size(), 1U);
-  EXPECT_EQ(spots.independent_groups[0]->name, "db");
+  const FailureModelOmissions spots = find_failure_model_omissions(*failing_zones.topology);
+  EXPECT_TRUE(spots.never_failing_infrastructure.empty() && !spots.has_no_common_cause);
+  ASSERT_EQ(spots.groups_without_common_cause.size(), 1U);
+  EXPECT_EQ(spots.groups_without_common_cause[0]->name, "db");
   const LoadResult with_human_error = load_or_throw(
       two_zone_yaml("{part: zone}", ", mistakes: {share: 1 %, strikes: all, takes: 1h}"));
-  EXPECT_TRUE(find_blind_spots(*with_human_error.topology).independent_groups.empty());
+  EXPECT_TRUE(
+      find_failure_model_omissions(*with_human_error.topology).groups_without_common_cause.empty());
 }
 
 TEST(Shortfall, NamesTheFailureThatLeavesTheLeastCapacity) {
   const CapacityShortfall shortfall =
-      find_shortfall(*load_or_throw(two_zone_yaml("{}")).topology, kYear_s)
+      find_capacity_shortfall(*load_or_throw(two_zone_yaml("{}")).topology, kYear_s)
           .value_or(CapacityShortfall{});
-  EXPECT_EQ(shortfall.lost_component + ": " + shortfall.bottleneck.describe(),
+  EXPECT_EQ(shortfall.failed_domain_or_member + ": " + shortfall.bottleneck.describe(),
             "zone-1: 850/s against 600/s in 'web'");
   const std::string within_capacity =
       std::regex_replace(two_zone_yaml("{}"), std::regex("850/s"), "600/s");
-  EXPECT_FALSE(find_shortfall(*load_or_throw(within_capacity).topology, kYear_s));
+  EXPECT_FALSE(find_capacity_shortfall(*load_or_throw(within_capacity).topology, kYear_s));
 }
 
-TEST(Summary, IsShortAndTranslatedThroughoutTheLibrary) {
+TEST(Summary, IsShortAndTranslatedForEveryLibraryTopology) {
   const std::regex english_words("\\b(the|of|in|and|down|year|with)\\b(?!-)");
-  for (const std::string& name : library_names()) {
-    const LoadResult loaded = load_topology_file(library_path(name));
-    const PreparedTopology& topology = *loaded.topology;
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
+    const LazilyCompiledTopology& topology = *loaded.topology;
     Campaign campaign = default_campaign(topology);
     campaign.runs = 4;
     campaign.horizon_s = kYear_s / 4;
@@ -208,7 +211,7 @@ TEST(Summary, IsShortAndTranslatedThroughoutTheLibrary) {
     const Estimates estimates = estimate(topology.system(), campaign, outcome);
     const std::size_t service_count = topology.services.size();
     for (const report::Language language : {report::Language::english, report::Language::korean}) {
-      const report::RunSummary summary =
+      const report::RunSummaryText summary =
           report::make_summary({topology, campaign, outcome, estimates}, {language});
       EXPECT_LE(1 + summary.lines.size(), 12 + (service_count > 1 ? 2 * service_count : 0)) << name;
       for (const report::SummaryLine& line : summary.lines) {

@@ -22,7 +22,7 @@ std::string single_server_yaml(const std::string& extra_sections,
          service_keys + "}}\n" + extra_sections;
 }
 
-SimulatedTopology simulate_for(const std::string& text, double horizon_s) {
+SimulatedTopology simulate_with_horizon(const std::string& text, double horizon_s) {
   Campaign campaign;
   campaign.horizon_s = horizon_s;
   campaign.runs = 64;
@@ -39,14 +39,14 @@ TEST(RateBasis, IsPerRunForOneOffEvents) {
       single_server_yaml("experiments: {kill: {of: site, when: {at: 1h}, for: 5min}}\n")};
   for (const std::string& text : one_off_topologies) {
     SCOPED_TRACE(text);
-    const SimulatedTopology a = simulate_for(text, kDay_s);
+    const SimulatedTopology a = simulate_with_horizon(text, kDay_s);
     ASSERT_TRUE(a.estimates.rate_basis.is_per_run);
     const Estimates per_run = scale_to_period(a.estimates, a.estimates.rate_basis.period_years());
     EXPECT_NEAR(per_run.services[0].outages_per_year.value, 1.0, 1e-9);
     EXPECT_NEAR(per_run.services[0].downtime_per_year_s.value, 300.0, 1e-6);
     EXPECT_NEAR(a.service().outages_per_year.value, 365.0, 1e-6) << "as it always was";
   }
-  const SimulatedTopology surge = simulate_for(
+  const SimulatedTopology surge = simulate_with_horizon(
       single_server_yaml("", ", surges: {sale: {when: {at: 1h}, load: 400 %, lasts: 10min}}"),
       kDay_s);
   ASSERT_TRUE(surge.estimates.rate_basis.is_per_run);
@@ -56,7 +56,7 @@ TEST(RateBasis, IsPerRunForOneOffEvents) {
               600.0, 1e-6);
 }
 
-TEST(RateBasis, IsPerRunWhenThePeriodExceedsTheHorizon) {
+TEST(RateBasis, IsPerRunWhenEventsRepeatLessOftenThanTheHorizon) {
   const auto is_per_run = [](const std::string& text, double horizon_s) {
     return choose_rate_basis(*compile(topology_from_yaml(text)), horizon_s).is_per_run;
   };
@@ -80,7 +80,7 @@ TEST(RateBasis, IsPerRunWhenThePeriodExceedsTheHorizon) {
 
 /// A two-year run has one release and two yearly faults: 3 outages per run, 1.5 per year.
 TEST(RateBasis, PerRunCountIncludesRecurringFaults) {
-  const SimulatedTopology a = simulate_for(
+  const SimulatedTopology a = simulate_with_horizon(
       single_server_yaml("work: {release: {of: site, when: {at: 1h}, takes: 5min}}\n"
                          "faults: [{at: 2h, every: 1y, component: server, for: 5min}]\n"),
       2 * 365 * kDay_s);
@@ -111,8 +111,8 @@ TEST(RateBasis, ScalesExactlyTheYearlyMeasures) {
   std::size_t scaled_count = 0;
   const auto expect_scaled = [&](const auto& measures, const auto& yearly, const auto& doubled) {
     for (const auto& measure : measures) {
-      const MeasureSlot x = measure.read_slot(yearly);
-      const MeasureSlot y = measure.read_slot(doubled);
+      const MeasureFieldPointers x = measure.read_fields(yearly);
+      const MeasureFieldPointers y = measure.read_fields(doubled);
       const double factor = per_run_key(std::string(measure.key)) ? 2.0 : 1.0;
       if (x.estimate()) {
         EXPECT_EQ(factor * x.estimate()->value, y.estimate()->value) << measure.key;
@@ -120,8 +120,8 @@ TEST(RateBasis, ScalesExactlyTheYearlyMeasures) {
       if (x.quantiles != nullptr) {
         EXPECT_EQ(factor * x.quantiles->p95.high, y.quantiles->p95.high) << measure.key;
       }
-      if (x.scalar != nullptr && measure.simulation.max_key != "largest_loss") {
-        EXPECT_EQ(factor * *x.scalar, *y.scalar) << measure.key;
+      if (x.max_or_fixed_value != nullptr && measure.simulation.max_json_key != "largest_loss") {
+        EXPECT_EQ(factor * *x.max_or_fixed_value, *y.max_or_fixed_value) << measure.key;
       }
       scaled_count += x.estimate() && factor > 1.0 && x.estimate()->value > 0 ? 1U : 0U;
     }
@@ -140,18 +140,18 @@ TEST(RateBasis, ScalesExactlyTheYearlyMeasures) {
 
 TEST(RateBasis, PerRunValuesAppearInEstimatesAndReports) {
   const std::string text = single_server_yaml(kOneOffRelease);
-  const SimulatedTopology a = simulate_for(text, kDay_s);
+  const SimulatedTopology a = simulate_with_horizon(text, kDay_s);
   std::map<std::string, double> value_by_measure;
   Campaign campaign;
   campaign.horizon_s = kDay_s;
   for (const NamedEstimate& f : flatten_estimates(a.estimates)) {
-    if (f.subject == "s") value_by_measure[f.measure] = f.estimate.value;
+    if (f.service_or_group == "s") value_by_measure[f.measure] = f.estimate.value;
   }
   EXPECT_NEAR(value_by_measure.at("outages_per_year"), 365.0, 1e-6);
   EXPECT_NEAR(value_by_measure.at("outages_per_run"), 1.0, 1e-9);
   EXPECT_NEAR(value_by_measure.at("downtime_per_run_s_p95"), 300.0, 0.5);
   const Topology topology = topology_from_yaml(text);
-  const report::RunReport report{topology, campaign, a.outcome, a.estimates};
+  const report::RunReportData report{topology, campaign, a.outcome, a.estimates};
   const std::string report_text = report::report_text(report, report::AnsiStyle(false), 0.0);
   EXPECT_NE(report_text.find("5 min a run"), std::string::npos) << report_text;
   EXPECT_EQ(report_text.find("a year"), std::string::npos) << report_text;

@@ -126,7 +126,7 @@ TEST(Robustness, ExtremeTopologiesGiveValidEstimates) {
     campaign.horizon_s = generator.horizon_s();
     const CampaignOutcome outcome = run_campaign(*system, campaign);
     Estimates estimates = estimate(*system, campaign, outcome);
-    warn_from_cut_sets(*loaded.topology, *system, campaign, outcome.summary, estimates);
+    warn_of_undersampled_cut_sets(*loaded.topology, *system, campaign, outcome.summary, estimates);
     const ServiceEstimates& s = estimates.services[0];
     expect_in_range(s.availability, 0.0, 1.0, "availability");
     expect_in_range(s.no_outage_probability, 0.0, 1.0, "runs without an outage");
@@ -137,7 +137,7 @@ TEST(Robustness, ExtremeTopologiesGiveValidEstimates) {
     }
     for (const CauseShare& share : s.downtime_by_cut_set)
       expect_in_range(share.share, 0.0, 1.0, "blame");
-    const report::RunReport report{*loaded.topology, campaign, outcome, estimates, false};
+    const report::RunReportData report{*loaded.topology, campaign, outcome, estimates, false};
     EXPECT_NE(report::report_json(report), "");
     EXPECT_EQ(report::report_text(report, report::AnsiStyle(false), 0.0).find("nan"),
               std::string::npos);
@@ -145,7 +145,9 @@ TEST(Robustness, ExtremeTopologiesGiveValidEstimates) {
     // Each set of failures that caused downtime must contain a minimal cut set of the structure.
     const StructuralAnalysis structure =
         analyse_structure(*loaded.topology, 0, {.max_cut_order = 4});
-    if (!structure.ignored_causes.empty() || !loaded.topology->faults.empty()) continue;
+    if (!structure.outage_causes_outside_analysis.empty() ||
+        !loaded.topology->scripted_faults.empty())
+      continue;
     for (const CauseShare& share : s.downtime_by_cut_set) {
       const std::set<std::string> down(share.names.begin(), share.names.end());
       const bool includes_delay =
@@ -157,7 +159,7 @@ TEST(Robustness, ExtremeTopologiesGiveValidEstimates) {
       EXPECT_TRUE(std::any_of(structure.cut_sets.sets.begin(), structure.cut_sets.sets.end(),
                               [&](const ElementSet& cut) {
                                 return std::all_of(cut.begin(), cut.end(), [&](std::uint32_t e) {
-                                  return down.count(structure.elements[e].name) > 0;
+                                  return down.count(structure.basic_events[e].name) > 0;
                                 });
                               }))
           << fmt::format("{}", fmt::join(down, " + "));

@@ -16,7 +16,7 @@ namespace {
 
 /// Returns a standby pair whose frequent short failovers mask a rare double host failure, which
 /// causes about half of the downtime: once in 2,200 years at a host MTTF of 2y, 160 years at 200d.
-Topology pair_with_masked_cause(const char* host_mttf, const char* detection_delay) {
+Topology standby_pair_with_rare_double_failure(const char* host_mttf, const char* detection_delay) {
   return topology_from_yaml(fmt::format(
       "nines: 1\ncomponents:\n  users: {{kind: client}}\n"
       "  lb-[1..2]: {{kind: node, failures: {{crash: {{mttf: 60d, mttr: 3min}}, host: {{mttf: {}, "
@@ -28,9 +28,9 @@ Topology pair_with_masked_cause(const char* host_mttf, const char* detection_del
 
 /// A confidence interval that misses the true value must almost always come with a warning.
 TEST(Undersampled, WarningNamesTheMissedCutSet) {
-  const Topology topology = pair_with_masked_cause("2y", "1s");
+  const Topology topology = standby_pair_with_rare_double_failure("2y", "1s");
   const auto system = compile(topology, DistributionForm::memoryless);
-  const double exact = solve_exact(*system, ExactRequest{}).services[0].unavailability;
+  const double exact = solve_exact(*system, ExactSolverOptions{}).services[0].unavailability;
   const int seed_count = quick_or_long(60, 400);
   int missed = 0;
   int missed_silently = 0;
@@ -41,7 +41,7 @@ TEST(Undersampled, WarningNamesTheMissedCutSet) {
     campaign.runs = 2000;
     const CampaignOutcome outcome = run_campaign(*system, campaign);
     Estimates estimates = estimate(*system, campaign, outcome);
-    warn_from_cut_sets(topology, *system, campaign, outcome.summary, estimates);
+    warn_of_undersampled_cut_sets(topology, *system, campaign, outcome.summary, estimates);
     const ServiceEstimates& service = estimates.services[0];
     const bool is_miss = exact < service.unavailability.low || exact > service.unavailability.high;
     missed += is_miss ? 1 : 0;
@@ -58,9 +58,9 @@ TEST(Undersampled, WarningNamesTheMissedCutSet) {
 
 /// After a few hundred runs the failovers alone reach 10 % precision, at half of the true downtime.
 TEST(Precision, IsNotReachedWhileACauseIsUndersampled) {
-  const Topology topology = pair_with_masked_cause("200d", "5s");
+  const Topology topology = standby_pair_with_rare_double_failure("200d", "5s");
   const auto system = compile(topology, DistributionForm::memoryless);
-  const double exact = solve_exact(*system, ExactRequest{}).services[0].unavailability;
+  const double exact = solve_exact(*system, ExactSolverOptions{}).services[0].unavailability;
   const int seed_count = quick_or_long(1, 100);
   int missed = 0;
   for (int seed = 1; seed <= seed_count; ++seed) {
@@ -89,15 +89,17 @@ TEST(SamplingAsNeeded, AddsRunsOnlyWhereTheyHelp) {
     return std::pair(outcome.summary.runs, serialize_summary(outcome.summary));
   };
   const auto load_library_topology = [](const char* name) {
-    return Topology(*load_topology_file(library_path(name)).topology);
+    return Topology(*load_topology_file(library_topology_path(name)).topology);
   };
   // 10,000 runs are precise enough here.
   EXPECT_EQ(runs_and_bytes(load_library_topology("one-server"), 2).first, 10'000U);
   // Outages are so rare here that more plain runs would not help.
   EXPECT_EQ(runs_and_bytes(load_library_topology("three-of-everything"), 2).first, 10'000U);
-  const auto single_threaded = runs_and_bytes(pair_with_masked_cause("200d", "5s"), 1);
+  const auto single_threaded =
+      runs_and_bytes(standby_pair_with_rare_double_failure("200d", "5s"), 1);
   EXPECT_GT(single_threaded.first, 15'000U);
-  EXPECT_EQ(single_threaded, runs_and_bytes(pair_with_masked_cause("200d", "5s"), 2));
+  EXPECT_EQ(single_threaded,
+            runs_and_bytes(standby_pair_with_rare_double_failure("200d", "5s"), 2));
 }
 
 /// Simulates `runs` years, and returns the first service's estimates with its sampling warnings.
@@ -108,12 +110,12 @@ ServiceEstimates estimate_with_warnings(const std::string& text, std::uint64_t r
   campaign.runs = runs;
   const CampaignOutcome outcome = run_campaign(*system, campaign);
   Estimates estimates = estimate(*system, campaign, outcome);
-  warn_from_cut_sets(topology, *system, campaign, outcome.summary, estimates);
+  warn_of_undersampled_cut_sets(topology, *system, campaign, outcome.summary, estimates);
   return estimates.services[0];
 }
 
 /// Regular failures vary less than a Poisson process does. That must not trigger a warning.
-TEST(Undersampled, RegularFailuresGiveNoWarning) {
+TEST(Undersampled, LowVarianceFailureTimesGiveNoWarning) {
   const char* const mode_keys_list[] = {
       "time_to_failure: weibull(shape=3 mean=10d), mttr: 1h",
       "time_to_failure: gamma(mean=10d cv=0.3), time_to_repair: 1h",
@@ -221,12 +223,12 @@ TEST(Undersampled, IntervalsWithoutAWarningCoverTheExactValue) {
     campaign.seed = static_cast<std::uint64_t>(i);
     campaign.runs = 128;
     campaign.horizon_s = 3 * kYear_s;  // long enough that the all-new start hardly matters
-    ExactRequest request;
+    ExactSolverOptions request;
     request.max_single_chain_states = 0;
     const double exact = solve_exact(*system, request).services[0].unavailability;
     const CampaignOutcome outcome = run_campaign(*system, campaign);
     Estimates estimates = estimate(*system, campaign, outcome);
-    warn_from_cut_sets(topology, *system, campaign, outcome.summary, estimates);
+    warn_of_undersampled_cut_sets(topology, *system, campaign, outcome.summary, estimates);
     const ServiceEstimates& s = estimates.services[0];
     if (may_underestimate_downtime(s)) continue;
     ++without_warning;

@@ -27,7 +27,7 @@ std::vector<Lifetime> draw_lifetimes(const Distribution& distribution, std::size
 }
 
 /// Left truncation: a unit is observed only if it survives to a random age, and then for 400 days.
-TEST(Fit, FindsTheTrueMeanDespiteDelayedEntry) {
+TEST(Fit, FindsTheTrueMeanOfLeftTruncatedData) {
   for (const auto& [name, distribution] : {std::pair("exponential", exponential(800 * kDay_s)),
                                            {"weibull", weibull(3.0, 900 * kDay_s)},
                                            {"weibull", weibull(0.7, 500 * kDay_s)},
@@ -39,9 +39,10 @@ TEST(Fit, FindsTheTrueMeanDespiteDelayedEntry) {
       const double lifetime_s = distribution->draw(u);
       const double entry_s = 1000 * kDay_s * v;
       const double censoring_age_s = entry_s + 400 * kDay_s;
-      if (lifetime_s > entry_s)
+      if (lifetime_s > entry_s) {
         lifetimes.push_back(
             {std::min(lifetime_s, censoring_age_s), lifetime_s <= censoring_age_s, entry_s});
+      }
     }
     const Estimate mean_s = fit_distribution(name, lifetimes, 0.95).mean_s;
     const double standard_error_s = (mean_s.high - mean_s.low) / 3.92;
@@ -88,8 +89,8 @@ TEST(Fit, IntervalsCoverTheTrueMeanIn95PercentOfSamples) {
   EXPECT_NEAR(coverage, 0.95, quick_or_long(0.06, 0.02)) << covered << " of " << total;
 }
 
-TEST(Fit, ExponentialMeanIsTotalTimeOverFailures) {
-  // Epstein, Sobel, "Life testing", 1953.
+TEST(Fit, ExponentialMeanIsTotalTimeDividedByFailureCount) {
+  // Source of the estimator: Epstein, Sobel, "Life testing", 1953.
   const std::vector<Lifetime> lifetimes{
       {10, true}, {20, true}, {30, false}, {40, true}, {50, false}};
   for (const DistributionFit& fit : fit_distributions(lifetimes, 0.95)) {

@@ -18,12 +18,14 @@ namespace {
 
 /// Formats a table as "10! 20 5..30! | 40 60+". Lifetimes are in `unit_s`; "!" marks a failure and
 /// "5.." the age at entry. Repair times, in minutes, follow the bar; "+" marks an open repair.
-std::string format_table(const ObservedTable& table, double unit_s) {
+std::string format_lifetimes_and_repairs(const ParsedLifetimeTable& table, double unit_s) {
   std::string out;
-  for (const ObservedGroup& group : table.groups) {
+  for (const LifetimeGroup& group : table.groups) {
     for (const Lifetime& lifetime : group.lifetimes) {
       const std::string entry =
-          lifetime.entry_s > 0 ? fmt::format("{:.6g}..", lifetime.entry_s / unit_s) : "";
+          lifetime.left_truncation_age_s > 0
+              ? fmt::format("{:.6g}..", lifetime.left_truncation_age_s / unit_s)
+              : "";
       out += fmt::format("{}{}{:.6g}{}", out.empty() ? "" : " ", entry, lifetime.time_s / unit_s,
                          lifetime.is_uncensored ? "!" : "");
     }
@@ -35,19 +37,21 @@ std::string format_table(const ObservedTable& table, double unit_s) {
   return out;
 }
 
-ObservedTable read_table(const std::string& text, const TableOptions& options = {}) {
+ParsedLifetimeTable parse_lifetime_csv(const std::string& text,
+                                       const LifetimeTableOptions& options = {}) {
   return read_lifetimes("fleet.csv", text, options);
 }
 
-std::string read_as_days(const std::string& text, const TableOptions& options = {}) {
-  const ObservedTable table = read_table(text, options);
-  return format_table(table, 86400.0) + (table.groups.empty()
-                                             ? format_diagnostics(table.diagnostics, table.source)
-                                             : std::string());
+std::string format_lifetimes_in_days(const std::string& text,
+                                     const LifetimeTableOptions& options = {}) {
+  const ParsedLifetimeTable table = parse_lifetime_csv(text, options);
+  return format_lifetimes_and_repairs(table, 86400.0) +
+         (table.groups.empty() ? format_diagnostics(table.diagnostics, table.source)
+                               : std::string());
 }
 
-std::string diagnostics_for(const std::string& text, const TableOptions& options = {}) {
-  const ObservedTable table = read_table(text, options);
+std::string diagnostics_for(const std::string& text, const LifetimeTableOptions& options = {}) {
+  const ParsedLifetimeTable table = parse_lifetime_csv(text, options);
   return format_diagnostics(table.diagnostics, table.source);
 }
 
@@ -55,7 +59,7 @@ bool has_text(const std::string& text, const std::string& substring) {
   return text.find(substring) != std::string::npos;
 }
 
-TEST(LifetimeTable, ReadsTheAgeAtEntry) {
+TEST(LifetimeTable, ReadsTheAgeAtWhichObservationBegan) {
   for (const char* text :
        {"age_days,failed,entry\n10,1,4\n20,0,0\n30,1,12\n",
         "age_at_entry_h,age_days,failed\n96,10,1\n,20,0\n288,30,1\n",
@@ -64,41 +68,45 @@ TEST(LifetimeTable, ReadsTheAgeAtEntry) {
         "installed,observed_since,failed\n45292,45296,45302\n45302,45296,\n45292,45304,45322\n",
         "installed,observed_since,failed\n2024-01-01,2024-01-05,2024-01-11\n"
         "2024-01-11,2024-01-05,\n2024-01-01,2024-01-13,2024-01-31\n"}) {
-    EXPECT_EQ(read_as_days(text), "4..10! 20 12..30!") << text;
-    EXPECT_TRUE(has_text(read_table(text).usage_summary, "age at entry: ")) << text;
-    EXPECT_EQ(read_as_days(text, {.entry_column = "none"}).find(".."), std::string::npos) << text;
+    EXPECT_EQ(format_lifetimes_in_days(text), "4..10! 20 12..30!") << text;
+    EXPECT_TRUE(has_text(parse_lifetime_csv(text).column_usage_summary, "age at entry: ")) << text;
+    EXPECT_EQ(format_lifetimes_in_days(text, {.delayed_entry_column = "none"}).find(".."),
+              std::string::npos)
+        << text;
   }
   const std::string start_stop_table = "start,stop,event\n4,10,1\n0,20,0\n12,30,1\n";
   EXPECT_TRUE(
       has_text(diagnostics_for(start_stop_table), "add --entry start --time stop --unit d"));
   EXPECT_TRUE(has_text(diagnostics_for(start_stop_table, {.time_column = "stop", .time_unit = "d"}),
                        "'start' may say when observation"));
-  EXPECT_EQ(read_as_days(start_stop_table,
-                         {.time_column = "stop", .time_unit = "d", .entry_column = "start"}),
+  EXPECT_EQ(format_lifetimes_in_days(
+                start_stop_table,
+                {.time_column = "stop", .time_unit = "d", .delayed_entry_column = "start"}),
             "4..10! 20 12..30!");
-  EXPECT_EQ(read_as_days("age_h,entry\n48000,45000\n72000,43200\n"), "1875..2000! 1800..3000!");
+  EXPECT_EQ(format_lifetimes_in_days("age_h,entry\n48000,45000\n72000,43200\n"),
+            "1875..2000! 1800..3000!");
 }
 
-TEST(LifetimeTable, WarnsOfUnusableEntryColumns) {
+TEST(LifetimeTable, WarnsOfUnusableObservationStartColumns) {
   const std::string serial_numbers = "entry,age_days\n1007,10\n1012,20\n1031,30\n";
-  EXPECT_EQ(read_as_days(serial_numbers), "10! 20! 30!");
+  EXPECT_EQ(format_lifetimes_in_days(serial_numbers), "10! 20! 30!");
   EXPECT_TRUE(has_text(diagnostics_for(serial_numbers),
                        "'entry' is not used as the age at which observation began"));
   EXPECT_EQ(diagnostics_for("entry,age_days\n1,10\n2,20\n3,30\n"), "");
   const std::string fails_before_entry = "entry,age_days\n4,10\n20,20\n12,30\n";
-  EXPECT_EQ(read_as_days(fails_before_entry), "4..10! 12..30!");
+  EXPECT_EQ(format_lifetimes_in_days(fails_before_entry), "4..10! 12..30!");
   EXPECT_TRUE(has_text(diagnostics_for(fails_before_entry),
                        "before its observation began is left out: line 3"));
   EXPECT_TRUE(has_text(diagnostics_for("age_days,observed_since\n10,2024-01-05\n20,2024-01-05\n"),
                        "'observed_since' may say when observation began, and is not used"));
 }
 
-TEST(LifetimeTable, DoesNotMistakeOtherColumnsForEntriesOrOutages) {
+TEST(LifetimeTable, DoesNotMistakeOtherColumnsForObservationStartsOrOutages) {
   for (const char* text :
        {"uptime_days,exit_code\n10,137\n20,2\n30,139\n", "age_days,entry_level\n10,3\n20,2\n30,5\n",
         "age_days,failed,last_seen\n10,2024-01-05,2024-01-06\n"
         "20,2024-02-05,2024-02-06\n30,2024-03-05,2024-03-06\n"}) {
-    EXPECT_EQ(read_as_days(text), "10! 20! 30!") << text;
+    EXPECT_EQ(format_lifetimes_in_days(text), "10! 20! 30!") << text;
     EXPECT_EQ(diagnostics_for(text), "") << text;
   }
 }
@@ -113,7 +121,7 @@ TEST(LifetimeTable, CountsOpenIncidentsAsCensored) {
         "downtime_min,ongoing\n40,no\n120,yes\n90,no\n", "downtime_min\n40\n120+\n90\n",
         "opened,resolved,downtime_min\n2024-03-01 10:00,2024-03-01 10:40,40\n2024-03-01 11:00,,\n"
         "2024-03-01 11:30,2024-03-01 13:00,90\n"}) {
-    EXPECT_EQ(read_as_days(text), "| 40 120+ 90") << text;
+    EXPECT_EQ(format_lifetimes_in_days(text), "| 40 120+ 90") << text;
   }
   const std::string tickets =
       "opened,resolved,state\n2024-03-01 10:00,2024-03-01 10:40,Done\n"
@@ -121,32 +129,37 @@ TEST(LifetimeTable, CountsOpenIncidentsAsCensored) {
   EXPECT_TRUE(has_text(diagnostics_for(tickets), "open since the last date is left out: line 4"));
   EXPECT_TRUE(has_text(diagnostics_for(tickets + "2024-03-02 09:00,2024-03-02 09:05,Done\n"),
                        "counts as still open on 2 March 2024"));
-  EXPECT_EQ(read_as_days(tickets, {.until_date = "2024-03-01 12:00"}), "| 40 60+");
+  EXPECT_EQ(format_lifetimes_in_days(tickets, {.observation_end_date = "2024-03-01 12:00"}),
+            "| 40 60+");
   const std::string custom_statuses = "downtime_min,status\n40,green\n120,red\n";
   EXPECT_TRUE(has_text(diagnostics_for(custom_statuses), "'green' says neither open nor closed"));
-  EXPECT_EQ(read_as_days(custom_statuses, {.failure_words = "green"}), "| 40 120+");
+  EXPECT_EQ(format_lifetimes_in_days(custom_statuses, {.failed_status_words = "green"}),
+            "| 40 120+");
 }
 
 TEST(LifetimeTable, DistinguishesOutagesFromLifetimesByDuration) {
   const std::string short_periods =
       "host,from,to,what\na,2024-03-01 00:00,2024-03-01 06:00,crash\n"
       "a,2024-03-09 00:00,2024-03-09 12:00,planned reboot\n";
-  EXPECT_EQ(read_as_days(short_periods), "| 360 720");
+  EXPECT_EQ(format_lifetimes_in_days(short_periods), "| 360 720");
   EXPECT_TRUE(has_text(diagnostics_for(short_periods), "add --periods lifetimes"));
   EXPECT_TRUE(has_text(diagnostics_for(short_periods), "'what' has 'planned reboot'"));
-  EXPECT_EQ(read_table(short_periods).unused_columns, (std::vector<std::string>{"host", "what"}));
-  EXPECT_EQ(read_as_days(short_periods, {.period_kind = "lifetimes"}), "0.25! 0.5!");
+  EXPECT_EQ(parse_lifetime_csv(short_periods).unused_columns,
+            (std::vector<std::string>{"host", "what"}));
+  EXPECT_EQ(format_lifetimes_in_days(short_periods, {.date_range_meaning = "lifetimes"}),
+            "0.25! 0.5!");
   const std::string long_periods = "from,to\n2024-01-01,2024-02-10\n2024-01-01,2024-03-01\n";
-  EXPECT_EQ(read_as_days(long_periods), "40! 60!");
+  EXPECT_EQ(format_lifetimes_in_days(long_periods), "40! 60!");
   EXPECT_EQ(diagnostics_for(long_periods), "");
-  EXPECT_EQ(read_as_days(long_periods, {.period_kind = "outages"}), "| 57600 86400");
+  EXPECT_EQ(format_lifetimes_in_days(long_periods, {.date_range_meaning = "outages"}),
+            "| 57600 86400");
 }
 
 TEST(LifetimeTable, ReadsTrailingZerosAndTrailingDecimalMarks) {
   const std::string text = "age_days,event\n70.00,0.00\n30.,1.00\n51.,1.000\n";
-  EXPECT_EQ(read_as_days(text), "70 30! 51!");
-  EXPECT_EQ(read_as_days(text, {.failure_words = "1"}), "70 30! 51!");
-  EXPECT_EQ(read_as_days("age_days;event\n70,50;0,00\n30,00;1,00\n"), "70.5 30!");
+  EXPECT_EQ(format_lifetimes_in_days(text), "70 30! 51!");
+  EXPECT_EQ(format_lifetimes_in_days(text, {.failed_status_words = "1"}), "70 30! 51!");
+  EXPECT_EQ(format_lifetimes_in_days("age_days;event\n70,50;0,00\n30,00;1,00\n"), "70.5 30!");
 }
 
 TEST(LifetimeTable, ReadsCommonCsvDialects) {
@@ -156,10 +169,10 @@ TEST(LifetimeTable, ReadsCommonCsvDialects) {
         "host\tage (h)\tevent\na\t252\t1\nb\t480\t0\nc\t720\t1",
         "sep=,\nHosts of "
         "2024\n\nhost,age_days,status\na,10.5,failed\nb,20,running\nc,30,failed\n"}) {
-    EXPECT_EQ(read_as_days(text), "10.5! 20 30!") << text;
+    EXPECT_EQ(format_lifetimes_in_days(text), "10.5! 20 30!") << text;
   }
-  const ObservedTable grouped =
-      read_table("model,life_days,status\nx,10,1\ny,20,1\nx,30,0\n", {.group_column = "model"});
+  const ParsedLifetimeTable grouped = parse_lifetime_csv(
+      "model,life_days,status\nx,10,1\ny,20,1\nx,30,0\n", {.group_column = "model"});
   ASSERT_EQ(grouped.groups.size(), 2);
   EXPECT_EQ(grouped.groups[0].lifetimes.size(), 2);
 }
@@ -175,22 +188,25 @@ TEST(LifetimeTable, ReportsMalformedTables) {
            {"host,colour\na,red\n", "no column has times"},
            {"", "there is no row"}}) {
     EXPECT_TRUE(has_text(diagnostics_for(text), expected)) << diagnostics_for(text);
-    EXPECT_TRUE(read_table(text).groups.empty()) << text;
+    EXPECT_TRUE(parse_lifetime_csv(text).groups.empty()) << text;
   }
 }
 
 TEST(LifetimeTable, InfersTheDecimalMarkFromTheWholeColumn) {
-  EXPECT_EQ(read_as_days("host;age_days\na;1.339\nb;46,5\nc;812,25\n"), "1339! 46.5! 812.25!");
-  EXPECT_EQ(read_as_days("disk,age_days\na,\"100,5\"\nb,\"1.110,2\"\n"), "100.5! 1110.2!");
-  EXPECT_EQ(read_as_days("disk,age_days\na,\"1,100.5\"\nb,\"2,110\"\n"), "1100.5! 2110!");
-  EXPECT_EQ(read_as_days("disk;age_days\na;1 234,5\nb;2'345,5\n"), "1234.5! 2345.5!");
-  EXPECT_EQ(read_as_days("age_days\n100,5\n110,2\n"), "100.5! 110.2!");
-  EXPECT_EQ(read_as_days("disk,age_days\na,1.125\nb,2.250\n"), "1.125! 2.25!");
+  EXPECT_EQ(format_lifetimes_in_days("host;age_days\na;1.339\nb;46,5\nc;812,25\n"),
+            "1339! 46.5! 812.25!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age_days\na,\"100,5\"\nb,\"1.110,2\"\n"),
+            "100.5! 1110.2!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age_days\na,\"1,100.5\"\nb,\"2,110\"\n"),
+            "1100.5! 2110!");
+  EXPECT_EQ(format_lifetimes_in_days("disk;age_days\na;1 234,5\nb;2'345,5\n"), "1234.5! 2345.5!");
+  EXPECT_EQ(format_lifetimes_in_days("age_days\n100,5\n110,2\n"), "100.5! 110.2!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age_days\na,1.125\nb,2.250\n"), "1.125! 2.25!");
   const std::string ambiguous = "disk;age_days\na;1.100\nb;1.250\n";
   EXPECT_TRUE(has_text(diagnostics_for(ambiguous), "'1.100' is 1100 or 1.1\n"))
       << diagnostics_for(ambiguous);
-  EXPECT_EQ(read_as_days(ambiguous, {.decimal_mark = ","}), "1100! 1250!");
-  EXPECT_EQ(read_as_days(ambiguous, {.decimal_mark = "."}), "1.1! 1.25!");
+  EXPECT_EQ(format_lifetimes_in_days(ambiguous, {.decimal_mark = ","}), "1100! 1250!");
+  EXPECT_EQ(format_lifetimes_in_days(ambiguous, {.decimal_mark = "."}), "1.1! 1.25!");
 }
 
 TEST(LifetimeTable, RecognisesStatusWordsInSeveralLanguages) {
@@ -207,7 +223,7 @@ TEST(LifetimeTable, RecognisesStatusWordsInSeveralLanguages) {
         "host,age_days,\xBB\xF3\xC5\xC2\na,10,\xB0\xED\xC0\xE5\nb,20,\xB0\xA1\xB5\xBF\n",  // CP949
         "host,age_days\na,10\nb,20+\n", "host,age_days,note\na,10,broken\nb,20,in use\n",
         "host,age_days,removed\na,10,2024-01-01\nb,20,\n"}) {
-    EXPECT_EQ(read_as_days(text), "10! 20") << text;
+    EXPECT_EQ(format_lifetimes_in_days(text), "10! 20") << text;
   }
   EXPECT_TRUE(
       has_text(diagnostics_for("host,age_days,status,failed\na,10,failed,1\nb,20,running,0\n"),
@@ -217,42 +233,48 @@ TEST(LifetimeTable, RecognisesStatusWordsInSeveralLanguages) {
 TEST(LifetimeTable, RecognisesTimeUnitsInSeveralLanguages) {
   for (const char* name : {"age_hrs", "Alter (Std.)", "ageHours", "Betriebsstunden", "lifetime [h]",
                            "power on hours", "수명(시간)", "TTF hr", "Laufzeit in Stunden"}) {
-    EXPECT_EQ(read_as_days(fmt::format("disk,{}\na,240\nb,480\n", name)), "10! 20!") << name;
+    EXPECT_EQ(format_lifetimes_in_days(fmt::format("disk,{}\na,240\nb,480\n", name)), "10! 20!")
+        << name;
   }
-  EXPECT_EQ(read_as_days("disk,age_wk\na,10\n"), "70!");
-  EXPECT_EQ(read_as_days("disk,life (thousands of hours)\na,2.4\n"), "100!");
-  EXPECT_EQ(read_as_days("disk,Lebensdauer (Monate)\na,12\n"), "365!");
-  EXPECT_EQ(read_as_days("disk,age_ms\na,864000\n"), "0.01!");
-  EXPECT_EQ(read_as_days("disk,age\na,3 days\nb,48 h\nc,1 day 12:00:00\n"), "3! 2! 1.5!");
-  EXPECT_EQ(read_as_days("disk,age\n,hours\na,240\nb,480\n"), "10! 20!");  // units in row 2
+  EXPECT_EQ(format_lifetimes_in_days("disk,age_wk\na,10\n"), "70!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,life (thousands of hours)\na,2.4\n"), "100!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,Lebensdauer (Monate)\na,12\n"), "365!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age_ms\na,864000\n"), "0.01!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age\na,3 days\nb,48 h\nc,1 day 12:00:00\n"),
+            "3! 2! 1.5!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age\n,hours\na,240\nb,480\n"),
+            "10! 20!");  // the second CSV row gives the unit
   EXPECT_TRUE(has_text(diagnostics_for("disk,life_cycles\na,240\n"),
                        "'life_cycles' names no unit of time"));
   EXPECT_TRUE(has_text(diagnostics_for("host,age_days,repair\na,100,4\n"),
                        "'repair' names no unit of time"));
   EXPECT_TRUE(has_text(diagnostics_for("disk,age\na,240\n"), "'age' names no unit of time"));
-  EXPECT_EQ(read_as_days("disk,age\na,240\n", {.time_unit = "h"}), "10!");
-  EXPECT_EQ(read_as_days("240\n480\n"), "240! 480!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age\na,240\n", {.time_unit = "h"}), "10!");
+  EXPECT_EQ(format_lifetimes_in_days("240\n480\n"), "240! 480!");
   EXPECT_TRUE(has_text(diagnostics_for("240\n480\n"),
                        "warning: the times have no unit and are read as days"));
   EXPECT_TRUE(has_text(diagnostics_for("24000\n48000\n"), "error: the times have no unit"));
 }
 
 TEST(LifetimeTable, MatchesColumnNamesByWholeWords) {
-  EXPECT_EQ(read_as_days("disk,storage_gb,age_days\na,512,100\n"), "100!");
-  EXPECT_EQ(read_as_days("disk,warranty_years,expected_life_y,lifetime_d\na,3,5,100\n"), "100!");
-  EXPECT_EQ(read_as_days("host,repair_cost,age_days\na,512,100\n"), "100!");
-  EXPECT_EQ(read_as_days("host,downtime_min\na,12\nb,30\n"), "| 12 30");
-  EXPECT_EQ(read_as_days("Anlage,Ausfallzeit (min)\na,12\nb,30\n"), "| 12 30");
-  EXPECT_EQ(read_as_days("incident,duration_min,severity\n1,12,high\n2,30,low\n"), "| 12 30");
-  EXPECT_EQ(read_as_days("age_days,event,count\n10,1,2\n20,0,3\n"), "10! 10! 20 20 20");
-  EXPECT_EQ(read_as_days("host,cpu_count,time_d,downtime_min\na,8,10,12\nb,16,20,30\n"),
+  EXPECT_EQ(format_lifetimes_in_days("disk,storage_gb,age_days\na,512,100\n"), "100!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,warranty_years,expected_life_y,lifetime_d\na,3,5,100\n"),
+            "100!");
+  EXPECT_EQ(format_lifetimes_in_days("host,repair_cost,age_days\na,512,100\n"), "100!");
+  EXPECT_EQ(format_lifetimes_in_days("host,downtime_min\na,12\nb,30\n"), "| 12 30");
+  EXPECT_EQ(format_lifetimes_in_days("Anlage,Ausfallzeit (min)\na,12\nb,30\n"), "| 12 30");
+  EXPECT_EQ(format_lifetimes_in_days("incident,duration_min,severity\n1,12,high\n2,30,low\n"),
+            "| 12 30");
+  EXPECT_EQ(format_lifetimes_in_days("age_days,event,count\n10,1,2\n20,0,3\n"), "10! 10! 20 20 20");
+  EXPECT_EQ(format_lifetimes_in_days("host,cpu_count,time_d,downtime_min\na,8,10,12\nb,16,20,30\n"),
             "10! 20! | 12 30");
   EXPECT_TRUE(has_text(diagnostics_for("disk,ttf_h,failure_time_h\na,1,2\nb,3,4\n"),
                        "may both be the times"));
   EXPECT_TRUE(
       has_text(diagnostics_for("time_d,age_y,death\n10,70,1\n20,60,0\n"), "may both be the times"));
-  EXPECT_EQ(read_as_days("age_d,age_h\n10,240\n20,480\n"), "10! 20!");
-  EXPECT_EQ(read_as_days("disk,age,installed,removed\na,7,2024-01-01,2024-01-11\n"), "10!");
+  EXPECT_EQ(format_lifetimes_in_days("age_d,age_h\n10,240\n20,480\n"), "10! 20!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age,installed,removed\na,7,2024-01-01,2024-01-11\n"),
+            "10!");
   EXPECT_TRUE(has_text(diagnostics_for("start,stop,event,age\n0,50,1,17\n0,6,1,3\n"),
                        "are numbers, no dates"));
   EXPECT_TRUE(has_text(diagnostics_for("hours,defects\n10,1\n20,5\n30,6\n40,8\n"),
@@ -271,38 +293,41 @@ TEST(LifetimeTable, InfersTheDateFormatFromAllRows) {
         "a,31. J\xC3\xA4nner 2021,10. Februar 2021\nb,1. Februar 2021,9999-12-31\n",
         "a,44227,44237\nb,44228,\n",  // spreadsheet serial dates
         "a,20210131,20210210\nb,20210201,\n", "a,1612051200,1612915200\nb,1612137600,\n"}) {
-    EXPECT_EQ(read_as_days(std::string("host,installed,removed\n") + dates), "10! 9") << dates;
+    EXPECT_EQ(format_lifetimes_in_days(std::string("host,installed,removed\n") + dates), "10! 9")
+        << dates;
   }
   // A unit that is still running is censored at the latest date in any column.
-  EXPECT_EQ(read_as_days(
+  EXPECT_EQ(format_lifetimes_in_days(
                 "host,installed,removed\na,2024-01-01,2024-03-01\nb,2024-02-01,\nc,2024-04-01,\n"),
             "60! 60");
   const std::string ambiguous = "host,installed,removed\na,03/01/2024,05/11/2024\n";
   EXPECT_TRUE(
       has_text(diagnostics_for(ambiguous), "'03/01/2024' is 3 January 2024 or 1 March 2024"))
       << diagnostics_for(ambiguous);
-  // Only day/month/year puts every removal after its installation.
-  EXPECT_EQ(
-      read_as_days("host,installed,removed\na,01/12/2023,02/01/2024\nb,05/01/2024,01/02/2024\n"),
-      "32! 27!");
+  // The dates must be day/month/year: read month first, a removal would precede its installation.
+  EXPECT_EQ(format_lifetimes_in_days(
+                "host,installed,removed\na,01/12/2023,02/01/2024\nb,05/01/2024,01/02/2024\n"),
+            "32! 27!");
 }
 
 TEST(LifetimeTable, ReadsTimesOfDay) {
   const std::string rows =
       "1,2024-03-01 23:30:00,2024-03-02 00:10:00\n2,2024-04-11 23:50,"
       "2024-04-12 01:20\n";
-  EXPECT_EQ(read_as_days("incident,start,end\n" + rows), "| 40 90");
-  EXPECT_EQ(read_as_days("Nr,St\xC3\xB6rungsbeginn,St\xC3\xB6rungsende\n" + rows), "| 40 90");
-  EXPECT_EQ(read_as_days("번호,장애발생일시,복구일시\n" + rows), "| 40 90");
-  EXPECT_EQ(read_as_days("id,failed at,resolved at\n1,3/31/2024 11:30 PM,4/1/2024 12:10 AM\n"),
+  EXPECT_EQ(format_lifetimes_in_days("incident,start,end\n" + rows), "| 40 90");
+  EXPECT_EQ(format_lifetimes_in_days("Nr,St\xC3\xB6rungsbeginn,St\xC3\xB6rungsende\n" + rows),
+            "| 40 90");
+  EXPECT_EQ(format_lifetimes_in_days("번호,장애발생일시,복구일시\n" + rows), "| 40 90");
+  EXPECT_EQ(format_lifetimes_in_days(
+                "id,failed at,resolved at\n1,3/31/2024 11:30 PM,4/1/2024 12:10 AM\n"),
             "| 40");
-  EXPECT_EQ(read_as_days("outage,start date,start time,end date,end time\n"
-                         "1,3/31/2024,11:30 p.m.,4/1/2024,12:10 a.m.\n"),
+  EXPECT_EQ(format_lifetimes_in_days("outage,start date,start time,end date,end time\n"
+                                     "1,3/31/2024,11:30 p.m.,4/1/2024,12:10 a.m.\n"),
             "| 40");
-  EXPECT_EQ(
-      read_as_days("id,failed at,resolved at\n1,2024-10-27T02:30+02:00,2024-10-27T02:10+01:00\n"),
-      "| 40");
-  EXPECT_EQ(read_as_days(
+  EXPECT_EQ(format_lifetimes_in_days(
+                "id,failed at,resolved at\n1,2024-10-27T02:30+02:00,2024-10-27T02:10+01:00\n"),
+            "| 40");
+  EXPECT_EQ(format_lifetimes_in_days(
                 "host,installed,failed,repaired\na,2024-01-01,2024-01-11 10:00,2024-01-11 12:00\n"),
             "10.4167! | 120");
 }
@@ -311,36 +336,40 @@ TEST(LifetimeTable, SkipsTotalsAndOtherNonDataRowsWithAWarning) {
   const std::string rows = "host,age_days,status\na,100,failed\nb,110,running\n";
   for (const char* footer : {"Total,210,\n", "\"Grand total (2)\",210,\n", "합계,210,\n", ",210,\n",
                              "Average,105,\nMax,110,\n"}) {
-    EXPECT_EQ(read_as_days(rows + footer), "100! 110") << footer;
+    EXPECT_EQ(format_lifetimes_in_days(rows + footer), "100! 110") << footer;
     EXPECT_TRUE(has_text(diagnostics_for(rows + footer), "is no lifetime and is left out: line"))
         << footer;
   }
-  EXPECT_EQ(read_as_days(rows + "\nSource: the inventory, 2024\n* estimated\n"), "100! 110");
-  EXPECT_EQ(read_as_days(rows + "c,,failed\nd,NA,running\n"), "100! 110");
+  EXPECT_EQ(format_lifetimes_in_days(rows + "\nSource: the inventory, 2024\n* estimated\n"),
+            "100! 110");
+  EXPECT_EQ(format_lifetimes_in_days(rows + "c,,failed\nd,NA,running\n"), "100! 110");
   EXPECT_TRUE(has_text(diagnostics_for(rows + "c,,failed\nd,NA,running\n"),
                        "what has no time is left out: lines 4, 5"));
-  EXPECT_EQ(read_as_days(rows + "host,age_days,status\nc,5,failed\n"), "100! 110 5!");
+  EXPECT_EQ(format_lifetimes_in_days(rows + "host,age_days,status\nc,5,failed\n"), "100! 110 5!");
   const std::string two_tables = rows + "\nRepairs\nhost,crew,hours\na,ops,4\n";
-  EXPECT_EQ(read_as_days(two_tables), "100! 110");
+  EXPECT_EQ(format_lifetimes_in_days(two_tables), "100! 110");
   EXPECT_TRUE(
       has_text(diagnostics_for(two_tables), "fleet.csv:6:1: warning: another table begins here"));
   // The format of R's `write.table`, with row names.
-  EXPECT_EQ(read_as_days("\"host\" \"age_days\"\n\"1\" \"a\" 100\n\"2\" \"b\" 110\n"), "100! 110!");
+  EXPECT_EQ(format_lifetimes_in_days("\"host\" \"age_days\"\n\"1\" \"a\" 100\n\"2\" \"b\" 110\n"),
+            "100! 110!");
   EXPECT_EQ(
-      read_as_days(
+      format_lifetimes_in_days(
           "  host    model      age_days\n     a    big one    100\n     b    small      110\n"),
       "100! 110!");
-  EXPECT_EQ(read_as_days("| host | age_days |\n|------|---------:|\n| a | 100 |\n"), "100!");
+  EXPECT_EQ(format_lifetimes_in_days("| host | age_days |\n|------|---------:|\n| a | 100 |\n"),
+            "100!");
 }
 
 TEST(LifetimeTable, NeverYieldsAZeroLifetime) {
   // A time of 0 is read as half of the shortest other time.
-  EXPECT_EQ(read_as_days("disk,age_days\na,0\nb,4\n"), "2! 4!");
+  EXPECT_EQ(format_lifetimes_in_days("disk,age_days\na,0\nb,4\n"), "2! 4!");
   EXPECT_TRUE(has_text(diagnostics_for("disk,age_days\na,0\nb,0\n"), "is no time above 0"));
 }
 
 TEST(LifetimeTable, TreatsAQuoteInsideACellAsText) {
-  EXPECT_EQ(read_as_days("disk,age_days\na,100\n3.5\" c,120\n\"2.5\"\" d\",130\n\"3.5\" e\",140\n"),
+  EXPECT_EQ(format_lifetimes_in_days(
+                "disk,age_days\na,100\n3.5\" c,120\n\"2.5\"\" d\",130\n\"3.5\" e\",140\n"),
             "100! 120! 130! 140!");
   EXPECT_TRUE(has_text(diagnostics_for("disk,age_days\na,100\n\"b,120\nc,130\n"),
                        "fleet.csv:3:1: error: the quote of this cell is not closed"));
@@ -360,10 +389,10 @@ TEST(LifetimeTable, IdentifiesExcelAndJsonFiles) {
 TEST(LifetimeTable, ReadsAndFitsLargeTables) {
   std::string text = "host,age_days,status\n";
   for (int i = 0; i < 20'000; ++i) text += fmt::format("h{},{}.25,{}\n", i, i + 1, i % 2);
-  const ObservedTable table = read_table(text);
+  const ParsedLifetimeTable table = parse_lifetime_csv(text);
   ASSERT_EQ(table.groups.size(), 1);
   EXPECT_EQ(table.groups[0].lifetimes.size(), 20'000);
-  // Large samples are binned for fitting. The result must match that of the unbinned sample.
+  // Large samples are binned for fitting. The fit must match that of a small, unbinned sample.
   std::vector<Lifetime> sample(table.groups[0].lifetimes.begin(),
                                table.groups[0].lifetimes.begin() + 2000);
   std::vector<Lifetime> repeated_sample;
@@ -407,13 +436,14 @@ FitCommandResult run_fit_command(const std::string& file, const std::string& opt
   return result;
 }
 
-struct HintCase {
+struct AmbiguousCsvCase {
   const char* csv;
-  std::vector<const char*> expected_outputs;  ///< one for each alternative in the hints
+  std::vector<const char*>
+      expected_output_per_suggestion;  ///< one for each option that the hints suggest
 };
 
 TEST(FitHints, SuggestedOptionsWorkVerbatim) {
-  const std::vector<HintCase> cases{
+  const std::vector<AmbiguousCsvCase> cases{
       {"disk;age_days\na;1.100\nb;1.250\n", {"1180d", "28.2h"}},
       {"host,installed,removed\na,03/01/2024,05/11/2024\nb,03/01/2024,06/11/2024\n",
        {"308d", "86.8d"}},
@@ -436,10 +466,10 @@ TEST(FitHints, SuggestedOptionsWorkVerbatim) {
       {"age,time,died\n70,10,1\n60,20,1\n", {"65", "15"}},
       {"12,5\n30,2\n", {"21.4d"}},
   };
-  for (const HintCase& hint_case : cases) {
+  for (const AmbiguousCsvCase& hint_case : cases) {
     const std::string file = testing::TempDir() + fmt::format("fit-hints-{}.csv", getpid());
     std::ofstream(file) << hint_case.csv;
-    const ObservedTable table = read_table(hint_case.csv);
+    const ParsedLifetimeTable table = parse_lifetime_csv(hint_case.csv);
     std::vector<std::string> options;
     const std::regex option_pattern("(--[a-z]+ ('[^']*'|[^ ]+) ?)+");
     for (const Diagnostic& diagnostic : table.diagnostics) {
@@ -450,42 +480,46 @@ TEST(FitHints, SuggestedOptionsWorkVerbatim) {
         options.push_back(match->str());
       }
     }
-    ASSERT_EQ(options.size(), hint_case.expected_outputs.size())
+    ASSERT_EQ(options.size(), hint_case.expected_output_per_suggestion.size())
         << hint_case.csv << diagnostics_for(hint_case.csv);
     for (std::size_t i = 0; i < options.size(); ++i) {
       const FitCommandResult result = run_fit_command(file, options[i]);
       EXPECT_EQ(result.code, 0) << options[i] << "\n" << result.err;
-      EXPECT_TRUE(has_text(result.out, hint_case.expected_outputs[i])) << options[i] << "\n"
-                                                                       << result.out;
+      EXPECT_TRUE(has_text(result.out, hint_case.expected_output_per_suggestion[i]))
+          << options[i] << "\n"
+          << result.out;
     }
     std::remove(file.c_str());
   }
 }
 
-/// A hint may suggest a replacement for an invalid cell. The replacement must be accepted.
+/// A hint may suggest a replacement for an invalid CSV cell. The replacement must be accepted.
 TEST(FitHints, SuggestedCellValuesAreAccepted) {
   const std::string bad_number = "host,age_days\na,ten\nb,20\n";
   for (const char* replacement : {"812.5", "812.5d"}) {
     EXPECT_TRUE(has_text(diagnostics_for(bad_number), std::string("write 812.5 or 812.5d")));
-    EXPECT_EQ(read_as_days(std::regex_replace(bad_number, std::regex("ten"), replacement)),
-              "812.5! 20!");
+    EXPECT_EQ(
+        format_lifetimes_in_days(std::regex_replace(bad_number, std::regex("ten"), replacement)),
+        "812.5! 20!");
   }
   const std::string bad_date =
       "host,installed,removed\na,2024-01-01,soon\nb,2024-01-01,2024-02-01\n";
   EXPECT_TRUE(has_text(diagnostics_for(bad_date), "write dates as 2024-03-01"))
       << diagnostics_for(bad_date);
-  EXPECT_EQ(read_as_days(std::regex_replace(bad_date, std::regex("soon"), "2024-03-01")),
-            "60! 31!");
+  EXPECT_EQ(
+      format_lifetimes_in_days(std::regex_replace(bad_date, std::regex("soon"), "2024-03-01")),
+      "60! 31!");
   EXPECT_TRUE(has_text(diagnostics_for("10,1\n20,0\n"),
                        "write them in the first line, such as days,status"));
-  EXPECT_EQ(read_as_days("days,status\n10,1\n20,0\n"), "10! 20");
+  EXPECT_EQ(format_lifetimes_in_days("days,status\n10,1\n20,0\n"), "10! 20");
 }
 
 // ---- The recommended distribution ----
 
 /// Two failures in 100 days of exposure cannot show whether the units wear out.
 TEST(FitRecommendation, IsExponentialWhenFailuresAreFew) {
-  const ObservedTable table = read_table("age_days,failure\n20,1\n30,1\n25,0\n25,0\n");
+  const ParsedLifetimeTable table =
+      parse_lifetime_csv("age_days,failure\n20,1\n30,1\n25,0\n25,0\n");
   const std::vector<DistributionFit> fits = fit_distributions(table.groups[0].lifetimes, 0.95);
   const FitRecommendation recommendation =
       recommend_fit(fits, "weibull", table.groups[0].lifetimes);
@@ -498,13 +532,14 @@ TEST(FitRecommendation, RejectsAMeanFarBeyondTheDataWithAWarning) {
   std::string text = "host,age_days,status\n";
   for (int i = 0; i < 60; ++i) text += fmt::format("a,{},failed\n", 0.01 * (1 << (i % 12)));
   for (int i = 0; i < 60; ++i) text += fmt::format("b,{},running\n", 300 + 10 * i);
-  const ObservedTable table = read_table(text);
+  const ParsedLifetimeTable table = parse_lifetime_csv(text);
   const std::vector<DistributionFit> fits = fit_distributions(table.groups[0].lifetimes, 0.95);
   const FitRecommendation recommendation =
       recommend_fit(fits, "weibull", table.groups[0].lifetimes);
-  ASSERT_NE(recommendation.rejected_fit, nullptr);
-  EXPECT_GT(recommendation.rejected_fit->mean_s.value, 3 * recommendation.exposure_per_event_s);
-  EXPECT_LT(recommendation.fit->mean_s.value, 3 * recommendation.exposure_per_event_s);
+  ASSERT_NE(recommendation.rejected_extrapolating_fit, nullptr);
+  EXPECT_GT(recommendation.rejected_extrapolating_fit->mean_s.value,
+            3 * recommendation.time_at_risk_per_failure_s);
+  EXPECT_LT(recommendation.fit->mean_s.value, 3 * recommendation.time_at_risk_per_failure_s);
   const std::string file = testing::TempDir() + fmt::format("fit-far-{}.csv", getpid());
   std::ofstream(file) << text;
   EXPECT_TRUE(has_text(run_fit_command(file, "").out, "lies far beyond what was observed"));

@@ -46,18 +46,18 @@ class Lessons : public testing::Test {
     return folder_ / name;
   }
   /// Writes office.yaml and a lesson whose first step shows it. Returns the path of the lesson.
-  std::string write_lesson(const std::string& steps) const {
+  std::string write_lesson(const std::string& steps_yaml) const {
     write_file("office.yaml", kOfficeYaml);
     return write_file(
         "lesson.yaml",
-        "nines-lesson: 1\ntitle: Mail\nsteps:\n- {title: One, topology: office}\n" + steps);
+        "nines-lesson: 1\ntitle: Mail\nsteps:\n- {title: One, topology: office}\n" + steps_yaml);
   }
-  LessonStep parse_step(const std::string& keys) const {
-    return read_lesson(write_lesson("- {title: Two, " + keys + "}\n")).steps.back();
+  LessonStep parse_step(const std::string& step_yaml) const {
+    return read_lesson(write_lesson("- {title: Two, " + step_yaml + "}\n")).steps.back();
   }
-  std::string step_errors(const std::string& keys) const {
+  std::string step_errors(const std::string& step_yaml) const {
     try {
-      parse_step(keys);
+      parse_step(step_yaml);
     } catch (const std::invalid_argument& error) {
       return error.what();
     }
@@ -68,7 +68,7 @@ class Lessons : public testing::Test {
 
 #define EXPECT_HAS(text, part) EXPECT_PRED_FORMAT2(testing::IsSubstring, part, text)
 
-TEST_F(Lessons, StepCanFailDomainsLinksGroupsAndSeveralComponents) {
+TEST_F(Lessons, StepCanInjectFailuresIntoDomainsLinksGroupsAndComponents) {
   const auto outage_s = [&](const char* keys) {
     return compute_step_result(parse_step(keys), kNotCancelled).metrics.at("outage");
   };
@@ -137,21 +137,23 @@ TEST_F(Lessons, InvalidStepsGetHelpfulErrors) {
 
 TEST_F(Lessons, ValidateCommandRecognisesLessonFiles) {
   const std::string path = write_lesson("");
-  EXPECT_EQ(nines("validate " + path).out, path + ": good: a lesson of 1 step\n");
-  EXPECT_HAS(nines("run " + path).err, "the file is a lesson or homework; expected a topology");
-  const CommandResult invalid = nines("validate " + write_lesson("- {title: Two, fail: wbe-1}\n"));
-  EXPECT_EQ(invalid.code, 3);
-  EXPECT_HAS(invalid.err, "lesson.yaml:5:22: error: nothing in 'office' is called 'wbe-1'");
+  EXPECT_EQ(run_nines_cli("validate " + path).stdout_text, path + ": good: a lesson of 1 step\n");
+  EXPECT_HAS(run_nines_cli("run " + path).stderr_text,
+             "the file is a lesson or homework; expected a topology");
+  const CommandResult invalid =
+      run_nines_cli("validate " + write_lesson("- {title: Two, fail: wbe-1}\n"));
+  EXPECT_EQ(invalid.exit_code, 3);
+  EXPECT_HAS(invalid.stderr_text, "lesson.yaml:5:22: error: nothing in 'office' is called 'wbe-1'");
 }
 
 TEST_F(Lessons, ExplanationIncludesTheStepResult) {
   const LessonStep spof_step = parse_step(
       "points: true, explanation: '{points}: {names}', question: q, "
       "answers: [{text: a, point: web-1}, {text: b, point: power}, {text: c, point: switch}]");
-  const StepResult result = compute_step_result(spof_step, kNotCancelled);
-  EXPECT_EQ(
-      report::LessonStepText(spof_step, report::Language::english).explanation_markdown(result),
-      "2: power and switch");
+  const LessonStepResult result = compute_step_result(spof_step, kNotCancelled);
+  EXPECT_EQ(report::LessonStepFormatter(spof_step, report::Language::english)
+                .explanation_markdown(result),
+            "2: power and switch");
   EXPECT_FALSE(is_correct_answer(spof_step, 0, result));
   EXPECT_TRUE(is_correct_answer(spof_step, 1, result));
   EXPECT_TRUE(is_correct_answer(spof_step, 2, result));
@@ -159,7 +161,7 @@ TEST_F(Lessons, ExplanationIncludesTheStepResult) {
 
 TEST_F(Lessons, AnswerRangesAreHalfOpen) {
   LessonStep step;
-  step.deciding_metric = "outages";
+  step.grading_metric = "outages";
   step.answers = {{.text = "one", .upper_bound = 2.0},
                   {.text = "two", .lower_bound = 2.0, .upper_bound = 3.0}};
   const auto correct_answer = [&](double outages) {
@@ -185,12 +187,12 @@ TEST_F(Lessons, DesignIsGradedByItsExactAvailability) {
   EXPECT_FALSE(original.result.simulated_availability);
   using GoalsMet = std::map<std::string, bool>;
   EXPECT_EQ(
-      original.goals_met,
+      original.is_met_by_goal,
       (GoalsMet{{"availability", false}, {"parts", true}, {"points", true}, {"price", true}}));
   const Grade three_servers = grade_attempt(
       exercise, {.design_yaml = replace_first(kOfficeYaml, "1..2", "1..3")}, kNotCancelled);
   EXPECT_EQ(
-      three_servers.goals_met,
+      three_servers.is_met_by_goal,
       (GoalsMet{{"availability", true}, {"parts", false}, {"points", true}, {"price", false}}));
   EXPECT_FALSE(three_servers.is_correct);
   EXPECT_TRUE(grade_attempt(parse_step("design: {availability: 99.885 %}"),
@@ -210,7 +212,7 @@ TEST_F(Lessons, NonMarkovDesignIsGradedBySimulation) {
   EXPECT_TRUE(grade.is_correct);
 }
 
-TEST_F(Lessons, KeyMayChangeWithinItsAllowedRange) {
+TEST_F(Lessons, StudentMayChangeASettingOnlyWithinItsAllowedRange) {
   const LessonStep exercise =
       parse_step("design: {availability: 99 %, may_change: {mttr: 3h..6h}}");
   const auto is_accepted = [&](const char* mttr) {
@@ -225,10 +227,10 @@ TEST_F(Lessons, KeyMayChangeWithinItsAllowedRange) {
 }
 
 TEST_F(Lessons, DesignMayUseOnlyTheGivenComponents) {
-  using enum RuleViolation::Kind;
+  using enum DesignExerciseViolation::Kind;
   const LessonStep exercise = parse_step("design: {availability: 99 %}");
-  for (const auto& [from, to, kind, name] :
-       std::vector<std::tuple<const char*, const char*, RuleViolation::Kind, const char*>>{
+  for (const auto& [from, to, kind, name] : std::vector<
+           std::tuple<const char*, const char*, DesignExerciseViolation::Kind, const char*>>{
            {"availability: 99.9 %", "availability: 99.999 %", unlike_given_component, "switch"},
            {"links:", "  web-3: {kind: node, domain: power}\nlinks:", unlike_given_component,
             "web-3"},
@@ -240,8 +242,9 @@ TEST_F(Lessons, DesignMayUseOnlyTheGivenComponents) {
            {"  mail:", "  post:", changed_entry, "services: mail"}}) {
     const Grade grade = grade_attempt(
         exercise, {.design_yaml = replace_first(kOfficeYaml, from, to)}, kNotCancelled);
-    const RuleViolation violation = grade.violation.value_or(RuleViolation{});
-    EXPECT_EQ(std::pair(violation.kind, violation.offender_name),
+    const DesignExerciseViolation violation =
+        grade.rule_violation.value_or(DesignExerciseViolation{});
+    EXPECT_EQ(std::pair(violation.kind, violation.offending_item_name),
               std::pair(kind, std::string(name)))
         << to << grade.load_error;
     EXPECT_FALSE(grade.is_correct);
@@ -251,7 +254,7 @@ TEST_F(Lessons, DesignMayUseOnlyTheGivenComponents) {
                    no_network.find("groups:") - no_network.find("links:"));
   no_network = replace_first(no_network, "  switch:", "  # switch:");
   EXPECT_EQ(grade_attempt(exercise, {.design_yaml = no_network}, kNotCancelled)
-                .violation.value_or(RuleViolation{})
+                .rule_violation.value_or(DesignExerciseViolation{})
                 .kind,
             missing_link);
   const std::string equivalent =
@@ -262,12 +265,12 @@ TEST_F(Lessons, DesignMayUseOnlyTheGivenComponents) {
              "has no 'services'");
 }
 
-TEST_F(Lessons, SelectedComponentsAreGraded) {
+TEST_F(Lessons, StudentsSelectionOfComponentsIsGraded) {
   const auto grade_selection = [&](const char* keys, std::vector<std::string> names) {
     const Grade grade =
         grade_attempt(parse_step(keys), {.selected_names = std::move(names)}, kNotCancelled);
     return fmt::format("{} [{}] {}", grade.is_correct, join(grade.wrong_selections, " "),
-                       grade.missed_count);
+                       grade.missed_selection_count);
   };
   EXPECT_EQ(grade_selection("find: single_points", {"domain:power", "switch"}), "true [] 0");
   EXPECT_EQ(grade_selection("find: single_points", {"web-1", "switch"}), "false [web-1] 1");
@@ -278,7 +281,8 @@ TEST_F(Lessons, SelectedComponentsAreGraded) {
 
 TEST_F(Lessons, TypedAnswersAcceptCommonFormats) {
   const auto is_accepted = [&](const char* keys, const char* typed) {
-    return grade_attempt(parse_step(keys), {.typed_text = typed}, kNotCancelled).is_correct;
+    return grade_attempt(parse_step(keys), {.entered_answer_text = typed}, kNotCancelled)
+        .is_correct;
   };
   for (const char* typed : {"99.88 %", "99,880%", "99.88", "0.9988"})
     EXPECT_TRUE(is_accepted("calculate: availability", typed)) << typed;
@@ -296,17 +300,17 @@ TEST_F(Lessons, PackedLessonIsSelfContained) {
   const Lesson lesson = read_lesson(
       write_lesson("- {title: Two, text: '![plan](plan.png)', compare_with: office.yaml}"));
   // The base64 test vector is from RFC 4648, section 10.
-  EXPECT_EQ(lesson.images.at("plan.png"), "data:image/png;base64,Zm9vYg==");
+  EXPECT_EQ(lesson.image_data_urls.at("plan.png"), "data:image/png;base64,Zm9vYg==");
   const TempDir elsewhere;
   const std::string json =
       R"({"nines-lesson": 1, "title": "t", "steps": [{"title": "s", "topology": "office"}]})";
   for (const Lesson& original : {lesson, read_lesson(write_file("lesson.json", json))}) {
-    std::ofstream(elsewhere / "one.yaml") << pack_lesson(original);
+    std::ofstream(elsewhere / "one.yaml") << to_self_contained_yaml(original);
     ASSERT_TRUE(is_lesson_file(elsewhere / "one.yaml"));
     const Lesson unpacked = read_lesson(elsewhere / "one.yaml");
     EXPECT_EQ(unpacked.steps[0].design->yaml, kOfficeYaml);
-    EXPECT_EQ(unpacked.images, original.images);
-    EXPECT_EQ(pack_lesson(unpacked), pack_lesson(original));
+    EXPECT_EQ(unpacked.image_data_urls, original.image_data_urls);
+    EXPECT_EQ(to_self_contained_yaml(unpacked), to_self_contained_yaml(original));
   }
 }
 
@@ -317,38 +321,41 @@ TEST_F(Lessons, HomeworkIsGradedInBatch) {
       "- {title: Three, design: {availability: 99.885 %}}\n- {title: Four, find: largest_cause}\n");
   const Lesson lesson = read_lesson(path);
   const std::string three_servers = replace_first(kOfficeYaml, "1..2", "1..3");
-  const Homework kim{"=Kim",
-                     {{},
-                      {.answer_index = 1},
-                      {.design_yaml = three_servers, .check_count = 2, .hints_shown = 1},
-                      {.selected_names = {"switch"}, .check_count = 1, .saw_solution = true}}};
+  const HomeworkSubmission kim{
+      "=Kim",
+      {{},
+       {.answer_index = 1},
+       {.design_yaml = three_servers, .submission_count = 2, .hints_shown = 1},
+       {.selected_names = {"switch"}, .submission_count = 1, .saw_solution = true}}};
   const std::string files = write_file("kim.yaml", format_homework(lesson, kim)) + " " +
                             write_file("lee.yaml", kOfficeYaml);
-  const CommandResult grades = nines("lesson check " + path + " " + files);
-  EXPECT_EQ(grades.code, 1);
-  EXPECT_HAS(grades.out,
+  const CommandResult grades = run_nines_cli("lesson check " + path + " " + files);
+  EXPECT_EQ(grades.exit_code, 1);
+  EXPECT_HAS(grades.stdout_text,
              "kim.yaml (=Kim): 2 of 3\n  ✓ 2. Two: b\n  ✓ 3. Three: a design of 4 parts (2 checks, "
              "1 hint)\n");
-  EXPECT_HAS(grades.out,
+  EXPECT_HAS(grades.stdout_text,
              "lee.yaml: 0 of 1\n  ✗ 3. Three: a design of 3 parts\n      ✗ At least 99.885 % "
              "available; now 99.88 %\n");
-  EXPECT_HAS(nines("lesson check --csv " + path + " " + files).out,
+  EXPECT_HAS(run_nines_cli("lesson check --csv " + path + " " + files).stdout_text,
              "kim.yaml,'=Kim,2,3,4,0,switch,1,0,1,,,,,\r\n");
-  EXPECT_EQ(nines("lesson check " + path + " " + write_file("park.yaml", three_servers)).code, 0);
-  const CommandResult mismatched = nines("lesson check 12 " + (folder_ / "kim.yaml"));
-  EXPECT_EQ(mismatched.code, 3);
-  EXPECT_HAS(mismatched.err, "homework for a lesson with other steps");
+  EXPECT_EQ(run_nines_cli("lesson check " + path + " " + write_file("park.yaml", three_servers))
+                .exit_code,
+            0);
+  const CommandResult mismatched = run_nines_cli("lesson check 12 " + (folder_ / "kim.yaml"));
+  EXPECT_EQ(mismatched.exit_code, 3);
+  EXPECT_HAS(mismatched.stderr_text, "homework for a lesson with other steps");
 }
 
 TEST_F(Lessons, CheckCommandFindsBrokenSteps) {
-  const CommandResult checked =
-      nines("lesson check " + write_lesson("- {title: Two, fail: web-1, judged_by: outage, "
-                                           "question: q, answers: [{text: a, from: 1s}]}\n"
-                                           "- {title: Three, design: {availability: 99 %}}\n"
-                                           "- {title: Four, design: {most_points: 0, solution: "
-                                           "office}}\n- {title: Five, calculate: mttr}\n"));
-  EXPECT_EQ(checked.code, 1);
-  EXPECT_HAS(checked.out, "to mend: step 2, 3, 4\n");
+  const CommandResult checked = run_nines_cli(
+      "lesson check " + write_lesson("- {title: Two, fail: web-1, judged_by: outage, "
+                                     "question: q, answers: [{text: a, from: 1s}]}\n"
+                                     "- {title: Three, design: {availability: 99 %}}\n"
+                                     "- {title: Four, design: {most_points: 0, solution: "
+                                     "office}}\n- {title: Five, calculate: mttr}\n"));
+  EXPECT_EQ(checked.exit_code, 1);
+  EXPECT_HAS(checked.stdout_text, "to mend: step 2, 3, 4\n");
 }
 
 TEST_F(Lessons, HandoutOmitsTheAnswers) {
@@ -369,8 +376,9 @@ TEST_F(Lessons, BundledLessonsDifferBetweenLanguagesOnlyInText) {
     const auto bounds = [](const LessonStep::Answer& a) {
       return fmt::format("{} {} {}", a.spof_name, a.lower_bound, a.upper_bound);
     };
-    return std::tuple(s.action, s.design->yaml, s.second_design ? s.second_design->yaml : "",
-                      s.target_names, s.deciding_metric, join(s.answers, ";", bounds),
+    return std::tuple(s.action, s.design->yaml,
+                      s.comparison_or_solution_design ? s.comparison_or_solution_design->yaml : "",
+                      s.components_to_fail_or_find, s.grading_metric, join(s.answers, ";", bounds),
                       s.hints.size(), s.goals.min_availability, s.goals.max_components,
                       s.goals.max_spofs, s.goals.budget);
   };
@@ -380,17 +388,18 @@ TEST_F(Lessons, BundledLessonsDifferBetweenLanguagesOnlyInText) {
     const Lesson korean = read_lesson(replace_first(path, "/lessons/en/", "/lessons/ko/"));
     EXPECT_EQ(report::detect_language(korean), report::Language::korean);
     ASSERT_EQ(english.steps.size(), korean.steps.size());
-    for (std::size_t s = 0; s < english.steps.size(); ++s)
+    for (std::size_t s = 0; s < english.steps.size(); ++s) {
       EXPECT_EQ(fields_without_text(english.steps[s]), fields_without_text(korean.steps[s]))
           << path;
+    }
   }
 }
 
 TEST_F(Lessons, BundledExercisesAreSolvable) {
   for (const char* number : {"12", "13", "14"}) {
-    const CommandResult checked = nines(std::string("lesson check ") + number);
-    EXPECT_EQ(checked.code, 0) << checked.out << checked.err;
-    EXPECT_EQ(checked.out.find("simulated"), std::string::npos) << checked.out;
+    const CommandResult checked = run_nines_cli(std::string("lesson check ") + number);
+    EXPECT_EQ(checked.exit_code, 0) << checked.stdout_text << checked.stderr_text;
+    EXPECT_EQ(checked.stdout_text.find("simulated"), std::string::npos) << checked.stdout_text;
   }
 }
 

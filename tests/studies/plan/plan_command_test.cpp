@@ -11,26 +11,26 @@ namespace nines::purchase_test {
 namespace {
 
 /// Forwards to another scheduler, but reports that it is done after `max_blocks` blocks.
-class BlockLimitScheduler final : public BlockScheduler {
+class BlockLimitScheduler final : public RunBlockScheduler {
  public:
-  BlockLimitScheduler(BlockScheduler& inner, std::size_t max_blocks)
+  BlockLimitScheduler(RunBlockScheduler& inner, std::size_t max_blocks)
       : inner_(inner), max_blocks_(max_blocks) {}
-  std::optional<Assignment> next_assignment(std::uint32_t) override {
+  std::optional<BlockAssignment> next_assignment(std::uint32_t) override {
     return inner_.next_assignment(1);
   }
-  void add_blocks(std::vector<StoredBlock> blocks) override {
+  void accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) override {
     blocks_simulated += blocks.size();
-    inner_.add_blocks(std::move(blocks));
+    inner_.accept_simulated_blocks(std::move(blocks));
   }
   bool is_done() const override { return blocks_simulated >= max_blocks_ || inner_.is_done(); }
   std::size_t blocks_simulated = 0;
 
  private:
-  BlockScheduler& inner_;
+  RunBlockScheduler& inner_;
   std::size_t max_blocks_;
 };
 
-TEST(ResumablePlan, ResumesWithoutRepeatingWork) {
+TEST(ResumablePlanScheduler, ResumesWithoutRepeatingWork) {
   const test::TempDir folder;
   LoadedStudy loaded = load_inline_study(kSecondFeedFactor, rack_yaml("300"));
   loaded.texts.plan_seed = 1;
@@ -39,7 +39,7 @@ TEST(ResumablePlan, ResumesWithoutRepeatingWork) {
     DesignCache designs(loaded);
     PlanScheduler plan(designs, {});
     Store store = open_plan_store(folder / path, loaded);
-    ResumablePlan resumable(plan, designs, store);
+    ResumablePlanScheduler resumable(plan, designs, store);
     BlockLimitScheduler limited(resumable, max_blocks);
     run_on_threads(limited, designs, 1, not_cancelled);
     return std::pair(limited.blocks_simulated, plan.result());
@@ -68,12 +68,13 @@ class PlanCommand : public testing::Test {
 
 TEST_F(PlanCommand, WritesAReportButNeverOverwritesAnInput) {
   const test::CommandResult result =
-      test::nines("plan " + study_path + " --language ko --report " + folder / "a.html");
-  EXPECT_EQ(result.code, 0) << result.err;
-  EXPECT_TRUE(has_text(result.out, "to pay by year   4,000 in the first, then 2,000"));
-  EXPECT_TRUE(has_text(result.out, "How sure is the choice? 4 of 4 inputs tried"));
+      test::run_nines_cli("plan " + study_path + " --language ko --report " + folder / "a.html");
+  EXPECT_EQ(result.exit_code, 0) << result.stderr_text;
+  EXPECT_TRUE(has_text(result.stdout_text, "to pay by year   4,000 in the first, then 2,000"));
+  EXPECT_TRUE(has_text(result.stdout_text, "How sure is the choice? 4 of 4 inputs tried"));
   EXPECT_TRUE(has_text(test::file_contents(folder / "a.html"), "권고대로 승인"));
-  EXPECT_EQ(test::nines("plan " + study_path + " --report " + folder / "base.yaml").code, 2);
+  EXPECT_EQ(
+      test::run_nines_cli("plan " + study_path + " --report " + folder / "base.yaml").exit_code, 2);
 }
 
 TEST_F(PlanCommand, ReportsLackOfCapacityWhicheverObjectiveIsMissed) {
@@ -86,24 +87,26 @@ services: {shop: {from: users, through: web, workload: {reads: 25/s}}}
 objectives: {availability: 99.9 %, rto: 1h}
 )";
   std::ofstream(study_path) << "nines-study: 1\ntopology: base.yaml\n";
-  EXPECT_TRUE(has_text(test::nines("plan " + study_path).out, "too small once one server is down"));
+  EXPECT_TRUE(has_text(test::run_nines_cli("plan " + study_path).stdout_text,
+                       "too small once one server is down"));
 }
 
 /// Power cuts are Poisson with mean 2 a year. Their total stays below 17.52 h in 88 % of years.
 TEST_F(PlanCommand, ReportsTheShareOfYearsThatMeetTheObjective) {
   std::ofstream(study_path) << "nines-study: 1\ntopology: base.yaml\n"
                                "factors: {feeds: {choices: {one: {domains.feed-b: none}}}}\n";
-  const test::CommandResult result = test::nines("plan " + study_path);
-  EXPECT_EQ(result.code, 0);
-  EXPECT_TRUE(has_text(result.out, "the cheapest that meets them"));
+  const test::CommandResult result = test::run_nines_cli("plan " + study_path);
+  EXPECT_EQ(result.exit_code, 0);
+  EXPECT_TRUE(has_text(result.stdout_text, "the cheapest that meets them"));
   std::smatch match;
-  ASSERT_TRUE(std::regex_search(result.out, match, std::regex("is met in ([.0-9]+) % of years")));
+  ASSERT_TRUE(
+      std::regex_search(result.stdout_text, match, std::regex("is met in ([.0-9]+) % of years")));
   EXPECT_NEAR(std::stod(match[1]), 88, 500 * std::sqrt(0.88 * 0.12 / 640));
 }
 
 TEST_F(PlanCommand, ReportsByHowMuchADesignMissesAnObjective) {
   std::ofstream(study_path, std::ios::app) << "objectives: {outages_per_year: 0.5}\n";
-  const std::string text = test::nines("plan " + study_path).out;
+  const std::string text = test::run_nines_cli("plan " + study_path).stdout_text;
   std::smatch match;
   ASSERT_TRUE(std::regex_search(
       text, match, std::regex(R"( ([0-9.]+) +[0-9.]+ % .*misses outages a year by ([0-9.]+))")))
@@ -118,7 +121,7 @@ TEST_F(PlanCommand, CostDifferenceIsExactAndMatchesThePrintedCosts) {
   std::ofstream(study_path)
       << "nines-study: 1\ntopology: base.yaml\n"
          "factors: {price: {path: domains.feed-b.cost.run, values: [1000 EUR/y, 6000 EUR/y]}}\n";
-  const std::string text = test::nines("plan " + study_path).out;
+  const std::string text = test::run_nines_cli("plan " + study_path).stdout_text;
   EXPECT_TRUE(has_text(text, "costs 5,000 EUR more"));
   std::smatch match;
   ASSERT_TRUE(
@@ -134,20 +137,22 @@ TEST_F(PlanCommand, ReportsTheBestDesignSoFarAtTheTimeLimit) {
                                "plan: {runs_at_most: 1000000000, cost_tolerance: 0.001 EUR/y}\n"
                             << kSecondFeedFactor;
   const test::CommandResult result =
-      test::nines("plan " + study_path + " --threads 1 --time-limit 2s");
-  EXPECT_EQ(result.code, 4);
-  EXPECT_TRUE(has_text(result.err, "what follows is not decided"));
-  EXPECT_TRUE(has_text(result.out, "second feed = "));
+      test::run_nines_cli("plan " + study_path + " --threads 1 --time-limit 2s");
+  EXPECT_EQ(result.exit_code, 4);
+  EXPECT_TRUE(has_text(result.stderr_text, "what follows is not decided"));
+  EXPECT_TRUE(has_text(result.stdout_text, "second feed = "));
 }
 
-TEST_F(PlanCommand, StoreIsReusedByPlansAndRejectedByStudies) {
+TEST_F(PlanCommand, PlanStoreIsReusedByPlanButRejectedByStudyCommands) {
   const std::string store_option = " --store " + folder / "a.db";
-  const std::string first_output = test::nines("plan " + study_path + " --json" + store_option).out;
-  EXPECT_EQ(test::nines("plan " + study_path + " --json" + store_option).out, first_output);
-  EXPECT_EQ(test::nines("plan " + study_path + " --json").out, first_output);
-  EXPECT_TRUE(
-      has_text(test::nines("study resume " + folder / "a.db").err, "is the store of a plan"));
-  EXPECT_TRUE(has_text(test::nines("study run " + study_path + store_option).err,
+  const std::string first_output =
+      test::run_nines_cli("plan " + study_path + " --json" + store_option).stdout_text;
+  EXPECT_EQ(test::run_nines_cli("plan " + study_path + " --json" + store_option).stdout_text,
+            first_output);
+  EXPECT_EQ(test::run_nines_cli("plan " + study_path + " --json").stdout_text, first_output);
+  EXPECT_TRUE(has_text(test::run_nines_cli("study resume " + folder / "a.db").stderr_text,
+                       "is the store of a plan"));
+  EXPECT_TRUE(has_text(test::run_nines_cli("study run " + study_path + store_option).stderr_text,
                        "is the store of a plan"));
 }
 
@@ -156,15 +161,15 @@ TEST_F(PlanCommand, GivesTheSameOutputOnMpiRanks) {
     GTEST_SKIP() << "there is no MPI";
   const std::string arguments = " plan " + study_path + " --seed 7 --json";
   const std::string mpi_command =
-      "mpirun --allow-run-as-root --oversubscribe -n 3 " + test::nines_program();
+      "mpirun --allow-run-as-root --oversubscribe -n 3 " + test::nines_executable_path();
   ASSERT_EQ(std::system((mpi_command + arguments + " >" + folder / "out").c_str()), 0);
-  EXPECT_EQ(test::file_contents(folder / "out"), test::nines(arguments).out);
+  EXPECT_EQ(test::file_contents(folder / "out"), test::run_nines_cli(arguments).stdout_text);
 }
 
-TEST_F(PlanCommand, RunReportBeginsWithAnAcceptancePage) {
+TEST_F(PlanCommand, HtmlReportOfARunBeginsWithAnApprovalPage) {
   const std::string command =
       "run " + folder / "base.yaml" + " --runs 640 --no-figures --report " + folder / "a.html";
-  ASSERT_EQ(test::nines(command + " --without feed-b").code, 0);
+  ASSERT_EQ(test::run_nines_cli(command + " --without feed-b").exit_code, 0);
   const std::string html = test::file_contents(folder / "a.html");
   EXPECT_TRUE(has_text(html, "<h1>Meets 99.8\u00a0%: down "));
   EXPECT_TRUE(has_text(html, "Nothing stands in for feed-a and web."));

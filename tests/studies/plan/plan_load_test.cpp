@@ -11,22 +11,22 @@ namespace {
 
 const std::atomic<bool> kNotCancelled{false};
 
-struct PlannedStudy {
+struct StudyAndPlanResult {
   LoadedStudy loaded;
   PlanResult result;
   const DesignAssessment& design(std::size_t number) const { return result.designs.at(number - 1); }
   std::string chosen_label() const {
-    return result.chosen ? loaded.study->label(*result.chosen) : "none";
+    return result.chosen_index ? loaded.study->design_label(*result.chosen_index) : "none";
   }
 };
 
-PlannedStudy run_plan(const std::string& study_yaml, const std::string& topology_yaml) {
-  StudyTexts texts;
-  texts.path = "test.yaml";
-  texts.text = "nines-study: 1\ntopology: base.yaml\n" + study_yaml;
+StudyAndPlanResult run_plan(const std::string& study_yaml, const std::string& topology_yaml) {
+  StudySourceTexts texts;
+  texts.study_path = "test.yaml";
+  texts.study_text = "nines-study: 1\ntopology: base.yaml\n" + study_yaml;
   texts.topology_path = "base.yaml";
   texts.topology_text = "nines: 1\n" + topology_yaml;
-  PlannedStudy plan{load_study(std::move(texts)), {}};
+  StudyAndPlanResult plan{load_study(std::move(texts)), {}};
   EXPECT_TRUE(plan.loaded.study) << format_study_errors(plan.loaded);
   DesignCache designs(plan.loaded);
   PlanScheduler scheduler(designs, {});
@@ -57,7 +57,7 @@ const std::string kDatabaseGroup =
 /// The plan must choose the fewest 100/s servers whose capacity exceeds the load, on any path.
 TEST(PlanLoad, IsCheckedOnEveryRequestPath) {
   const auto choice_among = [](const std::string& values, const std::string& topology_yaml) {
-    const PlannedStudy plan = run_plan(server_count_factor(values), topology_yaml);
+    const StudyAndPlanResult plan = run_plan(server_count_factor(values), topology_yaml);
     EXPECT_TRUE(plan.result.is_conclusive);
     return plan.chosen_label();
   };
@@ -148,7 +148,7 @@ TEST(PlanLoad, IsCheckedAgainstTheDrainRateOfAQueue) {
       "factors: {drains: {path: groups.orders.drains, values: [100/s, "
       "150/s]}}\n";
   EXPECT_EQ(run_plan(drain_factor, topology_yaml("")).design(1).invalid_reason, "");
-  const PlannedStudy with_growth = run_plan(drain_factor, topology_yaml(", growth: 1 %"));
+  const StudyAndPlanResult with_growth = run_plan(drain_factor, topology_yaml(", growth: 1 %"));
   EXPECT_EQ(with_growth.design(1).invalid_reason,
             "a queue only grows: 107.9/s against 100/s in 'orders', on average");
   EXPECT_EQ(with_growth.chosen_label(), "drains = 150/s");
@@ -156,7 +156,7 @@ TEST(PlanLoad, IsCheckedAgainstTheDrainRateOfAQueue) {
   const std::string twenty_year_study =
       "horizon: 20y\nfactors: {drains: {path: groups.orders.drains, values: ["
       "160/s, 170/s]}}\n";
-  const PlannedStudy after_twenty_years =
+  const StudyAndPlanResult after_twenty_years =
       run_plan(twenty_year_study, topology_yaml(", growth: 0.8 %"));
   EXPECT_NE(after_twenty_years.design(1).invalid_reason, "");
   EXPECT_EQ(after_twenty_years.design(2).invalid_reason, "");
@@ -165,7 +165,7 @@ TEST(PlanLoad, IsCheckedAgainstTheDrainRateOfAQueue) {
 /// Each of two servers is down for 5 min every 60 days. That gives 2 * 365 / 60 * 5 min of overload
 /// a year, at 10,000 EUR an hour.
 TEST(PlanLoad, OverloadIsPricedAsDowntime) {
-  const PlannedStudy plan = run_plan(
+  const StudyAndPlanResult plan = run_plan(
       server_count_factor("2, 3"),
       "components:\n  users: {kind: client}\n  web-[1..9]: {kind: node, capacity: 100/s, failures: "
       "{crash: {mttf: 60d, mttr: 5min}}, cost: {buy: 1000 EUR}}\n"
@@ -178,15 +178,15 @@ TEST(PlanLoad, OverloadIsPricedAsDowntime) {
   const Estimate& cost = two_servers.estimates.costs->total;
   EXPECT_NEAR(cost.value, 400 + 10000 * overload_h, 5 * (cost.high - cost.low) / 3.92);
   EXPECT_LT(cost.high - cost.low, 0.1 * cost.value);
-  EXPECT_EQ(two_servers.overload_cause->components_down, 1u);
+  EXPECT_EQ(two_servers.overload_cause->failures_to_overload, 1u);
   // The reported costs add up: a rejected design costs the chosen one's cost plus its extra cost.
   EXPECT_DOUBLE_EQ(two_servers.cost_per_year,
-                   plan.design(2).cost_per_year + *two_servers.extra_cost_per_year);
+                   plan.design(2).cost_per_year + *two_servers.yearly_cost_above_chosen_design);
 }
 
 /// Overload that `serves_at_least` permits is reported, but does not count as downtime.
 TEST(PlanLoad, PermittedOverloadIsNotDowntime) {
-  const PlannedStudy plan =
+  const StudyAndPlanResult plan =
       run_plan(server_count_factor("3, 4"),
                shop_yaml(kDatabaseGroup,
                          "  site: {from: users, through: [web, db], workload: "
@@ -198,7 +198,7 @@ TEST(PlanLoad, PermittedOverloadIsNotDowntime) {
 
 /// The gateway gets the most requests, but has spare capacity, so it is not the bottleneck.
 TEST(PlanLoad, BottleneckIsTheGroupWithTheHighestUtilisation) {
-  const PlannedStudy plan = run_plan(
+  const StudyAndPlanResult plan = run_plan(
       server_count_factor("1, 2, 3"),
       "components:\n  users: {kind: client}\n  gateway: {kind: node, capacity: 900/s}\n"
       "  web-[1..9]: {kind: node, capacity: 100/s, cost: {buy: 1000 EUR}}\n"
@@ -208,7 +208,7 @@ TEST(PlanLoad, BottleneckIsTheGroupWithTheHighestUtilisation) {
       "  pictures: {from: users, through: edge, workload: {reads: 300/s}}\n"
       "objectives: {availability: 99.9 %}\n");
   ASSERT_TRUE(plan.design(1).overload_cause && plan.design(1).overload_cause->bottleneck);
-  EXPECT_EQ(plan.design(1).overload_cause->bottleneck->group, "web");
+  EXPECT_EQ(plan.design(1).overload_cause->bottleneck->group_name, "web");
 }
 
 /// A load of 160/s that grows by 1 % a month is 288/s in the last month of the fifth year.
@@ -221,10 +221,10 @@ TEST(PlanLoad, GrowsOverTheAssetLifetime) {
            "services: {site: {from: users, through: web, workload: {reads: 160/s}, growth: 1 %}}\n"
            "objectives: {availability: 99.9 %}\ncosts: {lifetime: 5y}\n";
   };
-  const PlannedStudy purchased =
+  const StudyAndPlanResult purchased =
       run_plan(server_count_factor("2, 3"), topology_yaml("buy: 1000 EUR"));
   EXPECT_EQ(purchased.chosen_label(), "servers = 3");
-  EXPECT_TRUE(purchased.result.horizon.spans_lifetime());
+  EXPECT_TRUE(purchased.result.horizon.spans_asset_lifetime());
   ASSERT_TRUE(purchased.design(1).overload_cause && purchased.design(1).overload_cause->bottleneck);
   EXPECT_NEAR(purchased.design(1).overload_cause->bottleneck->load_per_s, 160 * std::pow(1.01, 59),
               1e-9);
@@ -248,7 +248,7 @@ TEST(PlanHorizon, IsTheAssetLifetimeWithGrowthAgeingOrPurchases) {
         "");
     EXPECT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
     PlanHorizon horizon;
-    horizon.add_design(*loaded.topology);
+    horizon.update_from_design(*loaded.topology);
     return horizon.length_s() / kYear_s;
   };
   const std::string node_keys = "failures: {f: {mttf: 1y, mttr: 1h}}, cost: ";
@@ -266,7 +266,7 @@ TEST(PlanHorizon, IsTheAssetLifetimeWithGrowthAgeingOrPurchases) {
 }
 
 TEST(PlanHorizon, IsTheAssetLifetimeWithStagedScaling) {
-  const PlannedStudy plan = run_plan(
+  const StudyAndPlanResult plan = run_plan(
       server_count_factor("3") + "plan: {cost_tolerance: 1 EUR/y}\n",
       "components: {users: {kind: client}, \"web-[1..9]\": {kind: node, cost: {run: 9 EUR/y}}}\n"
       "groups: {web: {policy: active_active, members: web-*, scaling: {by: schedule, start: 0s, "
@@ -275,9 +275,9 @@ TEST(PlanHorizon, IsTheAssetLifetimeWithStagedScaling) {
   EXPECT_NEAR(plan.design(1).cost_per_year, 9 * (2 * 1 + 3 * 3) / 5.0, 1e-6);
 }
 
-/// The experiment occurs once per run, after half a year. A longer run would dilute its downtime.
-TEST(PlanHorizon, IsTheLengthOfTheExperiment) {
-  const PlannedStudy plan = run_plan(
+/// A chaos experiment runs once per run, after half a year. A longer run would dilute its downtime.
+TEST(PlanHorizon, IsTheLengthOfAChaosExperiment) {
+  const StudyAndPlanResult plan = run_plan(
       "experiment: kill\n" + server_count_factor("1, 2"),
       "components: {users: {kind: client}, \"web-[1..9]\": {kind: node, cost: {buy: 1000 EUR}}}\n"
       "groups: {web: {policy: active_active, members: web-*}}\n"
@@ -293,7 +293,7 @@ TEST(PlanHorizon, IsTheLengthOfTheExperiment) {
 
 /// A server fails every 60 days for 80 min, so a year's outages are Poisson with mean 6.08. Their
 /// total is below 8.76 h in about 61 % of years, whether the horizon is one year or five.
-TEST(PlanObjective, ProbabilityIsPerYearForAnyHorizon) {
+TEST(PlanObjective, ShareOfYearsMetDoesNotDependOnTheHorizon) {
   const std::string topology_yaml =
       "components: {users: {kind: client}, a: {kind: node, failures: {crash: {mttf: 60d, mttr: "
       "80min}}, cost: {buy: 1000 EUR}}}\n"
@@ -301,7 +301,7 @@ TEST(PlanObjective, ProbabilityIsPerYearForAnyHorizon) {
       "services: {s: {from: users, through: g}}\nobjectives: {availability: 99.9 %}\n";
   std::vector<double> met_shares;
   for (const char* horizon : {"", "horizon: 1y\n"}) {
-    const PlannedStudy plan = run_plan(horizon, topology_yaml);
+    const StudyAndPlanResult plan = run_plan(horizon, topology_yaml);
     const ObjectiveResult& objective = plan.design(1).objectives.at(0);
     met_shares.push_back(objective.share_of_years_met->value);
     EXPECT_LT(objective.mean->value, objective.limit);
@@ -337,8 +337,9 @@ std::string undersized_yaml(const std::string& group_keys) {
 }
 
 /// The plan proceeds even though the base topology itself lacks capacity.
-TEST(InvalidDesign, IsRejectedWithoutFailingThePlan) {
-  const PlannedStudy plan = run_plan(server_count_factor("1, 3, 12"), undersized_yaml(", need: 2"));
+TEST(InvalidDesign, IsRejectedWhileOtherDesignsAreStillCompared) {
+  const StudyAndPlanResult plan =
+      run_plan(server_count_factor("1, 3, 12"), undersized_yaml(", need: 2"));
   EXPECT_EQ(plan.chosen_label(), "servers = 12");
   EXPECT_EQ(plan.design(1).invalid_reason, "'need' is 2; group 'web' has 1 member");
   EXPECT_EQ(plan.design(2).invalid_reason,
@@ -348,7 +349,7 @@ TEST(InvalidDesign, IsRejectedWithoutFailingThePlan) {
 
 /// An invalid base topology must remain design 1, and not be replaced by another design.
 TEST(InvalidDesign, CanBeTheBaseTopology) {
-  const PlannedStudy plan =
+  const StudyAndPlanResult plan =
       run_plan("sweep: one_at_a_time\n" + server_count_factor("3, 12"), undersized_yaml(""));
   EXPECT_EQ(plan.design(1).invalid_reason,
             "too small with everything up: 290/s against 270/s in 'web'");
@@ -356,8 +357,8 @@ TEST(InvalidDesign, CanBeTheBaseTopology) {
 }
 
 /// Four VMs need hosts that hold one VM each.
-TEST(InvalidDesign, CanLackHostCapacity) {
-  const PlannedStudy plan = run_plan(
+TEST(InvalidDesign, IncludesADesignWithTooFewHosts) {
+  const StudyAndPlanResult plan = run_plan(
       "factors: {hosts: {count: \"host-[1..2]\", values: [2, 4]}}\n",
       "components:\n  users: {kind: client}\n  host-[1..2]: {kind: node, room: {components: 1}, "
       "failures: {board: {mttf: 1y, mttr: 1h}}, cost: {buy: 1000 EUR}}\n"
@@ -370,9 +371,9 @@ TEST(InvalidDesign, CanLackHostCapacity) {
 }
 
 TEST(InvalidDesign, FailsThePlanOnlyIfAllDesignsAreInvalid) {
-  StudyTexts texts;
-  texts.path = "test.yaml";
-  texts.text = "nines-study: 1\ntopology: base.yaml\n" + server_count_factor("1, 2");
+  StudySourceTexts texts;
+  texts.study_path = "test.yaml";
+  texts.study_text = "nines-study: 1\ntopology: base.yaml\n" + server_count_factor("1, 2");
   texts.topology_path = "base.yaml";
   texts.topology_text =
       "nines: 1\ncomponents: {users: {kind: client}, \"web-[1..9]\": {kind: node}}\n"

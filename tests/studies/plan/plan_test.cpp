@@ -14,9 +14,9 @@ namespace {
 const std::atomic<bool> kNotCancelled{false};
 
 LoadedStudy load_inline_study(const std::string& study_yaml, const std::string& topology_yaml) {
-  StudyTexts texts;
-  texts.path = "test.yaml";
-  texts.text = "nines-study: 1\ntopology: base.yaml\n" + study_yaml;
+  StudySourceTexts texts;
+  texts.study_path = "test.yaml";
+  texts.study_text = "nines-study: 1\ntopology: base.yaml\n" + study_yaml;
   texts.topology_path = "base.yaml";
   texts.topology_text = topology_yaml;
   LoadedStudy loaded = load_study(std::move(texts));
@@ -24,7 +24,8 @@ LoadedStudy load_inline_study(const std::string& study_yaml, const std::string& 
   return loaded;
 }
 
-std::string priced_pair_yaml(const std::string& cost_keys, const std::string& service_keys = "") {
+std::string priced_server_pair_yaml(const std::string& cost_keys,
+                                    const std::string& service_keys = "") {
   return "nines: 1\n"
          "types: {server: {cost: {" +
          cost_keys +
@@ -52,18 +53,19 @@ const std::string kPartsAndFactors =
 
 /// All costs are fixed, so the plan must pick the cheapest design that meets the objective.
 TEST(Plan, ChoiceMatchesTheExactSolution) {
-  const LoadedStudy loaded = load_inline_study(
-      kPartsAndFactors + "objectives: {availability: 99.85 %}\n", priced_pair_yaml("buy: 1 USD"));
+  const LoadedStudy loaded =
+      load_inline_study(kPartsAndFactors + "objectives: {availability: 99.85 %}\n",
+                        priced_server_pair_yaml("buy: 1 USD"));
   DesignCache designs(loaded);
   std::optional<std::size_t> expected;
   double min_cost = 0.0;
   for (std::size_t d = 0; d < designs.size(); ++d) {
     const auto design = designs.get(d);
-    ExactRequest request;
+    ExactSolverOptions request;
     request.horizon_s = loaded.study->campaign.horizon_s;
     const double u = solve_exact(*design->system, request).services[0].horizon->unavailability;
     ASSERT_GT(std::abs(u / 0.0015 - 1), 0.06) << "too near to the bound for a test";
-    const double cost = design->system->costs.capital_per_s;
+    const double cost = design->system->costs.capital_cost_per_s;
     if (u <= 0.0015 && (!expected || cost < min_cost)) {
       expected = d;
       min_cost = cost;
@@ -71,7 +73,7 @@ TEST(Plan, ChoiceMatchesTheExactSolution) {
   }
   ASSERT_TRUE(expected);
   const PlanResult result = run_plan(loaded, 2);
-  EXPECT_EQ(result.chosen, expected);
+  EXPECT_EQ(result.chosen_index, expected);
   EXPECT_TRUE(result.is_conclusive);
 }
 
@@ -79,35 +81,36 @@ TEST(Plan, ChoiceMatchesTheExactSolution) {
 TEST(Plan, AcceptsAnObjectiveOnAnyMeasure) {
   const PlanResult result =
       run_plan(load_inline_study(kPartsAndFactors + "objectives: {time_at_risk: 10 %}\n",
-                                 priced_pair_yaml("buy: 1 USD")),
+                                 priced_server_pair_yaml("buy: 1 USD")),
                2);
-  EXPECT_EQ(result.chosen, 2U) << "two cheap ones";
+  EXPECT_EQ(result.chosen_index, 2U) << "two cheap ones";
   EXPECT_TRUE(result.is_conclusive);
   EXPECT_EQ(result.designs[0].missed_objective, "time_at_risk");
   const PlanResult unreachable =
       run_plan(load_inline_study(kPartsAndFactors + "objectives: {time_between_outages_s: 10y}\n",
-                                 priced_pair_yaml("buy: 1 USD")),
+                                 priced_server_pair_yaml("buy: 1 USD")),
                2);
   EXPECT_EQ(unreachable.designs[0].missed_objective, "time_between_outages_s")
       << "at least so long";
   const LoadedStudy missing_measure =
       load_inline_study(kPartsAndFactors + "objectives: {lost_writes_of_a_loss: 5}\n",
-                        priced_pair_yaml("buy: 1 USD"));
+                        priced_server_pair_yaml("buy: 1 USD"));
   EXPECT_THROW(run_plan(missing_measure, 2), std::invalid_argument) << "nothing has it";
 }
 
-/// A plan that is stopped in its first round has assessed no design, but must still report costs.
+/// `nines plan` stopped after its first block has decided nothing, but must still report costs.
 TEST(Plan, ReportsCostsWhenStoppedEarly) {
-  const LoadedStudy loaded = load_inline_study(
-      kPartsAndFactors + "objectives: {availability: 99.85 %}\n", priced_pair_yaml("buy: 1 USD"));
+  const LoadedStudy loaded =
+      load_inline_study(kPartsAndFactors + "objectives: {availability: 99.85 %}\n",
+                        priced_server_pair_yaml("buy: 1 USD"));
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, {});
   StudyWorker worker(designs);
-  const std::optional<Assignment> first = scheduler.next_assignment(1);
+  const std::optional<BlockAssignment> first = scheduler.next_assignment(1);
   ASSERT_TRUE(first);
-  scheduler.add_blocks(
-      worker.simulate_blocks(first->design, first->first_block, first->block_count, kNotCancelled));
-  const DesignAssessment design = scheduler.result().designs.at(first->design);
+  scheduler.accept_simulated_blocks(worker.simulate_blocks(first->design_index, first->first_block,
+                                                           first->block_count, kNotCancelled));
+  const DesignAssessment design = scheduler.result().designs.at(first->design_index);
   EXPECT_EQ(design.runs, kRunsPerBlock);
   EXPECT_GE(design.cost_per_year, 200.0) << "a server of 1,000 USD over five years";
 }
@@ -115,12 +118,12 @@ TEST(Plan, ReportsCostsWhenStoppedEarly) {
 TEST(Plan, DoesNotDependOnTheNumberOfThreads) {
   const LoadedStudy loaded =
       load_inline_study(kPartsAndFactors + "objectives: {availability: 99.85 %}\n",
-                        priced_pair_yaml("buy: 1 USD", ", downtime_cost: 100 USD/h"));
+                        priced_server_pair_yaml("buy: 1 USD", ", downtime_cost: 100 USD/h"));
   const PlanResult single_threaded = run_plan(loaded, 1);
   for (const unsigned threads : {2U, 7U}) {
     const PlanResult multi_threaded = run_plan(loaded, threads);
-    EXPECT_EQ(multi_threaded.chosen, single_threaded.chosen);
-    EXPECT_EQ(multi_threaded.runs, single_threaded.runs);
+    EXPECT_EQ(multi_threaded.chosen_index, single_threaded.chosen_index);
+    EXPECT_EQ(multi_threaded.total_runs, single_threaded.total_runs);
     for (std::size_t d = 0; d < single_threaded.designs.size(); ++d) {
       EXPECT_EQ(multi_threaded.designs[d].runs, single_threaded.designs[d].runs);
       EXPECT_EQ(multi_threaded.designs[d].verdict, single_threaded.designs[d].verdict);
@@ -135,14 +138,14 @@ TEST(Plan, DoesNotDependOnTheNumberOfThreads) {
 TEST(Plan, IncludesDowntimeCostsInTheChoice) {
   const LoadedStudy loaded =
       load_inline_study(kPartsAndFactors + "objectives: {availability: 90 %}\n",
-                        priced_pair_yaml("buy: 1 USD", ", downtime_cost: 1000 USD/h"));
+                        priced_server_pair_yaml("buy: 1 USD", ", downtime_cost: 1000 USD/h"));
   const PlanResult result = run_plan(loaded, 2);
-  ASSERT_TRUE(result.chosen);
+  ASSERT_TRUE(result.chosen_index);
   EXPECT_TRUE(result.is_conclusive);
   // Yearly downtime cost with cheap servers: 235,000 USD for one, 6,400 for two, 170 for three.
   // Each server adds 200 USD of capital and 1,200 USD of repairs.
-  EXPECT_EQ(loaded.study->label(*result.chosen), "number = 2, part = dear")
-      << loaded.study->label(*result.chosen);
+  EXPECT_EQ(loaded.study->design_label(*result.chosen_index), "number = 2, part = dear")
+      << loaded.study->design_label(*result.chosen_index);
 }
 
 /// Designs that are identical, or whose costs differ by less than the tolerance, are all
@@ -154,19 +157,19 @@ TEST(Plan, DoesNotSpendRunsOnEquallyGoodDesigns) {
       "objectives: {availability: 90 %}\n";
   const LoadedStudy loaded = load_inline_study(
       equal_designs,
-      priced_pair_yaml("buy: 1000 USD, repair: 100 USD", ", downtime_cost: 100 USD/h"));
+      priced_server_pair_yaml("buy: 1000 USD, repair: 100 USD", ", downtime_cost: 100 USD/h"));
   const PlanResult result = run_plan(loaded, 2);
-  EXPECT_TRUE(result.chosen);
+  EXPECT_TRUE(result.chosen_index);
   EXPECT_TRUE(result.is_conclusive);
-  EXPECT_LT(result.runs, 100'000u);  // the limit is 30 million
+  EXPECT_LT(result.total_runs, 100'000u);  // the plan's run limit is 30 million
 }
 
 TEST(Plan, ChoosesNothingIfNoDesignMeetsTheObjectives) {
   const LoadedStudy loaded = load_inline_study(
       kPartsAndFactors + "objectives: {availability: 99.99999 %}\nplan: {runs_at_most: 200000}\n",
-      priced_pair_yaml("buy: 1 USD"));
+      priced_server_pair_yaml("buy: 1 USD"));
   const PlanResult result = run_plan(loaded, 2);
-  EXPECT_FALSE(result.chosen && result.is_conclusive);
+  EXPECT_FALSE(result.chosen_index && result.is_conclusive);
 }
 
 /// A single server fails in one run in 250, and then costs 1,000,000 USD an hour. It looks cheap
@@ -185,9 +188,9 @@ TEST(Plan, IsInconclusiveWhileCostsAreUndersampled) {
         topology_yaml);
     loaded.study->campaign.seed = static_cast<std::uint64_t>(seed);
     if (seed == 1) {
-      EXPECT_EQ(run_plan(loaded, 2).chosen, 1U) << "copies see the 8,000 USD a year";
+      EXPECT_EQ(run_plan(loaded, 2).chosen_index, 1U) << "copies see the 8,000 USD a year";
     }
-    loaded.texts.plain_runs_only = true;
+    loaded.texts.rare_event_sampling_disabled = true;
     EXPECT_FALSE(run_plan(loaded, 2).is_conclusive) << seed;
   }
 }
@@ -219,9 +222,9 @@ TEST(Plan, SumsLostWritesOverAllGroups) {
   };
   // The primary fails 3.65 times a year, losing 60 writes of lag plus 1 s until detection.
   const PlanResult missed = run_plan(study_with_limit("180"), 2);
-  EXPECT_FALSE(missed.chosen && missed.is_conclusive);
+  EXPECT_FALSE(missed.chosen_index && missed.is_conclusive);
   const PlanResult met = run_plan(study_with_limit("400"), 2);
-  EXPECT_TRUE(met.chosen);
+  EXPECT_TRUE(met.chosen_index);
   EXPECT_TRUE(met.is_conclusive);
 }
 
@@ -231,7 +234,7 @@ std::pair<std::string, std::string> choice_and_missed_objective(const std::strin
   const LoadedStudy loaded = load_inline_study(study_yaml, topology_yaml);
   const PlanResult result = run_plan(loaded, 2);
   EXPECT_TRUE(result.is_conclusive);
-  return {result.chosen ? loaded.study->label(*result.chosen) : "none",
+  return {result.chosen_index ? loaded.study->design_label(*result.chosen_index) : "none",
           result.designs.front().missed_objective};
 }
 
@@ -240,7 +243,7 @@ TEST(Plan, ComparesCostsOnlyAmongDesignsThatMeetTheObjectives) {
   const std::string parts =
       std::regex_replace(kPartsAndFactors, std::regex(", repair: 100 USD"), "");
   EXPECT_EQ(choice_and_missed_objective(parts + "objectives: {availability: 99.85 %}\n",
-                                        priced_pair_yaml("buy: 1 USD"))
+                                        priced_server_pair_yaml("buy: 1 USD"))
                 .first,
             "number = 2, part = cheap");
 }
@@ -298,7 +301,7 @@ TEST(Plan, DoesNotChooseAnUndersizedDesign) {
       Choice("servers = 2", "unavailability"));
 }
 
-/// The tie is broken by the worst service, not by the last one, which never fails.
+/// Equal-cost designs are ranked by their worst service, not by the last one, which never fails.
 TEST(Plan, BreaksCostTiesByLowerDowntime) {
   const std::string topology_yaml =
       "nines: 1\ncomponents: {users: {kind: client}, a: {kind: node, cost: {buy: 1000 USD}, "
@@ -329,7 +332,7 @@ TEST(Plan, RejectsMissingObjectivesMissingPricesAndMixedCurrencies) {
     return std::string();
   };
   const std::string factor = "factors: {number: {count: \"a-[1..2]\", values: [1, 2]}}\n";
-  EXPECT_TRUE(error_message(factor, priced_pair_yaml("buy: 1 USD"))
+  EXPECT_TRUE(error_message(factor, priced_server_pair_yaml("buy: 1 USD"))
                   .starts_with("there is nothing to meet"));
   EXPECT_TRUE(
       error_message(factor + "objectives: {availability: 99 %}\n",
@@ -361,12 +364,12 @@ TEST(StudyLibrary, EveryStudyIsValidAndDocumented) {
     ASSERT_TRUE(loaded.study) << format_study_errors(loaded);
     EXPECT_EQ(validate_designs(loaded), "") << name;
     EXPECT_FALSE(loaded.study->title.empty()) << name;
-    EXPECT_GE(loaded.texts.text.find("nines-study:"), 200u) << name << " explains nothing";
+    EXPECT_GE(loaded.texts.study_text.find("nines-study:"), 200u) << name << " explains nothing";
   }
 }
 
 TEST(StudyFile, DesignEqualsTheManuallyEditedTopology) {
-  const std::string topology_yaml = priced_pair_yaml("buy: 1 USD");
+  const std::string topology_yaml = priced_server_pair_yaml("buy: 1 USD");
   const LoadedStudy loaded = load_inline_study(
       "factors:\n"
       "  repair: {path: types.server.failures.crash.time_to_repair, values: [lognormal(mean=8h "
@@ -378,19 +381,19 @@ TEST(StudyFile, DesignEqualsTheManuallyEditedTopology) {
   edited_yaml.replace(edited_yaml.find("a-[1..2]"), 8, "a-[1..3]");
   const LoadResult edited = load_topology("x.yaml", edited_yaml, "");
   ASSERT_TRUE(edited.topology) << format_diagnostics(edited.errors, edited.source);
-  const LoadResult design = load_design_topology(*loaded.study, *loaded.base, 0);
+  const LoadResult design = load_design_topology(*loaded.study, *loaded.base_topology, 0);
   ASSERT_TRUE(design.topology) << format_diagnostics(design.errors, design.source);
   EXPECT_EQ(design.topology->input_hash, edited.topology->input_hash);
 }
 
 /// Factors may vary both the size of a name range and a key of its components. A catalogue entry
 /// may be `like` a name that is both a type and another catalogue entry.
-TEST(StudyFile, CanVaryBothTheCountAndTheKeysOfARange) {
+TEST(StudyFile, CanVaryBothComponentCountAndComponentSettings) {
   LoadedStudy loaded = load_inline_study(
       "factors:\n"
       "  number: {count: \"a-[1..2]\", values: [2, 3]}\n"
       "  price: {path: \"components.a-[1..2].cost.buy\", values: [5 USD, 9 USD]}\n",
-      priced_pair_yaml("buy: 1 USD"));
+      priced_server_pair_yaml("buy: 1 USD"));
   ASSERT_TRUE(loaded.study);
   EXPECT_EQ(loaded.study->designs.size(), 4u);
   EXPECT_EQ(validate_designs(loaded), "");
@@ -428,12 +431,13 @@ TEST(StudyFile, LatinHypercubeUsesEveryStratumOnce) {
       "  repair: {path: types.server.failures.crash.mttr, range: {from: 1h, to: 11h, steps: 2}}\n"
       "  number: {count: \"a-[1..2]\", values: [1, 2, 3, 4, 5]}\n"
       "sweep: {latin_hypercube: {designs: 40}}\n",
-      priced_pair_yaml("buy: 1 USD"));
+      priced_server_pair_yaml("buy: 1 USD"));
   const Study& study = *loaded.study;
   ASSERT_EQ(study.designs.size(), 40u);
   for (std::size_t f = 0; f < 3; ++f) {
     std::vector<int> level_counts(study.factors[f].levels.size());
-    for (const StudyDesign& design : study.designs) ++level_counts[*design.levels[f]];
+    for (const StudyDesign& design : study.designs)
+      ++level_counts[*design.level_index_by_factor[f]];
     for (const int count : level_counts) EXPECT_EQ(count, f == 2 ? 8 : 1);
   }
   // The midpoint of the first of 40 strata is 1 h + 10 h / 80.
@@ -441,7 +445,7 @@ TEST(StudyFile, LatinHypercubeUsesEveryStratumOnce) {
   EXPECT_NEAR(*study.factors[0].levels[0].numeric_value / 86400.0, 10 * std::pow(100.0, 1.0 / 80),
               1e-3);
   // Each factor has its own permutation of the strata.
-  EXPECT_NE(study.designs[0].levels[0], study.designs[0].levels[1]);
+  EXPECT_NE(study.designs[0].level_index_by_factor[0], study.designs[0].level_index_by_factor[1]);
 }
 
 }  // namespace

@@ -10,7 +10,7 @@ namespace {
 constexpr double kDay_s = 86400.0;
 
 Topology load_library_topology(const std::string& name) {
-  LoadResult loaded = load_topology_file(library_path(name));
+  LoadResult loaded = load_topology_file(library_topology_path(name));
   if (!loaded.topology)
     throw std::invalid_argument(format_diagnostics(loaded.errors, loaded.source));
   return *loaded.topology;
@@ -30,10 +30,10 @@ struct TraceEntry {
   bool operator==(const TraceEntry&) const = default;
 };
 
-std::vector<TraceEntry> to_entries(const std::vector<TraceLine>& trace) {
+std::vector<TraceEntry> to_trace_entries(const std::vector<TraceLine>& trace) {
   std::vector<TraceEntry> out;
   for (const TraceLine& line : trace)
-    out.push_back({line.t_s, line.event, line.subject, line.detail});
+    out.push_back({line.t_s, line.event_type, line.subject, line.detail});
   return out;
 }
 
@@ -45,18 +45,18 @@ TEST(Playback, MatchesTheTraceOfTheSameRun) {
     Tracer tracer(*system, [&](const TraceLine& line) { trace.push_back(line); });
     Simulator simulator(*system->model, {7}, {&tracer}, &tracer);
     simulator.begin_run(3);
-    while (simulator.step(730 * kDay_s)) {
+    while (simulator.process_next_instant(730 * kDay_s)) {
     }
     Playback playback(topology, 7, 3, 730 * kDay_s);
     while (playback.step()) {
     }
     EXPECT_FALSE(trace.empty()) << name;
-    EXPECT_EQ(to_entries(playback.trace()), to_entries(trace)) << name;
+    EXPECT_EQ(to_trace_entries(playback.trace()), to_trace_entries(trace)) << name;
   }
 }
 
 TEST(Playback, SteppingBackRestoresTheExactState) {
-  for (const std::string& name : library_names()) {
+  for (const std::string& name : library_topology_names()) {
     Playback playback(load_library_topology(name), 1, 0, 30 * kDay_s);
     std::vector<State> states{playback.state()};
     std::vector<std::size_t> trace_sizes{playback.trace().size()};
@@ -64,11 +64,11 @@ TEST(Playback, SteppingBackRestoresTheExactState) {
       states.push_back(playback.state());
       trace_sizes.push_back(playback.trace().size());
     }
-    const std::vector<TraceEntry> full_trace = to_entries(playback.trace());
+    const std::vector<TraceEntry> full_trace = to_trace_entries(playback.trace());
     if (playback.now_s() == playback.horizon_s()) playback.step_back();
     for (std::size_t i = states.size() - 1; i-- > 0;) {
       ASSERT_TRUE(playback.step_back());
-      ASSERT_EQ(playback.position(), i);
+      ASSERT_EQ(playback.performed_action_count(), i);
       ASSERT_TRUE(playback.state() == states[i]) << name << ", event " << i;
       ASSERT_EQ(playback.trace().size(), trace_sizes[i]) << name << ", event " << i;
     }
@@ -77,7 +77,7 @@ TEST(Playback, SteppingBackRestoresTheExactState) {
       ASSERT_TRUE(playback.step());
       ASSERT_TRUE(playback.state() == states[i]) << name << ", event " << i;
     }
-    EXPECT_EQ(to_entries(playback.trace()), full_trace) << name;
+    EXPECT_EQ(to_trace_entries(playback.trace()), full_trace) << name;
   }
 }
 
@@ -121,13 +121,13 @@ TEST(Playback, LookingAheadDoesNotChangeTheState) {
   playback.seek(3600.0);
   ASSERT_TRUE(playback.fail_component(component_index(topology, "a")));
   const State before = playback.state();
-  EXPECT_EQ(playback.next_notable_s(3601.0), std::nullopt);
-  const std::optional<double> next_s = playback.next_notable_s(7200.0);
+  EXPECT_EQ(playback.next_notable_event_s(3601.0), std::nullopt);
+  const std::optional<double> next_s = playback.next_notable_event_s(7200.0);
   ASSERT_TRUE(next_s);
   EXPECT_EQ(playback.now_s(), 3600.0);
-  EXPECT_EQ(playback.recorded_until_s(), 3600.0);
+  EXPECT_EQ(playback.furthest_played_time_s(), 3600.0);
   EXPECT_TRUE(playback.state() == before);
-  while (playback.now_s() <= 3600.0) ASSERT_TRUE(playback.step_to_notable());
+  while (playback.now_s() <= 3600.0) ASSERT_TRUE(playback.step_to_notable_event());
   EXPECT_EQ(playback.now_s(), *next_s);
 }
 
@@ -144,7 +144,7 @@ TEST(Playback, InjectedFailureLeavesOtherFailureTimesUnchanged) {
     playback.seek(365 * kDay_s);
     std::vector<double> times;
     for (const TraceLine& line : playback.trace()) {
-      if (line.event == "fails" && line.subject == "b") times.push_back(line.t_s);
+      if (line.event_type == "fails" && line.subject == "b") times.push_back(line.t_s);
     }
     return times;
   };
@@ -152,7 +152,7 @@ TEST(Playback, InjectedFailureLeavesOtherFailureTimesUnchanged) {
   EXPECT_EQ(failures_of_b(true), failures_of_b(false));
 }
 
-TEST(Playback, ReplaysInjectedFailuresUntilAnEarlierOneIsInjected) {
+TEST(Playback, InjectingAnEarlierFailureDiscardsLaterInjections) {
   const Topology topology = test::topology_from_yaml(kStandbyPairYaml);
   const std::size_t a = component_index(topology, "a");
   Playback playback(topology, 1, 0, 365 * kDay_s);
@@ -162,7 +162,7 @@ TEST(Playback, ReplaysInjectedFailuresUntilAnEarlierOneIsInjected) {
   const State state_at_2000_s = playback.state();
   playback.seek(500.0);
   EXPECT_EQ(playback.view().components[a], ComponentStatus::up);
-  EXPECT_EQ(playback.recorded_until_s() >= 1000.0, true);
+  EXPECT_EQ(playback.furthest_played_time_s() >= 1000.0, true);
   playback.seek(2000.0);
   EXPECT_TRUE(playback.state() == state_at_2000_s);
   playback.seek(500.0);
@@ -189,14 +189,14 @@ TEST(Playback, ComponentDoesNotRestartWithoutPower) {
   std::vector<double> restarted_s;
   for (const TraceLine& line : playback.trace()) {
     EXPECT_NE(line.format_string, "{} is repaired ({}) and restarts");
-    if (line.event == "restarted") restarted_s.push_back(line.t_s);
+    if (line.event_type == "restarted") restarted_s.push_back(line.t_s);
   }
   EXPECT_EQ(restarted_s, std::vector<double>{1130.0});
 }
 
 /// The trace times a failover from the failure of the last leader, not from an older failure.
 /// Without fencing, it never says that a member was switched off.
-TEST(Playback, TraceReportsOnlyTrueCauses) {
+TEST(Playback, TraceTimesFailoverFromLatestFailureAndOmitsUnusedFencing) {
   const auto trace_of = [](const std::string& text, double until_s) {
     Playback playback(nines::test::topology_from_yaml(text), 1, 0, until_s);
     while (playback.step()) {
@@ -212,7 +212,8 @@ TEST(Playback, TraceReportsOnlyTrueCauses) {
       120 * kDay_s);
   std::size_t durations_checked = 0;
   for (const TraceLine& line : quorum_trace) {
-    if (line.format_string.find("failed") == std::string::npos || line.event == "fails") continue;
+    if (line.format_string.find("failed") == std::string::npos || line.event_type == "fails")
+      continue;
     for (const TraceLine::Argument& a : line.arguments) {
       if (!a.duration_s) continue;
       ++durations_checked;
@@ -254,7 +255,7 @@ services: {app: {from: users, through: [g], workload: {reads: 8/s}}}
 )");
   Playback playback(topology, 1, 0, kDay_s);
   const auto traffic_on = [&](const char* link) {
-    return playback.view().traffic_per_s[component_index(topology, link)];
+    return playback.view().link_requests_per_s[component_index(topology, link)];
   };
   EXPECT_EQ(traffic_on("u1") + traffic_on("u2"), 8.0);
   ASSERT_TRUE(playback.fail_component(component_index(topology, "w1")));
@@ -274,7 +275,7 @@ TEST(Playback, ShowsTheReplicationBacklog) {
   const Topology& topology = playback.topology();
   ASSERT_TRUE(playback.fail_component(component_index(topology, "db-2")));
   playback.seek(660.0);
-  EXPECT_GT(backlog(), 1000.0);  // about 60 s of writes, missed while it was down
+  EXPECT_GT(backlog(), 1000.0);  // about 60 s of writes, missed while db-2 was down
   EXPECT_LT(backlog(), 20.0 * 60.0 + 7.0);
 }
 
@@ -311,7 +312,7 @@ TEST(Playback, RepairsOneFailureModeWhileAnotherIsBlocked) {
   EXPECT_TRUE(playback.inject_failure(a, 1));  // mode 1 was repaired, so it can fail again
 }
 
-/// One event may lose writes twice. The test imitates that by registering the tracer twice.
+/// One event may report two write losses. The test imitates that by registering the tracer twice.
 TEST(Tracer, SumsTheWritesThatAGroupLosesInOneEvent) {
   const Topology topology = test::topology_from_yaml(
       "nines: 1\ncomponents:\n  users: {kind: client}\n  db-[1..2]: {kind: node}\n"
@@ -322,13 +323,13 @@ TEST(Tracer, SumsTheWritesThatAGroupLosesInOneEvent) {
   const auto system = compile(topology);
   std::vector<TraceLine> loss_lines;
   Tracer tracer(*system, [&](const TraceLine& line) {
-    if (line.event == "writes_lost") loss_lines.push_back(line);
+    if (line.event_type == "writes_lost") loss_lines.push_back(line);
   });
   Simulator simulator(*system->model, {1}, {&tracer, &tracer}, &tracer);
   simulator.begin_run(0);
-  while (simulator.step(2 * kDay_s)) {
+  while (simulator.process_next_instant(2 * kDay_s)) {
   }
-  EXPECT_EQ(to_entries(loss_lines),
+  EXPECT_EQ(to_trace_entries(loss_lines),
             (std::vector<TraceEntry>{{kDay_s, "writes_lost", "data", "180"}}));
 }
 

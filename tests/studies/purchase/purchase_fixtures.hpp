@@ -12,9 +12,9 @@ namespace nines::purchase_test {
 
 inline LoadedStudy load_inline_study(const std::string& study_yaml,
                                      const std::string& topology_yaml) {
-  StudyTexts texts;
-  texts.path = "test.yaml";
-  texts.text = "nines-study: 1\ntopology: base.yaml\n" + study_yaml;
+  StudySourceTexts texts;
+  texts.study_path = "test.yaml";
+  texts.study_text = "nines-study: 1\ntopology: base.yaml\n" + study_yaml;
   texts.topology_path = "base.yaml";
   texts.topology_text = "nines: 1\n" + topology_yaml;
   LoadedStudy loaded = load_study(std::move(texts));

@@ -41,35 +41,35 @@ const std::string kFewRuns = "plan: {runs_at_most: 6400}\n";
 const double kOneFeedDowntime_h = 8760 * 4 / (4380.0 + 4);
 const double kTwoFeedsDowntime_h = kOneFeedDowntime_h * kOneFeedDowntime_h / 8760;
 
-TEST(Purchase, SecondFeedBreaksEvenAtTheCalculatedPrice) {
+TEST(Purchase, SecondPowerFeedBreaksEvenAtTheCalculatedDowntimePrice) {
   const PurchaseAnalysis purchase = analyse(kSecondFeedFactor + kFewRuns, rack_yaml("400"));
-  ASSERT_EQ(purchase.chosen, 1U);
-  EXPECT_EQ(purchase.runner_up, 0U);
-  EXPECT_EQ(purchase.winner_at_lower_price, 0U);
+  ASSERT_EQ(purchase.chosen_index, 1U);
+  EXPECT_EQ(purchase.runner_up_index, 0U);
+  EXPECT_EQ(purchase.cheapest_if_downtime_price_falls, 0U);
   const CandidateDesign& one_feed = purchase.designs[0];
   const CandidateDesign& two_feeds = purchase.designs[1];
-  EXPECT_NEAR(one_feed.costs.spending(), 2000, 1e-6);
+  EXPECT_NEAR(one_feed.costs.spending_excluding_losses(), 2000, 1e-6);
   EXPECT_NEAR(two_feeds.costs.upfront, 2000, 1e-6);
-  EXPECT_NEAR(two_feeds.costs.running, 4000, 1e-6);
+  EXPECT_NEAR(two_feeds.costs.running_costs, 4000, 1e-6);
   expect_near_exact(one_feed.costs.downtime, 2 * 400 * kOneFeedDowntime_h);
-  expect_near_exact(one_feed.break_even_price.value_or(Estimate{}),
+  expect_near_exact(one_feed.break_even_downtime_price.value_or(Estimate{}),
                     2000 / (kOneFeedDowntime_h - kTwoFeedsDowntime_h));
-  ASSERT_EQ(two_feeds.years.size(), 2U);
-  EXPECT_NEAR(two_feeds.years[0].spending, 4000, 1e-6);
-  EXPECT_NEAR(two_feeds.years[1].spending, 2000, 1e-6);
-  // A quiet year has no power cut, or under 5 min of cuts in total. One cut in 48 is that short.
-  const YearProbabilities probabilities =
-      one_feed.years.at(0).probabilities.value_or(YearProbabilities{});
-  EXPECT_NEAR(probabilities.quiet.value, std::exp(-2.0) * (1 + 2.0 / 48), 0.016);
-  EXPECT_NEAR(probabilities.quiet.value + probabilities.within_budget.value +
+  ASSERT_EQ(two_feeds.year_forecasts.size(), 2U);
+  EXPECT_NEAR(two_feeds.year_forecasts[0].spending, 4000, 1e-6);
+  EXPECT_NEAR(two_feeds.year_forecasts[1].spending, 2000, 1e-6);
+  // Downtime is negligible with no power cut, or under 5 min of cuts. One cut in 48 is that short.
+  const YearlyDowntimeProbabilities probabilities =
+      one_feed.year_forecasts.at(0).downtime_probabilities.value_or(YearlyDowntimeProbabilities{});
+  EXPECT_NEAR(probabilities.negligible.value, std::exp(-2.0) * (1 + 2.0 / 48), 0.016);
+  EXPECT_NEAR(probabilities.negligible.value + probabilities.non_negligible_within_budget.value +
                   probabilities.over_budget.value,
               1.0, 1e-12);
 
-  // With half as many cuts of the first feed, break-even is 500 EUR/h, above the actual 400.
+  // With half as many cuts, a second feed pays off from 500 EUR/h, but downtime costs only 400.
   const InputAssumption& feed_mttf = purchase.assumptions.at(0);
   ASSERT_NE(purchase.find_tipping_point(feed_mttf), nullptr);
-  EXPECT_EQ(purchase.find_tipping_point(feed_mttf)->value_text, "1y");
-  EXPECT_EQ(purchase.find_tipping_point(feed_mttf)->chosen, 0U);
+  EXPECT_EQ(purchase.find_tipping_point(feed_mttf)->input_value_text, "1y");
+  EXPECT_EQ(purchase.find_tipping_point(feed_mttf)->chosen_index, 0U);
 
   const std::string text = report_as_text(purchase);
   EXPECT_TRUE(has_text(text, "Buy second feed: new"));
@@ -83,13 +83,13 @@ TEST(Purchase, SecondFeedBreaksEvenAtTheCalculatedPrice) {
       has_text(report_as_text(purchase, report::Language::korean), "2년 동안 4,000유로 덜 내지만"));
 }
 
-TEST(Purchase, DoesNotPayForAnUnusedFeed) {
+TEST(Purchase, DoesNotPayForAnUnusedPowerFeed) {
   const PurchaseAnalysis purchase =
       analyse("factors: {feeds: {choices: {one: {domains.rack.needs_any: [feed-a]}, two: {}}}}\n" +
                   kFewRuns,
               rack_yaml("40"));
-  ASSERT_EQ(purchase.chosen, 0U);
-  EXPECT_NEAR(purchase.designs[0].costs.spending(), 2000, 1e-6);
+  ASSERT_EQ(purchase.chosen_index, 0U);
+  EXPECT_NEAR(purchase.designs[0].costs.spending_excluding_losses(), 2000, 1e-6);
 }
 
 /// An office needs power and a network line. Its generator starts in 95 % of cuts, after 30 s.
@@ -108,15 +108,15 @@ objectives: {availability: 99.9 %}
 costs: {lifetime: 5y}
 )";
 
-TEST(Purchase, GeneratorAndSecondLineCostsMatchTheSumOfOutages) {
+TEST(Purchase, GeneratorAndBackupLinkCostsMatchTheClosedForm) {
   const std::string factors =
       "factors:\n  generator: {choices: {none: {components.diesel: none}, diesel: {}}}\n"
       "  second line: {choices: {none: {components.radio: none}, radio: {}}}\n";
   const PurchaseAnalysis purchase = analyse(factors + kFewRuns, kOfficeYaml, 0);
-  ASSERT_EQ(purchase.chosen, 3U);
+  ASSERT_EQ(purchase.chosen_index, 3U);
   // Per year the generator saves 6 h for 1,000 USD, and the radio link 5 h for 500 USD. As downtime
   // gets cheaper, the generator is dropped first.
-  EXPECT_EQ(purchase.winner_at_lower_price, 1U);
+  EXPECT_EQ(purchase.cheapest_if_downtime_price_falls, 1U);
   // If the generator fails to start, its repair or the grid's return ends the outage: mean 2 h.
   const double with_generator_h = 2 * (30.0 / 3600 + 0.05 * 2);
   const double without_generator_h = 2 * 3;
@@ -124,7 +124,7 @@ TEST(Purchase, GeneratorAndSecondLineCostsMatchTheSumOfOutages) {
                           with_generator_h};
   const std::array spending{5000.0, 7500.0, 10000.0, 12500.0};
   for (std::size_t d = 0; d < spending.size(); ++d) {
-    EXPECT_NEAR(purchase.designs[d].costs.spending(), spending.at(d), 1e-6);
+    EXPECT_NEAR(purchase.designs[d].costs.spending_excluding_losses(), spending.at(d), 1e-6);
     expect_near_exact(purchase.designs[d].costs.total, spending.at(d) + 5 * 1000 * down_h.at(d));
   }
   EXPECT_TRUE(has_text(report_as_text(purchase),
@@ -158,7 +158,7 @@ TEST(Purchase, TreatsYearlyCostsWithinTheToleranceAsEqual) {
   const PurchaseAnalysis purchase =
       analyse(kSecondFeedFactor + "plan: {runs_at_most: 6400, cost_tolerance: 300 EUR/y}\n",
               rack_yaml("270"));
-  EXPECT_NEAR(purchase.cost_tolerance, 300, 1e-9);
+  EXPECT_NEAR(purchase.cost_tolerance_per_year, 300, 1e-9);
   EXPECT_TRUE(has_text(report_as_text(purchase), "It costs about as much as"));
 }
 
@@ -182,13 +182,13 @@ TEST(Purchase, ReportHasNoSignatureLineWithoutAConclusiveChoice) {
   EXPECT_TRUE(has_text(report_as_text(interrupted), "Not decided yet"));
 }
 
-/// A plan rarely chooses the wrong design, so the test substitutes a wrong choice.
-TEST(Purchase, IsInconclusiveIfFurtherRunsContradictThePlan) {
+/// The design selection rarely errs, so the test overwrites its choice with the wrong design.
+TEST(Purchase, IsInconclusiveIfFurtherRunsContradictTheChoice) {
   PurchaseAnalysis purchase =
       analyse(kSecondFeedFactor + "plan: {runs_at_most: 1280}\n", rack_yaml("900"));
-  ASSERT_TRUE(purchase.is_conclusive && purchase.chosen == 1U);
-  purchase.chosen = purchase.best_design = 0;
-  compare_candidates(purchase, {.threads = 1});
+  ASSERT_TRUE(purchase.is_conclusive && purchase.chosen_index == 1U);
+  purchase.chosen_index = purchase.chosen_or_closest_design_index = 0;
+  resimulate_leading_designs(purchase, {.threads = 1});
   EXPECT_FALSE(purchase.is_conclusive);
 }
 
@@ -220,11 +220,11 @@ TEST(Purchase, PricesDowntimeOnlyInServiceHours) {
       rack_yaml("900", "objectives: {service_hours: {hours: 09:00-17:00}}\n");
   topology_yaml.insert(topology_yaml.find("downtime_cost"), "downtime_cost_in: service_hours, ");
   const PurchaseAnalysis purchase = analyse(kSecondFeedFactor + kFewRuns, topology_yaml);
-  ASSERT_EQ(purchase.chosen, 1U);
+  ASSERT_EQ(purchase.chosen_index, 1U);
   const CandidateDesign& one_feed = purchase.designs[0];
   expect_near_exact(one_feed.downtime_per_year_s, 3600 * kOneFeedDowntime_h);
   expect_near_exact(one_feed.costs.downtime, 2 * 900 * kOneFeedDowntime_h / 3);
-  expect_near_exact(one_feed.break_even_price.value_or(Estimate{}),
+  expect_near_exact(one_feed.break_even_downtime_price.value_or(Estimate{}),
                     3 * 2000 / (kOneFeedDowntime_h - kTwoFeedsDowntime_h));
   const Estimate& rare_downtime_cost = purchase.designs[1].costs.downtime;
   EXPECT_NEAR(rare_downtime_cost.value, 2 * 900 * kTwoFeedsDowntime_h / 3,
@@ -261,10 +261,10 @@ TEST(Purchase, YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
   const PurchaseAnalysis purchase =
       analyse("factors: {hosts: {count: \"host-[1..9]\", values: [6, 7, 8]}}\n" + kFewRuns,
               cluster_yaml(", owned: 4", "failures: {dead: {mttf: 1y, mttr: 12h}}, ", ""));
-  ASSERT_EQ(purchase.chosen, 1U);
+  ASSERT_EQ(purchase.chosen_index, 1U);
   const CandidateDesign& seven_hosts = purchase.designs[1];
   EXPECT_NEAR(seven_hosts.costs.upfront, 3000, 1e-6);
-  ASSERT_EQ(seven_hosts.years.size(), 3U);
+  ASSERT_EQ(seven_hosts.year_forecasts.size(), 3U);
   const double host_unavailability = 12 / (8760.0 + 12);
   double third_year_downtime_s = 0.0;
   for (int month = 24; month < 36; ++month) {
@@ -274,14 +274,14 @@ TEST(Purchase, YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
         (needs_all ? 0 : 7 * host_unavailability * std::pow(1 - host_unavailability, 6));
     third_year_downtime_s += shortage_probability * kYear_s / 12;
   }
-  expect_near_exact(seven_hosts.years[2].downtime_s, third_year_downtime_s);
-  EXPECT_LT(seven_hosts.years[0].downtime_s.value, 60);
+  expect_near_exact(seven_hosts.year_forecasts[2].downtime_s, third_year_downtime_s);
+  EXPECT_LT(seven_hosts.year_forecasts[0].downtime_s.value, 60);
   const std::string text = report_as_text(purchase);
   EXPECT_TRUE(has_text(text, "Buy 7 hosts"));
   EXPECT_TRUE(
       has_text(text, "The load grows from 33 guests to 66 guests; the design carries 70 guests."));
   EXPECT_TRUE(has_text(text, "From month 39 on"));
-  // Six hosts carry 60 guests. The load exceeds that from month 32 on, which is five months.
+  // Six hosts carry 60 guests. The load exceeds that in months 32 to 36, about 150 days.
   EXPECT_TRUE(
       std::regex_search(text, std::regex("6 hosts: .* overloaded for 15. days of year three")));
   // In month 12 there are 41 guests. Five hosts suffice, and all five are needed for only 2 months.
@@ -291,7 +291,7 @@ TEST(Purchase, YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
   EXPECT_TRUE(has_text(text, "growth a month, 2 %. At 2.2 % the choice is 8 hosts."));
 }
 
-TEST(Purchase, PaysForMembersWhenTheyAreFirstNeeded) {
+TEST(Purchase, PaysForScaledHostsWhenTheyAreFirstNeeded) {
   // At 80 % utilisation the initial 33/s needs five hosts. The year-end loads of 41/s, 52/s and
   // 66/s need six, seven and nine.
   const PurchaseAnalysis purchase = analyse(
@@ -300,11 +300,11 @@ TEST(Purchase, PaysForMembersWhenTheyAreFirstNeeded) {
   const CandidateDesign& design = purchase.designs.at(0);
   EXPECT_NEAR(design.costs.upfront, 5000, 1e-6);
   EXPECT_NEAR(design.costs.capital, 9000, 1e-6);
-  EXPECT_NEAR(design.costs.running, 0, 1e-6);
-  ASSERT_EQ(design.years.size(), 3U);
-  EXPECT_NEAR(design.years[0].spending, 6000, 1e-6);
-  EXPECT_NEAR(design.years[1].spending, 1000, 1e-6);
-  EXPECT_NEAR(design.years[2].spending, 2000, 1e-6);
+  EXPECT_NEAR(design.costs.running_costs, 0, 1e-6);
+  ASSERT_EQ(design.year_forecasts.size(), 3U);
+  EXPECT_NEAR(design.year_forecasts[0].spending, 6000, 1e-6);
+  EXPECT_NEAR(design.year_forecasts[1].spending, 1000, 1e-6);
+  EXPECT_NEAR(design.year_forecasts[2].spending, 2000, 1e-6);
 }
 
 /// The load is 41, 52 and 66 guests at the end of the first, second and third year.
@@ -321,16 +321,18 @@ TEST(Purchase, StagedOrdersDeferSpendingAndMatchTheBinomialSum) {
       cluster_yaml(", run: 100 USD/y", "failures: {dead: {mttf: 1y, mttr: 12h}}, ",
                    ", scaling: {by: schedule, least: 5, start: 0s, stages: {second: {at: 1y, "
                    "least: 6}, third: {at: 2y}}}"));
-  ASSERT_EQ(purchase.chosen, 1U);
-  EXPECT_EQ(purchase.designs[2].compliance, Compliance::misses);
+  ASSERT_EQ(purchase.chosen_index, 1U);
+  EXPECT_EQ(purchase.designs[2].compliance, ObjectiveCompliance::misses);
   const CandidateDesign& staged = purchase.designs[1];
   EXPECT_NEAR(staged.costs.upfront, 5000, 1e-6);
-  EXPECT_NEAR(purchase.designs[0].costs.spending() - staged.costs.spending(), 300, 1e-6);
-  ASSERT_EQ(staged.years.size(), 3U);
+  EXPECT_NEAR(purchase.designs[0].costs.spending_excluding_losses() -
+                  staged.costs.spending_excluding_losses(),
+              300, 1e-6);
+  ASSERT_EQ(staged.year_forecasts.size(), 3U);
   const std::array spending{5500.0, 1600.0, 1700.0};
   const double host_unavailability = 12 / (8760.0 + 12);
   for (std::size_t year = 0; year < spending.size(); ++year) {
-    EXPECT_NEAR(staged.years[year].spending, spending.at(year), 1e-3);
+    EXPECT_NEAR(staged.year_forecasts[year].spending, spending.at(year), 1e-3);
     const double hosts = 5.0 + static_cast<double>(year);
     double down_s = 0.0;
     for (int month = 0; month < 12; ++month) {
@@ -340,7 +342,7 @@ TEST(Purchase, StagedOrdersDeferSpendingAndMatchTheBinomialSum) {
       down_s += (1 - std::pow(1 - host_unavailability, hosts) - (spare > 0 ? one_down : 0)) *
                 kYear_s / 12;
     }
-    expect_near_exact(staged.years[year].downtime_s, down_s);
+    expect_near_exact(staged.year_forecasts[year].downtime_s, down_s);
   }
   const std::string text = report_as_text(purchase);
   EXPECT_TRUE(
@@ -369,14 +371,14 @@ TEST(Purchase, ReportListsOnlyOrdersThatArePlaced) {
   EXPECT_FALSE(has_text(late_order_text, "was not compared"));
 }
 
-TEST(Purchase, OwnedCountSurvivesAYamlRoundTrip) {
+TEST(Purchase, AlreadyOwnedHostCountSurvivesAYamlRoundTrip) {
   const LoadResult loaded =
       load_topology("a.yaml", "nines: 1\n" + cluster_yaml(", owned: 4", "", ""), {});
   ASSERT_TRUE(loaded.topology);
-  const LoadResult reloaded = load_topology("b.yaml", write_yaml(*loaded.topology), {});
+  const LoadResult reloaded = load_topology("b.yaml", to_expanded_yaml_text(*loaded.topology), {});
   ASSERT_TRUE(reloaded.topology) << format_diagnostics(reloaded.errors, reloaded.source);
   EXPECT_EQ(reloaded.topology->input_hash, loaded.topology->input_hash);
-  EXPECT_NEAR(reloaded.topology->system().costs.capital_per_s * 3 * kYear_s, 5000, 1e-6);
+  EXPECT_NEAR(reloaded.topology->system().costs.capital_cost_per_s * 3 * kYear_s, 5000, 1e-6);
 }
 
 TEST(Purchase, PricesContractsSparesAndFailedRequests) {
@@ -402,9 +404,9 @@ services:
 objectives: {availability: 99 %}
 costs: {lifetime: 4y}
 )");
-  ASSERT_EQ(purchase.chosen, 2U);
+  ASSERT_EQ(purchase.chosen_index, 2U);
   EXPECT_NEAR(purchase.designs[2].costs.upfront, 2100, 1e-6);
-  EXPECT_NEAR(purchase.designs[1].costs.running, 36000, 1e-6);
+  EXPECT_NEAR(purchase.designs[1].costs.running_costs, 36000, 1e-6);
   const LifetimeCosts& next_day = purchase.designs[0].costs;
   const double downtime_h = 4 * 8760 * 25 / (8760.0 + 25);
   expect_near_exact(next_day.downtime, 28 * downtime_h);
@@ -436,7 +438,7 @@ services: {shop: {from: users, through: web, workload: {reads: 140/s}, downtime_
 objectives: {availability: 99.9 %}
 costs: {lifetime: 5y}
 )");
-  ASSERT_EQ(purchase.chosen, 2U);  // four servers at the `town` site
+  ASSERT_EQ(purchase.chosen_index, 2U);  // four servers at the `town` site
   const double host_unavailability = 20 / (8760.0 + 20);
   const double three_of_four = std::pow(1 - host_unavailability, 4) +
                                4 * host_unavailability * std::pow(1 - host_unavailability, 3);
@@ -472,13 +474,13 @@ services:
 objectives: {availability: 99.9 %}
 costs: {lifetime: 4y}
 )");
-  ASSERT_EQ(purchase.chosen, 1U);
-  EXPECT_NEAR(purchase.designs[0].costs.spending(), 9 * 8000, 1e-6);
+  ASSERT_EQ(purchase.chosen_index, 1U);
+  EXPECT_NEAR(purchase.designs[0].costs.spending_excluding_losses(), 9 * 8000, 1e-6);
   const std::string text = report_as_text(purchase);
   EXPECT_TRUE(has_text(text, "In web 2 members run at least, and up to 9 as the load asks."));
   EXPECT_FALSE(has_text(text, "does not count as downtime"));
   // Two servers run all year and seven more for the sale. Scaling adds at most 15 min to each.
-  EXPECT_NEAR(purchase.designs[1].costs.spending(), 4 * 0.5 * (2 * 8760 + 7 * 100),
+  EXPECT_NEAR(purchase.designs[1].costs.spending_excluding_losses(), 4 * 0.5 * (2 * 8760 + 7 * 100),
               4 * 0.5 * 7 / 4);
 }
 
@@ -498,7 +500,7 @@ groups:
 services: {data: {from: users, through: array}}
 costs: {lifetime: 20y}
 )");
-  ASSERT_EQ(purchase.chosen, 1U);
+  ASSERT_EQ(purchase.chosen_index, 1U);
   // Mean time in hours from j failed disks to j + 1 (Trivedi 2002, section 8.4).
   double step_h = 0.0;
   double to_loss_h = 0.0;
@@ -510,7 +512,7 @@ costs: {lifetime: 20y}
   expect_near_exact(array.losses.value_or(LossEstimates{}).data_losses_per_year, 8760 / to_loss_h);
 }
 
-TEST(Purchase, ChoiceCanAddANewComponent) {
+TEST(Purchase, FactorLevelCanAddANewComponent) {
   const PurchaseAnalysis purchase = analyse(
       "factors: {servers: {choices: {one: {}, two: {components.more: {kind: node, cost: {buy: 100 "
       "EUR}}, groups.site.members: [web, more]}}}}\nplan: {runs_at_most: 1280}\n",

@@ -11,8 +11,8 @@ inline Estimates estimate_from_branches_only(const Topology& topology, const Sys
                                              Campaign campaign) {
   campaign.sampling = Sampling::with_rare_events;
   CampaignOutcome outcome;
-  outcome.warm_up = prepare_campaign(system, campaign);
-  add_branches(system, campaign, &topology, outcome);
+  outcome.warm_up = check_campaign_and_find_warm_up(system, campaign);
+  add_rare_event_sampling(system, campaign, &topology, outcome);
   return estimate(system, campaign, outcome);
 }
 

@@ -1,4 +1,4 @@
-// Tests that studies, plans and comparisons can distinguish designs with eight nines.
+// Tests that parameter sweeps, the cost optimiser and comparisons can rank designs with 8 nines.
 #include <cmath>
 
 #include "studies/plan/plan.hpp"
@@ -14,11 +14,12 @@ namespace {
 const std::atomic<bool> kNotCancelled{false};
 
 /// Returns a study of four redundant pairs, with MTTRs of 12, 11, 9 and 6 min and increasing cost.
-LoadedStudy load_pairs_study(const std::string& study_keys, const std::string& service_keys = "") {
-  StudyTexts texts;
-  texts.path = "test.yaml";
+LoadedStudy load_redundant_pairs_study(const std::string& study_keys,
+                                       const std::string& service_keys = "") {
+  StudySourceTexts texts;
+  texts.study_path = "test.yaml";
   texts.topology_path = "base.yaml";
-  texts.text =
+  texts.study_text =
       "nines-study: 1\ntopology: base.yaml\nparts:\n"
       "  a: {cost: {run: 100 USD/y}, failures: {f: {mttf: 100000min, mttr: 12min}}}\n"
       "  b: {cost: {run: 200 USD/y}, failures: {f: {mttf: 100000min, mttr: 11min}}}\n"
@@ -38,33 +39,34 @@ LoadedStudy load_pairs_study(const std::string& study_keys, const std::string& s
 }
 constexpr std::array kExactUnavailability{1.44e-8, 1.21e-8, 0.81e-8, 0.36e-8};
 
-PlanResult run_plan(const LoadedStudy& loaded, unsigned threads) {
+PlanResult find_cheapest_design(const LoadedStudy& loaded, unsigned threads) {
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, {});
   EXPECT_TRUE(run_on_threads(scheduler, designs, threads, kNotCancelled));
   return scheduler.result();
 }
 
-TEST(RareEventDesigns, PlanDistinguishesDesignsWithEightNines) {
-  LoadedStudy loaded = load_pairs_study("objectives: {availability: 99.999999 %}\n");
+TEST(RareEventDesigns, CostOptimiserDistinguishesDesignsWithEightNines) {
+  LoadedStudy loaded = load_redundant_pairs_study("objectives: {availability: 99.999999 %}\n");
   for (std::uint64_t seed = 1; seed <= quick_or_long(2U, 100U); ++seed) {
     loaded.study->campaign.seed = seed;
-    const PlanResult result = run_plan(loaded, 2);
-    EXPECT_EQ(result.chosen, 2U) << seed;
+    const PlanResult result = find_cheapest_design(loaded, 2);
+    EXPECT_EQ(result.chosen_index, 2U) << seed;
     EXPECT_TRUE(result.is_conclusive) << seed;
-    EXPECT_LT(result.runs, 20'000U) << seed;
+    EXPECT_LT(result.total_runs, 20'000U) << seed;
   }
-  EXPECT_EQ(run_plan(loaded, 1).designs[2].unavailability,
-            run_plan(loaded, 3).designs[2].unavailability);
+  EXPECT_EQ(find_cheapest_design(loaded, 1).designs[2].unavailability,
+            find_cheapest_design(loaded, 3).designs[2].unavailability);
 }
 
 /// At 5,000 USD per second of downtime, the designs cost 2,471, 2,308, 1,877 and 2,368 USD a year.
-TEST(RareEventDesigns, PlanIncludesTheCostOfRareOutages) {
-  const PlanResult result = run_plan(
-      load_pairs_study("objectives: {availability: 99 %}\nplan: {cost_tolerance: 100 USD/y}\n",
-                       ", downtime_cost: 18000000 USD/h"),
+TEST(RareEventDesigns, CostOptimiserIncludesTheCostOfRareOutages) {
+  const PlanResult result = find_cheapest_design(
+      load_redundant_pairs_study(
+          "objectives: {availability: 99 %}\nplan: {cost_tolerance: 100 USD/y}\n",
+          ", downtime_cost: 18000000 USD/h"),
       2);
-  EXPECT_EQ(result.chosen, 2U);
+  EXPECT_EQ(result.chosen_index, 2U);
   EXPECT_TRUE(result.is_conclusive);
   EXPECT_NEAR(result.designs[2].cost_per_year, 600 + 5000 * kExactUnavailability[2] * kYear_s, 100);
 }
@@ -72,7 +74,7 @@ TEST(RareEventDesigns, PlanIncludesTheCostOfRareOutages) {
 /// The study is stopped and resumed repeatedly, also during rare-event sampling.
 TEST(RareEventDesigns, ResumedStudyMatchesASingleCampaign) {
   for (const char* stopping_rule : {"", "precision: 2 %\n"}) {
-    const LoadedStudy loaded = load_pairs_study(stopping_rule);
+    const LoadedStudy loaded = load_redundant_pairs_study(stopping_rule);
     const TempDir folder;
     Store store = Store::create(folder / "pairs.db", loaded, {});
     DesignCache designs(loaded);
@@ -80,16 +82,16 @@ TEST(RareEventDesigns, ResumedStudyMatchesASingleCampaign) {
     for (bool is_done = false; !is_done;) {
       StudyScheduler scheduler(designs, &store, {}, {});
       for (int i = 0; i < 7 && !scheduler.is_done(); ++i) {
-        const Assignment next = scheduler.next_assignment(100).value();
-        scheduler.add_blocks(
-            worker.simulate_blocks(next.design, next.first_block, next.block_count, kNotCancelled));
+        const BlockAssignment next = scheduler.next_assignment(100).value();
+        scheduler.accept_simulated_blocks(worker.simulate_blocks(
+            next.design_index, next.first_block, next.block_count, kNotCancelled));
       }
       is_done = scheduler.is_done();
     }
     const StudyEstimates estimates = estimate_study(designs, store);
     EXPECT_TRUE(estimates.is_complete);
     for (std::size_t d = 1; d < kExactUnavailability.size(); ++d) {
-      const DesignDifference& vs_baseline = estimates.designs[d].differences.front();
+      const DesignDifference& vs_baseline = estimates.designs[d].differences_from_reference.front();
       expect_agrees(vs_baseline.alternative, kExactUnavailability[d], stopping_rule);
       EXPECT_NEAR(vs_baseline.difference.value, kExactUnavailability[d] - kExactUnavailability[0],
                   4 * standard_error(vs_baseline.difference));
@@ -105,11 +107,12 @@ TEST(RareEventDesigns, ResumedStudyMatchesASingleCampaign) {
                   .services[0]
                   .unavailability.high);
   }
-  EXPECT_FALSE(samples_rare_events(load_pairs_study("runs: 640\n").study->campaign.sampling));
+  EXPECT_FALSE(
+      samples_rare_events(load_redundant_pairs_study("runs: 640\n").study->campaign.sampling));
 }
 
 TEST(RareEventDesigns, ComparisonUsesCommonRandomNumbers) {
-  const LoadedStudy loaded = load_pairs_study("");
+  const LoadedStudy loaded = load_redundant_pairs_study("");
   DesignCache designs(loaded);
   const auto a = designs.get(0);
   const auto b = designs.get(1);

@@ -1,5 +1,5 @@
-// Tests that trunks and branches together count the same harm as plain runs, with every mechanism.
-// Failures are frequent in the recorded topologies, so plain runs are an accurate reference.
+// Tests that rare-event sampling finds the same downtime and losses as plain Monte Carlo, for every
+// mechanism. Failures are frequent in the snapshot topologies, so plain runs are accurate.
 #include <cmath>
 
 #include "studies/rare_events/branch_summary.hpp"
@@ -12,8 +12,8 @@
 namespace nines::test::mechanisms_test {
 namespace {
 
-PairSums indicator_sums(std::uint64_t count) {
-  PairSums sums;
+BivariateRunSums sums_of_ones(std::uint64_t count) {
+  BivariateRunSums sums;
   sums.x = sums.xx = static_cast<double>(count);
   return sums;
 }
@@ -23,8 +23,8 @@ PairSums indicator_sums(std::uint64_t count) {
 int expect_same_totals(const RunsSummary& plain, RunsSummary branches) {
   int compared = 0;
   const auto runs = static_cast<double>(plain.runs);
-  const auto expect_close = [&](const PairSums& a, const PairSums& b, const char* label,
-                                double extra_tolerance = 0.0) {
+  const auto expect_close = [&](const BivariateRunSums& a, const BivariateRunSums& b,
+                                const char* label, double extra_tolerance = 0.0) {
     if (std::max(effective_sample_size(a), effective_sample_size(b)) < 50 ||
         effective_sample_size(a) < 20)
       return;
@@ -37,36 +37,39 @@ int expect_same_totals(const RunsSummary& plain, RunsSummary branches) {
   for (std::size_t s = 0; s < plain.services.size(); ++s) {
     const ServiceSummary& a = plain.services[s];
     ServiceSummary& b = branches.services[s];
-    expect_close(a.downtime, b.downtime, "downtime");
+    expect_close(a.downtime_and_outage_sums, b.downtime_and_outage_sums, "downtime");
     expect_close(a.outage_counts, b.outage_counts, "outages");
     expect_close(a.failed_requests, b.failed_requests, "failed requests");
-    expect_close(indicator_sums(a.runs_with_outage), b.keyed_sums[kFirstOutages][0],
+    expect_close(sums_of_ones(a.runs_with_outage), b.extra_measure_sums[kFirstOutagesKey][0],
                  "runs with an outage");
-    for (const auto& [slot, sums] : a.downtime_by_cause) {
+    for (const auto& [cause_id, sums] : a.downtime_by_cause) {
       // Plain runs may have observed only the short outages of a cause.
-      expect_close(sums, b.downtime_by_cause[slot], "downtime of a cause",
-                   sums.x < b.downtime_by_cause[slot].x ? 3 * kHour_s : 0.0);
+      expect_close(sums, b.downtime_by_cause[cause_id], "downtime of a cause",
+                   sums.x < b.downtime_by_cause[cause_id].x ? 3 * kHour_s : 0.0);
     }
     const std::string service_hours_key(kAvailabilityInServiceHours.key);
-    if (a.keyed_sums.contains(service_hours_key))
-      expect_close(a.keyed_sums.at(service_hours_key).at(0), b.keyed_sums[service_hours_key][0],
-                   "in hours");
+    if (a.extra_measure_sums.contains(service_hours_key)) {
+      expect_close(a.extra_measure_sums.at(service_hours_key).at(0),
+                   b.extra_measure_sums[service_hours_key][0], "in hours");
+    }
   }
   for (std::size_t g = 0; g < plain.groups.size(); ++g) {
     expect_close(plain.groups[g].lost_writes, branches.groups[g].lost_writes, "lost writes");
     expect_close(plain.groups[g].write_loss_events, branches.groups[g].write_loss_events, "losses");
-    expect_close(plain.groups[g].data_losses, branches.groups[g].data_losses, "data losses");
+    expect_close(plain.groups[g].total_data_losses, branches.groups[g].total_data_losses,
+                 "data losses");
   }
-  auto& violations = branches.services.front().keyed_sums[kFirstViolations];
-  expect_close(indicator_sums(plain.missed_availability), violations[0], "missed availability");
-  expect_close(indicator_sums(plain.missed_rto), violations[1], "missed rto");
-  expect_close(indicator_sums(plain.missed_rpo_writes), violations[2], "missed rpo");
-  expect_close(indicator_sums(plain.missed_rpo_s), violations[3], "missed rpo_time");
+  auto& violations = branches.services.front().extra_measure_sums[kFirstViolationsKey];
+  expect_close(sums_of_ones(plain.runs_missing_availability_slo), violations[0],
+               "missed availability");
+  expect_close(sums_of_ones(plain.runs_missing_rto), violations[1], "missed rto");
+  expect_close(sums_of_ones(plain.runs_missing_rpo_writes), violations[2], "missed rpo");
+  expect_close(sums_of_ones(plain.runs_missing_rpo_time), violations[3], "missed rpo_time");
   return compared;
 }
 
-TEST(Branches, MatchPlainRunsForEveryMechanism) {
-  const std::vector<std::string> texts = recorded_topologies();
+TEST(RareEventSampling, MatchesPlainRunsForEveryMechanism) {
+  const std::vector<std::string> texts = regression_topology_yamls();
   const std::atomic<bool> not_cancelled{false};
   int compared = 0;
   for (std::size_t i = 0; i < texts.size(); i += quick_or_long(5U, 1U)) {
@@ -85,7 +88,7 @@ TEST(Branches, MatchPlainRunsForEveryMechanism) {
     RunsSummary branches;
     // One run can have a weight of several hundred, so fewer runs would understate the variance.
     const auto has_enough_runs = [&] {
-      return branches.events >=
+      return branches.event_count >=
              (branches.runs < 640 ? 1'000'000U : quick_or_long(100'000U, 1'000'000U));
     };
     for (std::uint32_t run = 0; !has_enough_runs(); run += kRunsPerBlock) {

@@ -11,52 +11,55 @@
 namespace nines::test::random_sources_test {
 namespace {
 
-bool declares_nothing(const RandomSources& sources) {
-  return sources.durations.empty() && sources.adverse_outcomes.empty() &&
-         sources.triggers.empty() && sources.stocks.empty() && !sources.picks_at_random &&
-         !sources.is_deterministic;
+bool declares_no_randomness(const DeclaredRandomness& sources) {
+  return sources.random_durations.empty() && sources.adverse_outcomes.empty() &&
+         sources.disruption_timers.empty() && sources.spare_stocks.empty() &&
+         !sources.picks_random_targets && !sources.is_deterministic;
 }
 
 /// Records in `problems` every draw that the model has not declared.
-class DeclarationCheck final : public DrawHook {
+class UndeclaredDrawDetector final : public DrawHook {
  public:
-  explicit DeclarationCheck(const Model& model) : model_(model) {
-    for (const Mode& mode : model.modes) declared_distributions_.insert(mode.repair_time);
+  explicit UndeclaredDrawDetector(const Model& model) : model_(model) {
+    for (const FailureMode& mode : model.failure_modes)
+      declared_distributions_.insert(mode.repair_time);
     for (const Component& component : model.components)
       declared_distributions_.insert(component.restart_time);
     for (const Model::NamedReaction& named : model.reactions) {
-      RandomSources& sources = sources_by_reaction_.emplace_back();
+      DeclaredRandomness& sources = sources_by_reaction_.emplace_back();
       named.reaction->declare_randomness(sources);
-      if (declares_nothing(sources)) problems.insert(named.name + " declares nothing");
-      for (const auto& duration : sources.durations)
+      if (declares_no_randomness(sources)) problems.insert(named.name + " declares nothing");
+      for (const auto& duration : sources.random_durations)
         declared_distributions_.insert(duration.distribution);
-      for (const auto& trigger : sources.triggers)
-        declared_triggers_.insert(model.slot(trigger.timer));
-      for (const auto& stock : sources.stocks) declared_distributions_.insert(stock.resupply_time);
+      for (const auto& disruption : sources.disruption_timers)
+        declared_disruption_timers_.insert(model.event_source(disruption.timer));
+      for (const auto& stock : sources.spare_stocks)
+        declared_distributions_.insert(stock.resupply_time);
     }
   }
 
-  double override_duration_s(const DrawSite& site, DistributionId id, double drawn_s) override {
+  double override_duration_s(const DrawContext& site, DistributionId id, double drawn_s) override {
     const Distribution& distribution = model_.distribution(id);
-    if (!declared_distributions_.contains(id) && !declared_triggers_.contains(site.slot) &&
-        distribution.cv() > 0 && !distribution.follows_calendar()) {
-      const bool has_slot = site.slot != kNone<SlotId>;
-      problems.insert((has_slot ? model_.slot_name(site.slot) : "a reaction") + " draws " +
-                      distribution.to_string());
+    if (!declared_distributions_.contains(id) &&
+        !declared_disruption_timers_.contains(site.event_source) && distribution.cv() > 0 &&
+        !distribution.depends_on_start_time()) {
+      const bool has_event = site.event_source != kNone<EventSourceId>;
+      problems.insert((has_event ? model_.event_source_name(site.event_source) : "a reaction") +
+                      " draws " + distribution.to_string());
     }
     return drawn_s;
   }
 
-  std::size_t override_choice(const DrawSite&, ReactionId reaction, std::span<const double> weights,
-                              std::size_t drawn) override {
-    const RandomSources& sources = sources_by_reaction_[index(reaction)];
-    const auto matches_weights = [&](const RandomSources::AdverseOutcome& outcome) {
+  std::size_t override_choice(const DrawContext&, ReactionId reaction,
+                              std::span<const double> weights, std::size_t drawn) override {
+    const DeclaredRandomness& sources = sources_by_reaction_[index(reaction)];
+    const auto matches_weights = [&](const DeclaredRandomness::AdverseOutcome& outcome) {
       return weights.size() == 2 && std::ranges::any_of(weights, [&](double weight) {
                return std::fabs(weight / (weights[0] + weights[1]) - outcome.probability) < 1e-9;
              });
     };
     const bool is_random = std::ranges::count_if(weights, [](double w) { return w > 0; }) > 1;
-    if (is_random && !sources.picks_at_random &&
+    if (is_random && !sources.picks_random_targets &&
         std::ranges::none_of(sources.adverse_outcomes, matches_weights))
       problems.insert(model_.reactions[index(reaction)].name + " makes a choice");
     return drawn;
@@ -67,26 +70,27 @@ class DeclarationCheck final : public DrawHook {
  private:
   const Model& model_;
   std::set<DistributionId> declared_distributions_;
-  std::set<SlotId> declared_triggers_;
-  std::vector<RandomSources> sources_by_reaction_;
+  std::set<EventSourceId> declared_disruption_timers_;
+  std::vector<DeclaredRandomness> sources_by_reaction_;
 };
 
 std::set<std::string> find_undeclared_sources(const Model& model) {
-  DeclarationCheck check(model);
-  Simulator simulator(model, {1, StartCondition::all_new, SimdWidth::automatic, kYear_s});
-  simulator.set_hook(&check);
+  UndeclaredDrawDetector check(model);
+  Simulator simulator(model,
+                      {1, StartCondition::all_components_new, SimdWidth::automatic, kYear_s});
+  simulator.set_draw_hook(&check);
   for (std::uint32_t run = 0; run < 20; ++run) {
     simulator.begin_run(run);
-    while (simulator.event_count() < 20'000 && simulator.step(kYear_s)) {
+    while (simulator.event_count() < 20'000 && simulator.process_next_instant(kYear_s)) {
     }
   }
   return check.problems;
 }
 
 TEST(RandomSources, AreDeclaredByEveryMechanism) {
-  std::vector<std::string> texts = recorded_topologies();
-  for (const std::string& name : library_names())
-    texts.push_back("# " + name + "\n" + file_contents(library_path(name)));
+  std::vector<std::string> texts = regression_topology_yamls();
+  for (const std::string& name : library_topology_names())
+    texts.push_back("# " + name + "\n" + file_contents(library_topology_path(name)));
   for (const std::string& text : texts) {
     EXPECT_EQ(find_undeclared_sources(*compile(topology_from_yaml(text))->model),
               std::set<std::string>())
@@ -95,10 +99,13 @@ TEST(RandomSources, AreDeclaredByEveryMechanism) {
 }
 
 /// Wraps a reaction, but does not forward `declare_randomness`.
-class UndeclaredReaction final : public Reaction {
+class ReactionWithUndeclaredRandomness final : public Reaction {
  public:
-  explicit UndeclaredReaction(std::unique_ptr<const Reaction> inner) : inner_(std::move(inner)) {}
-  void wake(Context& context, Wake wake) const override { inner_->wake(context, wake); }
+  explicit ReactionWithUndeclaredRandomness(std::unique_ptr<const Reaction> inner)
+      : inner_(std::move(inner)) {}
+  void wake(ReactionContext& context, WakeReason wake) const override {
+    inner_->wake(context, wake);
+  }
 
  private:
   std::unique_ptr<const Reaction> inner_;
@@ -114,7 +121,7 @@ groups:
 services: {s: {from: users, through: g}})"));
   ASSERT_TRUE(find_undeclared_sources(*system->model).empty());
   for (Model::NamedReaction& named : const_cast<Model&>(*system->model).reactions)
-    named.reaction = std::make_unique<UndeclaredReaction>(std::move(named.reaction));
+    named.reaction = std::make_unique<ReactionWithUndeclaredRandomness>(std::move(named.reaction));
   const std::set<std::string> problems = find_undeclared_sources(*system->model);
   for (const char* expected : {" declares nothing", " draws ", " makes a choice"}) {
     EXPECT_TRUE(std::ranges::any_of(problems, [&](const std::string& problem) {

@@ -44,13 +44,13 @@ Campaign cli_default_campaign() {
   return campaign;
 }
 
-RunResult simulate_yaml(const std::string& text, Campaign campaign = cli_default_campaign()) {
-  const PreparedTopology topology(topology_from_yaml(text));
+CampaignResult simulate_yaml(const std::string& text, Campaign campaign = cli_default_campaign()) {
+  const LazilyCompiledTopology topology(topology_from_yaml(text));
   campaign.measure_options = default_campaign(topology).measure_options;
   return simulate(topology, campaign);
 }
 
-const ServiceEstimates& first_service(const RunResult& result) {
+const ServiceEstimates& first_service(const CampaignResult& result) {
   return result.estimates.services.front();
 }
 
@@ -59,11 +59,11 @@ void expect_accurate(const Estimate& e, double exact) {
   EXPECT_LT(relative_half_width(e), 0.2);
 }
 
-TEST(RareCauses, AreFoundEvenIfPlainRunsLookPrecise) {
+TEST(RareFailureCauses, AreFoundEvenIfPlainRunsLookPrecise) {
   for (const std::optional<double> precision : {std::optional<double>(), std::optional(0.02)}) {
     Campaign campaign = cli_default_campaign();
     campaign.precision = precision;
-    const RunResult result = simulate_yaml(server_yaml(kFireMode), campaign);
+    const CampaignResult result = simulate_yaml(server_yaml(kFireMode), campaign);
     expect_accurate(first_service(result).unavailability, kFirstYearUnavailability);
     EXPECT_LE(relative_half_width(first_service(result).unavailability), precision.value_or(0.1));
     EXPECT_TRUE(first_service(result).warnings.empty());
@@ -71,20 +71,20 @@ TEST(RareCauses, AreFoundEvenIfPlainRunsLookPrecise) {
   }
 }
 
-TEST(RareCauses, CauseAWarningInPlainRuns) {
-  const RunResult result = simulate_yaml(
+TEST(RareFailureCauses, TriggerAWarningIfOnlyPlainRunsAreUsed) {
+  const CampaignResult result = simulate_yaml(
       server_yaml("hang: {mttf: 30d, time_to_repair: hyperexponential(99.99999%=1s 0.00001%=90d)}"),
       Campaign());
   const ServiceEstimates& service = first_service(result);
-  EXPECT_EQ(service.runs_with_branches, 0U);
+  EXPECT_EQ(service.rare_event_runs, 0U);
   ASSERT_FALSE(service.warnings.empty());
   EXPECT_EQ(service.warnings.front().reason, SamplingWarning::Reason::undersampled);
   EXPECT_EQ(service.warnings.front().cause_names.front(), "n/hang");
 }
 
 /// A `sum(...)` has no exact CDF, so its failure cannot be forced.
-TEST(RareCauses, WidenTheUpperBoundIfTheyCannotBeForced) {
-  const RunResult result = simulate_yaml(server_yaml(
+TEST(RareFailureCauses, WidenTheUpperBoundIfTheyCannotBeForced) {
+  const CampaignResult result = simulate_yaml(server_yaml(
       "fire: {time_to_failure: sum(exponential(mean=1h) exponential(mean=200000y)), mttr: 20d}"));
   const ServiceEstimates& service = first_service(result);
   EXPECT_GT(service.unavailability.high, kFirstYearUnavailability);
@@ -93,14 +93,14 @@ TEST(RareCauses, WidenTheUpperBoundIfTheyCannotBeForced) {
   EXPECT_EQ(service.warnings.front().cause_names.front(), "n/fire");
 }
 
-/// Branches from a topology with a harmless fire imitate branches that have missed the real one.
-TEST(RareCauses, AreKeptIfOnlyPlainRunsObservedThem) {
+/// Imitates rare-event sampling that missed a long fire outage, by shortening that outage to 1 s.
+TEST(RareFailureCauses, AreKeptIfOnlyPlainRunsObservedThem) {
   const auto system = compile(topology_from_yaml(server_yaml("fire: {mttf: 900y, mttr: 2d}")));
   const auto without_fire =
       compile(topology_from_yaml(server_yaml("fire: {mttf: 900y, mttr: 1s}")));
   const Campaign campaign = cli_default_campaign();
   CampaignOutcome outcome = run_campaign(*without_fire, campaign);
-  ASSERT_TRUE(outcome.branches);
+  ASSERT_TRUE(outcome.rare_event_summary);
   outcome.summary = run_campaign(*system, {}).summary;
   const ServiceEstimates service = estimate(*system, campaign, outcome).services.front();
   const double exact = kCrashUnavailability + 2 * 24 * kHour_s / (900 * kYear_s);
@@ -130,14 +130,14 @@ services:
 }
 constexpr double kSurgeTimeShare = 6 * kHour_s / (20 * kYear_s);
 
-TEST(RareCauses, IncludeAFailureDuringASurge) {
+TEST(RareFailureCauses, IncludeAFailureDuringASurge) {
   const double q = 5 * kHour_s / (5 * kYear_s);
   expect_accurate(first_service(simulate_yaml(surge_yaml("100/s", "5h"))).unavailability,
                   3 * q * kSurgeTimeShare + q * q * q);
 }
 
 /// Without the surge, the design with the slower repairs would be the worse one.
-TEST(RareCauses, CanDecideAComparison) {
+TEST(RareFailureCauses, CanReverseADesignComparison) {
   const Topology small = topology_from_yaml(surge_yaml("100/s", "5h"));
   const Topology large = topology_from_yaml(surge_yaml("150/s", "20h"));
   const auto small_system = compile(small);
@@ -151,7 +151,7 @@ TEST(RareCauses, CanDecideAComparison) {
 }
 
 /// Plain runs observe only the short failures, which are more frequent in the second design.
-TEST(RareCauses, MakeAComparisonOfPlainRunsInconclusive) {
+TEST(RareFailureCauses, MakeAComparisonOfPlainRunsInconclusive) {
   const Topology with_fire = topology_from_yaml(server_yaml("fire: {mttf: 2e6y, mttr: 200d}"));
   const Topology with_stalls = topology_from_yaml(server_yaml("stall: {mttf: 1y, mttr: 1s}"));
   const auto fire_system = compile(with_fire);
@@ -167,11 +167,11 @@ TEST(RareCauses, MakeAComparisonOfPlainRunsInconclusive) {
 }
 
 /// With crashes alone, the cheap server would meet the objective. Its fires make it miss.
-TEST(RareCauses, PreventAPlanFromChoosingTheWrongDesign) {
-  StudyTexts texts;
-  texts.path = "test.yaml";
+TEST(RareFailureCauses, PreventTheCostOptimiserFromChoosingTheWrongDesign) {
+  StudySourceTexts texts;
+  texts.study_path = "test.yaml";
   texts.topology_path = "base.yaml";
-  texts.text = R"(nines-study: 1
+  texts.study_text = R"(nines-study: 1
 topology: base.yaml
 parts:
   cheap:
@@ -192,15 +192,15 @@ services: {s: {from: users, through: g}}
   DesignCache designs(loaded);
   PlanScheduler scheduler(designs, {});
   ASSERT_TRUE(run_on_threads(scheduler, designs, 2, std::atomic<bool>(false)));
-  EXPECT_EQ(scheduler.result().chosen, 1U);
+  EXPECT_EQ(scheduler.result().chosen_index, 1U);
   EXPECT_TRUE(scheduler.result().is_conclusive);
 }
 
 /// The queue overflows only if a repair takes more than 50 h, as one repair in 22,000 does.
-TEST(RareCauses, IncludeAQueueOverflow) {
+TEST(RareFailureCauses, IncludeAQueueOverflow) {
   Campaign campaign = cli_default_campaign();
   campaign.steady_state = true;
-  const RunResult result = simulate_yaml(R"(nines: 1
+  const CampaignResult result = simulate_yaml(R"(nines: 1
 components:
   users: {kind: client}
   broker: {kind: node}
@@ -209,13 +209,13 @@ groups:
   q: {policy: queue, members: broker, drains: 1000/s, size: 180000 writes}
   g: {policy: active_active, members: worker}
 services: {s: {from: users, through: [q, g], workload: {writes: 1/s}}})",
-                                         campaign);
+                                              campaign);
   expect_accurate(first_service(result).unavailability,
                   5 * kHour_s * std::exp(-10.0) / (2 * kYear_s));
 }
 
 /// Most loss events are a few writes in a failover, but most writes are lost when both disks fail.
-TEST(RareCauses, GiveConsistentDataLossEstimates) {
+TEST(RareFailureCauses, LostWritesMatchTheExactRateAndTheMeanLossSize) {
   const std::string text = R"(nines: 1
 components:
   users: {kind: client}
@@ -228,11 +228,12 @@ groups:
     replication: {lag: exponential(mean=2s)}
     backup: {every: exponential(mean=5d), restore: exponential(mean=6h)}
 services: {s: {from: users, through: db, workload: {reads: 50/s, writes: 4/s}}})";
-  const RunResult result = simulate_yaml(text);
+  const CampaignResult result = simulate_yaml(text);
   const LossEstimates& losses = *result.estimates.groups.front().losses;
   const ExactSolution exact = solve_exact(*compile(topology_from_yaml(text)), {});
   expect_accurate(losses.lost_writes_per_year, *exact.groups.front().lost_writes_per_s * kYear_s);
-  const double per_loss = losses.lost_writes_per_year.value / losses.write_losses_per_year.value;
+  const double per_loss =
+      losses.lost_writes_per_year.value / losses.write_loss_events_per_year.value;
   EXPECT_NEAR(losses.writes_per_loss->mean_s.value, per_loss, 0.01 * per_loss);
   EXPECT_NEAR(losses.recovery_point_s->mean_s.value, per_loss / 4.0, 0.01 * per_loss);
   const ServiceEstimates& service = first_service(result);

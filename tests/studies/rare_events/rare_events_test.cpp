@@ -18,18 +18,19 @@ namespace nines::test::rare_events_test {
 namespace {
 
 Topology load_library_topology(const std::string& name) {
-  return *load_topology_file(library_path(name)).topology;
+  return *load_topology_file(library_topology_path(name)).topology;
 }
 
-class Branches : public testing::TestWithParam<const char*> {};
+class RareEventSampling : public testing::TestWithParam<const char*> {};
 
 /// The topologies cover cut sets of two and three, a failure during resynchronisation, and
 /// failovers that may or may not finish before the next failure.
-TEST_P(Branches, MatchTheExactMarkovSolution) {
+TEST_P(RareEventSampling, MatchesTheExactMarkovSolution) {
   const Topology topology = load_library_topology(GetParam());
   const auto system = compile(topology, DistributionForm::memoryless);
-  ExactRequest request;
-  // The first year differs from the steady state by 0.1 % and is slow to solve: long runs only.
+  ExactSolverOptions request;
+  // First-year values differ from the steady state by 0.1 %, and are slow to solve. So only the
+  // long test mode computes them.
   if (quick_or_long(false, true)) request.horizon_s = kYear_s;
   const ExactSolution exact = solve_exact(*system, request);
   for (int seed = 1; seed <= quick_or_long(1, 20); ++seed) {
@@ -53,7 +54,7 @@ TEST_P(Branches, MatchTheExactMarkovSolution) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Library, Branches,
+INSTANTIATE_TEST_SUITE_P(Library, RareEventSampling,
                          testing::Values("three-of-everything", "active-active",
                                          "haproxy-keepalived", "glusterfs-replica",
                                          "n-plus-one-standby", "two-and-two", "mongodb-arbiter"),
@@ -75,17 +76,17 @@ std::string k_of_n_yaml(int count, int min_healthy, const std::string& node_keys
 }
 
 /// Simulates 640 plain runs, followed by rare-event sampling.
-SimulatedTopology simulate_with_branches(const Topology& topology,
-                                         DistributionForm form = DistributionForm::as_written,
-                                         Campaign campaign = {}) {
-  SimulatedTopology answer;
-  answer.system = compile(topology, form);
+SimulatedTopology simulate_with_rare_event_sampling(
+    const Topology& topology, DistributionForm form = DistributionForm::as_written,
+    Campaign campaign = {}) {
+  SimulatedTopology result;
+  result.system = compile(topology, form);
   campaign.measure_options = default_campaign(topology).measure_options;
   campaign.runs = 640;
   campaign.sampling = Sampling::with_rare_events;
-  answer.outcome = run_campaign(*answer.system, campaign, {}, &topology);
-  answer.estimates = estimate(*answer.system, campaign, answer.outcome);
-  return answer;
+  result.outcome = run_campaign(*result.system, campaign, {}, &topology);
+  result.estimates = estimate(*result.system, campaign, result.outcome);
+  return result;
 }
 
 void expect_accurate(const Estimate& e, double exact, const std::string& label) {
@@ -97,10 +98,10 @@ Estimate complement(const Estimate& e) {
   return map_decreasing(e, [](double p) { return 1.0 - p; });
 }
 
-/// An outage takes three of five nodes. The effort must not grow from eight to fourteen nines.
-TEST(Branches, EstimateFourteenNinesAsCheaplyAsEight) {
+/// An outage needs three of five nodes down. CPU time must not grow from 8 to 14 nines.
+TEST(RareEventSampling, EstimatesFourteenNinesAsCheaplyAsEight) {
   for (const double mttf_h : {1e4, 1e5, 1e6}) {
-    const SimulatedTopology a = simulate_with_branches(topology_from_yaml(
+    const SimulatedTopology a = simulate_with_rare_event_sampling(topology_from_yaml(
         k_of_n_yaml(5, 3, fmt::format("failures: {{f: {{mttf: {}h, mttr: 10h}}}}", mttf_h))));
     // The steady-state value. Starting with new nodes changes the first year by about 0.1 %.
     const double node_unavailability = 10.0 / (mttf_h + 10.0);
@@ -109,15 +110,15 @@ TEST(Branches, EstimateFourteenNinesAsCheaplyAsEight) {
         5 * std::pow(node_unavailability, 4) * (1 - node_unavailability) +
         std::pow(node_unavailability, 5);
     expect_accurate(a.service().unavailability, exact, std::to_string(mttf_h));
-    EXPECT_LT(a.outcome.branches->events, 200'000U) << mttf_h;
+    EXPECT_LT(a.outcome.rare_event_summary->event_count, 200'000U) << mttf_h;
   }
 }
 
 /// A pair has outages at the rate 2 λ² / μ. Their duration is exponential with mean 1 / 2μ = 1 h.
-TEST(Branches, EstimateEveryMetricOfAReliablePair) {
+TEST(RareEventSampling, EstimatesEveryMetricOfAReliablePair) {
   Campaign campaign;
   campaign.precision = 0.02;
-  campaign.measure_options.sample_times_s = {kHour_s};
+  campaign.measure_options.point_availability_times_s = {kHour_s};
   const Topology topology =
       topology_from_yaml(k_of_n_yaml(2, 1, "failures: {f: {mttf: 10y, mttr: 2h}}",
                                      ", workload: {reads: 50/s}, downtime_cost: 1000 USD/h",
@@ -147,15 +148,15 @@ TEST(Branches, EstimateEveryMetricOfAReliablePair) {
                   "availability missed");
   expect_accurate(complement(estimates.objectives[1].met_probability), outages * std::exp(-2.0),
                   "rto missed");
-  EXPECT_EQ(s.unlisted_downtime_share.value, 0.0);
-  EXPECT_LT(s.unlisted_downtime_share.high, 0.02);
+  EXPECT_EQ(s.unforeseen_cut_set_downtime_share.value, 0.0);
+  EXPECT_LT(s.unforeseen_cut_set_downtime_share.high, 0.02);
 }
 
 /// The horizon truncates one outage in five. The estimated durations must still be exponential.
-TEST(Branches, EstimateDurationsOfOutagesThatCrossTheHorizon) {
+TEST(RareEventSampling, EstimatesDurationsOfOutagesThatCrossTheHorizon) {
   Campaign campaign;
   campaign.horizon_s = 6 * kHour_s;
-  const SimulatedTopology a = simulate_with_branches(
+  const SimulatedTopology a = simulate_with_rare_event_sampling(
       topology_from_yaml(k_of_n_yaml(2, 1, "failures: {f: {mttf: 10y, mttr: 2h}}")),
       DistributionForm::as_written, campaign);
   expect_accurate(a.service().outage_duration_quantiles_s->p50, std::log(2.0) * kHour_s, "median");
@@ -166,10 +167,10 @@ TEST(Branches, EstimateDurationsOfOutagesThatCrossTheHorizon) {
 }
 
 /// In steady state, the unavailability of independent components depends only on the means.
-TEST(Branches, EstimateTheSteadyStateForNonExponentialTimes) {
+TEST(RareEventSampling, EstimatesTheSteadyStateForNonExponentialTimes) {
   Campaign campaign;
   campaign.steady_state = true;
-  const SimulatedTopology a = simulate_with_branches(
+  const SimulatedTopology a = simulate_with_rare_event_sampling(
       topology_from_yaml(k_of_n_yaml(3, 1,
                                      "failures: {f: {time_to_failure: weibull(shape=2 "
                                      "mean=2y), time_to_repair: lognormal(mean=8h cv=1.5)}}",
@@ -183,11 +184,11 @@ TEST(Branches, EstimateTheSteadyStateForNonExponentialTimes) {
 }
 
 /// With a one-hour horizon, most outages involve a failure from before the run began.
-TEST(Branches, EstimateTheSteadyStateFromShortRuns) {
+TEST(RareEventSampling, EstimatesTheSteadyStateFromShortRuns) {
   Campaign campaign;
   campaign.steady_state = true;
   campaign.horizon_s = kHour_s;
-  const SimulatedTopology a = simulate_with_branches(
+  const SimulatedTopology a = simulate_with_rare_event_sampling(
       topology_from_yaml(k_of_n_yaml(2, 1, "failures: {f: {mttf: 10y, mttr: 2h}}")),
       DistributionForm::as_written, campaign);
   expect_accurate(a.service().unavailability, std::pow(2.0 / 87600, 2), "");
@@ -200,8 +201,8 @@ std::string with_policy(std::string text, const std::string& policy) {
 }
 
 /// One failover in 100,000 needs an operator, and these cause half of the downtime.
-TEST(Branches, CaptureRarelyFailingFailovers) {
-  const SimulatedTopology a = simulate_with_branches(
+TEST(RareEventSampling, CapturesRarelyFailingFailovers) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(
       topology_from_yaml(with_policy(k_of_n_yaml(2, 1, "failures: {f: {mttf: 100y, mttr: 4h}}"),
                                      "active_standby, automatic: 99.999 %, otherwise: 4h")),
       DistributionForm::memoryless);
@@ -210,9 +211,9 @@ TEST(Branches, CaptureRarelyFailingFailovers) {
 }
 
 /// A cold or warm standby ages at the full rate only after the active member's failure is detected.
-TEST(Branches, ForceAStandbyToFailAfterActivation) {
+TEST(RareEventSampling, ForcesAStandbyToFailAfterActivation) {
   for (const std::string dormancy : {"0 %", "10 %"}) {
-    const SimulatedTopology a = simulate_with_branches(
+    const SimulatedTopology a = simulate_with_rare_event_sampling(
         topology_from_yaml(with_policy(
             k_of_n_yaml(2, 1, "failures: {f: {mttf: 5y, mttr: 2h}}"),
             "active_standby, detection: {delay: {down: 0.05s}}, dormancy: " + dormancy)),
@@ -224,8 +225,8 @@ TEST(Branches, ForceAStandbyToFailAfterActivation) {
 
 /// With two of four nodes down, the backlog grows by 20 requests/s. After 20 s it holds 2 s of
 /// work, and retries then keep the service down for the rest of the year. No cut set predicts this.
-TEST(Branches, CaptureOverloadThatPersistsAfterRepair) {
-  const SimulatedTopology a = simulate_with_branches(topology_from_yaml(
+TEST(RareEventSampling, CapturesOverloadThatPersistsAfterRepair) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(topology_from_yaml(
       with_policy(k_of_n_yaml(4, 1, "capacity: 100/s, failures: {f: {mttf: 2y, mttr: 2min}}",
                               ", workload: {reads: 220/s}"),
                   "active_active, overload: {gives_up_after: 2s, tries_again: 1}")));
@@ -234,8 +235,9 @@ TEST(Branches, CaptureOverloadThatPersistsAfterRepair) {
                   "");
 }
 
-/// Lag loses 1 write a year. Double disk failures, half a day after the last backup, lose 20.
-TEST(Branches, FindRareLargeLossesBehindFrequentSmallOnes) {
+/// Replication lag loses 1 write a year on average. Rare failures of both disks lose 12 h of writes
+/// each (since the last backup), which averages 20 a year.
+TEST(RareEventSampling, FindsRareLargeWriteLossesBehindFrequentSmallOnes) {
   const Topology topology = topology_from_yaml(
       with_policy(k_of_n_yaml(2, 1, "failures: {f: {mttf: 5y, mttr: 1h, destroys_data: true}}",
                               ", workload: {writes: 50/s}"),
@@ -255,17 +257,17 @@ TEST(Branches, FindRareLargeLossesBehindFrequentSmallOnes) {
 }
 
 /// One failover in 160,000 exceeds the RTO, which is 12 times its mean. No run observes one.
-TEST(Branches, BoundObjectiveViolationsThatAreNotForced) {
-  const SimulatedTopology a = simulate_with_branches(topology_from_yaml(with_policy(
+TEST(RareEventSampling, BoundsTheProbabilityOfUnobservedRtoViolations) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(topology_from_yaml(with_policy(
       k_of_n_yaml(2, 1, "failures: {f: {mttf: 10y, mttr: 4min}}", "", "objectives: {rto: 12min}\n"),
       "active_standby, detection: perfect, takeover: exponential(mean=1min)")));
-  ASSERT_TRUE(a.outcome.branches);
+  ASSERT_TRUE(a.outcome.rare_event_summary);
   EXPECT_GT(1.0 - a.estimates.objectives[0].met_probability.low, 0.1 * std::exp(-12.0));
 }
 
 /// With two of three nodes down a third of the requests fail, far more in total than in outages.
-TEST(Branches, CountRequestsThatFailWithoutAnOutage) {
-  const SimulatedTopology a = simulate_with_branches(
+TEST(RareEventSampling, CountsRequestsThatFailWithoutAnOutage) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(
       topology_from_yaml(k_of_n_yaml(3, 1, "capacity: 100/s, failures: {f: {mttf: 10y, mttr: 2h}}",
                                      ", workload: {reads: 150/s}")));
   expect_accurate(*a.service().failed_requests_per_year,
@@ -273,24 +275,24 @@ TEST(Branches, CountRequestsThatFailWithoutAnOutage) {
 }
 
 /// With a single repair crew, the birth–death chain gives P(three nodes down) = 60 (λ / μ)³.
-TEST(Branches, AccountForASharedRepairCrew) {
-  const SimulatedTopology a = simulate_with_branches(topology_from_yaml(
+TEST(RareEventSampling, AccountsForASharedRepairCrew) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(topology_from_yaml(
       k_of_n_yaml(5, 3, "failures: {f: {mttf: 100000h, mttr: 10h, repair: {crew: ops}}}", "",
                   "crews: {ops: {size: 1}}\n")));
   expect_accurate(a.service().unavailability, 6e-11, "");
 }
 
 /// A building fire once in a million years causes half of the downtime.
-TEST(Branches, CaptureARareSinglePointAmongFrequentFailures) {
-  const SimulatedTopology a = simulate_with_branches(topology_from_yaml(
+TEST(RareEventSampling, CapturesARareSpofAmongFrequentFailures) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(topology_from_yaml(
       k_of_n_yaml(2, 1, "domain: hall, failures: {f: {mttf: 1000h, mttr: 6min}}", "",
                   "domains: {hall: {failures: {fire: {mttf: 1000000y, mttr: 87.6h}}}}\n")));
   expect_accurate(a.service().unavailability, 1e-8 + 0.99e-8, "");
 }
 
-/// Each node is in maintenance for 1 h a week. An outage is a 1 min failure of the other meanwhile.
-TEST(Branches, AlsoStartAtMaintenance) {
-  const SimulatedTopology a = simulate_with_branches(topology_from_yaml(
+/// Each node is in maintenance for 1 h a week. Outages are 1 min failures of the other node then.
+TEST(RareEventSampling, CapturesFailuresDuringMaintenance) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(topology_from_yaml(
       k_of_n_yaml(2, 1, "failures: {f: {mttf: 100y, time_to_repair: 1min}}", "",
                   "work: {patches: {of: g, when: {every: 1week, day: wed}, takes: 1h}}\n")));
   const double outages = 52 * 2 / (100.0 * 8760);
@@ -298,10 +300,10 @@ TEST(Branches, AlsoStartAtMaintenance) {
   expect_accurate(a.service().downtime_per_year_s, 59.5 * outages, "downtime");
 }
 
-TEST(Branches, MatchTheExactRateOfDataLoss) {
+TEST(RareEventSampling, MatchesTheExactRateOfDataLoss) {
   for (const char* name : {"raid-6", "glusterfs-replica"}) {
-    const SimulatedTopology a =
-        simulate_with_branches(load_library_topology(name), DistributionForm::memoryless);
+    const SimulatedTopology a = simulate_with_rare_event_sampling(load_library_topology(name),
+                                                                  DistributionForm::memoryless);
     const ExactGroup exact = solve_exact(*a.system, {}).groups.front();
     expect_accurate(a.estimates.groups.front().losses->data_losses_per_year,
                     *exact.data_losses_per_s * kYear_s, name);
@@ -309,25 +311,25 @@ TEST(Branches, MatchTheExactRateOfDataLoss) {
 }
 
 /// Most downtime occurs when earlier evictions, days before, have put all pods on one worker.
-TEST(Branches, CapturePodsConcentratedOnOneHost) {
+TEST(RareEventSampling, CapturesPodsConcentratedOnOneHost) {
   Campaign campaign;
   campaign.horizon_s = 20 * 24 * kHour_s;
-  const SimulatedTopology a = simulate_with_branches(
+  const SimulatedTopology a = simulate_with_rare_event_sampling(
       topology_from_yaml("nines: 1\ncomponents:\n  users: {kind: client}\n"
                          "  w-[1..3]: {kind: node, failures: {f: {mttf: 1y, mttr: 2h}}}\n"
                          "  p-[1..3]: {kind: node, runs_on: {hosts: w-*, start: 5min}}\n"
                          "groups: {g: {policy: active_active, members: p-*}}\nservices: {s: {from: "
                          "users, through: g}}\n"),
       DistributionForm::memoryless, campaign);
-  ExactRequest request;
+  ExactSolverOptions request;
   request.horizon_s = campaign.horizon_s;
   expect_accurate(a.service().unavailability,
                   solve_exact(*a.system, request).services[0].horizon->unavailability, "");
 }
 
 /// One machine in 100 has a defect with a mean time to failure of 10 years. The rest never fail.
-TEST(Branches, HandleLifetimesThatMayBeInfinite) {
-  const SimulatedTopology a = simulate_with_branches(topology_from_yaml(
+TEST(RareEventSampling, HandlesLifetimesThatMayBeInfinite) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(topology_from_yaml(
       k_of_n_yaml(2, 1, "domain: a, failures: {f: {mttf: 1000y, mttr: 5h}}", "",
                   "domains: {a: {failures: {f: {time_to_failure: mixture(99%=never "
                   "1%=exponential(mean=10y)), mttr: 5h}}}}\n")));
@@ -335,30 +337,30 @@ TEST(Branches, HandleLifetimesThatMayBeInfinite) {
 }
 
 /// Two repairs in three take no time. The third must still get its correct weight.
-TEST(Branches, HandleZeroRepairTimes) {
-  const SimulatedTopology a = simulate_with_branches(topology_from_yaml(
+TEST(RareEventSampling, HandlesZeroRepairTimes) {
+  const SimulatedTopology a = simulate_with_rare_event_sampling(topology_from_yaml(
       k_of_n_yaml(2, 1, "failures: {f: {mttf: 1000h, time_to_repair: empirical(0s 0s 1h)}}")));
   expect_accurate(a.service().unavailability, std::pow(1.0 / 3001.0, 2), "");
 }
 
-/// The most probable cut set of the web shop is removed from the plan.
-TEST(Branches, WarnOfAWithheldCutSetAndFindItBySearch) {
+/// The most probable cut set of the web shop is removed from the sets that sampling forces.
+TEST(RareEventSampling, WarnsOfACutSetMissingFromThePlanWhichSearchFinds) {
   const Topology topology = load_library_topology("web-shop");
   const auto system = compile(topology);
   const std::atomic<bool> not_cancelled{false};
-  const RandomSourceList sources(*system);
+  const RareEventSourceList sources(*system);
   FailureSets all_sets(*system, sources);
-  add_cut_sets(topology, *system, all_sets);
-  const CutSet withheld_set =
-      std::max_element(all_sets.all().begin(), all_sets.all().end(),
-                       [&](const auto& a, const auto& b) {
-                         return all_sets.set_probability(a) < all_sets.set_probability(b);
-                       })
-          ->parts;
+  add_structural_cut_sets(topology, *system, all_sets);
+  const CutSet withheld_set = std::max_element(all_sets.all().begin(), all_sets.all().end(),
+                                               [&](const auto& a, const auto& b) {
+                                                 return all_sets.failure_set_probability(a) <
+                                                        all_sets.failure_set_probability(b);
+                                               })
+                                  ->elements;
   for (std::uint64_t seed = 1; seed <= quick_or_long(2U, 100U); ++seed) {
     FailureSets sets(*system, sources);
     for (const FailureSets::Set& set : all_sets.all()) {
-      if (set.parts != withheld_set) sets.add(HarmIndex::downtime(0), set.parts);
+      if (set.elements != withheld_set) sets.add(ImpactIndexer::downtime_index(0), set.elements);
     }
     Campaign campaign;
     campaign.seed = seed;
@@ -367,20 +369,21 @@ TEST(Branches, WarnOfAWithheldCutSetAndFindItBySearch) {
     CampaignOutcome outcome;
     merge_branch_block(outcome, static_cast<RunsSummary&>(
                                     *worker->simulate_block(0, 2000, not_cancelled).summary));
-    EXPECT_TRUE(has_unlisted_sets(estimate(*system, campaign, outcome).services[0])) << seed;
-    search_for_sets(*system, sources, seed, not_cancelled, sets);
-    EXPECT_TRUE(sets.is_listed(withheld_set)) << seed;
+    EXPECT_TRUE(has_unforeseen_cut_sets(estimate(*system, campaign, outcome).services[0])) << seed;
+    search_for_failure_sets(*system, sources, seed, not_cancelled, sets);
+    EXPECT_TRUE(sets.is_known_set(withheld_set)) << seed;
   }
 }
 
-TEST(Branches, AreTheSameOnAnyNumberOfThreads) {
+TEST(RareEventSampling, IsTheSameOnAnyNumberOfThreads) {
   for (const char* name : {"web-shop", "raid-6"}) {
     const auto summary_bytes = [&](unsigned threads) {
       Campaign campaign;
       campaign.threads = threads;
-      return serialize_summary(*simulate_with_branches(load_library_topology(name),
-                                                       DistributionForm::as_written, campaign)
-                                    .outcome.branches);
+      return serialize_summary(*simulate_with_rare_event_sampling(load_library_topology(name),
+                                                                  DistributionForm::as_written,
+                                                                  campaign)
+                                    .outcome.rare_event_summary);
     };
     const std::string single_threaded = summary_bytes(1);
     EXPECT_TRUE(single_threaded == summary_bytes(2) && single_threaded == summary_bytes(7)) << name;
@@ -388,14 +391,14 @@ TEST(Branches, AreTheSameOnAnyNumberOfThreads) {
 }
 
 /// The design has more than nine nines, so plain runs observe no downtime.
-TEST(Branches, EstimateDowntimeThatPlainRunsMiss) {
+TEST(RareEventSampling, EstimatesDowntimeThatPlainRunsMiss) {
   const Topology topology = load_library_topology("three-of-everything");
   const auto system = compile(topology);
   Campaign campaign = default_campaign(topology);
   campaign.sampling = Sampling::as_needed;
   const CampaignOutcome outcome = run_campaign(*system, campaign, {}, &topology);
   const ServiceEstimates s = estimate(*system, campaign, outcome).services[0];
-  EXPECT_GT(s.runs_with_branches, 0U);
+  EXPECT_GT(s.rare_event_runs, 0U);
   EXPECT_LT(s.nines.high - s.nines.low, 0.1);
   EXPECT_EQ(s.downtime_by_cut_set.front().names.size(), 3U);
   campaign.sampling = Sampling::plain_as_needed;

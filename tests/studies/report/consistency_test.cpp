@@ -1,5 +1,5 @@
 // Tests that all output formats agree on single points of failure, objectives and data loss, for
-// library and generated topologies. A simulation with random delays confirms each single point.
+// library and generated topologies. A simulation with random delays confirms each SPOF.
 #include <map>
 #include <regex>
 #include <set>
@@ -23,94 +23,103 @@ namespace {
 using NameSet = std::set<std::string>;
 constexpr int kTestShards = 8;
 
-std::vector<std::string> all_topologies() {
-  std::vector<std::string> all = recorded_topologies();
+std::vector<std::string> all_topology_yamls() {
+  std::vector<std::string> all = regression_topology_yamls();
   for (std::uint64_t seed = 1; seed <= 100; ++seed)
-    all.push_back(FailoverTopology(seed, 3, 2).text(true));
-  for (const std::string& name : library_names())
-    all.push_back("# " + name + "\n" + file_contents(library_path(name)));
+    all.push_back(FailoverTopologyGenerator(seed, 3, 2).generate_yaml(true));
+  for (const std::string& name : library_topology_names())
+    all.push_back("# " + name + "\n" + file_contents(library_topology_path(name)));
   return all;
 }
 
 /// Keeps random delays, but never repairs `modes` or starts maintenance, faults or surges.
 class NoRepairHook final : public DrawHook {
  public:
-  NoRepairHook(const Model& model, const std::vector<ModeId>& modes) : typical_draws_(model) {
-    for (const ModeId mode : modes) typical_draws_.set_suppressed(model.slot(mode), true);
+  NoRepairHook(const Model& model, const std::vector<FailureModeId>& modes)
+      : typical_draws_(model) {
+    for (const FailureModeId mode : modes)
+      typical_draws_.set_event_suppressed(model.event_source(mode), true);
   }
-  double override_duration_s(const DrawSite& site, DistributionId distribution,
+  double override_duration_s(const DrawContext& site, DistributionId distribution,
                              double drawn_s) override {
     const double typical_s = typical_draws_.override_duration_s(site, distribution, drawn_s);
     return std::isinf(typical_s) ? typical_s : drawn_s;
   }
-  std::size_t override_choice(const DrawSite&, ReactionId, std::span<const double>,
+  std::size_t override_choice(const DrawContext&, ReactionId, std::span<const double>,
                               std::size_t drawn) override {
     return drawn;
   }
 
  private:
-  TypicalDraws typical_draws_;
+  DeterministicDrawHook typical_draws_;
 };
 
 /// Fails `modes` permanently, and returns for each top-level service whether it is down at any time
 /// in the fifth week. If `modes` is empty, nothing fails.
-std::vector<bool> services_still_down(const System& system, const std::vector<ModeId>& modes,
-                                      std::uint32_t run) {
+std::vector<bool> services_down_after_permanent_failure(const System& system,
+                                                        const std::vector<FailureModeId>& modes,
+                                                        std::uint32_t run) {
   constexpr double kDay_s = 86400.0;
   NoRepairHook hook(*system.model, modes);
   Simulator simulator(*system.model, {.failure_acceleration = 1e-200});
-  simulator.set_hook(&hook);
+  simulator.set_draw_hook(&hook);
   simulator.begin_run(run);
-  for (std::uint32_t m = 0; m < system.model->modes.size(); ++m)
-    simulator.set_remaining(SlotId(m), HUGE_VAL);
-  for (const ModeId mode : modes) simulator.inject_failure(mode);
+  for (std::uint32_t m = 0; m < system.model->failure_modes.size(); ++m)
+    simulator.set_remaining_time(EventSourceId(m), HUGE_VAL);
+  for (const FailureModeId mode : modes) simulator.inject_failure(mode);
   std::vector<bool> down;
   for (bool is_running = true; is_running;) {
-    const bool is_late = simulator.next_event_s() > 28 * kDay_s;
+    const bool is_late = simulator.next_event_time_s() > 28 * kDay_s;
     std::size_t top_level_count = 0;
     for (const CompiledService& service : system.services) {
-      if (service.parent) continue;
+      if (service.parent_service_index) continue;
       down.resize(std::max(down.size(), ++top_level_count));
       if (is_late && !simulator.value(service.available)) down[top_level_count - 1] = true;
     }
-    is_running = simulator.step(35 * kDay_s);
+    is_running = simulator.process_next_instant(35 * kDay_s);
   }
   return down;
 }
 
-std::vector<std::vector<ModeId>> failure_scenarios(const Topology& topology, const System& system,
-                                                   const StructureElement& element) {
-  const std::vector<CompiledMode>& modes = system.components[element.component].modes;
-  std::vector<std::vector<ModeId>> scenarios(element.struck_members.empty() ? 0 : 1);
-  for (const CompiledMode& mode : modes) {
-    for (const std::size_t member : element.struck_members) {
-      for (const CompiledMode& member_mode : system.components[member].modes) {
-        if (element.name.ends_with("/" + mode.name) && member_mode.name == mode.common_cause_mode)
+std::vector<std::vector<FailureModeId>> failure_scenarios(const Topology& topology,
+                                                          const System& system,
+                                                          const BasicEvent& element) {
+  const std::vector<CompiledFailureMode>& modes =
+      system.components[element.component].failure_modes;
+  std::vector<std::vector<FailureModeId>> scenarios(element.common_cause_victims.empty() ? 0 : 1);
+  for (const CompiledFailureMode& mode : modes) {
+    for (const std::size_t member : element.common_cause_victims) {
+      for (const CompiledFailureMode& member_mode : system.components[member].failure_modes) {
+        if (element.name.ends_with("/" + mode.name) &&
+            member_mode.name == mode.triggered_member_mode)
           scenarios[0].push_back(member_mode.id);
       }
     }
     const bool can_occur =
         std::isfinite(
-            system.model->distribution(system.model->modes[index(mode.id)].lifetime).mean()) &&
-        mode.common_cause_mode.empty() && !mode.name.ends_with(" replaced");
+            system.model->distribution(system.model->failure_modes[index(mode.id)].lifetime)
+                .mean()) &&
+        mode.triggered_member_mode.empty() && !mode.name.ends_with(" replaced");
     const bool is_placeholder =
         mode.name == kManualFaultMode && lacks_failure_data(topology.components[element.component]);
-    if (element.struck_members.empty() && (can_occur || is_placeholder))
+    if (element.common_cause_victims.empty() && (can_occur || is_placeholder))
       scenarios.push_back({mode.id});
   }
   return scenarios;
 }
 
-void confirm_by_simulation(const PreparedTopology& topology, const std::vector<NameSet>& reported) {
+void confirm_spofs_by_simulation(const LazilyCompiledTopology& topology,
+                                 const std::vector<NameSet>& reported) {
   constexpr std::uint32_t kRuns = 6;
-  const auto system = compile(topology, DistributionForm::as_written, ManualFaults::yes);
-  const std::vector<bool> down_without_failure = services_still_down(*system, {}, 0);
-  for (const StructureElement& element : spof_candidates(topology)) {
+  const auto system = compile(topology, DistributionForm::as_written, AddManualFaultMode::yes);
+  const std::vector<bool> down_without_failure =
+      services_down_after_permanent_failure(*system, {}, 0);
+  for (const BasicEvent& element : spof_candidates(topology)) {
     std::vector<std::uint32_t> max_runs_down(reported.size());
-    for (const std::vector<ModeId>& modes : failure_scenarios(topology, *system, element)) {
+    for (const std::vector<FailureModeId>& modes : failure_scenarios(topology, *system, element)) {
       std::vector<std::uint32_t> runs_down(reported.size());
       for (std::uint32_t run = 0; run < kRuns; ++run) {
-        const std::vector<bool> down = services_still_down(*system, modes, run);
+        const std::vector<bool> down = services_down_after_permanent_failure(*system, modes, run);
         for (std::size_t s = 0; s < down.size(); ++s)
           max_runs_down[s] = std::max(max_runs_down[s], runs_down[s] += down[s] ? 1 : 0);
       }
@@ -138,10 +147,10 @@ struct RenderedOutputs {
   std::string summary;
   std::string details;
   nlohmann::json json;
-  nlohmann::json spof;
+  nlohmann::json spof_json;
 };
 
-void expect_same_objectives(const report::RunReport& report, const RenderedOutputs& outputs) {
+void expect_same_objectives(const report::RunReportData& report, const RenderedOutputs& outputs) {
   bool any_missed = false;
   for (const auto& objective : outputs.json.at("objectives"))
     any_missed |= objective.at("verdict") != "met";
@@ -155,13 +164,13 @@ void expect_same_objectives(const report::RunReport& report, const RenderedOutpu
                                &report::ObjectiveVerdict::tone) > 0,
             any_missed);
   for (const report::ObjectiveVerdict& verdict : headline.verdicts) {
-    if (!has_substring(verdict.objective, "(R") || verdict.tone == report::SummaryTone::bad)
+    if (!has_substring(verdict.objective_text, "(R") || verdict.tone == report::SummaryTone::bad)
       continue;
-    EXPECT_TRUE(has_substring(verdict.outcome, "violated in")) << verdict.outcome;
+    EXPECT_TRUE(has_substring(verdict.outcome_text, "violated in")) << verdict.outcome_text;
   }
 }
 
-void expect_same_data_loss(const report::RunReport& report, const ServiceEstimates& service,
+void expect_same_data_loss(const report::RunReportData& report, const ServiceEstimates& service,
                            const RenderedOutputs& outputs) {
   const nlohmann::json& json = outputs.json.at("services").at(service.name);
   for (const char* key : {"lost_writes_per_year", "losses_per_year", "data_losses_per_year"}) {
@@ -176,39 +185,40 @@ void expect_same_data_loss(const report::RunReport& report, const ServiceEstimat
   const Estimates scaled =
       scale_to_period(report.estimates, report.estimates.rate_basis.period_years());
   const ServiceDataLoss loss = service_data_loss(scaled, service);
-  if (loss.groups_with_losses.empty() || report.topology.services.size() > 1) return;
+  if (loss.names_of_groups_with_losses.empty() || report.topology.services.size() > 1) return;
   const std::string text =
       report::data_loss_text(report::Localiser(report::Language::english), scaled.rate_basis, loss);
   EXPECT_TRUE(has_substring(outputs.summary, text)) << outputs.summary;
-  EXPECT_TRUE(loss.data_groups.size() == 1 || has_substring(outputs.details, text))
+  EXPECT_TRUE(loss.storage_group_names.size() == 1 || has_substring(outputs.details, text))
       << outputs.details;
 }
 
-void check_topology(const std::string& text) {
+void expect_outputs_agree_for_topology(const std::string& text) {
   const LoadResult loaded = load_topology("test.yaml", text, source_path("topologies/library"));
   ASSERT_TRUE(loaded.topology);
-  const PreparedTopology& topology = *loaded.topology;
+  const LazilyCompiledTopology& topology = *loaded.topology;
   Campaign campaign = default_campaign(topology);
   campaign.runs = 2;
   campaign.threads = 1;
   campaign.horizon_s = 60 * 86400.0;
-  const RunResult result = simulate(topology, campaign);
-  const report::RunReport report{topology, campaign, result.outcome, result.estimates};
+  const CampaignResult result = simulate(topology, campaign);
+  const report::RunReportData report{topology, campaign, result.outcome, result.estimates};
   const TempDir folder;
-  std::ofstream(folder / "test.yaml") << write_yaml(topology, loaded.files);
+  std::ofstream(folder / "test.yaml") << to_expanded_yaml_text(topology, loaded.data_files);
   const RenderedOutputs outputs{
       report::summary_text(report::make_summary(report, {}), report::AnsiStyle(false)),
       report::report_text(report, report::AnsiStyle(false), 0.0),
       nlohmann::json::parse(report::report_json(report)),
-      nlohmann::json::parse(nines("spof --order 1 --json " + folder / "test.yaml").out)};
+      nlohmann::json::parse(
+          run_nines_cli("spof --order 1 --json " + folder / "test.yaml").stdout_text)};
   std::vector<NameSet> reported;
   for (const ServiceEstimates& service : result.estimates.services) {
-    if (service.parent) continue;
-    const nlohmann::json& spof = outputs.spof.at("services").at(service.name);
+    if (service.parent_service_index) continue;
+    const nlohmann::json& spof = outputs.spof_json.at("services").at(service.name);
     const NameSet spofs =
         component_names(outputs.json.at("services").at(service.name).at("single_points"));
     EXPECT_EQ(spofs, component_names(spof.at("single_points")));
-    // Unless load matters, the structural analysis must find no additional single point.
+    // Unless load matters, the structural analysis must find no additional SPOF.
     const bool load_matters =
         has_substring(text, "serves_at_least") || has_substring(text, "overload");
     for (const auto& caveat : spof.at("not_seen")) {
@@ -226,16 +236,16 @@ void check_topology(const std::string& text) {
       << outputs.details;
   EXPECT_FALSE(std::regex_search(outputs.summary + outputs.details, std::regex("[0-9]e[-+][0-9]")));
   expect_same_objectives(report, outputs);
-  confirm_by_simulation(topology, reported);
+  confirm_spofs_by_simulation(topology, reported);
 }
 
 class AllOutputs : public testing::TestWithParam<int> {};
 
-TEST_P(AllOutputs, AgreeOnSinglePointsObjectivesAndDataLoss) {
-  const std::vector<std::string> all = all_topologies();
+TEST_P(AllOutputs, AgreeOnSpofsObjectivesAndDataLoss) {
+  const std::vector<std::string> all = all_topology_yamls();
   for (auto i = static_cast<std::size_t>(GetParam()); i < all.size(); i += kTestShards) {
     SCOPED_TRACE("topology " + std::to_string(i) + ": " + all[i].substr(0, all[i].find('\n')));
-    check_topology(all[i]);
+    expect_outputs_agree_for_topology(all[i]);
   }
 }
 

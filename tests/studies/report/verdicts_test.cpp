@@ -1,4 +1,4 @@
-// Regression tests for misleading verdicts. Expected values follow from closed forms or the script.
+// Regression tests for misleading verdicts. Expected values come from formulas or scripted faults.
 #include <fmt/format.h>
 #include <gtest/gtest.h>
 #include <nlohmann/json.hpp>
@@ -18,19 +18,20 @@ class Verdicts : public testing::Test {
     return folder_ / name;
   }
   CommandResult run_command(const std::string& arguments, const std::string& topology) const {
-    return nines(arguments + " " + write_file("t.yaml", "nines: 1\n" + topology));
+    return run_nines_cli(arguments + " " + write_file("t.yaml", "nines: 1\n" + topology));
   }
   json run_json(const std::string& arguments, const std::string& topology) const {
     const CommandResult result = run_command(arguments + " --json", topology);
-    EXPECT_FALSE(result.out.empty()) << result.err;
-    return json::parse(result.out);
+    EXPECT_FALSE(result.stdout_text.empty()) << result.stderr_text;
+    return json::parse(result.stdout_text);
   }
   json service_json(const std::string& arguments, const std::string& topology) const {
     return run_json(arguments, topology).at("services").at("s");
   }
   CommandResult run_plan(const std::string& topology, const std::string& study) const {
     write_file("t.yaml", "nines: 1\n" + topology);
-    return nines("plan " + write_file("p.yaml", "nines-study: 1\ntopology: t.yaml\n" + study));
+    return run_nines_cli("plan " +
+                         write_file("p.yaml", "nines-study: 1\ntopology: t.yaml\n" + study));
   }
   static double estimate_value(const json& object, const char* key) {
     return object.at(key).at("value");
@@ -59,7 +60,7 @@ std::string one_group_yaml(int node_count, const std::string& group_keys,
       node_count, node_keys, group_keys, service_keys);
 }
 
-TEST_F(Verdicts, SynchronousReplicaIsASinglePointOnlyWithoutATimeout) {
+TEST_F(Verdicts, SynchronousReplicaIsASpofOnlyWithoutATimeout) {
   const char* const sync_pair_keys =
       "policy: primary_replica, takeover: 40s, detection: perfect, replication: {mode: synchronous";
   const json result =
@@ -70,7 +71,7 @@ TEST_F(Verdicts, SynchronousReplicaIsASinglePointOnlyWithoutATimeout) {
     {"component": "n-2", "length_s": 8.0, "until": "timeout"}])"));
   EXPECT_EQ(run_command("spof --check",
                         one_group_yaml(2, sync_pair_keys + std::string(", degrade_after: 8s}")))
-                .code,
+                .exit_code,
             0);
   EXPECT_EQ(
       component_names(service_json("spof", one_group_yaml(2, sync_pair_keys + std::string("}")))
@@ -88,7 +89,7 @@ TEST_F(Verdicts, CutSetsAccountForQuorumVotes) {
   EXPECT_TRUE(three_members.at("not_seen").empty());
 }
 
-TEST_F(Verdicts, MemberIsASinglePointIfTheOthersCannotCarryThePeak) {
+TEST_F(Verdicts, MemberIsASpofIfTheOthersCannotCarryPeakLoad) {
   const std::string topology =
       one_group_yaml(2, "policy: active_active",
                      ", workload: {reads: 80/s}, serves_at_least: 100 %, "
@@ -110,10 +111,11 @@ TEST_F(Verdicts, GroupOfOneGivesTheSameEstimatesUnderEveryPolicy) {
         "policy: quorum, election: none", "policy: multi_primary, replication: {conflicts: 1 %}",
         "policy: pause_minority"}) {
     const json result = service_json("run --runs 256", one_group_yaml(1, group));
-    for (const char* key : {"downtime_per_year_s", "outages_per_year"})
+    for (const char* key : {"downtime_per_year_s", "outages_per_year"}) {
       EXPECT_NEAR(estimate_value(result, key), estimate_value(baseline, key),
                   1e-9 * estimate_value(baseline, key))
           << group;
+    }
   }
 }
 
@@ -128,15 +130,17 @@ TEST_F(Verdicts, FailedRequestsCountAgainstAvailabilityUnlessPermitted) {
            kBadReleases;
   };
   const CommandResult checked = run_command("run --runs 128 --check", topology(""));
-  EXPECT_EQ(checked.code, 1);
-  EXPECT_TRUE(has_text(checked.out, "serves_at_least") && has_text(checked.out, "releases: "))
-      << checked.out;
-  EXPECT_LT(checked.out.find("\nRequests"), checked.out.find("\nDowntime"));
+  EXPECT_EQ(checked.exit_code, 1);
+  EXPECT_TRUE(has_text(checked.stdout_text, "serves_at_least") &&
+              has_text(checked.stdout_text, "releases: "))
+      << checked.stdout_text;
+  EXPECT_LT(checked.stdout_text.find("\nRequests"), checked.stdout_text.find("\nDowntime"));
   const json objective =
       run_json("run --runs 128", topology("")).at("objectives").at("availability");
   EXPECT_EQ(objective.at("verdict"), "missed_by_requests");
   EXPECT_EQ(estimate_value(objective, "met_probability"), 1.0);
-  EXPECT_EQ(run_command("run --runs 128 --check", topology(", serves_at_least: 10 %")).code, 0);
+  EXPECT_EQ(run_command("run --runs 128 --check", topology(", serves_at_least: 10 %")).exit_code,
+            0);
 }
 
 TEST_F(Verdicts, PlanCountsFailedRequestsAgainstAvailability) {
@@ -145,9 +149,9 @@ TEST_F(Verdicts, PlanCountsFailedRequestsAgainstAvailability) {
                               "cost: {run: 5 EUR/month}") +
                    kBadReleases,
                "factors: {f: {path: work.r.bad.noticed, values: [1h, 1min]}}\n");
-  EXPECT_TRUE(has_text(result.out, "Design 2: f = 1min") &&
-              has_text(result.out, "failed requests count"))
-      << result.out << result.err;
+  EXPECT_TRUE(has_text(result.stdout_text, "Design 2: f = 1min") &&
+              has_text(result.stdout_text, "failed requests count"))
+      << result.stdout_text << result.stderr_text;
 }
 
 TEST_F(Verdicts, FailedRequestsPropagateThroughDependencies) {
@@ -216,10 +220,11 @@ TEST_F(Verdicts, DataPlacementIsRackAwareByDefault) {
       estimate_value(service_json(arguments, sharded_ring_yaml(", placement: random", "x-*, y-*")),
                      "data_losses_per_run"),
       0.0);
-  EXPECT_TRUE(has_text(run_command(arguments, sharded_ring_yaml("", "z-*")).out,
+  EXPECT_TRUE(has_text(run_command(arguments, sharded_ring_yaml("", "z-*")).stdout_text,
                        "Rack-aware placement is assumed"));
-  EXPECT_FALSE(has_text(run_command(arguments, sharded_ring_yaml(", placement: mixed", "z-*")).out,
-                        "Rack-aware"));
+  EXPECT_FALSE(
+      has_text(run_command(arguments, sharded_ring_yaml(", placement: mixed", "z-*")).stdout_text,
+               "Rack-aware"));
 }
 
 TEST_F(Verdicts, RpoSumsTheLossesOfAllShardsInOneFailure) {
@@ -246,10 +251,10 @@ TEST_F(Verdicts, ReplicationWithoutWritesIsNotReportedAsLossless) {
   const CommandResult result = run_command(
       "run --runs 64", one_group_yaml(2, "policy: primary_replica, replication: {lag: 1s}",
                                       ", workload: {reads: 9/s}"));
-  EXPECT_TRUE(has_text(result.out, "no writes are given")) << result.out;
+  EXPECT_TRUE(has_text(result.stdout_text, "no writes are given")) << result.stdout_text;
 }
 
-TEST_F(Verdicts, SettingADomainByPatternSpreadsLikeARange) {
+TEST_F(Verdicts, WildcardOverrideSpreadsNodesOverFailureDomains) {
   const std::string topology =
       "domains: {'z-[1..2]': {failures: {f: {mttf: 1y, mttr: 1h}}}}\n" +
       one_group_yaml(4, "policy: active_active", "", "domain: {spread: [z-1, z-2]}");
@@ -262,17 +267,17 @@ TEST_F(Verdicts, SettingADomainByPatternSpreadsLikeARange) {
       "domain:z-1");
 }
 
-TEST_F(Verdicts, WaitingForAHostIsNotAttributedToLoad) {
+TEST_F(Verdicts, DowntimeWaitingForAHostIsNotAttributedToLoad) {
   const CommandResult result = run_command(
       "run --runs 2000",
       "components: {u: {kind: client}, 'h-[1..2]': {kind: node, room: {components: 1}, failures: "
       "{f: {mttf: 10d, mttr: 6h}}}, "
       "'p-[1..2]': {kind: node, runs_on: {hosts: h-*}}}\n"
       "groups: {g: {policy: active_active, members: p-*}}\nservices: {s: {from: u, through: g}}\n");
-  EXPECT_TRUE(has_text(result.out, "h-1 and h-2 down together: 9")) << result.out;
+  EXPECT_TRUE(has_text(result.stdout_text, "h-1 and h-2 down together: 9")) << result.stdout_text;
 }
 
-std::string priced_pair_yaml() {
+std::string priced_standby_pair_yaml() {
   return one_group_yaml(2, "policy: active_standby, detection: perfect, takeover: 1min", "",
                         "cost: {buy: 900 EUR}, failures: {f: {mttf: 10y, time_to_repair: 9h}}") +
          "objectives: {rto: 1h}\n";
@@ -281,26 +286,28 @@ std::string priced_pair_yaml() {
 TEST_F(Verdicts, PlanChecksAnRtoOverTheAssetLifetime) {
   // A single server has no outage in five years with probability exp(-0.5), or 61 %.
   const std::string server_count_factor = "factors: {n: {count: 'n-[1..2]', values: [1, 2]}}\n";
-  EXPECT_TRUE(has_text(run_plan(priced_pair_yaml(), server_count_factor).out, "Design 2: n = 2"));
-  EXPECT_TRUE(has_text(run_plan(priced_pair_yaml(), server_count_factor + "horizon: 1y\n").out,
+  EXPECT_TRUE(has_text(run_plan(priced_standby_pair_yaml(), server_count_factor).stdout_text,
                        "Design 2: n = 2"));
-  EXPECT_TRUE(has_text(run_plan(priced_pair_yaml(),
+  EXPECT_TRUE(has_text(
+      run_plan(priced_standby_pair_yaml(), server_count_factor + "horizon: 1y\n").stdout_text,
+      "Design 2: n = 2"));
+  EXPECT_TRUE(has_text(run_plan(priced_standby_pair_yaml(),
                                 server_count_factor + "plan: {lifetimes_without_violation: 50 %}\n")
-                           .out,
+                           .stdout_text,
                        "Design 1: n = 1"));
 }
 
-TEST_F(Verdicts, InvalidValueInAChoiceIsReportedAtItsLine) {
+TEST_F(Verdicts, InvalidValueInAFactorLevelIsReportedAtItsLine) {
   const CommandResult result =
-      run_plan(priced_pair_yaml(),
+      run_plan(priced_standby_pair_yaml(),
                "factors:\n  f:\n    choices:\n      a: {}\n      b:\n"
                "        groups.g.takeover: 2min\n        groups.g.failback: somtimes\n");
-  EXPECT_EQ(result.code, 3);
-  EXPECT_TRUE(has_text(result.err, "p.yaml:9:")) << result.err;
+  EXPECT_EQ(result.exit_code, 3);
+  EXPECT_TRUE(has_text(result.stderr_text, "p.yaml:9:")) << result.stderr_text;
 }
 
-TEST_F(Verdicts, PlanSumsTheDataLossesOfAllArrays) {
-  // Each pair loses data 2 * 1/y * (1/y * 10 d) = 0.05 times a year.
+TEST_F(Verdicts, PlanSumsTheDataLossesOfAllRaidArrays) {
+  // Each pair of disks loses data 2 * 1/y * (1/y * 10 d) = 0.05 times a year.
   const CommandResult result = run_plan(
       "components: {u: {kind: client}, 'd-[1..4]': {kind: volume, cost: {buy: 9 EUR}, failures: "
       "{f: {mttf: 1y, time_to_repair: 9d, destroys_data: true}}}}\n"
@@ -308,7 +315,7 @@ TEST_F(Verdicts, PlanSumsTheDataLossesOfAllArrays) {
       "{policy: raid, level: 1, members: [d-3, d-4], rebuild: 1d, restore: 1h}}\n"
       "services: {s: {from: u, through: {all: [a, b]}}}\n",
       "objectives: {data_losses_per_year: 0.075}\n");
-  EXPECT_EQ(result.code, 1) << result.out << result.err;
+  EXPECT_EQ(result.exit_code, 1) << result.stdout_text << result.stderr_text;
 }
 
 }  // namespace

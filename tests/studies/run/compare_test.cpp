@@ -10,7 +10,7 @@
 namespace nines::compare_test {
 namespace {
 
-std::string server_yaml(const char* mttr, const char* extra_components = "") {
+std::string single_server_topology_yaml(const char* mttr, const char* extra_components = "") {
   return std::string("nines: 1\ncomponents:\n  users: {kind: client}\n") +
          "  a: {kind: node, failures: {crash: {mttf: 50d, mttr: " + mttr + "}}}\n" +
          extra_components +
@@ -18,10 +18,11 @@ std::string server_yaml(const char* mttr, const char* extra_components = "") {
          "services: {app: {from: users, through: [g]}}\n";
 }
 
-Comparison compare_yaml(const std::string& a, const std::string& b, std::uint64_t runs,
-                        std::uint64_t seed = 1) {
-  const Topology baseline = test::topology_from_yaml(a);
-  const Topology alternative = test::topology_from_yaml(b);
+Comparison simulate_and_compare_yaml_designs(const std::string& baseline_yaml,
+                                             const std::string& alternative_yaml,
+                                             std::uint64_t runs, std::uint64_t seed = 1) {
+  const Topology baseline = test::topology_from_yaml(baseline_yaml);
+  const Topology alternative = test::topology_from_yaml(alternative_yaml);
   const auto baseline_system = compile(baseline);
   const auto alternative_system = compile(alternative);
   Campaign campaign = default_campaign(baseline);
@@ -31,9 +32,9 @@ Comparison compare_yaml(const std::string& a, const std::string& b, std::uint64_
                          campaign);
 }
 
-/// Returns the extra unavailability of a 3 h MTTR (m) over a 2 h one. With MTTF f, horizon T and r
-/// = 1 / f + 1 / m, a new node has mean unavailability m / (f + m) * (1 - (1 - exp(-r T)) / (r T)).
-double exact_difference() {
+/// Returns the extra unavailability of a 3 h MTTR (m) over a 2 h one. With MTTF f, horizon T and
+/// r = 1/f + 1/m, a new node has mean unavailability m / (f + m) * (1 - (1 - exp(-r T)) / (r T)).
+double exact_unavailability_difference() {
   const auto mean_unavailability = [](double m) {
     const double f = 50 * 24.0;
     const double r = 1 / f + 1 / m;
@@ -44,21 +45,23 @@ double exact_difference() {
 }
 
 TEST(Compare, DifferenceMatchesTheClosedForm) {
-  const Comparison c = compare_yaml(server_yaml("2h"), server_yaml("3h"), 6400);
+  const Comparison c = simulate_and_compare_yaml_designs(single_server_topology_yaml("2h"),
+                                                         single_server_topology_yaml("3h"), 6400);
   const DesignDifference& d = c.designs[1].differences[0];
   ASSERT_EQ(d.measure, ComparedMeasure::unavailability);
   EXPECT_TRUE(d.is_significant());
-  EXPECT_NEAR(d.difference.value, exact_difference(),
+  EXPECT_NEAR(d.difference.value, exact_unavailability_difference(),
               5 * (d.difference.high - d.difference.low) / 3.92);
-  // Common random numbers give both designs the same failures, with repairs 1.5 times as long.
+  // Both designs draw the same random numbers, so their downtimes are strongly correlated.
   EXPECT_GT(d.variance_reduction.value(), 3.0);
 }
 
 TEST(Compare, IdenticalDesignsHaveNoSignificantDifference) {
-  const Comparison c = compare_yaml(server_yaml("2h"), server_yaml("2h"), 1280);
+  const Comparison c = simulate_and_compare_yaml_designs(single_server_topology_yaml("2h"),
+                                                         single_server_topology_yaml("2h"), 1280);
   const DesignDifference& d = c.designs[1].differences[0];
   EXPECT_EQ(d.difference.value, 0.0);
-  EXPECT_TRUE(d.uses_separate_intervals);  // no block differs, so there is no paired interval
+  EXPECT_TRUE(d.uses_separate_intervals);  // paired differences are all 0: no paired interval
   EXPECT_FALSE(d.is_significant());
   EXPECT_LT(d.difference.low, 0.0);
 }
@@ -80,25 +83,26 @@ TEST(Compare, CostDifferenceIncludesFixedAndRandomCosts) {
     return std::optional<DesignDifference>();
   };
   const std::string cheap = priced_yaml("50d", "100 EUR/month", "5 EUR");
-  const auto d =
-      cost_difference(compare_yaml(cheap, priced_yaml("25d", "200 EUR/month", "5 EUR"), 6400));
+  const auto d = cost_difference(
+      simulate_and_compare_yaml_designs(cheap, priced_yaml("25d", "200 EUR/month", "5 EUR"), 6400));
   ASSERT_TRUE(d);
   const auto repairs_per_year = [](double mttf_d) { return 365.0 / (mttf_d + 1.0 / 24.0); };
   const double exact = 1200.0 + 5.0 * (repairs_per_year(25) - repairs_per_year(50));
   EXPECT_NEAR(d->difference.value, exact, 5 * (d->difference.high - d->difference.low) / 3.92);
   EXPECT_LT(d->difference.high - d->difference.low, 5.0);
-  EXPECT_FALSE(
-      cost_difference(compare_yaml(cheap, priced_yaml("25d", "200 USD/month", "5 USD"), 1280)));
+  EXPECT_FALSE(cost_difference(simulate_and_compare_yaml_designs(
+      cheap, priced_yaml("25d", "200 USD/month", "5 USD"), 1280)));
 }
 
-/// The share of 95 % confidence intervals that miss is at most four standard errors above 5 %.
+/// At most 5 % (plus four standard errors) of the 95 % intervals may miss the exact difference.
 TEST(Compare, IntervalsCoverTheExactDifference) {
-  const double exact = exact_difference();
+  const double exact = exact_unavailability_difference();
   int missed = 0;
   const int kTrials = test::quick_or_long(100, 300);
   for (int i = 0; i < kTrials; ++i) {
-    const Comparison c = compare_yaml(server_yaml("2h"), server_yaml("3h"), 64 * 30,
-                                      100 + static_cast<std::uint64_t>(i));
+    const Comparison c = simulate_and_compare_yaml_designs(
+        single_server_topology_yaml("2h"), single_server_topology_yaml("3h"), 64 * 30,
+        100 + static_cast<std::uint64_t>(i));
     const Estimate& d = c.designs[1].differences[0].difference;
     missed += exact < d.low || exact > d.high ? 1 : 0;
   }

@@ -18,39 +18,41 @@ namespace nines::test::stopping_test {
 namespace {
 
 /// A one-year run of this topology has about 3,000 failures, with their failovers and repairs.
-constexpr const char* kBusyPairYaml =
+constexpr const char* kFrequentlyFailingPairYaml =
     "nines: 1\ncomponents:\n  users: {kind: client}\n"
     "  a-[1..2]: {kind: node, failures: {f: {mttf: 5h, mttr: 1h}}}\n"
     "groups: {g: {policy: active_standby, members: a-*, detection: perfect, takeover: 5s}}\n"
     "services: {s: {from: users, through: g}}\n";
 
-/// A cancelled block keeps its finished runs, and equals a block of exactly that many runs.
+/// A block of runs that is cancelled after n runs has the same summary as a complete block of n.
 TEST(Stopping, CancelledBlockKeepsItsFinishedRuns) {
-  const auto system = compile(topology_from_yaml(kBusyPairYaml));
+  const auto system = compile(topology_from_yaml(kFrequentlyFailingPairYaml));
   Campaign campaign;
-  const WarmUp no_warm_up = prepare_campaign(*system, campaign);
+  const WarmUp no_warm_up = check_campaign_and_find_warm_up(*system, campaign);
   std::atomic<bool> cancelled = false;
   std::thread canceller([&] {
     std::this_thread::sleep_for(std::chrono::milliseconds(250));
     cancelled = true;
   });
   const SimulatedBlock partial =
-      make_worker(*system, campaign, no_warm_up)->simulate_block(0, 1'000'000, cancelled);
+      make_plain_run_worker(*system, campaign, no_warm_up)->simulate_block(0, 1'000'000, cancelled);
   canceller.join();
   ASSERT_NE(partial.summary, nullptr);
-  ASSERT_GT(partial.runs, 0u);
-  ASSERT_LT(partial.runs, 1'000'000u);
+  ASSERT_GT(partial.finished_run_count, 0u);
+  ASSERT_LT(partial.finished_run_count, 1'000'000u);
   const std::atomic<bool> not_cancelled = false;
   const SimulatedBlock complete =
-      make_worker(*system, campaign, no_warm_up)->simulate_block(0, partial.runs, not_cancelled);
+      make_plain_run_worker(*system, campaign, no_warm_up)
+          ->simulate_block(0, partial.finished_run_count, not_cancelled);
   EXPECT_EQ(serialize_summary(static_cast<const RunsSummary&>(*partial.summary)),
             serialize_summary(static_cast<const RunsSummary&>(*complete.summary)));
 }
 
 /// The search for the end of the warm-up period must respect the time limit.
-TEST(Stopping, TimeLimitIncludesTheWarmUpSearch) {
-  const auto system = compile(*load_topology_file(library_path("weekly-releases")).topology,
-                              DistributionForm::memoryless);
+TEST(Stopping, TimeLimitAppliesToWarmUpDetection) {
+  const auto system =
+      compile(*load_topology_file(library_topology_path("weekly-releases")).topology,
+              DistributionForm::memoryless);
   Campaign campaign;
   campaign.runs = kMaxRuns;
   campaign.threads = 1;
@@ -65,9 +67,10 @@ TEST(Stopping, TimeLimitIncludesTheWarmUpSearch) {
 }
 
 TEST(Stopping, InterruptedSolverKeepsTheSteadyState) {
-  const auto system = compile(topology_from_yaml(kBusyPairYaml), DistributionForm::memoryless);
+  const auto system =
+      compile(topology_from_yaml(kFrequentlyFailingPairYaml), DistributionForm::memoryless);
   std::atomic<bool> interrupted = false;
-  ExactRequest request;
+  ExactSolverOptions request;
   request.horizon_s = kYear_s;
   request.interrupted = &interrupted;
   request.on_progress = [&](const std::string& stage, std::optional<double>) {
@@ -79,12 +82,12 @@ TEST(Stopping, InterruptedSolverKeepsTheSteadyState) {
   EXPECT_FALSE(exact.services[0].horizon);
 }
 
-TEST(Stopping, IntervalDistributionsCanBeInterrupted) {
+TEST(Stopping, MarkovOutageCountAndDowntimeDistributionsCanBeInterrupted) {
   MarkovChain chain;
-  chain.outgoing.row_start = {0, 1, 2};
-  chain.outgoing.column = {1, 0};
-  chain.outgoing.rate = {1.0, 1.0};
-  chain.initial = {{0, 1.0}};
+  chain.outgoing_rates.row_start = {0, 1, 2};
+  chain.outgoing_rates.column = {1, 0};
+  chain.outgoing_rates.rate = {1.0, 1.0};
+  chain.initial_probabilities = {{0, 1.0}};
   const std::atomic<bool> interrupted = true;
   EXPECT_THROW(entry_count_distribution(chain, {0, 1}, 100.0, 5, &interrupted), Interrupted);
   EXPECT_THROW(occupation_time_cdf(chain, {0, 1}, 100.0, {1.0}, &interrupted), Interrupted);

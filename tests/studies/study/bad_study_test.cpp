@@ -37,10 +37,11 @@ TEST_P(BadStudy, ProducesTheExpectedMessage) {
   EXPECT_EQ(message, file_contents(expected_path));
 }
 
-INSTANTIATE_TEST_SUITE_P(Files, BadStudy, testing::ValuesIn(yaml_files(kBadStudyDir)), test_name);
+INSTANTIATE_TEST_SUITE_P(Files, BadStudy, testing::ValuesIn(yaml_file_stems(kBadStudyDir)),
+                         sanitized_test_param_name);
 
 /// The corrected study is saved in a copy of bad/, beside the topologies that it refers to.
-TEST(StudyHints, WorkWhenAppliedVerbatim) {
+TEST(StudyHints, SuggestedFixesWorkWhenAppliedVerbatim) {
   const TempDir folder;
   fs::copy(kBadStudyDir, folder.path());
   const Validator load_diagnostics = [&](const std::string& text) {
@@ -48,13 +49,13 @@ TEST(StudyHints, WorkWhenAppliedVerbatim) {
     return load_study_file(folder / "typed.yaml").diagnostics;
   };
   std::size_t hint_count = 0;
-  for (const std::string& name : yaml_files(kBadStudyDir)) {
+  for (const std::string& name : yaml_file_stems(kBadStudyDir)) {
     const LoadedStudy loaded = load_study_file(folder / (name + ".yaml"));
     for (const Diagnostic& diagnostic : loaded.diagnostics) {
       // "copy the keys" is advice, not a literal edit: only the user knows which keys are meant.
       if (diagnostic.hint.empty() || diagnostic.hint.starts_with("copy the keys ")) continue;
       ++hint_count;
-      EXPECT_EQ(check_hint(loaded.source, diagnostic, load_diagnostics), "")
+      EXPECT_EQ(explain_hint_failure(loaded.source, diagnostic, load_diagnostics), "")
           << name << ": " << diagnostic.message << "\nhint: " << diagnostic.hint;
     }
   }
@@ -65,7 +66,7 @@ TEST(Docs, ExampleStudiesAreValid) {
   std::size_t study_count = 0;
   for (const fs::path& page : doc_pages()) {
     for (const std::string& text : code_blocks(page, "yaml")) {
-      if (!is_study(text)) continue;
+      if (!is_study_yaml(text)) continue;
       const fs::path path =
           fs::path(testing::TempDir()) / ("shown-" + page.stem().string() + ".yaml");
       std::ofstream(path) << text;
@@ -85,21 +86,22 @@ TEST(StudyFile, RandomMutationsDoNotCrashTheLoader) {
   fs::current_path(kBadStudyDir);
   std::mt19937 random(7);
   std::vector<std::string> texts;
-  for (const std::string& name : yaml_files(kBadStudyDir))
+  for (const std::string& name : yaml_file_stems(kBadStudyDir))
     texts.push_back(file_contents(kBadStudyDir / (name + ".yaml")));
   std::size_t loaded_count = 0;
   for (int i = 0; i < quick_or_long(8'000, 50'000); ++i) {
-    StudyTexts study;
-    study.path = "x.yaml";
+    StudySourceTexts study;
+    study.study_path = "x.yaml";
     study.topology_path = "_shop.yaml";
     study.topology_text = file_contents("_shop.yaml");
-    study.text = texts[random() % texts.size()];
-    for (std::size_t k = random() % 4; k-- > 0 && !study.text.empty();) {
-      const std::size_t position = random() % study.text.size();
-      const std::size_t length = std::min<std::size_t>(random() % 12, study.text.size() - position);
+    study.study_text = texts[random() % texts.size()];
+    for (std::size_t k = random() % 4; k-- > 0 && !study.study_text.empty();) {
+      const std::size_t position = random() % study.study_text.size();
+      const std::size_t length =
+          std::min<std::size_t>(random() % 12, study.study_text.size() - position);
       const std::string& donor = texts[random() % texts.size()];
       const std::size_t from = donor.empty() ? 0 : random() % donor.size();
-      study.text.replace(position, length, donor.substr(from, random() % 20));
+      study.study_text.replace(position, length, donor.substr(from, random() % 20));
     }
     loaded_count += load_study(std::move(study)).study ? 1 : 0;
   }

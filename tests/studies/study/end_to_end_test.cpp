@@ -31,7 +31,7 @@ namespace {
 namespace fs = std::filesystem;
 
 const fs::path kTestFileDir = source_path("tests/studies/files");
-const std::string kNinesPath = nines_program();
+const std::string kNinesPath = nines_executable_path();
 
 struct ProcessResult {
   int exit_code = -1;  ///< -1 if the process was killed
@@ -225,7 +225,7 @@ TEST(Study, LosesNothingWhenKilledAtRandomTimes) {
                        {"run", (kTestFileDir / "kill.yaml").string(), "--store", store});
       }
       command.insert(command.end(), {"--threads", "2", "--quiet"});
-      const bool skip_kill = kills >= 3 * kMinKills;  // lets the slowest machine finish too
+      const bool skip_kill = kills >= 3 * kMinKills;  // stop killing, so slow machines finish
       std::uniform_real_distribution<> delay_us(max_delay_us / 25.0, max_delay_us);
       const auto kill_after = static_cast<std::int64_t>(skip_kill ? 0.0 : delay_us(random));
       const ProcessResult result = run_process(command, std::chrono::microseconds(kill_after));
@@ -387,7 +387,7 @@ TEST(Store, ForeignOrCorruptFileIsRejectedAndLeftUnchanged) {
 
 /// `study run` continues an existing store of the same study. Adding runs or levels keeps the
 /// finished blocks, and gives the same results as a fresh store.
-TEST(Store, CanBeExtendedWithMoreRunsAndLevels) {
+TEST(Store, CanBeExtendedWithMoreRunsAndFactorLevels) {
   const TempDir folder;
   const std::string study = folder / "study.yaml";
   const auto write_study = [&](const std::string& levels, int runs) {
@@ -450,7 +450,7 @@ TEST(Store, DesignsViewCanBeQueriedWithSql) {
   for (std::size_t d = 0; d < 3; ++d) {
     ASSERT_EQ(sqlite3_step(statement), SQLITE_ROW);
     EXPECT_EQ(reinterpret_cast<const char*>(sqlite3_column_text(statement, 0)),
-              loaded.study->label(d));
+              loaded.study->design_label(d));
     EXPECT_STREQ(reinterpret_cast<const char*>(sqlite3_column_text(statement, 1)), "precision");
     EXPECT_EQ(static_cast<std::uint64_t>(sqlite3_column_int64(statement, 2)),
               estimates.designs[d].runs);

@@ -1,4 +1,4 @@
-// Tests that a store never loses finished work and never mixes results of different simulators.
+// Tests that a store never loses finished work and never mixes results of two nines versions.
 #include <filesystem>
 #include <fstream>
 #include <map>
@@ -14,8 +14,8 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
-#include "studies/study/study_change.hpp"
 #include "studies/study/study_scheduler.hpp"
+#include "studies/study/study_update.hpp"
 #include "studies/version/version.hpp"
 #include "tests/program.hpp"
 #include "tests/test_size.hpp"
@@ -58,7 +58,7 @@ bool has_text(const std::string& text, const std::string& substring) {
 }
 
 /// Groups the rows of a CSV export by factor level. Drops the design number and difference rows.
-std::map<std::string, Lines> rows_by_level(const std::string& csv) {
+std::map<std::string, Lines> csv_rows_by_factor_level(const std::string& csv) {
   std::map<std::string, Lines> rows;
   std::istringstream lines(csv.substr(csv.find('\n') + 1));
   for (std::string line; std::getline(lines, line);) {
@@ -72,7 +72,7 @@ class StudyResume : public testing::Test {
  protected:
   StudyResume() { fs::copy_file(kReleasedStoreDir / "servers.yaml", folder_ / "servers.yaml"); }
 
-  /// Writes the study of the released stores, with the given levels and runs. Returns its path.
+  /// Writes the study used by the old-release stores, with new levels and runs. Returns its path.
   std::string write_study(const std::string& levels, int runs) const {
     std::string text = file_contents(kReleasedStoreDir / "repairs.yaml");
     text = std::regex_replace(text, std::regex("6h, 12h"), levels);
@@ -83,28 +83,28 @@ class StudyResume : public testing::Test {
 
   /// Runs `nines study …` and expects it to succeed.
   static CommandResult run_study_command(const std::string& arguments) {
-    CommandResult result = nines("study " + arguments);
-    EXPECT_EQ(result.code, 0) << arguments << ": " << result.err;
+    CommandResult result = run_nines_cli("study " + arguments);
+    EXPECT_EQ(result.exit_code, 0) << arguments << ": " << result.stderr_text;
     return result;
   }
   static std::string export_csv(const std::string& path, const std::string& options = "") {
-    return run_study_command("export " + shell_quote_path(path) + " --csv " + options).out;
+    return run_study_command("export " + shell_quote_path(path) + " --csv " + options).stdout_text;
   }
-  CommandResult run_with_levels(const std::string& levels, int runs,
-                                const std::string& options = "") const {
+  CommandResult run_study_with_factor_levels(const std::string& levels, int runs,
+                                             const std::string& options = "") const {
     return run_study_command(
         fmt::format("run {} --store {} {}", write_study(levels, runs), store_path_, options));
   }
   /// Returns the CSV export of this study when it is run into a new store.
-  std::string fresh_export(const std::string& levels, int runs) {
-    std::string& cached = fresh_exports_[{levels, runs}];
+  std::string csv_export_of_fresh_store(const std::string& levels, int runs) {
+    std::string& cached = fresh_store_export_cache_[{levels, runs}];
     if (!cached.empty()) return cached;
     fs::remove(folder_ / "fresh.db");
     run_study_command(
         fmt::format("run {} --store {} --quiet", write_study(levels, runs), folder_ / "fresh.db"));
     return cached = export_csv(folder_ / "fresh.db");
   }
-  void copy_released_store(const std::string& release) const {
+  void copy_store_of_old_release(const std::string& release) const {
     fs::remove(store_path_);
     fs::copy_file(kReleasedStoreDir / (release + ".db"), store_path_);
   }
@@ -117,137 +117,145 @@ class StudyResume : public testing::Test {
   }
   /// Runs with a different failover time, then restores the original topology in the store. The
   /// blocks then appear to come from a different simulator with the same version and build.
-  void run_as_another_simulator(const std::string& command, const std::string& path) const {
+  void run_as_if_by_another_simulator_version(const std::string& command,
+                                              const std::string& path) const {
     const std::string original_yaml = file_contents(folder_ / "servers.yaml");
     std::ofstream(folder_ / "servers.yaml")
         << std::regex_replace(original_yaml, std::regex("30s"), "9min");
-    EXPECT_EQ(nines(command + " --quiet --store " + path).code, 0);
+    EXPECT_EQ(run_nines_cli(command + " --quiet --store " + path).exit_code, 0);
     std::ofstream(folder_ / "servers.yaml") << original_yaml;
     run_sql(path, "UPDATE study SET value = replace(value, '9min', '30s') WHERE key = 'topology'");
   }
 
   TempDir folder_;
   std::string store_path_ = folder_ / "x.db";
-  std::map<std::pair<std::string, int>, std::string> fresh_exports_;
+  std::map<std::pair<std::string, int>, std::string> fresh_store_export_cache_;
 };
 
 TEST_F(StudyResume, RemovedDesignsAreArchivedAndCanBeRestored) {
-  run_with_levels("1h, 2h, 3h", 128);
-  const auto before = rows_by_level(export_csv(store_path_));
-  const CommandResult changed = run_with_levels("3h, 4h", 128);
-  EXPECT_TRUE(has_text(changed.err, "has 2 blocks of this study")) << changed.err;
-  EXPECT_TRUE(has_text(changed.err, "Archive 1 keeps the earlier results: 2 designs, 4 blocks"));
-  EXPECT_EQ(export_csv(store_path_), fresh_export("3h, 4h", 128));
-  const auto archived = rows_by_level(export_csv(store_path_, "--archive 1"));
+  run_study_with_factor_levels("1h, 2h, 3h", 128);
+  const auto before = csv_rows_by_factor_level(export_csv(store_path_));
+  const CommandResult changed = run_study_with_factor_levels("3h, 4h", 128);
+  EXPECT_TRUE(has_text(changed.stderr_text, "has 2 blocks of this study")) << changed.stderr_text;
+  EXPECT_TRUE(
+      has_text(changed.stderr_text, "Archive 1 keeps the earlier results: 2 designs, 4 blocks"));
+  EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("3h, 4h", 128));
+  const auto archived = csv_rows_by_factor_level(export_csv(store_path_, "--archive 1"));
   EXPECT_EQ(archived, (std::map<std::string, Lines>{*before.find("1h"), *before.find("2h")}));
-  EXPECT_TRUE(
-      has_text(run_study_command("status " + store_path_).out, "archive 1: 2 designs, 4 blocks"));
-  EXPECT_TRUE(
-      has_text(run_study_command("export " + store_path_ + " --archive 1 --design 2").out, "2h"));
+  EXPECT_TRUE(has_text(run_study_command("status " + store_path_).stdout_text,
+                       "archive 1: 2 designs, 4 blocks"));
+  EXPECT_TRUE(has_text(
+      run_study_command("export " + store_path_ + " --archive 1 --design 2").stdout_text, "2h"));
 
-  EXPECT_TRUE(has_text(run_with_levels("1h, 2h, 3h, 4h", 128).err, "has 8 blocks of this study"));
+  EXPECT_TRUE(has_text(run_study_with_factor_levels("1h, 2h, 3h, 4h", 128).stderr_text,
+                       "has 8 blocks of this study"));
   EXPECT_EQ(run_sql(store_path_, "SELECT count(*) FROM archived_block"), Lines{"0"});
-  EXPECT_EQ(nines("study export " + store_path_ + " --archive 1").code, 2);
+  EXPECT_EQ(run_nines_cli("study export " + store_path_ + " --archive 1").exit_code, 2);
 }
 
 TEST_F(StudyResume, OnlyPruneDeletesResults) {
-  run_with_levels("1h, 2h", 128);
-  run_with_levels("3h, 4h", 128);
-  run_with_levels("5h, 6h", 128);
+  run_study_with_factor_levels("1h, 2h", 128);
+  run_study_with_factor_levels("3h, 4h", 128);
+  run_study_with_factor_levels("5h, 6h", 128);
   EXPECT_EQ(read_blocks(store_path_).size(), 12U);
   run_study_command("prune " + store_path_ + " --archive 2");
-  EXPECT_EQ(rows_by_level(export_csv(store_path_, "--archive 1")),
-            rows_by_level(fresh_export("1h, 2h", 128)));
+  EXPECT_EQ(csv_rows_by_factor_level(export_csv(store_path_, "--archive 1")),
+            csv_rows_by_factor_level(csv_export_of_fresh_store("1h, 2h", 128)));
   EXPECT_EQ(read_blocks(store_path_).size(), 8U);
   run_study_command("prune " + store_path_);
   EXPECT_EQ(read_blocks(store_path_).size(), 4U);
-  EXPECT_EQ(export_csv(store_path_), fresh_export("5h, 6h", 128));
+  EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("5h, 6h", 128));
 }
 
-/// 100 runs end in a partial block of 36, which cannot be swapped for the second block of 200 runs.
+/// With 100 runs the second block has only 36, so a study of 200 runs cannot reuse that block.
 TEST_F(StudyResume, ChangingTheRunCountMatchesAFreshStudy) {
   for (const int runs : {200, 100, 300, 200}) {
-    run_with_levels("1h, 2h", runs);
-    EXPECT_EQ(export_csv(store_path_), fresh_export("1h, 2h", runs)) << runs;
+    run_study_with_factor_levels("1h, 2h", runs);
+    EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("1h, 2h", runs)) << runs;
   }
 }
 
 TEST_F(StudyResume, UnfinishedDesignIsVerifiedEvenIfTheVersionMatches) {
-  run_as_another_simulator("study run " + write_study("6h, 12h", 256), store_path_);
+  run_as_if_by_another_simulator_version("study run " + write_study("6h, 12h", 256), store_path_);
   delete_last_block();
-  const auto before = rows_by_level(export_csv(store_path_));
+  const auto before = csv_rows_by_factor_level(export_csv(store_path_));
   const CommandResult resumed = run_study_command("resume " + store_path_ + " --quiet");
-  EXPECT_TRUE(has_text(resumed.err, "designs 1, 2 start again")) << resumed.err;
-  EXPECT_EQ(export_csv(store_path_), fresh_export("6h, 12h", 256));
-  EXPECT_EQ(rows_by_level(export_csv(store_path_, "--archive 1")), before);
+  EXPECT_TRUE(has_text(resumed.stderr_text, "designs 1, 2 start again")) << resumed.stderr_text;
+  EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("6h, 12h", 256));
+  EXPECT_EQ(csv_rows_by_factor_level(export_csv(store_path_, "--archive 1")), before);
 }
 
-TEST_F(StudyResume, OnlyDesignsThatDifferAreRestarted) {
-  run_as_another_simulator("study run " + write_study("6h, 12h", 256), folder_ / "other.db");
-  run_with_levels("6h, 12h", 256);
+TEST_F(StudyResume, OnlyDesignsWhoseReplayDiffersAreRestarted) {
+  run_as_if_by_another_simulator_version("study run " + write_study("6h, 12h", 256),
+                                         folder_ / "other.db");
+  run_study_with_factor_levels("6h, 12h", 256);
   run_sql(store_path_,
           fmt::format("ATTACH '{}' AS other; REPLACE INTO block SELECT * FROM other.block "
                       "WHERE id >> 32 = 2",
                       folder_ / "other.db"));
   delete_last_block();
-  EXPECT_TRUE(has_text(run_study_command("resume " + store_path_).err, "design 2 starts again"));
+  EXPECT_TRUE(
+      has_text(run_study_command("resume " + store_path_).stderr_text, "design 2 starts again"));
   EXPECT_EQ(run_sql(store_path_, "SELECT id FROM archived_design"), Lines{"2"});
-  EXPECT_EQ(export_csv(store_path_), fresh_export("6h, 12h", 256));
+  EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("6h, 12h", 256));
 }
 
 TEST_F(StudyResume, SeveralBlocksAreVerifiedIfTheBuildDiffers) {
-  run_with_levels("6h, 12h", 512);
+  run_study_with_factor_levels("6h, 12h", 512);
   delete_last_block();
-  // Only the first block of design 1 is altered, and it becomes the smallest.
+  // Alter one block and make it the smallest, so that replaying only the largest would miss it.
   run_sql(store_path_,
           "UPDATE design SET build = 'other'; UPDATE block SET summary = x'03' WHERE id = 1 << 32");
-  EXPECT_TRUE(has_text(run_study_command("resume " + store_path_).err, "design 1 starts again"));
-  EXPECT_EQ(export_csv(store_path_), fresh_export("6h, 12h", 512));
+  EXPECT_TRUE(
+      has_text(run_study_command("resume " + store_path_).stderr_text, "design 1 starts again"));
+  EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("6h, 12h", 512));
 }
 
-TEST_F(StudyResume, RunsAreNotAddedToThoseOfAnotherSimulator) {
-  run_as_another_simulator("study run " + write_study("6h, 12h", 128), store_path_);
+TEST_F(StudyResume, RunsAreNotAddedToThoseOfAnotherSimulatorVersion) {
+  run_as_if_by_another_simulator_version("study run " + write_study("6h, 12h", 128), store_path_);
   const std::string before = export_csv(store_path_);
-  EXPECT_TRUE(has_text(run_with_levels("6h, 12h", 256, "--quiet").err, "designs 1, 2 start again"));
-  EXPECT_EQ(export_csv(store_path_), fresh_export("6h, 12h", 256));
+  EXPECT_TRUE(has_text(run_study_with_factor_levels("6h, 12h", 256, "--quiet").stderr_text,
+                       "designs 1, 2 start again"));
+  EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("6h, 12h", 256));
   EXPECT_EQ(export_csv(store_path_, "--archive 1"), before);
 }
 
-TEST_F(StudyResume, ShardsOfDifferentSimulatorsAreNotCombined) {
+TEST_F(StudyResume, ShardsOfDifferentSimulatorVersionsAreNotCombined) {
   const std::string command = "study run " + write_study("6h", 2048) + " --shard ";
   const std::string shard_paths = folder_ / "1.db" + " " + folder_ / "2.db";
-  run_as_another_simulator(command + "1/2", folder_ / "1.db");
-  ASSERT_EQ(nines(command + "2/2 --store " + folder_ / "2.db").code, 0);
-  EXPECT_TRUE(
-      has_text(nines(command + "2/2 --store " + folder_ / "1.db").err, "it has part 1 of 2"));
+  run_as_if_by_another_simulator_version(command + "1/2", folder_ / "1.db");
+  ASSERT_EQ(run_nines_cli(command + "2/2 --store " + folder_ / "2.db").exit_code, 0);
+  EXPECT_TRUE(has_text(run_nines_cli(command + "2/2 --store " + folder_ / "1.db").stderr_text,
+                       "it has part 1 of 2"));
   const CommandResult merged = run_study_command("merge " + store_path_ + " " + shard_paths);
-  EXPECT_TRUE(has_text(merged.err, "design 1 starts again")) << merged.err;
+  EXPECT_TRUE(has_text(merged.stderr_text, "design 1 starts again")) << merged.stderr_text;
   EXPECT_EQ(read_blocks(store_path_).size(), 32U);
   run_study_command("resume " + store_path_);
-  EXPECT_EQ(export_csv(store_path_), fresh_export("6h", 2048));
+  EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("6h", 2048));
 }
 
-TEST_F(StudyResume, PlanDoesNotUseBlocksOfAnotherSimulator) {
+TEST_F(StudyResume, PlanDoesNotUseBlocksOfAnotherSimulatorVersion) {
   std::ofstream(folder_ / "servers.yaml", std::ios::app) << "objectives: {availability: 99 %}\n";
   const std::string plan = "plan --json " + write_study("6h, 12h", 128);
-  run_as_another_simulator(plan, store_path_);
+  run_as_if_by_another_simulator_version(plan, store_path_);
   const std::set<std::string> before = read_blocks(store_path_);
-  const CommandResult rerun = nines(plan + " --store " + store_path_);
-  EXPECT_TRUE(has_text(rerun.err, "designs 1, 2 start again")) << rerun.err;
-  EXPECT_EQ(rerun.out, nines(plan).out);
+  const CommandResult rerun = run_nines_cli(plan + " --store " + store_path_);
+  EXPECT_TRUE(has_text(rerun.stderr_text, "designs 1, 2 start again")) << rerun.stderr_text;
+  EXPECT_EQ(rerun.stdout_text, run_nines_cli(plan).stdout_text);
   EXPECT_TRUE(std::ranges::includes(read_blocks(store_path_), before));
 }
 
 TEST_F(StudyResume, FinishedStoresOfOldReleasesAreReadButNotModified) {
   for (const std::string& release : kReleaseCommits) {
-    copy_released_store(release);
-    EXPECT_TRUE(
-        has_text(run_study_command("resume " + store_path_).out, "simulated by nines 0.1.0"))
+    copy_store_of_old_release(release);
+    EXPECT_TRUE(has_text(run_study_command("resume " + store_path_).stdout_text,
+                         "simulated by nines 0.1.0"))
         << release;
-    EXPECT_TRUE(has_text(run_with_levels("6h, 12h", 128).out, "simulated by nines 0.1.0"))
+    EXPECT_TRUE(has_text(run_study_with_factor_levels("6h, 12h", 128).stdout_text,
+                         "simulated by nines 0.1.0"))
         << release;
-    EXPECT_TRUE(
-        has_text(run_study_command("export " + store_path_).out, R"("simulator": "0.1.0")"));
+    EXPECT_TRUE(has_text(run_study_command("export " + store_path_).stdout_text,
+                         R"("simulator": "0.1.0")"));
     const std::string current_csv = export_csv(store_path_);
     std::istringstream released_csv(file_contents(kReleasedStoreDir / (release + ".csv")));
     for (std::string row; std::getline(released_csv, row);)
@@ -259,23 +267,24 @@ TEST_F(StudyResume, FinishedStoresOfOldReleasesAreReadButNotModified) {
 
 TEST_F(StudyResume, UnfinishedStoresOfOldReleasesAreMigratedAndCompleted) {
   for (const std::string& release : kReleaseCommits) {
-    copy_released_store(release);
+    copy_store_of_old_release(release);
     delete_last_block();
     const std::set<std::string> before = read_blocks(store_path_);
     run_study_command("resume " + store_path_);
     EXPECT_EQ(run_sql(store_path_, "PRAGMA user_version"), Lines{"4"});
     EXPECT_TRUE(std::ranges::includes(read_blocks(store_path_), before)) << release;
-    EXPECT_EQ(export_csv(store_path_), fresh_export("6h, 12h", 128)) << release;
+    EXPECT_EQ(export_csv(store_path_), csv_export_of_fresh_store("6h, 12h", 128)) << release;
   }
 }
 
-TEST_F(StudyResume, MergedStoreRecordsTheSimulatorOfEachDesign) {
-  copy_released_store("47f1d69");
+TEST_F(StudyResume, MergedStoreRecordsTheSimulatorVersionOfEachDesign) {
+  copy_store_of_old_release("47f1d69");
   delete_last_block();
   const std::string merged = folder_ / "merged.db";
   run_study_command("merge " + merged + " " + store_path_);
   EXPECT_EQ(run_sql(merged, "SELECT simulator FROM design"), (Lines{"0.1.0", "0.1.0"}));
-  EXPECT_TRUE(has_text(run_study_command("resume " + merged).err, "designs 1, 2 start again"));
+  EXPECT_TRUE(
+      has_text(run_study_command("resume " + merged).stderr_text, "designs 1, 2 start again"));
   EXPECT_EQ(run_sql(merged, "SELECT DISTINCT simulator FROM design"), Lines{version_with_commit()});
   EXPECT_EQ(run_sql(merged, "SELECT DISTINCT simulator FROM archived_design"), Lines{"0.1.0"});
 }
@@ -285,16 +294,17 @@ TEST_F(StudyResume, SuggestedCommandsRunInAShell) {
   run_study_command("run " + write_study("1h", 64) + " --store " + shell_quote_path(path));
   const CommandResult result =
       run_study_command("run " + write_study("2h", 64) + " --store " + shell_quote_path(path));
-  for (const auto& [text, pattern] : {std::pair(result.out, "nines (study export .* --csv)"),
-                                      std::pair(result.err, "To see them: nines (.*)")}) {
+  for (const auto& [text, pattern] :
+       {std::pair(result.stdout_text, "nines (study export .* --csv)"),
+        std::pair(result.stderr_text, "To see them: nines (.*)")}) {
     std::smatch match;
     ASSERT_TRUE(std::regex_search(text, match, std::regex(pattern))) << text;
-    EXPECT_EQ(nines(match[1]).code, 0) << match[1];
+    EXPECT_EQ(run_nines_cli(match[1]).exit_code, 0) << match[1];
   }
   EXPECT_EQ(shell_quote_path("-x.db"), "./-x.db");
 }
 
-TEST_F(StudyResume, RanksWithDifferentBuildsCompareEveryDesign) {
+TEST_F(StudyResume, MpiRanksWithDifferentBuildsCrossCheckEveryDesign) {
   const LoadedStudy loaded = load_study_file(write_study("1h, 2h, 3h", 128));
   DesignCache designs(loaded);
   const std::atomic<bool> not_cancelled = false;
@@ -305,7 +315,7 @@ TEST_F(StudyResume, RanksWithDifferentBuildsCompareEveryDesign) {
     const auto gather = [&](std::uint64_t value) {
       return std::vector{value, value + differing_calls.count(calls++)};
     };
-    return compare_ranks(designs, gather, not_cancelled).mismatch_message;
+    return check_mpi_ranks_agree(designs, gather, not_cancelled).mismatch_message;
   };
   EXPECT_EQ(mismatch_with({}), "");
   EXPECT_EQ(calls, 2U);
@@ -319,15 +329,15 @@ TEST_F(StudyResume, RanksWithDifferentBuildsCompareEveryDesign) {
 /// Applies random operations to one store.
 class RandomStoreOperations : public StudyResume {
  protected:
-  void start_sequence(unsigned seed) {
+  void reset_store_with_seed(unsigned seed) {
     random_.seed(seed);
     fs::remove(store_path_);
     all_blocks_seen_.clear();
     choose_random_study();
     if (seed % 4 == 3) return;
-    copy_released_store(kReleaseCommits[seed % 4]);
+    copy_store_of_old_release(kReleaseCommits[seed % 4]);
     if (random_() % 2 == 0) delete_last_block();
-    levels_ = "6h, 12h";
+    factor_levels_ = "6h, 12h";
     runs_ = 128;
     all_blocks_seen_ = read_blocks(store_path_);
   }
@@ -335,12 +345,12 @@ class RandomStoreOperations : public StudyResume {
   void apply_random_operation() {
     switch (fs::exists(store_path_) ? random_() % 6 : 0) {
       case 0:
-        return (void)run_with_levels(levels_, runs_, "--quiet");
+        return (void)run_study_with_factor_levels(factor_levels_, runs_, "--quiet");
       case 1:
         return (void)run_study_command("resume " + store_path_ + " --quiet");
       case 2:
         choose_random_study();
-        return (void)run_with_levels(levels_, runs_, "--quiet");
+        return (void)run_study_with_factor_levels(factor_levels_, runs_, "--quiet");
       case 3:
         return merge_with_a_shard();
       default:
@@ -365,7 +375,7 @@ class RandomStoreOperations : public StudyResume {
     }
   }
 
-  std::string levels_;
+  std::string factor_levels_;
   int runs_ = 0;
   int interruption_count_ = 0;
 
@@ -374,25 +384,26 @@ class RandomStoreOperations : public StudyResume {
     Lines levels{"3h", "6h", "12h", "24h"};
     std::shuffle(levels.begin(), levels.end(), random_);
     levels.resize(1 + random_() % 3);
-    levels_ = fmt::format("{}", fmt::join(levels, ", "));
+    factor_levels_ = fmt::format("{}", fmt::join(levels, ", "));
     runs_ = std::array{100, 128, 1100, 1280}.at(random_() % 4);
   }
 
   /// Changes the study, then simulates only a few blocks, like an interrupted run.
   void change_study_and_interrupt() {
     choose_random_study();
-    const LoadedStudy loaded = load_study_file(write_study(levels_, runs_));
+    const LoadedStudy loaded = load_study_file(write_study(factor_levels_, runs_));
     Store store = Store::open(store_path_, Store::Access::write);
-    change_study(store, loaded, {});
+    update_stored_study(store, loaded, {});
     DesignCache designs(loaded);
     StudyScheduler scheduler(designs, &store, {}, {});
     StudyWorker worker(designs);
     const std::atomic<bool> not_cancelled = false;
     for (auto blocks_left = random_() % 12; blocks_left > 0; --blocks_left) {
       const auto next = scheduler.next_assignment(1);
-      if (next)
-        scheduler.add_blocks(
-            worker.simulate_blocks(next->design, next->first_block, 1, not_cancelled));
+      if (next) {
+        scheduler.accept_simulated_blocks(
+            worker.simulate_blocks(next->design_index, next->first_block, 1, not_cancelled));
+      }
     }
     interruption_count_ += scheduler.is_done() ? 0 : 1;
   }
@@ -402,22 +413,24 @@ class RandomStoreOperations : public StudyResume {
     const std::string merged = folder_ / "merged.db";
     fs::remove(shard_path);
     run_study_command(fmt::format("run {} --store {} --shard {}/2 --quiet",
-                                  write_study(levels_, runs_), shard_path, 1 + random_() % 2));
+                                  write_study(factor_levels_, runs_), shard_path,
+                                  1 + random_() % 2));
     all_blocks_seen_.merge(read_blocks(shard_path));
     run_study_command(fmt::format("merge {} {} {}", merged, store_path_, shard_path));
     fs::rename(merged, store_path_);
   }
 
   void check_export(const std::string& options, const Lines& finished_labels) {
-    const auto rows = rows_by_level(export_csv(store_path_, options));
+    const auto rows = csv_rows_by_factor_level(export_csv(store_path_, options));
     for (const std::string& label : finished_labels) {
       const std::string level = label.substr(label.rfind(' ') + 1);
       const Lines& actual_rows = rows.at(level);
       const int runs = std::stoi(actual_rows.front().substr(level.size() + 1));
-      bool matches_one_release = actual_rows == rows_by_level(fresh_export(level, runs)).at(level);
+      bool matches_one_release =
+          actual_rows == csv_rows_by_factor_level(csv_export_of_fresh_store(level, runs)).at(level);
       for (const std::string& release : kReleaseCommits) {
         const auto released_rows =
-            rows_by_level(file_contents(kReleasedStoreDir / (release + ".csv")));
+            csv_rows_by_factor_level(file_contents(kReleasedStoreDir / (release + ".csv")));
         const auto is_exported = [&](const std::string& row) { return contains(actual_rows, row); };
         matches_one_release =
             matches_one_release || (released_rows.contains(level) &&
@@ -431,15 +444,15 @@ class RandomStoreOperations : public StudyResume {
   std::set<std::string> all_blocks_seen_;
 };
 
-TEST_F(RandomStoreOperations, NeverLoseABlockOrMixReleases) {
+TEST_F(RandomStoreOperations, NeverLoseABlockOrMixSimulatorVersions) {
   for (unsigned seed = 0; seed < quick_or_long(8U, 200U); ++seed) {
-    start_sequence(seed);
+    reset_store_with_seed(seed);
     for (int i = 0; i < 8; ++i) {
       SCOPED_TRACE(fmt::format("seed {}, step {}", seed, i));
       apply_random_operation();
       ASSERT_NO_FATAL_FAILURE(check_invariants());
     }
-    run_with_levels(levels_, runs_, "--quiet");
+    run_study_with_factor_levels(factor_levels_, runs_, "--quiet");
     ASSERT_NO_FATAL_FAILURE(check_invariants());
     EXPECT_EQ(run_sql(store_path_, "SELECT done = designs FROM progress"), Lines{"1"}) << seed;
   }

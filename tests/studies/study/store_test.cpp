@@ -28,9 +28,9 @@ const std::atomic<bool> kNotCancelled{false};
 
 /// Returns a study whose designs each end in a partial block of fewer than 64 runs.
 LoadedStudy small_study() {
-  StudyTexts texts = load_study_file((kTestFileDir / "precise.yaml").string()).texts;
-  texts.text =
-      std::regex_replace(texts.text, std::regex("\n(precision|runs):.*"), "") + "runs: 2555\n";
+  StudySourceTexts texts = load_study_file((kTestFileDir / "precise.yaml").string()).texts;
+  texts.study_text = std::regex_replace(texts.study_text, std::regex("\n(precision|runs):.*"), "") +
+                     "runs: 2555\n";
   LoadedStudy loaded = load_study(std::move(texts));
   EXPECT_TRUE(loaded.study) << format_study_errors(loaded);
   return loaded;
@@ -88,7 +88,7 @@ TEST_F(StoreInProcess, AllowsOnlyOneWriter) {
   const Store writer = Store::create(path_of("x.db"), loaded, {});
   EXPECT_THROW(Store::open(path_of("x.db"), Store::Access::write), StoreError);
   const Store reader = Store::open(path_of("x.db"), Store::Access::read);
-  EXPECT_EQ(reader.texts().text, loaded.texts.text);
+  EXPECT_EQ(reader.study_source_texts().study_text, loaded.texts.study_text);
 }
 
 /// A killed writer can leave a WAL file behind after its store is deleted. A store that is created
@@ -107,7 +107,7 @@ TEST_F(StoreInProcess, IgnoresTheStaleWalOfADeletedStore) {
     }
   }
   const Store fresh = Store::create(path_of("new.db"), loaded, {});
-  EXPECT_EQ(fresh.count_plain_blocks(), 0u);
+  EXPECT_EQ(fresh.count_monte_carlo_blocks(), 0u);
   merge_stores(path_of("merged.db"), {Store::open(path_of("x.db"), Store::Access::read)}, {});
   EXPECT_EQ(all_estimates(loaded, Store::open(path_of("merged.db"), Store::Access::read)),
             expected);
@@ -180,7 +180,7 @@ TEST_F(StoreInProcess, ShardsMergeInAnyOrder) {
     EXPECT_TRUE(run_on_threads(scheduler, designs, 2, kNotCancelled));
     // Each shard has some work, and finishes exactly its own share.
     EXPECT_GT(scheduler.progress().blocks_done, 0u);
-    EXPECT_EQ(scheduler.progress().blocks_done, *scheduler.progress().max_blocks);
+    EXPECT_EQ(scheduler.progress().blocks_done, *scheduler.progress().total_blocks);
   }
   std::vector<Store> shards;
   for (const char* i : {"3", "1", "4", "2", "1"}) {
@@ -219,7 +219,7 @@ TEST_F(StoreInProcess, KeepsACopyOfItsDataFiles) {
   fs::remove(path_of("fast.csv"));
   {
     Store store = Store::open(path_of("x.db"), Store::Access::write);
-    const LoadedStudy reloaded = load_study(store.texts());
+    const LoadedStudy reloaded = load_study(store.study_source_texts());
     ASSERT_TRUE(reloaded.study) << format_study_errors(reloaded);
     DesignCache designs(reloaded);
     StudyScheduler scheduler(designs, &store, {}, {});
@@ -244,8 +244,9 @@ TEST(Store, OldStoreKeepsItsStoppingRule) {
   const LoadedStudy loaded = load_study_file((kTestFileDir / "precise.yaml").string());
   Store::create(path, loaded, {});
   const auto stops_despite_warnings = [&] {
-    const LoadedStudy reloaded = load_study(Store::open(path, Store::Access::read).texts());
-    return reloaded.study->campaign.uses_legacy_stopping;
+    const LoadedStudy reloaded =
+        load_study(Store::open(path, Store::Access::read).study_source_texts());
+    return reloaded.study->campaign.stops_despite_undersampling;
   };
   EXPECT_FALSE(stops_despite_warnings());
   sqlite3* database = nullptr;
@@ -257,13 +258,13 @@ TEST(Store, OldStoreKeepsItsStoppingRule) {
   EXPECT_TRUE(stops_despite_warnings());
 }
 
-/// The runs observe no fire, so a warning widens the difference. An old store keeps its interval.
-TEST(Store, WarningsWidenDifferencesExceptInOldStores) {
+/// An unobserved rare fire widens the interval of two designs' difference, except in an old store.
+TEST(Store, UndersamplingWidensDifferenceIntervalsExceptInOldStores) {
   const auto is_significant = [](bool is_current_format) {
-    StudyTexts texts;
-    texts.path = "test.yaml";
+    StudySourceTexts texts;
+    texts.study_path = "test.yaml";
     texts.topology_path = "base.yaml";
-    texts.text = R"(nines-study: 1
+    texts.study_text = R"(nines-study: 1
 topology: base.yaml
 runs: 640
 factors: {repair: {path: components.n.failures.crash.mttr, values: [2s, 3s]}})";
@@ -273,14 +274,17 @@ components:
   n: {kind: node, failures: {crash: {mttf: 9d, mttr: 2s}, fire: {mttf: 200000y, mttr: 200d}}}
 groups: {g: {policy: active_active, members: n}}
 services: {s: {from: users, through: g}})";
-    texts.warnings_widen_differences = is_current_format;
+    texts.undersampling_widens_differences = is_current_format;
     const LoadedStudy loaded = load_study(std::move(texts));
     const test::TempDir folder;
     Store store = Store::create(folder / "x.db", loaded, {});
     DesignCache designs(loaded);
     StudyScheduler scheduler(designs, &store, {}, {});
     EXPECT_TRUE(run_on_threads(scheduler, designs, 1, std::atomic<bool>(false)));
-    return estimate_study(designs, store).designs.at(1).differences.front().is_significant();
+    return estimate_study(designs, store)
+        .designs.at(1)
+        .differences_from_reference.front()
+        .is_significant();
   };
   EXPECT_FALSE(is_significant(true));
   EXPECT_TRUE(is_significant(false));
@@ -288,23 +292,24 @@ services: {s: {from: users, through: g}})";
 
 /// For every library topology, a deserialised summary gives the same estimates as the original.
 TEST(SummarySerialisation, RoundTripPreservesAllEstimates) {
-  for (const std::string& name : library_names()) {
-    const LoadResult loaded = load_topology_file(library_path(name));
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
     const auto system = compile(*loaded.topology);
     const auto other_system = compile(*loaded.topology);
     Campaign campaign = default_campaign(*loaded.topology);
     campaign.horizon_s = 30 * 86400.0;
-    const WarmUp no_warm_up = prepare_campaign(*system, campaign);
-    const auto worker = make_worker(*system, campaign, no_warm_up);
+    const WarmUp no_warm_up = check_campaign_and_find_warm_up(*system, campaign);
+    const auto worker = make_plain_run_worker(*system, campaign, no_warm_up);
     const std::atomic<bool> not_cancelled{false};
     CampaignOutcome direct;
     CampaignOutcome via_bytes;
-    ResponseEncoder encoder;
+    ResponseDistributionEncoder encoder;
     for (std::uint32_t b = 0; b < 2; ++b) {
       const auto block = worker->simulate_block(b * kRunsPerBlock, 16, not_cancelled);
       const auto& summary = static_cast<const RunsSummary&>(*block.summary);
       direct.summary.merge(summary);
-      decode_responses(encoder.encode_new(summary, system->services), other_system->services);
+      decode_response_distributions(encoder.encode_unseen_distributions(summary, system->services),
+                                    other_system->services);
       const std::string bytes = serialize_summary(summary);
       const RunsSummary decoded = deserialize_summary(bytes);
       EXPECT_EQ(serialize_summary(decoded), bytes) << name;
@@ -325,10 +330,10 @@ TEST(SummarySerialisation, RejectsCorruptBytes) {
   const LoadResult loaded = load_topology_file((kTestFileDir / "pair.yaml").string());
   const auto system = compile(*loaded.topology);
   const Campaign campaign = default_campaign(*loaded.topology);
-  const WarmUp no_warm_up = prepare_campaign(*system, campaign);
+  const WarmUp no_warm_up = check_campaign_and_find_warm_up(*system, campaign);
   const std::atomic<bool> not_cancelled{false};
   const auto block =
-      make_worker(*system, campaign, no_warm_up)->simulate_block(0, 4, not_cancelled);
+      make_plain_run_worker(*system, campaign, no_warm_up)->simulate_block(0, 4, not_cancelled);
   const std::string bytes = serialize_summary(static_cast<const RunsSummary&>(*block.summary));
   EXPECT_THROW(deserialize_summary(bytes.substr(0, bytes.size() - 1)), std::runtime_error);
   EXPECT_THROW(deserialize_summary(bytes + "x"), std::runtime_error);

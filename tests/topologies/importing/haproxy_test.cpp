@@ -17,28 +17,29 @@ std::string web_config(const std::string& lines, const std::string& options = "c
 }
 
 /// Returns the keys of the imported group that follow `policy` and `members`.
-std::string optional_keys_of(const std::string& text, const std::string& name = "web") {
-  const std::string group = imported_group(text, name);
+std::string group_yaml_without_policy_and_members(const std::string& text,
+                                                  const std::string& name = "web") {
+  const std::string group = imported_group_yaml(text, name);
   const std::size_t members = group.find(']');
   return members == std::string::npos ? group : group.substr(std::min(members + 3, group.size()));
 }
 
-std::string health_check_of(const std::string& text, const std::string& name = "web") {
-  const std::string group = imported_group(text, name);
+std::string health_check_yaml_of(const std::string& text, const std::string& name = "web") {
+  const std::string group = imported_group_yaml(text, name);
   const std::size_t from = group.find("health_check: {");
   return from == std::string::npos ? ""
                                    : group.substr(from + 15, group.find('}', from) - from - 15);
 }
 
-TEST(ImportHaproxy, DerivesTheLayerOfAHealthCheck) {
+TEST(ImportHaproxy, DerivesTheOsiLayerOfAHealthCheck) {
   const auto layer = [](const std::string& lines, const std::string& options) {
-    const std::string check = health_check_of(web_config(lines, options));
+    const std::string check = health_check_yaml_of(web_config(lines, options));
     return check.substr(check.find("layer: ") + 7);
   };
   EXPECT_EQ(layer("", "check"), "4");
   EXPECT_EQ(layer("", "check ssl verify none"), "6");
   EXPECT_EQ(layer("", "check check-ssl verify none"), "6");
-  // a check on another port does not use TLS
+  // A health check on another port does not use TLS.
   EXPECT_EQ(layer("", "check ssl verify none port 8080"), "4");
   EXPECT_EQ(layer("", "check ssl verify none no-check-ssl"), "4");
   EXPECT_EQ(layer("option ssl-hello-chk", "check"), "6");
@@ -52,14 +53,14 @@ TEST(ImportHaproxy, DerivesTheLayerOfAHealthCheck) {
 /// The TLS handshake is part of connecting, so `timeout connect` limits it.
 TEST(ImportHaproxy, TlsHandshakeUsesTheConnectTimeout) {
   const std::string lines = "option httpchk\n timeout check 9s\n timeout connect 1s";
-  EXPECT_EQ(health_check_of(web_config(lines)),
+  EXPECT_EQ(health_check_yaml_of(web_config(lines)),
             "interval: 2s, timeout: 9s, connect_timeout: 1s, fall: 3, rise: 2, layer: 7");
-  EXPECT_EQ(health_check_of(web_config(lines, "check ssl verify none")),
+  EXPECT_EQ(health_check_yaml_of(web_config(lines, "check ssl verify none")),
             "interval: 2s, timeout: 1s, fall: 3, rise: 2, layer: 7");
   // `ssl-hello-chk` sends its hello as a request, so `timeout check` limits the wait for the reply.
-  EXPECT_EQ(
-      health_check_of(web_config("option ssl-hello-chk\n timeout check 9s\n timeout connect 1s")),
-      "interval: 2s, timeout: 9s, connect_timeout: 1s, fall: 3, rise: 2, layer: 6");
+  EXPECT_EQ(health_check_yaml_of(
+                web_config("option ssl-hello-chk\n timeout check 9s\n timeout connect 1s")),
+            "interval: 2s, timeout: 9s, connect_timeout: 1s, fall: 3, rise: 2, layer: 6");
 }
 
 /// Configuration Manual 2.6, `timeout check`: if it is unset, `inter` limits the whole check. If it
@@ -69,10 +70,10 @@ TEST(ImportHaproxy, CheckTimeoutsFollowTheManual) {
     const Topology topology = imported_topology(
         "defaults\n" + timeouts + "listen web :80\n" + option +
         "  server a 10.0.0.1:80 check inter 3s\n  server b 10.0.0.2:80 check inter 3s\n");
-    const Detection detection = detection_of(topology.groups[1].settings, 2);
-    return std::pair(detection.detection_delay(0, ObservedSign::silent)->mean(),
-                     detection.detection_delay(0, ObservedSign::hangs)
-                         ? detection.detection_delay(0, ObservedSign::hangs)->mean()
+    const DetectionConfig detection = detection_of(topology.groups[1].settings, 2);
+    return std::pair(detection.detection_delay(0, ObservedSymptom::silent)->mean(),
+                     detection.detection_delay(0, ObservedSymptom::hangs)
+                         ? detection.detection_delay(0, ObservedSymptom::hangs)->mean()
                          : 0.0);
   };
   const std::string http_check = "  option httpchk GET /up\n";
@@ -89,7 +90,8 @@ TEST(ImportHaproxy, CheckTimeoutsFollowTheManual) {
 
 TEST(ImportHaproxy, ObservedErrorsCountAsFailedChecks) {
   const auto errors = [](const std::string& options) {
-    const std::string check = health_check_of(web_config("option httpchk", "check " + options));
+    const std::string check =
+        health_check_yaml_of(web_config("option httpchk", "check " + options));
     return check.substr(check.find("layer: 7") + 8);
   };
   EXPECT_EQ(errors("observe layer7"), ", observed_errors: 30");
@@ -104,7 +106,8 @@ TEST(ImportHaproxy, ObservedErrorsCountAsFailedChecks) {
 TEST(ImportHaproxy, TranslatesRetriesAndRedispatch) {
   const auto retries = [](const std::string& lines, const std::string& options = "",
                           const std::string& extra_server = "") {
-    const std::string all = optional_keys_of(web_config(lines, options, extra_server));
+    const std::string all =
+        group_yaml_without_policy_and_members(web_config(lines, options, extra_server));
     return all.substr(0, all.find("connect_timeout"));
   };
   EXPECT_EQ(retries(""), "retries: 3, ");  // retries go to the same server
@@ -127,17 +130,20 @@ TEST(ImportHaproxy, TranslatesRetriesAndRedispatch) {
   EXPECT_EQ(retries("option redispatch\n balance source\n hash-type consistent"),
             "balance: source_hash, redispatch: last, ");
   // Retries do not go to a backup server while a regular server is still marked up.
-  EXPECT_EQ(optional_keys_of("listen web\n bind :80\n option redispatch\n server a 10.0.0.1:80\n"
-                             " server b 10.0.0.2:80 backup\n"),
+  EXPECT_EQ(group_yaml_without_policy_and_members(
+                "listen web\n bind :80\n option redispatch\n server a 10.0.0.1:80\n"
+                " server b 10.0.0.2:80 backup\n"),
             "backup: [b], redispatch: once_down, detection: {delay: {down: never}}");
 }
 
 /// `timeout server` starts only once the connection is established.
-TEST(ImportHaproxy, RequestTimeoutAllowsForTheConnectTimeout) {
-  EXPECT_EQ(optional_keys_of(web_config("option redispatch\n timeout server 3s", "")),
+TEST(ImportHaproxy, ServerTimeoutStartsOnlyAfterConnecting) {
+  EXPECT_EQ(group_yaml_without_policy_and_members(
+                web_config("option redispatch\n timeout server 3s", "")),
             "redispatch: each, connect_timeout: 4s, gives_up_after: 7s, "
             "detection: {delay: {down: never}}");
-  EXPECT_EQ(optional_keys_of(web_config("option redispatch\n timeout server 1m", "")),
+  EXPECT_EQ(group_yaml_without_policy_and_members(
+                web_config("option redispatch\n timeout server 1m", "")),
             "redispatch: each, connect_timeout: 4s, gives_up_after: 1min, "
             "detection: {delay: {down: never}}");
 }
@@ -148,18 +154,19 @@ TEST(ImportHaproxy, FollowsChainsOfTrackedServers) {
       " server b 10.0.0.2:80 track mid/m2\n"
       "backend mid\n server m1 10.0.0.1:80 track checks/c1\n server m2 10.0.0.2:80 track m1\n"
       "backend checks\n option httpchk\n server c1 10.0.0.1:80 check inter 10s fall 2\n";
-  EXPECT_EQ(health_check_of(text), "interval: 10s, fall: 2, rise: 2, layer: 7");
-  EXPECT_EQ(import_diagnostics(text), "");
+  EXPECT_EQ(health_check_yaml_of(text), "interval: 10s, fall: 2, rise: 2, layer: 7");
+  EXPECT_EQ(format_import_diagnostics(text), "");
   // Servers that track only each other are never checked.
-  EXPECT_NE(import_diagnostics("listen web\n bind :80\n server a 10.0.0.1:80 track b\n"
-                               " server b 10.0.0.2:80 track a\n")
+  EXPECT_NE(format_import_diagnostics("listen web\n bind :80\n server a 10.0.0.1:80 track b\n"
+                                      " server b 10.0.0.2:80 track a\n")
                 .find("no server of 'web' has 'check'"),
             std::string::npos);
 }
 
 TEST(ImportHaproxy, SessionsAreStickyOnlyIfServersHaveCookies) {
   const auto balance = [](const std::string& cookie, const std::string& options = "") {
-    return optional_keys_of(web_config("cookie " + cookie, options)).substr(0, 8);
+    return group_yaml_without_policy_and_members(web_config("cookie " + cookie, options))
+        .substr(0, 8);
   };
   EXPECT_EQ(balance("S insert"), "retries:");
   EXPECT_EQ(balance("S insert", "cookie a"), "balance:");
@@ -168,7 +175,7 @@ TEST(ImportHaproxy, SessionsAreStickyOnlyIfServersHaveCookies) {
 
 TEST(ImportHaproxy, BackupServersAreUsedInOrder) {
   const auto backup = [](const std::string& text) {
-    const std::string all = optional_keys_of(text);
+    const std::string all = group_yaml_without_policy_and_members(text);
     return all.substr(0, all.find("retries"));
   };
   EXPECT_EQ(
@@ -189,9 +196,9 @@ std::string database_config(const std::string& lines, const std::string& second_
 
 TEST(ImportHaproxy, BackupDatabaseLosesWritesUnlessMultiPrimary) {
   const std::string one_way = database_config("option mysql-check");
-  EXPECT_EQ(imported_group(one_way, "db").substr(0, 23), "policy: primary_replica");
-  EXPECT_NE(imported_group(one_way, "db").find("promotion: none"), std::string::npos);
-  EXPECT_NE(import_diagnostics(one_way).find(
+  EXPECT_EQ(imported_group_yaml(one_way, "db").substr(0, 23), "policy: primary_replica");
+  EXPECT_NE(imported_group_yaml(one_way, "db").find("promotion: none"), std::string::npos);
+  EXPECT_NE(format_import_diagnostics(one_way).find(
                 "does the first server of 'db' get what a backup has written"),
             std::string::npos);
   for (const std::string& multi_primary :
@@ -200,48 +207,53 @@ TEST(ImportHaproxy, BackupDatabaseLosesWritesUnlessMultiPrimary) {
         database_config("option httpchk\n http-check connect port 9200"),
         database_config("option mysql-check", "")}) {  // two servers always accept writes
     const std::string name = multi_primary.substr(7, multi_primary.find('\n') - 7);
-    EXPECT_EQ(imported_group(multi_primary, name).substr(0, 21), "policy: active_active")
+    EXPECT_EQ(imported_group_yaml(multi_primary, name).substr(0, 21), "policy: active_active")
         << multi_primary;
-    EXPECT_EQ(import_diagnostics(multi_primary), "");
+    EXPECT_EQ(format_import_diagnostics(multi_primary), "");
   }
 }
 
 /// Returns the policy inferred for a section of three servers with a separate check port.
-std::string imported_policy(const std::string& lines, const std::string& port = "5432",
-                            const std::string& check_port = "port 8008") {
+std::string imported_redundancy_policy(const std::string& lines, const std::string& port = "5432",
+                                       const std::string& check_port = "port 8008") {
   std::string text = "listen db\n bind :1\n mode tcp\n " + lines + "\n";
   for (const char* name : {"a", "b", "c"}) {
     text += fmt::format(" server {} {}:{} check {}\n", name, name, port, check_port);
   }
-  const std::string group = imported_group(text, "db");
+  const std::string group = imported_group_yaml(text, "db");
   const bool only_replicas =
-      import_diagnostics(text).find("only replicas pass") != std::string::npos;
+      format_import_diagnostics(text).find("only replicas pass") != std::string::npos;
   return group.substr(8, group.find(',') - 8) + (only_replicas ? ", replicas" : "");
 }
 
-TEST(ImportHaproxy, PatroniEndpointsDetermineThePolicy) {
+TEST(ImportHaproxy, PatroniEndpointsDetermineTheRedundancyPolicy) {
   for (const char* path : {"/", "/primary", "/master", "/leader", "/read-write", "/primary?x=1"}) {
-    EXPECT_EQ(imported_policy(fmt::format("option httpchk OPTIONS {}", path)), "primary_replica")
+    EXPECT_EQ(imported_redundancy_policy(fmt::format("option httpchk OPTIONS {}", path)),
+              "primary_replica")
         << path;
   }
   for (const char* path : {"/health", "/read-only", "/read-only-sync", "/patroni", "/readiness"}) {
-    EXPECT_EQ(imported_policy(fmt::format("option httpchk GET {}", path)), "active_active") << path;
+    EXPECT_EQ(imported_redundancy_policy(fmt::format("option httpchk GET {}", path)),
+              "active_active")
+        << path;
   }
-  EXPECT_EQ(imported_policy("option httpchk"), "primary_replica");
-  EXPECT_EQ(imported_policy("option httpchk", "5432", ""), "active_active");
-  EXPECT_EQ(imported_policy(""), "active_active");  // every server passes a plain TCP check
-  EXPECT_EQ(imported_policy("option httpchk GET /replica?lag=1MB"), "active_active, replicas");
-  EXPECT_EQ(imported_policy("option httpchk GET /master\n http-check expect status 503"),
+  EXPECT_EQ(imported_redundancy_policy("option httpchk"), "primary_replica");
+  EXPECT_EQ(imported_redundancy_policy("option httpchk", "5432", ""), "active_active");
+  EXPECT_EQ(imported_redundancy_policy(""),
+            "active_active");  // every server passes a plain TCP check
+  EXPECT_EQ(imported_redundancy_policy("option httpchk GET /replica?lag=1MB"),
             "active_active, replicas");
-  EXPECT_EQ(imported_policy("option httpchk\n http-check send meth GET uri /primary"),
+  EXPECT_EQ(imported_redundancy_policy("option httpchk GET /master\n http-check expect status 503"),
+            "active_active, replicas");
+  EXPECT_EQ(imported_redundancy_policy("option httpchk\n http-check send meth GET uri /primary"),
             "primary_replica");
-  EXPECT_EQ(
-      imported_policy("option tcp-check\n tcp-check send GET\\ /primary\\ HTTP/1.0\\r\\n\\r\\n\n"
-                      " tcp-check expect string 200\\ OK"),
-      "primary_replica");
+  EXPECT_EQ(imported_redundancy_policy(
+                "option tcp-check\n tcp-check send GET\\ /primary\\ HTTP/1.0\\r\\n\\r\\n\n"
+                " tcp-check expect string 200\\ OK"),
+            "primary_replica");
 }
 
-/// A component can have only one role, so backends on the same servers share one group.
+/// A server is either primary or replica, so backends with the same servers become one group.
 TEST(ImportHaproxy, BackendsOfOneClusterFollowTheSamePrimary) {
   const auto listen = [](const std::string& lines, const std::string& a, const std::string& b) {
     return "listen " + lines + " server " + a + " 10.0.0.1:5432 check port 8008\n server " + b +
@@ -268,13 +280,15 @@ TEST(ImportHaproxy, BackendsOfOneClusterFollowTheSamePrimary) {
   EXPECT_EQ(crossed, "active_active");
 }
 
-TEST(ImportHaproxy, ChecksThatOnlyTheActiveServerPassesImplyFailover) {
-  EXPECT_EQ(imported_policy("option tcp-check\n tcp-check expect string role:master", "6379", ""),
+TEST(ImportHaproxy, InfersFailoverIfOnlyTheActiveServerPassesHealthChecks) {
+  EXPECT_EQ(imported_redundancy_policy("option tcp-check\n tcp-check expect string role:master",
+                                       "6379", ""),
             "primary_replica");
-  EXPECT_EQ(imported_policy("option tcp-check\n tcp-check expect ! string role:master", "6379", ""),
+  EXPECT_EQ(imported_redundancy_policy("option tcp-check\n tcp-check expect ! string role:master",
+                                       "6379", ""),
             "active_active, replicas");
   const auto policy_of = [](const std::string& lines) {
-    return imported_policy(lines, "8200", "");
+    return imported_redundancy_policy(lines, "8200", "");
   };
   EXPECT_EQ(policy_of("option httpchk GET /v1/sys/health"), "active_standby");
   EXPECT_EQ(policy_of("option httpchk GET /v1/sys/health?standbyok=true"), "active_active");
@@ -297,22 +311,22 @@ TEST(ImportHaproxy, FollowsSocketsBoundInTheSameFile) {
         "listen site\n bind {}\n server a 10.0.0.1:80\n",
         socket, socket);
     EXPECT_EQ(imported_topology(text).services.size(), 1) << socket;
-    EXPECT_EQ(imported_group(text, "site"), "policy: active_active, members: [a]") << socket;
-    EXPECT_EQ(import_diagnostics(text), "") << socket;
+    EXPECT_EQ(imported_group_yaml(text, "site"), "policy: active_active, members: [a]") << socket;
+    EXPECT_EQ(format_import_diagnostics(text), "") << socket;
   }
 }
 
-TEST(ImportHaproxy, ChainedSectionsBecomeMembers) {
+TEST(ImportHaproxy, ProxiesChainedOverLoopbackBecomeGroupMembers) {
   const auto text = [](const std::string& extra_lines) {
     return "listen front\n bind :80\n option httpchk\n server l1 127.0.0.1:81 check\n"
            " server l2 127.0.0.1:82 check\n"
            "listen one\n bind 127.0.0.1:81\n server a 10.0.0.1:80 check\n" +
            extra_lines + "listen two\n bind 127.0.0.1:82\n server b 10.0.0.2:80 check\n";
   };
-  EXPECT_EQ(imported_group(text(""), "front").substr(0, 38),
+  EXPECT_EQ(imported_group_yaml(text(""), "front").substr(0, 38),
             "policy: active_active, members: [a, b]");
   EXPECT_EQ(imported_topology(text("")).groups.size(), 2);
-  EXPECT_EQ(imported_group(text(" server c 10.0.0.3:80 check\n"), "front").substr(0, 40),
+  EXPECT_EQ(imported_group_yaml(text(" server c 10.0.0.3:80 check\n"), "front").substr(0, 40),
             "policy: active_active, members: [one, b]");
 }
 
@@ -332,7 +346,7 @@ listen queue :82
   for (const TopologyComponent& component : two.components) names.push_back(component.name);
   EXPECT_EQ(names, (std::vector<std::string>{"domain:host-10.0.0.9", "users", "haproxy", "a", "b",
                                              "e", "f"}));
-  EXPECT_EQ(two.components[5].domains, std::vector<std::size_t>{0});
+  EXPECT_EQ(two.components[5].failure_domains, std::vector<std::size_t>{0});
   EXPECT_EQ(two.groups[2].members, two.groups[1].members);
 }
 
@@ -365,16 +379,17 @@ TEST(ImportHaproxy, NbsrvRulesBecomeABackupGroup) {
       "frontend in\n bind :80\n acl few nbsrv(near) lt 2\n use_backend far if few\n"
       " default_backend near\n" +
       backends;
-  EXPECT_EQ(optional_keys_of(two, "near").substr(0, 9), "need: 2, ");
-  EXPECT_EQ(imported_group(two, "near-or-far"),
+  EXPECT_EQ(group_yaml_without_policy_and_members(two, "near").substr(0, 9), "need: 2, ");
+  EXPECT_EQ(imported_group_yaml(two, "near-or-far"),
             "policy: active_active, members: [near, far], backup: [far], "
             "detection: {delay: {down: uniform(4s 6s), up: uniform(2s 4s)}}");
   // Without health checks `nbsrv` never drops, so the fallback is never used.
-  EXPECT_NE(import_diagnostics("frontend in\n bind :80\n use_backend far if { nbsrv(near) lt 1 }\n"
-                               " default_backend near\nbackend near\n server a 10.0.0.1:80\n"
-                               "backend far\n server b 10.0.0.2:80\n")
-                .find("'far' is never used"),
-            std::string::npos);
+  EXPECT_NE(
+      format_import_diagnostics("frontend in\n bind :80\n use_backend far if { nbsrv(near) lt 1 }\n"
+                                " default_backend near\nbackend near\n server a 10.0.0.1:80\n"
+                                "backend far\n server b 10.0.0.2:80\n")
+          .find("'far' is never used"),
+      std::string::npos);
 }
 
 TEST(ImportHaproxy, FallbacksCanBeChained) {
@@ -383,7 +398,7 @@ TEST(ImportHaproxy, FallbacksCanBeChained) {
         "frontend f\n bind :80\n" + rules + " default_backend b\n" +
         "backend b\n server a 10.0.0.1:80 check\nbackend c\n server c 10.0.0.2:80 check\n"
         "backend d\n server d 10.0.0.3:80 check\nbackend sorry\n errorfile 503 /e\n";
-    return imported_group(text, imported_topology(text).groups.back().name).substr(23);
+    return imported_group_yaml(text, imported_topology(text).groups.back().name).substr(23);
   };
   EXPECT_EQ(last_group(" use_backend c if { nbsrv(b) lt 1 }\n use_backend d if { nbsrv(c) lt 1 }\n")
                 .substr(0, 36),
@@ -423,8 +438,8 @@ listen "web site" "${ADDRESS-*}:80"
 
 TEST(ImportHaproxy, ReportsErrorsWithTheirLocation) {
   const auto expect_error = [](const std::string& text, const std::string& expected_text) {
-    EXPECT_NE(import_diagnostics(text).find(expected_text), std::string::npos)
-        << import_diagnostics(text);
+    EXPECT_NE(format_import_diagnostics(text).find(expected_text), std::string::npos)
+        << format_import_diagnostics(text);
     EXPECT_TRUE(import_haproxy_text(text).topology_yaml.empty());
   };
   expect_error("listen a :80\n  server b 10.0.0.1:80 check inter soon\n",
@@ -449,10 +464,11 @@ TEST(ImportHaproxy, EvaluatesConditionalBlocks) {
                                 "\"$X\"", "0 && feature(X)", "!(0 || 1)"}) {
     EXPECT_FALSE(evaluates_true(condition)) << condition;
   }
-  // A condition that only a running HAProxy can evaluate gets a warning only if it guards a server.
+  // The importer cannot evaluate `.if feature(…)`. It warns only if the block contains a server.
   const std::string global = "global\n.if feature(QUIC)\n tune.quic.x 1\n.endif\n";
-  EXPECT_EQ(import_diagnostics(global + "listen web\n bind :80\n server a 10.0.0.1:80\n"), "");
-  EXPECT_NE(import_diagnostics(
+  EXPECT_EQ(format_import_diagnostics(global + "listen web\n bind :80\n server a 10.0.0.1:80\n"),
+            "");
+  EXPECT_NE(format_import_diagnostics(
                 "listen web\n bind :80\n.if feature(QUIC)\n server a 10.0.0.1:80\n.endif\n")
                 .find("'feature(QUIC)' is taken for true"),
             std::string::npos);
@@ -485,7 +501,7 @@ TEST(ImportHaproxy, RejectsUnrenderedTemplates) {
     const ImportResult result =
         import_haproxy_text(rest + line + "\n{{ more }}\n timeout server soon\n");
     EXPECT_TRUE(result.topology_yaml.empty()) << line;
-    ASSERT_EQ(result.diagnostics.size(), 1U) << line << import_diagnostics(rest + line);
+    ASSERT_EQ(result.diagnostics.size(), 1U) << line << format_import_diagnostics(rest + line);
     EXPECT_EQ(result.diagnostics[0].message.substr(0, 41),
               "this is a template that is not filled in:")
         << line;
@@ -496,7 +512,7 @@ TEST(ImportHaproxy, RejectsUnrenderedTemplates) {
         " server b \"${B-10.0.0.2}:80\"", " server b ${B}:80", " server b [fe80::1%eth0]:80",
         " server b [$B]:80", " http-request set-header X <%[src]>"}) {
     EXPECT_FALSE(import_haproxy_text(rest + line + "\n").topology_yaml.empty())
-        << line << import_diagnostics(rest + line);
+        << line << format_import_diagnostics(rest + line);
   }
 }
 
@@ -513,7 +529,8 @@ TEST(ImportHaproxy, WarnsOncePerUnsupportedFeature) {
             "no server of 'b1', 'b2', 'b3' and 15 more has 'che");
   const auto warning_of = [](const std::string& text) {
     const ImportResult one = import_haproxy_text(text);
-    return one.diagnostics.size() == 1 ? one.diagnostics[0].message : import_diagnostics(text);
+    return one.diagnostics.size() == 1 ? one.diagnostics[0].message
+                                       : format_import_diagnostics(text);
   };
   EXPECT_EQ(warning_of(web_config("option httpchk") + "backend old\n server x 10.0.0.9:80\n"),
             "no request reaches 'old': left out");
@@ -529,7 +546,7 @@ TEST(ImportHaproxy, WarnsOncePerUnsupportedFeature) {
             "not known, and left out: 'frobnicate'");
 }
 
-TEST(ImportHaproxy, RecognisesAProductByItsCheckOnAnyPort) {
+TEST(ImportHaproxy, RecognisesADatabaseByItsHealthCheckOnAnyPort) {
   const auto detected_product = [](const std::string& check, const std::string& port) {
     const std::string topology =
         import_haproxy_text(fmt::format("listen db\n bind :1\n{0}\n server a 10.0.0.1:{1} check\n"
@@ -549,14 +566,14 @@ TEST(ImportHaproxy, RecognisesAProductByItsCheckOnAnyPort) {
         detected_product("option tcp-check\ntcp-check expect binary 69736d61737465720001", port),
         "MongoDB");
   }
-  // The port identifies the product only if the health check does not.
+  // The port identifies the database product only if the health check does not.
   EXPECT_EQ(detected_product("option tcp-check\ntcp-check expect string master", "6379"),
             "Sentinel");
   const auto with_backup = [](const std::string& check) {
-    return imported_group("listen db\n bind :1\n" + check +
-                              "\n server a 10.0.0.1:7000 check\n"
-                              " server b 10.0.0.2:7000 check backup\n",
-                          "db")
+    return imported_group_yaml("listen db\n bind :1\n" + check +
+                                   "\n server a 10.0.0.1:7000 check\n"
+                                   " server b 10.0.0.2:7000 check backup\n",
+                               "db")
         .substr(8, 15);
   };
   EXPECT_EQ(with_backup("option tcp-check\ntcp-check expect string +PONG"), "primary_replica");
@@ -564,8 +581,8 @@ TEST(ImportHaproxy, RecognisesAProductByItsCheckOnAnyPort) {
             "active_active, ");
 }
 
-/// `haproxy -c` (2.6) warns about or rejects each of these lines, except for the rule that follows
-/// an unconditional rule.
+/// HAProxy 2.6's own check (`haproxy -c`) also warns about or rejects each line tested here, except
+/// the unreachable `use_backend` rule that follows an unconditional one.
 TEST(ImportHaproxy, SkipsLinesThatHaproxyIgnoresWithAWarning) {
   struct IgnoredLine {
     std::string defaults, frontend, backend, warning;
@@ -592,29 +609,30 @@ TEST(ImportHaproxy, SkipsLinesThatHaproxyIgnoresWithAWarning) {
     EXPECT_EQ(import_haproxy_text(config_for(c)).topology_yaml,
               import_haproxy_text(config_for({})).topology_yaml)
         << c.warning;
-    EXPECT_NE(import_diagnostics(config_for(c)).find(c.warning), std::string::npos)
-        << import_diagnostics(config_for(c));
+    EXPECT_NE(format_import_diagnostics(config_for(c)).find(c.warning), std::string::npos)
+        << format_import_diagnostics(config_for(c));
   }
 }
 
 TEST(ImportHaproxy, DefaultBackendOverridesTheServersOfAListenSection) {
   const std::string text =
       web_config("default_backend api") + "backend api\n server c 10.0.0.3:80\n";
-  EXPECT_EQ(imported_group(text, "web"), "");
-  EXPECT_NE(import_diagnostics(text).find("its servers are left out"), std::string::npos);
+  EXPECT_EQ(imported_group_yaml(text, "web"), "");
+  EXPECT_NE(format_import_diagnostics(text).find("its servers are left out"), std::string::npos);
   // Requests from another frontend bypass the section's rules and reach its own servers.
-  EXPECT_NE(imported_group(text + "frontend other\n bind :81\n default_backend web\n", "web"), "");
+  EXPECT_NE(imported_group_yaml(text + "frontend other\n bind :81\n default_backend web\n", "web"),
+            "");
 }
 
 TEST(ImportHaproxy, WarnsAboutAnUncheckedServer) {
-  const std::string warning_of = import_diagnostics(
+  const std::string warning_of = format_import_diagnostics(
       "listen x\n bind :80\n server a 10.0.0.1:80\n server b 10.0.0.2:80 check\n");
   EXPECT_NE(warning_of.find("a failure of 'a' is never noticed"), std::string::npos) << warning_of;
 }
 
 /// These sections and keywords affect neither routing nor timing.
 TEST(ImportHaproxy, IgnoresIrrelevantSettingsSilently) {
-  EXPECT_EQ(import_diagnostics(
+  EXPECT_EQ(format_import_diagnostics(
                 web_config("option httpchk\n use-server b if { path_beg /b }\n retry-on none",
                            "check slowstart 30s") +
                 "crt-store site\n load crt a.pem\nacme le\n contact a@example.org\n"

@@ -14,7 +14,7 @@ inline ImportResult import_haproxy_text(const std::string& text) {
   return import_configuration("haproxy.cfg", text);
 }
 
-inline std::string import_diagnostics(const std::string& text) {
+inline std::string format_import_diagnostics(const std::string& text) {
   const ImportResult result = import_haproxy_text(text);
   return format_diagnostics(result.diagnostics, result.source);
 }
@@ -31,7 +31,7 @@ inline Topology imported_topology(const std::string& text) {
 }
 
 /// Returns the YAML keys of the imported group `name` on one line, or "" if it does not exist.
-inline std::string imported_group(const std::string& text, const std::string& name) {
+inline std::string imported_group_yaml(const std::string& text, const std::string& name) {
   const std::string topology = import_haproxy_text(text).topology_yaml;
   EXPECT_TRUE(load_topology("imported.yaml", topology, {}).topology) << topology;
   const std::string group_header = "\n  " + name + ":\n    ";

@@ -11,7 +11,7 @@ namespace nines::test::import_hints_test {
 namespace {
 
 /// Returns HAProxy configurations that together trigger every import hint.
-const std::vector<std::string>& configs_with_hints() {
+const std::vector<std::string>& configs_that_trigger_hints() {
   static const std::vector<std::string> all{
       // Health checks
       "frontend in\n bind :80\n use_backend one if { path /1 }\n default_backend two\n"
@@ -80,18 +80,19 @@ std::string insert_in_sections(const std::string& text, const std::string& addit
   return out;
 }
 
-/// Replaces the group whose name starts `line` with that line.
-std::string replace_group(const std::string& topology, const std::string& line) {
-  const std::string group_header = "\n  " + line.substr(0, line.find(':') + 1) + "\n";
-  const std::size_t from = topology.find(group_header);
-  EXPECT_NE(from, std::string::npos) << line;
+/// Replaces a group's YAML definition with `group_line`, which has the form "name: {…}".
+std::string replace_group(const std::string& topology_yaml, const std::string& group_line) {
+  const std::string group_header = "\n  " + group_line.substr(0, group_line.find(':') + 1) + "\n";
+  const std::size_t from = topology_yaml.find(group_header);
+  EXPECT_NE(from, std::string::npos) << group_line;
   std::size_t end = from + group_header.size();
-  while (topology.compare(end, 4, "    ") == 0) end = topology.find('\n', end) + 1;
-  return topology.substr(0, from) + "\n  " + line + "\n" + topology.substr(end);
+  while (topology_yaml.compare(end, 4, "    ") == 0) end = topology_yaml.find('\n', end) + 1;
+  return topology_yaml.substr(0, from) + "\n  " + group_line + "\n" + topology_yaml.substr(end);
 }
 
-/// Returns the fixed configuration, or nullopt if the hint edits the topology (checked here).
-std::optional<std::string> apply_hint(const ImportResult& result, const Diagnostic& diagnostic) {
+/// Returns the fixed haproxy.cfg. A hint to edit the imported YAML is tested here; returns nullopt.
+std::optional<std::string> config_with_hint_applied(const ImportResult& result,
+                                                    const Diagnostic& diagnostic) {
   const std::string text = result.source.text();
   std::smatch match;
   const std::string& hint = diagnostic.hint;
@@ -113,20 +114,20 @@ std::optional<std::string> apply_hint(const ImportResult& result, const Diagnost
 
 TEST(ImportHints, FixTheDiagnosticWhenAppliedVerbatim) {
   std::string hints;
-  for (const std::string& text : configs_with_hints()) {
+  for (const std::string& text : configs_that_trigger_hints()) {
     const ImportResult result = import_haproxy_text(text);
     bool has_hint = false;
     for (const Diagnostic& diagnostic : result.diagnostics) {
       if (diagnostic.hint.empty()) continue;
       has_hint = true;
       hints += diagnostic.hint + "\n";
-      const std::optional<std::string> fixed = apply_hint(result, diagnostic);
+      const std::optional<std::string> fixed = config_with_hint_applied(result, diagnostic);
       if (!fixed) continue;
-      const std::string remaining = import_diagnostics(*fixed);
+      const std::string remaining = format_import_diagnostics(*fixed);
       EXPECT_EQ(remaining.find(diagnostic.message), std::string::npos) << *fixed << remaining;
       EXPECT_EQ(remaining.find("error"), std::string::npos) << *fixed << remaining;
     }
-    EXPECT_TRUE(has_hint) << text << import_diagnostics(text);
+    EXPECT_TRUE(has_hint) << text << format_import_diagnostics(text);
   }
   // Completeness: every importer string literal that starts with "write " must have been triggered.
   for (const auto& file :

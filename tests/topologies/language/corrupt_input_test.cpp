@@ -50,12 +50,12 @@ std::string corrupt(std::string text, std::mt19937_64& random) {
 
 TEST(CorruptInput, LoadsOrIsRejectedWithAMessage) {
   std::mt19937_64 random(20);
-  const std::vector<std::string> names = library_names();
+  const std::vector<std::string> names = library_topology_names();
   const int cases = quick_or_long(1500, 30'000);
   for (int i = 0; i < cases; ++i) {
     const std::string& name = names[static_cast<std::size_t>(i) % names.size()];
-    const std::string text = corrupt(file_contents(library_path(name)), random);
-    ASSERT_EQ(check_round_trip(text), "") << "case " << i << ":\n" << text;
+    const std::string text = corrupt(file_contents(library_topology_path(name)), random);
+    ASSERT_EQ(find_round_trip_bug(text), "") << "case " << i << ":\n" << text;
   }
 }
 

@@ -9,7 +9,7 @@
 namespace nines::test::csv_test {
 namespace {
 
-std::string format_cells(const std::string& text) {
+std::string parse_and_join_cells(const std::string& text) {
   const CsvTable table(text);
   std::string out;
   for (std::size_t r = 0; r < table.row_count(); ++r) {
@@ -23,11 +23,11 @@ std::string format_cells(const std::string& text) {
 TEST(CsvTable, DetectsTheDelimiter) {
   for (const char* text : {"a,b\n1,2\n", "a;b\n1;2\n", "a\tb\r\n1\t2\r\n", "sep=;\na;b\n1;2\n",
                            "\"a\",\"b\"\n\"1\", 2\n", "a b\n1   2\n"}) {
-    EXPECT_EQ(format_cells(text), "a|b/1|2/") << text;
+    EXPECT_EQ(parse_and_join_cells(text), "a|b/1|2/") << text;
   }
-  EXPECT_EQ(format_cells("a;b\n1,5;2,5\n"), "a|b/1,5|2,5/");
-  EXPECT_EQ(format_cells("a,b\n\"x, \"\"y\"\"\nz\",2\n"), "a|b/x, \"y\"\nz|2/");
-  EXPECT_EQ(format_cells("a\n1,5\n2,5\n"), "a/1,5/2,5/");
+  EXPECT_EQ(parse_and_join_cells("a;b\n1,5;2,5\n"), "a|b/1,5|2,5/");
+  EXPECT_EQ(parse_and_join_cells("a,b\n\"x, \"\"y\"\"\nz\",2\n"), "a|b/x, \"y\"\nz|2/");
+  EXPECT_EQ(parse_and_join_cells("a\n1,5\n2,5\n"), "a/1,5/2,5/");
 }
 
 TEST(TextFolding, IgnoresCaseSeparatorsAndEncoding) {
@@ -42,7 +42,7 @@ TEST(TextFolding, IgnoresCaseSeparatorsAndEncoding) {
   EXPECT_EQ(convert_to_utf8("\xBB\xF3\xC5\xC2"), "상태");
 }
 
-std::string parse_as_hours(const std::string& content) {
+std::string format_samples_in_hours(const std::string& content) {
   const DurationSamples samples = parse_samples(content);
   std::string out = samples.error.empty() ? "" : samples.error + "; " + samples.hint;
   for (const double value_s : samples.values_s) out += fmt::format("{:.6g} ", value_s / 3600);
@@ -50,14 +50,15 @@ std::string parse_as_hours(const std::string& content) {
 }
 
 TEST(DurationSamples, AreReadFromOneRowOrOneColumn) {
-  EXPECT_EQ(parse_as_hours("12h,3h,40h,7h,9h\n"), "12 3 40 7 9 ");
-  EXPECT_EQ(parse_as_hours("12h;3,5h;40h\n"), "12 3.5 40 ");
-  EXPECT_EQ(parse_as_hours("12h\n3h\n"), "12 3 ");
-  EXPECT_EQ(parse_as_hours("host,repair_hrs\na,4\nb,5.5\nTotal,9.5\n"), "4 5.5 ");
-  EXPECT_EQ(parse_as_hours("repair (Std)\n4,5\n5,5\n"), "4.5 5.5 ");
-  EXPECT_TRUE(parse_as_hours("12h,3h\n40h,7h\n").starts_with("line 1, has several durations"));
-  EXPECT_TRUE(parse_as_hours("hours;host\n1.204;a\n").ends_with("write 1204 or 1.2040"))
-      << parse_as_hours("hours;host\n1.204;a\n");
+  EXPECT_EQ(format_samples_in_hours("12h,3h,40h,7h,9h\n"), "12 3 40 7 9 ");
+  EXPECT_EQ(format_samples_in_hours("12h;3,5h;40h\n"), "12 3.5 40 ");
+  EXPECT_EQ(format_samples_in_hours("12h\n3h\n"), "12 3 ");
+  EXPECT_EQ(format_samples_in_hours("host,repair_hrs\na,4\nb,5.5\nTotal,9.5\n"), "4 5.5 ");
+  EXPECT_EQ(format_samples_in_hours("repair (Std)\n4,5\n5,5\n"), "4.5 5.5 ");
+  EXPECT_TRUE(
+      format_samples_in_hours("12h,3h\n40h,7h\n").starts_with("line 1, has several durations"));
+  EXPECT_TRUE(format_samples_in_hours("hours;host\n1.204;a\n").ends_with("write 1204 or 1.2040"))
+      << format_samples_in_hours("hours;host\n1.204;a\n");
 }
 
 }  // namespace

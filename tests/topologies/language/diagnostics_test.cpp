@@ -35,22 +35,22 @@ TEST_P(BadTopology, ProducesTheExpectedMessage) {
   if (std::getenv("NINES_ACCEPT") != nullptr) std::ofstream(expected, std::ios::binary) << message;
   EXPECT_EQ(message, file_contents(expected));
   // Drawing the partly parsed topology must work despite the errors.
-  if (loaded.draft) {
-    EXPECT_NE(format_dot(*loaded.draft, {}), "");
+  if (loaded.partial_topology) {
+    EXPECT_NE(format_dot(*loaded.partial_topology, {}), "");
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Files, BadTopology, testing::ValuesIn(yaml_files(kBadFilesDir)),
-                         test_name);
+INSTANTIATE_TEST_SUITE_P(Files, BadTopology, testing::ValuesIn(yaml_file_stems(kBadFilesDir)),
+                         sanitized_test_param_name);
 
 /// Returns true for hints that cannot be applied as one text replacement.
 bool needs_manual_edit(const std::string& hint) {
   for (const char* const prefix : {
            "write ranges of components, like ",  // nines cannot tell which components are identical
-           "save the file in ",                  // needs an editor setting
+           "save the file in ",                  // the user must change the encoding
            "the path is relative to ",           // a file is missing
-           "the kind belongs to the component",  // needs edits in several maps
-           "make a group of it: ",               // needs a new group and an edit of the path
+           "the kind belongs to the component",  // needs edits in several YAML maps
+           "make a group of it: ",               // needs a new group and a new request path
            "make a group for each size, ",       // needs the members split into several groups
        }) {
     if (hint.starts_with(prefix)) return true;
@@ -63,12 +63,12 @@ TEST(Hints, FixTheErrorWhenAppliedVerbatim) {
     return load_topology("typed.yaml", text, kBadFilesDir.string()).errors;
   };
   std::size_t checked = 0;
-  for (const std::string& name : yaml_files(kBadFilesDir)) {
+  for (const std::string& name : yaml_file_stems(kBadFilesDir)) {
     const LoadResult loaded = load_topology_file((kBadFilesDir / (name + ".yaml")).string());
     for (const Diagnostic& diagnostic : loaded.errors) {
       if (diagnostic.hint.empty() || needs_manual_edit(diagnostic.hint)) continue;
       ++checked;
-      EXPECT_EQ(check_hint(loaded.source, diagnostic, read), "")
+      EXPECT_EQ(explain_hint_failure(loaded.source, diagnostic, read), "")
           << name << ": " << diagnostic.message << "\nhint: " << diagnostic.hint;
     }
   }

@@ -142,7 +142,7 @@ TEST(DistributionParser, ParsesEveryDistribution) {
 }
 
 TEST(DistributionParser, ReadsBackAPrintedDistribution) {
-  for (const DistributionSyntax& form : distribution_syntaxes()) {
+  for (const DistributionSyntaxHelp& form : distribution_syntaxes()) {
     if (form.name == "empirical") continue;  // needs a data file
     const DistributionPtr first = distribution_of(std::string(form.example));
     EXPECT_EQ(distribution_of(first->to_string())->to_string(), first->to_string()) << form.example;
@@ -159,7 +159,7 @@ TEST(DistributionParser, ReadsSamplesFromAFile) {
   EXPECT_EQ(result.distribution->mean(), 4 * kHour_s);
 }
 
-Topology load_valid(const std::string& text) {
+Topology load_valid_topology(const std::string& text) {
   LoadResult loaded = load_topology("good.yaml", text, "");
   if (!loaded.topology)
     throw std::invalid_argument(format_diagnostics(loaded.errors, loaded.source));
@@ -178,8 +178,8 @@ const char* const kTypesYaml =
     "groups: {g: {policy: active_active, members: [n-x, n-0*, n-10]}}\n"
     "services: {s: {from: users, through: g, workload: {reads: 90/s, writes: 600/min}}}\n";
 
-TEST(Types, AreMergedRecursively) {
-  const Topology t = load_valid(kTypesYaml);
+TEST(Types, InheritSettingsRecursively) {
+  const Topology t = load_valid_topology(kTypesYaml);
   ASSERT_EQ(t.components.size(), 5u);
   EXPECT_EQ(t.components[1].name, "n-08");
   EXPECT_EQ(t.components[3].name, "n-10");
@@ -192,17 +192,17 @@ TEST(Types, AreMergedRecursively) {
   EXPECT_FALSE(modes[0].settings.has("mttf"));  // `afr` replaced `mttf`
   EXPECT_TRUE(modes[0].settings.has("mttr"));   // inherited from the type `base`
   EXPECT_EQ(modes[1].name.name, "c");
-  EXPECT_EQ(t.services[0].paths[0].offered_per_s, 100);
+  EXPECT_EQ(t.services[0].paths[0].requests_per_s, 100);
 }
 
 TEST(Members, KeepTheOrderOfTheListAndMatchPatterns) {
-  const Topology t = load_valid(kTypesYaml);
+  const Topology t = load_valid_topology(kTypesYaml);
   std::vector<std::size_t> members;
-  for (const EntityRef member : t.groups[0].members) members.push_back(member.index);
+  for (const ComponentOrGroupRef member : t.groups[0].members) members.push_back(member.index);
   EXPECT_EQ(members, (std::vector<std::size_t>{4, 1, 2, 3}));
 }
 
-TEST(Pattern, MatchesLikeAShellGlob) {
+TEST(GlobPattern, NamePatternsMatchLikeShellGlobs) {
   // Compare with POSIX `fnmatch` on all strings of up to five characters from "ab*".
   std::vector<std::string> strings{""};
   for (std::size_t i = 0; strings[i].size() < 5; ++i) {
@@ -210,14 +210,14 @@ TEST(Pattern, MatchesLikeAShellGlob) {
   }
   for (const std::string& pattern : strings) {
     for (const std::string& name : strings) {
-      ASSERT_EQ(matches_pattern(pattern, name), fnmatch(pattern.c_str(), name.c_str(), 0) == 0)
+      ASSERT_EQ(matches_glob(pattern, name), fnmatch(pattern.c_str(), name.c_str(), 0) == 0)
           << pattern << " " << name;
     }
   }
-  EXPECT_FALSE(matches_pattern("a*a*a*a*a*a*a*a*a*a*a*a*a*a*a*a*b", std::string(80, 'a')));
+  EXPECT_FALSE(matches_glob("a*a*a*a*a*a*a*a*a*a*a*a*a*a*a*a*b", std::string(80, 'a')));
 }
 
-TEST(UnknownName, IsReportedOncePerRangeWithHintsForTheFirstFifty) {
+TEST(UnknownName, IsReportedOncePerNameRangeWithAtMostFiftyHintsInTotal) {
   std::string text =
       "nines: 1\ncomponents: {u: {kind: client}, 'a-b-c-d-[1..999]': {kind: node}}\n"
       "groups: {g: {policy: active_active, members: '*-*-*-*-*'}}\n"
@@ -231,10 +231,10 @@ TEST(UnknownName, IsReportedOncePerRangeWithHintsForTheFirstFifty) {
 }
 
 TEST(FailureRates, AfrAndFitConvertToTheRightMttf) {
-  const auto system = compile(load_valid(kTypesYaml));
+  const auto system = compile(load_valid_topology(kTypesYaml));
   const Model& m = *system->model;
   const auto mean = [&](const std::string& name) {
-    for (const Mode& mode : m.modes) {
+    for (const FailureMode& mode : m.failure_modes) {
       if (mode.name == name) return m.distribution(mode.lifetime).mean();
     }
     return 0.0;
@@ -246,18 +246,18 @@ TEST(FailureRates, AfrAndFitConvertToTheRightMttf) {
 }
 
 TEST(Availability, WithARepairTimeGivesTheTimeToFailure) {
-  const Topology t = load_valid(
+  const Topology t = load_valid_topology(
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  n: {kind: node, failures: {f: {availability: 99.9 %, mttr: 1h}}}\n"
       "groups: {g: {policy: active_active, members: n}}\nservices: {s: {from: users, through: "
       "g}}\n");
   const auto system = compile(t);
-  const double up = system->model->distribution(system->model->modes[0].lifetime).mean();
+  const double up = system->model->distribution(system->model->failure_modes[0].lifetime).mean();
   EXPECT_NEAR(up / (up + kHour_s), 0.999, 1e-12);
 }
 
-TEST(MemorylessForm, KeepsEveryMean) {
-  const Topology t = load_valid(
+TEST(MemorylessForm, PreservesTheMeanOfEveryDistribution) {
+  const Topology t = load_valid_topology(
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  n: {kind: node, failures: {f: {time_to_failure: weibull(shape=2 mean=1y), "
       "time_to_repair: 4h}}}\n"
@@ -296,32 +296,32 @@ const char* const kScriptedFaultsYaml =
 
 TEST(WriteYaml, RoundTripsToTheSameTopology) {
   std::vector<std::string> texts{kTypesYaml, kScriptedFaultsYaml};
-  for (const std::string& name : library_names()) {
-    texts.push_back(test::file_contents(library_path(name)));
+  for (const std::string& name : library_topology_names()) {
+    texts.push_back(test::file_contents(library_topology_path(name)));
   }
   ASSERT_GE(texts.size(), 7u);
   for (const std::string& text : texts) {
-    const Topology first = load_valid(text);
-    const std::string written = write_yaml(first);
-    const Topology second = load_valid(written);
+    const Topology first = load_valid_topology(text);
+    const std::string written = to_expanded_yaml_text(first);
+    const Topology second = load_valid_topology(written);
     EXPECT_EQ(first.input_hash, second.input_hash) << written;
     EXPECT_EQ(first.title, second.title);
-    EXPECT_EQ(write_yaml(second), written);
+    EXPECT_EQ(to_expanded_yaml_text(second), written);
   }
 }
 
-/// Writing expands ranges, so the output can be far larger than the input.
+/// `to_expanded_yaml_text` expands name ranges, so the output can be far larger than the input.
 TEST(WriteYaml, VeryLargeOutputCanBeReloaded) {
   const std::size_t nodes = test::quick_or_long(2'000U, 30'000U);
-  const Topology first = load_valid(
+  const Topology first = load_valid_topology(
       "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1.." + std::to_string(nodes) +
       "]: {kind: node, failures: {f: {mttf: 60d, mttr: 1h, counts_as: " +
       std::string(10'000'000 / nodes, 'x') +
       "}}}\ngroups: {g: {policy: active_active, members: n-*}}\n"
       "services: {s: {from: users, through: g}}\n");
-  const std::string written = write_yaml(first);
+  const std::string written = to_expanded_yaml_text(first);
   EXPECT_GT(written.size(), 10'000'000U);
-  EXPECT_EQ(load_valid(written).input_hash, first.input_hash);
+  EXPECT_EQ(load_valid_topology(written).input_hash, first.input_hash);
 }
 
 TEST(WriteYaml, InlinesSampleFiles) {
@@ -332,41 +332,44 @@ TEST(WriteYaml, InlinesSampleFiles) {
            repair_time + "}}}}\ngroups: {g: {policy: active_active, members: n}}\n" +
            "services: {s: {from: users, through: g}}\n";
   };
-  DataFiles files;
+  ReferencedDataFiles files;
   files.contents["d.csv"] = std::make_shared<const std::string>("90min\n4h\n");
   const LoadResult loaded =
       load_topology("t.yaml", with_repair("sum(10min empirical(file=d.csv))"), files);
   ASSERT_TRUE(loaded.topology);
-  const Topology reloaded = load_valid(write_yaml(*loaded.topology, loaded.files));
+  const Topology reloaded =
+      load_valid_topology(to_expanded_yaml_text(*loaded.topology, loaded.data_files));
   EXPECT_EQ(reloaded.input_hash,
-            load_valid(with_repair("sum(10min empirical(90min 4h))")).input_hash);
+            load_valid_topology(with_repair("sum(10min empirical(90min 4h))")).input_hash);
 }
 
-/// A value in a type is a single uncertain input, however many components use the type.
-TEST(WriteYaml, KeepsASharedUncertainInputAsOne) {
-  const Topology topology = load_valid(
+/// An uncertainty range in a component type stays one input, however many components share it.
+TEST(WriteYaml, DoesNotDuplicateASharedUncertaintyRange) {
+  const Topology topology = load_valid_topology(
       "nines: 1\ntypes: {t: {failures: {f: {mttf: 60d (30d..90d), mttr: 1h (30min..2h)}}}}\n"
       "components: {users: {kind: client}, n-1: {kind: node, type: t}, n-2: {kind: node, type: "
       "t}}\n"
       "groups: {g: {policy: active_active, members: n-*}}\n"
       "services: {s: {from: users, through: g}}\n");
-  const std::string written = write_yaml(topology);
-  const Topology reloaded = load_valid(written);
-  ASSERT_EQ(reloaded.input_ranges.size(), 2U) << written;
-  for (std::size_t i = 0; i < 2; ++i)
-    EXPECT_EQ(reloaded.input_ranges[i].value_text, topology.input_ranges[i].value_text);
+  const std::string written = to_expanded_yaml_text(topology);
+  const Topology reloaded = load_valid_topology(written);
+  ASSERT_EQ(reloaded.uncertainty_ranges.size(), 2U) << written;
+  for (std::size_t i = 0; i < 2; ++i) {
+    EXPECT_EQ(reloaded.uncertainty_ranges[i].nominal_text,
+              topology.uncertainty_ranges[i].nominal_text);
+  }
   EXPECT_EQ(reloaded.input_hash, topology.input_hash);
 }
 
-/// A key of a range is kept only for the components on which it has an effect.
+/// A key set for a name range, like w-[1..3], is kept only on the components that it affects.
 TEST(WriteYaml, OmitsKeysWithoutEffect) {
-  const Topology topology = load_valid(
+  const Topology topology = load_valid_topology(
       "nines: 1\ncomponents:\n  users: {kind: client}\n"
       "  w-[1..3]: {kind: node, room: {components: 2}, restart: 1min, age: 1d}\n"
       "  pod-[1..2]: {kind: node, runs_on: {hosts: [w-2, w-3]}}\n"
       "groups: {g: {policy: active_active, members: pod-*}}\n"
       "services: {s: {from: users, through: g}}\nfaults: [{at: 1h, component: w-2, for: 1h}]\n");
-  EXPECT_EQ(load_valid(write_yaml(topology)).input_hash, topology.input_hash);
+  EXPECT_EQ(load_valid_topology(to_expanded_yaml_text(topology)).input_hash, topology.input_hash);
   EXPECT_FALSE(topology.components[1].settings->has("room"));
   EXPECT_TRUE(topology.components[2].settings->has("restart"));
   EXPECT_FALSE(topology.components[3].settings->has("restart"));
@@ -374,7 +377,7 @@ TEST(WriteYaml, OmitsKeysWithoutEffect) {
 
 TEST(InputHash, ChangesWithEverySettingThatAffectsResults) {
   const std::string text = kTypesYaml;
-  std::set<std::string> hashes{load_valid(text).input_hash};
+  std::set<std::string> hashes{load_valid_topology(text).input_hash};
   const std::vector<std::string> additions{
       "objectives: {availability: 99 %}\n",
       "objectives: {availability: 99 %, service_hours: {hours: 08:00-18:00}}\n",
@@ -386,22 +389,25 @@ TEST(InputHash, ChangesWithEverySettingThatAffectsResults) {
       "costs: {lost_write: 4 EUR, lifetime: 3y}\n",
       "faults: [{at: 1h, component: n-x, for: 1h}]\n"};
   for (const std::string& addition : additions)
-    hashes.insert(load_valid(text + addition).input_hash);
+    hashes.insert(load_valid_topology(text + addition).input_hash);
   EXPECT_EQ(hashes.size(), additions.size() + 1);
 }
 
 TEST(InputHash, IgnoresCommentsLayoutAndTitle) {
   const std::string text = kTypesYaml;
-  EXPECT_EQ(load_valid(text).input_hash, load_valid("# a comment\n" + text).input_hash);
-  EXPECT_EQ(load_valid(text).input_hash, load_valid(text + "layout: {n-x: [10, 20]}\n").input_hash);
-  EXPECT_EQ(load_valid(text).input_hash, load_valid("title: another\n" + text).input_hash);
+  EXPECT_EQ(load_valid_topology(text).input_hash,
+            load_valid_topology("# a comment\n" + text).input_hash);
+  EXPECT_EQ(load_valid_topology(text).input_hash,
+            load_valid_topology(text + "layout: {n-x: [10, 20]}\n").input_hash);
+  EXPECT_EQ(load_valid_topology(text).input_hash,
+            load_valid_topology("title: another\n" + text).input_hash);
   std::string other = text;
   other.replace(other.find("90d"), 3, "91d");
-  EXPECT_NE(load_valid(text).input_hash, load_valid(other).input_hash);
+  EXPECT_NE(load_valid_topology(text).input_hash, load_valid_topology(other).input_hash);
 }
 
-TEST(Json, IsReadByTheSameReader) {
-  const Topology t = load_valid(
+TEST(Json, LoadsAsATopologyLikeYaml) {
+  const Topology t = load_valid_topology(
       R"({"nines": 1, "components": {"users": {"kind": "client"}, "n": {"kind": "node"}},
           "groups": {"g": {"policy": "active_active", "members": ["n"]}},
           "services": {"s": {"from": "users", "through": ["g"]}}})");
@@ -429,7 +435,7 @@ TEST(Docs, ExampleTopologiesLoad) {
   std::size_t checked = 0;
   for (const fs::path& page : test::doc_pages()) {
     for (const std::string& text : test::code_blocks(page, "yaml")) {
-      if (test::is_study(text) || test::is_lesson(text)) continue;
+      if (test::is_study_yaml(text) || test::is_lesson_yaml(text)) continue;
       const LoadResult loaded = load_topology(page.filename().string(), text, "");
       EXPECT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
       ++checked;
@@ -458,8 +464,8 @@ TEST(Docs, LibraryPageIsUpToDate) {
       "source; "
       "most are round numbers.\n\n"
       "| name | topology |\n|---|---|\n";
-  for (const std::string& name : library_names()) {
-    const LoadResult loaded = load_topology_file(library_path(name));
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
     ASSERT_TRUE(loaded.topology) << name;
     list += "| `" + name + "` | " + loaded.topology->title + " |\n";
   }

@@ -35,14 +35,14 @@ TEST(NormalizeText, HandlesEncodingsAndLineEndings) {
   // a surrogate pair, as Python's JSON writer escapes it
   EXPECT_EQ(normalize_text("\"\\ud83d\\uDE00 \\u00e4\""), "\"\xF0\x9F\x98\x80 \\u00e4\"");
   const std::string binary{'a', '\0', 'b'};
-  EXPECT_EQ(normalize_text(binary), binary);  // left unchanged for the reader to reject
+  EXPECT_EQ(normalize_text(binary), binary);  // binary data is left for the parser to reject
 }
 
 /// Provides a temporary folder for the data file of an `empirical(file=…)` distribution.
 class SampleFiles : public testing::Test {
  protected:
   /// Returns the mean of the samples in hours, or the error message and its hint.
-  std::string mean_or_error(const std::string& samples) {
+  std::string mean_hours_or_error(const std::string& samples) {
     std::ofstream(folder_ / "d.csv", std::ios::binary) << samples;
     const LoadResult loaded = load_topology(
         "t.yaml",
@@ -59,25 +59,26 @@ class SampleFiles : public testing::Test {
   TempDir folder_;
 };
 
-TEST_F(SampleFiles, AreReadFromTables) {
+TEST_F(SampleFiles, AreReadFromCsvTables) {
   for (const char* text :
        {"4.5h\n7.5h\n",
         "\xEF\xBB\xBF"
         "4.5h\r\n7.5h\r\n",
         "repair,host\n4.5h,a\n7.5h,b\n", "hours;host\n4.5;a\n7.5;b\n", "repair (min)\n270\n450\n",
         "\"repair_h\"\n\"4.5\"\n\"7.5\"\n", "hours,crew\n4.5,1\n7.5,2\n;;;\n"}) {
-    EXPECT_EQ(mean_or_error(text), "6.00") << text;
+    EXPECT_EQ(mean_hours_or_error(text), "6.00") << text;
   }
 }
 
 TEST_F(SampleFiles, WithAmbiguousValuesAreRejected) {
-  EXPECT_NE(mean_or_error("4,5\n7,5\n").find("write 4.5"), std::string::npos)
-      << mean_or_error("4,5\n7,5\n");
-  EXPECT_NE(mean_or_error("4.5\n7.5\n").find("write 4.5h"), std::string::npos);
-  EXPECT_NE(mean_or_error("4.5h\nunknown\n").find("line 2, is \"unknown\""), std::string::npos);
+  EXPECT_NE(mean_hours_or_error("4,5\n7,5\n").find("write 4.5"), std::string::npos)
+      << mean_hours_or_error("4,5\n7,5\n");
+  EXPECT_NE(mean_hours_or_error("4.5\n7.5\n").find("write 4.5h"), std::string::npos);
+  EXPECT_NE(mean_hours_or_error("4.5h\nunknown\n").find("line 2, is \"unknown\""),
+            std::string::npos);
 }
 
-const std::string kPlainYaml =
+const std::string kBaselineSpellingYaml =
     "nines: 1\n"
     "components:\n"
     "  users: {kind: client}\n"
@@ -86,9 +87,10 @@ const std::string kPlainYaml =
     "groups: {g: {policy: active_active, members: web-*}}\n"
     "services: {s: {from: users, through: g}}\n";
 
-/// Returns `kPlainYaml` with each (original, replacement) pair applied once.
-std::string with_replacements(const std::vector<std::pair<std::string, std::string>>& changes) {
-  std::string text = kPlainYaml;
+/// Returns `kBaselineSpellingYaml` with each (original, replacement) pair applied once.
+std::string baseline_yaml_with_replacements(
+    const std::vector<std::pair<std::string, std::string>>& changes) {
+  std::string text = kBaselineSpellingYaml;
   for (const auto& [original, replacement] : changes) {
     EXPECT_NE(text.find(original), std::string::npos) << original;
     text.replace(text.find(original), original.size(), replacement);
@@ -96,7 +98,7 @@ std::string with_replacements(const std::vector<std::pair<std::string, std::stri
   return text;
 }
 
-std::string hash_or_errors(const std::string& text) {
+std::string topology_hash_or_errors(const std::string& text) {
   const LoadResult loaded = load_topology("t.yaml", text, "");
   return loaded.topology ? loaded.topology->input_hash
                          : format_diagnostics(loaded.errors, loaded.source);
@@ -109,27 +111,31 @@ TEST(YamlSyntax, EquivalentSpellingsGiveTheSameTopology) {
       "\n    kind: node\n    capacity: >\n      9/s\n\n    failures:\n      f:\n        mttf: 60d\n"
       "        time_to_repair: >\n          sum(1h\n            2h)";
   const std::vector<std::string> texts{
-      "---\n" + kPlainYaml,
-      kPlainYaml + "---\n",
-      kPlainYaml + "...\n",
-      kPlainYaml + "---\n# end\n---\n",
-      with_replacements({{node_keys, folded}}),
-      with_replacements({{"members: web-*", "members: web-*, needs: null, need: ~"}}),
-      with_replacements({{"kind: client", "kind: client, type: null"}}),
-      with_replacements(
+      "---\n" + kBaselineSpellingYaml,
+      kBaselineSpellingYaml + "---\n",
+      kBaselineSpellingYaml + "...\n",
+      kBaselineSpellingYaml + "---\n# end\n---\n",
+      baseline_yaml_with_replacements({{node_keys, folded}}),
+      baseline_yaml_with_replacements({{"members: web-*", "members: web-*, needs: null, need: ~"}}),
+      baseline_yaml_with_replacements({{"kind: client", "kind: client, type: null"}}),
+      baseline_yaml_with_replacements(
           {{"web-1: ", "web-1: &web "}, {"web-2: " + node_keys, "web-2: {<<: *web}"}}),
-      with_replacements({{"web-1: " + node_keys, "web-1: &web " + node_keys},
-                         {"web-2: " + node_keys, "web-2: {<<: [*web, *web], kind: node}"}}),
-      with_replacements({{"web-1: ", "web-1: &one "},
-                         {"web-2: " + node_keys, "web-2:\n    <<: *one\n    capacity: 9/s"}})};
-  for (const std::string& text : texts)
-    EXPECT_EQ(hash_or_errors(text), hash_or_errors(kPlainYaml)) << text;
+      baseline_yaml_with_replacements(
+          {{"web-1: " + node_keys, "web-1: &web " + node_keys},
+           {"web-2: " + node_keys, "web-2: {<<: [*web, *web], kind: node}"}}),
+      baseline_yaml_with_replacements(
+          {{"web-1: ", "web-1: &one "},
+           {"web-2: " + node_keys, "web-2:\n    <<: *one\n    capacity: 9/s"}})};
+  for (const std::string& text : texts) {
+    EXPECT_EQ(topology_hash_or_errors(text), topology_hash_or_errors(kBaselineSpellingYaml))
+        << text;
+  }
 }
 
 TEST(YamlSyntax, ExplicitKeysOverrideMergedKeys) {
-  const std::string text =
-      with_replacements({{"web-1: ", "web-1: &web "},
-                         {"web-2: {kind: node, capacity: 9/s", "web-2: {<<: *web, capacity: 5/s"}});
+  const std::string text = baseline_yaml_with_replacements(
+      {{"web-1: ", "web-1: &web "},
+       {"web-2: {kind: node, capacity: 9/s", "web-2: {<<: *web, capacity: 5/s"}});
   const LoadResult loaded = load_topology("t.yaml", text, "");
   ASSERT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
   EXPECT_EQ(loaded.topology->components[2].settings->number("capacity"), 5);
@@ -138,12 +144,12 @@ TEST(YamlSyntax, ExplicitKeysOverrideMergedKeys) {
 /// `null` leaves a key unset, so the type's value applies; `none` removes that value.
 TEST(YamlSyntax, NullKeepsTheInheritedValue) {
   const auto capacity = [](const std::string& word) {
-    const LoadResult loaded =
-        load_topology("t.yaml",
-                      "types: {web: {capacity: 7/s}}\n" +
-                          with_replacements({{"web-1: {kind: node, capacity: 9/s",
+    const LoadResult loaded = load_topology(
+        "t.yaml",
+        "types: {web: {capacity: 7/s}}\n" +
+            baseline_yaml_with_replacements({{"web-1: {kind: node, capacity: 9/s",
                                               "web-1: {kind: node, type: web, capacity: " + word}}),
-                      "");
+        "");
     EXPECT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
     return loaded.topology ? loaded.topology->components[1].settings->number_or("capacity", 0) : -1;
   };

@@ -1,4 +1,4 @@
-// Tests the table layout: boxes do not overlap, and each card is in its domain and its group's row.
+// Tests the diagram layout: no boxes overlap, and each component is in its domain and group's row.
 #include <filesystem>
 
 #include <gtest/gtest.h>
@@ -25,9 +25,9 @@ void expect_valid_layout(const Topology& topology, const TableLayout& table) {
   const auto members = topology.members_by_domain();
   for (std::size_t c = 0; c < topology.components.size(); ++c)
     EXPECT_EQ(table.card_by_component[c].has_value(), topology.components[c].is_network_node());
-  for (const TableLayout::Card& card : table.cards) {
+  for (const TableLayout::ComponentCard& card : table.cards) {
     EXPECT_TRUE(is_inside(card.box, table.rows[card.row].box)) << card.name;
-    for (const TableLayout::Card& other : table.cards)
+    for (const TableLayout::ComponentCard& other : table.cards)
       EXPECT_TRUE(&card == &other || !boxes_overlap(card.box, other.box)) << card.name;
     const TopologyComponent& component = topology.components[card.components.front()];
     for (const TableLayout::Column& column : table.columns) {
@@ -36,7 +36,8 @@ void expect_valid_layout(const Topology& topology, const TableLayout& table) {
       });
       EXPECT_TRUE(is_member || !boxes_overlap(card.box, column.box))
           << card.name << " over " << column.name;
-      if (component.domains.empty() || !contains(column.domains, component.domains.front()))
+      if (component.failure_domains.empty() ||
+          !contains(column.domains, component.failure_domains.front()))
         continue;
       EXPECT_TRUE(is_inside(card.box, column.box)) << card.name << " outside " << column.name;
     }
@@ -48,8 +49,8 @@ void expect_valid_layout(const Topology& topology, const TableLayout& table) {
           << a.name << " across " << b.name;
     }
   }
-  for (const TableLayout::NestedGroup& a : table.nested_groups) {
-    for (const TableLayout::NestedGroup& b : table.nested_groups)
+  for (const TableLayout::NestedGroupFrame& a : table.nested_groups) {
+    for (const TableLayout::NestedGroupFrame& b : table.nested_groups)
       EXPECT_TRUE(&a == &b || !boxes_overlap(a.box, b.box));
   }
 }
@@ -57,23 +58,24 @@ void expect_valid_layout(const Topology& topology, const TableLayout& table) {
 TableLayout fully_expanded_layout(const Topology& topology) {
   const TableLayout collapsed = compute_table_layout(topology);
   std::set<std::string> expanded_keys;
-  for (const TableLayout::Row& row : collapsed.rows) expanded_keys.insert(row.key);
+  for (const TableLayout::Row& row : collapsed.rows) expanded_keys.insert(row.collapse_key);
   for (const TableLayout::Column& column : collapsed.columns)
     expanded_keys.insert(column.collapse_key);
   return compute_table_layout(topology, expanded_keys);
 }
 
-std::string card_names_by_row(const char* name) {
-  const TableLayout table = compute_table_layout(*load_topology_file(library_path(name)).topology);
+std::string card_names_by_row(const char* library_name) {
+  const TableLayout table =
+      compute_table_layout(*load_topology_file(library_topology_path(library_name)).topology);
   std::vector<std::vector<std::string>> rows(table.rows.size());
-  for (const TableLayout::Card& card : table.cards) rows[card.row].push_back(card.name);
+  for (const TableLayout::ComponentCard& card : table.cards) rows[card.row].push_back(card.name);
   return join(rows, " / ", [](const auto& row) { return join(row, " "); });
 }
 
 TEST(TableLayout, HasNoOverlappingOrMisplacedBoxesForAnyLibraryTopology) {
-  for (const std::string& name : library_names()) {
+  for (const std::string& name : library_topology_names()) {
     SCOPED_TRACE(name);
-    const LoadResult loaded = load_topology_file(library_path(name), ComputeHash::no);
+    const LoadResult loaded = load_topology_file(library_topology_path(name), ComputeHash::no);
     expect_valid_layout(*loaded.topology, compute_table_layout(*loaded.topology));
     expect_valid_layout(*loaded.topology, fully_expanded_layout(*loaded.topology));
   }
@@ -85,13 +87,14 @@ TEST(TableLayout, IncludesEveryNetworkNodeOfADocumentWithErrors) {
        std::filesystem::directory_iterator(test::source_path("tests/topologies/bad"))) {
     if (file.path().extension() != ".yaml" || file.file_size() > 2000) continue;
     const LoadResult loaded = load_topology_file(file.path().string(), ComputeHash::no);
-    if (!loaded.draft || loaded.draft->components.size() > 500) continue;
+    if (!loaded.partial_topology || loaded.partial_topology->components.size() > 500) continue;
     ++draft_count;
     std::size_t node_count = 0;
-    for (const TableLayout::Card& card : compute_table_layout(*loaded.draft).cards)
+    for (const TableLayout::ComponentCard& card :
+         compute_table_layout(*loaded.partial_topology).cards)
       node_count += card.components.size();
-    EXPECT_EQ(node_count,
-              std::ranges::count_if(loaded.draft->components, &TopologyComponent::is_network_node))
+    EXPECT_EQ(node_count, std::ranges::count_if(loaded.partial_topology->components,
+                                                &TopologyComponent::is_network_node))
         << file.path();
   }
   EXPECT_GT(draft_count, 100);
@@ -107,17 +110,17 @@ TEST(TableLayout, OrdersRowsAlongTheRequestPath) {
 }
 
 TEST(TableLayout, HidesLinksWithinARack) {
-  const TableLayout table =
-      compute_table_layout(*load_topology_file(library_path("web-shop-two-racks")).topology);
+  const TableLayout table = compute_table_layout(
+      *load_topology_file(library_topology_path("web-shop-two-racks")).topology);
   std::vector<std::string> drawn;
   for (const TableLayout::Edge& edge : table.edges) {
-    if (!edge.is_implied) drawn.push_back(edge.connection.name);
+    if (!edge.is_hidden) drawn.push_back(edge.connection.name);
   }
   EXPECT_EQ(join(drawn, " "), "isp-a isp-b trunk db→db-2");
-  EXPECT_EQ(table.flow_arrows.size(), 2U);
+  EXPECT_EQ(table.request_arrows.size(), 2U);
 }
 
-/// On a 1366 × 768 screen the canvas is 902 × 644 pixels. Below 70 % zoom, cards lose their icons.
+/// On a 1366 × 768 screen the canvas is 902 × 644 pixels. Below 70 % zoom, icons are not drawn.
 TEST(TableLayout, FitsUpToAThousandComponentsOnASmallScreen) {
   for (const int node_count : {100, 1000}) {
     const LoadResult loaded =

@@ -21,7 +21,7 @@ std::string first_warning(const std::string& text) {
   };
   for (const Diagnostic& warning : loaded.warnings) {
     if (warning.hint.empty() || needs_human_decision(warning.hint)) continue;
-    EXPECT_EQ(check_hint(loaded.source, warning, read), "") << warning.hint;
+    EXPECT_EQ(explain_hint_failure(loaded.source, warning, read), "") << warning.hint;
   }
   return loaded.warnings.empty() ? "" : loaded.warnings.front().message;
 }
@@ -98,13 +98,13 @@ TEST(Warnings, ReportAlertsThatMissFailures) {
       std::string::npos);
   EXPECT_EQ(warning_with_alert("watches: n-*, scrape: 7min, for: 4min"), "");
   EXPECT_EQ(warning_with_alert("watches: n-*, scrape: 7min, for: 5min, lookback: 10min"), "");
-  // `for` is rounded up to the next evaluation: 270 s becomes 5 min, when the sample is stale.
+  // Rules run every minute, so `for: 270s` rounds up to 5 min, when a scraped sample expires.
   const std::string slow_scrape = "watches: g, scrape: 10min, ";
   EXPECT_NE(warning_with_alert(slow_scrape + "for: 270s", "notices_after: 1d")
                 .find("alert 'a' never fires"),
             std::string::npos);
   EXPECT_EQ(warning_with_alert(slow_scrape + "for: 4min", "notices_after: 1d"), "");
-  // A lag alert can still fire, because each sample reports the replica's lag.
+  // A replication lag alert can still fire, because each sample reports the replica's lag.
   EXPECT_EQ(warning_with_alert(slow_scrape + "for: 10min, lag_above: 1min", "notices_after: 1d"),
             "");
 }
@@ -128,7 +128,7 @@ TEST(Warnings, ReportFailoverQuorumProblems) {
   EXPECT_EQ(warning_with_keys("members: [r-1, r-2], quorum: true, witness: r-3"), "");
 }
 
-TEST(Warnings, ReportSurgeMembersOfStatefulGroups) {
+TEST(Warnings, ReportMaxSurgeOnStatefulGroups) {
   const auto warning_with_rollout = [](const std::string& policy, const std::string& rolling) {
     return first_warning(
         "nines: 1\ncomponents:\n  users: {kind: client}\n  n-[1..3]: {kind: node}\n"
@@ -142,7 +142,7 @@ TEST(Warnings, ReportSurgeMembersOfStatefulGroups) {
   EXPECT_EQ(warning_with_rollout("active_active", "{}"), "");
 }
 
-TEST(Warnings, ReportAPointThatMayBeAThousandsSeparator) {
+TEST(Warnings, ReportADecimalPointThatMayBeAThousandsSeparator) {
   const auto warning_with_lifetime = [](const std::string& lifetime) {
     return first_warning(
         "nines: 1\ntitle: 1.000h\ncomponents:\n  users: {kind: client}\n  n: {kind: node, " +
@@ -159,8 +159,8 @@ TEST(Warnings, ReportAPointThatMayBeAThousandsSeparator) {
 }
 
 TEST(Warnings, LibraryTopologiesHaveNone) {
-  for (const std::string& name : library_names()) {
-    const LoadResult loaded = load_topology_file(library_path(name));
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
     EXPECT_TRUE(loaded.warnings.empty()) << format_diagnostics(loaded.warnings, loaded.source);
   }
 }

@@ -17,10 +17,10 @@ namespace {
 
 using CitationsByInput = std::map<std::string, std::string>;
 
-LoadResult load_with_sections(const std::string& sections) {
+LoadResult load_topology_with_sections(const std::string& yaml_sections) {
   return load_topology(
       "test.yaml",
-      "nines: 1\n" + sections +
+      "nines: 1\n" + yaml_sections +
           "\n  users: {kind: client}\ngroups: {g: {policy: active_active, members: [a, b]}}\n"
           "services: {app: {from: users, through: g}}\nobjectives: {availability: 99 %}\n",
       "");
@@ -30,7 +30,7 @@ CitationsByInput citations_of(const LoadResult& loaded) {
   CitationsByInput all;
   EXPECT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
   if (!loaded.topology) return all;
-  for (const InputValue& input : loaded.topology->resolved->inputs_in_use())
+  for (const NumericModelInput& input : loaded.topology->resolved_document->inputs_in_use())
     all[input.display_name()] = input.citation;
   return all;
 }
@@ -47,7 +47,7 @@ components:
   b: {kind: node, type: server, capacity: none, failures: {disk: {mttf: 3y}}})";
 
 TEST(Citation, AppliesToSiblingAndNestedValues) {
-  const LoadResult loaded = load_with_sections(kTypedYaml);
+  const LoadResult loaded = load_topology_with_sections(kTypedYaml);
   EXPECT_EQ(citations_of(loaded),
             (CitationsByInput{{"server disk mttf", "Tickets, 2025"},
                               {"server disk mttr", "Tickets, 2025"},
@@ -57,16 +57,17 @@ TEST(Citation, AppliesToSiblingAndNestedValues) {
   EXPECT_TRUE(loaded.warnings.empty());
 }
 
-TEST(Citation, SurvivesWritingAndDoesNotAffectTheHash) {
-  const LoadResult loaded = load_with_sections(kTypedYaml);
-  const LoadResult reloaded = load_topology("test.yaml", write_yaml(*loaded.topology, {}), "");
+TEST(Citation, SurvivesAYamlRoundTripAndDoesNotAffectTheHash) {
+  const LoadResult loaded = load_topology_with_sections(kTypedYaml);
+  const LoadResult reloaded =
+      load_topology("test.yaml", to_expanded_yaml_text(*loaded.topology, {}), "");
   CitationsByInput written = citations_of(reloaded);
   EXPECT_EQ(written["a disk mttf"], "Tickets, 2025");
   EXPECT_EQ(written["b disk mttf"], "round");
   EXPECT_EQ(written["b disk mttr"], "Tickets, 2025");
   EXPECT_EQ(written["b fan mttf"], "Data sheet: 1.000h (1..2) a");
   const LoadResult other =
-      load_with_sections(std::regex_replace(kTypedYaml, std::regex("Tickets"), "Logs"));
+      load_topology_with_sections(std::regex_replace(kTypedYaml, std::regex("Tickets"), "Logs"));
   EXPECT_EQ(other.topology->input_hash, loaded.topology->input_hash);
   EXPECT_EQ(reloaded.topology->input_hash, loaded.topology->input_hash);
 }
@@ -76,7 +77,7 @@ TEST(Citation, IsDroppedWhenTheValueIsOverridden) {
        CitationsByInput{{"types.server.failures.disk.mttr=1h", "server disk mttr"},
                         {"a.failures.disk.mttr=1h", "a disk mttr"}}) {
     const CitationsByInput sources =
-        citations_of(apply_what_if(load_with_sections(kTypedYaml), {{path}, {}}).loaded);
+        citations_of(apply_what_if(load_topology_with_sections(kTypedYaml), {{path}, {}}).loaded);
     ASSERT_TRUE(sources.contains(name)) << path;
     EXPECT_EQ(sources.at(name), "");
   }
@@ -84,13 +85,13 @@ TEST(Citation, IsDroppedWhenTheValueIsOverridden) {
 
 TEST(Citation, SurvivesTheRemovalOfAnotherComponent) {
   const CitationsByInput sources =
-      citations_of(apply_what_if(load_with_sections(kTypedYaml), {{}, {"a"}}).loaded);
+      citations_of(apply_what_if(load_topology_with_sections(kTypedYaml), {{}, {"a"}}).loaded);
   EXPECT_EQ(sources.size(), 4U);
   EXPECT_EQ(sources.at("b disk mttr"), "Tickets, 2025");
 }
 
 TEST(Citation, ForAMissingKeyGivesAWarning) {
-  const LoadResult loaded = load_with_sections(
+  const LoadResult loaded = load_topology_with_sections(
       "components:\n  a: {kind: node}\n  b: {kind: node, failures: {f: {mttf: 1y, mttr: 1h, "
       "source: {mtff: x}}}}");
   ASSERT_EQ(loaded.warnings.size(), 1U);
@@ -98,15 +99,15 @@ TEST(Citation, ForAMissingKeyGivesAWarning) {
   EXPECT_EQ(loaded.warnings[0].hint, "did you mean 'mttf'?");
 }
 
-TEST(Citation, KeyIsAnOrdinaryNameInATable) {
-  const LoadResult loaded = load_with_sections(
+TEST(Citation, FailureModeNamedSourceIsNotACitation) {
+  const LoadResult loaded = load_topology_with_sections(
       "components:\n  a: {kind: node}\n  b: {kind: node, failures: {source: {mttf: 1y, mttr: "
       "1h}}}");
   EXPECT_EQ(citations_of(loaded), (CitationsByInput{{"b source mttf", ""}, {"b source mttr", ""}}));
 }
 
 TEST(CataloguePart, IsOverriddenByTypeAndComponent) {
-  const LoadResult loaded = load_with_sections(
+  const LoadResult loaded = load_topology_with_sections(
       "types: {t: {part: server-x86, failures: {hardware: {mttr: 2h}}}}\ncomponents:\n"
       "  a: {kind: node, part: server-x86}\n  b: {kind: node, type: t, failures: {hardware: "
       "{effect: hang}}}");
@@ -118,26 +119,27 @@ TEST(CataloguePart, IsOverriddenByTypeAndComponent) {
   EXPECT_DOUBLE_EQ(mode.distribution("mttf")->mean(), 3.8 * kYear_s);
   EXPECT_EQ(mode.distribution("mttr")->mean(), 7200.0);
   EXPECT_EQ(mode.text("effect"), "hang");
-  EXPECT_EQ(loaded.topology->input_ranges.size(), 2U);  // a and b share one uncertain MTTF
-  const LoadResult reloaded = load_topology("test.yaml", write_yaml(*loaded.topology, {}), "");
+  EXPECT_EQ(loaded.topology->uncertainty_ranges.size(), 2U);  // a and b share one uncertain MTTF
+  const LoadResult reloaded =
+      load_topology("test.yaml", to_expanded_yaml_text(*loaded.topology, {}), "");
   EXPECT_EQ(citations_of(reloaded).at("a hardware mttf"), sources.at("server-x86 hardware mttf"));
   EXPECT_EQ(reloaded.topology->input_hash, loaded.topology->input_hash);
 }
 
-TEST(CataloguePart, ValuesCanBeOverriddenByPath) {
-  const LoadResult loaded = load_with_sections(
+TEST(CataloguePart, ValuesCanBeOverriddenByTheSetOption) {
+  const LoadResult loaded = load_topology_with_sections(
       "types: {t: {part: ssd}}\ncomponents:\n  a: {kind: node, type: t}\n  b: {kind: node, type: "
       "t}");
   const LoadResult other = apply_what_if(loaded, {{"types.t.failures.disk.mttf=10d"}, {}}).loaded;
   ASSERT_TRUE(other.topology) << format_diagnostics(other.errors, other.source);
   EXPECT_EQ(other.topology->components[1].failure_modes()[0].settings.distribution("mttf")->mean(),
             864000.0);
-  // `part` cannot be set through a pattern: the component would keep its old part's modes too
+  // `part` cannot be set through a glob: the component would keep the old part's failure modes.
   EXPECT_FALSE(apply_what_if(loaded, {{"a*.part=rack"}, {}}).loaded.topology);
 }
 
 TEST(CataloguePart, ErrorsPointIntoTheUsersFile) {
-  const LoadResult loaded = load_with_sections(
+  const LoadResult loaded = load_topology_with_sections(
       "components:\n  a: {kind: node}\n  b: {kind: node, part: ssd, failures: {disk: {strike: "
       "{mode: x}}}}\n"
       "  c: {kind: node, part: server-x68}");
@@ -148,23 +150,24 @@ TEST(CataloguePart, ErrorsPointIntoTheUsersFile) {
             std::string::npos);
 }
 
-TEST(Catalogue, EveryValueHasASourceAndARange) {
+TEST(Catalogue, EveryValueHasACitationAndAnUncertaintyRange) {
   EXPECT_GE(catalogue_entries().size(), 30U);
   const std::regex citation_pattern(
       "(measured|stated by the maker|surveyed|derived): .*\\b(19|20)[0-9]{2}\\b.*");
-  for (const CatalogueEntry& entry : catalogue_entries()) {
-    const LoadResult loaded = load_with_sections(
+  for (const PartsCatalogueEntry& entry : catalogue_entries()) {
+    const LoadResult loaded = load_topology_with_sections(
         fmt::format("domains: {{d: {{part: {0}}}}}\nlinks: {{l: {{between: [users, a], part: "
                     "{0}}}, m: {{between: [users, b]}}}}\ncomponents:\n"
                     "  a: {{kind: node, part: {0}}}\n  b: {{kind: node, domain: d}}",
                     entry.name));
     ASSERT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
-    EXPECT_EQ(loaded.topology->input_ranges.size(), entry.inputs.size()) << entry.name;
-    for (const InputValue& input : entry.inputs) {
-      const bool is_repair = input.path.ends_with("mttr") || input.path.ends_with("time_to_repair");
+    EXPECT_EQ(loaded.topology->uncertainty_ranges.size(), entry.inputs.size()) << entry.name;
+    for (const NumericModelInput& input : entry.inputs) {
+      const bool is_repair =
+          input.key_path.ends_with("mttr") || input.key_path.ends_with("time_to_repair");
       EXPECT_TRUE(std::regex_match(input.citation, citation_pattern) ||
                   (is_repair && input.is_guess()))
-          << input.path;
+          << input.key_path;
     }
   }
 }
@@ -177,10 +180,10 @@ TEST(Docs, PartsPageIsUpToDate) {
       "`nines sources --parts` prints their "
       "[sources](../guides/sources.md#how-far-to-trust-the-catalogue).\n\n"
       "| name | part | failure | repair |\n|---|---|---|---|\n";
-  for (const CatalogueEntry& entry : catalogue_entries()) {
+  for (const PartsCatalogueEntry& entry : catalogue_entries()) {
     list += fmt::format("| `{}` | {} |", entry.name, entry.description);
-    for (const InputValue& input : entry.inputs) {
-      list += fmt::format(" `{}: {}`{} |", input.parameter->key, input.text,
+    for (const NumericModelInput& input : entry.inputs) {
+      list += fmt::format(" `{}: {}`{} |", input.parameter->key, input.text_as_written,
                           input.is_guess() ? ", round" : "");
     }
     list += "\n";
@@ -190,17 +193,19 @@ TEST(Docs, PartsPageIsUpToDate) {
   EXPECT_EQ(file_contents(page), list);
 }
 
-TEST(Library, EveryValueHasASourceOrIsMarkedAsAGuess) {
+TEST(BundledTopologyCitations, EveryValueHasACitationOrIsMarkedAsAGuess) {
   std::size_t cited_count = 0;
-  for (const std::string& name : library_names()) {
-    const LoadResult loaded = load_topology_file(library_path(name));
-    ASSERT_TRUE(loaded.topology && loaded.topology->resolved->unused_source_warnings.empty())
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
+    ASSERT_TRUE(loaded.topology &&
+                loaded.topology->resolved_document->unused_citation_warnings.empty())
         << name;
-    const std::vector<InputValue> inputs = loaded.topology->resolved->inputs_in_use();
+    const std::vector<NumericModelInput> inputs =
+        loaded.topology->resolved_document->inputs_in_use();
     EXPECT_FALSE(inputs.empty()) << name;
-    for (const InputValue& input : inputs) {
-      EXPECT_FALSE(input.citation.empty()) << name << ": " << input.path;
-      cited_count += input.has_real_source() ? 1 : 0;
+    for (const NumericModelInput& input : inputs) {
+      EXPECT_FALSE(input.citation.empty()) << name << ": " << input.key_path;
+      cited_count += input.cites_evidence() ? 1 : 0;
     }
   }
   EXPECT_GE(cited_count, 90U);

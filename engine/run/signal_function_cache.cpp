@@ -1,0 +1,69 @@
+#include "engine/run/signal_function_cache.hpp"
+
+#include <algorithm>
+#include <bit>
+#include <utility>
+
+namespace nines {
+namespace {
+
+constexpr std::size_t kMinEntries = 64;
+constexpr std::size_t kMaxWords = 1U << 20U;  // 8 MiB
+
+}  // namespace
+
+SignalFunctionCache::SignalFunctionCache(const SignalFunction& function)
+    : function_(function),
+      input_word_count_(function.input_word_count()),
+      output_word_count_(function.outputs.size() / 64 + 1),
+      words_per_entry_(input_word_count_ + output_word_count_),
+      entry_count_(kMinEntries),
+      max_entries_(
+          std::max(kMinEntries,
+                   std::bit_floor(kMaxWords / (words_per_entry_ + function.numeric_output_count)))),
+      input_bits_(input_word_count_),
+      table_(entry_count_ * words_per_entry_),
+      numeric_outputs_(entry_count_ * function.numeric_output_count),
+      output_scratch_(function.outputs.size()) {}
+
+/// Evaluates the function after a cache miss, and returns the entry that now holds the result.
+std::size_t SignalFunctionCache::compute_and_store(std::size_t entry) {
+  if (++misses_since_growth_ > entry_count_ && entry_count_ < max_entries_) {
+    grow();
+    entry = hash_to_entry(input_bits_.data());
+  }
+  if (is_occupied(entry) && (!is_occupied(entry ^ 1U) || misses_since_growth_ % 2 == 1))
+    entry ^= 1U;
+  std::uint64_t* const stored = table_.data() + entry * words_per_entry_;
+  std::copy(input_bits_.begin(), input_bits_.end(), stored);
+  std::uint64_t* const bits = stored + input_word_count_;
+  std::fill(bits, bits + output_word_count_, 0);
+  function_.compute(input_bits_.data(), output_scratch_.data(),
+                    numeric_outputs_.data() + entry * function_.numeric_output_count);
+  for (std::size_t i = 0; i < output_scratch_.size(); ++i) {
+    if (output_scratch_[i] != 0) bits[i / 64] |= std::uint64_t{1} << (i % 64);
+  }
+  bits[output_word_count_ - 1] |= std::uint64_t{1} << 63;
+  return entry;
+}
+
+void SignalFunctionCache::grow() {
+  misses_since_growth_ = 0;
+  const std::vector<std::uint64_t> old_table = std::exchange(table_, {});
+  const std::vector<double> old_numbers = std::exchange(numeric_outputs_, {});
+  entry_count_ *= 2;
+  table_.assign(entry_count_ * words_per_entry_, 0);
+  numeric_outputs_.assign(entry_count_ * function_.numeric_output_count, 0.0);
+  for (std::size_t i = 0; i < entry_count_ / 2; ++i) {
+    const std::uint64_t* const old_entry = old_table.data() + i * words_per_entry_;
+    if (old_entry[words_per_entry_ - 1] >> 63 == 0) continue;
+    std::size_t entry = hash_to_entry(old_entry);
+    if (is_occupied(entry)) entry ^= 1U;
+    std::copy(old_entry, old_entry + words_per_entry_, table_.data() + entry * words_per_entry_);
+    std::copy_n(old_numbers.data() + i * function_.numeric_output_count,
+                function_.numeric_output_count,
+                numeric_outputs_.data() + entry * function_.numeric_output_count);
+  }
+}
+
+}  // namespace nines

@@ -1,0 +1,270 @@
+#include "models/mechanisms/quorum_durability.hpp"
+
+#include <algorithm>
+
+#include "models/mechanisms/write_rate.hpp"
+
+namespace nines {
+namespace {
+
+class QuorumDurabilityTracker final : public Reaction {
+ public:
+  using Member = QuorumDurabilityConfig::Member;
+  explicit QuorumDurabilityTracker(QuorumDurabilityConfig config) : config_(std::move(config)) {}
+
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (config_.backup_timer != kNone<TimerId> &&
+        (why.kind == WakeReason::Kind::run_start || why.is(config_.backup_timer))) {
+      context.start(config_.backup_timer, config_.backup_interval);
+    }
+    if (why.is(config_.backup_timer)) {  // a backup changes no other state
+      const bool can_back_up =
+          config_.backups_working == kNone<SignalId> || context.value(config_.backups_working);
+      if (can_back_up && sync_source_members(context) != 0)
+        context.set_level(config_.writes_since_backup, 0.0);
+      return;
+    }
+    if (why.kind == WakeReason::Kind::timer) on_timer(context, why);
+    apply_data_loss(context);
+    sync_members(context);
+    update_resync_timers(context);
+    update_restore_and_recovery_timers(context);
+    update_write_rates(context);
+  }
+
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_duration("resync", config_.resync_time);
+    sources.add_duration("backup interval", config_.backup_interval);
+    sources.add_duration("restore", config_.backup_restore_time);
+    sources.add_duration("recovery", config_.manual_quorum_recovery_time);
+  }
+
+ private:
+  using MemberSet = std::size_t;  ///< bit m stands for member m
+
+  // ---- State queries ----
+
+  std::size_t member_count() const { return config_.members.size(); }
+  MemberSet all_members() const { return (MemberSet{1} << member_count()) - 1; }
+  static MemberSet member_bit(std::size_t m) { return MemberSet{1} << m; }
+  bool is_usable(const StateView& state, std::size_t m) const {
+    return state.value(config_.members[m].usable);
+  }
+  bool has_data(const StateView& state, std::size_t m) const {
+    return state.variable(config_.members[m].has_data) != 0;
+  }
+  bool elects_leader() const { return config_.elects_leader; }
+  bool reaches(const StateView& state, std::size_t a, std::size_t b) const {
+    const std::vector<SignalId>& reach = config_.members[a].can_reach;
+    return a == b || reach.empty() || reach[b] == kNone<SignalId> || state.value(reach[b]);
+  }
+  template <class Predicate>
+  MemberSet members_where(const Predicate& predicate) const {
+    MemberSet set = 0;
+    for (std::size_t m = 0; m < member_count(); ++m) set |= predicate(m) ? member_bit(m) : 0;
+    return set;
+  }
+  MemberSet members_with_data(const StateView& state) const {
+    return members_where([&](std::size_t m) { return has_data(state, m); });
+  }
+  MemberSet usable_members(const StateView& state) const {
+    return members_where([&](std::size_t m) { return is_usable(state, m); });
+  }
+  /// Returns the usable members that have data; in a group with a leader, only the leader.
+  MemberSet sync_source_members(const StateView& state) const {
+    return members_where([&](std::size_t m) {
+      return is_usable(state, m) && has_data(state, m) &&
+             (!elects_leader() || state.variable(config_.members[m].is_leader) != 0);
+    });
+  }
+  bool reaches_sync_source(const StateView& state, std::size_t m) const {
+    const MemberSet source_set = sync_source_members(state);
+    bool is_reached = false;
+    for (std::size_t s = 0; s < member_count(); ++s) {
+      is_reached = is_reached || ((source_set & member_bit(s)) != 0 && reaches(state, s, m));
+    }
+    return is_reached && is_usable(state, m);
+  }
+
+  bool receives_writes(const StateView& state, std::size_t m) const {
+    return has_data(state, m) && reaches_sync_source(state, m);
+  }
+  bool is_missing_writes(const StateView& state, std::size_t m) const {
+    const VariableId cell = config_.members[m].missing_writes;
+    return cell != kNone<VariableId> && state.variable(cell) != 0;
+  }
+
+  // ---- Which members hold which writes ----
+
+  void reassign_write_holders(ReactionContext& context, MemberSet from, MemberSet to) const {
+    const FluidId fluid = config_.writes_by_member_set[from];
+    if (to != all_members()) {
+      context.raise_level(
+          to == 0 ? config_.lost_writes_to_record : config_.writes_by_member_set[to], fluid);
+    }
+    context.set_level(fluid, 0.0);
+  }
+  void zero_partly_replicated_write_counts(ReactionContext& context) const {
+    for (MemberSet set = 1; set < all_members(); ++set)
+      context.set_level(config_.writes_by_member_set[set], 0.0);
+  }
+
+  void apply_data_loss(ReactionContext& context) const {
+    MemberSet wiped = 0;
+    for (std::size_t m = 0; m < member_count(); ++m) {
+      const Member& member = config_.members[m];
+      const bool destroyed =
+          std::any_of(member.data_loss_modes.begin(), member.data_loss_modes.end(),
+                      [&](FailureModeId mode) { return context.has_failed(mode); });
+      if (!destroyed || (!has_data(context, m) && !context.is_pending(member.resync_timer)))
+        continue;
+      context.cancel(member.resync_timer);
+      if (has_data(context, m)) wiped |= member_bit(m);
+      context.set(member.has_data, 0);
+    }
+    if (wiped == 0) return;
+    // If no member has data left, the lost writes are counted when the restore ends.
+    if (members_with_data(context) == 0) {
+      zero_partly_replicated_write_counts(context);
+      context.add_reward(config_.total_data_loss_count, {});
+      context.set(config_.any_member_has_data, 0);
+      return;
+    }
+    for (MemberSet set = 1; set < all_members(); ++set) {
+      if ((set & wiped) != 0) reassign_write_holders(context, set, set & ~wiped);
+    }
+    record_lost_writes(context);
+  }
+
+  /// Updates `in_sync`. Members that are in sync get every write that any of them holds.
+  void sync_members(ReactionContext& context) const {
+    MemberSet was_in_sync = 0;
+    MemberSet now_in_sync = 0;
+    for (std::size_t m = 0; m < member_count(); ++m) {
+      const Member& member = config_.members[m];
+      was_in_sync |= context.variable(member.in_sync) != 0 ? member_bit(m) : 0;
+      const bool is_in_sync = receives_writes(context, m) && !is_missing_writes(context, m);
+      now_in_sync |= is_in_sync ? member_bit(m) : 0;
+      context.set(member.in_sync, is_in_sync ? 1 : 0);
+    }
+    if ((now_in_sync & ~was_in_sync) == 0) return;
+    for (MemberSet set = 1; set < all_members(); ++set) {
+      if ((set & now_in_sync) != 0 && (set | now_in_sync) != set)
+        reassign_write_holders(context, set, set | now_in_sync);
+    }
+    if (!config_.election_can_lose_writes) return;
+    for (MemberSet set = 1; set < all_members(); ++set) {
+      if ((set & now_in_sync) == 0) reassign_write_holders(context, set, 0);
+    }
+    record_lost_writes(context);
+  }
+  void record_lost_writes(ReactionContext& context) const {
+    context.add_reward(config_.lost_writes,
+                       {1.0, kNone<DistributionId>, config_.lost_writes_to_record});
+    // With backups, the lost writes are not subtracted from `writes_since_backup`, because some may
+    // predate the last backup. A later total loss may therefore count them again.
+    if (config_.backup_timer == kNone<TimerId>)
+      context.lower_level(config_.writes_since_backup, config_.lost_writes_to_record, true);
+    context.set_level(config_.lost_writes_to_record, 0.0);
+  }
+
+  void update_resync_timers(ReactionContext& context) const {
+    for (std::size_t m = 0; m < member_count(); ++m) {
+      const Member& member = config_.members[m];
+      if (has_data(context, m)) continue;
+      if (!reaches_sync_source(context, m)) {
+        context.cancel(member.resync_timer);
+      } else if (!context.is_pending(member.resync_timer)) {
+        context.start(member.resync_timer, config_.resync_time);
+      }
+    }
+  }
+
+  // ---- Restore and manual recovery ----
+
+  int votes_of(MemberSet set) const {
+    int votes = 0;
+    for (std::size_t m = 0; m < member_count(); ++m) {
+      votes += (set & member_bit(m)) != 0 ? config_.members[m].votes : 0;
+    }
+    return votes;
+  }
+  /// Runs the timers that restore a backup or re-form the group from the survivors. Both need
+  /// enough usable members, and re-forming also needs every survivor to be usable.
+  void update_restore_and_recovery_timers(ReactionContext& context) const {
+    const MemberSet survivors = members_with_data(context);
+    const MemberSet usable = usable_members(context);
+    const bool any_survivor = survivors != 0;
+    context.set(config_.any_member_has_data, any_survivor ? 1 : 0);
+    const bool enough_usable =
+        elects_leader() ? votes_of(usable) >= config_.votes_for_majority : usable != 0;
+    run_timer_while(context, config_.backup_restore_timer, config_.backup_restore_time,
+                    !any_survivor && enough_usable);
+    if (config_.manual_quorum_recovery_time == kNone<DistributionId>) return;
+    const bool survivors_can_elect =
+        !any_survivor || votes_of(survivors) >= config_.votes_for_majority;
+    context.set(config_.majority_has_data, survivors_can_elect ? 1 : 0);
+    run_timer_while(context, config_.manual_quorum_recovery_timer,
+                    config_.manual_quorum_recovery_time,
+                    !survivors_can_elect && enough_usable && (survivors & ~usable) == 0);
+  }
+  static void run_timer_while(ReactionContext& context, TimerId timer, DistributionId duration,
+                              bool condition) {
+    if (!condition) {
+      context.cancel(timer);
+    } else if (!context.is_pending(timer)) {
+      context.start(timer, duration);
+    }
+  }
+
+  void on_timer(ReactionContext& context, WakeReason why) const {
+    for (const Member& member : config_.members) {
+      if (why.is(member.resync_timer)) context.set(member.has_data, 1);
+    }
+    const bool is_restore = why.is(config_.backup_restore_timer);
+    if (is_restore) {
+      context.add_reward(config_.lost_writes,
+                         {1.0, kNone<DistributionId>, config_.writes_since_backup});
+      context.set_level(config_.writes_since_backup, 0.0);
+    }
+    if (!is_restore && (config_.manual_quorum_recovery_timer == kNone<TimerId> ||
+                        !why.is(config_.manual_quorum_recovery_timer)))
+      return;
+    const MemberSet usable = usable_members(context);
+    for (std::size_t m = 0; m < member_count(); ++m) {
+      if ((usable & member_bit(m)) != 0) context.set(config_.members[m].has_data, 1);
+    }
+    if (is_restore) return;
+    for (MemberSet set = 1; set < all_members(); ++set) {
+      if ((set & usable) != 0 && (set | usable) != set)
+        reassign_write_holders(context, set, set | usable);
+    }
+  }
+
+  // ---- Write flow ----
+
+  void update_write_rates(ReactionContext& context) const {
+    const MemberSet receivers =
+        members_where([&](std::size_t m) { return receives_writes(context, m); });
+    const double rate_per_s =
+        receivers != 0 ? acknowledged_writes_per_s(context, config_.write_sources) : 0.0;
+    for (MemberSet set = 1; set < all_members(); ++set) {
+      set_inflow_if_changed(context, config_.writes_by_member_set[set],
+                            set == receivers ? rate_per_s : 0.0);
+    }
+    set_inflow_if_changed(context, config_.writes_since_backup, rate_per_s);
+  }
+  static void set_inflow_if_changed(ReactionContext& context, FluidId fluid, double per_s) {
+    if (context.inflow_per_s(fluid) != per_s) context.set_flow_rate(fluid, per_s);
+  }
+
+  QuorumDurabilityConfig config_;
+};
+
+}  // namespace
+
+std::unique_ptr<const Reaction> make_quorum_durability_tracker(QuorumDurabilityConfig config) {
+  return std::make_unique<QuorumDurabilityTracker>(std::move(config));
+}
+
+}  // namespace nines

@@ -1,0 +1,224 @@
+#include "studies/purchase/lifetime_costs.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "studies/plan/plan_design.hpp"
+#include "studies/run/run_campaign.hpp"
+
+namespace nines {
+namespace {
+
+constexpr double kMaxYearsListed = 50.0;
+
+Estimate scale_estimate(const Estimate& e, double factor) {
+  return factor == 0.0 ? Estimate{0.0, 0.0, 0.0}
+                       : map_increasing(e, [&](double x) { return x * factor; });
+}
+
+Estimate add_estimates(const Estimate& a, const Estimate& b) {
+  return {a.value + b.value, a.low + b.low, a.high + b.high};
+}
+
+Estimate subtract_estimates(const Estimate& a, const Estimate& b) {
+  return {a.value - b.value, a.low - b.high, a.high - b.low};
+}
+
+/// Returns the amount paid on day one. With autoscaling, simulates 1 s to count initial members.
+double upfront_cost(const CompiledDesign& design) {
+  const double lifetime_y = design.topology->costs.asset_lifetime_s / kYear_s;
+  const CompiledCosts& costs = design.system->costs;
+  if (costs.amortised_purchase_costs.empty())
+    return costs.capital_cost_per_s * kYear_s * lifetime_y;
+  Campaign first_second;
+  first_second.runs = kRunsPerBlock;
+  first_second.horizon_s = 1.0;
+  first_second.threads = 1;
+  const RunsSummary summary = run_campaign(*design.system, first_second).summary;
+  return (costs.capital_cost_per_s + summary.costs.total.y / summary.total_simulated_s) * kYear_s *
+         lifetime_y;
+}
+
+LifetimeCosts lifetime_costs(const CompiledDesign& design, const Estimates& estimates,
+                             double years) {
+  LifetimeCosts costs;
+  if (!estimates.costs) return costs;
+  const CostEstimates& yearly = *estimates.costs;
+  costs.capital = yearly.capital * years;
+  costs.upfront = std::min(costs.capital, upfront_cost(design));
+  costs.running_costs = yearly.operating * years;
+  costs.repairs = scale_estimate(yearly.repairs, years);
+  costs.data_loss_cost = scale_estimate(yearly.lost_writes, years);
+  costs.total = scale_estimate(yearly.total, years);
+  costs.downtime = scale_estimate(yearly.downtime, years);
+  const CompiledCosts& prices = design.system->costs;
+  if (std::ranges::none_of(prices.failed_request_cost, [](double price) { return price > 0; })) {
+    return costs;
+  }
+  costs.downtime = {0.0, 0.0, 0.0};  // `yearly.downtime` also includes failed requests
+  for (std::size_t s = 0; s < estimates.services.size(); ++s) {
+    const ServiceEstimates& service = estimates.services[s];
+    costs.downtime = add_estimates(
+        costs.downtime,
+        scale_estimate(priced_downtime_s(service), prices.downtime_cost_per_s[s] * years));
+    if (!service.failed_requests_per_year) continue;
+    costs.failed_requests = add_estimates(
+        costs.failed_requests,
+        scale_estimate(*service.failed_requests_per_year, prices.failed_request_cost[s] * years));
+  }
+  return costs;
+}
+
+ObjectiveCompliance compliance_of(const PurchaseAnalysis& purchase, const CandidateDesign& design) {
+  const DesignAssessment& assessment = design.assessment;
+  if (assessment.verdict == DesignVerdict::infeasible ||
+      exceeds_downtime_budget(purchase, design)) {
+    return ObjectiveCompliance::misses;
+  }
+  if (assessment.verdict == DesignVerdict::feasible) return ObjectiveCompliance::meets;
+  bool all_meet = true;
+  for (const ObjectiveResult& o : assessment.objectives) {
+    // Negate lower limits, so that smaller is always better.
+    Estimate e{0.0, 0.0};
+    double limit = o.is_minimum ? -o.limit : o.limit;
+    if (o.mean) {
+      e = o.is_minimum ? map_decreasing(*o.mean, std::negate<>()) : *o.mean;
+    } else if (const std::optional<Estimate> met = o.share_met()) {
+      e = map_decreasing(*met, std::negate<>());
+      limit = -o.required_share;
+    }
+    if ((o.mean || o.share_of_years_met) && e.low > limit) return ObjectiveCompliance::misses;
+    all_meet = all_meet && e.high <= limit;
+  }
+  return all_meet ? ObjectiveCompliance::meets : ObjectiveCompliance::inconclusive;
+}
+
+/// Returns the confidence half-width of all random costs other than downtime.
+double non_downtime_costs_half_width(const LifetimeCosts& costs) {
+  const auto half_width = [](const Estimate& e) { return e.value - e.low; };
+  return std::hypot(half_width(costs.repairs), half_width(costs.failed_requests),
+                    half_width(costs.data_loss_cost));
+}
+
+/// Returns the hourly downtime price at which a design and the best one cost the same in total.
+std::optional<Estimate> compute_break_even_downtime_price(const PurchaseAnalysis& purchase,
+                                                          const CandidateDesign& best,
+                                                          const CandidateDesign& other) {
+  const Estimate extra_hours =
+      scale_estimate(other.priced_downtime_vs_best_s, purchase.asset_lifetime_s / kYear_s / 3600.0);
+  if (!purchase.downtime_cost_per_h || !(extra_hours.low > 0 || extra_hours.high < 0))
+    return std::nullopt;
+  const auto other_costs = [](const LifetimeCosts& c) { return c.total.value - c.downtime.value; };
+  const double saving = other_costs(best.costs) - other_costs(other.costs);
+  if (!(saving * extra_hours.value > 0)) return std::nullopt;
+  const double uncertainty = std::hypot(non_downtime_costs_half_width(best.costs),
+                                        non_downtime_costs_half_width(other.costs));
+  const double min_hours = std::min(std::fabs(extra_hours.low), std::fabs(extra_hours.high));
+  const double max_hours = std::max(std::fabs(extra_hours.low), std::fabs(extra_hours.high));
+  return Estimate{saving / extra_hours.value,
+                  std::max(0.0, std::fabs(saving) - uncertainty) / max_hours,
+                  (std::fabs(saving) + uncertainty) / min_hours};
+}
+
+/// Splits the lifetime costs into equal years, with the upfront cost added to the first.
+std::vector<YearForecast> spread_costs_over_years(const PurchaseAnalysis& purchase,
+                                                  const CandidateDesign& design) {
+  const double years = purchase.asset_lifetime_s / kYear_s;
+  std::vector<YearForecast> forecast;
+  if (purchase.varies_by_year || years > kMaxYearsListed) return forecast;
+  const LifetimeCosts& costs = design.costs;
+  while (static_cast<double>(forecast.size()) < years - 1e-9) {
+    const double length_y = std::min(1.0, years - static_cast<double>(forecast.size()));
+    // Replacing hardware that wears out before the period ends is spread evenly over the years.
+    forecast.push_back({(forecast.empty() ? costs.upfront : 0.0) +
+                            (costs.spending_excluding_losses() - costs.upfront) * length_y / years,
+                        costs.outage_and_data_loss_cost() * length_y / years,
+                        scale_estimate(design.downtime_per_year_s, length_y)});
+  }
+  return forecast;
+}
+
+void find_closest_alternatives(PurchaseAnalysis& purchase, std::size_t best) {
+  const std::vector<CandidateDesign>& designs = purchase.designs;
+  const auto price = [&](std::size_t d) {
+    return designs[d].break_even_downtime_price.value_or(Estimate{}).value;
+  };
+  purchase.runner_up_index = purchase.cheapest_if_downtime_price_falls =
+      purchase.cheapest_if_downtime_price_rises = std::nullopt;
+  for (std::size_t d = 0; d < designs.size() && purchase.chosen_index; ++d) {
+    if (d == best || !designs[d].has_estimates() ||
+        designs[d].compliance != ObjectiveCompliance::meets)
+      continue;
+    if (!purchase.runner_up_index ||
+        designs[d].costs.total.value < designs[*purchase.runner_up_index].costs.total.value) {
+      purchase.runner_up_index = d;
+    }
+    if (!designs[d].break_even_downtime_price) continue;
+    if (designs[d].priced_downtime_vs_best_s.value > 0) {
+      if (!purchase.cheapest_if_downtime_price_falls ||
+          price(d) > price(*purchase.cheapest_if_downtime_price_falls))
+        purchase.cheapest_if_downtime_price_falls = d;
+    } else if (!purchase.cheapest_if_downtime_price_rises ||
+               price(d) < price(*purchase.cheapest_if_downtime_price_rises)) {
+      purchase.cheapest_if_downtime_price_rises = d;
+    }
+  }
+}
+
+}  // namespace
+
+const ServiceEstimates& reported_service_estimates(const PurchaseAnalysis& purchase,
+                                                   const Estimates& estimates) {
+  const auto it = std::ranges::find(estimates.services, purchase.reported_service_name,
+                                    &ServiceEstimates::name);
+  return it == estimates.services.end() ? estimates.services.front() : *it;
+}
+
+bool exceeds_downtime_budget(const PurchaseAnalysis& purchase, const CandidateDesign& design) {
+  if (!purchase.yearly_downtime_budget_s) return false;
+  double tolerance = 0.0;
+  for (const MeasureBound& bound : purchase.plan_settings.bounds) {
+    const MeasureBound& service_bound = bound.for_service(purchase.reported_service_name);
+    if (bound.measure == "unavailability") tolerance = service_bound.tolerance * kYear_s;
+    if (bound.measure == "downtime_per_year_s") tolerance = service_bound.tolerance;
+  }
+  return design.downtime_per_year_s.low > *purchase.yearly_downtime_budget_s + tolerance;
+}
+
+void compute_costs_and_compliance(const PurchaseAnalysis& purchase, CandidateDesign& design) {
+  const Estimates& estimates = design.assessment.estimates;
+  design.downtime_per_year_s = reported_service_estimates(purchase, estimates).downtime_per_year_s;
+  design.costs = lifetime_costs(*design.compiled, estimates, purchase.asset_lifetime_s / kYear_s);
+  design.compliance = compliance_of(purchase, design);
+}
+
+void compare_designs_with_best(PurchaseAnalysis& purchase) {
+  if (!purchase.chosen_or_closest_design_index) return;
+  const std::size_t best_index = *purchase.chosen_or_closest_design_index;
+  CandidateDesign& best = purchase.designs[best_index];
+  for (CandidateDesign& design : purchase.designs) {
+    design.year_forecasts.clear();
+    if (!design.has_estimates() || &design == &best) continue;
+    if (!design.was_resimulated) {
+      design.downtime_vs_best_s =
+          subtract_estimates(design.downtime_per_year_s, best.downtime_per_year_s);
+      design.cost_vs_best = subtract_estimates(design.costs.total, best.costs.total);
+    }
+    const auto priced_s = [&](const CandidateDesign& candidate) {
+      return priced_downtime_s(
+          reported_service_estimates(purchase, candidate.assessment.estimates));
+    };
+    design.priced_downtime_vs_best_s = purchase.prices_service_hours_only
+                                           ? subtract_estimates(priced_s(design), priced_s(best))
+                                           : design.downtime_vs_best_s;
+    design.break_even_downtime_price = compute_break_even_downtime_price(purchase, best, design);
+  }
+  best.downtime_vs_best_s = best.priced_downtime_vs_best_s = best.cost_vs_best = {0.0, 0.0, 0.0};
+  best.year_forecasts = spread_costs_over_years(purchase, best);
+  find_closest_alternatives(purchase, best_index);
+  if (!purchase.runner_up_index) return;
+  CandidateDesign& runner_up = purchase.designs[*purchase.runner_up_index];
+  runner_up.year_forecasts = spread_costs_over_years(purchase, runner_up);
+}
+
+}  // namespace nines

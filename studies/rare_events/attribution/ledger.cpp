@@ -1,0 +1,118 @@
+#include "studies/rare_events/attribution/ledger.hpp"
+
+#include <algorithm>
+#include <numeric>
+#include <utility>
+
+namespace nines {
+
+DowntimeAndLossLedger::DowntimeAndLossLedger(const System& measured_system,
+                                             const RareEventSourceList& all_sources,
+                                             const RarityAndBlameRules* episode_rules,
+                                             const MeasureOptions& options)
+    : system(measured_system),
+      sources(all_sources),
+      rules(episode_rules),
+      measure_options(options),
+      impact_indexer(measured_system),
+      cut_finder(*measured_system.model, measured_system.services),
+      cause_finder(*measured_system.model, measured_system.services, cut_finder),
+      attribution_cut_finder(*measured_system.model, measured_system.services,
+                             CutFinder::RoleAssumption::instant_failover,
+                             CutFinder::DataAssumption::restored),
+      is_group_member(impact_indexer.group_count + 1,
+                      std::vector<bool>(sources.impairable_element_count())),
+      group_by_element(sources.impairable_element_count()),
+      last_single_failure_lost_writes(impact_indexer.group_count),
+      impact_totals(impact_indexer.index_count()),
+      service_totals(impact_indexer.service_count),
+      group_losses(impact_indexer.group_count) {
+  std::iota(group_by_element.begin(), group_by_element.end(), impact_indexer.group_count);
+  for (std::size_t g = 0; g < impact_indexer.group_count; ++g) {
+    if (measured_system.groups[g].only_lists_maintenance_targets) continue;
+    for (const CompiledGroup::Member& member : measured_system.groups[g].members) {
+      for (const CompiledComponent* leaf : leaf_components(member)) {
+        is_group_member[g][index(leaf->id)] = true;
+        is_group_member.back()[index(leaf->id)] = true;
+        group_by_element[index(leaf->id)] = g;
+      }
+    }
+  }
+}
+
+void DowntimeAndLossLedger::clear() {
+  std::ranges::fill(impact_totals, 0.0);
+  std::ranges::fill(service_totals, WeightedServiceTotals{});
+  std::ranges::fill(group_losses, WeightedGroupLosses{});
+  weighted_violating_runs_by_objective = {};
+  has_single_failure_outage = has_single_failure_loss = false;
+}
+
+void DowntimeAndLossLedger::add_impact(std::size_t impact_index,
+                                       const ImpactCountingState& counting, double amount) {
+  impact_totals[impact_index] += counting.sampling_weight * amount;
+  if (counting.counted_cause_time == kAttributedToTrunk || !(amount > 0)) return;
+  auto entry = std::ranges::find(branch_impacts, impact_index, &BranchImpact::impact_index);
+  if (entry == branch_impacts.end()) entry = branch_impacts.insert(entry, {impact_index});
+  entry->amount += amount;
+  entry->weighted_amount += counting.sampling_weight * amount;
+}
+
+CutSet DowntimeAndLossLedger::members_of_most_impaired_group(
+    const ImpairedElements& impaired) const {
+  const std::vector<ImpairedElements::Impairment>& elements = impaired.all();
+  CutSet members;
+  for (auto first = elements.begin(); std::ssize(members) < elements.end() - first; ++first) {
+    if (impaired.is_load_surge(first->id)) continue;
+    const auto is_in_same_group = [&](const ImpairedElements::Impairment& element) {
+      return group_by_element[element.id] == group_by_element[first->id];
+    };
+    if (std::count_if(first, elements.end(), is_in_same_group) <= std::ssize(members)) continue;
+    members.clear();
+    for (const ImpairedElements::Impairment& element : elements) {
+      if (is_in_same_group(element)) members.push_back(element.id);
+    }
+  }
+  std::ranges::sort(members);
+  return members;
+}
+
+void DowntimeAndLossLedger::add_active_load_surges(std::size_t impact_index,
+                                                   const ImpairedElements& impaired,
+                                                   CutSet& elements) const {
+  CutSet surges;
+  for (const std::uint32_t surge : sources.brief_surge_disruptions()) {
+    const std::uint32_t element = sources.component_count() + surge;
+    if (impaired.cause_time_of(element) && !std::ranges::binary_search(elements, element))
+      surges.push_back(element);
+  }
+  if (surges.empty() || contains_known_failure_set(impact_index, elements)) return;
+  elements.insert(elements.end(), surges.begin(), surges.end());
+  std::ranges::sort(elements);
+}
+
+CauseTime ImpactCountingState::oldest_cause_time(const CutSet& elements,
+                                                 const ImpairedElements& impaired) const {
+  if (elements.size() < 2) return kAttributedToTrunk;
+  CauseTime oldest = kNever;
+  for (const std::uint32_t element : elements) {
+    oldest = std::min(oldest, impaired.cause_time_of(element).value_or(kCauseBeforeRunStart));
+  }
+  return oldest > attribution_start_s ? oldest : kAttributedToTrunk;
+}
+
+void ImpactCountingState::record_objective_violation(Objective objective, CauseTime cause_time,
+                                                     DowntimeAndLossLedger& ledger) {
+  const auto i = static_cast<std::size_t>(objective);
+  if (!std::exchange(is_objective_violated[i], true) && cause_time == counted_cause_time)
+    ledger.weighted_violating_runs_by_objective[i] += sampling_weight;
+}
+
+EventSourceId root_fault_of(const RootCauseFinder& causes, std::uint32_t cause) {
+  EventSourceId root = kNone<EventSourceId>;
+  causes.for_each_root_fault(cause,
+                             [&](std::uint32_t event, double) { root = EventSourceId(event); });
+  return root;
+}
+
+}  // namespace nines

@@ -1,0 +1,159 @@
+// Weighted totals of the impact (downtime, failed requests, lost data) in a run and its branches.
+// Impact is attributed to exactly one cause, so nothing is counted twice. If it needs several
+// impaired elements, the cause is the oldest, and the branches split off when that became impaired
+// count it. Other impact is attributed to an episode (episodes.hpp) or to the unbiased run (trunk).
+#pragma once
+
+#include <array>
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <set>
+#include <vector>
+
+#include "models/measures/outages.hpp"
+#include "studies/rare_events/attribution/episodes.hpp"
+
+namespace nines {
+
+/// Gives one array index to each service's downtime and failed requests, and each group's losses.
+struct ImpactIndexer {
+  std::size_t service_count = 0;
+  std::size_t group_count = 0;
+  explicit ImpactIndexer(const System& system)
+      : service_count(system.services.size()), group_count(system.groups.size()) {}
+
+  static std::size_t downtime_index(std::size_t service) { return service; }
+  std::size_t failed_requests_index(std::size_t service) const { return service_count + service; }
+  std::size_t lost_writes_index(std::size_t group) const { return 2 * service_count + group; }
+  std::size_t data_loss_index(std::size_t group) const {
+    return 2 * service_count + group_count + group;
+  }
+  std::size_t replica_colocation_index() const { return 2 * (service_count + group_count); }
+  std::size_t index_count() const { return replica_colocation_index() + 1; }
+  bool is_downtime(std::size_t impact_index) const { return impact_index < service_count; }
+};
+
+/// The duration of one outage or the size of one loss, with its importance-sampling weight.
+struct WeightedValue {
+  double value;
+  double weight;
+  bool is_censored = false;  ///< the outage was still in progress at the horizon
+};
+
+/// Importance-weighted totals of one service, summed over a run and the branches split off it.
+struct WeightedServiceTotals {
+  double outage_count = 0.0;
+  /// Weighted count of the run's first outage; its mean is P(any outage).
+  double first_outage_count = 0.0;
+  double service_hours_downtime_s = 0.0;
+  double priced_downtime_s = 0.0;
+  /// Downtime from cut sets that the search before sampling did not find.
+  double unforeseen_cut_set_downtime_s = 0.0;
+  double degraded_time_s = 0.0;  ///< time in which the service is up but fails requests
+  std::map<std::uint32_t, double>
+      downtime_by_cause;  ///< keyed by the cause ids of `RootCauseFinder`
+  std::map<std::uint32_t, double> downtime_by_crew_phase;
+  std::map<std::uint32_t, double> failed_requests_by_cause;
+  CutSetTracker::DowntimeByCutSet downtime_by_cut_set;
+  std::vector<WeightedValue> outage_durations_s;
+};
+
+/// The write losses of one group. Both vectors have one entry per loss, in the same order.
+struct WeightedGroupLosses {
+  std::vector<WeightedValue> lost_writes_by_loss;
+  std::vector<WeightedValue> recovery_points_s;
+};
+
+/// The recovery delays, such as a failover, that keep a service down after a single failure (unlike
+/// a lost quorum). Each entry is a service and a cut set that holds only the delay.
+using SingleFailureRecoveryDelays = std::set<std::pair<std::size_t, CutSet>>;
+
+inline constexpr std::size_t kObjectiveKindCount = 4;  ///< number of enumerators of `Objective`
+
+/// The total of one kind of impact, such as a service's downtime, that one branch has counted.
+struct BranchImpact {
+  std::size_t impact_index = 0;
+  double amount = 0.0;
+  double weighted_amount = 0.0;
+};
+
+struct ImpactCountingState;
+
+/// Downtime and loss totals, and lookup tables, shared by a run and its branches. One per thread.
+struct DowntimeAndLossLedger {
+  /// The arguments must outlive the ledger. `episode_rules` is null in a search for failure sets.
+  DowntimeAndLossLedger(const System& measured_system, const RareEventSourceList& all_sources,
+                        const RarityAndBlameRules* episode_rules, const MeasureOptions& options);
+  /// Resets the totals. Call it before each run.
+  void clear();
+  void add_impact(std::size_t impact_index, const ImpactCountingState& counting, double amount);
+  /// Returns the impaired members of the group with the most impaired members, in ascending order.
+  CutSet members_of_most_impaired_group(const ImpairedElements& impaired) const;
+  /// Adds the active load surges to `elements`, unless `elements` alone is known to cause the
+  /// impact.
+  void add_active_load_surges(std::size_t impact_index, const ImpairedElements& impaired,
+                              CutSet& elements) const;
+
+  const System& system;
+  const RareEventSourceList& sources;
+  const RarityAndBlameRules* rules;
+  const MeasureOptions& measure_options;
+  ImpactIndexer impact_indexer;
+  CutFinder cut_finder;
+  RootCauseFinder cause_finder;
+  /// Finds the cut sets to blame; treats a running component that is missing data as down.
+  CutFinder attribution_cut_finder;
+  /// Called with the sorted elements that caused downtime or a loss. Only in search and pilot runs.
+  std::function<void(std::size_t impact_index, const CutSet&)> on_failure_set_found;
+  /// Returns whether sampling plans to force this failure set. Unset while searching for sets.
+  std::function<bool(const CutSet&)> is_planned_failure_set;
+  /// Returns whether the given elements, or a subset of them, are known to cause this impact.
+  std::function<bool(std::size_t impact_index, const CutSet&)> contains_known_failure_set;
+
+  /// Indexed by group, then by component or surge. An extra last row marks members of any group.
+  std::vector<std::vector<bool>> is_group_member;
+  /// An element outside all groups gets a unique index past the last group.
+  std::vector<std::size_t> group_by_element;
+  SingleFailureRecoveryDelays single_failure_delays;
+  bool is_recording_single_failure_delays = false;
+  /// Number of updates of an outage's totals, over all runs.
+  std::uint64_t attribution_steps_for_cpu_estimate = 0;
+  /// By group: writes lost in the last loss with at most one impaired element. Only in search runs.
+  std::vector<double> last_single_failure_lost_writes;
+
+  /// Weighted downtime (s), failed requests, lost writes and data losses, by `ImpactIndexer`.
+  std::vector<double> impact_totals;
+  /// The current branch's contribution to `impact_totals`.
+  std::vector<BranchImpact> branch_impacts;
+  std::vector<WeightedServiceTotals> service_totals;
+  std::vector<WeightedGroupLosses> group_losses;
+  bool has_single_failure_outage = false;  ///< some outage needed no second failure
+  bool has_single_failure_loss = false;    ///< some loss of writes needed no second failure
+  /// Importance-weighted count of each run's first violation of an SLO, RTO or RPO, by `Objective`.
+  std::array<double, kObjectiveKindCount> weighted_violating_runs_by_objective{};
+};
+
+/// Says which impact a run or branch adds to the ledger, with which weight, and in which period.
+struct ImpactCountingState {
+  /// Only impact attributed to the cause that began at this time is counted.
+  CauseTime counted_cause_time = kAttributedToTrunk;
+  double sampling_weight = 1.0;
+  /// No impact is attributed to elements impaired at or before this time.
+  double attribution_start_s = 0.0;
+  double warm_up_end_s = 0.0;
+  double horizon_s = 0.0;  ///< time at which counting ends
+  /// By `Objective`: violated so far in this run, whatever the cause.
+  std::array<bool, kObjectiveKindCount> is_objective_violated{};
+
+  /// Returns the earliest cause time among `elements`. Returns `kAttributedToTrunk` for fewer than
+  /// two elements, or if that time is not after `attribution_start_s`.
+  CauseTime oldest_cause_time(const CutSet& elements, const ImpairedElements& impaired) const;
+  void record_objective_violation(Objective objective, CauseTime cause_time,
+                                  DowntimeAndLossLedger& ledger);
+};
+
+/// Returns one of the failures or disruptions at the root of `cause`, or kNone if it has none.
+EventSourceId root_fault_of(const RootCauseFinder& causes, std::uint32_t cause);
+
+}  // namespace nines

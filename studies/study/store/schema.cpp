@@ -1,0 +1,176 @@
+#include "studies/study/store/schema.hpp"
+
+#include <array>
+#include <cerrno>
+#include <cstring>
+#include <fstream>
+
+#include <fmt/format.h>
+
+#include "studies/study/store/store.hpp"
+
+namespace nines::store {
+namespace {
+
+constexpr int kApplicationId = 0x6E696E65;  // "nine" in ASCII
+
+// For the encoding of `block.summary`, see models/measures/summary_bytes.hpp.
+constexpr const char* kSchemaVersion3Sql = R"(
+CREATE TABLE study(key TEXT PRIMARY KEY, value TEXT NOT NULL) WITHOUT ROWID;
+CREATE TABLE file(              -- that the topology and its designs name
+  name TEXT PRIMARY KEY,
+  content BLOB NOT NULL
+) WITHOUT ROWID;
+CREATE TABLE design(
+  id INTEGER PRIMARY KEY,       -- from 1
+  label TEXT NOT NULL,
+  stopped_by TEXT               -- 'runs' or 'precision'; null: it is not done
+);
+CREATE TABLE level(
+  design INTEGER NOT NULL REFERENCES design(id),
+  factor TEXT NOT NULL,
+  value TEXT,                   -- null: as the topology has it
+  PRIMARY KEY(design, factor)
+) WITHOUT ROWID;
+CREATE TABLE block(
+  id INTEGER PRIMARY KEY,       -- design * 2^32 + number of the block, from 0
+  runs INTEGER NOT NULL,
+  summary BLOB NOT NULL
+);
+CREATE TABLE law(               -- of response times, that summaries name
+  design INTEGER NOT NULL REFERENCES design(id),
+  content BLOB NOT NULL,
+  PRIMARY KEY(design, content)
+) WITHOUT ROWID;
+CREATE TABLE estimate(
+  design INTEGER NOT NULL REFERENCES design(id),
+  subject TEXT NOT NULL,        -- service or group; empty: the whole topology
+  measure TEXT NOT NULL,
+  value REAL, low REAL, high REAL,  -- null: infinite
+  PRIMARY KEY(design, subject, measure)
+) WITHOUT ROWID;
+CREATE VIEW designs AS
+  SELECT d.id, d.label, d.stopped_by,
+    (SELECT sum(b.runs) FROM block b WHERE b.id BETWEEN d.id << 32 AND (d.id << 32) + 4294967295)
+      AS runs,
+    e.subject AS service, e.value AS unavailability, e.low AS unavailability_low,
+    e.high AS unavailability_high,
+    (SELECT c.value FROM estimate c WHERE c.design = d.id AND c.measure = 'cost_per_year')
+      AS cost_per_year
+  FROM design d LEFT JOIN estimate e ON e.design = d.id AND e.measure = 'unavailability'
+  ORDER BY d.id, e.subject;
+CREATE VIEW estimates AS
+  SELECT e.design, d.label, e.subject, e.measure, e.value, e.low, e.high
+  FROM estimate e JOIN design d ON d.id = e.design;
+CREATE VIEW progress AS
+  SELECT count(*) AS designs, count(stopped_by) AS done,
+    (SELECT count(*) FROM block) AS blocks, (SELECT sum(runs) FROM block) AS runs
+  FROM design;
+)";
+
+// Each `archived_` table has an archive number, followed by the columns of the original table.
+constexpr const char* kUpgradeToVersion4Sql = R"(
+ALTER TABLE design ADD COLUMN simulator TEXT;
+ALTER TABLE design ADD COLUMN build TEXT;
+CREATE TABLE archived_study(
+  archive INTEGER NOT NULL, key TEXT NOT NULL, value TEXT NOT NULL,
+  PRIMARY KEY(archive, key)
+) WITHOUT ROWID;
+CREATE TABLE archived_design(
+  archive INTEGER NOT NULL, id INTEGER NOT NULL, label TEXT NOT NULL, stopped_by TEXT,
+  simulator TEXT, build TEXT,
+  PRIMARY KEY(archive, id)
+) WITHOUT ROWID;
+CREATE TABLE archived_block(
+  archive INTEGER NOT NULL, id INTEGER NOT NULL, runs INTEGER NOT NULL, summary BLOB NOT NULL,
+  PRIMARY KEY(archive, id)
+);
+CREATE TABLE archived_law(
+  archive INTEGER NOT NULL, design INTEGER NOT NULL, content BLOB NOT NULL,
+  PRIMARY KEY(archive, design, content)
+) WITHOUT ROWID;
+CREATE TABLE archived_estimate(
+  archive INTEGER NOT NULL, design INTEGER NOT NULL, subject TEXT NOT NULL, measure TEXT NOT NULL,
+  value REAL, low REAL, high REAL,
+  PRIMARY KEY(archive, design, subject, measure)
+) WITHOUT ROWID;
+)";
+
+void check_schema_version(const std::string& path, std::int64_t schema_version) {
+  if (schema_version >= kOldestSchemaVersion && schema_version <= kCurrentSchemaVersion) return;
+  throw StoreError(fmt::format("{}: is a store of layout {}; this nines knows {} to {}", path,
+                               schema_version, kOldestSchemaVersion, kCurrentSchemaVersion));
+}
+
+/// Reads the version with `PRAGMA user_version`, since the file header may lag behind the WAL.
+std::int64_t read_schema_version(const Database& database) {
+  const std::int64_t schema_version = database.query_int("PRAGMA user_version");
+  check_schema_version(database.path(), schema_version);
+  return schema_version;
+}
+
+/// Returns SQL that derives a design's `simulator` and `build` columns in schema 2 or 3. Three
+/// releases call themselves 0.1.0; the schema version and the study key 'precise' tell them apart.
+std::pair<std::string, std::string> legacy_version_columns_sql(std::int64_t schema_version) {
+  const auto if_simulated = [](const std::string& value) {
+    return fmt::format(
+        "CASE WHEN EXISTS(SELECT 1 FROM block WHERE block.id BETWEEN design.id << 32 AND "
+        "(design.id << 32) + 4294967295) THEN {} END",
+        value);
+  };
+  return {
+      if_simulated("(SELECT value FROM study WHERE key = 'version')"),
+      if_simulated(fmt::format("'layout {}.' || (SELECT count(*) FROM study WHERE key = 'precise')",
+                               schema_version))};
+}
+
+}  // namespace
+
+void check_file_header(const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  if (!file) throw StoreError(fmt::format("{}: {}", path, std::strerror(errno)));
+  std::array<char, 100> header{};
+  const bool is_sqlite = file.read(header.data(), header.size()) && is_sqlite_file(path);
+  if (!is_sqlite) throw StoreError(fmt::format("{}: is no store of nines, nor any database", path));
+  const auto read_big_endian = [&](std::size_t offset) {
+    std::uint32_t value = 0;
+    for (std::size_t i = 0; i < 4; ++i) {
+      value = value << 8U | static_cast<unsigned char>(header[offset + i]);
+    }
+    return value;
+  };
+  if (read_big_endian(68) != kApplicationId) {
+    throw StoreError(fmt::format("{}: is a database, but no store of nines", path));
+  }
+  check_schema_version(path, read_big_endian(60));
+}
+
+void create_tables(const Database& database) {
+  database.execute(fmt::format("PRAGMA application_id = {}; PRAGMA user_version = {};",
+                               kApplicationId, kCurrentSchemaVersion));
+  database.execute(kSchemaVersion3Sql);
+  database.execute(kUpgradeToVersion4Sql);
+}
+
+void migrate_schema(const Database& database) {
+  const std::int64_t schema_version = read_schema_version(database);
+  if (schema_version == kCurrentSchemaVersion) return;
+  const auto legacy_columns = legacy_version_columns_sql(schema_version);
+  database.in_transaction([&] {
+    database.execute(kUpgradeToVersion4Sql);
+    database.execute(fmt::format("UPDATE design SET simulator = {}, build = {}",
+                                 legacy_columns.first, legacy_columns.second));
+    database.execute(fmt::format("PRAGMA user_version = {}", kCurrentSchemaVersion));
+  });
+  // Checkpoint, because older releases read the schema version from the file header, not the WAL.
+  database.execute("PRAGMA wal_checkpoint(FULL)");
+}
+
+std::string design_table_sql(const Database& database) {
+  const std::int64_t schema_version = read_schema_version(database);
+  if (schema_version == kCurrentSchemaVersion) return "design";
+  const auto [simulator, build] = legacy_version_columns_sql(schema_version);
+  return fmt::format("(SELECT *, {} AS simulator, {} AS build FROM design)", simulator, build);
+}
+
+}  // namespace nines::store

@@ -1,0 +1,120 @@
+// Compiles the components, and the failure domains and scripted faults that make them fail.
+#include "topologies/compiling/components.hpp"
+
+#include <algorithm>
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <utility>
+#include <variant>
+
+#include <fmt/format.h>
+
+#include "models/catalogue/catalogue.hpp"
+#include "models/mechanisms/domains.hpp"
+#include "models/mechanisms/schedule.hpp"
+#include "models/mechanisms/scripted_faults.hpp"
+#include "topologies/compiling/loads.hpp"
+#include "topologies/compiling/operators.hpp"
+#include "topologies/compiling/schedule_period.hpp"
+
+namespace nines {
+namespace {
+
+/// Compiles one component, adding failure modes for scripted, operator and manual faults.
+void compile_component(const Topology& topology, std::size_t component_index,
+                       const std::vector<std::pair<std::string, Settings>>& operator_modes,
+                       AddManualFaultMode manual_faults, std::vector<CrewJob>& repair_jobs,
+                       System& system, ModelBuilder& model) {
+  const TopologyComponent& spec = topology.components[component_index];
+  const Settings* settings = spec.settings.get();
+  std::optional<Settings> extended;
+  const auto count_modes = [&](const std::string& name) {
+    const auto& entries = settings->table("failures");
+    return std::ranges::count_if(
+        entries, [&](const TableEntry& e) { return e.name.name.starts_with(name); });
+  };
+  const auto add_mode = [&](std::string name, Settings mode) {
+    if (!extended) extended = *settings;
+    settings = &*extended;
+    auto& table = extended->values["failures"].value;
+    if (!std::holds_alternative<std::vector<TableEntry>>(table)) table = std::vector<TableEntry>{};
+    std::get<std::vector<TableEntry>>(table).push_back({{std::move(name), {}}, std::move(mode)});
+  };
+  for (const TopologyScriptedFault& fault : topology.scripted_faults) {
+    if (fault.component != component_index) continue;
+    std::string name = "scripted";
+    if (fault.settings.has("mode")) name += " " + fault.settings.text("mode");
+    if (const auto count = count_modes(name); count > 0) name += fmt::format(" {}", count + 1);
+    add_mode(std::move(name), fault.failure_mode);
+  }
+  for (const auto& [name, mode] : operator_modes) add_mode(name, mode);
+  if (manual_faults == AddManualFaultMode::yes && !spec.has_network_role(NetworkRole::client))
+    add_mode(kManualFaultMode, manually_injected_mode_settings());
+  system.components.push_back(spec.kind->compile(spec.name, *settings, model, repair_jobs));
+}
+
+void set_component_network_flags(const Topology& topology, System& system) {
+  const std::set<std::size_t> linked = topology.link_endpoints();
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    CompiledComponent& component = system.components[c];
+    const TopologyComponent& spec = topology.components[c];
+    component.forwards_traffic = spec.forwards_traffic;
+    component.is_switch =
+        component.forwards_traffic &&
+        (!spec.has_network_role(NetworkRole::forwarder) || spec.kind->schema.name == "switch");
+    // Domains, links and storage without a link are reached without a network route.
+    component.direct_attached =
+        (!spec.is_network_node() && !spec.has_network_role(NetworkRole::stream)) ||
+        (spec.has_network_role(NetworkRole::storage) && !linked.contains(c));
+  }
+}
+
+}  // namespace
+
+void compile_components(const Topology& topology, AddManualFaultMode manual_faults,
+                        std::vector<CrewJob>& repair_jobs, System& system, ModelBuilder& model) {
+  auto operator_modes = human_error_and_chaos_failure_modes(topology);
+  for (std::size_t c = 0; c < topology.components.size(); ++c)
+    compile_component(topology, c, operator_modes[c], manual_faults, repair_jobs, system, model);
+  set_component_network_flags(topology, system);
+}
+
+void compile_failure_domains(const Topology& topology, System& system, ModelBuilder& model) {
+  for (const CompiledComponent& component : system.components)
+    compile_domain_restart(component, model);
+  for (const auto& [d, members] : topology.members_by_domain()) {
+    for (const CompiledFailureMode& mode : system.components[d].failure_modes) {
+      if (mode.triggered_member_mode.empty()) continue;
+      for (const std::size_t c : members) {
+        compile_common_cause_failure(mode, system.components[d].name + "/" + mode.name,
+                                     system.components[c], model);
+      }
+    }
+  }
+}
+
+void compile_all_scripted_faults(const Topology& topology, System& system, ModelBuilder& model) {
+  std::map<std::size_t, std::size_t> fault_count_by_component;  // scripted faults compiled so far
+  std::vector<ScriptedFault> faults;
+  for (const TopologyScriptedFault& fault : topology.scripted_faults) {
+    const CompiledComponent& component = system.components[fault.component];
+    const std::size_t first_scripted =
+        topology.components[fault.component].settings->table("failures").size();
+    const CompiledFailureMode& mode =
+        component.failure_modes[first_scripted + fault_count_by_component[fault.component]++];
+    if (!fault.shares_schedule_with_previous_fault) {
+      faults.push_back({component.name + "/" + mode.name + " begins", schedule_of(fault.settings)});
+    }
+    faults.back().failure_modes.push_back(mode.id);
+    model.allow_reaction_control(component.id);
+  }
+  compile_scripted_faults(faults, model);
+  system.has_scripted_faults_growth_or_one_offs =
+      !topology.scripted_faults.empty() || has_load_growth(topology) ||
+      has_scheduled_scale_out(topology) || has_one_off_event(topology);
+  system.longest_schedule_period_s = longest_schedule_period_s(topology);
+}
+
+}  // namespace nines

@@ -1,0 +1,405 @@
+// The part of `StructureFunction` that decides whether a service's request paths are available.
+#include <algorithm>
+#include <map>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "topologies/structure/connectivity.hpp"
+#include "topologies/structure/structure_function.hpp"
+
+namespace nines {
+
+struct StructureFunction::TerminalPredicates {
+  std::function<bool(std::size_t)> is_usable;
+  std::function<bool(std::size_t, std::size_t)> can_reach;
+};
+
+namespace {
+
+/// Decides whether a request path is available, given which terminals are usable and connected.
+class RequestPathAvailabilityEvaluator {
+ public:
+  using UsableFn = std::function<bool(std::size_t)>;
+  using ReachFn = std::function<bool(std::size_t, std::size_t)>;
+  RequestPathAvailabilityEvaluator(const StructureFunction& function, bool for_reads,
+                                   const UsableFn& is_usable, const ReachFn& can_reach)
+      : structure_function_(function),
+        is_read_path_(for_reads),
+        topology_(function.topology()),
+        is_usable_(is_usable),
+        can_reach_(can_reach),
+        can_serve_cache_(function.terminals().size(), Cached::unknown) {}
+
+  /// True if the component is usable and can reach its network dependencies.
+  bool can_serve(std::size_t c) {
+    Cached& cached = can_serve_cache_[structure_function_.terminal_index(c)];
+    if (cached == Cached::unknown) {
+      cached = Cached::no;  // breaks cycles, though validation already rejects them
+      cached = is_usable_(c) && reaches_dependencies(c, topology_.components[c].dependencies)
+                   ? Cached::yes
+                   : Cached::no;
+    }
+    return cached == Cached::yes;
+  }
+
+  bool reaches_dependencies(std::size_t source, const std::vector<AnyOfDependency>& clauses) {
+    return std::all_of(clauses.begin(), clauses.end(), [&](const AnyOfDependency& clause) {
+      return !structure_function_.needs_network_path(source, clause) ||
+             satisfies_dependency(source, clause);
+    });
+  }
+
+  /// True if each hop of `path` has enough members that can reach the previous and next hops.
+  bool is_available(const RequestPath& path, std::size_t client, std::string* reason) {
+    std::vector<std::vector<std::set<std::size_t>>> alive;  // indexed by step, then by group
+    for (const RequestStep& step : path.steps) {
+      alive.emplace_back();
+      for (const std::size_t g : step.groups) {
+        std::set<std::size_t> leaves;
+        collect_serving_components(g, leaves, is_read_path_);
+        alive.back().push_back(std::move(leaves));
+      }
+    }
+    if (reason != nullptr) {
+      for (std::size_t i = 0; i < alive.size() && reason->empty(); ++i) {
+        for (std::size_t k = 0; k < alive[i].size() && reason->empty(); ++k) {
+          const std::size_t g = path.steps[i].groups[k];
+          if (path.steps[i].kind != RequestStep::Kind::any)
+            *reason = explain_too_few_members(g, alive[i][k]);
+        }
+      }
+    }
+    for (bool changed = true; changed;) {
+      changed = false;
+      for (std::size_t i = 0; i < alive.size(); ++i) {
+        for (std::size_t k = 0; k < alive[i].size(); ++k) {
+          std::set<std::size_t> kept;
+          for (const std::size_t leaf : alive[i][k]) {
+            const bool has_upstream =
+                i == 0 ? can_reach_(client, leaf)
+                       : reaches_request_step(leaf, path.steps[i - 1], alive[i - 1]);
+            const bool has_downstream = i + 1 == alive.size() ||
+                                        reaches_request_step(leaf, path.steps[i + 1], alive[i + 1]);
+            if (has_upstream && has_downstream) kept.insert(leaf);
+          }
+          const std::size_t g = path.steps[i].groups[k];
+          if (prune_leaves_and_count_votes(g, kept, is_read_path_) <
+              min_reachable_members(g, is_read_path_))
+            kept.clear();
+          if (kept.size() != alive[i][k].size()) {
+            alive[i][k] = std::move(kept);
+            changed = true;
+          }
+        }
+      }
+    }
+    for (std::size_t i = 0; i < alive.size(); ++i) {
+      const bool is_any_step = path.steps[i].kind == RequestStep::Kind::any;
+      const auto is_alive = [](const std::set<std::size_t>& leaves) { return !leaves.empty(); };
+      if (is_any_step ? std::none_of(alive[i].begin(), alive[i].end(), is_alive)
+                      : !std::all_of(alive[i].begin(), alive[i].end(), is_alive)) {
+        if (reason != nullptr && reason->empty()) {
+          *reason = fmt::format("no path from '{}' through all groups is left",
+                                topology_.components[client].name);
+        }
+        return false;
+      }
+    }
+    return true;
+  }
+
+ private:
+  enum class Cached : unsigned char { unknown, no, yes };
+
+  /// True if `source` can reach `target`, or `target` is not a network node.
+  bool is_reachable_or_not_networked(std::size_t source, std::size_t target) const {
+    const TopologyComponent& component = topology_.components[target];
+    if (!component.is_network_node()) return true;
+    return can_reach_(source, target);
+  }
+
+  bool can_reach_group(std::size_t source, std::size_t g) {
+    std::set<std::size_t> leaves;
+    collect_serving_components(g, leaves);
+    std::erase_if(leaves,
+                  [&](std::size_t leaf) { return !is_reachable_or_not_networked(source, leaf); });
+    return prune_leaves_and_count_votes(g, leaves) >= min_reachable_members(g);
+  }
+
+  bool satisfies_dependency(std::size_t source, const AnyOfDependency& clause) {
+    return std::any_of(clause.begin(), clause.end(), [&](ComponentOrGroupRef ref) {
+      return ref.is_group
+                 ? can_reach_group(source, ref.index)
+                 : is_reachable_or_not_networked(source, ref.index) && can_serve(ref.index);
+    });
+  }
+
+  /// True if a client needs to reach only one member of group `g`, which then contacts its peers.
+  bool serves_through_coordinator(std::size_t g) const {
+    const TopologyGroup& group = topology_.groups[g];
+    return group.cut_set_model.member_must_reach_peers &&
+           !(group.shard && group.shard->key_placement) && structure_function_.wiring().has_links;
+  }
+  std::size_t min_reachable_members(std::size_t g, bool for_reads = false) const {
+    return serves_through_coordinator(g) ? 1 : structure_function_.required_votes(g, for_reads);
+  }
+
+  /// Returns why too few members of the group can serve; empty if enough can.
+  std::string explain_too_few_members(std::size_t g, std::set<std::size_t> serving) {
+    if (prune_leaves_and_count_votes(g, serving, is_read_path_) >=
+        min_reachable_members(g, is_read_path_))
+      return {};
+    const TopologyGroup& group = topology_.groups[g];
+    std::set<std::size_t> usable;
+    collect_usable_components(g, usable);
+    const std::size_t count = prune_leaves_and_count_votes(g, usable, is_read_path_);
+    if (count >= structure_function_.required_votes(g, is_read_path_))
+      return fmt::format("no member of '{}' reaches enough of the others", group.name);
+    return fmt::format("'{}' is left with {} of the {} {} that it needs", group.name, count,
+                       structure_function_.required_votes(g, is_read_path_),
+                       group.settings.has("votes") ? "votes" : "members");
+  }
+
+  /// True if the member `leaf` reaches enough peers for the group's majority and acknowledgements.
+  bool reaches_quorum(std::size_t leaf, std::size_t g, bool for_reads) {
+    std::vector<std::uint8_t> member_up;
+    for (const ComponentOrGroupRef ref : structure_function_.serving_members(g)) {
+      std::set<std::size_t> nested_leaves;
+      if (ref.is_group) collect_serving_components(ref.index, nested_leaves);
+      const bool is_up =
+          ref.is_group ? prune_leaves_and_count_votes(ref.index, nested_leaves) >=
+                             min_reachable_members(ref.index)
+                       : can_serve(ref.index) && (ref.index == leaf || can_reach_(leaf, ref.index));
+      member_up.push_back(is_up ? 1 : 0);
+    }
+    if (serves_through_coordinator(g) &&
+        structure_function_.available_votes(g, member_up, for_reads) <
+            structure_function_.required_votes(g, for_reads))
+      return false;
+    const TopologyGroup& group = topology_.groups[g];
+    const bool reads_from_any =
+        for_reads && group.settings.has("reads") && group.settings.text("reads") == "any";
+    const bool witness_up = group.quorum_witness && can_serve(*group.quorum_witness) &&
+                            can_reach_(leaf, *group.quorum_witness);
+    return reads_from_any || (for_reads && group.settings.has("read_quorum")) ||
+           structure_function_.has_majority(g, member_up, witness_up);
+  }
+
+  /// Adds to `leaves` the components of group `g` that can serve, including the quorum check.
+  void collect_serving_components(std::size_t g, std::set<std::size_t>& leaves,
+                                  bool for_reads = false) {
+    collect_usable_components(g, leaves);
+    if (topology_.groups[g].cut_set_model.majority_votes == 0 && !serves_through_coordinator(g))
+      return;
+    std::erase_if(leaves, [&](std::size_t leaf) { return !reaches_quorum(leaf, g, for_reads); });
+  }
+
+  void collect_usable_components(std::size_t g, std::set<std::size_t>& leaves) {
+    const TopologyGroup& group = topology_.groups[g];
+    for (const ComponentOrGroupRef ref : structure_function_.serving_members(g)) {
+      std::set<std::size_t> nested_leaves;
+      if (ref.is_group) {
+        collect_serving_components(ref.index, nested_leaves);
+      } else if (can_serve(ref.index)) {
+        nested_leaves.insert(ref.index);
+      }
+      for (const std::size_t leaf : nested_leaves) {
+        const bool has_dependencies = std::all_of(
+            group.dependencies.begin(), group.dependencies.end(),
+            [&](const AnyOfDependency& clause) { return satisfies_dependency(leaf, clause); });
+        if (has_dependencies) leaves.insert(leaf);  // a group's dependencies apply to each member
+      }
+    }
+  }
+
+  /// Removes the leaves of unavailable nested groups, and returns the `available_votes` of `g`.
+  std::size_t prune_leaves_and_count_votes(std::size_t g, std::set<std::size_t>& leaves,
+                                           bool for_reads = false) const {
+    std::vector<std::uint8_t> member_up;
+    for (const ComponentOrGroupRef ref : structure_function_.serving_members(g)) {
+      const bool is_up = ref.is_group ? prune_leaves_and_count_votes(ref.index, leaves) >=
+                                            min_reachable_members(ref.index)
+                                      : leaves.count(ref.index) > 0;
+      if (ref.is_group && !is_up) remove_group_components(ref.index, leaves);
+      member_up.push_back(is_up ? 1 : 0);
+    }
+    return structure_function_.available_votes(g, member_up, for_reads);
+  }
+
+  void remove_group_components(std::size_t g, std::set<std::size_t>& leaves) const {
+    for (const ComponentOrGroupRef ref : structure_function_.serving_members(g)) {
+      ref.is_group ? remove_group_components(ref.index, leaves)
+                   : static_cast<void>(leaves.erase(ref.index));
+    }
+  }
+
+  bool reaches_request_step(std::size_t leaf, const RequestStep& step,
+                            const std::vector<std::set<std::size_t>>& groups) const {
+    const auto reaches_any = [&](const std::set<std::size_t>& leaves) {
+      return std::any_of(leaves.begin(), leaves.end(),
+                         [&](std::size_t other) { return can_reach_(leaf, other); });
+    };
+    return step.kind == RequestStep::Kind::any
+               ? std::any_of(groups.begin(), groups.end(), reaches_any)
+               : std::all_of(groups.begin(), groups.end(), reaches_any);
+  }
+
+  const StructureFunction& structure_function_;
+  bool is_read_path_;
+  const Topology& topology_;
+  const UsableFn& is_usable_;
+  const ReachFn& can_reach_;
+  std::vector<Cached> can_serve_cache_;
+};
+
+}  // namespace
+
+bool StructureFunction::is_single_group_path(const RequestPath& path) const {
+  if (path.steps.size() != 1 || path.steps[0].groups.size() != 1) return false;
+  const auto needs_no_path = [&](std::size_t c, const std::vector<AnyOfDependency>& clauses) {
+    return std::none_of(clauses.begin(), clauses.end(), [&](const AnyOfDependency& clause) {
+      return needs_network_path(c, clause);
+    });
+  };
+  const std::size_t g = path.steps[0].groups[0];
+  const std::vector<ComponentOrGroupRef>& members = serving_members(g);
+  const GroupCutSetModel& structure = topology_.groups[g].cut_set_model;
+  if (structure.majority_votes > 0 || structure.member_must_reach_peers) return false;
+  return topology_.groups[g].dependencies.empty() &&
+         needs_no_path(service_.client_component, service_.dependencies) &&
+         std::all_of(members.begin(), members.end(), [&](ComponentOrGroupRef member) {
+           return !member.is_group &&
+                  needs_no_path(member.index, topology_.components[member.index].dependencies);
+         });
+}
+
+bool StructureFunction::client_reaches_enough_members(std::size_t g, bool for_reads,
+                                                      const TerminalPredicates& state) const {
+  std::vector<std::uint8_t> member_up;
+  for (const ComponentOrGroupRef member : serving_members(g)) {
+    const bool is_up =
+        state.is_usable(member.index) && state.can_reach(service_.client_component, member.index);
+    member_up.push_back(is_up ? 1 : 0);
+  }
+  return available_votes(g, member_up, for_reads) >= required_votes(g, for_reads);
+}
+
+bool StructureFunction::is_path_available(const RequestPath& path, const TerminalPredicates& state,
+                                          std::string* reason) const {
+  // Storage without links is direct-attached, so every component can reach it.
+  const std::function<bool(std::size_t, std::size_t)> reach = [&](std::size_t a, std::size_t b) {
+    if (!wiring_->has_links) return true;
+    const auto is_direct_attached = [&](std::size_t c) {
+      return topology_.components[c].has_network_role(NetworkRole::storage) &&
+             wiring_->links_by_component[c].empty();
+    };
+    return is_direct_attached(a) || is_direct_attached(b) || state.can_reach(a, b);
+  };
+  const bool for_reads = path.request_class == RequestClass::reads;
+  if (reason == nullptr &&
+      is_single_group_path_[static_cast<std::size_t>(&path - service_.paths.data())]) {
+    return state.is_usable(service_.client_component) &&
+           client_reaches_enough_members(path.steps[0].groups[0], for_reads,
+                                         {state.is_usable, reach});
+  }
+  RequestPathAvailabilityEvaluator evaluator(*this, for_reads, state.is_usable, reach);
+  if (!state.is_usable(service_.client_component) ||
+      !evaluator.reaches_dependencies(service_.client_component, service_.dependencies)) {
+    if (reason != nullptr) {
+      *reason = fmt::format("'{}' does not have what it needs",
+                            topology_.components[service_.client_component].name);
+    }
+    return false;
+  }
+  return evaluator.is_available(path, service_.client_component, reason);
+}
+
+namespace {
+
+/// True if the path receives requests. In a service without a workload, every path counts.
+bool carries_load(const TopologyService& service, const RequestPath& path) {
+  return !service.has_workload() || path.requests_per_s > 0;
+}
+
+}  // namespace
+
+/// True if all paths are available or, with `serves_at_least`, enough of both reads and writes.
+bool StructureFunction::are_paths_available(const TerminalPredicates& state) const {
+  const Setting& min_served_setting = service_.settings.at("serves_at_least");
+  const bool allows_partial = service_.has_workload() && !min_served_setting.is_default;
+  std::map<RequestClass, std::pair<double, double>> rates;  // (offered, served) per second
+  for (const RequestPath& path : service_.paths) {
+    if (!carries_load(service_, path)) continue;
+    const bool is_available = is_path_available(path, state, nullptr);
+    if (!is_available && !allows_partial) return false;
+    auto& [offered_per_s, served_per_s] = rates[path.request_class];
+    offered_per_s += path.requests_per_s;
+    served_per_s += is_available ? path.requests_per_s : 0.0;
+  }
+  constexpr double kTolerance = 1e-9;
+  return std::all_of(rates.begin(), rates.end(), [&](const auto& entry) {
+    const auto& [offered_per_s, served_per_s] = entry.second;
+    const double min_fraction = service_.settings.number("serves_at_least");
+    return !allows_partial ||
+           (served_per_s > 0 && served_per_s >= min_fraction * offered_per_s * (1 - kTolerance));
+  });
+}
+
+std::optional<std::size_t> StructureFunction::only_required_group() const {
+  const bool has_one_simple_path = service_.paths.size() == 1 && is_single_group_path_[0];
+  if (!has_one_simple_path || !carries_load(service_, service_.paths[0])) return std::nullopt;
+  return service_.paths[0].steps[0].groups[0];
+}
+
+bool StructureFunction::is_available(const ComponentStates& up) const {
+  if (network_) network_->update(up);
+  const TerminalPredicates state{[&](std::size_t c) {
+                                   return c == service_.client_component
+                                              ? is_client_usable(up)
+                                              : is_up_with_local_dependencies(c, up);
+                                 },
+                                 [&](std::size_t a, std::size_t b) { return (*network_)(a, b); }};
+  return are_paths_available(state);
+}
+
+std::vector<std::uint8_t> StructureFunction::reachable_from_client(
+    const std::vector<std::size_t>& components, const ComponentStates& up) const {
+  if (network_) network_->update(up);
+  std::vector<std::uint8_t> reachable;
+  for (const std::size_t c : components) {
+    const bool is_up = is_up_with_local_dependencies(c, up) &&
+                       (!network_ || (*network_)(service_.client_component, c));
+    reachable.push_back(is_up ? 1 : 0);
+  }
+  return reachable;
+}
+
+std::string StructureFunction::explain_outage(const ComponentStates& up) const {
+  if (network_) network_->update(up);
+  const TerminalPredicates state{[&](std::size_t c) {
+                                   return c == service_.client_component
+                                              ? is_client_usable(up)
+                                              : is_up_with_local_dependencies(c, up);
+                                 },
+                                 [&](std::size_t a, std::size_t b) { return (*network_)(a, b); }};
+  for (const RequestPath& path : service_.paths) {
+    std::string reason;
+    if (carries_load(service_, path) && !is_path_available(path, state, &reason)) return reason;
+  }
+  return {};
+}
+
+bool StructureFunction::is_available_given_terminals(
+    const std::vector<std::uint8_t>& usable,
+    const std::function<bool(std::size_t, std::size_t)>& can_reach) const {
+  const TerminalPredicates state{
+      [&](std::size_t c) { return usable[static_cast<std::size_t>(terminal_index_[c])] != 0; },
+      [&](std::size_t a, std::size_t b) {
+        return a == b || can_reach(static_cast<std::size_t>(terminal_index_[a]),
+                                   static_cast<std::size_t>(terminal_index_[b]));
+      }};
+  return are_paths_available(state);
+}
+
+}  // namespace nines
