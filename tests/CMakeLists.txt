@@ -161,6 +161,10 @@ nines_test(study_tests LABEL studies
     studies/plan/plan_test.cpp
     studies/playback/playback_test.cpp studies/study/store_test.cpp apply_hint.cpp
   LIBRARIES nines_studies SQLite::SQLite3)
+# MPI is optional, so also compile the code that a build without it uses.
+add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)
+target_link_libraries(nines_without_mpi PRIVATE nines_studies)
+add_dependencies(study_tests nines_without_mpi)
 nines_test(purchase_tests LABEL reference
   SOURCES studies/purchase/purchase_test.cpp studies/plan/plan_command_test.cpp LIBRARIES nines_cli)
 nines_test(lesson_tests AT_ONCE LABEL reference
