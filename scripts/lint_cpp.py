@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Runs clang-tidy on C++ files: lint_cpp.py BUILD_DIRECTORY FILE...
 
-It checks the translation units of a unity build, so that shared headers are parsed once for up to
-40 files. A file that no unit includes is checked by itself, so none is skipped. A unit that passed
-is not checked again, in any clone, until its flags, the checks or a file that it reads change.
+It checks every translation unit of a unity build that includes one of the files, so shared headers
+are parsed once for up to 40 files. A file that no unit includes is checked by itself. A unit that
+passed is not checked again, in any clone, until its flags, the checks or a file it reads change.
 """
 import hashlib
 import json
@@ -96,6 +96,7 @@ def main() -> int:
     CACHE.mkdir(parents=True, exist_ok=True)
     with ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
         units = [unit for unit in pool.map(read_compile_command, commands) if unit]
+        units = [unit for unit in units if files.intersection(unit.inputs)]
         covered = {path for unit in units for path in unit.inputs}
         for number, path in enumerate(sorted(files - covered)):
             source = Path(build).resolve() / f"uncovered_{number}.cpp"
