@@ -30,7 +30,7 @@ bool is_mpi_job() {
 
 bool has_mpi_support() { return false; }
 MpiSession::MpiSession() = default;
-MpiSession::~MpiSession() = default;
+MpiSession::~MpiSession() {}  // with "= default", clang-tidy asks to move it to the header
 std::string MpiSession::broadcast(const std::string& message) const { return message; }
 std::vector<std::uint64_t> MpiSession::all_gather(std::uint64_t value) const { return {value}; }
 bool MpiSession::run_coordinator(RunBlockScheduler&, const std::atomic<bool>&) const {
