@@ -11,7 +11,7 @@
 namespace nines {
 
 /// Returns the keys whose values may refer to `name`. If a domain and another element share that
-/// name, returns only the keys for the one that `is_domain` selects.
+/// name, returns the keys for the domain if `is_domain`, otherwise those for the other element.
 std::set<std::string> keys_that_may_refer_to(const YamlValue& root, bool is_domain,
                                              const std::string& name);
 /// Returns the keys whose values may refer to elements other than domains.
