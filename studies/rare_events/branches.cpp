@@ -36,6 +36,8 @@ constexpr double kTrunkCpuBudgetPerBlock_us = 4e4;
 constexpr std::uint32_t kMinRunsPerBlock = 4;
 constexpr double kFirstPilotCpuBudget_us = 1e4;
 constexpr double kSecondPilotCpuBudget_us = 3e4;
+// A pilot keeps only a quarter as many branches after each such amount of CPU time in branches.
+constexpr double kPilotBranchCpuPerThinning_us = 1e6;
 constexpr std::uint32_t kFirstBranchPilotRunNumber = 0xE0000000U;
 constexpr std::uint32_t kMaxPilotRuns = 1'000;  // limit for each of the two pilot phases
 
@@ -196,7 +198,20 @@ class RareEventBlockWorker final : public BlockWorker {
     return !is_cancelled();
   }
 
+  /// Returns the probability with which the next branch is simulated (Russian roulette). A pilot
+  /// does not know yet what a branch costs. If branches are frequent and each follows a long
+  /// outage, the time for one pilot run would otherwise grow with the square of the horizon.
+  double branch_survival_probability() const {
+    if (allocator_ == nullptr) return 1.0;
+    return std::pow(0.25, std::floor(ns_to_us(branch_cpu_ns()) / kPilotBranchCpuPerThinning_us));
+  }
+  static bool survives(double probability, std::uint64_t seed) {
+    return probability == 1.0 || to_uniform(hash_mix(hash_mix(seed), seed)) < probability;
+  }
+
   void split_before_draw(const RareDraw& draw, const std::atomic<bool>& cancelled) {
+    const double survival = branch_survival_probability();
+    if (!survives(survival, draw.seed)) return;
     const std::uint64_t cpu_before_ns = branch_cpu_ns();
     // With a forced draw, the branch repeats the original run's random numbers up to that draw.
     branch_simulator_.fork_from(trunk_simulator_, draw.forced_draw
@@ -206,9 +221,10 @@ class RareEventBlockWorker final : public BlockWorker {
     branch_attribution_.begin_branch(
         trunk_attribution_, branch_simulator_,
         trunk_attribution_.episodes().episode_cause_time(draw.random_source, draw.t_s),
-        draw.sampling_weight);
+        draw.sampling_weight / survival);
     forcer_.run_from_rare_draw(draw, branch_end_s(), cancelled);
-    end_branch(branch_plan_->sources.impairment_type_count() + draw.random_source, cpu_before_ns);
+    end_branch(branch_plan_->sources.impairment_type_count() + draw.random_source, survival,
+               cpu_before_ns);
   }
 
   /// Returns the type of impairment that has just begun; of several, the one with most branches.
@@ -249,20 +265,23 @@ class RareEventBlockWorker final : public BlockWorker {
             : std::bit_cast<std::uint64_t>(now_s));
     const auto count = static_cast<std::uint64_t>(branches + to_uniform(seed));
     for (std::uint64_t i = 1; i <= count; ++i) {
+      const double survival = branch_survival_probability();
+      if (!survives(survival, hash_mix(seed, i))) continue;
       const std::uint64_t cpu_before_ns = branch_cpu_ns();
       branch_simulator_.fork_from(trunk_simulator_, hash_mix(seed, i) | 1U);
       branch_attribution_.begin_branch(trunk_attribution_, branch_simulator_, now_s,
-                                       1.0 / branches);
+                                       1.0 / (branches * survival));
       forcer_.run_from_impairment(hash_mix(seed, i), branch_end_s(), cancelled);
-      end_branch(*impairment_type, cpu_before_ns);
+      end_branch(*impairment_type, survival, cpu_before_ns);
     }
   }
 
-  void end_branch(std::uint32_t stratum, std::uint64_t cpu_before_ns) {
+  void end_branch(std::uint32_t stratum, double survival, std::uint64_t cpu_before_ns) {
     ++branch_count_;
     summarizer_.add_branch();
     if (allocator_ == nullptr) return;
-    allocator_->add_pilot_branch(stratum, branch_plan_->allocation.mean_branch_counts[stratum],
+    allocator_->add_pilot_branch(stratum,
+                                 survival * branch_plan_->allocation.mean_branch_counts[stratum],
                                  ledger_.branch_impacts, ns_to_us(branch_cpu_ns() - cpu_before_ns));
   }
 
