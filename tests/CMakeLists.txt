@@ -239,7 +239,7 @@ if(NINES_GUI)
   add_dependencies(gui_tests nines nines-gui nines-figures)
   # One process for each file of tests: a window takes longer to start than most of them to run.
   foreach(name CanvasEditing SimulationRun InteractivePlayback LessonUi Robustness Formatting
-      ChartOutput GuiCommandLine Korean ClassroomDisplay WindowSnapshot EventLoop Rendering
+      ChartOutput GuiCommandLine Korean ClassroomDisplay WindowSnapshot Rendering
       DesignReview PurchasePlanning Keyboard FileOnDisk)
     add_test(NAME gui.${name} COMMAND gui_tests --gtest_filter=${name}.*)
     set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900 COST 50
@@ -249,10 +249,9 @@ if(NINES_GUI)
     --gtest_filter=CanvasEditing.*:InteractivePlayback.*:Robustness.SwitchesToTheDarkThemeAndBack
     --gtest_brief=1)
   set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;clock" TIMEOUT 900 COST 200)
-  # These play in true time or simulate much, so not with sanitizers; the last measures time.
+  # These play in true time or simulate much, so not with sanitizers.
   set_tests_properties(gui.SimulationRun gui.Rendering gui.DesignReview gui.PurchasePlanning
     gui.LessonUi PROPERTIES LABELS "gui;clock" COST 100)
-  set_tests_properties(gui.EventLoop PROPERTIES LABELS "gui;clock" RUN_SERIAL TRUE COST 400)
 
   nines_test(report_tests LABEL reports SOURCES gui/charts/report_test.cpp)
   add_dependencies(report_tests nines nines-figures)

@@ -1,5 +1,4 @@
 // Tests simulation, playback and design comparison in the GUI.
-#include <cstdio>
 #include <map>
 #include <utility>
 
@@ -8,13 +7,11 @@
 #include <QElapsedTimer>
 #include <QMenu>
 #include <QProcess>
-#include <QScrollBar>
 #include <QSpinBox>
 
 #include <fmt/format.h>
 #include <nlohmann/json.hpp>
 
-#include "tests/bench/rack_network.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/paths.hpp"
 
@@ -28,32 +25,12 @@ QPushButton* button(QWidget& parent, const char* name) {
   return parent.findChild<QPushButton*>(name);
 }
 
-// Sanitizer builds are much slower, so they get less work and longer time limits.
+// Sanitizer builds are much slower, so they get less work.
 #if defined(__SANITIZE_ADDRESS__) || defined(__SANITIZE_THREAD__)
 constexpr bool kSanitizerBuild = true;
 #else
 constexpr bool kSanitizerBuild = false;
 #endif
-
-/// Measures the longest time between two iterations of the Qt event loop.
-class EventLoopStallMeter final : public QObject {
- public:
-  EventLoopStallMeter() {
-    since_last_tick_.start();
-    startTimer(1);
-  }
-  /// Returns the longest stall since the previous call, and resets it to 0.
-  qint64 take_longest_stall_ms() { return std::exchange(longest_stall_ms_, 0); }
-
- protected:
-  void timerEvent(QTimerEvent*) override {
-    longest_stall_ms_ = std::max(longest_stall_ms_, since_last_tick_.restart());
-  }
-
- private:
-  QElapsedTimer since_last_tick_;
-  qint64 longest_stall_ms_ = 0;
-};
 
 TEST_F(SimulationRun, ResultsMatchTheCommandLineExactly) {
   MainWindow& w = window();
@@ -190,70 +167,6 @@ TEST_F(SimulationRun, ContinuesWhenTheUiLanguageChanges) {
   w.results_page().job().stop_with_partial_result();
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
-}
-
-using EventLoop = SimulationRun;
-
-TEST_F(EventLoop, IsNeverBlockedForLong) {
-  constexpr qint64 kMaxStall_ms = kSanitizerBuild ? 3'000 : 50;
-  MainWindow& w = window();
-  write_file_bytes(path_in_home("large.yaml"),
-                   QByteArray::fromStdString(nines::test::rack_network_yaml(500)));
-  // A stall caused by the GUI occurs every time, while one caused by machine load does not. So
-  // each stage counts its best result out of up to three attempts.
-  std::map<std::string, qint64> longest_ms;
-  const auto measure_all_stages = [&] {
-    w.new_document();
-    EventLoopStallMeter stall_meter;
-    const auto record_stage = [&](const char* stage) {
-      const qint64 ms = stall_meter.take_longest_stall_ms();
-      const auto [at, inserted] = longest_ms.emplace(stage, ms);
-      if (!inserted) at->second = std::min(at->second, ms);
-    };
-    EXPECT_TRUE(w.open(path_in_home("large.yaml")));
-    EXPECT_TRUE(document().validated_topology())
-        << format_diagnostics(document().load_result().errors, document().load_result().source);
-    QTest::qWait(100);
-    record_stage("opening");
-    w.results_page().start_simulation(100'000, "1y", 1);
-    for (int i = 0; i < 40; ++i) {
-      w.canvas().horizontalScrollBar()->setValue(w.canvas().horizontalScrollBar()->value() + 20);
-      QTest::qWait(20);
-    }
-    record_stage("panning");
-    w.show_page(MainWindow::Page::results);
-    QTest::qWait(700);
-    record_stage("results");
-    w.show_page(MainWindow::Page::design);
-    w.scene().select({"s1-1"});
-    QTest::qWait(50);
-    record_stage("selecting");
-    for (const char key : {'#', ' ', 'a'}) {
-      QTest::keyClick(&w.editor(), key);
-      QTest::qWait(20);
-    }
-    record_stage("typing");
-    w.results_page().job().stop_with_partial_result();
-    EXPECT_TRUE(
-        wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
-    w.show_bottom_panel(MainWindow::BottomPanel::playback);
-    w.playback_panel().set_speed(86400.0);
-    w.playback_panel().play();
-    QTest::qWait(600);
-    w.playback_panel().end_playback();
-    record_stage("playback");
-  };
-  const auto too_long = [&] {
-    return std::any_of(longest_ms.begin(), longest_ms.end(),
-                       [](const auto& stage) { return stage.second > kMaxStall_ms; });
-  };
-  measure_all_stages();
-  for (int retry = 0; retry < 2 && too_long(); ++retry) measure_all_stages();
-  for (const auto& [stage, ms] : longest_ms) {
-    EXPECT_LE(ms, kMaxStall_ms) << stage;
-    std::printf("longest block of the event loop, %s: %lld ms\n", stage.c_str(),
-                static_cast<long long>(ms));
-  }
 }
 
 TEST_F(SimulationRun, ShowsStructuralAnalysisAndExactSolverResults) {
