@@ -167,8 +167,9 @@ nines_test(study_tests LABEL studies
 add_library(nines_without_mpi OBJECT ../studies/study/runner_mpi.cpp)
 target_link_libraries(nines_without_mpi PRIVATE nines_studies)
 add_dependencies(study_tests nines_without_mpi)
+file(GLOB sources CONFIGURE_DEPENDS studies/purchase/*_test.cpp)
 nines_test(purchase_tests LABEL reference
-  SOURCES studies/purchase/purchase_test.cpp studies/plan/plan_command_test.cpp LIBRARIES nines_cli)
+  SOURCES ${sources} studies/plan/plan_command_test.cpp LIBRARIES nines_cli)
 nines_test(lesson_tests AT_ONCE LABEL reference
   SOURCES studies/lesson/lesson_test.cpp reference/textbook_test.cpp LIBRARIES nines_cli)
 nines_test(verdict_tests LABEL reference SOURCES studies/report/consistency_test.cpp
@@ -224,20 +225,16 @@ nines_test(coverage_tests LABEL long SOURCES studies/estimate/coverage_test.cpp 
     nines_studies)
 
 if(NINES_GUI)
-  nines_test(editing_tests AT_ONCE LABEL gui SOURCES gui/editing/compound_edits_test.cpp
-    gui/editing/document_edit_test.cpp
-    topologies/layout/layout_test.cpp LIBRARIES nines_editing)
+  file(GLOB sources CONFIGURE_DEPENDS gui/editing/*_test.cpp topologies/layout/*_test.cpp)
+  nines_test(editing_tests AT_ONCE LABEL gui SOURCES ${sources} LIBRARIES nines_editing)
   add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
   target_link_libraries(nines_driver PUBLIC nines_gui nines_quick Qt6::Test GTest::gtest)
   # The window for the scripts of snapshots/generated_inputs.py.
   add_executable(nines_driven gui/driver_main.cpp)
   target_link_libraries(nines_driven PRIVATE nines_driver)
-  add_executable(gui_tests gui/results/classroom_test.cpp gui/canvas/draw_test.cpp
-    gui/document/file_on_disk_test.cpp
-    gui/forms/keyboard_test.cpp gui/korean_test.cpp gui/lessons/lesson_test.cpp
-    gui/style/text_fit_test.cpp gui/main.cpp gui/results/design_review_test.cpp gui/plan/plan_test.cpp
-    gui/robustness_test.cpp
-    gui/results/run_test.cpp gui/snapshot_test.cpp)
+  file(GLOB_RECURSE sources CONFIGURE_DEPENDS gui/*_test.cpp)
+  list(FILTER sources EXCLUDE REGEX "/gui/(editing/[^/]*|charts/report_test\\.cpp)$")
+  add_executable(gui_tests gui/main.cpp ${sources})
   target_link_libraries(gui_tests PRIVATE nines_driver nines_test_paths nlohmann_json::nlohmann_json)
   add_dependencies(gui_tests nines nines-gui nines-figures)
   # One process for each file of tests: a window takes longer to start than most of them to run.
