@@ -188,9 +188,15 @@ PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesig
 
 void run_follow_up_analyses(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                             const PurchaseAnalysisOptions& options) {
+  const auto deliver = [&] {
+    if (options.on_preliminary_result) options.on_preliminary_result(purchase);
+  };
+  deliver();
   resimulate_leading_designs(purchase, options);
+  deliver();
   simulate_year_forecasts(purchase, options);
   find_best_design_for_one_year_horizon(purchase, loaded, options);
+  deliver();
   analyse_choice_sensitivity(purchase, loaded, options);
 }
 

@@ -83,6 +83,10 @@ struct CandidateDesign {
       {};  ///< only for the best design and close alternatives
 
   bool has_estimates() const { return compiled != nullptr; }
+  /// Returns the sum over all groups; nullopt if no replicated group has a write rate.
+  std::optional<Estimate> lost_writes_per_year() const {
+    return total_lost_writes(assessment.estimates);
+  }
 };
 
 /// The result of repeating the design selection with one input scaled by `input_multiplier`.
@@ -159,6 +163,9 @@ struct PurchaseAnalysisOptions {
   const std::atomic<bool>* interrupted = nullptr;  ///< set to true to stop with a partial result
   /// Receives the completed share of a stage. Called by one thread at a time, but by any thread.
   std::function<void(Stage, double share)> progress = {};
+  /// Receives the analysis so far, on the calling thread: as soon as the plan has chosen, and again
+  /// after each later step before the sensitivity analysis, which takes longest.
+  std::function<void(const PurchaseAnalysis&)> on_preliminary_result = {};
 };
 
 /// Selects the cheapest feasible design, then runs the follow-up analyses. Throws as the

@@ -41,6 +41,23 @@ std::string tipping_point_text(const PurchaseReportFormatter& p, const InputAssu
                         p.sensitivity_outcome_text(trial));
 }
 
+/// Describes up to `max_count` inputs that change the choice, by how little they need to change.
+std::vector<std::string> tipping_point_texts(const PurchaseReportFormatter& p,
+                                             std::size_t max_count) {
+  std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> tipping_points;
+  for (const InputAssumption& a : p.purchase.assumptions) {
+    if (const SensitivityTrial* const trial = p.purchase.find_tipping_point(a))
+      tipping_points.emplace_back(&a, trial);
+  }
+  std::ranges::stable_sort(tipping_points, {}, [](const auto& tipping_point) {
+    return std::fabs(std::log(tipping_point.second->input_multiplier));
+  });
+  std::vector<std::string> texts;
+  for (const auto& [assumption, trial] : first_n(tipping_points, max_count))
+    texts.push_back(tipping_point_text(p, *assumption, *trial));
+  return texts;
+}
+
 /// Counts the failure and repair inputs by kind of source: "3 with a source, 4 without a source".
 std::string input_citation_counts_text(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
@@ -296,20 +313,17 @@ std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
   return omissions;
 }
 
+std::vector<std::string> describe_sensitivity(const PurchaseReportFormatter& p) {
+  const std::vector<InputAssumption>& assumptions = p.purchase.assumptions;
+  if (std::ranges::none_of(assumptions, &InputAssumption::was_sensitivity_tested)) return {};
+  std::vector<std::string> sentences = tipping_point_texts(p, assumptions.size());
+  sentences.push_back(insensitive_inputs_text(p, sentences.size()));
+  std::erase(sentences, "");
+  return sentences;
+}
+
 ReportSection assumptions_section(const PurchaseReportFormatter& p) {
-  constexpr std::size_t kMaxTippingPoints = 2;
-  ReportSection section{p.i18n("Key assumptions", "근거")};
-  std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> tipping_points;
-  for (const InputAssumption& a : p.purchase.assumptions) {
-    if (const SensitivityTrial* const trial = p.purchase.find_tipping_point(a))
-      tipping_points.emplace_back(&a, trial);
-  }
-  std::ranges::stable_sort(tipping_points, {}, [](const auto& tipping_point) {
-    return std::fabs(std::log(tipping_point.second->input_multiplier));
-  });
-  for (const auto& [assumption, trial] : first_n(tipping_points, kMaxTippingPoints)) {
-    section.paragraphs.push_back(tipping_point_text(p, *assumption, *trial));
-  }
+  ReportSection section{p.i18n("Key assumptions", "근거"), tipping_point_texts(p, 2)};
   std::vector<std::string> input_notes{input_citation_counts_text(p),
                                        insensitive_inputs_text(p, section.paragraphs.size())};
   std::erase(input_notes, "");

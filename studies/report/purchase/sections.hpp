@@ -46,6 +46,9 @@ ReportSection residual_risk_section(const PurchaseReportFormatter& p);
 std::string load_vs_capacity_text(const PurchaseReportFormatter& p, const CandidateDesign& design);
 
 // Defined in assumptions.cpp.
+/// Says which inputs change the choice, nearest first, and then what the other inputs showed.
+/// Returns nothing if no input was tested.
+std::vector<std::string> describe_sensitivity(const PurchaseReportFormatter& p);
 ReportSection assumptions_section(const PurchaseReportFormatter& p);
 /// Returns a short label and a sentence for each risk that the topology does not model.
 std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
