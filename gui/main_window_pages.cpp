@@ -292,13 +292,6 @@ void MainWindow::connect_page_signals() {
   connect(outline_table_, &QTableWidget::cellActivated, this, [this](int row) {
     prompt_rename(outline_table_->item(row, 1)->data(Qt::UserRole).toString());
   });
-  connect(lessons_page_, &LessonsPage::open_topology_requested, this,
-          &MainWindow::open_library_topology);
-  connect(
-      lessons_page_, &LessonsPage::compare_topology_requested, this, [this](const QString& name) {
-        compare_page_->add_design_from_file(to_qstring(library_topology_path(name.toStdString())));
-        show_page(Page::compare);
-      });
   connect(playback_panel_, &PlaybackPanel::active_changed, this, [this](bool active) {
     update_outline();
     update_status_bar();
