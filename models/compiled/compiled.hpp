@@ -15,6 +15,7 @@
 #include "models/compiled/replica_placement.hpp"
 #include "models/declarations/measure.hpp"
 #include "models/declarations/settings.hpp"
+#include "models/measures/depreciation.hpp"
 
 namespace nines {
 
@@ -102,8 +103,8 @@ struct CompiledComponent {
   std::optional<double> capacity_per_s;
   int concurrency = 1;  ///< number of requests processed at once
   double running_cost_per_s = 0.0;
-  double purchase_price = 0.0;  ///< 0 if already owned
-  double latency_s = 0.0;       ///< one-way latency of a link or network device
+  Asset asset;
+  double latency_s = 0.0;  ///< one-way latency of a link or network device
   bool has_restart_delay = false;
   bool forwards_traffic = false;
   bool is_switch = false;        ///< forwards within one network segment
@@ -167,6 +168,8 @@ struct CompiledGroup {
   };
   std::vector<Member> members;
   int min_healthy = 1;
+  /// If not 0, each consecutive set of this many members needs `min_healthy` of them (RAID 10).
+  std::size_t members_per_set = 0;
   /// A second group with the same members, which reads or a queue's consumers use if their
   /// availability requirements differ from those of writes; otherwise null.
   std::unique_ptr<CompiledGroup> group_for_reads;
@@ -225,8 +228,13 @@ struct CompiledGroup {
   std::optional<AutoscalingState> autoscaling;
   /// The running cost so far of autoscaled members; kNone if there is no such cost.
   FluidId accrued_cost = kNone<FluidId>;
-  /// Prices of autoscaled members, each with a state variable that turns 1 on its first order.
-  std::vector<std::pair<VariableId, double>> member_purchase_prices;
+  /// An autoscaled member with a running cost or a purchase price.
+  struct BilledMember {
+    ComponentId component{};
+    VariableId is_bought = kNone<VariableId>;  ///< turns 1 on its first order; kNone: never bought
+    FluidId time_owned_s = kNone<FluidId>;     ///< kNone: it has no lifetime of its own
+  };
+  std::vector<BilledMember> billed_members;
   /// State and retry settings of a group whose overload can sustain itself through retries.
   struct RetryStormState {
     SignalId on_time{};      ///< false while all responses arrive after the client's timeout

@@ -127,7 +127,8 @@ class ServingGraph {
   };
   struct Group {
     int min_healthy = 1;
-    int active_count = 0;  ///< target number of active members; 0: no standbys
+    std::size_t members_per_set = 0;  ///< if not 0, `min_healthy` applies to each such set
+    int active_count = 0;             ///< target number of active members; 0: no standbys
     std::vector<Bit> self_recovering_conditions;  ///< conditions that recover without a repair
     bool least_connections = false;               ///< the balancer equalises the connection counts
     double skew = 0.0;  ///< extra load, beyond an even share, on the first member in rotation

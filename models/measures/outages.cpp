@@ -571,9 +571,10 @@ void OutageObserver::append_run_outcomes(RunsSummary& summary) const {
   for (std::uint32_t i = 0; i < services_.size(); ++i) {
     const OutageState& outage = outage_states_[i];
     if (services_[i].parent_service_index) continue;
-    summary.outcomes.push_back(
-        {run_index_, i, outage.downtime_s, outage.had_downtime ? outage.outages : 0,
-         outage.had_downtime ? outage.longest_outage_s : 0.0, request_states_[i].failed});
+    summary.outcomes.push_back({run_index_, i, outage.downtime_s,
+                                outage.had_downtime ? outage.outages : 0,
+                                outage.had_downtime ? outage.longest_outage_s : 0.0,
+                                request_states_[i].failed, outage.service_hours_downtime_s});
   }
 }
 

@@ -58,6 +58,7 @@ struct ServiceRunTotals {
   std::uint64_t outage_count = 0;
   double longest_outage_s = 0.0;
   double failed_requests = 0.0;
+  double service_hours_downtime_s = 0.0;  ///< the part of `downtime_s` in service hours, if set
 };
 
 /// Number of requests for each response-time distribution, keyed by its id in the

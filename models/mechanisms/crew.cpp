@@ -6,6 +6,7 @@
 #include <memory>
 #include <unordered_map>
 
+#include "models/measures/depreciation.hpp"
 #include "models/mechanisms/queueing_crew.hpp"
 
 namespace nines {
@@ -142,13 +143,14 @@ std::shared_ptr<const MapSchema> crew_schema() {
                        "notices the failure after this time. Default: never."),
        map_of("cost",
               std::make_shared<MapSchema>(MapSchema{
-                  "crew cost",
-                  "Costs of the crew.",
-                  {quantity("run", Dimension::money_rate,
-                            "Running cost of the crew, such as a support contract or on-call pay."),
-                   quantity("spare", Dimension::money,
-                            "Purchase price of each spare part in `spares`, paid once per "
-                            "`lifetime` (set under `costs`).")}}),
+                  "crew cost", "Costs of the crew.",
+                  with_depreciation_keys(
+                      {quantity(
+                           "run", Dimension::money_rate,
+                           "Running cost of the crew, such as a support contract or on-call pay."),
+                       quantity("spare", Dimension::money,
+                                "Purchase price of each spare part in `spares`, paid once per "
+                                "`lifetime`.")})}),
               "Costs of the crew."),
        unsupported_key("hours", "a crew has no working hours",
                        "for a slower response outside office hours, use response: "

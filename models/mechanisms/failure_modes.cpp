@@ -1,5 +1,6 @@
 #include "models/mechanisms/failure_modes.hpp"
 
+#include "models/measures/depreciation.hpp"
 #include "models/mechanisms/delayed_repair.hpp"
 #include "models/mechanisms/hosts.hpp"
 #include "models/mechanisms/replacement.hpp"
@@ -36,17 +37,19 @@ std::shared_ptr<const MapSchema> common_cause_schema() {
 
 std::shared_ptr<const MapSchema> component_cost_schema() {
   return std::make_shared<MapSchema>(MapSchema{
-      "cost",
-      "Costs of one component.",
-      {quantity("buy", Dimension::money,
-                "Purchase price, paid once per `lifetime` (set under `costs`)."),
-       quantity("run", Dimension::money_rate, "Running cost: power, space, licences, rent."),
-       quantity("repair", Dimension::money,
-                "Cost of each repair: call-out, parts and labour. A failure mode can override it "
-                "with `repair_cost`."),
-       count("owned", 1e6, "", "",
-             "Number of these components that you already own. Their `buy` price is not charged. "
-             "For example, `owned: 2` on `web-[1..4]` covers `web-1` and `web-2`.")}});
+      "cost", "Costs of one component.",
+      with_depreciation_keys(
+          {quantity("buy", Dimension::money, "Purchase price, paid once per `lifetime`."),
+           quantity("run", Dimension::money_rate, "Running cost: power, space, licences, rent."),
+           quantity(
+               "repair", Dimension::money,
+               "Cost of each repair: call-out, parts and labour. A failure mode can override it "
+               "with `repair_cost`."),
+           count(
+               "owned", 1e6, "", "",
+               "Number of these components that you already own. Their `buy` price is not charged. "
+               "With their own `lifetime`, they are replaced when their `age` reaches it. "
+               "For example, `owned: 2` on `web-[1..4]` covers `web-1` and `web-2`.")})});
 }
 
 Parameter mean_time_key(std::string key, std::string help) {
@@ -237,6 +240,11 @@ std::vector<Parameter> serving_component_keys() {
   return parameters;
 }
 
+bool has_ageing(const Settings& mode) {
+  const DistributionPtr time_to_failure = time_to_failure_of(mode);
+  return std::isfinite(time_to_failure->mean()) && !time_to_failure->memoryless_rate();
+}
+
 Parameter latency_key() {
   return quantity("latency", Dimension::duration,
                   "One-way latency. It applies to both the request and the response.")
@@ -299,11 +307,6 @@ void compile_age_replacements(CompiledComponent& component, const Settings& sett
 
 }  // namespace
 
-double unpaid_purchase_price(const Settings& component) {
-  if (!component.has("cost") || component.map("cost").has("owned")) return 0.0;
-  return component.map("cost").number_or("buy", 0.0);
-}
-
 CompiledComponent compile_failable_component(const std::string& name, const Settings& settings,
                                              ModelBuilder& model, std::vector<CrewJob>& jobs) {
   CompiledComponent component;
@@ -314,7 +317,7 @@ CompiledComponent compile_failable_component(const std::string& name, const Sett
   component.has_restart_delay = settings.has("restart");
   if (settings.has("cost"))
     component.running_cost_per_s = settings.map("cost").number_or("run", 0.0);
-  component.purchase_price = unpaid_purchase_price(settings);
+  component.asset = component_asset(settings);
 
   std::vector<FailureModeSpec> specs;
   const std::vector<TableEntry>& failures = settings.table("failures");

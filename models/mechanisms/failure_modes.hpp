@@ -38,6 +38,8 @@ Settings induced_failure_mode_settings(const std::string& downtime_category,
 std::vector<Parameter> failable_component_keys();
 /// Returns `failable_component_keys()` plus the keys of a server: `capacity`, `maxconn` and so on.
 std::vector<Parameter> serving_component_keys();
+/// True if the failure rate of `mode` depends on the age of the component.
+bool has_ageing(const Settings& mode);
 /// Declares the `latency` key of a component that requests pass through.
 Parameter latency_key();
 
@@ -45,8 +47,5 @@ Parameter latency_key();
 /// that are repaired by a crew are appended to `jobs`.
 CompiledComponent compile_failable_component(const std::string& name, const Settings& settings,
                                              ModelBuilder& model, std::vector<CrewJob>& jobs);
-
-/// Returns the price still to be paid for a component: 0 if the component is already owned.
-double unpaid_purchase_price(const Settings& component);
 
 }  // namespace nines

@@ -24,8 +24,8 @@ class MemberBilling {
     VariableId is_present{};
     TimerId start_timer{};
     double cost_per_s = 0.0;
-    double purchase_price = 0.0;
-    VariableId is_bought = kNone<VariableId>;  ///< kNone: the member has no purchase price
+    Asset asset = {};
+    CompiledGroup::BilledMember bill = {};
   };
   std::vector<Member> members_;  ///< only members with a running cost or a purchase price
   FluidId total_cost_ = kNone<FluidId>;

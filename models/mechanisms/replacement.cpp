@@ -29,6 +29,36 @@ class AgeReplacement final : public Reaction {
   bool repair_resets_age_;
 };
 
+/// Resets the age of a component whenever it is bought again.
+class EndOfLifeRenewal final : public Reaction {
+ public:
+  struct Config {
+    std::vector<FailureModeId> modes;
+    VariableId is_bought{};  ///< kNone: bought before the run starts
+    TimerId timer{};
+    DistributionId remaining_life{};
+    DistributionId lifetime{};
+  };
+  explicit EndOfLifeRenewal(Config config) : config_(std::move(config)) {}
+
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.is(config_.timer)) {
+      for (const FailureModeId mode : config_.modes) context.reset_age(mode);
+      context.start(config_.timer, config_.lifetime);
+    } else if (!context.is_pending(config_.timer) && (config_.is_bought == kNone<VariableId> ||
+                                                      context.variable(config_.is_bought) != 0)) {
+      context.start(config_.timer, config_.remaining_life);
+    }
+  }
+
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.is_deterministic = true;
+  }
+
+ private:
+  Config config_;
+};
+
 }  // namespace
 
 Parameter age_replacement_key() {
@@ -69,6 +99,21 @@ void compile_age_replacement(const CompiledComponent& component, FailureModeId w
       component.name + "/" + component.failure_modes.back().name + "#replacement",
       std::make_unique<AgeReplacement>(wear_out_mode, replacement_mode, repair_resets_age),
       std::move(watches));
+}
+
+void compile_end_of_life_renewal(const CompiledComponent& component,
+                                 std::vector<FailureModeId> modes, VariableId is_bought,
+                                 ModelBuilder& model) {
+  EndOfLifeRenewal::Config config{
+      std::move(modes), is_bought,
+      model.add_timer(component.name + "/end of life", component.name + " is bought again"),
+      model.add_distribution(deterministic(component.asset.remaining_life_s())),
+      model.add_distribution(deterministic(component.asset.lifetime_s.value()))};
+  WatchList watches;
+  if (is_bought != kNone<VariableId>) watches.variables = {is_bought};
+  model.allow_reaction_control(component.id);
+  model.add_reaction(component.name + "#end of life",
+                     std::make_unique<EndOfLifeRenewal>(std::move(config)), std::move(watches));
 }
 
 }  // namespace nines

@@ -1,6 +1,8 @@
 // Age replacement (preventive maintenance): hardware that wears out is replaced before it fails.
 #pragma once
 
+#include <vector>
+
 #include "models/compiled/compiled.hpp"
 #include "models/declarations/declaration.hpp"
 
@@ -19,5 +21,11 @@ FailureModeSpec make_replacement_outage_mode(const std::string& wear_out_mode_na
 void compile_age_replacement(const CompiledComponent& component, FailureModeId wear_out_mode,
                              FailureModeId replacement_mode, bool repair_resets_age,
                              ModelBuilder& model);
+
+/// Resets the age of `modes`, without downtime, at the end of each lifetime of `component.asset`.
+/// The first lifetime begins when `is_bought` turns 1 or, if that is kNone, with the run.
+void compile_end_of_life_renewal(const CompiledComponent& component,
+                                 std::vector<FailureModeId> modes, VariableId is_bought,
+                                 ModelBuilder& model);
 
 }  // namespace nines

@@ -133,6 +133,8 @@ struct GroupCutSetModel {
   bool member_must_reach_peers = false;
   /// By member: 0 if it does not count towards `min_healthy` for writes. Empty: all count.
   std::vector<int> member_counts_for_writes = {};
+  /// If not 0, each consecutive set of this many members needs `min_healthy` of them (RAID 10).
+  std::size_t members_per_set = 0;
 };
 /// Adds to `structure` the effects that delay a failover or may make it fail.
 void note_failover_caveats(const Settings& settings, GroupCutSetModel& structure);

@@ -97,7 +97,8 @@ class PlainRunWorker final : public BlockWorker {
     outage_observer_.start_counting(simulator_.snapshot(), run_number);
     tally_observer_.start_counting(simulator_.snapshot(), run_number);
     if (is_sampled) state_observer_->start_counting(simulator_.snapshot());
-    if (!cost_meter_.has_nothing_to_price()) cost_meter_.start_counting(simulator_.current_state());
+    if (!cost_meter_.has_nothing_to_price())
+      cost_meter_.start_counting(simulator_.current_state(), block_totals_);
     if (!advance_cancellably(simulator_, warm_up_.length_s + campaign_.horizon_s,
                              cancellation_check_interval_s_, cancelled)) {
       return false;
@@ -109,7 +110,7 @@ class PlainRunWorker final : public BlockWorker {
       cost_meter_.stop_counting(simulator_.current_state(),
                                 outage_observer_.last_run_costed_downtime_s(),
                                 outage_observer_.last_run_failed_requests(),
-                                tally_observer_.last_run_lost_writes(), block_totals_.costs);
+                                tally_observer_.last_run_lost_writes(), block_totals_);
     }
     // Follow outages that are open at the horizon until they either end or exceed the RTO.
     const double rto_deadline_s =

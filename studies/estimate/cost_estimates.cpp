@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 
+#include "studies/estimate/data_loss.hpp"
+
 namespace nines {
 namespace {
 
@@ -18,10 +20,63 @@ Estimate sum_independent_estimates(std::initializer_list<Estimate> terms, double
   return {value, value - below, value + above};
 }
 
+/// Returns the yearly data losses of the groups that services use, times their price.
+std::optional<Estimate> estimate_data_loss_cost(const CompiledCosts& prices,
+                                                const Estimates& estimates) {
+  if (!(prices.data_loss_cost > 0)) return std::nullopt;
+  ServiceEstimates all_services;
+  all_services.group_indices = groups_used_by_any_service(estimates);
+  return scaled(sum_over_groups(estimates, all_services, "data_losses_per_year")
+                    .value_or(Estimate{0.0, 0.0, 0.0}),
+                prices.data_loss_cost);
+}
+
+/// Returns the cost of an outage of all services that lasts `outage_s`.
+double cost_of_outage(const CompiledCosts& prices, const RunsSummary& summary, double outage_s) {
+  double cost = 0.0;
+  for (const double per_s : prices.downtime_cost_per_s) cost += per_s * outage_s;
+  for (std::size_t s = 0; s < prices.failed_request_cost.size(); ++s) {
+    const double offered_per_s = summary.services[s].offered_requests / summary.total_simulated_s;
+    if (prices.failed_request_cost[s] > 0)
+      cost += prices.failed_request_cost[s] * offered_per_s * outage_s;
+  }
+  return cost;
+}
+
+/// Returns the mean costs of each autoscaled member. The running cost is measured for each group,
+/// and is divided among its members in proportion to their prices.
+std::vector<OnDemandMemberCosts> estimate_on_demand_members(const System& system,
+                                                            const RunsSummary& summary) {
+  const auto runs = static_cast<double>(summary.runs);
+  std::vector<OnDemandMemberCosts> members;
+  for (const ScaledGroupRunningCost& group : system.costs.scaled_member_running_costs) {
+    const std::size_t g = group.group_index;
+    const std::size_t first = members.size();
+    double full_cost_per_s = 0.0;
+    for (const std::size_t c : group.component_indices) {
+      const Asset& asset = system.components[c].asset;
+      const BivariateRunSums bought = member_cost_sums(summary, g, kMemberPurchases, c);
+      const double first_purchases = asset.is_owned ? 0.0 : static_cast<double>(bought.runs_added);
+      const double replacements =
+          bought.x > 0 ? std::round(bought.x / asset.price) - first_purchases : 0.0;
+      members.push_back({c, 0.0, {replacements / runs, bought.x / runs, bought.y / runs}});
+      full_cost_per_s += system.components[c].running_cost_per_s;
+    }
+    if (!(full_cost_per_s > 0)) continue;
+    const double used_share = member_cost_sums(summary, g, kMemberRunningCost).x /
+                              (full_cost_per_s * summary.total_simulated_s);
+    for (std::size_t m = first; m < members.size(); ++m) {
+      members[m].running_cost_per_year =
+          used_share * system.components[members[m].component_index].running_cost_per_s * kYear_s;
+    }
+  }
+  return members;
+}
+
 }  // namespace
 
-CostEstimates estimate_costs(const System& system, const RunsSummary& summary, double confidence,
-                             double assumed_outage_s) {
+CostEstimates estimate_costs(const System& system, const RunsSummary& summary,
+                             const Estimates& estimates, double confidence) {
   const CompiledCosts& compiled = system.costs;
   const double per_year = kYear_s * static_cast<double>(summary.runs) / summary.total_simulated_s;
   const auto yearly = [&](const BivariateRunSums& sums, double max_event_cost) {
@@ -39,14 +94,8 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary, d
   for (const auto& [mode, price] : compiled.repair_cost_by_mode) {
     max_repair_cost = std::max(max_repair_cost, price);
   }
-  double max_outage_cost = 0.0;
-  for (const double per_s : compiled.downtime_cost_per_s)
-    max_outage_cost += per_s * assumed_outage_s;
-  for (std::size_t s = 0; s < compiled.failed_request_cost.size(); ++s) {
-    const double offered_per_s = summary.services[s].offered_requests / summary.total_simulated_s;
-    if (compiled.failed_request_cost[s] > 0)
-      max_outage_cost += compiled.failed_request_cost[s] * offered_per_s * assumed_outage_s;
-  }
+  const double max_outage_cost =
+      cost_of_outage(compiled, summary, estimates.assumed_unobserved_outage_length_s);
   const VariableCostSummary& observed = summary.costs;
   CostEstimates costs;
   costs.currency = compiled.currency;
@@ -72,20 +121,28 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary, d
   const bool prices_lost_writes = compiled.lost_write_cost > 0;
   costs.lost_writes = yearly(observed.lost_write_costs, 0.0);
   if (prices_lost_writes && !(observed.lost_write_costs.x > 0)) costs.lost_writes.high = kNever;
-  costs.total = yearly(observed.total, max_repair_cost + max_outage_cost);
+  costs.data_losses = estimate_data_loss_cost(compiled, estimates);
+  const double observed_data_loss_cost = total_data_loss_cost(compiled, summary);
+  const double max_data_loss_cost =
+      compiled.groups_with_priced_data_loss.empty() ? 0.0 : compiled.data_loss_cost;
+  costs.total = yearly(observed.total, max_repair_cost + max_outage_cost + max_data_loss_cost);
   // The upper limit of the total must also allow for each kind of cost that no run incurred.
   if (observed.total.x > 0) {
     if (!(observed.repair_costs.x > 0)) costs.total.high += costs.repairs.high;
     if (!(observed.downtime_costs.x > 0)) costs.total.high += costs.downtime.high;
+    if (costs.data_losses && !(observed_data_loss_cost > 0))
+      costs.total.high += costs.data_losses->high;
   }
   if (prices_lost_writes && !(observed.lost_write_costs.x > 0)) costs.total.high = kNever;
   const double fixed_cost = costs.capital + costs.operating;
   // Members that exist only part of the time (autoscaling) add their mean cost to the fixed costs.
   if (!compiled.scaled_member_running_costs.empty()) {
     costs.capital += observed.total.y * per_year / static_cast<double>(summary.runs);
-    costs.operating += (observed.total.x - observed.total.y - observed.repair_costs.x -
-                        observed.downtime_costs.x - observed.lost_write_costs.x) *
-                       per_year / static_cast<double>(summary.runs);
+    costs.operating +=
+        (observed.total.x - observed.total.y - observed.repair_costs.x - observed.downtime_costs.x -
+         observed.lost_write_costs.x - observed_data_loss_cost) *
+        per_year / static_cast<double>(summary.runs);
+    costs.on_demand_members = estimate_on_demand_members(system, summary);
   }
   costs.total = map_increasing(costs.total, [&](double x) { return fixed_cost + x; });
   return costs;
@@ -93,13 +150,14 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary, d
 
 void update_downtime_and_loss_costs(const System& system, const Estimates& estimates,
                                     CostEstimates& costs) {
-  const double other_costs =
-      costs.total.value - costs.repairs.value - costs.downtime.value - costs.lost_writes.value;
+  constexpr Estimate kZero{0.0, 0.0, 0.0};
+  const double other_costs = costs.total.value - costs.repairs.value - costs.downtime.value -
+                             costs.lost_writes.value - costs.data_losses.value_or(kZero).value;
   const auto add = [](Estimate& sum, const Estimate& e, double price) {
     if (price > 0)
       sum = {sum.value + price * e.value, sum.low + price * e.low, sum.high + price * e.high};
   };
-  costs.downtime = costs.lost_writes = {0.0, 0.0, 0.0};
+  costs.downtime = costs.lost_writes = kZero;
   for (std::size_t s = 0; s < estimates.services.size(); ++s) {
     add(costs.downtime, priced_downtime_s(estimates.services[s]),
         system.costs.downtime_cost_per_s[s]);
@@ -111,9 +169,12 @@ void update_downtime_and_loss_costs(const System& system, const Estimates& estim
     if (!group.losses || !group.losses->has_write_rate) continue;
     add(costs.lost_writes, group.losses->lost_writes_per_year, system.costs.lost_write_cost);
   }
+  costs.data_losses = estimate_data_loss_cost(system.costs, estimates);
   const Estimate plain_total = costs.total;
   costs.total =
       sum_independent_estimates({costs.repairs, costs.downtime, costs.lost_writes}, other_costs);
+  // A data loss also causes downtime and loses writes, so the errors add up in full.
+  if (costs.data_losses) add(costs.total, *costs.data_losses, 1.0);
   // The running costs of autoscaled members vary between runs too. Only the confidence interval of
   // the total from plain runs includes that variance, so add its half-width.
   if (!system.costs.scaled_member_running_costs.empty()) {

@@ -1,5 +1,7 @@
 #include "studies/estimate/data_loss.hpp"
 
+#include <set>
+
 #include "studies/estimate/measures.hpp"
 
 namespace nines {
@@ -26,6 +28,13 @@ std::optional<Estimate> sum_over_groups(const Estimates& estimates, const Servic
     sum = {before.value + term->value, before.low + term->low, before.high + term->high};
   }
   return sum;
+}
+
+std::vector<std::size_t> groups_used_by_any_service(const Estimates& estimates) {
+  std::set<std::size_t> groups;
+  for (const ServiceEstimates& service : estimates.services)
+    groups.insert(service.group_indices.begin(), service.group_indices.end());
+  return {groups.begin(), groups.end()};
 }
 
 ServiceDataLoss service_data_loss(const Estimates& estimates, const ServiceEstimates& service) {

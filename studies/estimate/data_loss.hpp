@@ -12,6 +12,9 @@ std::optional<Estimate> sum_over_groups(const Estimates& estimates, const Servic
 /// True for a group measure that is a count or a time per year, and so can be summed over groups.
 bool is_additive_group_measure(std::string_view measure);
 
+/// Returns the indices in `estimates.groups` of the groups that any service uses, once each.
+std::vector<std::size_t> groups_used_by_any_service(const Estimates& estimates);
+
 struct ServiceDataLoss {
   std::vector<std::string> storage_group_names;
   /// Storage groups that lost data in some run.

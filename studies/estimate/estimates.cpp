@@ -134,8 +134,7 @@ Estimates estimate(const System& system, const Campaign& campaign, const RunsSum
     }
   }
   if (system.costs.has_prices() && !campaign.measure_options.until_first_outage) {
-    estimates.costs = estimate_costs(system, summary, campaign.confidence,
-                                     estimates.assumed_unobserved_outage_length_s);
+    estimates.costs = estimate_costs(system, summary, estimates, campaign.confidence);
   }
   if (!campaign.measure_options.until_first_outage) {
     estimates.objectives = evaluate_objectives(system, campaign, summary, estimates.services);

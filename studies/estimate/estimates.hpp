@@ -67,6 +67,7 @@ struct LossEstimates {
   bool from_rare_events = false;
   /// Lost writes that plain Monte Carlo probably missed.
   double unsampled_lost_writes_per_year = 0.0;
+  double unsampled_data_losses_per_year = 0.0;
   std::vector<SamplingWarning> warnings;
 };
 
@@ -258,16 +259,25 @@ struct ObjectiveEstimate {
   }
 };
 
+/// The mean costs of one autoscaled member.
+struct OnDemandMemberCosts {
+  std::size_t component_index = 0;
+  double running_cost_per_year = 0.0;
+  AssetCashFlow cash_flow = {};  ///< over the planning horizon
+};
+
 /// Costs per year, in `currency`.
 struct CostEstimates {
   std::string currency;
-  double capital = 0.0;  ///< purchase prices, spread over the lifetime of the equipment
+  double capital = 0.0;  ///< purchases minus residual value, spread over the planning horizon
   double operating = 0.0;
   Estimate repairs;
   Estimate repair_visits_per_year;  ///< counts only repairs that have a price
   Estimate downtime;
   Estimate lost_writes;
+  std::optional<Estimate> data_losses;  ///< nullopt: a data loss has no price
   Estimate total;
+  std::vector<OnDemandMemberCosts> on_demand_members;  ///< included in `capital` and `operating`
 };
 
 struct Estimates {

@@ -306,7 +306,7 @@ const std::vector<CostMeasure>& cost_measures() {
   static const std::vector<CostMeasure> measures{
       {{"cost_per_year", "Total cost per year.", kMoney}, kFieldsOf<&C::total>},
       {{"capital_cost_per_year",
-        "Purchase prices per year, spread over the lifetime of the equipment.", kMoney},
+        "Purchases minus residual value, per year of the planning horizon.", kMoney},
        [](C& c) {
          return MeasureFieldPointers{.state = MeasureFieldPointers::State::deterministic,
                                      .max_or_fixed_value = &c.capital};
@@ -322,7 +322,9 @@ const std::vector<CostMeasure>& cost_measures() {
        kFieldsOf<&C::repair_visits_per_year>},
       {{"downtime_cost_per_year", "Cost of downtime per year.", kMoney}, kFieldsOf<&C::downtime>},
       {{"lost_writes_cost_per_year", "Cost of lost acknowledged writes per year.", kMoney},
-       kFieldsOf<&C::lost_writes>}};
+       kFieldsOf<&C::lost_writes>},
+      {{"data_loss_cost_per_year", "Cost of total data losses per year.", kMoney},
+       kFieldsOf<&C::data_losses>}};
   return measures;
 }
 

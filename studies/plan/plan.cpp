@@ -72,8 +72,8 @@ bool needs_more_rare_event_blocks(const DesignResultAccumulator& result) {
          });
 }
 
-/// True if rare-event sampling found significant downtime, failed requests or lost writes that
-/// plain Monte Carlo missed.
+/// True if rare-event sampling found significant downtime, failed requests or losses that plain
+/// Monte Carlo missed.
 bool rare_events_change_estimates(const Estimates& estimates) {
   constexpr double kMinRelativeImpact = 0.01;  // of the estimate; a smaller missed part is ignored
   const auto service_has_impact = [](const ServiceEstimates& s) {
@@ -82,9 +82,13 @@ bool rare_events_change_estimates(const Estimates& estimates) {
             s.unsampled_failed_requests_per_year >
                 kMinRelativeImpact * s.failed_requests_per_year->value);
   };
-  const auto group_has_impact = [](const GroupEstimates& g) {
-    return g.losses && g.losses->unsampled_lost_writes_per_year >
-                           kMinRelativeImpact * g.losses->lost_writes_per_year.value;
+  const bool prices_data_losses = estimates.costs && estimates.costs->data_losses;
+  const auto group_has_impact = [&](const GroupEstimates& g) {
+    if (!g.losses) return false;
+    const LossEstimates& l = *g.losses;
+    return l.unsampled_lost_writes_per_year > kMinRelativeImpact * l.lost_writes_per_year.value ||
+           (prices_data_losses &&
+            l.unsampled_data_losses_per_year > kMinRelativeImpact * l.data_losses_per_year.value);
   };
   return uses_rare_event_sampling(estimates) ||
          std::ranges::any_of(estimates.services, service_has_impact) ||
@@ -289,7 +293,7 @@ bool PlanScheduler::use_rare_event_sampling_if_needed(DesignState& design) {
   if (!samples_rare_events(campaign.sampling) || result.has_started_rare_event_check() ||
       design.plain_monte_carlo_suffices)
     return false;
-  const bool losses_matter = system->costs.lost_write_cost > 0 ||
+  const bool losses_matter = system->costs.prices_lost_data() ||
                              std::ranges::any_of(settings_.bounds, [](const MeasureBound& bound) {
                                return is_data_loss_measure(bound.measure);
                              });

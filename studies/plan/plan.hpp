@@ -105,7 +105,7 @@ class PlanScheduler final : public RunBlockScheduler {
     std::size_t total_designs = 0;
   };
   /// Throws std::invalid_argument if no design is valid, nothing has a price, or there is neither
-  /// an objective nor a price on downtime, failed requests or lost writes.
+  /// an objective nor a price on downtime, failed requests, lost writes or data losses.
   PlanScheduler(DesignCache& designs, std::function<void(const PlanProgress&)> on_progress);
   ~PlanScheduler() override;
 

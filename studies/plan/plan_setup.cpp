@@ -17,7 +17,7 @@ constexpr double kScreeningBlocksPerDesign = 10.0;  // first-stage sample size n
 
 bool has_priced_losses(const CompiledCosts& costs) {
   const auto is_price = [](double price) { return price > 0; };
-  return costs.lost_write_cost > 0 || std::ranges::any_of(costs.downtime_cost_per_s, is_price) ||
+  return costs.prices_lost_data() || std::ranges::any_of(costs.downtime_cost_per_s, is_price) ||
          std::ranges::any_of(costs.failed_request_cost, is_price);
 }
 
@@ -79,8 +79,11 @@ double PlanScheduler::add_design(std::size_t d, std::string& currency) {
   has_random_costs_ = has_random_costs_ || !costs.repair_cost_by_mode.empty() ||
                       !costs.scaled_member_running_costs.empty() || has_priced_losses(costs);
   design.yearly_fixed_cost_at_max_size = design.fixed_cost_per_year = fixed_cost_per_year(system);
-  for (const auto& [component, per_s] : costs.amortised_purchase_costs)
-    design.yearly_fixed_cost_at_max_size += per_s * kYear_s;
+  for (const OnDemandPurchase& member : costs.amortised_purchase_costs) {
+    design.yearly_fixed_cost_at_max_size +=
+        cash_flow(member.asset, costs.planning_horizon_s).net_cost() / costs.planning_horizon_s *
+        kYear_s;
+  }
   return constraints;
 }
 

@@ -4,7 +4,7 @@
 #include <cmath>
 
 #include "studies/plan/plan_design.hpp"
-#include "studies/run/run_campaign.hpp"
+#include "topologies/compiling/costs.hpp"
 
 namespace nines {
 namespace {
@@ -24,31 +24,22 @@ Estimate subtract_estimates(const Estimate& a, const Estimate& b) {
   return {a.value - b.value, a.low - b.high, a.high - b.low};
 }
 
-/// Returns the amount paid on day one. With autoscaling, simulates 1 s to count initial members.
-double upfront_cost(const CompiledDesign& design) {
-  const double lifetime_y = design.topology->costs.asset_lifetime_s / kYear_s;
-  const CompiledCosts& costs = design.system->costs;
-  if (costs.amortised_purchase_costs.empty())
-    return costs.capital_cost_per_s * kYear_s * lifetime_y;
-  Campaign first_second;
-  first_second.runs = kRunsPerBlock;
-  first_second.horizon_s = 1.0;
-  first_second.threads = 1;
-  const RunsSummary summary = run_campaign(*design.system, first_second).summary;
-  return (costs.capital_cost_per_s + summary.costs.total.y / summary.total_simulated_s) * kYear_s *
-         lifetime_y;
-}
-
 LifetimeCosts lifetime_costs(const CompiledDesign& design, const Estimates& estimates,
                              double years) {
   LifetimeCosts costs;
   if (!estimates.costs) return costs;
   const CostEstimates& yearly = *estimates.costs;
   costs.capital = yearly.capital * years;
-  costs.upfront = std::min(costs.capital, upfront_cost(design));
+  costs.parts = make_parts_list(design, yearly, years * kYear_s);
+  for (const PartCosts& part : costs.parts) {
+    costs.upfront += part.upfront;
+    costs.residual_value += part.residual_value;
+  }
   costs.running_costs = yearly.operating * years;
   costs.repairs = scale_estimate(yearly.repairs, years);
-  costs.data_loss_cost = scale_estimate(yearly.lost_writes, years);
+  costs.lost_writes = scale_estimate(yearly.lost_writes, years);
+  if (yearly.data_losses) costs.data_losses = scale_estimate(*yearly.data_losses, years);
+  costs.data_loss_cost = add_estimates(costs.lost_writes, costs.data_losses);
   costs.total = scale_estimate(yearly.total, years);
   costs.downtime = scale_estimate(yearly.downtime, years);
   const CompiledCosts& prices = design.system->costs;
@@ -120,20 +111,37 @@ std::optional<Estimate> compute_break_even_downtime_price(const PurchaseAnalysis
                   (std::fabs(saving) + uncertainty) / min_hours};
 }
 
-/// Splits the lifetime costs into equal years, with the upfront cost added to the first.
+/// Returns the purchases and the residual value until `until_s`. If the design has another planning
+/// horizon than the purchase, everything after the first day is spread evenly.
+AssetCashFlow cash_flow_until(const PurchaseAnalysis& purchase, const CandidateDesign& design,
+                              double until_s) {
+  const Topology& topology = *design.compiled->topology;
+  if (topology.costs.asset_lifetime_s == purchase.asset_lifetime_s)
+    return fixed_cash_flow(topology, until_s);
+  const LifetimeCosts& costs = design.costs;
+  const double share = until_s / purchase.asset_lifetime_s;
+  return {.purchases = costs.upfront + share * (costs.purchases() - costs.upfront),
+          .residual_value = share * costs.residual_value};
+}
+
+/// Splits the lifetime costs into years. Purchases count when they are paid, the rest evenly.
 std::vector<YearForecast> spread_costs_over_years(const PurchaseAnalysis& purchase,
                                                   const CandidateDesign& design) {
   const double years = purchase.asset_lifetime_s / kYear_s;
   std::vector<YearForecast> forecast;
   if (purchase.varies_by_year || years > kMaxYearsListed) return forecast;
   const LifetimeCosts& costs = design.costs;
+  AssetCashFlow before;
   while (static_cast<double>(forecast.size()) < years - 1e-9) {
-    const double length_y = std::min(1.0, years - static_cast<double>(forecast.size()));
-    // Replacing hardware that wears out before the period ends is spread evenly over the years.
-    forecast.push_back({(forecast.empty() ? costs.upfront : 0.0) +
-                            (costs.spending_excluding_losses() - costs.upfront) * length_y / years,
-                        costs.outage_and_data_loss_cost() * length_y / years,
-                        scale_estimate(design.downtime_per_year_s, length_y)});
+    const auto start_y = static_cast<double>(forecast.size());
+    const double length_y = std::min(1.0, years - start_y);
+    const AssetCashFlow after = cash_flow_until(purchase, design, (start_y + length_y) * kYear_s);
+    forecast.push_back({.spending = after.purchases - before.purchases +
+                                    (costs.running_costs + costs.repairs.value) * length_y / years,
+                        .monetary_losses = costs.outage_and_data_loss_cost() * length_y / years,
+                        .downtime_s = scale_estimate(design.downtime_per_year_s, length_y),
+                        .residual_value = after.residual_value - before.residual_value});
+    before = after;
   }
   return forecast;
 }

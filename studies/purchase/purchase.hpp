@@ -12,20 +12,27 @@
 #include <vector>
 
 #include "studies/plan/plan.hpp"
+#include "studies/purchase/parts_list.hpp"
 
 namespace nines {
 
 /// The costs of a design over the asset lifetime, in the plan's currency.
 struct LifetimeCosts {
-  double upfront = 0.0;  ///< the part of `capital` that is paid on the first day
-  double capital = 0.0;
+  double upfront = 0.0;  ///< the part of `purchases()` that is paid on the first day
+  double capital = 0.0;  ///< purchases minus `residual_value`
+  /// The salvage value of replaced parts, plus the book value of all parts at the end.
+  double residual_value = 0.0;
   double running_costs = 0.0;
   Estimate repairs{0.0, 0.0, 0.0};
   Estimate downtime{0.0, 0.0, 0.0};
   Estimate failed_requests{0.0, 0.0, 0.0};
-  Estimate data_loss_cost{0.0, 0.0, 0.0};
+  Estimate lost_writes{0.0, 0.0, 0.0};
+  Estimate data_losses{0.0, 0.0, 0.0};
+  Estimate data_loss_cost{0.0, 0.0, 0.0};  ///< `lost_writes` plus `data_losses`
   Estimate total{0.0, 0.0, 0.0};
+  std::vector<PartCosts> parts = {};  ///< their totals add up to `capital` plus `running_costs`
 
+  double purchases() const { return capital + residual_value; }
   double spending_excluding_losses() const { return capital + running_costs + repairs.value; }
   double outage_and_data_loss_cost() const {
     return downtime.value + failed_requests.value + data_loss_cost.value;
@@ -49,6 +56,8 @@ struct YearForecast {
   Estimate downtime_s;
   std::optional<YearlyDowntimeProbabilities> downtime_probabilities =
       {};  ///< nullopt unless this year was simulated separately
+  /// A credit: the salvage value of replaced parts and, in the last year, the book value of all.
+  double residual_value = 0.0;
 };
 
 /// The level of one factor in a design.

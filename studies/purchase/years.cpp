@@ -5,6 +5,7 @@
 
 #include "studies/purchase/run_budget.hpp"
 #include "studies/run/run_campaign.hpp"
+#include "topologies/compiling/costs.hpp"
 
 namespace nines {
 namespace {
@@ -19,6 +20,7 @@ struct CumulativeResults {
   std::vector<double> longest_outage_by_run_s;
   double mean_spending = 0.0;
   double mean_monetary_losses = 0.0;
+  double mean_residual_value = 0.0;
 };
 
 class YearForecastSimulator {
@@ -51,6 +53,7 @@ class YearForecastSimulator {
            std::max(0.0, cumulative->mean_monetary_losses - previous.mean_monetary_losses),
            estimate_mean_downtime(downtime_s),
            downtime_probabilities(downtime_s, purchase_.horizon_s / year_count_)});
+      years.back().residual_value = cumulative->mean_residual_value - previous.mean_residual_value;
       previous = std::move(*cumulative);
       if (options_.progress)
         options_.progress(PurchaseAnalysisOptions::Stage::yearly_forecast, share);
@@ -123,12 +126,18 @@ class YearForecastSimulator {
     }
     const VariableCostSummary& costs = summary.costs;
     const auto count = static_cast<double>(runs);
-    cumulative.mean_monetary_losses = (costs.downtime_costs.x + costs.lost_write_costs.x) / count;
-    // The runs amortise capital costs over the lifetime; here they count in full at purchase.
-    const double capital_per_s =
-        system.costs.capital_cost_per_s + costs.total.y / summary.total_simulated_s;
-    cumulative.mean_spending = capital_per_s * design_.topology->costs.asset_lifetime_s +
-                               system.costs.running_cost_per_s * length_s +
+    cumulative.mean_monetary_losses = (costs.downtime_costs.x + costs.lost_write_costs.x +
+                                       total_data_loss_cost(system.costs, summary)) /
+                                      count;
+    // The runs spread capital costs over the planning horizon; here they count when they are paid.
+    AssetCashFlow capital = fixed_cash_flow(*design_.topology, length_s);
+    for (const ScaledGroupRunningCost& group : system.costs.scaled_member_running_costs) {
+      const BivariateRunSums paid = member_cost_sums(summary, group.group_index, kMemberPayments);
+      capital.purchases += paid.x / count;
+      capital.residual_value += paid.y / count;
+    }
+    cumulative.mean_residual_value = capital.residual_value;
+    cumulative.mean_spending = capital.purchases + system.costs.running_cost_per_s * length_s +
                                (costs.total.x - costs.total.y) / count -
                                cumulative.mean_monetary_losses;
     return cumulative;

@@ -70,6 +70,8 @@ class DowntimeOrLossMetric {
       estimates.services[service_or_group_index].unsampled_failed_requests_per_year = amount;
     if (kind == Kind::lost_writes)
       estimates.groups[service_or_group_index].losses->unsampled_lost_writes_per_year = amount;
+    if (kind == Kind::data_losses)
+      estimates.groups[service_or_group_index].losses->unsampled_data_losses_per_year = amount;
   }
 
   /// Adds a warning, unless the same service or group already has one for the same causes.

@@ -429,6 +429,7 @@ std::string costs_text(const CostEstimates& costs, const std::string& period,
   }
   if (costs.downtime.high > 0) out += line("downtime", costs.downtime, "");
   if (costs.lost_writes.high > 0) out += line("lost writes", costs.lost_writes, "");
+  if (costs.data_losses) out += line("data losses", *costs.data_losses, "");
   return out;
 }
 

@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "engine/base/check.hpp"
+#include "studies/estimate/data_loss.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/combine.hpp"
 #include "studies/run/run_campaign.hpp"
@@ -136,10 +137,10 @@ bool is_from_rare_event_sampling(const DesignResultView& design, std::size_t ser
 
 /// Sums a term over the services and groups that contribute to `measure`, in the unit of that
 /// measure. For the cost, each term is multiplied by its price.
-template <class ServiceTerm, class LossTerm>
+template <class ServiceTerm, class LossTerm, class DataLossTerm>
 double sum_over_services_and_groups(const DesignResultView& design, std::size_t service,
                                     ComparedMeasure measure, ServiceTerm service_term,
-                                    LossTerm loss_term) {
+                                    LossTerm loss_term, DataLossTerm data_loss_term) {
   const std::vector<ServiceEstimates>& services = design.estimates.services;
   if (!is_topology_wide(measure)) return service_term(services[service], measure);
   double lost = 0.0;
@@ -151,6 +152,10 @@ double sum_over_services_and_groups(const DesignResultView& design, std::size_t 
   double cost = 0.0;
   const auto add = [&](double price, double amount) { cost += price > 0 ? price * amount : 0.0; };
   add(prices.lost_write_cost, lost);
+  for (const std::size_t g : groups_used_by_any_service(design.estimates)) {
+    const std::optional<LossEstimates>& losses = design.estimates.groups[g].losses;
+    if (losses && losses->can_lose_all_data) add(prices.data_loss_cost, data_loss_term(*losses));
+  }
   for (std::size_t s = 0; s < prices.downtime_cost_per_s.size(); ++s) {
     add(prices.downtime_cost_per_s[s] * kYear_s,
         service_term(services[s], ComparedMeasure::unavailability));
@@ -171,7 +176,8 @@ double unsampled_impact(const DesignResultView& design, std::size_t service,
   };
   return sum_over_services_and_groups(
       design, service, measure, service_term,
-      [](const LossEstimates& l) { return l.unsampled_lost_writes_per_year; });
+      [](const LossEstimates& l) { return l.unsampled_lost_writes_per_year; },
+      [](const LossEstimates& l) { return l.unsampled_data_losses_per_year; });
 }
 
 /// Returns how far the true value may lie above the estimate, given the design's sampling warnings.
@@ -184,8 +190,12 @@ double design_undersampling_margin(const DesignResultView& design, std::size_t s
     return is_request_measure ? undersampling_margin(s, *s.failed_requests_per_year) : 0.0;
   };
   return sum_over_services_and_groups(
-      design, service, measure, service_term, [](const LossEstimates& l) {
+      design, service, measure, service_term,
+      [](const LossEstimates& l) {
         return undersampling_margin(l.warnings, l.lost_writes_per_year);
+      },
+      [](const LossEstimates& l) {
+        return undersampling_margin(l.warnings, l.data_losses_per_year);
       });
 }
 
@@ -289,14 +299,17 @@ void BlockMeanSeries::add_plain_block(const System& system, const RunsSummary& b
   const double years = block.total_simulated_s / kYear_s;
   const VariableCostSummary& costs = block.costs;
   plain_means_[kCostMeasureIndex].push_back(costs.total.x / years);
-  repair_and_autoscaling_costs_.push_back(
-      (costs.total.x - costs.downtime_costs.x - costs.lost_write_costs.x) / years);
+  repair_and_autoscaling_costs_.push_back((costs.total.x - costs.downtime_costs.x -
+                                           costs.lost_write_costs.x -
+                                           total_data_loss_cost(system.costs, block)) /
+                                          years);
   update_rare_event_costs();
 }
 
 void BlockMeanSeries::add_rare_event_block(const System& system, const RunsSummary& block) {
   append_block_means(system, block, rare_event_means_);
-  double impact_cost = system.costs.lost_write_cost * block_lost_writes(system, block);
+  double impact_cost = system.costs.lost_write_cost * block_lost_writes(system, block) +
+                       total_data_loss_cost(system.costs, block);
   for (std::size_t s = 0; s < system.costs.downtime_cost_per_s.size(); ++s) {
     impact_cost += system.costs.downtime_cost_per_s[s] *
                    block_priced_downtime_s(system.services[s], block.services[s]);

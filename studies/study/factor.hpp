@@ -13,6 +13,9 @@ struct FactorLevel {
   std::string label;
   std::vector<DocumentChange> topology_changes;
   std::optional<double> numeric_value;  ///< in SI units; nullopt if the level is not a number
+  std::string title = {};               ///< of a choice or a catalogue part; empty if it has none
+
+  const std::string& display_name() const { return title.empty() ? label : title; }
 };
 
 /// Returns the level that resizes a component range to end at `range_end`. `range_path` holds the
@@ -24,6 +27,9 @@ struct Factor {
   std::string name;
   SourceSpan span;  ///< where the study file names the factor
   std::vector<FactorLevel> levels;
+  std::string title = {};  ///< empty if it has none
+
+  const std::string& display_name() const { return title.empty() ? name : title; }
 };
 
 /// `value_count` values between `from` and `to`: YAML quantities of one dimension, such as "30d".

@@ -10,12 +10,9 @@
 namespace nines {
 namespace {
 
-bool has_ageing(const TopologyComponent& component) {
-  const std::vector<TableEntry>& failures = component.failure_modes();
-  return std::ranges::any_of(failures, [](const TableEntry& mode) {
-    const DistributionPtr time_to_failure = time_to_failure_of(mode.settings);
-    return std::isfinite(time_to_failure->mean()) && !time_to_failure->memoryless_rate();
-  });
+bool has_ageing_mode(const TopologyComponent& component) {
+  return std::ranges::any_of(component.failure_modes(),
+                             [](const TableEntry& mode) { return has_ageing(mode.settings); });
 }
 
 bool has_purchase_price(const TopologyComponent& component) {
@@ -27,6 +24,8 @@ bool buys_spares(const TopologyCrew& crew) {
   return crew.settings.has("cost") && crew.settings.map("cost").number_or("spare", 0.0) > 0;
 }
 
+bool is_purchase(const TableEntry& extra) { return extra.settings.number_or("buy", 0.0) > 0; }
+
 }  // namespace
 
 void PlanHorizon::update_from_design(const Topology& topology) {
@@ -35,9 +34,10 @@ void PlanHorizon::update_from_design(const Topology& topology) {
   };
   max_asset_lifetime_s_ = std::max(max_asset_lifetime_s_, topology.costs.asset_lifetime_s);
   varies_by_year_ = varies_by_year_ || has_load_growth(topology) ||
-                    has_scheduled_scale_out(topology) || any_component(has_ageing);
+                    has_scheduled_scale_out(topology) || any_component(has_ageing_mode);
   has_capital_cost_ = has_capital_cost_ || any_component(has_purchase_price) ||
-                      std::ranges::any_of(topology.crews, buys_spares);
+                      std::ranges::any_of(topology.crews, buys_spares) ||
+                      std::ranges::any_of(topology.costs.settings.table("extras"), is_purchase);
   has_one_off_event_ =
       has_one_off_event_ || has_one_off_event(topology) ||
       std::ranges::any_of(topology.scripted_faults, [](const TopologyScriptedFault& fault) {

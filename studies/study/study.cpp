@@ -240,6 +240,7 @@ class StudyReader {
     Factor factor;
     factor.name = entry.key.text;
     factor.span = entry.key.span;
+    if (s.has("title")) factor.title = s.text("title");
     if (!s.invalid_values.empty()) return;
     int kind_count = 0;
     for (const char* key : {"path", "count", "part", "choices"}) kind_count += s.has(key) ? 1 : 0;
@@ -464,6 +465,7 @@ class StudyReader {
       }
       for (const LocatedName& part : s.names("part")) replaced_type_paths_.insert(part.name);
       FactorLevel level{name.name, {}, std::nullopt};
+      if (const YamlValue* const title = it->second->find("title")) level.title = title->text;
       const YamlValue* const like = it->second->find("like");
       for (const DocumentPath& path : paths) {
         const bool extends_type = like != nullptr && like->text == path.keys.back();
@@ -471,6 +473,15 @@ class StudyReader {
       }
       factor.levels.push_back(std::move(level));
     }
+  }
+
+  std::string read_choice_title(const std::string& choice_name, const MapEntry& title) {
+    YamlValue map;
+    map.kind = YamlValue::Kind::map;
+    map.entries = {title};
+    const MapSchema schema{"choice", "", {*find_parameter(study_file_schema(), "title")}};
+    const Settings s = checker_.check_map(map, schema, fmt::format("choice '{}'", choice_name));
+    return s.has("title") ? s.text("title") : "";
   }
 
   void read_choices_factor(Factor& factor, const YamlValue& choices) {
@@ -492,6 +503,10 @@ class StudyReader {
         continue;
       }
       for (const MapEntry& change : choice.value.entries) {
+        if (change.key.text == "title") {
+          level.title = read_choice_title(choice.key.text, change);
+          continue;
+        }
         const std::vector<DocumentPath> paths =
             resolve_paths({{change.key.text, change.key.span}},
                           change.value.kind == YamlValue::Kind::map ? UndeclaredNamePolicy::allow

@@ -73,6 +73,9 @@ struct Study {
 
   /// Returns a text such as "web servers = 4, mode = synchronous", or "as it is" for no changes.
   std::string design_label(std::size_t design) const;
+  /// Returns the label for readers, with titles in place of names. A level that has a title stands
+  /// without its factor: "Keep the old servers, Web servers = 4".
+  std::string design_title(std::size_t design) const;
 };
 
 /// The source texts of a study. A store saves them, and rank 0 broadcasts them to the other ranks.

@@ -145,6 +145,18 @@ std::string Study::design_label(std::size_t design) const {
   return out.empty() ? "as it is" : out;
 }
 
+std::string Study::design_title(std::size_t design) const {
+  std::vector<std::string> settings;
+  for (std::size_t f = 0; f < factors.size(); ++f) {
+    const auto& index = designs[design].level_index_by_factor[f];
+    if (!index) continue;
+    const FactorLevel& level = factors[f].levels[*index];
+    settings.push_back(level.title.empty() ? factors[f].display_name() + " = " + level.label
+                                           : level.title);
+  }
+  return settings.empty() ? design_label(design) : join(settings, ", ");
+}
+
 void add_one_at_a_time_designs(Study& study) {
   const std::size_t factor_count = study.factors.size();
   study.designs.push_back({std::vector<std::optional<std::size_t>>(factor_count)});

@@ -43,10 +43,11 @@ std::shared_ptr<const MapSchema> make_factor_schema() {
             "Types to replace with each part listed in `of`, such as types.small-server."),
       parameter("choices", ValueType::any,
                 "Named levels, each a map from key paths to values, such as {near: "
-                "{groups.db.replication.delay: 1ms}}."),
+                "{groups.db.replication.delay: 1ms}}. The key `title` names a level in reports."),
       parameter("values", ValueType::any, "List of values to try, in order."),
       map_of("range", range, "Range of values to try, such as {from: 30d, to: 1y, steps: 5}."),
-      names("of", "part", "Names of the entries in `parts` to choose from.")};
+      names("of", "part", "Names of the entries in `parts` to choose from."),
+      parameter("title", ValueType::text, "Name of the factor in reports. Default: its key.")};
   schema->exactly_one_of_keys = {{"path", "count", "part", "choices"}};
   return schema;
 }

@@ -597,6 +597,9 @@ std::unique_ptr<System> compile(const Topology& topology, DistributionForm distr
   ModelBuilder model;
   if (distribution_form == DistributionForm::memoryless) make_memoryless(model);
   TopologyCompiler(topology, manual_faults, overload, *system, model).compile(network_thresholds);
+  system->costs = compile_costs(topology, *system);
+  if (distribution_form != DistributionForm::memoryless)
+    compile_end_of_life_renewals(topology, *system, model);
   // Make overload count as downtime after compiling, so that it triggers no failover or alert.
   for (CompiledService& service : system->services) {
     if (service.available_and_not_overloaded == kNone<SignalId>) continue;
@@ -608,7 +611,6 @@ std::unique_ptr<System> compile(const Topology& topology, DistributionForm distr
   system->distribution_form = distribution_form;
   system->has_maintenance_or_experiments =
       !topology.planned_work.empty() || !topology.chaos_experiments.empty();
-  system->costs = compile_costs(topology, *system);
   set_downtime_cost_hours(topology, *system);
   system->longest_mean_recovery_s =
       std::max(longest_mean_recovery_s(*system), longest_mean_wait_before_repair_s(topology));

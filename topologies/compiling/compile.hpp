@@ -44,7 +44,8 @@ struct System {
   DistributionForm distribution_form = DistributionForm::as_written;
   CompiledCosts costs;
   std::vector<MemberPairConnectivity> member_connectivity;
-  /// True if there are scripted faults, load growth, scheduled scale-outs or one-off events.
+  /// True if there are scripted faults, load growth, scheduled scale-outs or one-off events, such
+  /// as the replacement of a worn part at the end of its lifetime.
   bool has_scripted_faults_growth_or_one_offs = false;
   bool has_maintenance_or_experiments = false;
   /// Longest period of any scheduled event. Infinity: a one-off event. 0: nothing is scheduled.

@@ -1,38 +1,137 @@
 #include "topologies/compiling/costs.hpp"
 
+#include <map>
+#include <set>
+
 #include "models/measures/service_hours.hpp"
 #include "models/mechanisms/failure_modes.hpp"
+#include "models/mechanisms/replacement.hpp"
 
 namespace nines {
+namespace {
+
+void add_autoscaled_members(const System& system, CompiledCosts& costs) {
+  std::map<ComponentId, std::size_t> index_by_id;
+  for (std::size_t g = 0; g < system.groups.size(); ++g) {
+    const CompiledGroup& group = system.groups[g];
+    if (group.accrued_cost == kNone<FluidId>) continue;
+    if (index_by_id.empty()) {
+      for (std::size_t c = 0; c < system.components.size(); ++c)
+        index_by_id.emplace(system.components[c].id, c);
+    }
+    costs.scaled_member_running_costs.push_back({g, group.accrued_cost});
+    for (const CompiledGroup::BilledMember& member : group.billed_members) {
+      const std::size_t c = index_by_id.at(member.component);
+      costs.scaled_member_running_costs.back().component_indices.push_back(c);
+      if (member.is_bought == kNone<VariableId>) continue;
+      costs.amortised_purchase_costs.push_back(
+          {g, c, system.components[c].asset, member.is_bought, member.time_owned_s});
+    }
+  }
+}
+
+std::vector<std::size_t> needed_groups_that_can_lose_data(const System& system) {
+  std::set<std::size_t> groups;
+  for (const CompiledService& service : system.services) {
+    for (const std::size_t g : service.group_indices) {
+      const auto& measures = system.groups[g].replication_measures;
+      if (measures && measures->data_losses != kNone<MeasureId>) groups.insert(g);
+    }
+  }
+  return {groups.begin(), groups.end()};
+}
+
+/// Returns the failure modes whose future depends on the component's age.
+std::vector<FailureModeId> ageing_modes(const TopologyComponent& declared,
+                                        const CompiledComponent& compiled) {
+  std::set<std::string> names;
+  for (const TableEntry& mode : declared.failure_modes()) {
+    if (!has_ageing(mode.settings)) continue;
+    names.insert({mode.name.name, mode.name.name + " replaced"});
+  }
+  std::vector<FailureModeId> modes;
+  for (const CompiledFailureMode& mode : compiled.failure_modes) {
+    if (names.contains(mode.name)) modes.push_back(mode.id);
+  }
+  return modes;
+}
+
+}  // namespace
+
+std::vector<FixedCost> fixed_costs(const Topology& topology) {
+  std::vector<FixedCost> costs;
+  const auto autoscaled = topology.autoscaled_components();
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const Settings& settings = *topology.components[c].settings;
+    if (!settings.has("cost") || autoscaled.contains(c)) continue;
+    costs.push_back({.index = c,
+                     .asset = component_asset(settings),
+                     .running_cost_per_s = settings.map("cost").number_or("run", 0.0)});
+  }
+  for (std::size_t c = 0; c < topology.crews.size(); ++c) {
+    const Settings& crew = topology.crews[c].settings;
+    if (!crew.has("cost")) continue;
+    costs.push_back({.kind = PartKind::spare,
+                     .index = c,
+                     .quantity = crew.number_or("spares", 0.0),
+                     .asset = asset_from_cost(crew.map("cost"), "spare")});
+    costs.push_back({.kind = PartKind::crew,
+                     .index = c,
+                     .running_cost_per_s = crew.map("cost").number_or("run", 0.0)});
+  }
+  const std::vector<TableEntry>& extras = topology.costs.settings.table("extras");
+  for (std::size_t e = 0; e < extras.size(); ++e) {
+    costs.push_back({.kind = PartKind::extra,
+                     .index = e,
+                     .asset = asset_from_cost(extras[e].settings, "buy"),
+                     .running_cost_per_s = extras[e].settings.number_or("run", 0.0)});
+  }
+  return costs;
+}
+
+AssetCashFlow fixed_cash_flow(const Topology& topology, double until_s) {
+  AssetCashFlow sum;
+  for (const FixedCost& part : fixed_costs(topology)) {
+    const AssetCashFlow flow = cash_flow(part.asset, topology.costs.asset_lifetime_s, until_s);
+    sum.replacement_count += part.quantity * flow.replacement_count;
+    sum.purchases += part.quantity * flow.purchases;
+    sum.residual_value += part.quantity * flow.residual_value;
+  }
+  return sum;
+}
+
+void compile_end_of_life_renewals(const Topology& topology, System& system, ModelBuilder& model) {
+  std::map<std::size_t, VariableId> is_bought_by_component;
+  for (const OnDemandPurchase& member : system.costs.amortised_purchase_costs)
+    is_bought_by_component[member.component_index] = member.is_bought;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const CompiledComponent& component = system.components[c];
+    if (cash_flow(component.asset, topology.costs.asset_lifetime_s).replacement_count == 0)
+      continue;
+    std::vector<FailureModeId> modes = ageing_modes(topology.components[c], component);
+    if (modes.empty()) continue;
+    const auto on_demand = is_bought_by_component.find(c);
+    compile_end_of_life_renewal(
+        component, std::move(modes),
+        on_demand == is_bought_by_component.end() ? kNone<VariableId> : on_demand->second, model);
+    system.has_scripted_faults_growth_or_one_offs = true;
+  }
+}
 
 CompiledCosts compile_costs(const Topology& topology, const System& system) {
   CompiledCosts costs;
-  std::set<std::size_t> autoscaled;  // components whose costs accrue during the simulation
-  for (const auto& [c, scaling] : topology.autoscaled_components()) autoscaled.insert(c);
-  for (const CompiledGroup& group : system.groups) {
-    if (group.accrued_cost != kNone<FluidId>)
-      costs.scaled_member_running_costs.push_back(group.accrued_cost);
-    for (const auto& [cell, price] : group.member_purchase_prices) {
-      costs.amortised_purchase_costs.emplace_back(cell, price / topology.costs.asset_lifetime_s);
-    }
-  }
   costs.currency = topology.costs.currency;
+  costs.planning_horizon_s = topology.costs.asset_lifetime_s;
   costs.lost_write_cost = topology.costs.lost_write_cost;
-  for (const TopologyComponent& component : topology.components) {
-    if (!component.settings->has("cost")) continue;
-    const Settings& cost = component.settings->map("cost");
-    const auto index = static_cast<std::size_t>(&component - topology.components.data());
-    if (autoscaled.count(index) != 0) continue;
-    costs.capital_cost_per_s +=
-        unpaid_purchase_price(*component.settings) / topology.costs.asset_lifetime_s;
-    costs.running_cost_per_s += cost.number_or("run", 0.0);
-  }
-  for (const TopologyCrew& crew : topology.crews) {
-    if (!crew.settings.has("cost")) continue;
-    const Settings& cost = crew.settings.map("cost");
-    costs.capital_cost_per_s += crew.settings.number_or("spares", 0.0) *
-                                cost.number_or("spare", 0.0) / topology.costs.asset_lifetime_s;
-    costs.running_cost_per_s += cost.number_or("run", 0.0);
+  costs.data_loss_cost = topology.costs.data_loss_cost;
+  if (costs.data_loss_cost > 0)
+    costs.groups_with_priced_data_loss = needed_groups_that_can_lose_data(system);
+  add_autoscaled_members(system, costs);
+  for (const FixedCost& part : fixed_costs(topology)) {
+    costs.capital_cost_per_s += part.quantity *
+                                cash_flow(part.asset, costs.planning_horizon_s).net_cost() /
+                                costs.planning_horizon_s;
+    costs.running_cost_per_s += part.running_cost_per_s;
   }
   for (const CompiledComponent& component : system.components) {
     for (const CompiledFailureMode& mode : component.failure_modes) {

@@ -1,6 +1,7 @@
 #include "topologies/document/document.hpp"
 
 #include "models/catalogue/catalogue.hpp"
+#include "models/measures/depreciation.hpp"
 #include "models/measures/service_hours.hpp"
 #include "models/mechanisms/alerts.hpp"
 #include "models/mechanisms/crew.hpp"
@@ -199,16 +200,30 @@ std::shared_ptr<const MapSchema> make_topology_objectives_schema() {
   return objectives;
 }
 
+std::shared_ptr<const MapSchema> extra_cost_schema() {
+  std::vector<Parameter> keys = with_depreciation_keys(
+      {quantity("buy", Dimension::money, "Purchase price, paid once per `lifetime`."),
+       quantity("run", Dimension::money_rate, "Running cost: power, space, licences, rent.")});
+  return std::make_shared<MapSchema>(
+      MapSchema{"extra", "A cost that belongs to no component.", std::move(keys)});
+}
+
 MapSchema make_document_schema() {
   auto costs = std::make_shared<MapSchema>(MapSchema{
       "costs",
       "Settings that apply to all costs.",
       {quantity("lifetime", Dimension::duration,
-                "Depreciation period: purchase prices are spread evenly over this time.")
+                "Planning horizon: the period over which costs are added up. It is also the "
+                "lifetime of every part that does not set its own.")
            .by_default(
                "5y", "computers are five-year property (Internal Revenue Service, Publication 946)")
            .above_zero(),
-       quantity("lost_write", Dimension::money, "Cost of each acknowledged write that is lost.")}});
+       quantity("lost_write", Dimension::money, "Cost of each acknowledged write that is lost."),
+       quantity("data_loss", Dimension::money,
+                "Cost of each total data loss in a group that a service needs. It is charged in "
+                "addition to `lost_write`."),
+       table("extras", extra_cost_schema(),
+             "Costs that belong to no component, such as a licence or a leased line, by name.")}});
   const Parameter layout =
       parameter("layout", ValueType::positions,
                 "Positions of the components in the GUI diagram. They do not affect results.");

@@ -25,6 +25,7 @@ struct ResolvedEntry {
   std::size_t index_in_name_range = 0;
   /// Keys computed from the whole topology. They override or extend `settings`.
   std::map<std::string, Setting> derived_settings = {};
+  std::size_t offset_in_name_range = 0;  ///< see `YamlValue::offset_in_name_range`
 
   /// Returns all keys, including derived ones and defaults, except `type` and `part`.
   std::map<std::string, const Setting*> effective_settings() const;

@@ -36,6 +36,8 @@ struct TopologyComponent {
   std::shared_ptr<const Settings> settings;  ///< its own keys merged over those of its type
   SourceSpan span;                           ///< location of the component's name
   std::size_t index_in_name_range = 0;       ///< 0-based position in a name range like web-[1..4]
+  /// Like the index, but keeps counting across the pieces of a range that a change has split.
+  std::size_t position_in_name_range = 0;
   bool forwards_traffic = false;
   std::vector<std::size_t>
       failure_domains;  ///< failure domains that directly contain the component
@@ -201,8 +203,10 @@ struct TopologyObjectives {
 /// The `costs` section: settings that apply to all prices.
 struct CostSettings {
   std::string currency;  ///< e.g. "USD"; empty if the topology has no prices
+  /// The planning horizon, and the lifetime of every part that does not set its own.
   double asset_lifetime_s = 0.0;
   double lost_write_cost = 0.0;
+  double data_loss_cost = 0.0;  ///< per event
   Settings settings;
 };
 

@@ -62,6 +62,8 @@ struct YamlValue {
   std::vector<MapEntry> entries = {};      ///< maps only, in document order
   bool is_set_by_option_or_sweep = false;  ///< set by `--set` or a sweep, so it has no citation
   bool was_written_as_alias = false;       ///< keys only; see standard_spellings.hpp
+  /// Keys only: if a change has split a name range, the number of members before this piece.
+  std::uint32_t offset_in_name_range = 0;
 
   /// Adds `offset` to the span of this value and of all nested values.
   void shift_spans(std::uint32_t offset);

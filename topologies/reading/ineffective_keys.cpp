@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "models/measures/depreciation.hpp"
 #include "topologies/reading/validate.hpp"
 
 namespace nines {
@@ -41,6 +42,7 @@ class IneffectiveKeyDetector {
     const TopologyComponent& component = topology_.components[c];
     if (key == "room") return hosts_.count(c) > 0;
     if (key == "forwards") return link_ends_.count(c) > 0;
+    if (key == "age" && component_asset(*component.settings).age_limits_life()) return true;
     if (key == "restart" && depends_on_failure_domain(topology_, component)) return true;
     return !component.failure_modes().empty() || scripted_or_fenced_components_.count(c) > 0;
   }

@@ -14,10 +14,37 @@ namespace nines {
 namespace {
 
 bool is_price_key(const std::string& key) {
-  static const std::set<std::string> prices{"buy",          "run",        "repair",
-                                            "repair_cost",  "lost_write", "downtime_cost",
-                                            "request_cost", "spare"};
+  static const std::set<std::string> prices{
+      "buy",           "run",          "repair", "repair_cost", "lost_write",
+      "downtime_cost", "request_cost", "spare",  "salvage",     "data_loss"};
   return prices.count(key) != 0;
+}
+
+/// Checks `lifetime` and `salvage` in the `cost` of a component, crew or extra against its price.
+void check_depreciation_keys(const Settings& cost, const std::string& price_key,
+                             Diagnostics& diagnostics) {
+  if (!cost.has_or_invalid(price_key)) {
+    for (const char* key : {"lifetime", "salvage"})
+      diagnostics.add_ineffective_key_error(cost, key, fmt::format("'{}' is not set", price_key));
+  } else if (cost.has(price_key) && cost.number_or("salvage", 0.0) > cost.number(price_key)) {
+    diagnostics.add_error(
+        cost.at("salvage").value_span,
+        fmt::format("'salvage' is {}; expected at most the purchase price, {}",
+                    cost.at("salvage").source_text, cost.at(price_key).source_text));
+  }
+}
+
+void check_depreciation(const Topology& topology, Diagnostics& diagnostics) {
+  for (const TopologyComponent& component : topology.components) {
+    if (component.settings->has("cost"))
+      check_depreciation_keys(component.settings->map("cost"), "buy", diagnostics);
+  }
+  for (const TopologyCrew& crew : topology.crews) {
+    if (crew.settings.has("cost"))
+      check_depreciation_keys(crew.settings.map("cost"), "spare", diagnostics);
+  }
+  for (const TableEntry& extra : topology.costs.settings.table("extras"))
+    check_depreciation_keys(extra.settings, "buy", diagnostics);
 }
 
 }  // namespace
@@ -29,6 +56,7 @@ Topology TopologyBuilder::load() {
   check_human_error();
   check_repairs();
   check_layout_section_names();
+  check_depreciation(topology_, diagnostics_);
   const std::vector<GroupFacts> facts = collect_group_facts(topology_);
   validate(topology_, facts, diagnostics_);
   return finish_topology(diagnostics_.empty() ? facts : std::vector<GroupFacts>{});
@@ -118,6 +146,7 @@ void TopologyBuilder::read_crews_objectives_and_costs() {
   costs.asset_lifetime_s = costs.settings.number_or(
       "lifetime", *parse_quantity(lifetime.default_text, lifetime.dimension).value);
   costs.lost_write_cost = costs.settings.number_or("lost_write", 0.0);
+  costs.data_loss_cost = costs.settings.number_or("data_loss", 0.0);
 }
 
 /// Takes the currency from the first price, and reports prices in any other currency.

@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "models/measures/depreciation.hpp"
 #include "models/mechanisms/crew.hpp"
 #include "models/mechanisms/profile.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -69,7 +70,8 @@ void check_keys_have_an_effect(const Topology& topology, const TopologyComponent
   const auto index = static_cast<std::size_t>(&component - topology.components.data());
   if (component.failure_modes().empty() && !scripted_or_fenced.contains(index)) {
     const std::string reason = fmt::format("'{}' cannot fail", component.name);
-    diagnostics.add_ineffective_key_error(s, "age", reason);
+    if (!component_asset(s).age_limits_life())
+      diagnostics.add_ineffective_key_error(s, "age", reason);
     if (!depends_on_failure_domain(topology, component))
       diagnostics.add_ineffective_key_error(s, "restart", reason);
     if (s.has("cost")) diagnostics.add_ineffective_key_error(s.map("cost"), "repair", reason);
