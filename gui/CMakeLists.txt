@@ -2,7 +2,7 @@
 set(CMAKE_AUTOMOC ON)
 set(CMAKE_AUTORCC ON)
 
-# Charts by themselves: reports will draw with them, too.
+# The charts, which the GUI and nines-figures share.
 add_library(nines_charts STATIC
   charts/chart.cpp
   charts/chart_view.cpp
@@ -12,7 +12,7 @@ add_library(nines_charts STATIC
   style/phrases.cpp
   style/theme.cpp
   style/formatting.cpp)
-target_link_libraries(nines_charts PUBLIC nines_studies Qt6::Widgets Qt6::Charts Qt6::Svg
+target_link_libraries(nines_charts PUBLIC nines_report Qt6::Widgets Qt6::Charts Qt6::Svg
   Qt6::PrintSupport PRIVATE nines_quick)
 # The words signals and slots belong to the floors below.
 target_compile_definitions(nines_charts PUBLIC QT_NO_KEYWORDS)
