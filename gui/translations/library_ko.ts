@@ -703,6 +703,10 @@
  <context>
   <name>Declarations</name>
   <message>
+   <source>Name to show in reports, such as `Edge firewall`. It does not affect results.</source>
+   <translation>보고서에 표시할 이름(예: `Edge firewall`). 결과에는 영향을 주지 않습니다.</translation>
+  </message>
+  <message>
    <source>fails immediately</source>
    <translation>바로 고장 남</translation>
   </message>

@@ -1,5 +1,7 @@
 #include "models/catalogue/catalogue.hpp"
 
+#include "models/declarations/title.hpp"
+
 namespace nines {
 
 // Defined in models/components and models/policies.
@@ -28,10 +30,14 @@ Policy quorum_policy();
 Policy raid_policy();
 
 const std::vector<ComponentKind>& all_component_kinds() {
-  static const std::vector<ComponentKind> kinds{
-      client_kind(),   node_kind(),   load_balancer_kind(), switch_kind(),  router_kind(),
-      firewall_kind(), wan_kind(),    internet_kind(),      storage_kind(), volume_kind(),
-      link_kind(),     domain_kind(), stream_kind()};
+  static const std::vector<ComponentKind> kinds = [] {
+    std::vector<ComponentKind> all{
+        client_kind(),   node_kind(),   load_balancer_kind(), switch_kind(),  router_kind(),
+        firewall_kind(), wan_kind(),    internet_kind(),      storage_kind(), volume_kind(),
+        link_kind(),     domain_kind(), stream_kind()};
+    for (ComponentKind& kind : all) kind.schema.parameters.push_back(title_key());
+    return all;
+  }();
   return kinds;
 }
 
@@ -45,6 +51,7 @@ const std::vector<Policy>& all_policies() {
     std::vector<std::string> names;
     for (const Policy& policy : all) names.push_back(policy.schema.name);
     for (Policy& policy : all) policy.schema.parameters.front().allowed_keywords = names;
+    for (Policy& policy : all) policy.schema.parameters.push_back(title_key());
     return all;
   }();
   return policies;

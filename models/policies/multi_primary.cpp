@@ -2,6 +2,7 @@
 // while members cannot replicate may conflict, and conflicting writes are lost.
 #include <memory>
 
+#include "models/declarations/title.hpp"
 #include "models/mechanisms/conflicts.hpp"
 #include "models/mechanisms/write_rate.hpp"
 #include "models/policies/policy.hpp"
@@ -54,7 +55,8 @@ void check_inter_primary_streams(const GroupValidator& validator) {
   for (const MemberFacts& member : validator.group().members) {
     if (member.stream_settings == nullptr) continue;
     for (const auto& [key, setting] : member.stream_settings->values) {
-      if (key == "to" || key == "failures" || key == "age" || key == "restart") continue;
+      if (key == "to" || key == "failures" || key == "age" || key == "restart" || key == kTitleKey)
+        continue;
       validator.report_no_effect(
           *member.stream_settings, key.c_str(),
           "in a multi_primary group, only the failures of a replication stream are modelled");

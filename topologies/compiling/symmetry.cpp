@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "models/declarations/title.hpp"
 #include "topologies/structure/wiring.hpp"
 
 namespace nines {
@@ -52,6 +53,7 @@ std::string canonical_text(const Settings& settings) {
     if (key == "depends_on" || key == "depends_on_any" || key == "domain" || key == "between")
       continue;
     if (key == "first_host") continue;  // affects only the initial state
+    if (key == kTitleKey) continue;
     text += key + "=" + setting.crew.name + " " +
             std::visit(CanonicalTextVisitor{}, setting.value) + ";";
   }

@@ -9,6 +9,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "models/catalogue/catalogue.hpp"
+#include "models/declarations/title.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/names.hpp"
 #include "topologies/language/typos.hpp"
@@ -120,7 +121,8 @@ class DocumentResolver {
       }
     }
     type_resolver_.check_unused_types();
-    if (top.has("title")) read_title(top.at("title"));
+    check_title(top);
+    if (top.has(kTitleKey)) resolved_.title = top.text(kTitleKey);
     if (const YamlValue* const layout = root_.find("layout")) {
       for (const auto& [key, position] : layout->entries)
         resolved_.names_in_layout_section.push_back({key.text, key.span});
@@ -174,8 +176,9 @@ class DocumentResolver {
     return top;
   }
 
-  void read_title(const Setting& title) {
-    resolved_.title = title.source_text;
+  void check_title(const Settings& settings) {
+    if (!settings.has(kTitleKey)) return;
+    const Setting& title = settings.at(kTitleKey);
     const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7F; };
     if (std::ranges::none_of(title.source_text, is_control)) return;
     diagnostics_.add_error(title.value_span,
@@ -214,6 +217,7 @@ class DocumentResolver {
       }
       component_count_ += names.size();
       ResolvedEntry map = type_resolver_.resolve_component(key, value, kind);
+      check_title(*map.settings);
       for (const std::string& name : names) {
         map.name.name = name;
         maps.push_back(map);
@@ -239,6 +243,7 @@ class DocumentResolver {
       Settings settings =
           checker_.check_map(value, policy != nullptr ? policy->schema : group_schema(),
                              fmt::format("group '{}'", key.text));
+      check_title(settings);
       if (policy == nullptr) continue;
       maps.push_back({{key.text, key.span}, std::make_shared<Settings>(std::move(settings))});
     }
