@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include <QApplication>
 #include <QDir>
@@ -15,6 +16,7 @@
 #include <QToolTip>
 
 #include "gui/compare/what_if_menu.hpp"
+#include "gui/document/problem_text.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
 #include "gui/style/phrases.hpp"
@@ -87,6 +89,8 @@ MainWindow::MainWindow(const QString& settings_folder)
   connect(&file_watcher_, &FileWatcher::file_touched, this, &MainWindow::check_for_external_change);
   connect(&problems_, &Problems::changed, this, &MainWindow::update_problems_table);
   connect(&problems_, &Problems::show_in_text_requested, this, &MainWindow::go_to_problem);
+  connect_form_signals();
+  canvas_view_->keeps_group_settings = [this] { return lesson_panel_->isVisible(); };
   connect(&document_, &Document::path_changed, this, &MainWindow::update_title);
   connect(&document_.undo_stack(), &QUndoStack::cleanChanged, this, &MainWindow::update_title);
   resize(1366, 768);
@@ -103,6 +107,32 @@ MainWindow::MainWindow(const QString& settings_folder)
   update_outline();
   update_title();
   update_recent_files();
+}
+
+void MainWindow::connect_form_signals() {
+  connect(&problems_, &Problems::show_field_requested, this, &MainWindow::go_to_field);
+  connect(short_property_form_, &BriefForm::status_message, this, &MainWindow::show_status_message);
+  connect(short_property_form_, &BriefForm::selection_requested, this, [this](const QString& name) {
+    scene_->select({name});
+    on_selection_changed({name});  // the diagram may have collapsed the element
+  });
+  connect(side_tabs_, &QTabWidget::currentChanged, this, [this] {
+    if (!panel_widths_before_text_view_.isEmpty())
+      design_page_splitter_->setSizes(std::exchange(panel_widths_before_text_view_, {}));
+    widen_text_view_if_shown();
+  });
+}
+
+/// Gives the text view the width of its lines, and reduces the palette to its icons to make room.
+void MainWindow::widen_text_view_if_shown() {
+  if (side_tabs_->currentWidget() != editor_ || side_tabs_->isHidden()) return;
+  panel_widths_before_text_view_ = design_page_splitter_->sizes();
+  const int page_width = width() - (lesson_panel_->isHidden() ? 0 : lesson_panel_->width());
+  const int text_width = std::max(panel_widths_before_text_view_.back(),
+                                  std::min(editor_->preferred_width(), page_width * 3 / 5));
+  const int palette_width = scaled_px(Palette::kIconOnlyWidth);
+  design_page_splitter_->setSizes(
+      {palette_width, page_width - palette_width - text_width, text_width});
 }
 
 /// Shrinks the window to the screen: its saved size may be from another screen, or maximised.
@@ -271,7 +301,7 @@ void MainWindow::add_what_if_actions(QMenu& menu, const QString& element) {
         if (!alternative.topology) {
           const QString error = alternative.errors.empty()
                                     ? QString()
-                                    : translate_message(alternative.errors.front().message);
+                                    : problem_message(alternative, alternative.errors.front());
           return show_status_message(
               tr("%1: the resulting design is invalid. %2").arg(name(), error));
         }

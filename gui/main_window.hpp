@@ -38,6 +38,8 @@
 
 namespace nines::gui {
 
+class LibraryPage;
+
 class MainWindow final : public QMainWindow {
   Q_OBJECT
  public:
@@ -67,7 +69,7 @@ class MainWindow final : public QMainWindow {
   void set_presentation_mode(bool enabled);
   bool is_presenting() const { return is_in_presentation_mode_; }
 
-  enum class Page : unsigned char { design, results, compare, plan, lessons };
+  enum class Page : unsigned char { design, results, compare, plan, lessons, library };
   void show_page(Page page);
   enum class BottomPanel : unsigned char { problems, outline, playback, structure };
   void show_bottom_panel(BottomPanel panel);
@@ -92,6 +94,7 @@ class MainWindow final : public QMainWindow {
   PlaybackPanel& playback_panel() { return *playback_panel_; }
   StructurePanel& structure_panel() { return *structure_panel_; }
   LessonsPage& lessons_page() { return *lessons_page_; }
+  LibraryPage& library_page() { return *library_page_; }
   LastPage& lesson_score_page() { return *lesson_score_page_; }
   LessonPanel& lesson_panel() { return *lesson_panel_; }
   StartPage& start_page() { return *start_page_; }
@@ -137,6 +140,10 @@ class MainWindow final : public QMainWindow {
   void commit_pending_edits();
   void update_status_bar();
   void go_to_problem(std::size_t problem_index);
+  void go_to_field(const KeyPath& path);
+  void connect_form_signals();
+  void widen_text_view_if_shown();
+  void add_library_page();
   void connect_lesson_signals();
   void make_lesson_actions();
   void export_lesson_file(const QString& title, const QString& suffix, const QString& filter,
@@ -191,6 +198,7 @@ class MainWindow final : public QMainWindow {
   PlaybackPanel* playback_panel_ = nullptr;
   StructurePanel* structure_panel_ = nullptr;
   LessonsPage* lessons_page_ = nullptr;
+  LibraryPage* library_page_ = nullptr;
   LessonPanel* lesson_panel_ = nullptr;
   LastPage* lesson_score_page_ = nullptr;
   BackgroundTask teacher_notes_task_;
@@ -219,6 +227,7 @@ class MainWindow final : public QMainWindow {
   QString document_path_before_lesson_;  ///< the file to reopen when the lesson ends
   bool is_in_presentation_mode_ = false;
   bool is_narrow_ = false;
+  QList<int> panel_widths_before_text_view_;  ///< empty unless the text view is widened
   Qt::WindowStates state_before_fullscreen_;
   int text_size_percent_ = 100;
 };

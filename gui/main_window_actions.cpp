@@ -296,6 +296,9 @@ void MainWindow::make_actions() {
       "page-lessons", "", Keys("F8"), [] { return tr("&Lessons"); },
       [this] { show_page(Page::lessons); });
   define_action(
+      "page-library", "", Keys("Shift+F8"), [] { return tr("Li&brary"); },
+      [this] { show_page(Page::library); });
+  define_action(
       "tray-problems", "", Keys("Alt+1"), [] { return tr("&Problems"); },
       [this] { show_bottom_panel(BottomPanel::problems); });
   define_action(
@@ -422,19 +425,20 @@ void MainWindow::make_menus() {
   add_menu(draw_menu, [] { return tr("A&lign"); },
            {"align-left", "align-right", "align-top", "align-bottom", "row", "column"});
   for (const char* name : {"layout", "free"}) draw_menu->addAction(actions_.at(name));
-  QMenu* view_menu =
-      add_menu(nullptr, [] { return tr("&View"); },
-               {"zoom-in",         "zoom-out",     "fit",           nullptr,          "page-design",
-                "page-results",    "page-compare", "page-plan",     "page-lessons",   nullptr,
-                "tray-problems",   "tray-outline", "tray-playback", "tray-structure", "side-brief",
-                "side-properties", "side-text",    nullptr,         "present",        "dark"});
+  QMenu* view_menu = add_menu(
+      nullptr, [] { return tr("&View"); },
+      {"zoom-in",      "zoom-out",        "fit",          nullptr,         "page-design",
+       "page-results", "page-compare",    "page-plan",    "page-lessons",  "page-library",
+       nullptr,        "tray-problems",   "tray-outline", "tray-playback", "tray-structure",
+       "side-brief",   "side-properties", "side-text",    nullptr,         "present",
+       "dark"});
   add_menu(view_menu, [] { return tr("Text si&ze"); },
            {"text-size-100", "text-size-125", "text-size-150", "text-size-175", "text-size-200"});
   add_menu(view_menu, [] { return tr("Lan&guage"); }, {"english", "korean"});
   add_menu(nullptr, [] { return tr("&Run"); },
            {"run", "pause", "stop", nullptr, "solve", "spof", nullptr, "playback", "play", "back",
             "step", nullptr, "compare-this"});
-  add_menu(nullptr, [] { return tr("&Help"); }, {"page-lessons", "about"});
+  add_menu(nullptr, [] { return tr("&Help"); }, {"page-lessons", "page-library", "about"});
 
   page_tabs_->setCornerWidget(make_tab_bar_corner_toolbar());
 }

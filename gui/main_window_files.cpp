@@ -63,6 +63,7 @@ bool MainWindow::open(const QString& path) {
   canvas_view_->zoom_to_fit_legibly();
   show_page(Page::design);
   if (problems_.diagnostics().size() > 1) show_bottom_panel(BottomPanel::problems);
+  if (!document_.is_valid_yaml()) go_to_problem(0);  // nothing but the text can be shown
   return true;
 }
 
@@ -229,11 +230,17 @@ bool MainWindow::offer_crash_recovery() {
   for (const Recovery::Snapshot& snapshot : crash_recovery_->orphaned_snapshots()) {
     const QString name =
         snapshot.document_path.isEmpty() ? tr("an untitled topology") : snapshot.document_path;
-    const auto answer = QMessageBox::question(
-        this, tr("Recovery"),
-        tr("nines exited with unsaved changes to %1 (autosaved %2). Restore them?")
-            .arg(name, QLocale().toString(snapshot.saved_at, QLocale::ShortFormat)),
-        QMessageBox::Yes | QMessageBox::No | QMessageBox::Ignore);
+    QMessageBox box(QMessageBox::Question, tr("Recovery"),
+                    tr("nines exited with unsaved changes to %1 (autosaved %2). Restore them?")
+                        .arg(name, QLocale().toString(snapshot.saved_at, QLocale::ShortFormat)),
+                    QMessageBox::Yes | QMessageBox::No | QMessageBox::Ignore, this);
+    box.setTextFormat(Qt::PlainText);
+    box.button(QMessageBox::Yes)->setText(tr("Restore"));
+    box.button(QMessageBox::No)->setText(tr("Discard changes"));
+    box.button(QMessageBox::Ignore)->setText(tr("Ask next time"));
+    box.setDefaultButton(QMessageBox::Yes);
+    box.setEscapeButton(QMessageBox::Ignore);
+    const int answer = box.exec();
     if (answer == QMessageBox::Ignore) continue;
     if (answer == QMessageBox::Yes) {
       document_.open_text_as_modified(snapshot.text, snapshot.document_path, {},

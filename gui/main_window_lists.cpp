@@ -1,10 +1,12 @@
 // Fills the main window's two tables: the problems, and the outline of all elements.
 #include <algorithm>
 
+#include "gui/document/problem_text.hpp"
 #include "gui/main_window.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/document/document.hpp"
+#include "topologies/document/names.hpp"
 
 #include <QHeaderView>
 
@@ -17,11 +19,9 @@ void MainWindow::update_problems_table() {
     const int row = static_cast<int>(i);
     const auto position = document_.load_result().source.position(diagnostics[i].span.begin);
     problems_table_->setItem(row, 0, make_cell(QString::number(position.line)));
-    problems_table_->setItem(
-        row, 1,
-        make_cell(
-            translate_message(diagnostics[i].message) +
-            (diagnostics[i].hint.empty() ? "" : "\n" + translate_message(diagnostics[i].hint))));
+    const QString hint = problems_.hint(i);
+    problems_table_->setItem(row, 1,
+                             make_cell(problems_.message(i) + (hint.isEmpty() ? "" : "\n" + hint)));
     constexpr std::size_t kMaxFixButtons = 50;
     if (problems_.is_searching_for_fixes() || i >= kMaxFixButtons) {
       problems_table_->removeCellWidget(row, 2);
@@ -50,6 +50,23 @@ void MainWindow::go_to_problem(std::size_t problem_index) {
     property_sheet_->show_element(name);
   }
   editor_->setFocus();
+}
+
+/// Shows the value at `path` in the short form if that has a field for it, else in All properties.
+void MainWindow::go_to_field(const KeyPath& path) {
+  std::string range_error;
+  const std::vector<std::string> names = expand_name_range(path[1], range_error);
+  const std::string name =
+      (path[0] == "domains" ? "domain:" : "") + (names.empty() ? path[1] : names.front());
+  const auto location = locate_entry(document_.load_result().root, name);
+  const QStringList selection =
+      location && location->section == path[0] ? QStringList{to_qstring(name)} : QStringList{};
+  scene_->select(selection);
+  on_selection_changed(selection);
+  show_side_tab(SideTab::brief);
+  if (short_property_form_->focus_field(path)) return;
+  show_side_tab(SideTab::properties);
+  property_sheet_->focus_row_of(path);
 }
 
 void MainWindow::update_outline() {
@@ -109,7 +126,7 @@ void MainWindow::update_outline() {
   std::map<std::string, QStringList> problems_by_key;
   for (const Diagnostic& d : document_.load_result().errors_or_warnings()) {
     const KeyPath path = key_path_at(root, d.span.begin);
-    if (path.size() > 1) problems_by_key[path[1]] << translate_message(d.message);
+    if (path.size() > 1) problems_by_key[path[1]] << problem_message(document_.load_result(), d);
   }
   for (std::size_t i = 0; i < rows.size(); ++i) {
     QString problem_text;

@@ -1,4 +1,4 @@
-// Adds components, ready-made groups and racks to the canvas; moves components between them.
+// Adds components, ready-made groups and domains to the canvas; moves components between them.
 #include <algorithm>
 #include <cmath>
 
@@ -6,7 +6,11 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/canvas/canvas.hpp"
+#include "gui/document/problem_text.hpp"
+#include "gui/editing/clipboard.hpp"
 #include "gui/editing/compound_edits.hpp"
+#include "gui/editing/default_settings.hpp"
+#include "gui/editing/redundancy.hpp"
 #include "gui/style/formatting.hpp"
 
 namespace nines::gui {
@@ -51,6 +55,7 @@ QString CanvasView::add_palette_entry_to_design(const QString& kind,
     return {};
   }
   if (kind == kPaletteRackEntry) return add_rack(scene_pos);
+  if (kind == kPaletteDataCentreEntry) return add_data_centre(scene_pos);
   if (!scene_pos && !scene_.is_table_layout()) scene_pos = find_free_position();
   return kind.startsWith(kPaletteTemplatePrefix) ? add_group_template(kind.mid(5), scene_pos)
                                                  : add_single_component(kind, scene_pos);
@@ -85,7 +90,7 @@ QString CanvasView::add_single_component(const QString& kind, std::optional<QPoi
   const QString description = original.empty() ? tr("Add %1").arg(to_qstring(name))
                                                : tr("Clone %1").arg(to_qstring(original));
   const bool succeeded = pin_positions_and_apply_edit(description, [&](EditableYamlText& edit) {
-    if (!original.empty()) name = clone_element(edit, original);
+    if (!original.empty()) name = add_clone(edit, original);
     const bool added = original.empty() ? add_component(edit, name, "{kind: " + to_utf8(kind) + "}",
                                                         snap_to_grid(scene_pos.value_or(QPointF())))
                                         : !name.empty();
@@ -124,12 +129,14 @@ QString CanvasView::add_group_template(const QString& template_name,
                                    : tier_on_request_path(old_topology, other) > new_tier;
       if (comes_later && next_group.empty()) next_group = other.declared_name();
     }
-    if (!add_to_request_path(edit, new_topology.groups.back().declared_name(), next_group))
+    const std::string& group = new_topology.groups.back().declared_name();
+    if (!add_default_failover_settings(edit, group) ||
+        !add_to_request_path(edit, group, next_group))
       return false;
     const LoadResult loaded =
         load_topology({}, edit.text(), document_.load_result().data_files, ComputeHash::no);
     if (document_.validated_topology() && !loaded.topology)
-      error = translate_message(loaded.errors.front().message);
+      error = problem_message(loaded, loaded.errors.front());
     return error.isEmpty();
   };
   if (!pin_positions_and_apply_edit(tr("Add %1").arg(template_name), paste_and_route)) {
@@ -160,6 +167,40 @@ QString CanvasView::add_rack(std::optional<QPointF> scene_pos) {
   return "domain:" + to_qstring(name);
 }
 
+/// Adds a data centre that holds the rack or component at `scene_pos`, or else the contents that
+/// `choose_contents_for_new_data_centre` picks.
+QString CanvasView::add_data_centre(std::optional<QPointF> scene_pos) {
+  const Topology& topology = document_.displayed_topology();
+  std::vector<std::string> contents = choose_contents_for_new_data_centre(topology);
+  if (scene_pos) {
+    const GroupOrDomainItem* const area = area_at(*scene_pos, GroupOrDomainItem::Kind::domain);
+    const auto domain =
+        std::ranges::find(topology.components, area == nullptr ? "" : to_utf8(area->name()),
+                          &TopologyComponent::name);
+    const ComponentItem* const component = component_at(mapFromScene(*scene_pos));
+    if (domain != topology.components.end() && is_rack(*domain)) {
+      contents = {domain->name};
+    } else if (component != nullptr && component->kind() != "client") {
+      contents = {to_utf8(component->name())};
+    }
+  }
+  const std::string name = unused_name(document_.load_result().root, "dc");
+  if (!document_.apply_edit(tr("Add %1").arg(to_qstring(name)), [&](EditableYamlText& edit) {
+        return nines::add_data_centre(edit, name, contents);
+      }))
+    return {};
+  scene_.select({"domain:" + to_qstring(name)});
+  return "domain:" + to_qstring(name);
+}
+
+/// Where one more element cannot remove the weak point, the user still gets a plain copy.
+std::string CanvasView::add_clone(EditableYamlText& edit, const std::string& original) const {
+  std::string clone = keeps_group_settings()
+                          ? ""
+                          : make_redundant(edit, original, document_.load_result().data_files);
+  return clone.empty() ? clone_element(edit, original) : clone;
+}
+
 void CanvasView::put_selection_in_rack() {
   if (read_only_) return;
   std::vector<std::string> members;
@@ -185,7 +226,7 @@ void CanvasView::clone_selected_for_redundancy() {
     return;
   std::string clone_name;
   const auto add_to_document = [&](EditableYamlText& edit) {
-    return !(clone_name = clone_element(edit, to_utf8(original))).empty();
+    return !(clone_name = add_clone(edit, to_utf8(original))).empty();
   };
   if (pin_positions_and_apply_edit(tr("Clone %1").arg(display_name(to_utf8(original))),
                                    add_to_document))

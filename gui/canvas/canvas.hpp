@@ -41,7 +41,7 @@ class CanvasView final : public DiagramView {
   void set_read_only(bool read_only);
   bool is_read_only() const { return read_only_; }
 
-  /// Adds a component, template or rack as one undo command, and returns its name ("" on failure).
+  /// Adds a component, template or domain as one undo command. Returns its name ("" on failure).
   /// Without `scene_pos`, a free layout puts it near the centre of the view.
   QString add_palette_entry_to_design(const QString& kind, std::optional<QPointF> scene_pos = {});
   void edit_name_inline(const QString& name);
@@ -57,6 +57,9 @@ class CanvasView final : public DiagramView {
   /// Gives each component an explicit position, so that it can be dragged anywhere.
   void switch_to_free_layout();
   void clone_selected_for_redundancy();
+  /// While this returns true, a clone changes no setting of its group. Lessons need that, because
+  /// their exercises are graded with the settings that they give.
+  std::function<bool()> keeps_group_settings = [] { return false; };
   void group_selected(const QString& policy);
   void put_selection_in_rack();
   void link_selected_to_hub();
@@ -67,6 +70,7 @@ class CanvasView final : public DiagramView {
   /// Marks a palette entry as a template (a ready-made group) rather than a component kind.
   static constexpr const char* kPaletteTemplatePrefix = "part:";
   static constexpr const char* kPaletteRackEntry = "rack";
+  static constexpr const char* kPaletteDataCentreEntry = "data_centre";
 
  Q_SIGNALS:
   void tool_changed();
@@ -93,8 +97,12 @@ class CanvasView final : public DiagramView {
   bool is_link_handle_at(QPoint position) const;
   QString add_group_template(const QString& template_name, std::optional<QPointF> scene_pos);
   QString add_rack(std::optional<QPointF> scene_pos);
+  QString add_data_centre(std::optional<QPointF> scene_pos);
+  /// Adds a second element like `original`, and returns its name ("" on failure).
+  std::string add_clone(EditableYamlText& edit, const std::string& original) const;
   QString add_single_component(const QString& kind, std::optional<QPointF> scene_pos);
   QPointF find_free_position();
+  void paint_syntax_error_notice(QPainter& painter) const;
   /// Returns the innermost group or failure domain (by `kind`) at `scene_pos`, or null.
   const GroupOrDomainItem* area_at(QPointF scene_pos, GroupOrDomainItem::Kind kind) const;
   /// Moves the selected components into the domain and group where they were dropped.

@@ -9,7 +9,8 @@
 namespace nines::gui {
 namespace {
 
-std::pair<QString, QString> message_and_button_text(SuggestedDesignStep step) {
+std::pair<QString, QString> message_and_button_text(SuggestedDesignStep step,
+                                                    const Topology& topology) {
   switch (step) {
     case SuggestedDesignStep::none:
       break;
@@ -28,6 +29,13 @@ std::pair<QString, QString> message_and_button_text(SuggestedDesignStep step) {
     case SuggestedDesignStep::add_failures:
       return {NextStepBar::tr("Next: no component has failure modes yet."),
               NextStepBar::tr("Add default failures")};
+    case SuggestedDesignStep::add_spare_member: {
+      const TopologyGroup& group = *find_group_without_spare(topology);
+      return {
+          NextStepBar::tr("%1 needs %2 of its %2 members, so each is a single point of failure.")
+              .arg(to_qstring(group.name), QString::number(group.members.size())),
+          NextStepBar::tr("Add a spare")};
+    }
     case SuggestedDesignStep::add_power_failures:
       return {NextStepBar::tr("Next: the racks have no failure modes yet."),
               NextStepBar::tr("Add power failures")};
@@ -45,13 +53,21 @@ NextStepBar::NextStepBar(Document& document, Problems& problems)
   message_label_ = new ThemedLabel(FontSize::body);
   message_label_->setWordWrap(true);
   action_button_ = make_button(ButtonRole::outline, "next-step");
+  alternative_button_ = make_button(ButtonRole::outline, "other-next-step");
   close_button_ = make_button(ButtonRole::compact, "no-next-step");
   close_button_->setText(QStringLiteral("×"));
   auto* layout = new QHBoxLayout(this);
   layout->setContentsMargins(4 * kSpacing, 3 * kSpacing, 3 * kSpacing, kSpacing);
   layout->addWidget(message_label_, 1);
   layout->addWidget(action_button_);
+  layout->addWidget(alternative_button_);
   layout->addWidget(close_button_);
+  connect(alternative_button_, &QPushButton::clicked, this, [this] {
+    document_.apply_edit(alternative_button_->text(), [this](EditableYamlText& edit) {
+      const TopologyGroup* const group = find_group_without_spare(document_.displayed_topology());
+      return group != nullptr && lower_min_healthy(edit, *group);
+    });
+  });
   connect(action_button_, &QPushButton::clicked, this, &NextStepBar::on_button_clicked);
   connect(close_button_, &QPushButton::clicked, this, [this] {
     message_kind_ == MessageKind::import_notice ? void(has_default_failure_rates_notice_ = false)
@@ -76,7 +92,12 @@ void NextStepBar::set_suppressed(bool suppressed) {
 }
 
 void NextStepBar::refresh() {
-  suggested_step_ = suggest_next_step(document_.displayed_topology());
+  const Topology& topology = document_.displayed_topology();
+  suggested_step_ = suggest_next_step(topology);
+  const TopologyGroup* const group_without_spare = find_group_without_spare(topology);
+  // Warn again if a later edit takes a spare away.
+  if (group_without_spare == nullptr && document_.validated_topology())
+    dismissed_steps_.erase(SuggestedDesignStep::add_spare_member);
   const std::vector<Diagnostic>& problems = problems_.diagnostics();
   message_kind_ =
       !problems.empty() ? MessageKind::problem
@@ -85,10 +106,15 @@ void NextStepBar::refresh() {
       : suggested_step_ != SuggestedDesignStep::none && !dismissed_steps_.contains(suggested_step_)
           ? MessageKind::suggestion
           : MessageKind::none;
-  auto [message_text, button_text] = message_and_button_text(suggested_step_);
+  auto [message_text, button_text] = message_and_button_text(suggested_step_, topology);
   if (message_kind_ == MessageKind::problem) {
-    message_text = translate_message(problems.front().message);
+    message_text = problems_.message(0);
     message_text = message_text.left(1).toUpper() + message_text.mid(1);
+    if (!document_.is_valid_yaml()) {
+      const std::size_t line =
+          document_.load_result().source.position(problems.front().span.begin).line;
+      message_text = tr("Line %1: %2").arg(QString::number(line), message_text);
+    }
     if (problems.size() > 1) message_text += " " + tr("(%1 more)").arg(problems.size() - 1);
     button_text = problems_.fix_button_label(0);
   } else if (message_kind_ == MessageKind::import_notice) {
@@ -101,6 +127,12 @@ void NextStepBar::refresh() {
   action_button_->setVisible(!button_text.isEmpty());
   set_button_role(*action_button_,
                   message_kind_ == MessageKind::problem ? ButtonRole::normal : ButtonRole::outline);
+  const bool has_alternative = message_kind_ == MessageKind::suggestion &&
+                               suggested_step_ == SuggestedDesignStep::add_spare_member &&
+                               can_lower_min_healthy(*group_without_spare);
+  alternative_button_->setText(
+      tr("Require only %1").arg(has_alternative ? group_without_spare->members.size() - 1 : 1));
+  alternative_button_->setVisible(has_alternative);
   close_button_->setAccessibleName(tr("Not now"));
   close_button_->setVisible(message_kind_ != MessageKind::problem);
   setVisible(message_kind_ != MessageKind::none && !is_suppressed_);
@@ -111,8 +143,10 @@ void NextStepBar::on_button_clicked() {
   if (message_kind_ == MessageKind::problem) return problems_.apply_fix(0);
   if (message_kind_ == MessageKind::suggestion) {
     document_.apply_edit(
-        message_and_button_text(suggested_step_).second,
-        [step = suggested_step_](EditableYamlText& edit) { return apply_next_step(edit, step); });
+        message_and_button_text(suggested_step_, document_.displayed_topology()).second,
+        [this](EditableYamlText& edit) {
+          return apply_next_step(edit, suggested_step_, document_.load_result().data_files);
+        });
     return;
   }
   has_default_failure_rates_notice_ = false;

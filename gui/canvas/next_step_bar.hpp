@@ -43,6 +43,7 @@ class NextStepBar final : public QWidget {
   bool is_suppressed_ = false;
   ThemedLabel* message_label_;
   QPushButton* action_button_;
+  QPushButton* alternative_button_;
   QPushButton* close_button_;
 };
 

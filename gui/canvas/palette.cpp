@@ -90,7 +90,7 @@ void Palette::populate() {
   };
   const auto add_template = [&](const QString& label, const char* name, const char* icon_name) {
     add_item(label, CanvasView::kPaletteTemplatePrefix + QString(name), icon_name,
-             tr("Template with default failure modes"));
+             tr("Ready-made group with typical failure, detection and failover times"));
   };
   const auto add_kind = [&](const QString& label, const std::string& name) {
     add_item(label, to_qstring(name), to_qstring(name),
@@ -119,6 +119,10 @@ void Palette::populate() {
   add_heading(tr("Failure domains"));
   add_item(tr("Rack"), CanvasView::kPaletteRackEntry, "domain",
            tr("Loses power every 3 years on average. Some members of each group move into it."));
+  add_item(
+      tr("Data centre"), CanvasView::kPaletteDataCentreEntry, "data_centre",
+      tr("Holds racks and components, and has an outage every 4 years on average. Drop it on a "
+         "rack to move only that rack into it."));
   setCurrentRow(row);
 }
 

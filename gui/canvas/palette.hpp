@@ -1,4 +1,4 @@
-// The list of components, templates and racks that the user can drag or add to the canvas.
+// The list of components, templates and domains that the user can drag or add to the canvas.
 #pragma once
 
 #include <QListWidget>

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "gui/canvas/canvas.hpp"
+#include "gui/document/problem_text.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/document/names.hpp"
 
@@ -21,8 +22,15 @@ void CanvasScene::on_document_changed() {
   std::string signature;
   const auto add_token = [&](const std::string& token) { signature += token + '\n'; };
   const auto add_number = [&](std::size_t number) { add_token(std::to_string(number)); };
+  const auto add_settings = [&](const Settings& settings) {
+    settings.for_each_key([&](const std::string& key, const Setting& setting) {
+      add_token(key + "=" + setting.source_text);
+    });
+  };
   for (const TopologyComponent& c : topology.components) {
     add_token(c.name);
+    add_number(c.initial_host_index);
+    if (c.has_network_role(NetworkRole::stream) && c.settings) add_settings(*c.settings);
     add_token(c.kind == nullptr ? "" : c.kind->schema.name);
     for (const std::size_t d : c.failure_domains) add_number(d);
     for (const std::size_t end : c.link_end_components) add_number(end);
@@ -38,6 +46,7 @@ void CanvasScene::on_document_changed() {
   }
   for (const TopologyGroup& g : topology.groups) {
     add_token(g.name + "/" + to_utf8(describe_redundancy(g)));
+    if (!g.shard || g.shard->index == 0) add_settings(g.settings);
     for (const ComponentOrGroupRef ref : g.members)
       add_number(2 * ref.index + (ref.is_group ? 1 : 0));
   }
@@ -69,9 +78,9 @@ void CanvasScene::mark_problems() {
   std::map<QString, QStringList> problems;
   for (const Diagnostic& diagnostic : document_.load_result().errors_or_warnings()) {
     const KeyPath path = key_path_at(document_.load_result().root, diagnostic.span.begin);
+    const QString message = problem_message(document_.load_result(), diagnostic);
     if (path.size() > 1 && path[0] == "groups") {
-      set_status_mark(to_qstring(path[1]),
-                      {StatusMark::Style::warning, {}, translate_message(diagnostic.message)});
+      set_status_mark(to_qstring(path[1]), {StatusMark::Style::warning, {}, message});
     }
     if (path.size() < 2 || path[0] != "components" || diagnostic.is_warning) continue;
     std::string range_error;
@@ -81,7 +90,7 @@ void CanvasScene::mark_problems() {
     };
     for (const std::string& name : names) {
       if (is_named(name) || std::ranges::none_of(names, is_named))
-        problems[to_qstring(name)] << translate_message(diagnostic.message);
+        problems[to_qstring(name)] << message;
     }
   }
   for (const auto& [name, messages] : problems) {

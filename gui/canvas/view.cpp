@@ -10,6 +10,7 @@
 #include <QStyleOptionGraphicsItem>
 
 #include "gui/canvas/canvas.hpp"
+#include "gui/editing/clipboard.hpp"
 #include "gui/style/formatting.hpp"
 
 namespace nines::gui {
@@ -31,6 +32,9 @@ CanvasView::CanvasView(Document& document, CanvasScene& scene, QWidget* parent)
   setFocusPolicy(Qt::StrongFocus);
   setObjectName("canvas");
   connect(&document_, &Document::opened, this, &CanvasView::zoom_to_fit_legibly);
+  connect(&document_, &Document::changed, this, [this] {
+    if (scene_.component_items().empty()) viewport()->update();  // the notice depends on the text
+  });
   connect(&scene_, &CanvasScene::rebuilt, this, [this] {
     link_preview_ = nullptr;  // the scene deleted it when it was rebuilt
     link_drag_source_names_.clear();
@@ -64,9 +68,25 @@ void CanvasView::set_read_only(bool read_only) {
   }
 }
 
+void CanvasView::paint_syntax_error_notice(QPainter& painter) const {
+  const LoadResult& loaded = document_.load_result();
+  const std::size_t line =
+      loaded.errors.empty() ? 1 : loaded.source.position(loaded.errors.front().span.begin).line;
+  painter.save();
+  painter.resetTransform();
+  painter.setFont(scaled_font(FontSize::large));
+  painter.setPen(scene_.theme().muted_text);
+  painter.drawText(
+      viewport()->rect().adjusted(4 * kSpacing, 0, -4 * kSpacing, 0),
+      Qt::AlignCenter | Qt::TextWordWrap,
+      tr("The design will be drawn once the error in line %1 is corrected.").arg(line));
+  painter.restore();
+}
+
 /// On an empty canvas, paints dashed placeholders for a client and a server.
 void CanvasView::drawForeground(QPainter* painter, const QRectF&) {
   if (!scene_.component_items().empty() || !scene_.area_items().empty()) return;
+  if (!document_.is_valid_yaml()) return paint_syntax_error_notice(*painter);
   const Theme& theme = scene_.theme();
   painter->save();
   painter->translate(mapToScene(viewport()->rect().center()));
@@ -91,6 +111,10 @@ void CanvasView::remove_selected() {
   if (read_only_) return;
   const std::vector<std::string> names = selected_names();
   if (names.empty()) return;
+  if (std::ranges::all_of(
+          names, [](const std::string& name) { return to_qstring(name).contains(QChar(0x2192)); }))
+    return Q_EMIT status_message(
+        tr("Every replica has a replication stream. Delete the replica instead."));
   const QString description = names.size() == 1 ? tr("Delete %1").arg(display_name(names[0]))
                                                 : tr("Delete %1 items").arg(names.size());
   document_.apply_edit(description,

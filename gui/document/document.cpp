@@ -8,6 +8,9 @@
 #include <QSaveFile>
 #include <QUndoCommand>
 
+#include "gui/editing/line_wrapping.hpp"
+#include "gui/editing/redundancy.hpp"
+
 namespace nines::gui {
 namespace {
 
@@ -195,14 +198,36 @@ bool Document::is_modified_on_disk() const {
 bool Document::apply_edit(const QString& description,
                           const std::function<bool(EditableYamlText&)>& edit,
                           const QString& merge_key) {
-  EditableYamlText edited(text());
+  const EditableYamlText original(text());
+  EditableYamlText edited = original;
   if (!edited.is_valid_yaml() || !edit(edited) || !edited.is_valid_yaml()) {
     Q_EMIT edit_rejected(description);
     return false;
   }
   if (edited.text() == text()) return false;
+  wrap_new_long_lines(edited, original);
   undo_stack_.push(new TextEditCommand(*this, description, text(), edited.text(), merge_key));
   return true;
+}
+
+void Document::replace_text(const QString& description, const std::string& yaml) {
+  if (yaml != text()) undo_stack_.push(new TextEditCommand(*this, description, text(), yaml, {}));
+}
+
+QString Document::make_redundant(const QString& name) {
+  std::string clone;
+  apply_edit(
+      tr("Make %1 redundant").arg(QString::fromStdString(strip_domain_prefix(name.toStdString()))),
+      [&](EditableYamlText& edit) {
+        clone = nines::make_redundant(edit, name.toStdString(), load_result_.data_files);
+        return true;
+      });
+  return QString::fromStdString(clone);
+}
+
+bool Document::can_make_redundant(const QString& name) const {
+  EditableYamlText trial(text());
+  return !nines::make_redundant(trial, name.toStdString(), load_result_.data_files).empty();
 }
 
 void Document::set_text_from_editor(const std::string& typed_text) {

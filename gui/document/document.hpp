@@ -62,10 +62,18 @@ class Document final : public QObject {
   bool is_modified() const { return !undo_stack_.isClean() || opened_as_modified_; }
   QUndoStack& undo_stack() { return undo_stack_; }
 
-  /// Runs `edit` as one undo command. Returns false, with no change, if `edit` fails or leaves the
-  /// text the same. Edits in quick succession with the same non-empty `merge_key` are merged.
+  /// Runs `edit` as one undo command, and wraps the lines that it made too long. Returns false,
+  /// with no change, if `edit` fails or leaves the text the same. Edits in quick succession with
+  /// the same non-empty `merge_key` are merged.
   bool apply_edit(const QString& description, const std::function<bool(EditableYamlText&)>& edit,
                   const QString& merge_key = {});
+  /// Replaces the whole design with `yaml`, as one undo command.
+  void replace_text(const QString& description, const std::string& yaml);
+  /// Doubles a component, link or domain ("domain:rack-a") as one undo command; see redundancy.hpp.
+  /// Returns the new element's name, or "" if a second one would not remove the weak point.
+  QString make_redundant(const QString& name);
+  /// Tries `make_redundant` on a copy, which loads the design several times.
+  bool can_make_redundant(const QString& name) const;
   /// Replaces the text with the text editor's contents, as an undo command.
   void set_text_from_editor(const std::string& text);
   /// The clock that decides whether two edits are close enough in time to merge. Tests replace it.

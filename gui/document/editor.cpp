@@ -6,9 +6,11 @@
 #include <QMimeData>
 #include <QPainter>
 #include <QRegularExpression>
+#include <QScrollBar>
 #include <QTextBlock>
 #include <QToolTip>
 
+#include "gui/editing/line_wrapping.hpp"
 #include "gui/style/formatting.hpp"
 
 namespace nines::gui {
@@ -28,6 +30,28 @@ class LineNumberMargin final : public QWidget {
       return true;
     }
     return QWidget::event(event);
+  }
+
+ private:
+  YamlEditor& editor_;
+};
+
+/// Spells out a problem below the text. A click moves the cursor to the problem.
+class ProblemStrip final : public QLabel {
+ public:
+  explicit ProblemStrip(YamlEditor* editor) : QLabel(editor), editor_(*editor) {
+    setObjectName("yaml-problem");
+    setTextFormat(Qt::PlainText);
+    setWordWrap(true);
+    setMargin(kSpacing);
+    setCursor(Qt::PointingHandCursor);
+  }
+
+ protected:
+  void mousePressEvent(QMouseEvent*) override { editor_.go_to_described_problem(); }
+  void paintEvent(QPaintEvent* event) override {
+    QPainter(this).fillRect(rect(), theme_of(palette()).warning_fill);
+    QLabel::paintEvent(event);
   }
 
  private:
@@ -75,19 +99,22 @@ class YamlHighlighter final : public QSyntaxHighlighter {
 };
 
 YamlEditor::YamlEditor(Document& document, QWidget* parent)
-    : QPlainTextEdit(parent), document_(document), line_number_margin_(new LineNumberMargin(this)) {
+    : QPlainTextEdit(parent),
+      document_(document),
+      line_number_margin_(new LineNumberMargin(this)),
+      problem_strip_(new ProblemStrip(this)) {
   setObjectName("yaml");
   QFont font = QFontDatabase::systemFont(QFontDatabase::FixedFont);
   font.setPixelSize(scaled_px(12));
   setFont(font);
   setUndoRedoEnabled(false);  // `Document` has its own undo stack
-  setLineWrapMode(QPlainTextEdit::NoWrap);
+  setWordWrapMode(QTextOption::WrapAtWordBoundaryOrAnywhere);
   setTabChangesFocus(true);
   setFrameShape(QFrame::NoFrame);
   highlighter_ = new YamlHighlighter(this->document());
   highlighter_->set_theme(theme_of(palette()));
-  connect(this, &QPlainTextEdit::blockCountChanged, this,
-          [this] { setViewportMargins(margin_width(), 0, 0, 0); });
+  connect(this, &QPlainTextEdit::cursorPositionChanged, this,
+          &YamlEditor::update_problem_strip_and_margins);
   connect(this, &QPlainTextEdit::updateRequest, this, [this](const QRect& rect, int dy) {
     dy != 0 ? line_number_margin_->scroll(0, dy)
             : line_number_margin_->update(0, rect.y(), line_number_margin_->width(), rect.height());
@@ -102,7 +129,6 @@ YamlEditor::YamlEditor(Document& document, QWidget* parent)
   connect(&document_, &Document::changed, this, [this] {
     if (!is_syncing_with_document_) sync_from_document();
   });
-  setViewportMargins(margin_width(), 0, 0, 0);
   retranslate();
   sync_from_document();
 }
@@ -203,9 +229,12 @@ void YamlEditor::underline_problems() {
   error_markers_.clear();
   QList<QTextEdit::ExtraSelection> selections;
   const Theme theme = theme_of(palette());
-  for (const Diagnostic& d : document_.load_result().errors) {
+  const bool is_blank = document_.text().find_first_not_of(" \n") == std::string::npos;
+  for (const Diagnostic& d : document_.load_result().errors_or_warnings()) {
+    if (is_blank) break;
     ErrorMarker marker;
-    marker.begin = to_char_index(d.span.begin);
+    marker.is_warning = d.is_warning;
+    marker.begin = std::min(to_char_index(d.span.begin), document()->characterCount() - 1);
     marker.end = std::max(marker.begin + 1, to_char_index(d.span.end));
     marker.line = document()->findBlock(marker.begin).blockNumber();
     // Underline only the first line of a multi-line span.
@@ -219,20 +248,89 @@ void YamlEditor::underline_problems() {
     selection.cursor.setPosition(std::min(marker.begin, last_index));
     selection.cursor.setPosition(std::min(marker.end, last_index), QTextCursor::KeepAnchor);
     selection.format.setUnderlineStyle(QTextCharFormat::WaveUnderline);
-    selection.format.setUnderlineColor(theme.bad);
-    QColor background = theme.bad;
+    QColor background = d.is_warning ? theme.warning : theme.bad;
+    selection.format.setUnderlineColor(background);
     background.setAlpha(36);
     selection.format.setBackground(background);
     selections << selection;
     error_markers_.push_back(std::move(marker));
   }
   setExtraSelections(selections);
+  update_problem_strip_and_margins();
   line_number_margin_->update();
+  viewport()->update();
+}
+
+const YamlEditor::ErrorMarker* YamlEditor::marker_in_line(int line) const {
+  const auto marker = std::ranges::find(error_markers_, line, &ErrorMarker::line);
+  return marker == error_markers_.end() ? nullptr : &*marker;
+}
+
+const YamlEditor::ErrorMarker* YamlEditor::described_marker() const {
+  const ErrorMarker* const at_cursor = marker_in_line(textCursor().blockNumber());
+  return at_cursor != nullptr || error_markers_.empty() ? at_cursor : &error_markers_.front();
+}
+
+void YamlEditor::go_to_described_problem() {
+  const ErrorMarker* const marker = described_marker();
+  if (marker == nullptr) return;
+  QTextCursor cursor(document());
+  cursor.setPosition(std::min(marker->begin, document()->characterCount() - 1));
+  setTextCursor(cursor);
+  centerCursor();
+  setFocus();
+}
+
+void YamlEditor::update_problem_strip_and_margins() {
+  const ErrorMarker* const marker = described_marker();
+  problem_strip_->setVisible(marker != nullptr);
+  problem_strip_->setFont(scaled_font(FontSize::body));
+  problem_strip_->setText(
+      marker == nullptr
+          ? QString()
+          : tr("Line %1: %2").arg(QString::number(marker->line + 1), marker->message));
+  const QRect box = contentsRect();
+  const int width =
+      box.width() - (verticalScrollBar()->isVisible() ? verticalScrollBar()->width() : 0);
+  const int height =
+      marker == nullptr ? 0 : std::min(problem_strip_->heightForWidth(width), box.height() / 3);
+  const QMargins margins(margin_width(), 0, 0, height);
+  if (margins != viewportMargins()) setViewportMargins(margins);
+  problem_strip_->setGeometry(box.left(), box.bottom() + 1 - height, width, height);
+  line_number_margin_->setGeometry(box.left(), box.top(), margin_width(), box.height() - height);
+}
+
+/// Writes each problem's message after the end of its line, as far as there is room.
+void YamlEditor::paintEvent(QPaintEvent* event) {
+  QPlainTextEdit::paintEvent(event);
+  const Theme& theme = theme_of(palette());
+  QPainter painter(viewport());
+  painter.setFont(scaled_font(FontSize::caption));
+  for (const ErrorMarker& marker : error_markers_) {
+    QTextCursor line_end(document()->findBlockByNumber(marker.line));
+    if (line_end.isNull() || marker_in_line(marker.line) != &marker) continue;
+    line_end.movePosition(QTextCursor::EndOfBlock);
+    QRect box = cursorRect(line_end);
+    box.setRight(viewport()->width() - kSpacing);
+    box.setLeft(box.left() + 2 * kSpacing);
+    if (box.width() < scaled_px(80) || !box.intersects(event->rect())) continue;
+    painter.setPen(marker.is_warning ? theme.warning : theme.bad);
+    painter.drawText(box, Qt::AlignVCenter | Qt::TextDontClip,
+                     painter.fontMetrics().elidedText(marker.message.section('\n', 0, 0),
+                                                      Qt::ElideRight, box.width()));
+  }
+}
+
+int YamlEditor::preferred_width() const {
+  return margin_width() + verticalScrollBar()->sizeHint().width() + 2 * kSpacing +
+         fontMetrics().horizontalAdvance(QString(kMaxGeneratedLineLength, '0'));
 }
 
 std::vector<int> YamlEditor::error_lines() const {
   std::vector<int> lines;
-  for (const ErrorMarker& marker : error_markers_) lines.push_back(marker.line + 1);
+  for (const ErrorMarker& marker : error_markers_) {
+    if (!marker.is_warning) lines.push_back(marker.line + 1);
+  }
   return lines;
 }
 
@@ -252,8 +350,7 @@ int YamlEditor::margin_width() const {
 
 void YamlEditor::resizeEvent(QResizeEvent* event) {
   QPlainTextEdit::resizeEvent(event);
-  const QRect box = contentsRect();
-  line_number_margin_->setGeometry(box.left(), box.top(), margin_width(), box.height());
+  update_problem_strip_and_margins();
 }
 
 void YamlEditor::paint_margin(QPaintEvent* event) {
@@ -265,17 +362,19 @@ void YamlEditor::paint_margin(QPaintEvent* event) {
   double top = blockBoundingGeometry(block).translated(contentOffset()).top();
   for (; block.isValid() && top <= event->rect().bottom(); block = block.next()) {
     const double height = blockBoundingRect(block).height();
-    painter.setPen(theme.muted_text);
-    painter.drawText(QRectF(0, top, line_number_margin_->width() - 6, height),
+    const double first_row_height = fontMetrics().height();  // a wrapped line has several rows
+    const ErrorMarker* const marker = marker_in_line(block.blockNumber());
+    const QColor color = marker == nullptr    ? theme.muted_text
+                         : marker->is_warning ? theme.warning
+                                              : theme.bad;
+    painter.setPen(color);
+    painter.drawText(QRectF(0, top, line_number_margin_->width() - 6, first_row_height),
                      Qt::AlignRight | Qt::AlignVCenter, QString::number(block.blockNumber() + 1));
-    const bool has_error =
-        std::any_of(error_markers_.begin(), error_markers_.end(),
-                    [&](const ErrorMarker& marker) { return marker.line == block.blockNumber(); });
-    if (has_error) {
+    if (marker != nullptr) {
       painter.setRenderHint(QPainter::Antialiasing);
       painter.setPen(Qt::NoPen);
-      painter.setBrush(theme.bad);
-      painter.drawEllipse(QPointF(8, top + height / 2), 4, 4);
+      painter.setBrush(color);
+      painter.drawEllipse(QPointF(8, top + first_row_height / 2), 4, 4);
     }
     top += height;
   }

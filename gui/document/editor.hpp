@@ -1,6 +1,7 @@
-// The YAML text editor, with syntax highlighting, line numbers and underlined errors.
+// The YAML text editor, with syntax highlighting, line numbers and problems shown at their line.
 #pragma once
 
+#include <QLabel>
 #include <QPlainTextEdit>
 #include <QSyntaxHighlighter>
 
@@ -20,12 +21,17 @@ class YamlEditor final : public QPlainTextEdit {
   std::vector<int> error_lines() const;
   /// Selects `span` and scrolls it into view.
   void select_span(SourceSpan span);
+  /// Moves the cursor to the problem that the strip below the text describes.
+  void go_to_described_problem();
+  /// Returns the width that shows the longest generated line without wrapping it.
+  int preferred_width() const;
   void paint_margin(QPaintEvent* event);
   int margin_width() const;
   void show_margin_tooltip(QPoint position, QPoint global_pos);
 
  protected:
   bool event(QEvent* event) override;
+  void paintEvent(QPaintEvent* event) override;
   void resizeEvent(QResizeEvent* event) override;
   void changeEvent(QEvent* event) override;
   void keyPressEvent(QKeyEvent* event) override;
@@ -33,6 +39,18 @@ class YamlEditor final : public QPlainTextEdit {
   bool canInsertFromMimeData(const QMimeData* source) const override;
 
  private:
+  struct ErrorMarker {
+    int line = 0;  ///< 0-based
+    int begin = 0;
+    int end = 0;
+    QString message;
+    bool is_warning = false;
+  };
+
+  const ErrorMarker* marker_in_line(int line) const;
+  /// Returns the problem in the cursor's line, or else the first one; null if there is none.
+  const ErrorMarker* described_marker() const;
+  void update_problem_strip_and_margins();
   QString raw_text() const;
   void sync_from_document();
   void underline_problems();
@@ -41,13 +59,8 @@ class YamlEditor final : public QPlainTextEdit {
 
   Document& document_;
   QWidget* line_number_margin_;
-  YamlHighlighter* highlighter_;
-  struct ErrorMarker {
-    int line = 0;  ///< 0-based
-    int begin = 0;
-    int end = 0;
-    QString message;
-  };
+  YamlHighlighter* highlighter_ = nullptr;
+  QLabel* problem_strip_;
   std::vector<ErrorMarker> error_markers_;
   bool is_syncing_with_document_ = false;
 };

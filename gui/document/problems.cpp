@@ -1,6 +1,11 @@
 #include "gui/document/problems.hpp"
 
+#include <set>
+
+#include <QRegularExpression>
+
 #include "engine/base/lists.hpp"
+#include "gui/document/problem_text.hpp"
 #include "gui/editing/next_step.hpp"
 #include "gui/style/formatting.hpp"
 
@@ -34,33 +39,66 @@ void Problems::refresh() {
   Q_EMIT changed();
 }
 
+const QuickFix* Problems::fix_of(std::size_t problem_index) const {
+  return problem_index < fixes_.size() && fixes_[problem_index] ? &*fixes_[problem_index] : nullptr;
+}
+
+KeyPath Problems::field_path_of(std::size_t problem_index) const {
+  static const std::set<std::string> kSectionsWithoutForm{"types", "costs", "layout", "source"};
+  KeyPath path = key_path_at(document_.load_result().root, diagnostics_[problem_index].span.begin);
+  return path.size() < 2 || kSectionsWithoutForm.contains(path[0]) ? KeyPath{} : path;
+}
+
+QString Problems::message(std::size_t problem_index) const {
+  return problem_message(document_.load_result(), diagnostics_[problem_index]);
+}
+
+QString Problems::hint(std::size_t problem_index) const {
+  const QuickFix* const fix = fix_of(problem_index);
+  const Diagnostic& problem = diagnostics_[problem_index];
+  const bool is_on_button =
+      fix != nullptr && problem.hint == "write " + fix->written_or_removed_text;
+  return is_on_button ? QString() : problem_hint(document_.load_result(), problem);
+}
+
 QString Problems::fix_button_label(std::size_t problem_index) const {
   if (is_searching_for_fixes()) return {};
-  const std::optional<QuickFix> fix =
-      problem_index < fixes_.size() ? fixes_[problem_index] : std::nullopt;
-  if (!fix) return tr("Show in YAML");
-  constexpr qsizetype kMaxLabelLength = 32;
-  const QString subject = to_qstring(fix->written_or_removed_text).size() > kMaxLabelLength
-                              ? to_qstring(fix->written_or_removed_text).left(kMaxLabelLength) + "…"
-                              : to_qstring(fix->written_or_removed_text);
+  const QuickFix* const fix = fix_of(problem_index);
+  if (fix == nullptr)
+    return field_path_of(problem_index).empty() ? tr("Show in YAML") : tr("Show the field");
+  const auto shorten = [](const QString& text) {
+    constexpr qsizetype kMaxLength = 32;
+    return text.size() > kMaxLength ? text.left(kMaxLength) + "…" : text;
+  };
   switch (fix->kind) {
     case QuickFix::Kind::set_value:
-      return tr("Use %1").arg(subject);
+      break;
     case QuickFix::Kind::add_links:
       return tr("Add missing links");
     case QuickFix::Kind::drop_failover:
       return tr("Remove failover");
     case QuickFix::Kind::remove_entry:
-      break;
+      return tr("Remove %1").arg(shorten(field_label(fix->written_or_removed_text)));
   }
-  return tr("Remove %1").arg(subject);
+  static const QRegularExpression kKeyAndValue(R"(^([\w.-]+): (.*)$)");
+  const QString written = to_qstring(fix->written_or_removed_text);
+  const QRegularExpressionMatch match = kKeyAndValue.match(written);
+  if (!match.hasMatch())
+    return written.contains('{') ? tr("Correct it") : tr("Use %1").arg(shorten(written));
+  const QString field = shorten(field_label(to_utf8(match.captured(1))));
+  const bool is_nested = match.captured(2).startsWith('{') || match.captured(2).startsWith('[');
+  return is_nested ? tr("Fill in %1").arg(field)
+                   : tr("Set %1 to %2").arg(field, shorten(match.captured(2)));
 }
 
 void Problems::apply_fix(std::size_t problem_index) {
   if (problem_index >= diagnostics_.size()) return;
-  const std::optional<QuickFix> fix =
-      problem_index < fixes_.size() ? fixes_[problem_index] : std::nullopt;
-  if (!fix) return Q_EMIT show_in_text_requested(problem_index);
+  const QuickFix* const fix = fix_of(problem_index);
+  if (fix == nullptr) {
+    const KeyPath path = field_path_of(problem_index);
+    return path.empty() ? Q_EMIT show_in_text_requested(problem_index)
+                        : Q_EMIT show_field_requested(path);
+  }
   document_.apply_edit(fix_button_label(problem_index), [&](EditableYamlText& edit) {
     return edit.replace_text_range(0, edit.text().size(), fix->fixed_document_text);
   });

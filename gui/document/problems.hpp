@@ -14,18 +14,25 @@ class Problems final : public QObject {
 
   /// Returns the errors or warnings, omitting "missing section" while the design is still partial.
   const std::vector<Diagnostic>& diagnostics() const { return diagnostics_; }
+  /// Returns the problem in words for the forms. The hint is "" if the fix button says it all.
+  QString message(std::size_t problem_index) const;
+  QString hint(std::size_t problem_index) const;
   bool is_searching_for_fixes() const { return fix_search_task_.is_running(); }
   /// Returns the label of a problem's fix button; empty while the search for fixes is running.
   QString fix_button_label(std::size_t problem_index) const;
-  /// Applies the quick fix as one undo command. Without a fix, emits `show_in_text_requested`.
+  /// Applies the quick fix as one undo command. Without a fix, asks to show the problem.
   void apply_fix(std::size_t problem_index);
 
  Q_SIGNALS:
   void changed();
   void show_in_text_requested(std::size_t problem_index);
+  void show_field_requested(const KeyPath& path);
 
  private:
   void refresh();
+  const QuickFix* fix_of(std::size_t problem_index) const;
+  /// Returns the path of the problem's value if a form can edit it, and otherwise an empty path.
+  KeyPath field_path_of(std::size_t problem_index) const;
 
   Document& document_;
   BackgroundTask fix_search_task_;

@@ -1,10 +1,16 @@
 #include "gui/editing/compound_edits.hpp"
 
 #include <algorithm>
+#include <cmath>
+#include <cstdlib>
 #include <map>
+#include <set>
 #include <span>
+#include <utility>
 
 #include "engine/base/lists.hpp"
+#include "gui/editing/clipboard.hpp"
+#include "gui/editing/default_settings.hpp"
 #include "gui/editing/references.hpp"
 #include "topologies/layout/connections.hpp"
 #include "topologies/layout/rows.hpp"
@@ -54,16 +60,50 @@ bool set_group_members(EditableYamlText& edit, const std::string& group, const N
       const auto old_index =
           static_cast<std::size_t>(std::ranges::find(old_members, member) - old_members.begin());
       numbers.push_back(old_numbers[std::min(old_index, old_numbers.size() - 1)].text);
+      // VRRP priorities must decrease along the list.
+      if (list_path.back() == "priorities" && old_index == old_members.size() && numbers.size() > 1)
+        numbers.back() =
+            std::to_string(std::lround(std::strtod(numbers.end()[-2].c_str(), nullptr)) - 1);
     }
     if (!edit.set(list_path, "[" + join(numbers, ", ") + "]")) return false;
   }
   return true;
 }
 
-/// Returns true if the component's first domain is named "rack…". Racks have no type of their own.
 bool is_in_rack(const Topology& topology, const TopologyComponent& component) {
   return !component.failure_domains.empty() &&
-         topology.components[component.failure_domains[0]].declared_name().starts_with("rack");
+         is_rack(topology.components[component.failure_domains[0]]);
+}
+
+/// Returns true for equipment that stands in a rack, unlike a client, a pod or a carrier's network.
+bool is_rackable(const TopologyComponent& c) {
+  return c.is_network_node() && !c.has_network_role(NetworkRole::client) &&
+         c.candidate_hosts.empty() && c.kind != nullptr && c.kind->schema.name != "internet" &&
+         c.kind->schema.name != "wan";
+}
+
+/// Returns the share of each row's components that one more domain should get, taken from the
+/// fullest of the `domain_count` domains that hold them now.
+std::vector<std::size_t> equal_share_of_each_row(const Topology& topology,
+                                                 std::size_t domain_count) {
+  std::vector<std::size_t> chosen;
+  for (const DiagramRowContents& row : assign_rows(topology)) {
+    std::map<std::size_t, std::vector<std::size_t>> by_domain;
+    std::size_t count = 0;
+    for (const std::size_t c : row.components()) {
+      if (!is_rackable(topology.components[c])) continue;
+      by_domain[topology.components[c].failure_domains.front()].push_back(c);
+      ++count;
+    }
+    for (std::size_t moved = 0; moved < count / (domain_count + 1); ++moved) {
+      auto& fullest = std::ranges::max_element(by_domain, {}, [](const auto& d) {
+                        return d.second.size();
+                      })->second;
+      chosen.push_back(fullest.back());
+      fullest.pop_back();
+    }
+  }
+  return chosen;
 }
 
 /// Returns the domains that `component` still belongs to after it leaves its rack.
@@ -79,7 +119,9 @@ Names domains_other_than_rack(const Topology& topology, const TopologyComponent&
 }
 
 bool set_domains(EditableYamlText& edit, const std::string& component, const Names& domains) {
-  const KeyPath path{"components", component, "domain"};
+  const std::string name = strip_domain_prefix(component);
+  const KeyPath path =
+      name == component ? KeyPath{"components", name, "domain"} : KeyPath{"domains", name, "in"};
   if (!split_from_name_range(edit, component)) return false;
   if (domains.empty())
     return edit.find(path) != nullptr ? edit.erase(path) : edit.set(path, "none");
@@ -172,7 +214,38 @@ bool add_clone_as_alternative_dependency(EditableYamlText& edit, const std::stri
   return true;
 }
 
-std::string clone_domain(EditableYamlText& edit, const Topology& topology, std::size_t domain) {
+std::string clone_component(EditableYamlText& edit, const std::string& original) {
+  const Topology topology = parse_topology(edit);
+  EditableYamlText split_edit = edit;
+  if (!split_from_name_range(split_edit, original)) return {};
+  const YamlValue* const value = split_edit.find({"components", original});
+  if (value == nullptr) return {};
+  std::string clone = next_clone_name(edit, original);
+  const std::map<std::string, Position> positions =
+      compute_free_layout_positions(topology, edit.root());
+  const Position position = positions.contains(original) ? positions.at(original) : Position{};
+  EditableYamlText clipboard(
+      components_to_clipboard_yaml(split_edit, {original}, {{original, position}}));
+  if (!clipboard.rename_key({"components", original}, clone) ||
+      !clipboard.rename_key({"layout", original}, clone))
+    return {};
+  EditableYamlText trial = edit;
+  if (paste_yaml(trial, clipboard.text(), {0.0, 80.0}).empty()) return {};
+  for (const auto& [group, old_members] : members_by_group(topology)) {
+    Names new_members = old_members;
+    if (contains(old_members, original)) new_members.push_back(clone);
+    if (new_members != old_members && !set_group_members(trial, group, old_members, new_members))
+      return {};
+  }
+  if (!copy_connections(trial, topology, original, clone) ||
+      !add_clone_as_alternative_dependency(trial, original, clone))
+    return {};
+  edit = trial;
+  return clone;
+}
+
+std::map<std::string, std::string> clone_domain(EditableYamlText& edit, const Topology& topology,
+                                                std::size_t domain) {
   const std::vector<TopologyComponent>& components = topology.components;
   std::vector<std::size_t> contents{domain};
   for (std::size_t next = 0; next < contents.size(); ++next) {
@@ -186,7 +259,7 @@ std::string clone_domain(EditableYamlText& edit, const Topology& topology, std::
   for (const std::size_t c : contents) {
     EditableYamlText split_edit = trial;
     if (!components[c].has_network_role(NetworkRole::domain)) {
-      clone_names[c] = clone_element(trial, components[c].name);
+      clone_names[c] = clone_component(trial, components[c].name);
     } else if (split_from_name_range(split_edit, components[c].name)) {
       const std::string name = next_clone_name(trial, components[c].declared_name());
       const YamlValue& value = *split_edit.find({"domains", components[c].declared_name()});
@@ -210,7 +283,11 @@ std::string clone_domain(EditableYamlText& edit, const Topology& topology, std::
                                            "domain:" + clone_names[domain]))
     return {};
   edit = trial;
-  return "domain:" + clone_names[domain];
+  std::map<std::string, std::string> clones;
+  for (const auto& [c, name] : clone_names)
+    clones[components[c].name] =
+        (components[c].has_network_role(NetworkRole::domain) ? "domain:" : "") + name;
+  return clones;
 }
 
 }  // namespace
@@ -301,17 +378,10 @@ bool add_rack(EditableYamlText& edit, const std::string& name,
 
 std::vector<std::string> choose_components_for_new_rack(const Topology& topology) {
   const std::vector<TopologyComponent>& components = topology.components;
-  const auto is_rackable = [&](std::size_t c) {
-    return components[c].is_network_node() &&
-           !components[c].has_network_role(NetworkRole::client) &&
-           components[c].candidate_hosts.empty() && components[c].kind != nullptr &&
-           components[c].kind->schema.name != "internet" &&
-           components[c].kind->schema.name != "wan";
-  };
   std::vector<std::size_t> unracked;
   std::set<std::size_t> racks;
   for (std::size_t c = 0; c < components.size(); ++c) {
-    if (!is_rackable(c)) continue;
+    if (!is_rackable(components[c])) continue;
     if (is_in_rack(topology, components[c])) {
       racks.insert(components[c].failure_domains.front());
     } else if (unracked.empty() ||
@@ -320,24 +390,53 @@ std::vector<std::string> choose_components_for_new_rack(const Topology& topology
     }
   }
   if (!unracked.empty()) return component_names(topology, unracked);
-  std::vector<std::size_t> chosen;
-  for (const DiagramRowContents& row : assign_rows(topology)) {
-    std::map<std::size_t, std::vector<std::size_t>> by_rack;
-    std::size_t count = 0;
-    for (const std::size_t c : row.components()) {
-      if (!is_rackable(c)) continue;
-      by_rack[components[c].failure_domains.front()].push_back(c);
-      ++count;
-    }
-    for (std::size_t moved = 0; moved < count / (racks.size() + 1); ++moved) {
-      auto& fullest = std::ranges::max_element(by_rack, {}, [](const auto& r) {
-                        return r.second.size();
-                      })->second;
-      chosen.push_back(fullest.back());
-      fullest.pop_back();
-    }
-  }
+  std::vector<std::size_t> chosen = equal_share_of_each_row(topology, racks.size());
+  if (chosen.empty()) return {};
+  // A rack stands in one place, so it takes components of one site only.
+  const Names site = domains_other_than_rack(topology, components[chosen.front()]);
+  std::erase_if(chosen, [&](std::size_t c) {
+    return domains_other_than_rack(topology, components[c]) != site;
+  });
   return component_names(topology, chosen);
+}
+
+bool is_rack(const TopologyComponent& domain) {
+  return domain.has_network_role(NetworkRole::domain) && domain.declared_name().starts_with("rack");
+}
+
+bool add_data_centre(EditableYamlText& edit, const std::string& name,
+                     const std::vector<std::string>& contents) {
+  if (edit.find({"nines"}) == nullptr && !edit.set({"nines"}, "1")) return false;
+  const std::size_t linked_count = parse_topology(edit).link_endpoints().size();
+  if (!edit.set({"domains", name}, kDefaultDataCentre)) return false;
+  for (const std::string& element : contents) {
+    if (!move_to_domain(edit, element, name)) return false;
+  }
+  // A component that leaves its rack also leaves the links to "domain:rack-a".
+  return parse_topology(edit).link_endpoints().size() == linked_count || add_missing_links(edit);
+}
+
+std::vector<std::string> choose_contents_for_new_data_centre(const Topology& topology) {
+  std::vector<std::size_t> homeless;
+  std::map<std::size_t, std::vector<std::size_t>> racks_by_site;
+  for (std::size_t c = 0; c < topology.components.size(); ++c) {
+    const TopologyComponent& element = topology.components[c];
+    if (!is_rack(element) && (!is_rackable(element) || is_in_rack(topology, element))) continue;
+    if (element.failure_domains.empty()) {
+      homeless.push_back(c);
+      continue;
+    }
+    std::vector<std::size_t>& racks = racks_by_site[element.failure_domains.front()];
+    if (is_rack(element)) racks.push_back(c);
+  }
+  if (!homeless.empty() || racks_by_site.empty()) return component_names(topology, homeless);
+  std::vector<std::size_t> racks =
+      std::ranges::max_element(racks_by_site, {}, [](const auto& site) {
+        return site.second.size();
+      })->second;
+  racks.erase(racks.begin(), racks.end() - std::ssize(racks) / 2);
+  return component_names(
+      topology, racks.empty() ? equal_share_of_each_row(topology, racks_by_site.size()) : racks);
 }
 
 bool move_to_domain(EditableYamlText& edit, const std::string& component,
@@ -366,47 +465,31 @@ bool move_to_group(EditableYamlText& edit, const std::string& component, const s
     Names new_members = old_members;
     if (name == old_group && name != group) std::erase(new_members, component);
     if (name == group) add_unique(new_members, component);
-    if (new_members != old_members && !set_group_members(edit, name, old_members, new_members))
+    if (new_members == old_members) continue;
+    const bool becomes_redundant = old_members.size() == 1;
+    if (!set_group_members(edit, name, old_members, new_members) ||
+        (becomes_redundant && !add_default_failover_settings(edit, name)))
       return false;
   }
   return true;
 }
 
-std::string clone_element(EditableYamlText& edit, const std::string& original) {
+std::map<std::string, std::string> clone_with_contents(EditableYamlText& edit,
+                                                       const std::string& original) {
+  if (original == strip_domain_prefix(original)) {
+    const std::string clone = clone_component(edit, original);
+    if (clone.empty()) return {};
+    return {{original, clone}};
+  }
   const Topology topology = parse_topology(edit);
-  const auto original_it =
-      std::ranges::find(topology.components, original, &TopologyComponent::name);
-  if (original_it != topology.components.end() &&
-      original_it->has_network_role(NetworkRole::domain)) {
-    return clone_domain(edit, topology,
-                        static_cast<std::size_t>(original_it - topology.components.begin()));
-  }
-  EditableYamlText split_edit = edit;
-  if (!split_from_name_range(split_edit, original)) return {};
-  const YamlValue* const value = split_edit.find({"components", original});
-  if (value == nullptr) return {};
-  std::string clone = next_clone_name(edit, original);
-  const std::map<std::string, Position> positions =
-      compute_free_layout_positions(topology, edit.root());
-  const Position position = positions.contains(original) ? positions.at(original) : Position{};
-  EditableYamlText clipboard(
-      components_to_clipboard_yaml(split_edit, {original}, {{original, position}}));
-  if (!clipboard.rename_key({"components", original}, clone) ||
-      !clipboard.rename_key({"layout", original}, clone))
-    return {};
-  EditableYamlText trial = edit;
-  if (paste_yaml(trial, clipboard.text(), {0.0, 80.0}).empty()) return {};
-  for (const auto& [group, old_members] : members_by_group(topology)) {
-    Names new_members = old_members;
-    if (contains(old_members, original)) new_members.push_back(clone);
-    if (new_members != old_members && !set_group_members(trial, group, old_members, new_members))
-      return {};
-  }
-  if (!copy_connections(trial, topology, original, clone) ||
-      !add_clone_as_alternative_dependency(trial, original, clone))
-    return {};
-  edit = trial;
-  return clone;
+  const auto domain = std::ranges::find(topology.components, original, &TopologyComponent::name);
+  if (domain == topology.components.end()) return {};
+  return clone_domain(edit, topology,
+                      static_cast<std::size_t>(domain - topology.components.begin()));
+}
+
+std::string clone_element(EditableYamlText& edit, const std::string& original) {
+  return clone_with_contents(edit, original)[original];
 }
 
 }  // namespace nines

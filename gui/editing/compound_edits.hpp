@@ -1,16 +1,15 @@
-// Multi-step edits that keep a design valid: routing requests through a new group, adding a rack,
-// moving a component, and cloning a component or domain.
+// Multi-step edits that keep a design valid: routing requests through a new group, adding a rack or
+// data centre, moving a component, and cloning a component or domain.
 #pragma once
+
+#include <map>
+#include <string>
+#include <vector>
 
 #include "gui/editing/topology_edits.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines {
-
-/// The default failure mode of a new rack, as YAML: the same round numbers as in the library.
-inline constexpr const char* kDefaultRackFailures = "{power: {mttf: 3y, mttr: 4h}}";
-inline constexpr const char* kDefaultServerFailures =
-    "{software: {mttf: 60d, mttr: 5min}, hardware: {effect: silent, mttf: 4y, mttr: 8h}}";
 
 /// Inserts `group` into the first service's path, before `next_group` or else at the end. Adds a
 /// client and a service if there is no service, and links if the design uses links.
@@ -28,7 +27,20 @@ bool add_rack(EditableYamlText& edit, const std::string& name,
 /// an equal share of each group's members, taken from the fullest racks.
 std::vector<std::string> choose_components_for_new_rack(const Topology& topology);
 
+/// Returns true for a domain named "rack…". Racks have no type of their own.
+bool is_rack(const TopologyComponent& domain);
+
+/// Adds a data centre with the failure data of the catalogue's `zone`, and moves `contents` into
+/// it: components, and domains such as "domain:rack-1".
+bool add_data_centre(EditableYamlText& edit, const std::string& name,
+                     const std::vector<std::string>& contents);
+/// Returns the contents for a new data centre: all racks and components that are in no larger
+/// domain. If there are none, half of the racks of the fullest site, or else some members of each
+/// group.
+std::vector<std::string> choose_contents_for_new_data_centre(const Topology& topology);
+
 /// Replaces the first domain of `component` with `domain`, or removes it if `domain` is empty.
+/// `component` may itself be a domain, such as "domain:rack-1".
 bool move_to_domain(EditableYamlText& edit, const std::string& component,
                     const std::string& domain);
 /// Moves `component` from the group in which the diagram shows it to `group` (empty: no group).
@@ -42,5 +54,9 @@ inline bool can_be_cloned(const TopologyComponent& component) {
 /// Clones a component with its memberships and links, or a domain with its contents. Dependants
 /// then accept either the original or the clone. Returns the clone's name, or "" on failure.
 std::string clone_element(EditableYamlText& edit, const std::string& original);
+/// Clones like `clone_element`. Returns the name of each clone by the name of its original, for a
+/// domain also those of its contents; empty on failure.
+std::map<std::string, std::string> clone_with_contents(EditableYamlText& edit,
+                                                       const std::string& original);
 
 }  // namespace nines

@@ -31,6 +31,8 @@ class EditableYamlText {
   const YamlValue* find(const KeyPath& path) const;
   /// Returns the span of `value` in the text, excluding a leading anchor (`&name`).
   SourceSpan value_span(const YamlValue& value) const;
+  /// Returns true if `node` is written as {…} or […].
+  bool is_flow_style(const YamlValue& node) const;
 
   /// Sets the key at `path` to `value`, which is YAML text, and creates any missing parent maps.
   /// Fails if a parent is not a map or is an alias.
@@ -61,7 +63,6 @@ class EditableYamlText {
   std::size_t colon_offset_after_key(const MapEntry& entry) const;
   std::size_t line_end(std::size_t offset) const;
   std::size_t line_begin(std::size_t offset) const;
-  bool is_flow_style(const YamlValue& node) const;
 
   SourceText source_;
   YamlValue root_;

@@ -4,7 +4,10 @@
 #include <set>
 
 #include "gui/editing/compound_edits.hpp"
+#include "gui/editing/default_settings.hpp"
+#include "gui/editing/redundancy.hpp"
 #include "topologies/layout/rows.hpp"
+#include "topologies/loading/load.hpp"
 
 namespace nines {
 namespace {
@@ -76,7 +79,33 @@ bool add_all_groups_to_request_path(EditableYamlText& edit, const Topology& topo
   });
 }
 
+bool has_no_spare_member(const TopologyGroup& group) {
+  return !group.shard && !group.settings.has("votes") && !group.quorum_witness &&
+         group.members.size() > 1 && group.component_members().size() == group.members.size() &&
+         std::max(group.cut_set_model.min_healthy, group.cut_set_model.majority_votes) ==
+             group.members.size();
+}
+
 }  // namespace
+
+const TopologyGroup* find_group_without_spare(const Topology& topology) {
+  for (const TopologyService& service : topology.services) {
+    for (const std::size_t g : service.groups()) {
+      if (has_no_spare_member(topology.groups[g])) return &topology.groups[g];
+    }
+  }
+  return nullptr;
+}
+
+bool can_lower_min_healthy(const TopologyGroup& group) {
+  return group.settings.is_explicit("min_healthy") &&
+         group.settings.number("min_healthy") == static_cast<double>(group.members.size());
+}
+
+bool lower_min_healthy(EditableYamlText& edit, const TopologyGroup& group) {
+  return split_from_name_range(edit, group.name) &&
+         edit.set({"groups", group.name, "min_healthy"}, std::to_string(group.members.size() - 1));
+}
 
 SuggestedDesignStep suggest_next_step(const Topology& topology) {
   bool has_client = false;
@@ -93,12 +122,14 @@ SuggestedDesignStep suggest_next_step(const Topology& topology) {
   if (topology.groups.empty()) return SuggestedDesignStep::add_group;
   if (topology.services.empty()) return SuggestedDesignStep::add_service;
   if (!can_fail) return SuggestedDesignStep::add_failures;
+  if (find_group_without_spare(topology) != nullptr) return SuggestedDesignStep::add_spare_member;
   if (!domain_names_if_none_can_fail(topology).empty())
     return SuggestedDesignStep::add_power_failures;
   return topology.has_objectives() ? SuggestedDesignStep::none : SuggestedDesignStep::add_objective;
 }
 
-bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step) {
+bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step,
+                     const ReferencedDataFiles& data_files) {
   const Topology topology = parse_topology(edit);
   switch (step) {
     case SuggestedDesignStep::none:
@@ -124,6 +155,14 @@ bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step) {
           names.push_back(c.name);
       }
       return set_failure_modes(edit, names, kDefaultServerFailures);
+    }
+    case SuggestedDesignStep::add_spare_member: {
+      const LoadResult loaded = load_topology({}, edit.text(), data_files, ComputeHash::no);
+      const TopologyGroup* const group =
+          loaded.topology ? find_group_without_spare(*loaded.topology) : nullptr;
+      return group != nullptr &&
+             !make_redundant(edit, loaded.topology->name_of(group->members.back()), data_files)
+                  .empty();
     }
     case SuggestedDesignStep::add_power_failures:
       return set_failure_modes(edit, domain_names_if_none_can_fail(topology), kDefaultRackFailures);

@@ -14,6 +14,7 @@ enum class SuggestedDesignStep : unsigned char {
   add_service,
   add_failures,
   // The remaining steps are optional: the design can be simulated without them.
+  add_spare_member,  ///< a group needs all of its members
   add_power_failures,
   add_objective,
 };
@@ -24,6 +25,14 @@ inline bool is_required_before_simulating(SuggestedDesignStep step) {
   return step != SuggestedDesignStep::none && step <= SuggestedDesignStep::add_failures;
 }
 
-bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step);
+bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step,
+                     const ReferencedDataFiles& data_files = {});
+
+/// Returns the first group on a request path that has several members and cannot lose any, or null.
+const TopologyGroup* find_group_without_spare(const Topology& topology);
+/// Returns true if the group has no spare because of its `min_healthy`, which could be lowered.
+bool can_lower_min_healthy(const TopologyGroup& group);
+/// Lets `group` work with one member fewer than it has.
+bool lower_min_healthy(EditableYamlText& edit, const TopologyGroup& group);
 
 }  // namespace nines

@@ -5,6 +5,7 @@
 #include <regex>
 
 #include "engine/base/lists.hpp"
+#include "gui/editing/cited_values.hpp"
 #include "gui/editing/compound_edits.hpp"
 #include "models/catalogue/catalogue.hpp"
 
@@ -32,7 +33,7 @@ const TopologyGroup* group_at_path(const Topology& topology, const KeyPath& path
   return it == topology.groups.end() ? nullptr : &*it;
 }
 
-/// Changes a group's policy to `active_active`. Drops `detection` and keys that the policy lacks.
+/// Changes a group's policy to `active_active`. Drops the failover and keys that the policy lacks.
 bool convert_to_active_active(EditableYamlText& edit, const KeyPath& group) {
   const MapSchema& active_active_schema =
       std::ranges::find(all_policies(), "active_active", [](const Policy& p) {
@@ -42,8 +43,10 @@ bool convert_to_active_active(EditableYamlText& edit, const KeyPath& group) {
   for (const MapEntry& entry : entries) {
     const std::string& key = entry.key.text;
     const bool keep = key == "policy" || key == "members" || key.starts_with("depends_on") ||
-                      (key != "detection" && find_parameter(active_active_schema, key) != nullptr);
-    if (!keep && !edit.erase({group[0], group[1], key})) return false;
+                      key == "source" ||
+                      (key != "detection" && key != "failover" &&
+                       find_parameter(active_active_schema, key) != nullptr);
+    if (!keep && !erase_value_and_citation(edit, {group[0], group[1], key})) return false;
   }
   return edit.set({group[0], group[1], "policy"}, "active_active");
 }
@@ -54,12 +57,16 @@ void add_group_fixes(FixCandidates& candidates, const Topology& topology, const 
   if (group == nullptr) return;
   const std::size_t member_count = group->members_across_shards().size();
   if (member_count == 1 && group->policy != nullptr && group->policy->has_active_standby_roles &&
-      message_contains(problem, " member")) {
+      (message_contains(problem, "only one member") || message_contains(problem, "has 1 member"))) {
     candidates.push_back({QuickFix::Kind::drop_failover, path[1], [=](EditableYamlText& edit) {
                             return convert_to_active_active(edit, path_prefix(path, 2));
                           }});
   }
-  if (path.size() > 2 && member_count > 0 && message_contains(problem, " member")) {
+  const bool counts_members =
+      path.size() == 3 && group->policy != nullptr && !group->settings.has("votes") &&
+      (path[2] == "replicas" || contains(group->policy->keys_capped_by_member_count, path[2]));
+  if (counts_members && member_count > 0 &&
+      group->settings.number_or(path[2], 0.0) > static_cast<double>(member_count)) {
     const std::string count = std::to_string(member_count);
     candidates.push_back({QuickFix::Kind::set_value, path.back() + ": " + count,
                           [=](EditableYamlText& edit) { return edit.set(path, count); }});
@@ -71,7 +78,7 @@ void add_fixes_from_diagnostic_hint(FixCandidates& candidates, const KeyPath& pa
                                     const Diagnostic& problem) {
   static const std::regex kSuggestionPattern("^did you mean '([^']+)'");
   static const std::regex kKeyValuePattern(
-      "^write ([\\w.-]+): (.+?)(?:, or .*| in (\\w+)(?: '(.+)')?| in .*)?$");
+      "^write ([\\w.-]+): (.+?)(?:, or .*|; .*|, as .*| in (\\w+)(?: '(.+)')?| in .*)?$");
   static const std::regex kValuePattern("^write (.+?)(?:, .*| or .*)?$");
   std::smatch match;
   if (std::regex_search(problem.hint, match, kKeyValuePattern)) {
@@ -108,10 +115,12 @@ void add_removal_fixes(FixCandidates& candidates, const KeyPath& path, const Yam
       message_contains(problem, "unknown key") || problem.is_unused_entry ? 1 : 2;
   for (std::size_t length = path.size(); length >= min_length; --length) {
     const KeyPath removed_path = path_prefix(path, length);
-    // Never remove a whole component because one of its values is wrong.
-    if (length + 1 < path.size() ||
-        (length == 2 && path.size() > 2 && removed_path[0] == "components"))
-      return;
+    // Never remove a whole element because one of its values is wrong, except a group that has no
+    // valid members.
+    const bool removes_element =
+        length == 2 && path.size() > 2 &&
+        (path[0] == "components" || (path[0] == "groups" && path[2] != "members"));
+    if (length + 1 < path.size() || removes_element) return;
     const YamlValue* const node = find_node(root, removed_path);
     const bool is_list_item =
         node != nullptr && node->kind == YamlValue::Kind::scalar &&
@@ -123,7 +132,7 @@ void add_removal_fixes(FixCandidates& candidates, const KeyPath& path, const Yam
                removed_path.size() == 2 ? locate_entry(edit.root(), removed_path[1]) : std::nullopt;
            return location && location->section == removed_path[0]
                       ? remove_elements(edit, {removed_path[1]})
-                      : edit.erase(removed_path);
+                      : erase_value_and_citation(edit, removed_path);
          }});
   }
 }
@@ -146,7 +155,7 @@ bool erase_ineffective_keys_and_verify_fix(EditableYamlText& edit, const LoadRes
         after.errors, [&](const Diagnostic& d) { return !has_message(before.errors, d.message); });
     if (new_error == after.errors.end()) return true;
     if (!message_contains(*new_error, "has no effect") ||
-        !edit.erase(key_path_at(after.root, new_error->span.begin)))
+        !erase_value_and_citation(edit, key_path_at(after.root, new_error->span.begin)))
       return false;
   }
   return false;

@@ -13,6 +13,8 @@
 #include <QVBoxLayout>
 
 #include "gui/charts/result_charts.hpp"
+#include "gui/document/problem_text.hpp"
+#include "gui/editing/cited_values.hpp"
 #include "gui/forms/form.hpp"
 #include "gui/forms/value_delegate.hpp"
 #include "gui/style/formatting.hpp"
@@ -467,22 +469,10 @@ void PropertySheet::rebuild() {
   // Show each error on the deepest row whose path contains it.
   const Theme theme = theme_of(palette());
   for (const Diagnostic& d : document_.load_result().errors) {
-    const KeyPath path = key_path_at(root, d.span.begin);
-    QTreeWidgetItem* best_row = nullptr;
-    std::size_t best_depth = 0;
-    for (QTreeWidgetItemIterator it(tree_); *it != nullptr; ++it) {
-      const RowInfo& info = this->row_info(*it);
-      if (info.new_entry_schema != nullptr || info.path.size() > path.size() ||
-          info.path.size() <= best_depth ||
-          !std::equal(info.path.begin(), info.path.end(), path.begin())) {
-        continue;
-      }
-      best_row = *it;
-      best_depth = info.path.size();
-    }
+    QTreeWidgetItem* const best_row = deepest_row_on(key_path_at(root, d.span.begin));
     if (best_row == nullptr) continue;
-    const QString message =
-        translate_message(d.message) + (d.hint.empty() ? "" : "\n" + translate_message(d.hint));
+    const QString hint = problem_hint(document_.load_result(), d);
+    const QString message = translate_message(d.message) + (hint.isEmpty() ? "" : "\n" + hint);
     for (int column : {0, 1}) {
       best_row->setForeground(column, theme.bad);
       best_row->setToolTip(column, message);
@@ -508,6 +498,28 @@ void PropertySheet::rebuild() {
     tree_->setCurrentItem(restored_row, 1, QItemSelectionModel::NoUpdate);
   show_help(restored_row);
   is_rebuilding_ = false;
+}
+
+QTreeWidgetItem* PropertySheet::deepest_row_on(const KeyPath& path) const {
+  QTreeWidgetItem* deepest = nullptr;
+  std::size_t depth = 0;
+  for (QTreeWidgetItemIterator it(tree_); *it != nullptr; ++it) {
+    const RowInfo& info = row_info(*it);
+    if (info.new_entry_schema != nullptr || info.path.size() > path.size() ||
+        info.path.size() <= depth || !std::equal(info.path.begin(), info.path.end(), path.begin()))
+      continue;
+    deepest = *it;
+    depth = info.path.size();
+  }
+  return deepest;
+}
+
+void PropertySheet::focus_row_of(const KeyPath& path) {
+  tree_->setFocus();
+  if (QTreeWidgetItem* const row = deepest_row_on(path)) {
+    tree_->setCurrentItem(row, 1);
+    tree_->scrollToItem(row);
+  }
 }
 
 QTreeWidgetItem* PropertySheet::find_row(const QStringList& keys) const {
@@ -558,10 +570,11 @@ void PropertySheet::write_value(const KeyPath& path, ValueType type, const QStri
   } else {
     yaml_value = yaml_scalar(yaml_value, true);
   }
-  apply_to_selection(
-      tr("Set %1").arg(key), path, [&](EditableYamlText& edit, const KeyPath& key_path) {
-        return is_already_chosen(edit.find(key_path)) || edit.set(key_path, yaml_value);
-      });
+  apply_to_selection(tr("Set %1").arg(key), path,
+                     [&](EditableYamlText& edit, const KeyPath& key_path) {
+                       return is_already_chosen(edit.find(key_path)) ||
+                              set_uncited_value(edit, key_path, yaml_value);
+                     });
 }
 
 void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
@@ -605,10 +618,10 @@ void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
 
 void PropertySheet::remove_key(const KeyPath& path, const QString& name) {
   const YamlValue& root = document_.load_result().root;
-  apply_to_selection(tr("Remove %1").arg(name), path,
-                     [&](EditableYamlText& edit, const KeyPath& key_path) {
-                       return find_node(root, key_path) == nullptr || edit.erase(key_path);
-                     });
+  apply_to_selection(
+      tr("Remove %1").arg(name), path, [&](EditableYamlText& edit, const KeyPath& key_path) {
+        return find_node(root, key_path) == nullptr || erase_value_and_citation(edit, key_path);
+      });
 }
 
 void PropertySheet::show_help(QTreeWidgetItem* row) {

@@ -27,6 +27,8 @@ class PropertySheet final : public QWidget {
   const QString& shown_element_name() const { return shown_element_name_; }
   /// Returns the row at a path of keys, such as {"failures", "disk", "mttf"}, or null.
   QTreeWidgetItem* find_row(const QStringList& keys) const;
+  /// Focuses the row of the value at `path` in the document, or else the row that contains it.
+  void focus_row_of(const KeyPath& path);
   /// Sets a value as if the user had typed it. Empty text removes the key, restoring its default.
   void set_value(QTreeWidgetItem* row, const QString& text);
   /// Writes the value of an open editor to the document. Call before saving, running or closing.
@@ -58,6 +60,7 @@ class PropertySheet final : public QWidget {
   void add_rows(QTreeWidgetItem* parent, const MapSchema& schema, const KeyPath& path,
                 const Settings* settings);
   QTreeWidgetItem* add_row(QTreeWidgetItem* parent, const QString& key, const RowInfo& info);
+  QTreeWidgetItem* deepest_row_on(const KeyPath& path) const;
   void show_help(QTreeWidgetItem* row);
   void add_table_or_list_entry(QTreeWidgetItem* row);
   void remove_key(const KeyPath& path, const QString& name);

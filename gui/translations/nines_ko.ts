@@ -1329,16 +1329,192 @@
 <context>
     <name>nines::gui::BriefForm</name>
     <message>
+        <source>%1 selected</source>
+        <translation>%1개 선택됨</translation>
+    </message>
+    <message>
+        <source>Correct it in the YAML tab to edit the design here.</source>
+        <translation>YAML 탭에서 오류를 고치면 여기서 설계를 편집할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The text has a syntax error</source>
+        <translation>텍스트에 구문 오류가 있습니다</translation>
+    </message>
+    <message>
+        <source>failure domain</source>
+        <translation>장애 도메인</translation>
+    </message>
+    <message>
+        <source>Make active</source>
+        <translation>활성 서버로 지정</translation>
+    </message>
+    <message>
+        <source>Make primary</source>
+        <translation>프라이머리로 지정</translation>
+    </message>
+    <message>
+        <source>Location</source>
+        <translation>위치</translation>
+    </message>
+    <message>
+        <source>%1 per month</source>
+        <translation>월 %1</translation>
+    </message>
+    <message>
+        <source>%1, paid once</source>
+        <translation>%1, 한 번 지불</translation>
+    </message>
+    <message>
+        <source>“%1” is not a price. Type an amount, such as 4000.</source>
+        <translation>가격으로 읽을 수 없습니다: “%1”. 4000처럼 금액을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Running cost</source>
+        <translation>운영비</translation>
+    </message>
+    <message>
+        <source>Price</source>
+        <translation>구입 가격</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>비용</translation>
+    </message>
+    <message>
+        <source>about %1</source>
+        <translation>약 %1</translation>
+    </message>
+    <message>
+        <source>Settings of group %1</source>
+        <translation>%1 그룹의 설정</translation>
+    </message>
+    <message>
+        <source>When a lagging replica may become the primary, if no synchronous one is left.</source>
+        <translation>동기 복제본이 남지 않았을 때, 뒤처진 복제본을 프라이머리로 승격하는 시점입니다.</translation>
+    </message>
+    <message>
+        <source>Promote</source>
+        <translation>승격</translation>
+    </message>
+    <message>
+        <source>Up to %1 behind</source>
+        <translation>지연 %1 이내</translation>
+    </message>
+    <message>
+        <source>After %1</source>
+        <translation>%1 뒤</translation>
+    </message>
+    <message>
+        <source>At once</source>
+        <translation>즉시</translation>
+    </message>
+    <message>
+        <source>Never</source>
+        <translation>하지 않음</translation>
+    </message>
+    <message>
+        <source>replication stream</source>
+        <translation>복제 스트림</translation>
+    </message>
+    <message>
+        <source>Another member takes over in no time, so the results are too optimistic.</source>
+        <translation>다른 구성원이 즉시 이어받는 설정이므로 결과가 실제보다 좋게 나옵니다.</translation>
+    </message>
+    <message>
+        <source>If a host goes down, another member takes over after %1 on average.</source>
+        <translation>서버가 멈추면 평균 %1 뒤에 다른 구성원이 이어받습니다.</translation>
+    </message>
+    <message>
+        <source>When a member fails</source>
+        <translation>구성원이 고장 나면</translation>
+    </message>
+    <message>
+        <source>Snapshot every</source>
+        <translation>스냅샷 간격</translation>
+    </message>
+    <message>
+        <source>no limit</source>
+        <translation>제한 없음</translation>
+    </message>
+    <message>
+        <source>Mode</source>
+        <translation>방식</translation>
+    </message>
+    <message>
+        <source>Mixed</source>
+        <translation>혼합</translation>
+    </message>
+    <message>
+        <source>Replication</source>
+        <translation>복제</translation>
+    </message>
+    <message>
+        <source>Active</source>
+        <translation>활성 서버</translation>
+    </message>
+    <message>
+        <source>Primary</source>
+        <translation>프라이머리</translation>
+    </message>
+    <message>
+        <source>Failed requests</source>
+        <translation>실패한 요청</translation>
+    </message>
+    <message>
+        <source>Heartbeats</source>
+        <translation>하트비트</translation>
+    </message>
+    <message>
+        <source>Health checks</source>
+        <translation>헬스 체크</translation>
+    </message>
+    <message>
+        <source>Timeout</source>
+        <translation>타임아웃</translation>
+    </message>
+    <message>
+        <source>Instant</source>
+        <translation>즉시</translation>
+    </message>
+    <message>
+        <source>No write is lost in a failover, but writes stop while a replica that they need is down.</source>
+        <translation>장애 조치 때 쓰기가 유실되지 않지만, 필요한 복제본이 멈춘 동안에는 쓰기도 멈춥니다.</translation>
+    </message>
+    <message>
+        <source>Writes wait for the replica. After the wait limit they go on without it, and can then be lost.</source>
+        <translation>쓰기는 복제본을 기다립니다. 대기 한도가 지나면 복제본 없이 진행하며, 이때의 쓰기는 유실될 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>A failover loses the writes within the lag.</source>
+        <translation>장애 조치 때 아직 복제되지 않은 쓰기가 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>A failover loses the writes since the last snapshot.</source>
+        <translation>장애 조치 때 마지막 스냅샷 이후의 쓰기가 유실됩니다.</translation>
+    </message>
+    <message>
+        <source>Snapshots</source>
+        <translation>스냅샷</translation>
+    </message>
+    <message>
+        <source>Semi-synchronous</source>
+        <translation>반동기</translation>
+    </message>
+    <message>
+        <source>Synchronous</source>
+        <translation>동기</translation>
+    </message>
+    <message>
+        <source>Asynchronous</source>
+        <translation>비동기</translation>
+    </message>
+    <message>
         <source>Set %1</source>
         <translation>%1 설정</translation>
     </message>
     <message>
         <source>none</source>
         <translation>없음</translation>
-    </message>
-    <message>
-        <source>Move</source>
-        <translation>이동</translation>
     </message>
     <message>
         <source>Nothing is selected</source>
@@ -1353,16 +1529,8 @@
         <translation>서비스</translation>
     </message>
     <message>
-        <source>Reads</source>
-        <translation>읽기</translation>
-    </message>
-    <message>
         <source>e.g. 400/s</source>
         <translation>예: 400/s</translation>
-    </message>
-    <message>
-        <source>Writes</source>
-        <translation>쓰기</translation>
     </message>
     <message>
         <source>e.g. 20/s</source>
@@ -1375,14 +1543,6 @@
     <message>
         <source>e.g. 99.9 %</source>
         <translation>예: 99.9%</translation>
-    </message>
-    <message>
-        <source>Min healthy</source>
-        <translation>최소 정상 수</translation>
-    </message>
-    <message>
-        <source>Failover</source>
-        <translation>장애 조치</translation>
     </message>
     <message>
         <source>No failure modes</source>
@@ -1413,10 +1573,6 @@
         <translation>그룹</translation>
     </message>
     <message>
-        <source>Capacity</source>
-        <translation>처리 용량</translation>
-    </message>
-    <message>
         <source>e.g. 250/s</source>
         <translation>예: 250/s</translation>
     </message>
@@ -1433,10 +1589,6 @@
         <translation>이것만</translation>
     </message>
     <message>
-        <source>%1 items</source>
-        <translation>항목 %1개</translation>
-    </message>
-    <message>
         <source>Use All properties to edit them together.</source>
         <translation>&apos;모든 속성&apos;에서 입력한 값은 선택한 모두에 적용됩니다.</translation>
     </message>
@@ -1451,6 +1603,14 @@
 </context>
 <context>
     <name>nines::gui::CanvasView</name>
+    <message>
+        <source>Every replica has a replication stream. Delete the replica instead.</source>
+        <translation>복제본에는 항상 복제 스트림이 있습니다. 대신 복제본을 삭제하세요.</translation>
+    </message>
+    <message>
+        <source>The design will be drawn once the error in line %1 is corrected.</source>
+        <translation>%1행의 오류를 고치면 구성도가 표시됩니다.</translation>
+    </message>
     <message>
         <source>Add %1</source>
         <translation>%1 추가</translation>
@@ -1840,6 +2000,10 @@
 <context>
     <name>nines::gui::Document</name>
     <message>
+        <source>Make %1 redundant</source>
+        <translation>%1 이중화</translation>
+    </message>
+    <message>
         <source>Reload</source>
         <translation>다시 불러오기</translation>
     </message>
@@ -2149,6 +2313,18 @@
 </context>
 <context>
     <name>nines::gui::MainWindow</name>
+    <message>
+        <source>Ask next time</source>
+        <translation>다음에 다시 묻기</translation>
+    </message>
+    <message>
+        <source>Discard changes</source>
+        <translation>변경 내용 버리기</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>복구</translation>
+    </message>
     <message>
         <source>Changed by another program</source>
         <translation>다른 프로그램이 바꾼 파일</translation>
@@ -2777,6 +2953,22 @@
 <context>
     <name>nines::gui::NextStepBar</name>
     <message>
+        <source>Line %1: %2</source>
+        <translation>%1행: %2</translation>
+    </message>
+    <message>
+        <source>Require only %1</source>
+        <translation>최소 정상 수를 %1개로</translation>
+    </message>
+    <message>
+        <source>Add a spare</source>
+        <translation>예비 구성원 추가</translation>
+    </message>
+    <message>
+        <source>%1 needs %2 of its %2 members, so each is a single point of failure.</source>
+        <translation>%1 그룹은 구성원 %2개가 모두 필요하므로 각각이 단일 장애점입니다.</translation>
+    </message>
+    <message>
         <source>Add both</source>
         <translation>둘 다 추가</translation>
     </message>
@@ -2864,12 +3056,20 @@
 <context>
     <name>nines::gui::Palette</name>
     <message>
-        <source>Components: drag one onto the canvas, or press Enter</source>
-        <translation>구성 요소: 캔버스로 끌거나 Enter를 누르세요</translation>
+        <source>Ready-made group with typical failure, detection and failover times</source>
+        <translation>일반적인 고장, 감지, 장애 조치 시간이 들어 있는 그룹</translation>
     </message>
     <message>
-        <source>Template with default failure modes</source>
-        <translation>기본 고장 모드가 있는 템플릿</translation>
+        <source>Holds racks and components, and has an outage every 4 years on average. Drop it on a rack to move only that rack into it.</source>
+        <translation>랙과 구성 요소를 담으며 평균 4년마다 중단됩니다. 랙 위에 놓으면 그 랙만 옮깁니다.</translation>
+    </message>
+    <message>
+        <source>Data centre</source>
+        <translation>데이터 센터</translation>
+    </message>
+    <message>
+        <source>Components: drag one onto the canvas, or press Enter</source>
+        <translation>구성 요소: 캔버스로 끌거나 Enter를 누르세요</translation>
     </message>
     <message>
         <source>Templates</source>
@@ -3227,6 +3427,22 @@
 </context>
 <context>
     <name>nines::gui::Problems</name>
+    <message>
+        <source>Set %1 to %2</source>
+        <translation>%1: %2 적용</translation>
+    </message>
+    <message>
+        <source>Fill in %1</source>
+        <translation>%1 채우기</translation>
+    </message>
+    <message>
+        <source>Correct it</source>
+        <translation>고치기</translation>
+    </message>
+    <message>
+        <source>Show the field</source>
+        <translation>입력란 보기</translation>
+    </message>
     <message>
         <source>Show in YAML</source>
         <translation>YAML에서 보기</translation>
@@ -3718,8 +3934,75 @@
 <context>
     <name>nines::gui::YamlEditor</name>
     <message>
+        <source>Line %1: %2</source>
+        <translation>%1행: %2</translation>
+    </message>
+    <message>
         <source>YAML source of the topology</source>
         <translation>토폴로지의 YAML 텍스트</translation>
+    </message>
+</context>
+<context>
+    <name>ProblemText</name>
+    <message>
+        <source>For example, set '%1' to %2.</source>
+        <translation>예를 들어 '%1' 값을 다음으로 설정하세요: %2</translation>
+    </message>
+    <message>
+        <source>Writes</source>
+        <translation>쓰기</translation>
+    </message>
+    <message>
+        <source>Reads</source>
+        <translation>읽기</translation>
+    </message>
+    <message>
+        <source>Missed beats</source>
+        <translation>누락 횟수</translation>
+    </message>
+    <message>
+        <source>Min healthy</source>
+        <translation>최소 정상 수</translation>
+    </message>
+    <message>
+        <source>Lag</source>
+        <translation>복제 지연</translation>
+    </message>
+    <message>
+        <source>Interval</source>
+        <translation>간격</translation>
+    </message>
+    <message>
+        <source>Failed checks</source>
+        <translation>실패 횟수</translation>
+    </message>
+    <message>
+        <source>Failover</source>
+        <translation>장애 조치</translation>
+    </message>
+    <message>
+        <source>Errors</source>
+        <translation>오류 횟수</translation>
+    </message>
+    <message>
+        <source>Detection time</source>
+        <translation>감지 시간</translation>
+    </message>
+    <message>
+        <source>Detection</source>
+        <translation>고장 감지</translation>
+    </message>
+    <message>
+        <source>Wait limit</source>
+        <translation>대기 한도</translation>
+    </message>
+    <message>
+        <source>Capacity</source>
+        <translation>처리 용량</translation>
+    </message>
+    <message>
+        <source>Advert interval</source>
+        <translation>광고 간격</translation>
     </message>
 </context>
 </TS>

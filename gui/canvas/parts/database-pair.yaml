@@ -1,8 +1,19 @@
+# The group gets its lag, detection and failover time from gui/editing/default_settings.cpp.
 components:
-  db-1: {kind: node, failures: {software: {mttf: 120d, time_to_repair: lognormal(median=3min p95=20min)}, hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}}}
-  db-2: {kind: node, failures: {software: {mttf: 120d, time_to_repair: lognormal(median=3min p95=20min)}, hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}}}
+  db-1:
+    kind: node
+    failures:
+      software: {mttf: 120d, time_to_repair: lognormal(median=3min p95=20min)}
+      hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
+    source: round
+  db-2:
+    kind: node
+    failures:
+      software: {mttf: 120d, time_to_repair: lognormal(median=3min p95=20min)}
+      hardware: {effect: silent, mttf: 4y, time_to_repair: lognormal(mean=8h cv=0.8)}
+    source: round
 groups:
-  db: {policy: primary_replica, members: [db-1, db-2], replication: {lag: 300ms}}
+  db: {policy: primary_replica, members: [db-1, db-2]}
 layout:
   db-1: [0, -60]
   db-2: [0, 60]

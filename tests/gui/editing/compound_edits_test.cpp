@@ -190,6 +190,17 @@ TEST(QuickFixes, ResolveProblemsCausedByDiagramEdits) {
             "take out colour");
 }
 
+TEST(QuickFixes, OfferTheMemberCountOnlyForKeysThatCountMembers) {
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) {
+              return edit.set({"groups", "web", "weights"}, "[1, 2]");
+            }).substr(0, 7),
+            "no mend");
+  EXPECT_EQ(describe_quick_fix_after([](auto& edit) {
+              return edit.set({"groups", "web", "backup"}, "db-1");
+            }),
+            "take out backup");
+}
+
 TEST(QuickFixes, ReduceTheErrorCountOfInvalidFiles) {
   std::vector<std::filesystem::path> files;
   for (const auto& file :

@@ -4,6 +4,7 @@
 
 #include <gtest/gtest.h>
 
+#include "gui/editing/clipboard.hpp"
 #include "gui/editing/document_edit.hpp"
 #include "gui/editing/network_cuts.hpp"
 #include "gui/editing/positions.hpp"

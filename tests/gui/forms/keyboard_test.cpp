@@ -122,10 +122,12 @@ TEST_F(Keyboard, FillsInTheShortPropertyFormsOfComponentsDomainsAndGroups) {
   fill_fields({"10y", "30min"});
   EXPECT_EQ(yaml_value_at({"domains", "rack-b", "failures", "power", "mttf"}), "10y");
   EXPECT_EQ(yaml_value_at({"domains", "rack-b", "failures", "power", "mttr"}), "30min");
-  for (const auto& [group, key, value] :
-       {std::tuple("web", "min_healthy", "2"), {"db", "failover", "45s"}}) {
+  for (const auto& [group, field, key, value] :
+       {std::tuple("web", "Min healthy", "min_healthy", "2"),
+        {"db", "Failover", "failover", "45s"}}) {
     select_in_outline(group);
     press(Qt::Key_0, Qt::AltModifier);
+    tab_to(field);
     fill_fields({value});
     EXPECT_EQ(yaml_value_at({"groups", group, key}), value);
   }

@@ -1,0 +1,228 @@
+// Tests that a replicated design can be built and corrected on the Design page without YAML.
+#include <set>
+#include <stdexcept>
+
+#include <QComboBox>
+#include <QDir>
+#include <QLineEdit>
+#include <QRegularExpression>
+#include <QTextBlock>
+
+#include "gui/document/problem_text.hpp"
+#include "gui/style/formatting.hpp"
+#include "tests/gui/window.hpp"
+#include "tests/paths.hpp"
+
+namespace nines::gui::test::design_page_test {
+namespace {
+
+class DesignPage : public MainWindowTest {
+ protected:
+  void add(const QString& kind) {
+    ASSERT_FALSE(window().canvas().add_palette_entry_to_design(kind).isEmpty()) << to_utf8(kind);
+    expect_no_problems();
+  }
+  void expect_no_problems() {
+    wait_until_idle();
+    EXPECT_EQ(window().problems_table().rowCount(), 0)
+        << to_utf8(window().next_step_bar().message()) << "\n"
+        << document().text();
+  }
+  QWidget& form() { return *window().findChild<BriefForm*>()->widget(); }
+  template <class Control>
+  Control& control(const QString& name) {
+    for (Control* const candidate : form().findChildren<Control*>()) {
+      if (candidate->accessibleName() == name || candidate->objectName() == name) return *candidate;
+    }
+    throw std::runtime_error("the form has no " + to_utf8(name));
+  }
+  void type(const QString& field_name, const QString& value) {
+    auto& field = control<QLineEdit>(field_name);
+    field.selectAll();
+    QTest::keyClicks(&field, value);
+    QTest::keyClick(&field, Qt::Key_Return);
+  }
+  void choose(const QString& box_name, const QString& label) {
+    auto& box = control<QComboBox>(box_name);
+    ASSERT_GE(box.findText(label), 0) << to_utf8(label);
+    box.setCurrentText(label);
+    expect_no_problems();
+  }
+  std::string yaml_at(const KeyPath& path) {
+    const YamlValue* const node = find_node(document().load_result().root, path);
+    return node == nullptr ? "absent" : to_flow_yaml(*node);
+  }
+};
+
+TEST_F(DesignPage, DatabasePairIsDownForHalfAMinuteAtEachFailureOfItsPrimary) {
+  add("part:database-pair");
+  EXPECT_TRUE(contains_text(form(), "takes over after 30"));
+  window().results_page().start_simulation(640, "1y", 1);
+  wait_until_idle();
+  // The primary fails every 120 d and every 4 y: 3.29 failovers of 30 s a year are 5.50 nines.
+  EXPECT_NEAR(window().results_page().snapshot().service_estimates().nines.value, 5.50, 0.1);
+}
+
+TEST_F(DesignPage, ReadyMadePartsCiteEveryValueAndHaveShortLines) {
+  for (const char* kind :
+       {"part:load-balancer-pair", "part:web-servers", "part:kubernetes-deployment",
+        "part:database-pair", "part:database-pair", "rack", "rack", "data_centre"})
+    add(kind);
+  const Topology& topology = *document().validated_topology();
+  for (const TopologyGroup& group : topology.groups)
+    EXPECT_NE(group.settings.chosen_alternative("detection"), "perfect") << group.name;
+  for (const NumericModelInput& input : topology.resolved_document->inputs_in_use())
+    EXPECT_NE(input.citation, "") << input.key_path;
+  for (const QString& line : to_qstring(document().text()).split('\n'))
+    EXPECT_LE(line.size(), 100) << to_utf8(line);
+  std::set<std::size_t> initial_hosts;
+  for (const TopologyComponent& c : topology.components) {
+    if (!c.candidate_hosts.empty()) initial_hosts.insert(c.initial_host_index);
+  }
+  EXPECT_EQ(initial_hosts.size(), 3U);
+  EXPECT_EQ(yaml_at({"domains", "rack-2", "in"}), "dc-1");
+}
+
+TEST_F(DesignPage, GroupFormEditsReplicationDetectionAndPrimary) {
+  add("part:database-pair");
+  type("Writes", "20/s");
+  type("Lag", "2s");
+  EXPECT_EQ(yaml_at({"groups", "db", "replication"}), "{mode: asynchronous, lag: 2s}");
+  type("Detection time", "10s");
+  EXPECT_EQ(yaml_at({"groups", "db", "detection"}), "{delay: {down: 10s}}")
+      << "Patroni is no longer its source";
+  choose("Mode", "Synchronous");
+  EXPECT_EQ(yaml_at({"groups", "db", "replication"}), "{mode: synchronous}");
+  EXPECT_TRUE(window().next_step_bar().message().startsWith("db needs 2 of its 2 members"));
+  type("Wait limit", "5s");
+  for (const char* method : {"Instant", "Health checks", "Timeout", "Heartbeats"})
+    choose("Detection", method);
+  type("Missed beats", "5");
+  type("Failover", "1min");
+  EXPECT_TRUE(contains_text(form(), "takes over after 1"));
+  choose("Mode", "Asynchronous");
+  choose("Primary", "db-2");
+  EXPECT_EQ(yaml_at({"groups", "db", "members"}), "[db-2, db-1]");
+  EXPECT_EQ(yaml_at({"groups", "db", "detection", "heartbeat", "misses"}), "5");
+  EXPECT_EQ(yaml_at({"services", "site", "workload", "writes"}), "20/s");
+  window().scene().select({"db-1"});
+  control<QPushButton>("make-primary").click();
+  EXPECT_EQ(yaml_at({"groups", "db", "members"}), "[db-1, db-2]");
+}
+
+TEST_F(DesignPage, SelectedArrowEditsOneReplicaAndStaysSelected) {
+  window().open_library_topology("postgresql-patroni");
+  const std::string before = document().text();
+  window().scene().select({"pg→pg-3"});
+  choose("Mode", "Asynchronous");
+  EXPECT_EQ(window().scene().selected_names(), QStringList{"to-pg-3"});
+  type("Lag", "2s");
+  choose("Promote", "At once");
+  EXPECT_EQ(yaml_at({"streams"}), "{to-pg-3: {to: pg-3, mode: asynchronous, lag: 2s}}");
+  EXPECT_EQ(yaml_at({"groups", "pg", "stale_promotion"}), "at_once");
+  control<QPushButton>("select pg").click();
+  EXPECT_EQ(control<QComboBox>("Mode").currentText(), "Mixed");
+  EXPECT_TRUE(contains_text(form(), "pg-2: synchronous"));
+  for (int i = 0; i < 3; ++i) document().undo_stack().undo();
+  EXPECT_EQ(document().text(), before);
+}
+
+TEST_F(DesignPage, ComponentFormHasAPriceAndARunningCost) {
+  add("part:database-pair");
+  window().scene().select({"db-1"});
+  type("Price", "4,000");
+  type("Running cost", "50");
+  EXPECT_EQ(yaml_at({"components", "db-1", "cost"}), "{buy: 4000 USD, run: 50 USD/month}");
+  type("Price", "cheap");
+  EXPECT_TRUE(contains_text(window(), "is not a price"));
+  EXPECT_EQ(yaml_at({"components", "db-1", "cost", "buy"}), "4000 USD");
+  expect_no_problems();
+}
+
+TEST_F(DesignPage, DeletingTheSpareServerShowsAWarningWithTwoRemedies) {
+  add("part:web-servers");
+  NextStepBar& bar = window().next_step_bar();
+  window().scene().select({"web-2"});
+  window().canvas().remove_selected();
+  EXPECT_EQ(to_utf8(bar.message()),
+            "web needs 2 of its 2 members, so each is a single point of failure.");
+  bar.button()->click();
+  EXPECT_EQ(yaml_at({"groups", "web", "members"}), "[web-1, web-3, web-2]");
+  document().undo_stack().undo();
+  bar.findChild<QPushButton*>("other-next-step")->click();
+  EXPECT_EQ(yaml_at({"groups", "web", "min_healthy"}), "1");
+  EXPECT_TRUE(bar.message().startsWith("Next:"));
+}
+
+TEST_F(DesignPage, DoublingAndReplacingTheDesignAreOneUndoStepEach) {
+  window().open_library_topology("one-server");
+  const std::string before = document().text();
+  const QString server = to_qstring(document().displayed_topology().name_of(
+      document().displayed_topology().groups.front().members.front()));
+  EXPECT_TRUE(document().can_make_redundant(server));
+  EXPECT_FALSE(document().can_make_redundant("nothing"));
+  EXPECT_NE(window().scene().find_component_item(document().make_redundant(server)), nullptr);
+  const std::string doubled = document().text();
+  document().replace_text("Keep", "nines: 1\n");
+  document().undo_stack().undo();
+  EXPECT_EQ(document().text(), doubled);
+  document().undo_stack().undo();
+  EXPECT_EQ(document().text(), before);
+}
+
+TEST_F(DesignPage, ProblemsNameTheFieldByItsLabelAndLeadToIt) {
+  add("part:web-servers");
+  type("Min healthy", "5");
+  wait_until_idle();
+  EXPECT_EQ(to_utf8(window().next_step_bar().message()),
+            "'Min healthy' is 5; group 'web' has 3 members");
+  EXPECT_EQ(to_utf8(window().next_step_bar().button()->text()), "Set Min healthy to 3");
+  window().next_step_bar().button()->click();
+  expect_no_problems();
+  window().scene().clearSelection();
+  Q_EMIT window().findChild<NextStepBar*>()->button()->clicked();  // sets an objective
+  ASSERT_TRUE(window().findChild<BriefForm*>()->focus_field({"objectives", "availability"}));
+  EXPECT_EQ(window().focusWidget()->accessibleName(), "Objective");
+}
+
+TEST_F(DesignPage, HintsOutsideTheTextViewContainNoYaml) {
+  const QDir folder(to_qstring(nines::test::source_path("tests/topologies/bad")));
+  int hint_count = 0;
+  for (const QFileInfo& file : folder.entryInfoList({"*.yaml"})) {
+    if (file.size() > 2000) continue;
+    const LoadResult loaded = load_topology_file(to_utf8(file.filePath()), ComputeHash::no);
+    if (loaded.root.kind != YamlValue::Kind::map) continue;
+    for (const Diagnostic& problem : loaded.errors_or_warnings()) {
+      const QString hint = problem_hint(loaded, problem);
+      hint_count += hint.isEmpty() ? 0 : 1;
+      EXPECT_FALSE(hint.contains('{') || hint.contains(QRegularExpression("write \\w+: ")))
+          << to_utf8(hint);
+    }
+  }
+  EXPECT_GT(hint_count, 200);
+}
+
+TEST_F(DesignPage, FileWithAMissingBraceOpensAtTheErrorInAWideTextView) {
+  window().resize(1366, 768);
+  write_file_bytes(path_in_home("slip.yaml"),
+                   "nines: 1\ncomponents:\n  users: {kind: client}\n  web: {kind: node\n"
+                   "groups:\n  g: {policy: active_active, members: web}\n");
+  ASSERT_TRUE(window().open(path_in_home("slip.yaml")));
+  wait_until_idle();
+  YamlEditor& editor = window().editor();
+  ASSERT_TRUE(editor.isVisible());
+  EXPECT_EQ(editor.error_lines(), std::vector<int>{4});
+  EXPECT_EQ(editor.textCursor().blockNumber(), 3);
+  EXPECT_TRUE(editor.findChild<QLabel*>("yaml-problem")->text().startsWith("Line 4: "));
+  EXPECT_TRUE(window().next_step_bar().message().startsWith("Line 4: "));
+  EXPECT_GE(editor.viewport()->width() / editor.fontMetrics().horizontalAdvance('0'), 90);
+  editor.moveCursor(QTextCursor::End);
+  editor.insertPlainText("# " + QString("word ").repeated(50));
+  QTest::qWait(1);
+  EXPECT_GT(editor.document()->lastBlock().lineCount(), 1);
+  window().show_side_tab(MainWindow::SideTab::brief);
+  EXPECT_LT(window().findChild<BriefForm*>()->width(), 400);
+}
+
+}  // namespace
+}  // namespace nines::gui::test::design_page_test
