@@ -138,14 +138,9 @@ foreach(name models_tests agreement_tests)
   target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
 endforeach()
 nines_test(blocks_tests LABEL engine SOURCES engine/run/blocks_test.cpp LIBRARIES nines_engine)
-nines_test(topologies_tests AT_ONCE LABEL topologies
-  SOURCES topologies/language/diagnostics_test.cpp topologies/language/corrupt_input_test.cpp
-    topologies/importing/haproxy_test.cpp
-    topologies/importing/import_hints_test.cpp topologies/language/language_test.cpp
-    topologies/reading/sources_test.cpp topologies/language/csv_test.cpp
-    topologies/language/spellings_test.cpp
-    topologies/language/text_test.cpp topologies/loading/warnings_test.cpp
-    topologies/loading/what_if_test.cpp apply_hint.cpp
+file(GLOB sources CONFIGURE_DEPENDS topologies/importing/*_test.cpp topologies/language/*_test.cpp
+  topologies/loading/*_test.cpp topologies/reading/*_test.cpp)
+nines_test(topologies_tests AT_ONCE LABEL topologies SOURCES ${sources} apply_hint.cpp
   LIBRARIES nines_topologies)
 nines_test(source_layout_tests LABEL tidy SOURCES source_layout_test.cpp)
 nines_test(estimate_tests LABEL experiments SOURCES studies/estimate/rate_basis_test.cpp
