@@ -119,10 +119,10 @@ std::vector<ParetoPoint> compute_pareto_points(const StudyEstimates& estimates,
   return points;
 }
 
-void append_first_service_charts(const CampaignResult& result, const std::string& design,
-                                 Json& charts) {
+void append_first_service_charts(const Topology& topology, const CampaignResult& result,
+                                 const std::string& design, Json& charts) {
   // Only the first service is charted; the report's tables cover the others.
-  for (const Chart& chart : make_result_charts(result, 0)) {
+  for (const Chart& chart : without_repeated_breakdowns(make_result_charts(topology, result, 0))) {
     if (!chart.empty()) charts.push_back(chart_to_json(chart, design));
   }
 }
@@ -131,7 +131,7 @@ void append_first_service_charts(const CampaignResult& result, const std::string
 Json render_run_charts_from_stdin(const std::string& design) {
   const std::string bytes(std::istreambuf_iterator<char>(std::cin), {});
   Json charts = Json::array();
-  append_first_service_charts(deserialize_chart_data(bytes), design, charts);
+  append_first_service_charts({}, deserialize_chart_data(bytes), design, charts);
   return {{"version", version()}, {"figures", std::move(charts)}};
 }
 
@@ -144,7 +144,8 @@ Json render_study_charts(const std::string& path) {
   const StudyEstimates estimates = estimate_study(
       designs, store, [&](const EstimatedDesign& design, const DesignResultAccumulator& merged) {
         if (design.index >= kMaxDesignsWithOwnCharts || design.runs == 0) return;
-        append_first_service_charts(rebuild_run_result(design, merged, store),
+        append_first_service_charts(*merged.compiled_design().topology,
+                                    rebuild_run_result(design, merged, store),
                                     study.design_label(design.index), design_charts);
       });
   Json charts = Json::array();

@@ -268,6 +268,12 @@ void MainWindow::connect_page_signals() {
     slide_view_->show_snapshot(results_page_->snapshot());
     update_status_bar();
   });
+  connect(results_page_, &ResultsPage::edit_element_requested, this,
+          [this](const QString& name, bool in_all_properties) {
+            show_page(Page::design);
+            canvas_view_->select_and_show(name);
+            show_side_tab(in_all_properties ? SideTab::properties : SideTab::brief);
+          });
   connect(slide_view_, &SlideView::exit_requested, this, [this] { set_presentation_mode(false); });
   connect(page_tabs_, &QTabWidget::currentChanged, this, &MainWindow::update_status_bar);
   connect(canvas_view_, &DiagramView::zoom_changed, this, &MainWindow::update_status_bar);

@@ -55,6 +55,8 @@ struct BarSeries {
     double value = 0.0;
     std::optional<double> low;  ///< `low` and `high` are the ends of the error bar, if any
     std::optional<double> high;
+    std::optional<SeriesColor> color = {};  ///< overrides the colour of the series
+    std::string label = {};                 ///< written after the end of a horizontal bar
   };
   std::vector<Bar> bars;
 };
@@ -77,7 +79,6 @@ struct ReferenceLine {
   std::string name;
   double axis_value = 0.0;
   bool is_vertical = false;
-  SeriesColor color = SeriesColor::muted;
 };
 
 struct Chart {
@@ -94,6 +95,13 @@ struct Chart {
   bool show_legend = true;  ///< applies only if more than one series has a name
   bool empty() const;
 };
+
+/// Returns at most `max_count` evenly spaced ticks from `low` to `high`. Their step is 1, 2 or 5
+/// times a power of ten, or a round duration such as 10 min or 6 h.
+std::vector<double> round_ticks(DisplayUnit unit, double low, double high, int max_count);
+/// Returns at most `max_count` ticks for a logarithmic axis: powers of ten, or round durations.
+std::vector<double> round_logarithmic_ticks(DisplayUnit unit, double low, double high,
+                                            int max_count);
 
 /// Returns the chart's data as CSV (RFC 4180) with the columns series, x, y, low and high.
 std::string format_chart_csv(const Chart& chart);

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 #include <functional>
+#include <optional>
 #include <stdexcept>
+#include <utility>
 
 #include <QAreaSeries>
 #include <QCategoryAxis>
@@ -33,6 +35,8 @@ namespace nines::gui {
 namespace {
 
 constexpr int kMaxTicks = 7;
+constexpr int kMaxBarThickness = 20;
+constexpr int kBarLabelWidth = 56;
 constexpr std::size_t kMaxPointsPerSeries = 2000;
 
 /// Returns the plot coordinate of `value`: its log10 on a logarithmic axis, else the value itself.
@@ -67,49 +71,10 @@ AxisRange compute_axis_range(const ChartAxis& axis, const std::vector<double>& v
   return range;
 }
 
-/// Returns round tick values in `range`: powers of ten times 1, 2 or 5, or round durations.
 std::vector<double> compute_ticks(const ChartAxis& axis, AxisRange range) {
-  std::vector<double> ticks;
-  if (axis.is_logarithmic) {
-    static const std::vector<double> kTimeTicks_s{
-        1e-6, 1e-5, 1e-4,  1e-3,  0.01,   0.1,      1,         10,        60,
-        600,  3600, 36000, 86400, 864000, 31536000, 315360000, 3153600000};
-    if (axis.unit == DisplayUnit::duration) {
-      ticks = kTimeTicks_s;
-    } else {
-      for (int e = -15; e <= 15; ++e) ticks.push_back(std::pow(10.0, e));
-    }
-    std::erase_if(ticks, [&](double t) {
-      return std::log10(t) < range.low - 1e-9 || std::log10(t) > range.high + 1e-9;
-    });
-    while (ticks.size() > kMaxTicks) {
-      std::vector<double> every_other;
-      for (std::size_t i = 0; i < ticks.size(); i += 2) every_other.push_back(ticks[i]);
-      ticks = std::move(every_other);
-    }
-    return ticks;
-  }
-  const double span = range.high - range.low;
-  double step = std::pow(10.0, std::floor(std::log10(span / 5.0)));
-  for (const double factor : {2.0, 2.5, 2.0}) {
-    if (span / step <= kMaxTicks - 1) break;
-    step *= factor;
-  }
-  if (axis.unit == DisplayUnit::duration && span > 10) {
-    for (const double s : {1.0,        2.0,        5.0,        10.0,        15.0,       30.0,
-                           60.0,       120.0,      300.0,      600.0,       900.0,      1800.0,
-                           3600.0,     7200.0,     10800.0,    21600.0,     43200.0,    86400.0,
-                           172800.0,   432000.0,   864000.0,   1728000.0,   5184000.0,  7776000.0,
-                           15552000.0, 31536000.0, 63072000.0, 157680000.0, 315360000.0}) {
-      step = s;
-      if (span / s <= kMaxTicks - 1) break;
-    }
-  }
-  for (double t = std::ceil(range.low / step - 1e-9) * step; t <= range.high + 1e-9 * step;
-       t += step) {
-    ticks.push_back(std::abs(t) < 1e-9 * step ? 0.0 : t);
-  }
-  return ticks;
+  return axis.is_logarithmic ? round_logarithmic_ticks(axis.unit, std::pow(10.0, range.low),
+                                                       std::pow(10.0, range.high), kMaxTicks)
+                             : round_ticks(axis.unit, range.low, range.high, kMaxTicks);
 }
 
 /// Paints the bars, error bars, dots and reference lines that Qt Charts cannot draw.
@@ -146,22 +111,44 @@ class BarsAndMarkersItem final : public QGraphicsObject {
   }
 
   void paint_bars(QPainter& painter, const BarSeries& bars) const {
-    QColor fill = theme_.color_of(bars.color);
-    fill.setAlphaF(theme_.is_dark ? 0.75F : 0.8F);
     for (const BarSeries::Bar& bar : bars.bars) {
       const QPointF a = bars.is_horizontal ? to_pixel(0, bar.from) : to_pixel(bar.from, 0);
       const QPointF b =
           bars.is_horizontal ? to_pixel(bar.value, bar.to) : to_pixel(bar.to, bar.value);
       QRectF box = QRectF(a, b).normalized();
-      if (!bars.is_horizontal && box.width() > 3) box.adjust(0.5, 0, -0.5, 0);
-      painter.fillRect(box, fill);
-      if (!bar.low || !bar.high) continue;
+      if (!bars.is_horizontal && box.width() > 6) box.adjust(1, 0, -1, 0);
+      const double excess = bars.is_horizontal ? box.height() - scaled_px(kMaxBarThickness) : 0.0;
+      if (excess > 0) box.adjust(0, excess / 2, 0, -excess / 2);
+      const SeriesColor color = bar.color.value_or(bars.color);
+      // The lightest colour needs a frame to stand out from the background.
+      painter.setPen(color == SeriesColor::low_share ? QPen(theme_.border) : QPen(Qt::NoPen));
+      painter.setBrush(theme_.color_of(color));
+      painter.drawRect(box);
       const double middle = 0.5 * (bar.from + bar.to);
-      bars.is_horizontal ? paint_error_bar(painter, to_pixel(*bar.low, middle),
-                                           to_pixel(*bar.high, middle), theme_.text)
-                         : paint_error_bar(painter, to_pixel(middle, *bar.low),
-                                           to_pixel(middle, *bar.high), theme_.text);
+      const auto pixel_at = [&](double value) {
+        return bars.is_horizontal ? to_pixel(value, middle) : to_pixel(middle, value);
+      };
+      if (bar.low && bar.high)
+        paint_error_bar(painter, pixel_at(*bar.low), pixel_at(*bar.high), theme_.text);
+      if (!bar.label.empty())
+        paint_bar_label(painter, pixel_at(bar.high.value_or(bar.value)), to_qstring(bar.label));
     }
+  }
+
+  void paint_bar_label(QPainter& painter, QPointF bar_end, const QString& label) const {
+    painter.save();
+    painter.setClipping(false);
+    set_label_font(painter);
+    painter.setPen(theme_.text);
+    painter.drawText(bar_end + QPointF(kSpacing, scaled_px(4)), label);
+    painter.restore();
+  }
+
+  static void set_label_font(QPainter& painter) {
+    QFont font = painter.font();
+    font.setPixelSize(scaled_px(12));
+    font.setBold(true);
+    painter.setFont(font);
   }
 
   void paint_error_bar(QPainter& painter, QPointF a, QPointF b, const QColor& color) const {
@@ -175,21 +162,21 @@ class BarsAndMarkersItem final : public QGraphicsObject {
 
   void paint_reference_line(QPainter& painter, const ReferenceLine& line) const {
     const QRectF plot = chart_.plotArea();
-    painter.setPen(QPen(theme_.color_of(line.color), 1.5, Qt::DashLine));
-    QFont font = painter.font();
-    font.setPixelSize(scaled_px(12));
-    painter.setFont(font);
+    painter.setPen(QPen(theme_.text, 1.5, Qt::DashLine));
+    set_label_font(painter);
     const QString name = to_qstring(line.name);
     const int width = painter.fontMetrics().horizontalAdvance(name) + 6;
     if (line.is_vertical) {
       const double x = to_pixel(line.axis_value, 0.0).x();
       painter.drawLine(QPointF(x, plot.top()), QPointF(x, plot.bottom()));
       const bool fits_on_right = x + width < plot.right();
-      painter.drawText(QPointF(fits_on_right ? x + 4 : x - width, plot.top() + 12), name);
+      painter.drawText(QPointF(fits_on_right ? x + 4 : x - width, plot.top() + scaled_px(12)),
+                       name);
     } else {
       const double y = to_pixel(0.0, line.axis_value).y();
       painter.drawLine(QPointF(plot.left(), y), QPointF(plot.right(), y));
-      painter.drawText(QPointF(plot.right() - width, y - 4 < plot.top() + 10 ? y + 13 : y - 4),
+      painter.drawText(QPointF(plot.right() - width,
+                               y - 4 < plot.top() + scaled_px(10) ? y + scaled_px(14) : y - 4),
                        name);
     }
   }
@@ -215,7 +202,7 @@ class BarsAndMarkersItem final : public QGraphicsObject {
 
   void update_bounds() {
     prepareGeometryChange();
-    bounds_ = chart_.plotArea().adjusted(-60, -20, 60, 20);
+    bounds_ = chart_.plotArea().adjusted(-60, -20, scaled_px(kBarLabelWidth), 20);
     update();
   }
 
@@ -253,22 +240,23 @@ QCategoryAxis* make_axis(const ChartAxis& axis, AxisRange range, const Theme& th
   out->setStartValue(range.low);
   if (axis.categories.empty()) {
     for (const double tick : compute_ticks(axis, range)) {
-      out->append(format_value(tick, axis.unit), to_linear_or_log_coordinate(axis, tick));
+      out->append(format_tick(tick, axis.unit), to_linear_or_log_coordinate(axis, tick));
     }
   } else {
     for (std::size_t i = 0; i < axis.categories.size(); ++i) {
       QString label = to_qstring(axis.categories[i]);
       // Elide the middle, because labels often differ only at the end.
-      if (label.size() > 34) label = label.left(16) + QChar(0x2026) + label.right(17);
+      if (label.size() > 44) label = label.left(21) + QChar(0x2026) + label.right(22);
+      label = label.toHtmlEscaped();  // Qt Charts reads labels as rich text
       // `QCategoryAxis` rejects duplicate labels, so append zero-width spaces to make them unique.
       while (out->categoriesLabels().contains(label)) label += QChar(0x200B);
       out->append(label, static_cast<double>(i));
     }
   }
   out->setRange(range.low, range.high);
-  out->setTitleText(to_qstring(axis.title));
+  out->setTitleText(to_qstring(axis.title).toHtmlEscaped());
   out->setTitleBrush(theme.muted_text);
-  out->setLabelsColor(theme.muted_text);
+  out->setLabelsColor(axis.categories.empty() ? theme.muted_text : theme.text);
   QFont font = out->labelsFont();
   font.setPixelSize(scaled_px(12));
   out->setLabelsFont(font);
@@ -281,7 +269,8 @@ QCategoryAxis* make_axis(const ChartAxis& axis, AxisRange range, const Theme& th
   return out;
 }
 
-void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
+/// Removes all series and axes, and sets the background, the margins and the title.
+void reset_chart(QChart& chart, const Chart& data, const Theme& theme) {
   chart.removeAllSeries();
   for (QAbstractAxis* axis : chart.axes()) {
     chart.removeAxis(axis);
@@ -295,22 +284,30 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
   chart.setBackgroundBrush(theme.panel_background);
   chart.setBackgroundPen(Qt::NoPen);
   chart.layout()->setContentsMargins(2, 2, 2, 2);
-  chart.setMargins(QMargins(8, 4, 14, 4));
+  const bool has_bar_labels = std::ranges::any_of(data.bar_series, [](const BarSeries& series) {
+    return !series.bars.empty() && !series.bars.front().label.empty();
+  });
+  chart.setMargins(QMargins(kSpacing, kSpacing,
+                            has_bar_labels ? scaled_px(kBarLabelWidth) : 2 * kSpacing, kSpacing));
   QFont title_font = chart.titleFont();
-  title_font.setPixelSize(scaled_px(14));
+  title_font.setPixelSize(scaled_px(16));
   chart.setTitleFont(title_font);
   chart.setTitleBrush(theme.text);
   QString title = QStringLiteral("<b>%1</b>").arg(to_qstring(data.title).toHtmlEscaped());
   if (!data.subtitle.empty()) {
-    title += QStringLiteral("<br/><span style=\"color:%1; font-size:11px\">%2</span>")
-                 .arg(theme.muted_text.name(), to_qstring(data.subtitle).toHtmlEscaped());
+    title += QStringLiteral("<br/><span style=\"color:%1; font-size:%2px\">%3</span>")
+                 .arg(theme.muted_text.name(), QString::number(scaled_px(12)),
+                      to_qstring(data.subtitle).toHtmlEscaped());
   }
-  chart.setTitle(title);
-  if (data.empty()) {
-    chart.legend()->hide();
-    return;
-  }
+  // Qt Charts leaves no gap between the title and the plot, so end with a low, empty line.
+  chart.setTitle(
+      title +
+      QStringLiteral("<br/><span style=\"font-size:%1px\">&nbsp;</span>").arg(scaled_px(kSpacing)));
+  chart.legend()->hide();
+}
 
+/// Returns the ranges of the x and the y axis.
+std::pair<AxisRange, AxisRange> compute_axis_ranges(const Chart& data) {
   std::vector<double> xs;
   std::vector<double> ys;
   for (const LineSeries& line : data.lines) {
@@ -342,8 +339,56 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
   }
   for (const ReferenceLine& line : data.reference_lines)
     (line.is_vertical ? xs : ys).push_back(line.axis_value);
-  const AxisRange x_range = widen_to_two_ticks(data.x, compute_axis_range(data.x, xs));
-  const AxisRange y_range = widen_to_two_ticks(data.y, compute_axis_range(data.y, ys));
+  return {widen_to_two_ticks(data.x, compute_axis_range(data.x, xs)),
+          widen_to_two_ticks(data.y, compute_axis_range(data.y, ys))};
+}
+
+QAreaSeries* make_band_series(const BandSeries& band, const Chart& data, AxisRange y_range,
+                              const Theme& theme) {
+  auto* low = new QLineSeries;
+  auto* high = new QLineSeries;
+  // Clamp the band to the visible range of the y axis.
+  const auto clip = [&](double v) {
+    return std::clamp(to_linear_or_log_coordinate(data.y, v), y_range.low, y_range.high);
+  };
+  const std::size_t stride = std::max<std::size_t>(1, band.ranges.size() / kMaxPointsPerSeries);
+  for (std::size_t i = 0; i < band.ranges.size(); ++i) {
+    if (i % stride != 0 && i + 1 != band.ranges.size()) continue;
+    const BandSeries::RangeAtX& s = band.ranges[i];
+    low->append(to_linear_or_log_coordinate(data.x, s.x), clip(s.low));
+    high->append(to_linear_or_log_coordinate(data.x, s.x), clip(s.high));
+  }
+  auto* area = new QAreaSeries(high, low);
+  low->setParent(area);
+  high->setParent(area);
+  QColor color = theme.color_of(band.color);
+  color.setAlphaF(0.22F);
+  area->setBrush(color);
+  area->setPen(Qt::NoPen);
+  return area;
+}
+
+QLineSeries* make_line_series(const LineSeries& line, const Chart& data, const Theme& theme) {
+  auto* series = new QLineSeries;
+  std::optional<double> last_y;
+  for (const LineSeries::Point& p : downsample(line.points)) {
+    const double x = to_linear_or_log_coordinate(data.x, p.x);
+    const double y = to_linear_or_log_coordinate(data.y, p.y);
+    if (!std::isfinite(x) || !std::isfinite(y)) continue;
+    if (line.is_stepped && last_y) series->append(x, *last_y);
+    series->append(x, y);
+    last_y = y;
+  }
+  series->setPen(
+      QPen(theme.color_of(line.color), 2.0, line.is_dashed ? Qt::DashLine : Qt::SolidLine));
+  series->setName(to_qstring(line.name));
+  return series;
+}
+
+void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
+  reset_chart(chart, data, theme);
+  if (data.empty()) return;
+  const auto [x_range, y_range] = compute_axis_ranges(data);
   QCategoryAxis* x_axis = make_axis(data.x, x_range, theme);
   QCategoryAxis* y_axis = make_axis(data.y, y_range, theme);
   if (!data.y.categories.empty()) y_axis->setReverse(true);
@@ -353,62 +398,19 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
     chart.addSeries(series);
     series->attachAxis(x_axis);
     series->attachAxis(y_axis);
+    for (QLegendMarker* marker : chart.legend()->markers(series))
+      marker->setVisible(!series->name().isEmpty());
   };
-
-  for (const BandSeries& band : data.bands) {
-    auto* low = new QLineSeries;
-    auto* high = new QLineSeries;
-    const std::size_t stride = std::max<std::size_t>(1, band.ranges.size() / kMaxPointsPerSeries);
-    for (std::size_t i = 0; i < band.ranges.size(); ++i) {
-      if (i % stride != 0 && i + 1 != band.ranges.size()) continue;
-      const BandSeries::RangeAtX& s = band.ranges[i];
-      // Clamp the band to the visible range of the y axis.
-      const auto clip = [&](double v) {
-        return std::clamp(to_linear_or_log_coordinate(data.y, v), y_range.low, y_range.high);
-      };
-      low->append(to_linear_or_log_coordinate(data.x, s.x), clip(s.low));
-      high->append(to_linear_or_log_coordinate(data.x, s.x), clip(s.high));
-    }
-    auto* area = new QAreaSeries(high, low);
-    low->setParent(area);
-    high->setParent(area);
-    QColor color = theme.color_of(band.color);
-    color.setAlphaF(0.22F);
-    area->setBrush(color);
-    area->setPen(Qt::NoPen);
-    attach(area);
-    for (QLegendMarker* marker : chart.legend()->markers(area)) marker->setVisible(false);
-  }
+  for (const BandSeries& band : data.bands) attach(make_band_series(band, data, y_range, theme));
   // An invisible series that `BarsAndMarkersItem` needs to map data values to pixels.
   auto* anchor_series = new QLineSeries;
   anchor_series->append(x_range.low, y_range.low);
   anchor_series->setPen(Qt::NoPen);
   attach(anchor_series);
-  for (QLegendMarker* marker : chart.legend()->markers(anchor_series)) marker->setVisible(false);
   std::size_t named_count = 0;
   for (const LineSeries& line : data.lines) {
-    auto* series = new QLineSeries;
-    double last_y = 0.0;
-    bool is_first = true;
-    for (const LineSeries::Point& p : downsample(line.points)) {
-      const double x = to_linear_or_log_coordinate(data.x, p.x);
-      const double y = to_linear_or_log_coordinate(data.y, p.y);
-      if (!std::isfinite(x) || !std::isfinite(y)) continue;
-      if (line.is_stepped && !is_first) series->append(x, last_y);
-      series->append(x, y);
-      last_y = y;
-      is_first = false;
-    }
-    QPen pen(theme.color_of(line.color), 2.0);
-    if (line.is_dashed) pen.setStyle(Qt::DashLine);
-    series->setPen(pen);
-    series->setName(to_qstring(line.name));
-    attach(series);
-    if (line.name.empty()) {
-      for (QLegendMarker* marker : chart.legend()->markers(series)) marker->setVisible(false);
-    } else {
-      ++named_count;
-    }
+    attach(make_line_series(line, data, theme));
+    named_count += line.name.empty() ? 0 : 1;
   }
   for (const BarSeries& bars : data.bar_series) named_count += bars.name.empty() ? 0 : 1;
   if (data.bar_series.size() > 1 || (named_count > 1 && !data.bar_series.empty())) {

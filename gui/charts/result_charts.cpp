@@ -1,7 +1,10 @@
 #include "gui/charts/result_charts.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <set>
+#include <utility>
 
 #include "gui/charts/tr_context.hpp"
 #include "gui/style/formatting.hpp"
@@ -10,7 +13,6 @@ namespace nines::gui {
 namespace {
 
 constexpr std::size_t kMaxCauses = 10;
-constexpr int kHistogramBins = 40;
 
 ChartAxis titled_axis(const QString& title, DisplayUnit unit) {
   ChartAxis a;
@@ -27,27 +29,13 @@ ServiceObjectives service_objectives(const CampaignResult& result, std::size_t s
 
 double finite_or(double value, double fallback) { return std::isfinite(value) ? value : fallback; }
 
-/// Returns a histogram of `values` times `scale`, in equal bins from 0 to `high`. Heights are
-/// fractions of all `runs`, including the runs that contributed no value.
-BarSeries make_histogram(const QuantileSketch& values, std::uint64_t runs, double scale,
-                         double high) {
-  BarSeries bars;
-  const double width = high / kHistogramBins;
-  std::vector<double> counts(kHistogramBins, 0.0);
-  for (const QuantileSketch::Bins::value_type& bin : values.bins()) {
-    const double value = QuantileSketch::bin_value(bin) * scale;
-    const auto i = static_cast<std::size_t>(std::clamp(value / width, 0.0, kHistogramBins - 1.0));
-    counts[i] += static_cast<double>(bin.second.count);
-  }
-  for (int i = 0; i < kHistogramBins; ++i) {
-    if (counts[static_cast<std::size_t>(i)] == 0) continue;
-    bars.bars.push_back({i * width,
-                         (i + 1) * width,
-                         counts[static_cast<std::size_t>(i)] / static_cast<double>(runs),
-                         {},
-                         {}});
-  }
-  return bars;
+report::RunReportData report_of(const Topology& topology, const CampaignResult& result) {
+  return {topology, result.campaign, result.outcome, result.estimates};
+}
+
+ReferenceLine objective_line(double allowed_s, bool is_vertical) {
+  return {to_utf8(Charts::tr("objective: %1").arg(format_duration(allowed_s))), allowed_s,
+          is_vertical};
 }
 
 /// Converts a measure to its amount per year or per run; unavailability becomes downtime (s).
@@ -105,11 +93,12 @@ Chart make_convergence_chart(const CampaignResult& result, std::size_t service) 
     y_max_s = std::max(y_max_s, finite_or((1.0 - points[i].availability.low) * period_s, 0.0));
   }
   y_max_s *= 1.25;
-  if (const auto objective = service_objectives(result, service).availability) {
+  // An SLO for service hours sets no limit on the downtime in all hours.
+  if (const auto objective = service_objectives(result, service).availability;
+      objective && !result.campaign.measure_options.service_hours) {
     const double allowed_s = (1.0 - *objective) * period_s;
     if (allowed_s < 2 * y_max_s) {
-      chart.reference_lines.push_back(
-          {to_utf8(Charts::tr("objective")), allowed_s, false, SeriesColor::second});
+      chart.reference_lines.push_back(objective_line(allowed_s, false));
       y_max_s = std::max(y_max_s, 1.05 * allowed_s);
     }
   }
@@ -134,42 +123,61 @@ Chart make_convergence_chart(const CampaignResult& result, std::size_t service) 
   return chart;
 }
 
-Chart make_downtime_histogram_chart(const CampaignResult& result, std::size_t service) {
+QString downtime_histogram_title(const Campaign& campaign) {
+  return has_one_year_runs(campaign) ? Charts::tr("Yearly downtime")
+                                     : Charts::tr("Distribution of downtime per run");
+}
+
+SeriesColor histogram_bin_color(const report::DowntimeHistogram& histogram, std::size_t bin) {
+  const std::optional<bool> meets_slo = histogram.meets_slo(bin);
+  return !meets_slo ? SeriesColor::neutral : *meets_slo ? SeriesColor::good : SeriesColor::bad;
+}
+
+Chart make_downtime_histogram_chart(const Topology& topology, const CampaignResult& result,
+                                    std::size_t service) {
   const ServiceEstimates& s = result.estimates.services[service];
   const ServiceSummary& summary = result.outcome.summary.services[service];
-  const std::uint64_t runs = result.outcome.summary.runs;
+  const auto runs = static_cast<double>(result.outcome.summary.runs);
   Chart chart;
   chart.file_stem = "downtime";
-  const RateReportingPeriod& basis = result.estimates.rate_basis;
-  chart.title = to_utf8(basis.is_per_run ? Charts::tr("Distribution of downtime per run")
-                                         : Charts::tr("Distribution of yearly downtime"));
-  const double scale = basis.period_years() * kYear_s / result.campaign.horizon_s;
-  chart.x = downtime_axis(basis);
+  chart.title = to_utf8(downtime_histogram_title(result.campaign));
+  chart.x = downtime_axis({.is_per_run = !has_one_year_runs(result.campaign)});
   chart.y = titled_axis(Charts::tr("share of runs"), DisplayUnit::percent);
   if (runs == 0 || summary.downtime_per_run_s.count() == 0 || s.no_downtime_seen) {
     chart.subtitle = to_utf8(Charts::tr("No downtime was observed."));
     return chart;
   }
-  // The axis ends just beyond the 98th percentile; the last bar includes all larger values.
-  const double runs_with_downtime = static_cast<double>(summary.runs_with_downtime);
-  const double high = std::max(1e-9, summary.downtime_per_run_s.quantile(0.98) * scale * 1.1);
-  chart.bar_series.push_back(make_histogram(summary.downtime_per_run_s, runs, scale, high));
-  chart.bar_series.back().name = to_utf8(Charts::tr("runs with downtime"));
-  chart.x.min = 0.0;
-  chart.x.max = high;
-  chart.y.min = 0.0;
-  chart.subtitle =
-      to_utf8(Charts::tr("%1 of runs have no downtime; 95th percentile: %2")
-                  .arg(format_value(1.0 - runs_with_downtime / static_cast<double>(runs),
-                                    DisplayUnit::percent),
-                       format_duration(basis.period_years() * s.downtime_quantiles_s.p95.value)));
-  if (const auto objective = service_objectives(result, service).availability) {
-    const double allowed_s = (1.0 - *objective) * basis.period_years() * kYear_s;
-    if (allowed_s < high) {
-      chart.reference_lines.push_back(
-          {to_utf8(Charts::tr("objective")), allowed_s, true, SeriesColor::second});
-    }
+  report::DowntimeHistogram histogram =
+      report::make_downtime_histogram(report_of(topology, result), ui_language(), service);
+  const double runs_without_downtime = runs - static_cast<double>(summary.runs_with_downtime);
+  const QString share_without = format_value(runs_without_downtime / runs, DisplayUnit::percent);
+  const double p95_s = s.downtime_quantiles_s.p95.value * result.campaign.horizon_s / kYear_s;
+  // If nearly all runs have no downtime, their bar would hide the others.
+  if (!(p95_s > 0)) histogram.run_counts[0] -= runs_without_downtime;
+  chart.subtitle = to_utf8(
+      p95_s > 0 ? Charts::tr("%1 of runs have no downtime; 95th percentile: %2")
+                      .arg(share_without, format_duration(p95_s))
+                : Charts::tr("%1 of runs have no downtime and are not shown").arg(share_without));
+  if (!histogram.slo_note.empty()) chart.subtitle += "; " + histogram.slo_note;
+  BarSeries& bars = chart.bar_series.emplace_back();
+  bars.name = to_utf8(Charts::tr("runs"));
+  for (std::size_t bin = 0; bin < histogram.run_counts.size(); ++bin) {
+    if (!(histogram.run_counts[bin] > 0)) continue;
+    const double from_s = static_cast<double>(bin) * histogram.bin_width_s;
+    bars.bars.push_back({from_s,
+                         from_s + histogram.bin_width_s,
+                         histogram.run_counts[bin] / runs,
+                         {},
+                         {},
+                         histogram_bin_color(histogram, bin)});
   }
+  const double end_s = report::DowntimeHistogram::kBinCount * histogram.bin_width_s;
+  chart.x.min = 0.0;
+  chart.x.max = end_s;
+  chart.y.min = 0.0;
+  chart.y.max = 1.15 * std::ranges::max(histogram.run_counts) / runs;  // room for the objective
+  if (histogram.allowed_s && *histogram.allowed_s < end_s)
+    chart.reference_lines.push_back(objective_line(*histogram.allowed_s, true));
   return chart;
 }
 
@@ -178,7 +186,7 @@ Chart make_outage_duration_chart(const CampaignResult& result, std::size_t servi
   const ServiceSummary& summary = result.outcome.summary.services[service];
   Chart chart;
   chart.file_stem = "outages";
-  chart.title = to_utf8(Charts::tr("Outage duration"));
+  chart.title = to_utf8(Charts::tr("Share of outages that last longer"));
   chart.x = titled_axis(Charts::tr("outage duration"), DisplayUnit::duration);
   chart.x.is_logarithmic = true;
   chart.y = titled_axis(Charts::tr("share of longer outages"), DisplayUnit::percent);
@@ -206,78 +214,36 @@ Chart make_outage_duration_chart(const CampaignResult& result, std::size_t servi
                        format_duration(s.outage_duration_quantiles_s->p50.value),
                        format_duration(s.outage_duration_quantiles_s->p95.value)));
   if (const auto rto_s = service_objectives(result, service).rto_s; rto_s && *rto_s > low) {
-    chart.reference_lines.push_back(
-        {to_utf8(Charts::tr("RTO")), *rto_s, true, SeriesColor::second});
+    chart.reference_lines.push_back({to_utf8(Charts::tr("RTO")), *rto_s, true});
   }
   return chart;
 }
 
-Chart make_downtime_shares_chart(const char* file_stem, const QString& title,
-                                 const QString& subtitle, const std::vector<CauseShare>& shares) {
+Chart make_breakdown_chart(const Topology& topology, const CampaignResult& result,
+                           std::size_t service, report::Breakdown kind) {
+  constexpr std::array kFileStems{"causes", "blame", "origins", "work"};  // indexed by `kind`
+  const report::DowntimeBreakdown breakdown = report::downtime_breakdown(
+      report_of(topology, result), ui_language(), service, kind, kMaxCauses);
   Chart chart;
-  chart.file_stem = file_stem;
-  chart.title = to_utf8(title);
-  chart.x = titled_axis(Charts::tr("share of downtime"), DisplayUnit::percent);
+  chart.file_stem = kFileStems.at(static_cast<std::size_t>(kind));
+  chart.title = breakdown.title;
+  chart.subtitle = breakdown.shares.empty() ? to_utf8(Charts::tr("No downtime was observed."))
+                                            : breakdown.subtitle;
+  chart.x = titled_axis({}, DisplayUnit::percent);
   chart.x.min = 0.0;
   chart.x.max = 1.0;
-  if (shares.empty()) {
-    chart.subtitle = to_utf8(Charts::tr("No downtime was observed."));
-    return chart;
-  }
-  chart.subtitle = to_utf8(subtitle);
-  chart.show_legend = false;  // the subtitle explains the cumulative line
-  BarSeries bars;
-  bars.is_horizontal = true;
-  LineSeries cumulative;
-  cumulative.color = SeriesColor::second;
-  cumulative.name = to_utf8(Charts::tr("cumulative"));
+  BarSeries& bars = chart.bar_series.emplace_back();
   bars.name = to_utf8(Charts::tr("cause"));
-  double total = 0.0;
-  for (std::size_t i = 0; i < std::min(kMaxCauses, shares.size()); ++i) {
-    const CauseShare& share = shares[i];
-    chart.y.categories.push_back(to_utf8(display_cause(share.names.front())));
-    const auto y = static_cast<double>(i);
-    bars.bars.push_back(
-        {y - 0.36, y + 0.36, share.share.value, share.share.low, std::min(1.0, share.share.high)});
-    total += share.share.value;
-    cumulative.points.push_back({std::min(1.0, total), y});
+  bars.is_horizontal = true;
+  for (const report::LabelledDowntimeCause& cause : breakdown.shares) {
+    const auto y = static_cast<double>(bars.bars.size());
+    const Estimate& share = cause.share;
+    chart.y.categories.push_back(to_utf8(capitalise_unless_element_name(cause.label, topology)));
+    bars.bars.push_back({y - 0.36, y + 0.36, share.value, share.low, std::min(1.0, share.high),
+                         color_for_heat_level(report::heat_level_of_share(share.value)),
+                         to_utf8(format_whole_percent(share.value))});
   }
-  chart.bar_series.push_back(std::move(bars));
-  chart.lines.push_back(std::move(cumulative));
   return chart;
-}
-
-Chart make_downtime_by_cause_chart(const CampaignResult& result, std::size_t service) {
-  return make_downtime_shares_chart(
-      "blame", Charts::tr("Downtime by trigger"),
-      Charts::tr("the event that started each outage; the line is cumulative"),
-      result.estimates.services[service].downtime_by_cause);
-}
-
-namespace {
-
-std::vector<CauseShare> translate_cause_names(std::vector<CauseShare> shares) {
-  for (CauseShare& share : shares) {
-    std::string& name = share.names.front();
-    name = to_utf8(display_cause_category(name));
-  }
-  return shares;
-}
-
-}  // namespace
-
-Chart make_downtime_by_cause_category_chart(const CampaignResult& result, std::size_t service) {
-  return make_downtime_shares_chart(
-      "origins", Charts::tr("Downtime by category"),
-      Charts::tr("the kind of event that started each outage; the line is cumulative"),
-      translate_cause_names(result.estimates.services[service].downtime_by_category));
-}
-
-Chart make_downtime_by_incident_phase_chart(const CampaignResult& result, std::size_t service) {
-  return make_downtime_shares_chart(
-      "work", Charts::tr("Downtime by incident phase"),
-      Charts::tr("from failure to completed repair; the line is cumulative"),
-      translate_cause_names(result.estimates.services[service].downtime_by_crew_phase));
 }
 
 Chart make_lost_writes_chart(const CampaignResult& result) {
@@ -289,7 +255,7 @@ Chart make_lost_writes_chart(const CampaignResult& result) {
   chart.y = titled_axis(Charts::tr("share of larger losses"), DisplayUnit::percent);
   chart.y.min = 0.0;
   chart.y.max = 1.0;
-  const SeriesColor colors[] = {SeriesColor::first, SeriesColor::second, SeriesColor::third,
+  const SeriesColor colors[] = {SeriesColor::first, SeriesColor::second, SeriesColor::neutral,
                                 SeriesColor::fourth};
   std::size_t next_color = 0;
   const RateReportingPeriod& basis = result.estimates.rate_basis;
@@ -325,22 +291,47 @@ Chart make_lost_writes_chart(const CampaignResult& result) {
   return chart;
 }
 
-std::vector<Chart> make_result_charts(const CampaignResult& result, std::size_t service) {
+std::vector<Chart> make_result_charts(const Topology& topology, const CampaignResult& result,
+                                      std::size_t service) {
+  using report::Breakdown;
+  const ServiceEstimates& s = result.estimates.services[service];
+  const auto breakdown_chart = [&](Breakdown kind) {
+    return make_breakdown_chart(topology, result, service, kind);
+  };
   std::vector<Chart> charts{
-      make_convergence_chart(result, service), make_downtime_histogram_chart(result, service),
-      make_outage_duration_chart(result, service), make_downtime_by_cause_chart(result, service)};
-  if (result.estimates.services[service].downtime_by_category.size() > 1) {
-    charts.insert(charts.begin(), make_downtime_by_cause_category_chart(result, service));
-  }
-  if (!result.estimates.services[service].downtime_by_crew_phase.empty()) {
-    charts.push_back(make_downtime_by_incident_phase_chart(result, service));
-  }
+      breakdown_chart(Breakdown::causes), make_downtime_histogram_chart(topology, result, service),
+      breakdown_chart(Breakdown::trigger), make_outage_duration_chart(result, service)};
+  if (s.downtime_by_category.size() > 1) charts.push_back(breakdown_chart(Breakdown::category));
+  if (!s.downtime_by_crew_phase.empty())
+    charts.push_back(breakdown_chart(Breakdown::incident_phase));
   for (const GroupEstimates& group : result.estimates.groups) {
     if (!group.losses || !group.losses->has_write_rate) continue;
     charts.push_back(make_lost_writes_chart(result));
     break;
   }
+  charts.push_back(make_convergence_chart(result, service));
   return charts;
+}
+
+std::vector<Chart> without_repeated_breakdowns(std::vector<Chart> charts) {
+  std::set<std::vector<std::string>> seen;
+  std::vector<Chart> distinct;
+  for (Chart& chart : charts) {
+    if (chart.y.categories.empty() || seen.insert(chart.y.categories).second)
+      distinct.push_back(std::move(chart));
+  }
+  return distinct;
+}
+
+QString capitalise_unless_element_name(const std::string& text, const Topology& topology) {
+  const std::string first_word = text.substr(0, text.find_first_of(" ,:"));
+  const bool is_name =
+      std::ranges::any_of(topology.components,
+                          [&](const auto& c) { return c.declared_name() == first_word; }) ||
+      std::ranges::any_of(topology.groups,
+                          [&](const auto& g) { return g.declared_name() == first_word; });
+  const QString result = to_qstring(text);
+  return is_name ? result : result.left(1).toUpper() + result.mid(1);
 }
 
 Chart make_density_and_hazard_chart(const Distribution& distribution) {
@@ -395,7 +386,7 @@ Chart make_baseline_differences_chart(const Comparison& comparison, ComparedMeas
   Chart chart;
   chart.file_stem = "differences";
   const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
-  chart.title = to_utf8(measure_title(measure, basis));
+  chart.title = to_utf8(Charts::tr("%1: differences").arg(measure_title(measure, basis)));
   const std::string& baseline_name = comparison.designs.front().name;
   chart.x = titled_axis(Charts::tr("difference from %1").arg(QString::fromStdString(baseline_name)),
                         display_unit(measure));
@@ -421,7 +412,7 @@ Chart make_baseline_differences_chart(const Comparison& comparison, ComparedMeas
                         : Charts::tr("negative means less than %1; bars are confidence intervals")
                               .arg(QString::fromStdString(baseline_name)));
   chart.dot_series.push_back(std::move(dots));
-  chart.reference_lines.push_back({"", 0.0, true, SeriesColor::muted});
+  chart.reference_lines.push_back({"", 0.0, true});
   return chart;
 }
 

@@ -72,7 +72,7 @@ Chart make_tornado_chart(const std::vector<TornadoBar>& bars, const RateReportin
     add_bar(increases, bar.high);
   }
   chart.bar_series = {std::move(decreases), std::move(increases)};
-  chart.reference_lines.push_back({"", 0.0, true, SeriesColor::muted});
+  chart.reference_lines.push_back({"", 0.0, true});
   return chart;
 }
 

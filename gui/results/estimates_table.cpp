@@ -1,5 +1,6 @@
 #include "gui/results/estimates_table.hpp"
 
+#include <algorithm>
 #include <cmath>
 #include <map>
 
@@ -79,7 +80,7 @@ const std::map<QString, const char*>& labels_by_measure_key() {
        QT_TRANSLATE_NOOP("Measures", "utilisation in the busiest hour")},
       {"utilisation_with_one_lost", QT_TRANSLATE_NOOP("Measures", "utilisation after one failure")},
       {"victims", QT_TRANSLATE_NOOP("Measures", "members failed by experiments")},
-      {"work_left_over", QT_TRANSLATE_NOOP("Measures", "unfinished maintenance")},
+      {"work_left_over", QT_TRANSLATE_NOOP("Measures", "rollout overruns")},
       {"blame", QT_TRANSLATE_NOOP("Measures", "share of the downtime")},
       {"seldom_seen", QT_TRANSLATE_NOOP("Measures", "share due to a rarely sampled cause")},
       {"objective_availability_met",
@@ -118,6 +119,17 @@ QRegularExpressionMatch parse_measure_key(const std::string& measure) {
   return pattern.match(to_qstring(measure));
 }
 
+/// Tells "work/disk", a failure mode of a component named work, from planned work named disk.
+bool is_failure_mode_of(const Topology& topology, const std::string& cause) {
+  const std::size_t slash = cause.find('/');
+  const auto component =
+      std::ranges::find(topology.components, cause.substr(0, slash), &TopologyComponent::name);
+  return slash != std::string::npos && component != topology.components.end() &&
+         std::ranges::any_of(component->failure_modes(), [&](const TableEntry& mode) {
+           return mode.name.name == cause.substr(slash + 1);
+         });
+}
+
 QString format_measure_value(const std::string& measure, double value) {
   if (!std::isfinite(value)) return {};
   const QRegularExpressionMatch match = parse_measure_key(measure);
@@ -142,7 +154,7 @@ bool has_measure_label(const std::string& measure) {
   return labels_by_measure_key().contains(parse_measure_key(measure).captured(1));
 }
 
-QString measure_label(const std::string& measure) {
+QString measure_label(const std::string& measure, const Topology* topology) {
   const QRegularExpressionMatch match = parse_measure_key(measure);
   const QString stem = match.captured(1);
   QString label = has_measure_label(measure) ? Measures::tr(labels_by_measure_key().at(stem))
@@ -153,7 +165,11 @@ QString measure_label(const std::string& measure) {
   }
   if (match.hasCaptured(4))
     label = Measures::tr("%1, %2th percentile").arg(label, match.captured(4));
-  return match.hasCaptured(5) ? label + ": " + display_cause(to_utf8(match.captured(5))) : label;
+  if (!match.hasCaptured(5)) return label;
+  const std::string cause = to_utf8(match.captured(5));
+  return label + ": " +
+         (topology != nullptr && is_failure_mode_of(*topology, cause) ? display_name(cause)
+                                                                      : display_cause(cause));
 }
 
 QTableWidgetItem* make_cell(const QString& text, Qt::AlignmentFlag align) {
@@ -178,7 +194,8 @@ QTableWidget* make_table(const QString& object_name, int columns) {
   return table;
 }
 
-void populate_estimates_table(QTableWidget& table, const std::vector<NamedEstimate>& estimates) {
+void populate_estimates_table(QTableWidget& table, const std::vector<NamedEstimate>& estimates,
+                              const Topology* topology) {
   table.setHorizontalHeaderLabels({Measures::tr("subject"), Measures::tr("metric"),
                                    Measures::tr("value"), Measures::tr("low"),
                                    Measures::tr("high")});
@@ -186,7 +203,7 @@ void populate_estimates_table(QTableWidget& table, const std::vector<NamedEstima
   for (int row = 0; row < table.rowCount(); ++row) {
     const auto& [subject, measure, e] = estimates[static_cast<std::size_t>(row)];
     table.setItem(row, 0, make_cell(to_qstring(subject)));
-    table.setItem(row, 1, make_cell(measure_label(measure)));
+    table.setItem(row, 1, make_cell(measure_label(measure, topology)));
     table.item(row, 1)->setToolTip(to_qstring(measure));
     int column = 2;
     for (const double value : {e.value, e.low, e.high}) {

@@ -3,33 +3,38 @@
 #include <cmath>
 
 #include <QEvent>
-#include <QHBoxLayout>
+#include <QVBoxLayout>
 
 #include "engine/base/lists.hpp"
 #include "gui/results/estimates_table.hpp"
+#include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/text.hpp"
-#include "topologies/compiling/symmetry.hpp"
 
 namespace nines::gui {
 
 ExactView::ExactView(Document& document, const DisplayedSimulationResult& simulation)
     : document_(document), simulation_result_(simulation) {
   solve_button_ = make_button(ButtonRole::outline, "solve");
+  approximate_button_ = make_button(ButtonRole::normal, "solve-exponential");
+  simulate_button_ = make_button(ButtonRole::normal, "simulate-instead");
   note_label_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   note_label_->setWordWrap(true);
   table_ = make_table("exact", 5);
-  auto* toolbar = new QHBoxLayout;
-  toolbar->setSpacing(2 * kSpacing);
-  toolbar->addWidget(solve_button_);
-  toolbar->addWidget(note_label_, 1);
+  auto* toolbar = new FlowLayout;
+  for (QPushButton* button : {solve_button_, approximate_button_, simulate_button_})
+    toolbar->addWidget(button);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(4 * kSpacing, kSpacing, 4 * kSpacing, 0);
   layout->addLayout(toolbar);
+  layout->addWidget(note_label_);
   layout->addWidget(table_, 1);
   layout->addStretch();
   connect(solve_button_, &QPushButton::clicked, this,
           [this] { solve_task_.is_running() ? solve_task_.cancel() : start_markov_solver(); });
+  connect(approximate_button_, &QPushButton::clicked, this,
+          [this] { start_markov_solver(DistributionForm::memoryless); });
+  connect(simulate_button_, &QPushButton::clicked, this, &ExactView::simulation_requested);
   connect(&solve_task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
     solve_button_->setText(is_running ? tr("Stop") : tr("Solve &exactly"));
     if (is_running) note_label_->setText(tr("Solving the Markov chain…"));
@@ -40,7 +45,7 @@ ExactView::ExactView(Document& document, const DisplayedSimulationResult& simula
   connect(&document_, &Document::changed, this, [this] {
     // The solution no longer matches the edited topology.
     solve_task_.cancel();
-    solution_.reset();
+    outcome_ = {};
     update_table();
   });
   update_table();
@@ -51,45 +56,65 @@ void ExactView::changeEvent(QEvent* event) {
   QWidget::changeEvent(event);
 }
 
-void ExactView::start_markov_solver() {
+void ExactView::start_markov_solver(DistributionForm form) {
   if (!document_.validated_topology()) {
     Q_EMIT status_message(tr("The topology has errors. See the Problems panel."));
     return;
   }
+  outcome_ = {};
+  form_ = form;
+  update_table();
   solve_task_.start(
-      [this, topology = document_.validated_topology()](const std::atomic<bool>& cancelled) {
-        const System& system = topology->system();
-        ExactSolverOptions request;
-        request.interrupted = &cancelled;
-        request.interchangeable_sets = find_interchangeable_components(*topology, system);
-        request.avoid_lumping_if_small = true;
-        auto solution = std::make_shared<ExactSolution>(solve_exact(system, request));
-        return BackgroundTask::Completion([this, solution] {
-          solution_ = solution;
-          update_table();
-        });
+      [this, form, topology = document_.validated_topology()](const std::atomic<bool>& cancelled) {
+        return BackgroundTask::Completion(
+            [this, outcome = try_exact_solver(*topology, form, cancelled)] {
+              outcome_ = outcome;
+              update_table();
+            });
       });
 }
 
-void ExactView::update_table() {
+void ExactView::update_controls() {
   solve_button_->setText(tr("Solve &exactly"));
+  approximate_button_->setText(tr("Solve with exponential times"));
+  approximate_button_->setVisible(outcome_.can_approximate());
+  simulate_button_->setText(tr("Simulate instead"));
+  simulate_button_->setVisible(outcome_.obstacle != ExactOutcome::Obstacle::none);
+  if (outcome_.obstacle != ExactOutcome::Obstacle::none)
+    return note_label_->setText(tr("Not solved: %1").arg(describe_obstacle(outcome_)));
+  if (!outcome_.solution) {
+    return note_label_->setText(
+        tr("If all distributions are exponential, a Markov chain gives exact results with no "
+           "sampling error."));
+  }
+  note_label_->setText(
+      (form_ == DistributionForm::memoryless
+           ? tr("Approximation: each time was replaced by an exponential one of the same mean. "
+                "Steady-state solution, %1 states.")
+           : tr("Steady-state solution, %1 states. A simulation starts with all components new, so "
+                "it can differ slightly."))
+          .arg(format_rounded_integer(static_cast<double>(outcome_.solution->state_count))));
+}
+
+void ExactView::update_table() {
+  update_controls();
+  const ExactSolution* const solution = outcome_.solution.get();
   table_->setAccessibleName(tr("Exact"));
   table_->setHorizontalHeaderLabels(
-      {tr("service"), tr("metric"), tr("exact"), tr("simulated"), tr("in confidence interval")});
+      {tr("service"), tr("metric"),
+       form_ == DistributionForm::memoryless ? tr("exponential times") : tr("exact"),
+       tr("simulated"), tr("in confidence interval")});
   table_->setRowCount(0);
-  table_->setVisible(solution_ != nullptr);
-  note_label_->setText(
-      tr("If all distributions are exponential, a Markov chain gives exact results with no "
-         "sampling error."));
-  if (!solution_) return;
+  table_->setVisible(solution != nullptr);
+  if (solution == nullptr) return;
   // Compare only with a finished simulation of the same topology. A simulation starts with all
   // components new, so it only approximates the exact steady-state values.
   const auto current_topology = document_.validated_topology();
   const bool is_comparable =
       simulation_result_.result && simulation_result_.summaries && current_topology &&
       simulation_result_.diagram_content.topology->input_hash == current_topology->input_hash;
-  for (std::size_t i = 0; i < solution_->services.size(); ++i) {
-    const ExactService& s = solution_->services[i];
+  for (std::size_t i = 0; i < solution->services.size(); ++i) {
+    const ExactService& s = solution->services[i];
     const ServiceEstimates* const simulated_service =
         is_comparable && i < simulation_result_.result->estimates.services.size()
             ? &simulation_result_.result->estimates.services[i]
@@ -149,10 +174,6 @@ void ExactView::update_table() {
     }
   }
   table_->resizeColumnsToContents();
-  note_label_->setText(
-      tr("Steady-state solution, %1 states. A simulation starts with all components new, so it can "
-         "differ slightly.")
-          .arg(format_rounded_integer(static_cast<double>(solution_->state_count))));
 }
 
 }  // namespace nines::gui

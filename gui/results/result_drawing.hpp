@@ -4,6 +4,7 @@
 #include <QWidget>
 
 #include "gui/diagram/diagram_view.hpp"
+#include "gui/results/remedies.hpp"
 #include "gui/results/result_snapshot.hpp"
 #include "gui/style/painted_page.hpp"
 #include "gui/style/style.hpp"
@@ -19,26 +20,33 @@ class ResultDrawing final : public QWidget {
   Q_OBJECT
  public:
   enum class ResultOverlay : unsigned char { downtime_shares, spofs, load, none };
-  ResultDrawing();
+  explicit ResultDrawing(Remedies& remedies);
 
   /// Draws the snapshot's topology with `overlay`. Downtime and load appear once there is a result.
   void show_snapshot(const DisplayedSimulationResult& snapshot, ResultOverlay overlay);
   bool is_busy() const { return spof_task_.is_running(); }
   Diagram& diagram() { return diagram_; }
 
+ Q_SIGNALS:
+  void edit_element_requested(const QString& name);
+
  protected:
   void changeEvent(QEvent* event) override;
 
  private:
   void update_marks();
+  std::vector<report::Remedy> suggested_remedies() const;
+  void show_context_menu(QPoint viewport_position);
   void lay_out_legend(PaintedPage& page) const;
 
+  Remedies& remedies_;
   Diagram diagram_{Diagram::GroupColorMode::neutral};
   BackgroundTask spof_task_;
   DisplayedSimulationResult snapshot_;
   ResultOverlay overlay_ = ResultOverlay::none;
   std::optional<StructuralAnalysis> spof_analysis_;
   ThemedLabel* caption_label_;
+  PaintedPageView* remedies_view_;
   DiagramView* view_;
   PaintedPageView* legend_view_;
 };

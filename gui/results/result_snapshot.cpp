@@ -1,15 +1,8 @@
 #include "gui/results/result_snapshot.hpp"
 
-#include <filesystem>
-
-#include "gui/style/formatting.hpp"
 #include "studies/estimate/symmetric_shares.hpp"
 
 namespace nines::gui {
-
-report::Language ui_language() {
-  return is_korean_ui() ? report::Language::korean : report::Language::english;
-}
 
 SimulationJob::FinishCallback make_summary_callback(
     const std::shared_ptr<BilingualRunSummary>& summaries, const LoadResult& loaded,
@@ -18,9 +11,8 @@ SimulationJob::FinishCallback make_summary_callback(
   const auto uncertain_design =
       simulated->uncertainty_ranges.empty() ? nullptr : std::make_shared<LoadResult>(loaded);
   if (uncertain_design) uncertain_design->topology = simulated;
-  const std::string file = std::filesystem::path(loaded.source.path()).filename().string();
-  return [uncertain_design, simulated, trim, file, summaries](const CampaignResult& result,
-                                                              const std::atomic<bool>& stopped) {
+  return [uncertain_design, simulated, trim, summaries](const CampaignResult& result,
+                                                        const std::atomic<bool>& stopped) {
     Campaign campaign = result.campaign;
     campaign.interrupted = &stopped;
     const std::optional<InputUncertainty> uncertainty =
@@ -33,8 +25,10 @@ SimulationJob::FinishCallback make_summary_callback(
     report::RunReportData report{*simulated, result.campaign, result.outcome,
                                  display_result->estimates};
     if (uncertainty) report.input_uncertainty = &*uncertainty;
-    summaries->english = report::make_summary(report, {report::Language::english, file});
-    summaries->korean = report::make_summary(report, {report::Language::korean, file});
+    summaries->english = report::make_summary(
+        report, {.language = report::Language::english, .medium = report::Medium::window});
+    summaries->korean = report::make_summary(
+        report, {.language = report::Language::korean, .medium = report::Medium::window});
   };
 }
 

@@ -1,19 +1,20 @@
 // The simulation result that the result views display, and the summaries made when it is complete.
 #pragma once
 
+#include <array>
 #include <memory>
 
 #include "gui/editing/positions.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/work/task.hpp"
 #include "studies/report/summary/headline.hpp"
+#include "studies/report/summary/key_figures.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/loading/trim.hpp"
 
 namespace nines::gui {
 
-report::Language ui_language();
-
-/// The summary that `nines run` prints first, in both UI languages.
+/// The summary that `nines run` prints first, without its commands, in both UI languages.
 struct BilingualRunSummary {
   report::RunSummaryText english;
   report::RunSummaryText korean;
@@ -42,6 +43,11 @@ struct DisplayedSimulationResult {
   }
   report::RunReportData report() const {
     return {*diagram_content.topology, result->campaign, result->outcome, result->estimates};
+  }
+  std::array<report::KeyFigure, 3> key_figures() const {
+    return report::make_key_figures(
+        report(), ui_language(), service_index,
+        summaries ? report::RunState::finished : report::RunState::running);
   }
   /// Returns the summary in the UI language, or null while the simulation is running.
   const report::RunSummaryText* summary() const {

@@ -1,6 +1,7 @@
 #include "gui/results/results_page.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <QFileDialog>
 #include <QMessageBox>
@@ -17,13 +18,12 @@
 namespace nines::gui {
 
 ResultsPage::ResultsPage(Document& document, QWidget* parent)
-    : QWidget(parent), document_(document) {
+    : QWidget(parent), document_(document), remedies_(document, *this) {
   controls_ = new RunControls(job_, snapshot_);
   toolbar_ = make_toolbar();
-  stale_result_label_ = new ThemedLabel(FontSize::body, FontWeight::bold, &Theme::warning);
-  stale_result_label_->setWordWrap(true);
+  notice_ = new ResultNotice;
   summary_view_ = new PaintedPageView("summary");
-  result_diagram_ = new ResultDrawing;
+  result_diagram_ = new ResultDrawing(remedies_);
   chart_grid_ = new ChartGrid;
   estimates_table_ = make_table("numbers", 5);
   markov_solution_view_ = new ExactView(document_, snapshot_);
@@ -40,7 +40,7 @@ ResultsPage::ResultsPage(Document& document, QWidget* parent)
   header->setSpacing(0);
   header->addWidget(toolbar_);
   header->addWidget(controls_);
-  header->addWidget(stale_result_label_);
+  header->addWidget(notice_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(0, 0, 0, 0);
   layout->setSpacing(0);
@@ -59,8 +59,57 @@ ResultsPage::ResultsPage(Document& document, QWidget* parent)
   connect(&job_, &SimulationJob::result_updated, this, &ResultsPage::on_result);
   connect(&job_, &SimulationJob::failed, this, &ResultsPage::status_message);
   connect(markov_solution_view_, &ExactView::status_message, this, &ResultsPage::status_message);
-  connect(&document_, &Document::changed, this,
-          [this] { snapshot_.result ? update_stale_notice() : update_view(); });
+  connect(markov_solution_view_, &ExactView::simulation_requested, this,
+          [this] { start_simulation(); });
+  connect(&document_, &Document::changed, this, [this] {
+    notice_->forget_edit();
+    snapshot_.result ? update_stale_notice() : update_view();
+  });
+  connect_remedies();
+}
+
+void ResultsPage::connect_remedies() {
+  connect(&remedies_, &Remedies::requested, this, &ResultsPage::follow_remedy);
+  connect(&remedies_, &Remedies::status_message, this, &ResultsPage::status_message);
+  connect(&remedies_, &Remedies::design_edited, this, [this](const report::Remedy& remedy) {
+    notice_->remember_edit(remedy, snapshot_);
+    start_simulation();
+  });
+  connect(notice_, &ResultNotice::run_requested, this, [this] { start_simulation(); });
+  connect(notice_, &ResultNotice::undo_requested, this, [this] {
+    document_.undo_stack().undo();
+    start_simulation();
+  });
+  connect(result_diagram_, &ResultDrawing::edit_element_requested, this,
+          [this](const QString& name) { Q_EMIT edit_element_requested(name, false); });
+}
+
+/// Carries out the remedies that are no edit of the design.
+void ResultsPage::follow_remedy(const report::Remedy& remedy) {
+  using Kind = report::Remedy::Kind;
+  if (remedy.kind == Kind::show_spofs) return show_view(View::spofs);
+  if (remedy.kind == Kind::run_again) return start_simulation();
+  if (remedy.kind != Kind::run_longer) {
+    Q_EMIT edit_element_requested(to_qstring(remedy.subject), remedy.kind == Kind::set_placement);
+    return;
+  }
+  if (!snapshot_.has_estimates()) return;
+  const auto runs = static_cast<double>(snapshot_.result->outcome.summary.runs);
+  const double needed_runs =
+      runs_to_clear_warnings(snapshot_.service_estimates(), snapshot_.result->campaign.horizon_s);
+  start_simulation_of_at_least(
+      static_cast<std::uint64_t>(std::clamp(needed_runs, 4 * runs, 100 * runs)));
+}
+
+void ResultsPage::set_controls_visible(bool visible) {
+  toolbar_->setVisible(visible);
+  update_view();
+}
+
+void ResultsPage::show_only_blocks(std::vector<std::string> names) {
+  only_blocks_ = std::move(names);
+  summary_view_->set_shrinks_to_fit(!only_blocks_.empty());
+  update_view();
 }
 
 QWidget* ResultsPage::make_toolbar() {
@@ -77,7 +126,7 @@ QWidget* ResultsPage::make_toolbar() {
   service_box_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   row->addWidget(service_box_);
   add_view_button(View::summary, [] { return tr("Summary"); });
-  add_view_button(View::downtime_shares, [] { return tr("Downtime causes"); });
+  add_view_button(View::downtime_shares, [] { return tr("Downtime by component"); });
   add_view_button(View::spofs, [] { return tr("Single points of failure"); });
   add_view_button(View::load, [] { return tr("Load"); });
   add_view_button(View::diagram, [] { return tr("Diagram"); });
@@ -85,9 +134,9 @@ QWidget* ResultsPage::make_toolbar() {
   add_view_button(View::charts, [] { return tr("Charts"); });
   add_view_button(View::estimates, [] { return tr("All metrics"); });
   add_view_button(View::exact, [] { return tr("Exact"); });
-  QPushButton* const settings_button = make_button(ButtonRole::link, "settings");
-  settings_button->setCheckable(true);
-  row->addWidget(settings_button);
+  settings_button_ = make_button(ButtonRole::link, "settings");
+  settings_button_->setCheckable(true);
+  row->addWidget(settings_button_);
   report_button_ = make_button(ButtonRole::link, "run-report");
   row->addWidget(report_button_);
   connect(report_button_, &QPushButton::clicked, this, [this] {
@@ -96,12 +145,12 @@ QWidget* ResultsPage::make_toolbar() {
   connect(&report_task_, &BackgroundTask::failed, this, [this](const QString& message) {
     QMessageBox::warning(this, tr("Save the report"), message);
   });
-  retranslator_.add_text_setter([this, settings_button] {
+  retranslator_.add_text_setter([this] {
     report_button_->setText(tr("Report…"));
-    settings_button->setText(tr("Settings"));
+    settings_button_->setText(tr("Settings"));
     service_box_->setAccessibleName(tr("Service"));
   });
-  connect(settings_button, &QPushButton::toggled, controls_, &RunControls::set_settings_visible);
+  connect(settings_button_, &QPushButton::toggled, controls_, &RunControls::set_settings_visible);
   connect(&view_buttons_, &QButtonGroup::idClicked, this,
           [this](int view) { show_view(static_cast<View>(view)); });
   connect(service_box_, &QComboBox::currentIndexChanged, this, [this](int service) {
@@ -131,7 +180,9 @@ void ResultsPage::start_simulation(std::uint64_t runs, const QString& horizon, s
   start_simulation();
 }
 
-void ResultsPage::start_simulation() {
+void ResultsPage::start_simulation() { start_simulation_of_at_least(0); }
+
+void ResultsPage::start_simulation_of_at_least(std::uint64_t min_runs) {
   if (!document_.validated_topology()) {
     Q_EMIT status_message(tr("The topology has errors. See the Problems panel."));
     return;
@@ -139,7 +190,10 @@ void ResultsPage::start_simulation() {
   try {
     const PreparedTopologyPtr topology =
         filter_topology_events(document_.validated_topology(), controls_->trim_options());
-    const Campaign campaign = controls_->make_campaign(*topology);
+    Campaign campaign = controls_->make_campaign(*topology);
+    campaign.runs = std::max(campaign.runs, min_runs);
+    if (min_runs > 0 && campaign.sampling == Sampling::as_needed)
+      campaign.sampling = Sampling::with_rare_events;  // do not stop at the usual precision
     simulated_topology_hash_ = document_.validated_topology()->input_hash;
     simulated_settings_fingerprint_ = controls_->settings_fingerprint();
     const LoadResult& design = document_.load_result();
@@ -147,16 +201,13 @@ void ResultsPage::start_simulation() {
         LoadResult{.source = design.source, .data_files = design.data_files, .topology = topology});
     trim_options_ = controls_->trim_options();
     snapshot_ = {{topology, document_.component_positions()}};
-    {
-      const QSignalBlocker blocker(service_box_);
-      service_box_->clear();
-    }
     summaries_ = std::make_shared<BilingualRunSummary>();
     job_.start(topology, campaign,
                make_summary_callback(summaries_, document_.load_result(), topology,
                                      controls_->trim_options()));
     show_view(current_view_ == View::exact ? View::summary : current_view_);
   } catch (const std::exception& error) {
+    settings_button_->setChecked(true);
     Q_EMIT status_message(translate_message(error.what()));
   }
 }
@@ -170,9 +221,14 @@ void ResultsPage::on_result(const std::shared_ptr<const CampaignResult>& result,
       snapshot_.result = summaries_->symmetry_averaged_result;
   }
   if (is_first) {
+    // Keep showing the service that was selected in the previous result.
     const QSignalBlocker blocker(service_box_);
+    const QString selected = service_box_->currentText();
+    service_box_->clear();
     for (const ServiceEstimates& s : result->estimates.services)
       service_box_->addItem(to_qstring(s.name));
+    service_box_->setCurrentIndex(std::max(0, service_box_->findText(selected)));
+    snapshot_.service_index = static_cast<std::size_t>(std::max(0, service_box_->currentIndex()));
   }
   if (is_first || is_final) {
     update_view();
@@ -184,16 +240,21 @@ void ResultsPage::on_result(const std::shared_ptr<const CampaignResult>& result,
 
 void ResultsPage::update_stale_notice() {
   const auto current_topology = document_.validated_topology();
-  stale_result_label_->setText(
+  snapshot_.stale_reason =
       !snapshot_.result ? QString()
       : !current_topology || current_topology->input_hash != simulated_topology_hash_
           ? tr("Out of date: the topology has changed. Run again.")
       : controls_->settings_fingerprint() != simulated_settings_fingerprint_
           ? tr("Out of date: the settings have changed. Run again.")
-          : QString());
-  stale_result_label_->setVisible(!stale_result_label_->text().isEmpty());
-  snapshot_.stale_reason = stale_result_label_->text();
+          : QString();
+  const bool shows_controls = toolbar_->isVisibleTo(this);
+  notice_->show_state(snapshot_, shows_controls);
   Q_EMIT snapshot_changed();
+  // The findings of a stale result may not apply to the design any more.
+  const bool offers_remedies = shows_controls && snapshot_.stale_reason.isEmpty();
+  if (offers_remedies == remedies_.is_enabled()) return;
+  remedies_.set_enabled(offers_remedies);
+  update_view();
 }
 
 /// Refreshes the summary and the current view. Other views are refreshed when they are selected.
@@ -201,7 +262,7 @@ void ResultsPage::update_view() {
   report_button_->setEnabled(snapshot_.has_estimates() && snapshot_.summary() != nullptr);
   refresh_timer_.stop();
   view_buttons_.button(static_cast<int>(current_view_))->setChecked(true);
-  service_box_->setVisible(service_box_->count() > 1);
+  service_box_->setVisible(snapshot_.result && service_box_->count() > 1);
   controls_->refresh_from_job_state();
   const bool is_running = job_.state() != SimulationJob::State::idle;
   if (!snapshot_.result && !is_running && document_.validated_topology())
@@ -216,15 +277,19 @@ void ResultsPage::update_view() {
     result_diagram_->show_snapshot(
         snapshot_, static_cast<ResultDrawing::ResultOverlay>(static_cast<int>(current_view_) - 1));
   } else if (current_view_ == View::charts) {
-    chart_grid_->show_charts(charts());
+    chart_grid_->show_charts(without_repeated_breakdowns(charts()));
   } else if (current_view_ == View::estimates) {
     populate_estimates_table(*estimates_table_,
                              snapshot_.has_estimates()
                                  ? flatten_estimates(result_without_symmetry_averaging_->estimates)
-                                 : std::vector<NamedEstimate>{});
+                                 : std::vector<NamedEstimate>{},
+                             snapshot_.diagram_content.topology.get());
   }
-  summary_view_->set_layout_callback([snapshot = snapshot_, is_running](PaintedPage& page) {
-    if (snapshot.has_estimates()) return lay_out_result_summary(page, snapshot);
+  summary_view_->set_layout_callback([this, snapshot = snapshot_, is_running](PaintedPage& page) {
+    if (snapshot.has_estimates()) {
+      return only_blocks_.empty() ? lay_out_result_summary(page, snapshot, remedies_)
+                                  : lay_out_result_blocks(page, snapshot, only_blocks_);
+    }
     if (is_running) return;
     const double y =
         page.add_text(tr("How many nines will it have?"), {FontSize::headline}, {}, page.width())
@@ -235,14 +300,10 @@ void ResultsPage::update_view() {
   });
 }
 
-/// Returns the charts of the selected service, with the convergence chart last.
 std::vector<Chart> ResultsPage::charts() const {
-  std::vector<Chart> result_charts =
-      snapshot_.has_estimates() ? make_result_charts(*snapshot_.result, snapshot_.service_index)
-                                : std::vector<Chart>{};
-  std::stable_partition(result_charts.begin(), result_charts.end(),
-                        [](const Chart& chart) { return chart.file_stem != "convergence"; });
-  return result_charts;
+  if (!snapshot_.has_estimates()) return {};
+  return make_result_charts(*snapshot_.diagram_content.topology, *snapshot_.result,
+                            snapshot_.service_index);
 }
 
 void ResultsPage::solve_markov_chain() {

@@ -4,13 +4,18 @@
 // result_summary.hpp lays out the default view.
 #pragma once
 
+#include <string>
+#include <vector>
+
 #include <QButtonGroup>
 #include <QComboBox>
 #include <QStackedWidget>
 
 #include "gui/charts/chart_grid.hpp"
 #include "gui/results/exact_view.hpp"
+#include "gui/results/remedies.hpp"
 #include "gui/results/result_drawing.hpp"
+#include "gui/results/result_notice.hpp"
 #include "gui/results/run_controls.hpp"
 
 namespace nines::gui {
@@ -35,8 +40,11 @@ class ResultsPage final : public QWidget {
   void start_simulation(std::uint64_t runs, const QString& horizon, std::uint64_t seed);
   void solve_markov_chain();
   void show_view(View view);
-  /// Shows or hides the toolbar, which is hidden while presenting.
-  void set_controls_visible(bool visible) { toolbar_->setVisible(visible); }
+  /// Shows or hides the toolbar and the buttons of findings, which are hidden while presenting.
+  void set_controls_visible(bool visible);
+  /// Reduces the summary to the sections in `names` (see `lay_out_result_blocks`), shrunk to fit
+  /// the page. With no names, the whole summary returns.
+  void show_only_blocks(std::vector<std::string> names);
   SimulationJob& job() { return job_; }
   const DisplayedSimulationResult& snapshot() const { return snapshot_; }
   /// Returns the result for export, without averaging downtime shares over equivalent components.
@@ -57,6 +65,8 @@ class ResultsPage final : public QWidget {
   void status_message(const QString& text);
   void snapshot_changed();
   void finished();
+  /// Asks to show an element on the Design page, with its basic or with all of its properties.
+  void edit_element_requested(const QString& name, bool in_all_properties);
 
  protected:
   void changeEvent(QEvent* event) override;
@@ -64,6 +74,10 @@ class ResultsPage final : public QWidget {
 
  private:
   QWidget* make_toolbar();
+  /// Starts a simulation of at least `min_runs` runs, whatever the run controls say.
+  void start_simulation_of_at_least(std::uint64_t min_runs);
+  void connect_remedies();
+  void follow_remedy(const report::Remedy& remedy);
   void on_result(const std::shared_ptr<const CampaignResult>& result, bool is_final);
   void update_view();
   void update_stale_notice();
@@ -72,6 +86,7 @@ class ResultsPage final : public QWidget {
   SimulationJob job_;
   BackgroundTask report_task_;
   Retranslator retranslator_;
+  Remedies remedies_;
   DisplayedSimulationResult snapshot_;
   std::shared_ptr<const CampaignResult> result_without_symmetry_averaging_;
   std::shared_ptr<BilingualRunSummary> summaries_;  ///< written by the worker thread
@@ -80,14 +95,16 @@ class ResultsPage final : public QWidget {
   std::shared_ptr<const LoadResult> simulated_design_;
   SimulatedEventFilter trim_options_;
   View current_view_ = View::summary;
+  std::vector<std::string> only_blocks_;
   QTimer refresh_timer_;
 
   QButtonGroup view_buttons_;
   QWidget* toolbar_;
   QComboBox* service_box_ = nullptr;
+  QPushButton* settings_button_ = nullptr;
   QPushButton* report_button_ = nullptr;
   RunControls* controls_;
-  ThemedLabel* stale_result_label_;
+  ResultNotice* notice_;
   QStackedWidget* view_stack_;
   PaintedPageView* summary_view_;
   ResultDrawing* result_diagram_;

@@ -118,6 +118,13 @@ Campaign RunControls::make_campaign(const Topology& topology) const {
                                  .toStdString());
   }
   campaign.horizon_s = *horizon.value;
+  if (const auto window_s = campaign.measure_options.slo_window_s;
+      window_s && campaign.horizon_s < *window_s) {
+    throw std::runtime_error(
+        tr("A run must last at least one SLO window (%1). Enter a longer duration.")
+            .arg(format_duration(*window_s))
+            .toStdString());
+  }
   // Leave one core for the GUI thread.
   campaign.threads = std::max(1U, usable_cores() - 1);
   return campaign;

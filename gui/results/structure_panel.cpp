@@ -7,6 +7,7 @@
 #include <QVBoxLayout>
 
 #include "gui/results/estimates_table.hpp"
+#include "gui/results/remedies.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/summary/headline.hpp"
@@ -25,10 +26,13 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
     : QWidget(parent), document_(document), scene_(scene) {
   start_button_ = new QPushButton;
   start_button_->setObjectName("find-spofs");
+  double_button_ = make_button(ButtonRole::outline, "double-spof");
+  double_button_->setText(double_button_text(""));
   overlay_selector_ = new QComboBox;
   overlay_selector_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
   service_box_ = new QComboBox;
   note_label_ = new QLabel;
+  note_label_->setTextFormat(Qt::PlainText);
   note_label_->setWordWrap(true);
   table_ = make_table("cuts", 3);
   table_->setSelectionMode(QAbstractItemView::SingleSelection);
@@ -36,6 +40,7 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
   toolbar->addWidget(start_button_);
   toolbar->addWidget(overlay_selector_);
   toolbar->addWidget(service_box_);
+  toolbar->addWidget(double_button_);
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(2 * kSpacing, kSpacing, kSpacing, 0);
   layout->addLayout(toolbar);
@@ -61,6 +66,8 @@ StructurePanel::StructurePanel(Document& document, CanvasScene& scene, QWidget* 
           [this](int row) { show_on_canvas(static_cast<StructureOverlay>(std::max(0, row))); });
   connect(service_box_, &QComboBox::currentIndexChanged, this, &StructurePanel::update_table);
   connect(table_, &QTableWidget::currentCellChanged, this, &StructurePanel::update_marks);
+  connect(table_, &QTableWidget::currentCellChanged, this, &StructurePanel::update_double_button);
+  connect(double_button_, &QPushButton::clicked, this, &StructurePanel::double_current_element);
   connect(&analysis_task_, &BackgroundTask::failed, this, &StructurePanel::status_message);
   connect(&analysis_task_, &BackgroundTask::running_changed, this, [this](bool is_running) {
     if (is_running) note_label_->setText(tr("analysing…"));
@@ -135,6 +142,7 @@ void StructurePanel::update_table() {
   service_box_->setVisible(analyses_by_service_.size() > 1);
   table_->setVisible(s != nullptr);
   if (s == nullptr) {
+    double_button_->hide();
     note_label_->setText(
         tr("Finds the components that take the service down when they fail, alone or in "
            "combination."));
@@ -215,6 +223,27 @@ void StructurePanel::update_table() {
   if (table_->rowCount() > 0 && overlay_ == StructureOverlay::cut_sets)
     table_->setCurrentCell(0, 0);
   update_marks();
+  update_double_button();
+}
+
+QString StructurePanel::current_element() const {
+  const StructuralAnalysis* const s = current_analysis();
+  if (s == nullptr || overlay_ == StructureOverlay::cut_sets || table_->rowCount() == 0) return {};
+  const QTableWidgetItem* const cell = table_->item(std::max(0, table_->currentRow()), 0);
+  return to_qstring(s->basic_events[cell->data(Qt::UserRole).toULongLong()].name);
+}
+
+void StructurePanel::update_double_button() {
+  const QString name = current_element();
+  double_button_->setVisible(!name.isEmpty() && document_.can_make_redundant(name));
+  double_button_->setText(double_button_text(table_->rowCount() == 1 ? "" : to_utf8(name)));
+}
+
+void StructurePanel::double_current_element() {
+  const QString name = current_element();
+  if (name.isEmpty() || document_.make_redundant(name).isEmpty()) return;
+  Q_EMIT status_message(doubled_message(to_utf8(name)));
+  start_analysis();
 }
 
 void StructurePanel::update_marks() {

@@ -36,6 +36,10 @@ class StructurePanel final : public QWidget {
  private:
   void update_table();
   void update_marks();
+  void update_double_button();
+  void double_current_element();
+  /// Returns the element in the current row, or else in the first; empty for a list of cut sets.
+  QString current_element() const;
   const StructuralAnalysis* current_analysis() const;
 
   Document& document_;
@@ -47,6 +51,7 @@ class StructurePanel final : public QWidget {
   bool is_updating_marks_ = false;
 
   QPushButton* start_button_;
+  QPushButton* double_button_;
   QComboBox* overlay_selector_;
   QComboBox* service_box_;
   QLabel* note_label_;

@@ -1,8 +1,10 @@
 #include "gui/results/summary_sections.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <map>
+#include <utility>
 
 #include "engine/base/lists.hpp"
 #include "gui/style/formatting.hpp"
@@ -12,7 +14,7 @@ namespace {
 
 constexpr PaintedPage::TextStyle kSubtitleStyle{FontSize::body, &Theme::muted_text};
 constexpr PaintedPage::TextStyle kCaptionStyle{FontSize::caption, &Theme::muted_text};
-constexpr int kHistogramBars = 14;
+constexpr double kHeadingGap = 12.0;
 constexpr std::array kRoundTimes_s{0.1,     1.0,     5.0,      10.0,     30.0,   60.0,
                                    300.0,   600.0,   1800.0,   3600.0,   7200.0, 14400.0,
                                    43200.0, 86400.0, 604800.0, 2592000.0};
@@ -22,7 +24,7 @@ double add_heading(PaintedPage& page, PageColumn column, const QString& title,
   const double y =
       page.add_text(title, {FontSize::heading}, {column.x, column.y}, column.width).bottom();
   return page.add_text(subtitle, kSubtitleStyle, {column.x, y}, column.width).bottom() +
-         2 * kSpacing;
+         kHeadingGap;
 }
 
 ServiceObjectives service_objectives(const DisplayedSimulationResult& snapshot) {
@@ -32,146 +34,117 @@ ServiceObjectives service_objectives(const DisplayedSimulationResult& snapshot) 
           .name);
 }
 
-bool has_one_year_horizon(const DisplayedSimulationResult& snapshot) {
-  return std::abs(snapshot.result->campaign.horizon_s - kYear_s) < 1.0;
-}
-
-/// Returns a bin width that divides `allowed_s` if possible, so that no bin straddles that limit.
-double histogram_bin_width_s(double longest_s, std::optional<double> allowed_s) {
-  const double min_width_s = longest_s / (kHistogramBars - 1);
-  if (allowed_s && *allowed_s >= min_width_s && *allowed_s < 2 * longest_s)
-    return *allowed_s / std::clamp(std::floor(*allowed_s / min_width_s), 1.0, kHistogramBars - 4.0);
-  const auto round_time = std::ranges::lower_bound(kRoundTimes_s, min_width_s);
-  return round_time == kRoundTimes_s.end() ? min_width_s : *round_time;
+/// Labels round times below the histogram, and its last bar, which has no upper end.
+void add_histogram_ticks(PaintedPage& page, PageColumn axis, double bin_width_s) {
+  constexpr double kBins = report::DowntimeHistogram::kBinCount;
+  const QString last_label = Results::tr("more");
+  const double last_label_x =
+      axis.x + axis.width - PaintedPage::text_width(last_label, kCaptionStyle) - 2;
+  page.add_text(last_label, kCaptionStyle, {last_label_x, axis.y + 6}, axis.width);
+  for (const double tick_s : round_ticks(DisplayUnit::duration, 0.0, (kBins - 1) * bin_width_s,
+                                         static_cast<int>(axis.width / 60) + 1)) {
+    const QString label = format_tick(tick_s, DisplayUnit::duration);
+    const double x = axis.x + axis.width * tick_s / (kBins * bin_width_s);
+    const double half_width = PaintedPage::text_width(label, kCaptionStyle) / 2;
+    if (x + half_width + kSpacing > last_label_x) break;
+    page.add_filled_rect({std::max(axis.x, x - 1.5), axis.y, 1, 5}, page.theme().border);
+    page.add_text(label, kCaptionStyle, {std::max(axis.x, x - half_width), axis.y + 6}, axis.width);
+  }
 }
 
 double add_downtime_histogram(PaintedPage& page, PageColumn column,
-                              const DisplayedSimulationResult& snapshot) {
-  constexpr double kHeight = 120.0;
-  const ServiceSummary& summary = snapshot.result->outcome.summary.services[snapshot.service_index];
-  const double horizon_s = snapshot.result->campaign.horizon_s;
-  const auto objective = service_objectives(snapshot).availability;
-  const auto allowed_s = objective ? std::optional((1.0 - *objective) * horizon_s) : std::nullopt;
-  const double width_s =
-      histogram_bin_width_s(std::max(1e-6, summary.downtime_per_run_s.quantile(0.98)), allowed_s);
-  std::array<double, kHistogramBars> run_counts{
-      static_cast<double>(snapshot.result->outcome.summary.runs)};
-  for (const QuantileSketch::Bins::value_type& bin : summary.downtime_per_run_s.bins()) {
-    run_counts[0] -= static_cast<double>(bin.second.count);
-    run_counts[static_cast<std::size_t>(
-        std::min(QuantileSketch::bin_value(bin) / width_s, kHistogramBars - 1.0))] +=
-        static_cast<double>(bin.second.count);
-  }
-  const double max_count = std::ranges::max(run_counts);
-  const double bar_pitch = column.width / kHistogramBars;
-  const double bars_within_objective = allowed_s.value_or(0.0) / width_s;
-  const bool shows_objective = bars_within_objective > 0.99;
-  const double baseline_y = column.y + (shows_objective ? 24.0 : 0.0) + kHeight;
+                              const report::DowntimeHistogram& histogram) {
+  constexpr double kHeight = 104.0;
+  constexpr std::size_t kBins = report::DowntimeHistogram::kBinCount;
+  const double max_count = std::ranges::max(histogram.run_counts);
+  const double bar_pitch = column.width / kBins;
+  const double baseline_y = column.y + (histogram.allowed_s ? 20.0 : 0.0) + kHeight;
   const Theme& theme = page.theme();
-  for (int i = 0; i < kHistogramBars; ++i) {
-    const double count = run_counts[static_cast<std::size_t>(i)];
+  for (std::size_t bin = 0; bin < kBins; ++bin) {
+    const double count = histogram.run_counts[bin];
     const double height = count > 0 ? std::max(1.5, kHeight * count / max_count) : 0.0;
-    const QColor color = !shows_objective                   ? theme.border
-                         : i + 0.99 < bars_within_objective ? theme.good
-                                                            : theme.heat_scale[2];
-    page.add_filled_rect({column.x + i * bar_pitch, baseline_y - height, bar_pitch - 2, height},
-                         color);
-    const QString from = format_duration(i * width_s);
+    const double x = column.x + static_cast<double>(bin) * bar_pitch;
+    page.add_filled_rect({x, baseline_y - height, bar_pitch - 2, height},
+                         theme.color_of(histogram_bin_color(histogram, bin)));
+    const double from_s = static_cast<double>(bin) * histogram.bin_width_s;
+    const QString from = format_duration(from_s);
     page.add_hotspot(
-        {column.x + i * bar_pitch, baseline_y - kHeight, bar_pitch, kHeight},
-        (i + 1 == kHistogramBars ? Results::tr("over %1").arg(from)
-                                 : format_range(from, format_duration((i + 1) * width_s))) +
+        {x, baseline_y - kHeight, bar_pitch, kHeight},
+        (bin + 1 == kBins ? Results::tr("over %1").arg(from)
+                          : format_range(from, format_duration(from_s + histogram.bin_width_s))) +
             ": " + format_rounded_integer(count));
   }
   page.add_filled_rect({column.x, baseline_y, column.width - 2, 1}, theme.border);
-  page.add_text("0", kCaptionStyle, {column.x, baseline_y + 6}, bar_pitch);
-  constexpr int kMiddleBar = kHistogramBars / 2 - 1;
-  page.add_text(format_duration(kMiddleBar * width_s),
-                {FontSize::caption, &Theme::muted_text, FontWeight::normal, Qt::AlignHCenter},
-                {column.x + (kMiddleBar - 3) * bar_pitch, baseline_y + 6}, 6 * bar_pitch);
-  page.add_text(Results::tr("over %1").arg(format_duration((kHistogramBars - 1) * width_s)),
-                {FontSize::caption, &Theme::muted_text, FontWeight::normal, Qt::AlignRight},
-                {column.x + column.width - 5 * bar_pitch, baseline_y + 6}, 5 * bar_pitch);
-  if (shows_objective) {
+  add_histogram_ticks(page, {column.x, baseline_y, column.width}, histogram.bin_width_s);
+  if (histogram.allowed_s) {
     const PaintedPage::TextStyle style{FontSize::body, &Theme::text, FontWeight::bold};
-    const QString text = Results::tr("objective: %1").arg(format_duration(allowed_s.value_or(0.0)));
-    const double x =
-        column.x + std::min<double>(bars_within_objective, kHistogramBars) * bar_pitch - 1;
+    const QString text = Results::tr("objective: %1").arg(format_duration(*histogram.allowed_s));
+    const double allowed_bins = *histogram.allowed_s / histogram.bin_width_s;
+    const double x = column.x + std::min<double>(allowed_bins, kBins) * bar_pitch - 1;
     const double label_width = PaintedPage::text_width(text, style);
-    for (double y = column.y; y < baseline_y && bars_within_objective < kHistogramBars; y += 8)
+    for (double y = column.y; y < baseline_y && allowed_bins < kBins; y += 8)
       page.add_filled_rect({x - 1, y, 2, 4}, theme.text);
-    page.add_text(
-        text, style,
-        {x + 8 + label_width < column.x + column.width ? x + 8 : x - 8 - label_width, column.y - 4},
-        label_width + 1);
+    const double label_x =
+        x + 8 + label_width < column.x + column.width ? x + 8 : x - 8 - label_width;
+    page.add_text(text, style, {std::max(column.x, label_x), column.y - 4}, label_width + 1);
   }
-  return baseline_y + 32;
+  return baseline_y + 28;
 }
 
 }  // namespace
 
-QString capitalise_unless_element_name(const std::string& text, const Topology& topology) {
-  const std::string first_word = text.substr(0, text.find_first_of(" ,:"));
-  const bool is_name =
-      std::ranges::any_of(topology.components,
-                          [&](const auto& c) { return c.declared_name() == first_word; }) ||
-      std::ranges::any_of(topology.groups,
-                          [&](const auto& g) { return g.declared_name() == first_word; });
-  const QString result = to_qstring(text);
-  return is_name ? result : result.left(1).toUpper() + result.mid(1);
-}
-
-double add_downtime_causes_section(PaintedPage& page, PageColumn column,
-                                   const DisplayedSimulationResult& snapshot,
-                                   const std::vector<report::LabelledDowntimeCause>& causes) {
-  constexpr double kShareWidth = 80.0;
+double add_breakdown_section(PaintedPage& page, PageColumn column, const Topology& topology,
+                             const report::DowntimeBreakdown& breakdown,
+                             std::optional<PaintedPage::Button> first_row_button) {
+  constexpr double kShareWidth = 72.0;
   constexpr double kRangeWidth = 88.0;
-  double y = failed_requests_dominate(snapshot.service_estimates())
-                 ? add_heading(page, column, Results::tr("Causes of failed requests"),
-                               Results::tr("share of the failed requests"))
-                 : add_heading(page, column, Results::tr("Causes of downtime"),
-                               Results::tr("share of the downtime"));
-  const double max_bar_width = column.width - kShareWidth - kRangeWidth;
-  for (const report::LabelledDowntimeCause& cause : first_n(causes, 4)) {
+  double y = add_heading(page, column, to_qstring(breakdown.title), to_qstring(breakdown.subtitle));
+  double max_share = 0.0;
+  for (const report::LabelledDowntimeCause& cause : breakdown.shares)
+    max_share = std::max(max_share, cause.share.value);
+  const double x = column.x + kShareWidth;
+  const double full_bar_width =
+      (column.width - kShareWidth - kRangeWidth) * std::min(1.0, 0.5 + max_share) / max_share;
+  for (const report::LabelledDowntimeCause& cause : breakdown.shares) {
     const Estimate& share = cause.share;
     page.add_text(format_whole_percent(share.value),
                   {FontSize::heading, &Theme::text, FontWeight::bold, Qt::AlignRight},
-                  {column.x - 8, y - 2}, kShareWidth - 8);
-    y = page.add_text(
-                capitalise_unless_element_name(cause.label, *snapshot.diagram_content.topology),
-                {FontSize::large}, {column.x + kShareWidth, y}, column.width - kShareWidth)
+                  {column.x - 12, y - 2}, kShareWidth);
+    y = page.add_text(capitalise_unless_element_name(cause.label, topology), {FontSize::large},
+                      {x, y}, column.width - kShareWidth)
             .bottom() +
-        4;
-    const double width = std::max(2.0, max_bar_width * share.value / causes.front().share.value *
-                                           std::min(1.0, 0.5 + causes.front().share.value));
+        2;
+    const double width = std::max(2.0, full_bar_width * share.value);
     const std::size_t heat_level = report::heat_level_of_share(share.value);
-    page.add_filled_rect(
-        {column.x + kShareWidth, y, width, 16},
-        heat_level == 0 ? page.theme().border : page.theme().heat_scale[heat_level]);
+    page.add_filled_rect({x, y, width, 16},
+                         page.theme().color_of(color_for_heat_level(heat_level)));
     const QString low = QString::number(std::floor(100.0 * share.low));
-    if (heat_level > 0) {
-      page.add_text(format_range(low, format_value(std::ceil(100.0 * share.high) / 100.0,
-                                                   DisplayUnit::percent)),
-                    kCaptionStyle, {column.x + kShareWidth + width + 8, y}, kRangeWidth);
+    const double high = std::ceil(100.0 * std::min(1.0, share.high)) / 100.0;
+    if (heat_level > 0 && share.low < 1.0) {
+      page.add_text(format_range(low, format_value(high, DisplayUnit::percent)), kCaptionStyle,
+                    {x + width + 8, y}, kRangeWidth);
     }
-    y += 36;
+    y += 16;
+    if (auto button = std::exchange(first_row_button, std::nullopt))
+      y = page.add_button(std::move(*button), {x, y + kSpacing}).bottom();
+    y += 12;
   }
-  return y - 20;
+  return y - 12;
 }
 
 double add_downtime_section(PaintedPage& page, PageColumn column,
                             const DisplayedSimulationResult& snapshot) {
   const ServiceEstimates& s = snapshot.service_estimates();
-  const bool is_yearly = has_one_year_horizon(snapshot);
+  const bool is_yearly = has_one_year_runs(snapshot.result->campaign);
   const QString run_count =
       format_rounded_integer(static_cast<double>(snapshot.result->outcome.summary.runs));
   const bool outages_are_rare = !(s.downtime_quantiles_s.p95.value > 0);
-  double y = add_heading(
-      page, column, is_yearly ? Results::tr("Yearly downtime") : Results::tr("Downtime per run"),
-      outages_are_rare ? (is_yearly ? Results::tr("most years have no outage")
-                                    : Results::tr("most runs have no outage"))
-      : is_yearly      ? Results::tr("distribution over %1 simulated years").arg(run_count)
-                       : Results::tr("distribution over %1 runs").arg(run_count));
+  double y =
+      add_heading(page, column, downtime_histogram_title(snapshot.result->campaign),
+                  outages_are_rare ? (is_yearly ? Results::tr("most years have no outage")
+                                                : Results::tr("most runs have no outage"))
+                  : is_yearly ? Results::tr("distribution over %1 simulated years").arg(run_count)
+                              : Results::tr("distribution over %1 runs").arg(run_count));
   const auto add_line = [&](const QString& one_in, const QString& description) {
     const QString frequency =
         (is_yearly ? Results::tr("1 year in %1") : Results::tr("1 run in %1")).arg(one_in);
@@ -190,7 +163,15 @@ double add_downtime_section(PaintedPage& page, PageColumn column,
                Results::tr("has an outage"));
     }
   } else {
-    y = add_downtime_histogram(page, {column.x, y, column.width}, snapshot);
+    const report::DowntimeHistogram histogram =
+        report::make_downtime_histogram(snapshot.report(), ui_language(), snapshot.service_index);
+    if (!histogram.slo_note.empty()) {
+      y = page.add_text(to_qstring(histogram.slo_note), kSubtitleStyle, {column.x, y - kHeadingGap},
+                        column.width)
+              .bottom() +
+          kHeadingGap;
+    }
+    y = add_downtime_histogram(page, {column.x, y, column.width}, histogram);
   }
   const Quantiles& q = s.downtime_quantiles_s;
   for (const auto& [one_in, quantile] :
@@ -265,17 +246,18 @@ double add_outage_durations_section(PaintedPage& page, PageColumn column,
         PaintedPage::text_width(labels[static_cast<qsizetype>(i)], {FontSize::large}) + 16);
     max_share = std::max(max_share, bin_share(i));
   }
-  for (std::size_t i = 0; i <= edges.size(); ++i, y += 40) {
+  for (std::size_t i = 0; i <= edges.size(); ++i, y += 34) {
     const double width =
         std::max(1.0, (column.width - label_width - 64) * bin_share(i) / max_share);
     const bool is_too_long = rto_s && i > 0 && edges[i - 1] >= *rto_s;
     page.add_text(labels[static_cast<qsizetype>(i)], {FontSize::large}, {column.x, y}, label_width);
     page.add_filled_rect({column.x + label_width, y + 4, width, 16},
-                         is_too_long ? page.theme().heat_scale[3] : page.theme().border);
+                         is_too_long ? page.theme().color_of(SeriesColor::bad)
+                                     : page.theme().color_of(SeriesColor::neutral));
     page.add_text(format_whole_percent(bin_share(i)), {FontSize::large},
                   {column.x + label_width + width + 8, y}, 64);
   }
-  return y - 16;
+  return y - 10;
 }
 
 }  // namespace nines::gui

@@ -1,8 +1,11 @@
 // The sections of a result summary. Each `add_` function lays one out and returns its bottom y.
 #pragma once
 
+#include <optional>
+
 #include <QCoreApplication>
 
+#include "gui/charts/result_charts.hpp"
 #include "gui/results/result_snapshot.hpp"
 #include "gui/style/painted_page.hpp"
 
@@ -19,12 +22,10 @@ struct PageColumn {
   double width = 0.0;
 };
 
-/// Capitalises the first letter of `text`, unless its first word names a component or a group.
-QString capitalise_unless_element_name(const std::string& text, const Topology& topology);
-
-double add_downtime_causes_section(PaintedPage& page, PageColumn column,
-                                   const DisplayedSimulationResult& snapshot,
-                                   const std::vector<report::LabelledDowntimeCause>& causes);
+/// Adds a bar for each share, and `first_row_button` below the first one.
+double add_breakdown_section(PaintedPage& page, PageColumn column, const Topology& topology,
+                             const report::DowntimeBreakdown& breakdown,
+                             std::optional<PaintedPage::Button> first_row_button = std::nullopt);
 double add_downtime_section(PaintedPage& page, PageColumn column,
                             const DisplayedSimulationResult& snapshot);
 /// Returns true if the runs without rare-event sampling saw enough outages to chart their lengths.

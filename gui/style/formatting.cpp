@@ -2,13 +2,13 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 
 #include <QCoreApplication>
 #include <QLocale>
 
 #include "gui/style/phrases.hpp"
 #include "studies/playback/tracer.hpp"
+#include "studies/report/summary/localiser.hpp"
 
 namespace nines::gui {
 namespace {
@@ -144,6 +144,10 @@ bool is_korean_ui() {
   return QCoreApplication::translate("Units", "en") == QLatin1String("ko");
 }
 
+report::Language ui_language() {
+  return is_korean_ui() ? report::Language::korean : report::Language::english;
+}
+
 QString format_nines(const Estimate& nines) {
   const double displayed = std::isfinite(nines.value) ? nines.value : nines.low;
   if (std::isfinite(displayed) && displayed > 9.0) return QStringLiteral("> 9");
@@ -162,6 +166,18 @@ QString format_value(double value, DisplayUnit unit) {
       break;
   }
   return format_number(value);
+}
+
+QString format_tick(double value, DisplayUnit unit) {
+  if (unit != DisplayUnit::duration) return format_value(value, unit);
+  if (value == 0) return QStringLiteral("0");
+  if (value < 0) return QStringLiteral("−") + format_tick(-value, unit);
+  for (const DurationUnit& candidate : kDurationUnits) {
+    const double halves = 2.0 * value / candidate.seconds;
+    if (halves > 1.99 && std::abs(halves - std::round(halves)) < 1e-6)
+      return append_unit(format_number(0.5 * halves), candidate.name);
+  }
+  return format_duration(value);
 }
 
 QString display_name(const std::string& name) {
@@ -188,18 +204,6 @@ QString display_cause(const std::string& name) {
   const std::string phase = downtime_phase_label(name.substr(colon + 2));
   return display_name(name.substr(0, colon + 2)) +
          QCoreApplication::translate("Story", phase.c_str());
-}
-
-QString display_cause_category(const std::string& name) {
-  static const std::map<std::string, const char*> kLabels{
-      {"planned work", QT_TRANSLATE_NOOP("Story", "maintenance")},
-      {"releases", QT_TRANSLATE_NOOP("Story", "deployments")},
-      {"people", QT_TRANSLATE_NOOP("Story", "human error")},
-      {"unnoticed", QT_TRANSLATE_NOOP("Story", "not yet detected")},
-      {"unanswered", QT_TRANSLATE_NOOP("Story", "waiting for on-call")}};
-  const auto it = kLabels.find(name);
-  return it == kLabels.end() ? QCoreApplication::translate("Declarations", name.c_str())
-                             : QCoreApplication::translate("Story", it->second);
 }
 
 QString format_short_simulation_time(double t_s) {

@@ -8,6 +8,10 @@
 #include "engine/statistics/confidence_interval.hpp"
 #include "gui/style/value_kinds.hpp"
 
+namespace nines::report {
+enum class Language : unsigned char;
+}
+
 namespace nines::gui {
 
 /// Conversions between `QString` and the UTF-8 strings of the lower layers, which do not use Qt.
@@ -31,16 +35,16 @@ QString format_whole_percent(double fraction);
 /// Returns "3.69 to 3.71", or a single value if `low` equals `high`.
 QString format_range(const QString& low, const QString& high);
 bool is_korean_ui();
+report::Language ui_language();
 /// Formats a number of nines: "3.48", or the lower bound ("> 5.20") if no downtime was observed.
 QString format_nines(const Estimate& nines);
-/// Formats `value` in `unit`, for example as the label of an axis tick.
 QString format_value(double value, DisplayUnit unit);
+/// Formats the round value of an axis tick. A duration has a single unit: "1.5 h", "75 min".
+QString format_tick(double value, DisplayUnit unit);
 /// Converts an internal name for display: "domain:rack-a/power" becomes "rack-a power".
 QString display_name(const std::string& name);
 /// Converts the name of a downtime cause: "work/upgrade" becomes "maintenance 'upgrade'".
 QString display_cause(const std::string& name);
-/// Returns the translated label of a cause category or an incident phase.
-QString display_cause_category(const std::string& name);
 /// Formats a simulation time as day and time of day, to the millisecond. Day 1 is a Monday.
 QString format_simulation_time(double t_s);
 /// Formats a simulation time compactly, to a tenth of a second: "d3 14:05:09.2".

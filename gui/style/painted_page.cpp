@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include <QHelpEvent>
 #include <QRegularExpression>
@@ -41,6 +42,17 @@ QStringList wrap_lines(const QString& text, const QFontMetricsF& metrics, double
 
 double PaintedPage::text_width(const QString& text, const TextStyle& style) {
   return QFontMetricsF(unscaled_font(style.size, style.weight)).horizontalAdvance(text);
+}
+
+double PaintedPage::button_width(const QString& text, ButtonRole role) {
+  return role == ButtonRole::link ? text_width(text, {}) + 2 * kSpacing
+                                  : text_width(text, {.weight = FontWeight::bold}) + 4 * kSpacing;
+}
+
+QRectF PaintedPage::add_button(Button button, QPointF position) {
+  button.box = {position, QSizeF(button_width(button.text, button.role), kControlHeight)};
+  height_ = std::max(height_, button.box.bottom());
+  return buttons_.emplace_back(std::move(button)).box;
 }
 
 QRectF PaintedPage::add_text(const QString& text, const TextStyle& style, QPointF position,
@@ -125,21 +137,76 @@ void PaintedPageView::set_layout_callback(PageLayoutCallback layout_callback) {
 /// Lays out the page. The scroll bar sits in the margin, so the page width does not depend on it.
 void PaintedPageView::lay_out_page() {
   constexpr double kMinPageWidth = 240.0;
-  page_ = PaintedPage(theme_of(palette()),
-                      std::max(kMinPageWidth, (width() - 2 * margin_) / text_scale()));
-  if (layout_callback_) layout_callback_(page_);
-  const int height = static_cast<int>(std::ceil(page_.height() * text_scale())) + 3 * kSpacing;
+  int height = 0;
+  for (scale_ = text_scale();; scale_ = std::max(1.0, 0.95 * scale_)) {
+    page_ =
+        PaintedPage(theme_of(palette()), std::max(kMinPageWidth, (width() - 2 * margin_) / scale_));
+    if (layout_callback_) layout_callback_(page_);
+    height = static_cast<int>(std::ceil(page_.height() * scale_)) + 3 * kSpacing;
+    if (!shrinks_to_fit_ || scale_ <= 1.0 || height <= viewport()->height()) break;
+  }
   if (fits_height_to_page_) setFixedHeight(height - kSpacing);
   verticalScrollBar()->setRange(
       0, fits_height_to_page_ ? 0 : std::max(0, height - viewport()->height()));
   verticalScrollBar()->setPageStep(viewport()->height());
   setAccessibleDescription(page_.screen_reader_texts().join('\n'));
+  update_button_widgets();
   viewport()->update();
+}
+
+/// Reuses the existing widgets, so that a button keeps the focus when the page is laid out again.
+void PaintedPageView::update_button_widgets() {
+  const std::vector<PaintedPage::Button>& buttons = page_.buttons();
+  while (button_widgets_.size() > buttons.size()) {
+    delete button_widgets_.back();
+    button_widgets_.pop_back();
+  }
+  for (std::size_t i = 0; i < buttons.size(); ++i) {
+    if (i == button_widgets_.size()) {
+      auto* const widget = new QPushButton(viewport());
+      widget->installEventFilter(this);
+      setTabOrder(i == 0 ? static_cast<QWidget*>(this) : button_widgets_.back(), widget);
+      // The callback may lay out the page again and so delete the button; let the click end first.
+      connect(widget, &QPushButton::clicked, this, [this, i] {
+        if (const auto& on_click = page_.buttons()[i].on_click)
+          QMetaObject::invokeMethod(this, on_click, Qt::QueuedConnection);
+      });
+      button_widgets_.push_back(widget);
+    }
+    QPushButton& widget = *button_widgets_[i];
+    widget.setText(QString(buttons[i].text).replace('&', QLatin1String("&&")));
+    widget.setObjectName(buttons[i].object_name);
+    widget.setToolTip(buttons[i].tooltip.toHtmlEscaped());
+    set_button_role(widget, buttons[i].role);
+    widget.show();
+  }
+  place_button_widgets();
+}
+
+void PaintedPageView::place_button_widgets() {
+  for (std::size_t i = 0; i < std::min(button_widgets_.size(), page_.buttons().size()); ++i)
+    button_widgets_[i]->setGeometry(page_to_viewport().mapRect(page_.buttons()[i].box).toRect());
+}
+
+void PaintedPageView::scrollContentsBy(int, int) {
+  place_button_widgets();
+  viewport()->update();
+}
+
+/// Scrolls a button into view when the keyboard focus reaches it.
+bool PaintedPageView::eventFilter(QObject* watched, QEvent* event) {
+  const auto* const button = qobject_cast<QPushButton*>(watched);
+  if (button != nullptr && event->type() == QEvent::FocusIn &&
+      !viewport()->rect().contains(button->geometry())) {
+    verticalScrollBar()->setValue(verticalScrollBar()->value() + button->geometry().center().y() -
+                                  viewport()->height() / 2);
+  }
+  return QAbstractScrollArea::eventFilter(watched, event);
 }
 
 QTransform PaintedPageView::page_to_viewport() const {
   return QTransform::fromTranslate(margin_, kSpacing - verticalScrollBar()->value())
-      .scale(text_scale(), text_scale());
+      .scale(scale_, scale_);
 }
 
 void PaintedPageView::paintEvent(QPaintEvent*) {

@@ -9,6 +9,7 @@
 #include <QPainter>
 
 #include "gui/style/glyphs.hpp"
+#include "gui/style/style.hpp"
 #include "gui/style/theme.hpp"
 
 namespace nines::gui {
@@ -28,12 +29,23 @@ class PaintedPage {
     std::function<void()> on_click;
   };
 
+  /// A push button. A `PaintedPageView` shows it as a real widget; `paint` leaves it out.
+  struct Button {
+    QString text;
+    QString object_name = {};
+    ButtonRole role = ButtonRole::outline;
+    QString tooltip = {};
+    std::function<void()> on_click = {};
+    QRectF box = {};  ///< set by `add_button`
+  };
+
   PaintedPage(const Theme& theme, double width) : theme_(&theme), width_(width) {}
 
   const Theme& theme() const { return *theme_; }
   double width() const { return width_; }
   double height() const { return height_; }
   static double text_width(const QString& text, const TextStyle& style);
+  static double button_width(const QString& text, ButtonRole role = ButtonRole::outline);
 
   /// Adds `text`, wrapped at spaces to `width`. Returns the bounding box of the wrapped lines.
   QRectF add_text(const QString& text, const TextStyle& style, QPointF position, double width);
@@ -48,11 +60,14 @@ class PaintedPage {
   void add_hotspot(const QRectF& box, const QString& tooltip, std::function<void()> on_click = {}) {
     hotspots_.push_back({box, tooltip, std::move(on_click)});
   }
+  /// Adds `button` with its top left corner at `position`, and returns its box.
+  QRectF add_button(Button button, QPointF position);
 
   void paint(QPainter& painter) const;
   /// Returns the hotspot that contains `position` and whose centre is nearest, or an empty one.
   Hotspot hotspot_at(QPointF position) const;
   const std::vector<Hotspot>& hotspots() const { return hotspots_; }
+  const std::vector<Button>& buttons() const { return buttons_; }
   /// Returns all text on the page, for screen readers.
   const QStringList& screen_reader_texts() const { return texts_; }
 
@@ -62,6 +77,7 @@ class PaintedPage {
   double height_ = 0.0;
   std::vector<std::function<void(QPainter&)>> paint_calls_;
   std::vector<Hotspot> hotspots_;
+  std::vector<Button> buttons_;
   QStringList texts_;
 };
 
@@ -75,6 +91,8 @@ class PaintedPageView final : public QAbstractScrollArea {
   void set_layout_callback(PageLayoutCallback layout_callback);
   /// Makes the widget as tall as the page, so that it never scrolls.
   void fit_height_to_page() { fits_height_to_page_ = true; }
+  /// Sets whether enlarged text shrinks, to its normal size at most, so that the page fits.
+  void set_shrinks_to_fit(bool shrinks) { shrinks_to_fit_ = shrinks; }
   void remove_margins() { margin_ = 0; }
   const PaintedPage& page() const { return page_; }
   QTransform page_to_viewport() const;
@@ -85,9 +103,16 @@ class PaintedPageView final : public QAbstractScrollArea {
   void resizeEvent(QResizeEvent* event) override;
   void changeEvent(QEvent* event) override;
   bool viewportEvent(QEvent* event) override;
+  bool eventFilter(QObject* watched, QEvent* event) override;
+  void scrollContentsBy(int dx, int dy) override;
 
  private:
   void lay_out_page();
+  void update_button_widgets();
+  void place_button_widgets();
+  std::vector<QPushButton*> button_widgets_;  ///< parallel to `page_.buttons()`
+  double scale_ = 1.0;
+  bool shrinks_to_fit_ = false;
   bool fits_height_to_page_ = false;
   int margin_ = 4 * kSpacing;
   PageLayoutCallback layout_callback_;

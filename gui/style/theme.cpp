@@ -15,7 +15,7 @@ struct FontSizeSpec {
 };
 constexpr std::array<FontSizeSpec, 6> kFontSizes{
     // {pixel size, line height}, indexed by `FontSize`
-    {{72, 80}, {28, 36}, {20, 28}, {16, 24}, {14, 20}, {12, 16}}};
+    {{48, 56}, {28, 36}, {20, 28}, {16, 24}, {14, 20}, {12, 16}}};
 
 double& current_text_scale() {
   static double scale = 1.0;
@@ -97,9 +97,10 @@ QColor Theme::disabled_color() const { return is_dark ? border.darker(115) : bor
 QColor Theme::color_of(SeriesColor color) const {
   switch (color) {
     case SeriesColor::first:
-      return accent;
-    case SeriesColor::second:
+    case SeriesColor::high_share:
       return heat_scale[3];
+    case SeriesColor::second:
+      return group_colors[0];
     case SeriesColor::third:
       return good;
     case SeriesColor::fourth:
@@ -107,7 +108,13 @@ QColor Theme::color_of(SeriesColor color) const {
     case SeriesColor::good:
       return good;
     case SeriesColor::bad:
-      return bad;
+    case SeriesColor::medium_share:
+      return heat_scale[2];
+    case SeriesColor::low_share:
+      return heat_scale[1];
+    case SeriesColor::neutral:
+    case SeriesColor::minor_share:
+      return border;
     case SeriesColor::muted:
       return muted_text;
   }

@@ -56,7 +56,7 @@ const Theme& theme_of(const QPalette& palette);
 QPalette palette_of(const Theme& theme);
 
 enum class FontSize : unsigned char {
-  display,   ///< the large number of nines in a result
+  display,   ///< the key figures of a result
   headline,  ///< the sentence at the top of a page
   heading,
   large,  ///< body text that is readable on a projector

@@ -4,6 +4,26 @@
 <context>
     <name>Charts</name>
     <message>
+        <source>%1 of runs have no downtime and are not shown</source>
+        <translation>중단이 없는 실행(%1)은 표시하지 않음</translation>
+    </message>
+    <message>
+        <source>%1: differences</source>
+        <translation>%1의 차이</translation>
+    </message>
+    <message>
+        <source>Share of outages that last longer</source>
+        <translation>지속 시간별 더 긴 장애의 비율</translation>
+    </message>
+    <message>
+        <source>Yearly downtime</source>
+        <translation>연간 중단 시간 분포</translation>
+    </message>
+    <message>
+        <source>objective: %1</source>
+        <translation>목표: %1</translation>
+    </message>
+    <message>
         <source>Images (*.png *.svg *.pdf)</source>
         <translation>이미지 (*.png *.svg *.pdf)</translation>
     </message>
@@ -76,14 +96,6 @@
         <translation>%2회 실행 뒤 %1, 띠는 %3 신뢰 구간</translation>
     </message>
     <message>
-        <source>objective</source>
-        <translation>목표</translation>
-    </message>
-    <message>
-        <source>Distribution of yearly downtime</source>
-        <translation>연간 중단 시간의 분포</translation>
-    </message>
-    <message>
         <source>Distribution of downtime per run</source>
         <translation>실행당 중단 시간의 분포</translation>
     </message>
@@ -96,16 +108,8 @@
         <translation>중단이 관찰되지 않았습니다.</translation>
     </message>
     <message>
-        <source>runs with downtime</source>
-        <translation>중단이 있는 실행</translation>
-    </message>
-    <message>
         <source>%1 of runs have no downtime; 95th percentile: %2</source>
         <translation>실행의 %1는 중단 없음, 95번째 백분위수 %2</translation>
-    </message>
-    <message>
-        <source>Outage duration</source>
-        <translation>장애 지속 시간</translation>
     </message>
     <message>
         <source>outage duration</source>
@@ -130,22 +134,6 @@
     <message>
         <source>RTO</source>
         <translation>복구 목표(RTO)</translation>
-    </message>
-    <message>
-        <source>Downtime by trigger</source>
-        <translation>중단 원인</translation>
-    </message>
-    <message>
-        <source>share of downtime</source>
-        <translation>중단 시간에서 차지하는 비율</translation>
-    </message>
-    <message>
-        <source>the event that started each outage; the line is cumulative</source>
-        <translation>각 장애를 일으킨 고장별 비율, 선은 누적</translation>
-    </message>
-    <message>
-        <source>cumulative</source>
-        <translation>누적</translation>
     </message>
     <message>
         <source>cause</source>
@@ -258,22 +246,6 @@
     <message>
         <source>change in downtime per run</source>
         <translation>실행당 중단 시간의 증감</translation>
-    </message>
-    <message>
-        <source>Downtime by category</source>
-        <translation>원인 종류별 중단 시간</translation>
-    </message>
-    <message>
-        <source>the kind of event that started each outage; the line is cumulative</source>
-        <translation>각 장애를 일으킨 원인의 종류별 비율, 선은 누적</translation>
-    </message>
-    <message>
-        <source>Downtime by incident phase</source>
-        <translation>중단 중 대응 단계</translation>
-    </message>
-    <message>
-        <source>from failure to completed repair; the line is cumulative</source>
-        <translation>고장부터 수리가 끝날 때까지, 선은 누적</translation>
     </message>
 </context>
 <context>
@@ -701,8 +673,8 @@
         <translation>실험으로 중단된 구성원</translation>
     </message>
     <message>
-        <source>unfinished maintenance</source>
-        <translation>남은 작업</translation>
+        <source>rollout overruns</source>
+        <translation>기한을 넘긴 롤아웃</translation>
     </message>
     <message>
         <source>share of the downtime</source>
@@ -823,28 +795,124 @@
 <context>
     <name>Results</name>
     <message>
+        <source>the Markov chain has too many states.</source>
+        <translation>마르코프 체인의 상태가 너무 많습니다.</translation>
+    </message>
+    <message>
+        <source>a Markov chain cannot track a continuous quantity, such as a backlog (%1).</source>
+        <translation>마르코프 체인은 밀린 쓰기 같은 연속량(%1)을 다룰 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>a Markov chain needs exponential times, and “%1” has another distribution.</source>
+        <translation>마르코프 체인은 모든 시간이 지수 분포여야 하는데, ‘%1’의 분포는 다릅니다.</translation>
+    </message>
+    <message>
+        <source>a Markov chain has no clock, and a delay in this design depends on the time of day or week.</source>
+        <translation>마르코프 체인에는 시계가 없는데, 이 설계에는 시각이나 요일에 따라 달라지는 지연이 있습니다.</translation>
+    </message>
+    <message>
+        <source>the design has scripted faults, one-off events or load growth, so it has no steady state.</source>
+        <translation>지정된 고장, 일회성 이벤트 또는 부하 증가가 있어 정상 상태가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Doubled %1.</source>
+        <translation>%1 이중화 완료.</translation>
+    </message>
+    <message>
+        <source>Double %1</source>
+        <translation>%1 이중화</translation>
+    </message>
+    <message>
+        <source>Double it</source>
+        <translation>이중화하기</translation>
+    </message>
+    <message>
+        <source>Cannot double %1.</source>
+        <translation>이중화할 수 없습니다: %1</translation>
+    </message>
+    <message>
+        <source>Writes that %1 receives:</source>
+        <translation>%1 서비스가 받는 쓰기 부하:</translation>
+    </message>
+    <message>
+        <source>Most that one incident may lose, in writes or as a time:</source>
+        <translation>장애 한 번에 유실을 허용하는 최대량(쓰기 건수 또는 시간):</translation>
+    </message>
+    <message>
+        <source>Longest outage that you can accept:</source>
+        <translation>허용할 수 있는 가장 긴 장애:</translation>
+    </message>
+    <message>
+        <source>Share of the time that the service must be up:</source>
+        <translation>서비스가 가동해야 하는 시간의 비율:</translation>
+    </message>
+    <message>
+        <source>Enter a write rate</source>
+        <translation>쓰기 부하 입력</translation>
+    </message>
+    <message>
+        <source>Set an RPO</source>
+        <translation>RPO 설정</translation>
+    </message>
+    <message>
+        <source>Set an RTO</source>
+        <translation>RTO 설정</translation>
+    </message>
+    <message>
+        <source>Set an SLO</source>
+        <translation>SLO 설정</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>다시 실행</translation>
+    </message>
+    <message>
+        <source>Run longer</source>
+        <translation>더 오래 실행</translation>
+    </message>
+    <message>
+        <source>Show on the diagram</source>
+        <translation>구성도에서 보기</translation>
+    </message>
+    <message>
+        <source>Set the placement</source>
+        <translation>배치 설정</translation>
+    </message>
+    <message>
+        <source>Set the times</source>
+        <translation>시간 설정</translation>
+    </message>
+    <message>
+        <source>Enter a write rate…</source>
+        <translation>쓰기 부하 입력…</translation>
+    </message>
+    <message>
+        <source>Set an RPO…</source>
+        <translation>RPO 설정…</translation>
+    </message>
+    <message>
+        <source>Set an RTO…</source>
+        <translation>RTO 설정…</translation>
+    </message>
+    <message>
+        <source>Set an SLO…</source>
+        <translation>SLO 설정…</translation>
+    </message>
+    <message>
+        <source>Add a second %1 to the design and run again</source>
+        <translation>설계에 %1 하나를 더 추가하고 다시 실행합니다</translation>
+    </message>
+    <message>
+        <source>more</source>
+        <translation>그 이상</translation>
+    </message>
+    <message>
         <source>over %1</source>
         <translation>%1 초과</translation>
     </message>
     <message>
         <source>objective: %1</source>
         <translation>목표: %1</translation>
-    </message>
-    <message>
-        <source>Causes of downtime</source>
-        <translation>중단 원인</translation>
-    </message>
-    <message>
-        <source>share of the downtime</source>
-        <translation>중단 시간 비중</translation>
-    </message>
-    <message>
-        <source>Yearly downtime</source>
-        <translation>연간 중단 시간 분포</translation>
-    </message>
-    <message>
-        <source>Downtime per run</source>
-        <translation>실행당 중단 시간 분포</translation>
     </message>
     <message>
         <source>most years have no outage</source>
@@ -959,44 +1027,8 @@
         <translation>최악의 단일 고장 뒤에는 %1가 필요합니다.</translation>
     </message>
     <message>
-        <source>at least</source>
-        <translation>최소</translation>
-    </message>
-    <message>
-        <source>nines</source>
-        <translation>나인</translation>
-    </message>
-    <message>
-        <source>at least %1</source>
-        <translation>최소 %1</translation>
-    </message>
-    <message>
-        <source>%1 % available</source>
-        <translation>가용성 %1%</translation>
-    </message>
-    <message>
-        <source>%1 % of requests succeed</source>
-        <translation>요청 성공률 %1%</translation>
-    </message>
-    <message>
-        <source>Causes of failed requests</source>
-        <translation>요청 실패 원인</translation>
-    </message>
-    <message>
-        <source>share of the failed requests</source>
-        <translation>실패한 요청 중 비중</translation>
-    </message>
-    <message>
-        <source>so far</source>
-        <translation>현재까지</translation>
-    </message>
-    <message>
         <source>Details</source>
         <translation>설명</translation>
-    </message>
-    <message>
-        <source>Target: %1</source>
-        <translation>목표: %1</translation>
     </message>
 </context>
 <context>
@@ -1004,22 +1036,6 @@
     <message>
         <source>maintenance '%1'</source>
         <translation>계획된 작업 '%1'</translation>
-    </message>
-    <message>
-        <source>waiting for on-call</source>
-        <translation>당직 응답 대기</translation>
-    </message>
-    <message>
-        <source>not yet detected</source>
-        <translation>인지 전</translation>
-    </message>
-    <message>
-        <source>human error</source>
-        <translation>작업 실수</translation>
-    </message>
-    <message>
-        <source>deployments</source>
-        <translation>배포</translation>
     </message>
     <message>
         <source>restart</source>
@@ -2018,6 +2034,22 @@
 </context>
 <context>
     <name>nines::gui::ExactView</name>
+    <message>
+        <source>Approximation: each time was replaced by an exponential one of the same mean. Steady-state solution, %1 states.</source>
+        <translation>근삿값: 모든 시간을 평균이 같은 지수 분포로 바꿨습니다. 상태 %1개, 장기 평균입니다.</translation>
+    </message>
+    <message>
+        <source>exponential times</source>
+        <translation>지수 분포 근사</translation>
+    </message>
+    <message>
+        <source>Simulate instead</source>
+        <translation>대신 시뮬레이션</translation>
+    </message>
+    <message>
+        <source>Solve with exponential times</source>
+        <translation>지수 분포로 바꿔 계산</translation>
+    </message>
     <message>
         <source>Stop</source>
         <translation>정지</translation>
@@ -3548,6 +3580,14 @@
 <context>
     <name>nines::gui::ResultDrawing</name>
     <message>
+        <source>Edit in Design</source>
+        <translation>설계에서 편집</translation>
+    </message>
+    <message>
+        <source>Remedies</source>
+        <translation>개선 방법</translation>
+    </message>
+    <message>
         <source>Run the simulation to see the causes of downtime.</source>
         <translation>실행하면 중단 원인이 나옵니다.</translation>
     </message>
@@ -3615,8 +3655,8 @@
         <translation>요약</translation>
     </message>
     <message>
-        <source>Downtime causes</source>
-        <translation>중단 원인</translation>
+        <source>Downtime by component</source>
+        <translation>구성 요소별 중단</translation>
     </message>
     <message>
         <source>Single points of failure</source>
@@ -3680,6 +3720,10 @@
 </context>
 <context>
     <name>nines::gui::RunControls</name>
+    <message>
+        <source>A run must last at least one SLO window (%1). Enter a longer duration.</source>
+        <translation>실행 기간은 SLO 구간(%1) 이상이어야 합니다. 더 긴 기간을 입력하세요.</translation>
+    </message>
     <message>
         <source>S&amp;top</source>
         <translation>정지(&amp;T)</translation>
@@ -4003,6 +4047,36 @@
     <message>
         <source>Advert interval</source>
         <translation>광고 간격</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ValueDialog</name>
+    <message>
+        <source>This is not a valid value. Example: %1</source>
+        <translation>올바른 값이 아닙니다. 예: %1</translation>
+    </message>
+    <message>
+        <source>This value cannot be set here. Set it on the Design page.</source>
+        <translation>이 값은 여기서 설정할 수 없습니다. 설계 화면에서 설정하세요.</translation>
+    </message>
+    <message>
+        <source>Apply and run</source>
+        <translation>적용하고 실행</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ResultNotice</name>
+    <message>
+        <source>Undo</source>
+        <translation>실행 취소</translation>
+    </message>
+    <message>
+        <source>Run again</source>
+        <translation>다시 실행</translation>
+    </message>
+    <message>
+        <source>%1: from %2 to %3.</source>
+        <translation>%1: %2 → %3.</translation>
     </message>
 </context>
 </TS>

@@ -174,7 +174,8 @@ TEST(ChartOutput, SavesPngSvgPdfAndCsv) {
   campaign.runs = 640;
   campaign.charted_service_count = SIZE_MAX;
   const CampaignResult result = simulate(*loaded.topology, campaign);
-  for (const Chart& chart : make_result_charts(result, 0)) {
+  const std::vector<Chart> charts = make_result_charts(*loaded.topology, result, 0);
+  for (const Chart& chart : charts) {
     for (const char* extension : {"png", "svg", "pdf", "csv"}) {
       const QString path =
           folder.path() + "/" + QString::fromStdString(chart.file_stem) + "." + extension;
@@ -189,12 +190,8 @@ TEST(ChartOutput, SavesPngSvgPdfAndCsv) {
       EXPECT_TRUE(contents.left(200).contains(signatures.at(extension))) << path.toStdString();
     }
   }
-  EXPECT_THROW(
-      save_chart(make_result_charts(result, 0)[0], light_theme(), folder.path() + "/a.gif"),
-      std::runtime_error);
-  EXPECT_THROW(
-      save_chart(make_result_charts(result, 0)[0], light_theme(), "/there/is/no/such/a.png"),
-      std::runtime_error);
+  EXPECT_THROW(save_chart(charts[0], light_theme(), folder.path() + "/a.gif"), std::runtime_error);
+  EXPECT_THROW(save_chart(charts[0], light_theme(), "/there/is/no/such/a.png"), std::runtime_error);
 }
 
 /// In a run of ten days, a 99 % objective allows 0.1 days of downtime, so the line belongs there.
@@ -213,8 +210,8 @@ TEST(ChartOutput, ScalesTheObjectiveLineToTheRunLength) {
   campaign.horizon_s = 10 * 86400.0;
   campaign.charted_service_count = SIZE_MAX;
   const CampaignResult result = simulate(*loaded.topology, campaign);
-  for (const Chart& chart :
-       {make_convergence_chart(result, 0), make_downtime_histogram_chart(result, 0)}) {
+  for (const Chart& chart : {make_convergence_chart(result, 0),
+                             make_downtime_histogram_chart(*loaded.topology, result, 0)}) {
     ASSERT_EQ(chart.reference_lines.size(), 1U) << chart.file_stem;
     EXPECT_NEAR(chart.reference_lines[0].axis_value, 0.1 * 86400.0, 1e-6) << chart.file_stem;
   }
@@ -230,7 +227,8 @@ TEST(ChartOutput, RepeatedSimulationGivesAnIdenticalImage) {
     campaign.charted_service_count = SIZE_MAX;
     const CampaignResult result = simulate(*loaded.topology, campaign);
     const QString path = folder.path() + "/a.png";
-    save_chart(make_downtime_by_cause_chart(result, 0), light_theme(), path);
+    save_chart(make_breakdown_chart(*loaded.topology, result, 0, report::Breakdown::trigger),
+               light_theme(), path);
     image = read_file_bytes(path);
   }
   EXPECT_EQ(images[0], images[1]);

@@ -126,11 +126,26 @@ std::string cause_category_label(const SummaryContext& context, const ServiceEst
                             : context.i18n(phrase->first, phrase->second);
 }
 
-/// Groups the triggers of outages or failed requests by failure mode and kind of component. If the
-/// top four then explain too little, groups them by failure mode alone.
-std::vector<LabelledDowntimeCause> causes_by_trigger(const SummaryContext& context,
-                                                     const ServiceEstimates& service,
-                                                     const std::vector<CauseShare>& causes) {
+/// Translates the common names of failure modes. Other names are the user's and stay as written.
+std::string failure_mode_word(const Localiser& i18n, const std::string& category) {
+  static const std::map<std::string, const char*> kKoreanWords{
+      {"hardware", "하드웨어"}, {"software", "소프트웨어"},     {"disk", "디스크"},
+      {"power", "전원"},        {"network", "네트워크"},        {"memory", "메모리"},
+      {"false alarms", "오탐"}, {"before the start", "시작 전"}};
+  const auto word = kKoreanWords.find(category);
+  return word == kKoreanWords.end() ? category : i18n(word->first.c_str(), word->second);
+}
+
+enum class TriggerDetail : unsigned char {
+  as_needed,  ///< by component, or by category if the top four then explain too little
+  component,  ///< by failure mode and kind of component, or by entry of planned work
+  category,
+};
+
+/// Groups the triggers of outages or failed requests.
+std::vector<LabelledDowntimeCause> causes_by_trigger(
+    const SummaryContext& context, const ServiceEstimates& service,
+    const std::vector<CauseShare>& causes, TriggerDetail detail = TriggerDetail::as_needed) {
   const Localiser& i18n = context.i18n;
   const ComponentFamilyLabeller similar(context.report.topology, i18n);
   CauseShareGrouper by_component;
@@ -142,11 +157,16 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(const SummaryContext& conte
     const bool is_component_failure = category_text.empty() && similar.is_component(component);
     // A user-defined category may be a phrase ("hangs of pods"); append "failures" only to a word.
     const bool is_one_word = cause.category.find(' ') == std::string::npos;
+    const std::string word = failure_mode_word(i18n, cause.category);
     const std::string mode = !category_text.empty() ? category_text
                              : is_component_failure && is_one_word
-                                 ? i18n("{} failures", "{} 고장", cause.category)
-                                 : cause.category;
+                                 ? i18n("{} failures", "{} 고장", word)
+                                 : word;
+    // The failure modes of a component named "work" have this prefix too, but no category text.
+    const bool names_work =
+        detail == TriggerDetail::component && !category_text.empty() && name.starts_with("work/");
     const auto label_for = [&](const std::string& subject) {
+      if (names_work) return i18n("{} ({})", "{}({})", mode, name.substr(5, name.find('/', 5) - 5));
       return is_component_failure ? i18n("{} ({})", "{}({})", mode, subject) : mode;
     };
     by_component.add(label_for(strip_failure_domain_prefix(component)),
@@ -154,7 +174,10 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(const SummaryContext& conte
     by_mode.add(mode, mode, cause.share);
   }
   const std::vector<LabelledDowntimeCause> detailed = by_component.sorted();
-  return top_causes_cover_most_downtime(detailed) ? detailed : by_mode.sorted();
+  const bool is_detailed = detail == TriggerDetail::as_needed
+                               ? top_causes_cover_most_downtime(detailed)
+                               : detail == TriggerDetail::component;
+  return is_detailed ? detailed : by_mode.sorted();
 }
 
 /// Groups the cut sets that kept the service down, merging those of similar components.
@@ -202,10 +225,14 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
                  ? i18n("overload", "과부하")
                  : i18n("{} failure", "{} 고장", strip_failure_domain_prefix(first));
     }
-    const auto* const phrase = find_cause_phrase(first.substr(colon));
+    const auto* phrase = find_cause_phrase(first.substr(colon));
     if (phrase == nullptr) return first;
     const auto group =
         std::ranges::find(topology.groups, first.substr(0, colon), &TopologyGroup::name);
+    // A group of one has no member to fail over to; it waits until its only member is back.
+    if (first.ends_with(": takeover") && group != topology.groups.end() &&
+        group->members.size() == 1)
+      phrase = find_cause_phrase(": recovery");
     return i18n(phrase->first, phrase->second,
                 group == topology.groups.end() ? first.substr(0, colon) : group->declared_name());
   }
@@ -247,6 +274,22 @@ std::vector<LabelledDowntimeCause> leading_causes(const SummaryContext& context,
   return causes_by_trigger(context, service,
                            with_minor_shares(service.failed_requests_by_cause,
                                              service.minor_shares.failed_requests_by_cause));
+}
+
+std::vector<LabelledDowntimeCause> downtime_by_trigger(const SummaryContext& context,
+                                                       const ServiceEstimates& service) {
+  return causes_by_trigger(
+      context, service,
+      with_minor_shares(service.downtime_by_cause, service.minor_shares.downtime_by_cause),
+      TriggerDetail::component);
+}
+
+std::vector<LabelledDowntimeCause> downtime_by_category(const SummaryContext& context,
+                                                        const ServiceEstimates& service) {
+  return causes_by_trigger(
+      context, service,
+      with_minor_shares(service.downtime_by_cause, service.minor_shares.downtime_by_cause),
+      TriggerDetail::category);
 }
 
 std::string causes_text(const SummaryContext& context, const ServiceEstimates& service) {

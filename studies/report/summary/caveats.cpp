@@ -1,6 +1,8 @@
 // The caveats in the summary: warnings, risks that are not modelled, and the quality of the inputs.
 #include <algorithm>
+#include <map>
 #include <set>
+#include <utility>
 
 #include "engine/base/lists.hpp"
 #include "studies/report/summary/findings.hpp"
@@ -87,6 +89,27 @@ std::string spof_warning(const SummaryContext& context) {
   return context.i18n(
       names.size() == 1 ? "{} is a single point of failure" : "{} are single points of failure",
       "단일 장애점(SPOF): {}", context.i18n.join_names(names, 5));
+}
+
+/// Suggests doubling the single points of failure, those that cause the most downtime first.
+std::vector<Remedy> spof_remedies(const SummaryContext& context) {
+  constexpr std::size_t kMaxSuggestions = 3;
+  std::map<std::string, double> downtime_s_by_spof;
+  for (const ServiceEstimates* const s : context.top_level_services) {
+    for (const std::string& name : spof_names(*s)) downtime_s_by_spof.try_emplace(name, 0.0);
+    for (const CauseShare& set : s->downtime_by_cut_set) {
+      if (set.names.size() != 1 || !downtime_s_by_spof.contains(set.names.front())) continue;
+      downtime_s_by_spof[set.names.front()] += set.share.value * s->downtime_per_year_s.value;
+    }
+  }
+  std::vector<Remedy> remedies;
+  for (const auto& [name, downtime_s] : downtime_s_by_spof)
+    remedies.push_back({Remedy::Kind::double_element, name});
+  std::ranges::stable_sort(remedies, std::greater<>(),
+                           [&](const Remedy& r) { return downtime_s_by_spof.at(r.subject); });
+  remedies.resize(std::min(remedies.size(), kMaxSuggestions));
+  remedies.push_back({Remedy::Kind::show_spofs});
+  return remedies;
 }
 
 std::string capacity_warning(const SummaryContext& context) {
@@ -208,14 +231,29 @@ std::string unfinished_maintenance_text(const Localiser& i18n, const Estimates& 
 }
 
 SummaryLines warning_lines(const SummaryContext& context) {
+  using Kind = Remedy::Kind;
+  const Localiser& i18n = context.i18n;
+  const Topology& topology = context.report.topology;
   SummaryLines lines;
-  for (const std::string& text :
-       {insufficient_sampling_warning(context), spof_warning(context), capacity_warning(context),
-        assumed_rack_awareness_warning(context.i18n, context.report.topology),
-        unfinished_maintenance_text(context.i18n, context.report.estimates)}) {
-    if (!text.empty())
-      lines.push_back({context.i18n("Warning", "경고"), text, SummaryTone::warning});
+  const auto add = [&](const std::string& text, std::vector<Remedy> remedies) {
+    if (text.empty()) return;
+    lines.push_back({.label = i18n("Warning", "경고"),
+                     .text = text,
+                     .tone = SummaryTone::warning,
+                     .remedies = std::move(remedies)});
+  };
+  const bool was_interrupted = context.report.outcome.stop_reason == StopReason::interrupt;
+  add(insufficient_sampling_warning(context),
+      {{was_interrupted ? Kind::run_again : Kind::run_longer}});
+  add(spof_warning(context), spof_remedies(context));
+  add(capacity_warning(context), {});
+  if (const std::string text =
+          assumed_rack_awareness_warning(i18n, topology, context.options.medium);
+      !text.empty()) {
+    add(text, {{Kind::set_placement,
+                find_failure_model_omissions(topology).assumed_rack_aware_groups.front()}});
   }
+  add(unfinished_maintenance_text(i18n, context.report.estimates), {});
   return lines;
 }
 
@@ -261,6 +299,12 @@ SummaryLines input_quality_lines(const SummaryContext& context) {
   if (range_count == 0) {
     return {{label, i18n("{}; errors in them are not included above",
                          "{}; 입력값의 오차는 위 결과에 반영되지 않음", sources)}};
+  }
+  if (context.report.input_uncertainty == nullptr && !context.is_for_terminal()) {
+    return {{label,
+             i18n("{}; their uncertainty ranges are not included above",
+                  "{}; 입력값의 범위는 위 결과에 반영되지 않음", sources),
+             SummaryTone::warning}};
   }
   if (context.report.input_uncertainty == nullptr) {
     return {{label,

@@ -33,10 +33,6 @@ std::string confidence_interval_text(const SummaryContext& context, const std::s
                       context.i18n.exact_percent(context.report.campaign.confidence), range);
 }
 
-bool cannot_go_down(const ServiceEstimates& s) {
-  return s.no_downtime_seen && std::isinf(s.nines.low);
-}
-
 std::string availability_summary(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   if (cannot_go_down(s)) return i18n("100 %", "100%");

@@ -27,23 +27,11 @@ std::string with_per_year_or_run_suffix(const Localiser& i18n, const RateReporti
                           : i18n("{} a year", "연간 {}", amount);
 }
 
-/// Returns "2 times a year", or "once in 40 years" for a rare event.
-std::string loss_frequency_text(const Localiser& i18n, const RateReportingPeriod& basis,
-                                double count) {
-  if (count >= 0.995 || basis.is_per_run) {
-    const std::string times = format_two_significant_digits(count);
-    return with_per_year_or_run_suffix(
-        i18n, basis, times == "1" ? i18n("once", "1회") : i18n("{} times", "{}회", times));
-  }
-  if (count < 1e-9) return i18n("less than once in a billion years", "10억 년에 1회 미만");
-  return i18n("once in {} years", "{}년에 1회", format_two_significant_digits(1.0 / count));
-}
-
 /// Returns "30 a year; db loses writes in 2 incidents", or another form for rare losses.
 std::string lost_writes_text(const Localiser& i18n, const RateReportingPeriod& basis,
                              const ServiceDataLoss& loss, const std::string& groups) {
   const double incidents = loss.write_loss_events_per_year->value;
-  const std::string frequency = loss_frequency_text(i18n, basis, incidents);
+  const std::string frequency = frequency_text(i18n, basis, incidents);
   if (!loss.lost_writes_per_year || incidents < 1e-9)
     return i18n("{} loses writes {}", "{} 쓰기 유실 {}", groups, frequency);
   const std::string amount = with_per_year_or_run_suffix(
@@ -69,6 +57,16 @@ std::string any_one_of(const Localiser& i18n, const std::vector<std::string>& na
 }
 
 }  // namespace
+
+std::string frequency_text(const Localiser& i18n, const RateReportingPeriod& basis, double count) {
+  if (count >= 0.995 || basis.is_per_run) {
+    const std::string times = format_two_significant_digits(count);
+    return with_per_year_or_run_suffix(
+        i18n, basis, times == "1" ? i18n("once", "1회") : i18n("{} times", "{}회", times));
+  }
+  if (count < 1e-9) return i18n("less than once in a billion years", "10억 년에 1회 미만");
+  return i18n("once in {} years", "{}년에 1회", format_two_significant_digits(1.0 / count));
+}
 
 std::vector<std::string> describe_transient_outages(const Localiser& i18n,
                                                     const std::vector<SelfRecoveringOutage>& pauses,
@@ -112,16 +110,23 @@ std::string data_loss_text(const Localiser& i18n, const RateReportingPeriod& bas
     parts.push_back(lost_writes_text(i18n, basis, loss, groups));
   if (loss.data_losses_per_year && loss.data_losses_per_year->value > 0) {
     parts.push_back(i18n("{} loses all replicas {}", "{} 모든 복제본 유실 {}", groups,
-                         loss_frequency_text(i18n, basis, loss.data_losses_per_year->value)));
+                         frequency_text(i18n, basis, loss.data_losses_per_year->value)));
   }
   if (loss.lacks_write_rate()) parts.push_back(no_write_rate_note);
   return join(parts, "; ");
 }
 
-std::string assumed_rack_awareness_warning(const Localiser& i18n, const Topology& topology) {
+std::string assumed_rack_awareness_warning(const Localiser& i18n, const Topology& topology,
+                                           Medium medium) {
   const std::vector<std::string> groups =
       find_failure_model_omissions(topology).assumed_rack_aware_groups;
   if (groups.empty()) return {};
+  if (medium == Medium::window) {
+    return i18n(
+        "Rack-aware placement is assumed for {}; with random placement the result can be far worse",
+        "{} 그룹은 랙 인식 배치를 가정함. 무작위 배치라면 결과가 훨씬 나쁠 수 있음",
+        i18n.join_names(groups));
+  }
   return i18n(
       "Rack-aware placement is assumed for {}; without it (placement: random) the result can be "
       "far worse",

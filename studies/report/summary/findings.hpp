@@ -2,7 +2,7 @@
 #pragma once
 
 #include "studies/estimate/data_loss.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/summary/summary.hpp"
 
 namespace nines::report {
 
@@ -18,12 +18,16 @@ inline std::vector<std::string> describe_transient_outages(const Localiser& i18n
       max_phrases);
 }
 
+/// Returns "2 times a year", or "once in 40 years" for a rare event. `count` is scaled to `basis`.
+std::string frequency_text(const Localiser& i18n, const RateReportingPeriod& basis, double count);
+
 /// Describes a service's data loss, or says that none was observed. The rates in `loss` must
 /// already be scaled to `basis`.
 std::string data_loss_text(const Localiser& i18n, const RateReportingPeriod& basis,
                            const ServiceDataLoss& loss);
 
 /// Warns of groups assumed to be rack-aware although the topology does not say so; "" if none.
-std::string assumed_rack_awareness_warning(const Localiser& i18n, const Topology& topology);
+std::string assumed_rack_awareness_warning(const Localiser& i18n, const Topology& topology,
+                                           Medium medium = Medium::terminal);
 
 }  // namespace nines::report

@@ -4,6 +4,8 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "models/mechanisms/detection.hpp"
+#include "studies/report/summary/similar_components.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
 namespace nines::report {
@@ -12,43 +14,45 @@ namespace {
 std::string headline_sentence(const SummaryContext& context, const ServiceEstimates& s,
                               const std::vector<LabelledDowntimeCause>& causes) {
   const Localiser& i18n = context.i18n;
+  // A bare name reads badly as the subject of a sentence: "events is down".
+  const std::string name = s.name.ends_with("service") ? i18n("{}", "{} 서비스", s.name)
+                                                       : i18n("{} service", "{} 서비스", s.name);
   if (failed_requests_dominate(s)) {
     const double failed_share = failed_request_share(s).value_or(Estimate{}).value;
     const std::string requests_sentence =
-        i18n("{} serves {} % of its requests.", "{} 서비스는 요청의 {}%를 처리합니다.", s.name,
+        i18n("The {} serves {} % of its requests.", "{}는 요청의 {}%를 처리합니다.", name,
              format_percent_digits(1.0 - failed_share, failed_share));
     return causes.empty() ? requests_sentence
                           : i18n("{} Largest cause of failures: {}.", "{} 실패의 가장 큰 원인: {}.",
                                  requests_sentence, causes.front().label);
   }
   if (is_availability_above_nine_nines(s)) {
-    return i18n("In this model the downtime of {} is negligible. Unmodelled causes will dominate.",
-                "이 모델에서 {} 서비스의 중단은 무시할 만합니다. 모델에 없는 원인이 좌우합니다.",
-                s.name);
+    return i18n(
+        "In this model the downtime of the {} is negligible. Unmodelled causes will dominate.",
+        "이 모델에서 {}의 중단은 무시할 만합니다. 모델에 없는 원인이 좌우합니다.", name);
   }
-  if (s.no_downtime_seen && std::isinf(s.nines.low)) {
-    return i18n("{} is never down: nothing that it depends on can fail.",
-                "{} 서비스는 중단되지 않습니다. 필요한 구성 요소가 고장 나지 않습니다.", s.name);
+  if (cannot_go_down(s)) {
+    return i18n("The {} is never down: nothing that it depends on can fail.",
+                "{}는 중단되지 않습니다. 필요한 구성 요소가 고장 나지 않습니다.", name);
   }
   const std::uint64_t runs = context.report.outcome.summary.runs;
   if (s.no_downtime_seen) {
     return context.has_one_year_runs()
-               ? i18n("{} had no outage in {}.",
-                      "{0} 서비스는 {2}년 동안 한 번도 중단되지 않았습니다.", s.name,
+               ? i18n("The {} had no outage in {}.",
+                      "{0}는 {2}년 동안 한 번도 중단되지 않았습니다.", name,
                       format_count(runs, "year"), format_integer(runs))
-               : i18n("{} had no outage in {}.",
-                      "{0} 서비스는 실행 {2}회 동안 한 번도 중단되지 않았습니다.", s.name,
+               : i18n("The {} had no outage in {}.",
+                      "{0}는 실행 {2}회 동안 한 번도 중단되지 않았습니다.", name,
                       format_count(runs, "run"), format_integer(runs));
   }
   const std::string downtime =
       context.with_per_year_or_run_suffix(i18n.duration(s.downtime_per_year_s.value));
-  if (causes.empty()) return i18n("{} is down {}.", "{} 서비스는 {} 중단됩니다.", s.name, downtime);
+  if (causes.empty()) return i18n("The {} is down {}.", "{}는 {} 중단됩니다.", name, downtime);
   return causes.front().share.value >= 0.5
-             ? i18n("{} is down {}. Main cause: {}.", "{} 서비스는 {} 중단됩니다. 주된 원인: {}.",
-                    s.name, downtime, causes.front().label)
-             : i18n("{} is down {}. Largest cause: {}.",
-                    "{} 서비스는 {} 중단됩니다. 가장 큰 원인: {}.", s.name, downtime,
-                    causes.front().label);
+             ? i18n("The {} is down {}. Main cause: {}.", "{}는 {} 중단됩니다. 주된 원인: {}.",
+                    name, downtime, causes.front().label)
+             : i18n("The {} is down {}. Largest cause: {}.",
+                    "{}는 {} 중단됩니다. 가장 큰 원인: {}.", name, downtime, causes.front().label);
 }
 
 /// Resolves the names in a cut set to component indices.
@@ -80,17 +84,80 @@ class CauseToComponentResolver {
   std::map<std::string, ComponentOrGroupRef> entity_by_name_;
 };
 
+/// True if one more member makes it less likely that `group` goes down. One more voter does not.
+bool gains_from_another_member(const TopologyGroup& group) {
+  return group.cut_set_model.majority_votes == 0 && group.policy->schema.name != "quorum";
+}
+
+std::optional<Remedy> find_main_cause_remedy(const SummaryContext& context,
+                                             const ServiceEstimates& s,
+                                             const ServiceEstimates& whole,
+                                             const std::string& main_cause) {
+  if (s.downtime_by_cut_set.empty() || s.downtime_by_cut_set.front().names.empty())
+    return std::nullopt;
+  const Topology& topology = context.report.topology;
+  const std::vector<std::string>& names = s.downtime_by_cut_set.front().names;
+  const ComponentFamilyLabeller similar(topology, context.i18n);
+  const bool is_main_cause = main_cause == describe_cut_set(topology, context.i18n, names) ||
+                             main_cause == similar.describe_similar_cut_sets(names);
+  if (!is_main_cause) return std::nullopt;
+  const auto has_all_as_members = [&](const TopologyGroup& group) {
+    return std::ranges::count_if(group.members, [&](ComponentOrGroupRef member) {
+             return contains(names, topology.name_of(member));
+           }) == std::ssize(names);
+  };
+  // One failure that is no single point of failure causes only a pause, as until a failover.
+  const bool helps = names.size() == 1
+                         ? contains(spof_names(whole), names.front())
+                         : std::ranges::any_of(topology.groups, [&](const TopologyGroup& group) {
+                             return gains_from_another_member(group) && has_all_as_members(group);
+                           });
+  return helps ? std::optional(Remedy{Remedy::Kind::double_element, names.front()}) : std::nullopt;
+}
+
+std::optional<SummaryLine> find_instant_failover_caveat(const SummaryContext& context,
+                                                        const ServiceEstimates& whole) {
+  if (cannot_go_down(whole)) return std::nullopt;
+  std::vector<std::string> names;
+  for (const TopologyGroup* const group : groups_of_service(context.report.topology, whole.name)) {
+    const Settings& settings = group->settings;
+    if (group->members.size() > group->cut_set_model.min_healthy && settings.has("detection") &&
+        settings.has("failover") && detects_perfectly(settings) &&
+        !(settings.distribution("failover")->mean() > 0))
+      add_unique(names, group->declared_name());
+  }
+  if (names.empty()) return std::nullopt;
+  const Localiser& i18n = context.i18n;
+  return SummaryLine{
+      .label = i18n("Warning", "경고"),
+      .text =
+          i18n("these figures assume instant detection and failover in {}; real ones take time",
+               "{} 그룹의 고장 감지와 장애 조치가 즉시 끝난다고 가정한 수치. 실제로는 시간이 걸림",
+               i18n.join_names(names)),
+      .tone = SummaryTone::warning,
+      .is_downtime_caveat = true,
+      .remedies = {{Remedy::Kind::set_failover_times, names.front()}}};
+}
+
 }  // namespace
 
 ServiceHeadline make_headline(const RunReportData& report, Language language, std::size_t service) {
-  const SummaryOptions options{language};
+  const SummaryOptions options{.language = language, .medium = Medium::window};
   const SummaryContext context = make_summary_context(report, options);
   const ServiceEstimates& s = context.estimates.services.at(service);
-  std::vector<LabelledDowntimeCause> causes = leading_causes(context, s);
-  return {headline_sentence(context, s, causes),
-          objective_verdicts(
-              context, context.estimates.services.at(s.parent_service_index.value_or(service))),
-          std::move(causes)};
+  const ServiceEstimates& whole =
+      context.estimates.services.at(s.parent_service_index.value_or(service));
+  ServiceHeadline headline;
+  headline.causes = leading_causes(context, s);
+  headline.sentence = headline_sentence(context, s, headline.causes);
+  for (const ObjectiveEstimate* const objective : objectives_of_service(context, whole))
+    headline.verdicts.push_back(objective_verdict(context, *objective));
+  std::ranges::stable_sort(headline.verdicts, std::greater<>(), &ObjectiveVerdict::tone);
+  if (!headline.causes.empty())
+    headline.main_cause_remedy =
+        find_main_cause_remedy(context, s, whole, headline.causes[0].label);
+  headline.instant_failover_caveat = find_instant_failover_caveat(context, whole);
+  return headline;
 }
 
 DowntimeAttribution attribute_downtime(const RunReportData& report, Language language,

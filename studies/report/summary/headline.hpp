@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <optional>
 
 #include "studies/report/summary/summary.hpp"
 
@@ -19,9 +20,13 @@ struct ObjectiveVerdict {
 };
 
 struct ServiceHeadline {
-  std::string sentence;  ///< such as "shop is down 1 h 45 min a year. Main cause: deployments."
+  std::string sentence;  ///< such as "The shop service is down 1 h 45 min a year. …"
   std::vector<ObjectiveVerdict> verdicts;
   std::vector<LabelledDowntimeCause> causes;  ///< largest share first
+  /// Doubles a component whose failure is the largest cause; nullopt if that would not help.
+  std::optional<Remedy> main_cause_remedy = {};
+  /// Warns that the result assumes instant detection and failover; nullopt if it does not.
+  std::optional<SummaryLine> instant_failover_caveat = {};
 };
 
 /// Returns the headline of the service with this index in `Estimates::services`.

@@ -62,6 +62,24 @@ const ServiceUncertainty* SummaryContext::input_uncertainty_of(
   return at != all.end() && at->unavailability.mean > 0 ? &*at : nullptr;
 }
 
+std::vector<const TopologyGroup*> groups_of_service(const Topology& topology,
+                                                    const std::string& service) {
+  std::vector<const TopologyGroup*> groups;
+  const auto match = std::ranges::find(topology.services, service, &TopologyService::name);
+  if (match == topology.services.end()) return groups;
+  std::vector<std::size_t> indices = match->groups();
+  std::vector<bool> is_listed(topology.groups.size(), false);
+  for (std::size_t i = 0; i < indices.size(); ++i) {
+    if (is_listed[indices[i]]) continue;
+    is_listed[indices[i]] = true;
+    groups.push_back(&topology.groups[indices[i]]);
+    for (const ComponentOrGroupRef member : groups.back()->members) {
+      if (member.is_group) indices.push_back(member.index);
+    }
+  }
+  return groups;
+}
+
 SummaryContext make_summary_context(const RunReportData& report, const SummaryOptions& options) {
   SummaryContext context{
       report, options, Localiser(options.language),
@@ -95,10 +113,12 @@ RunSummaryText make_summary(const RunReportData& report, const SummaryOptions& o
                  {is_single_service ? single_service_lines(context) : per_service_lines(context),
                   failover_pause_and_cost_lines(context)});
   append_section(lines, {verdict_lines(context)});
-  append_section(lines, {warnings,
-                         unmodelled_risk_lines(context),
-                         input_quality_lines(context),
-                         {next_command_suggestion_line(context)}});
+  const std::size_t lines_before_caveats = lines.size();
+  append_section(lines, {warnings, unmodelled_risk_lines(context), input_quality_lines(context)});
+  if (!context.is_for_terminal()) return summary;
+  const bool follows_caveats = lines.size() > lines_before_caveats;
+  lines.push_back(next_command_suggestion_line(context));
+  lines.back().starts_section = !follows_caveats;
   summary.details_hint = context.i18n("; --details shows more", "; --details: 전체 결과");
   return summary;
 }

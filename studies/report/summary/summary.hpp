@@ -8,6 +8,7 @@
 
 #include "studies/report/report.hpp"
 #include "studies/report/summary/localiser.hpp"
+#include "studies/report/summary/remedy.hpp"
 
 namespace nines::report {
 
@@ -19,6 +20,7 @@ struct SummaryLine {
   SummaryTone tone = SummaryTone::plain;
   bool is_downtime_caveat = false;  ///< a warning that must accompany the downtime figure
   bool starts_section = false;      ///< the terminal shows a blank line before it
+  std::vector<Remedy> remedies = {};
 };
 using SummaryLines = std::vector<SummaryLine>;
 
@@ -30,11 +32,15 @@ struct RunSummaryText {
   std::string details_hint = {};  ///< appended to the last line in the terminal
 };
 
+/// Where a summary is read. Only in a terminal may it name commands, flags and keys of the file.
+enum class Medium : unsigned char { terminal, window };
+
 struct SummaryOptions {
   Language language = Language::english;
   std::string topology_path = {};       ///< used in suggested commands
   std::string what_if_flags_text = {};  ///< flags that changed the topology: "--without zone-2"
   std::optional<double> required_pass_fraction = {};  ///< `--check`: share of runs that must pass
+  Medium medium = Medium::terminal;
 };
 
 /// Returns the results, then the verdicts on the objectives, then the caveats.

@@ -13,6 +13,7 @@ struct SummaryContext {
   Estimates estimates;  ///< scaled to a year or to a run, according to `rate_basis`
   std::vector<const ServiceEstimates*> top_level_services = {};  ///< most downtime first
 
+  bool is_for_terminal() const { return options.medium == Medium::terminal; }
   bool has_one_year_runs() const { return std::fabs(report.campaign.horizon_s - kYear_s) < 1.0; }
   /// Appends the reporting period to an amount: "5 min a year" or "5 min a run".
   std::string with_per_year_or_run_suffix(const std::string& amount) const {
@@ -28,7 +29,14 @@ inline bool is_availability_above_nine_nines(const ServiceEstimates& s) {
              : is_negligible_unavailability(s.unavailability.value);
 }
 
+inline bool cannot_go_down(const ServiceEstimates& s) {
+  return s.no_downtime_seen && std::isinf(s.nines.low);
+}
+
 // Defined in summary.cpp.
+/// Returns the groups on the paths of a top-level service, and the groups nested in them.
+std::vector<const TopologyGroup*> groups_of_service(const Topology& topology,
+                                                    const std::string& service);
 SummaryContext make_summary_context(const RunReportData& report, const SummaryOptions& options);
 
 // Defined in verdicts.cpp.
@@ -36,9 +44,11 @@ SummaryLines verdict_lines(const SummaryContext& context);
 /// Returns a line without a label for each objective of one of several services, worst first.
 SummaryLines service_verdict_lines(const SummaryContext& context, const ServiceEstimates& service);
 
-/// Returns the verdicts on the service's own and the topology-wide objectives, worst first.
-std::vector<ObjectiveVerdict> objective_verdicts(const SummaryContext& context,
-                                                 const ServiceEstimates& service);
+/// Returns the service's own objectives and the topology-wide ones.
+std::vector<const ObjectiveEstimate*> objectives_of_service(const SummaryContext& context,
+                                                            const ServiceEstimates& service);
+/// Returns the verdict on an objective, without the note on its error budget.
+ObjectiveVerdict objective_verdict(const SummaryContext& context, const ObjectiveEstimate& o);
 
 // Defined in downtime.cpp.
 /// Returns the lines on availability, downtime, lost writes and causes of the only service.
@@ -59,6 +69,12 @@ std::vector<LabelledDowntimeCause> downtime_causes(const SummaryContext& context
 /// Returns the causes of failed requests if `failed_requests_dominate`, otherwise of downtime.
 std::vector<LabelledDowntimeCause> leading_causes(const SummaryContext& context,
                                                   const ServiceEstimates& service);
+/// Returns the downtime by failure mode and kind of component, or by entry of planned work.
+std::vector<LabelledDowntimeCause> downtime_by_trigger(const SummaryContext& context,
+                                                       const ServiceEstimates& service);
+/// Returns the downtime by failure mode alone, or by kind of planned work.
+std::vector<LabelledDowntimeCause> downtime_by_category(const SummaryContext& context,
+                                                        const ServiceEstimates& service);
 /// Formats `leading_causes` as one line. Returns "" if nothing failed in any run.
 std::string causes_text(const SummaryContext& context, const ServiceEstimates& service);
 

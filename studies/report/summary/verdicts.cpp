@@ -110,8 +110,11 @@ SummaryLine verdict_and_probability(const SummaryContext& context, const Objecti
     case ObjectiveStatus::missed_by_requests:
       return {{},
               (miss_share > 1.0 - required ? missed_in : missed_on_average) +
-                  i18n(", because failed requests count unless the service sets serves_at_least",
-                       "(serves_at_least가 없으면 실패한 요청도 셉니다)"),
+                  (context.is_for_terminal()
+                       ? i18n(", because failed requests count unless the service sets "
+                              "serves_at_least",
+                              "(serves_at_least가 없으면 실패한 요청도 셉니다)")
+                       : i18n(", counting failed requests", "(실패한 요청 포함)")),
               SummaryTone::bad};
     case ObjectiveStatus::missed:
       return {{},
@@ -186,18 +189,19 @@ SummaryLines service_verdict_lines(const SummaryContext& context, const ServiceE
   return lines;
 }
 
-std::vector<ObjectiveVerdict> objective_verdicts(const SummaryContext& context,
-                                                 const ServiceEstimates& service) {
-  std::vector<ObjectiveVerdict> verdicts;
+std::vector<const ObjectiveEstimate*> objectives_of_service(const SummaryContext& context,
+                                                            const ServiceEstimates& service) {
+  std::vector<const ObjectiveEstimate*> objectives;
   for (const ObjectiveEstimate& o : context.estimates.objectives) {
-    if (has_per_service_version(context, o) ||
-        (is_per_service_objective(o) && o.subject != service.name))
-      continue;
-    const SummaryLine line = objective_line(context, o);
-    verdicts.push_back({line.label, line.text, line.tone});
+    if (has_per_service_version(context, o)) continue;
+    if (!is_per_service_objective(o) || o.subject == service.name) objectives.push_back(&o);
   }
-  std::ranges::stable_sort(verdicts, std::greater<>(), &ObjectiveVerdict::tone);
-  return verdicts;
+  return objectives;
+}
+
+ObjectiveVerdict objective_verdict(const SummaryContext& context, const ObjectiveEstimate& o) {
+  const SummaryLine line = verdict_and_probability(context, o);
+  return {objective_target_text(context, o), line.text, line.tone};
 }
 
 SummaryLines verdict_lines(const SummaryContext& context) {
@@ -218,8 +222,10 @@ SummaryLines verdict_lines(const SummaryContext& context) {
   if (lines.empty()) {
     lines.push_back(
         {i18n("Objectives", "목표"),
-         i18n("none; to set an SLO, add `objectives: {{availability: 99.9 %}}` to the file",
-              "없음. 예: objectives: {{availability: 99.9 %}}")});
+         context.is_for_terminal()
+             ? i18n("none; to set an SLO, add `objectives: {{availability: 99.9 %}}` to the file",
+                    "없음. 예: objectives: {{availability: 99.9 %}}")
+             : i18n("none", "없음")});
   }
   return lines;
 }

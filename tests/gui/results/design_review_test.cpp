@@ -64,8 +64,7 @@ TEST_F(DesignReview, DrawsAndSimulatesADesignInFiveDragsAndTwoClicks) {
   // The rack with two of the three web servers is down for 4 h every 3 years: 3.82 nines.
   EXPECT_NEAR(w.results_page().snapshot().service_estimates().nines.value, 3.82, 0.05);
   EXPECT_TRUE(contains_text(w.results_page(), "Main cause: rack-1 failure."));
-  EXPECT_TRUE(
-      w.results_page().painted_summary().screen_reader_texts().contains("Target: SLO 99.9 %"));
+  EXPECT_TRUE(w.results_page().painted_summary().screen_reader_texts().contains("SLO 99.9 %"));
 }
 
 TEST_F(DesignReview, ContextMenuRunsAWhatIfComparisonWithoutOneDatabase) {
@@ -207,8 +206,9 @@ TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
     nines.setWorkingDirectory(to_qstring(library_topology_path(name)).section('/', 0, -2));
     nines.start(to_qstring(nines::test::nines_executable_path()), {"run", QString(name) + ".yaml"});
     ASSERT_TRUE(nines.waitForFinished(120'000));
+    // The window has buttons instead of the command to run next and of the YAML for an SLO.
     const QStringList lines = unwrap_summary(nines.readAllStandardOutput())
-                                  .remove("; --details shows more")
+                                  .remove(QRegularExpression("\nNext  .*|; to set an SLO.*"))
                                   .split('\n', Qt::SkipEmptyParts);
     QStringList expected;
     for (const QString& line : lines) expected << line.split("  ", Qt::SkipEmptyParts);

@@ -103,7 +103,7 @@ TEST_F(SimulationRun, ResultsMatchTheCommandLineExactly) {
         summary_texts.filter("of requests succeed").isEmpty()
             ? first.at("nines").at("value").get<double>()
             : -std::log10(1.0 - first.at("request_availability").at("value").get<double>());
-    EXPECT_EQ(summary_texts.value(1),
+    EXPECT_EQ(summary_texts.value(2),
               headline_nines > 9.0 ? QString(">9") : QString::number(headline_nines, 'f', 2))
         << name;
   }

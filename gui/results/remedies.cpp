@@ -1,0 +1,153 @@
+#include "gui/results/remedies.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "gui/results/summary_sections.hpp"
+#include "gui/results/value_dialog.hpp"
+#include "gui/style/formatting.hpp"
+
+namespace nines::gui {
+namespace {
+
+using RemedyKind = report::Remedy::Kind;
+
+/// Returns the name to show for an element, or for the domain of a common-cause failure.
+QString doubled_element_name(const std::string& name) {
+  return display_name(name.substr(0, name.find('/')));
+}
+
+PaintedPage::Button describe_remedy_button(const report::Remedy& remedy) {
+  switch (remedy.kind) {
+    case RemedyKind::double_element:
+      return {.text = double_button_text(remedy.subject),
+              .object_name = "double-it",
+              .tooltip = Results::tr("Add a second %1 to the design and run again")
+                             .arg(doubled_element_name(remedy.subject))};
+    case RemedyKind::set_slo:
+      return {Results::tr("Set an SLO…"), "set-slo", ButtonRole::link};
+    case RemedyKind::set_rto:
+      return {Results::tr("Set an RTO…"), "set-rto", ButtonRole::link};
+    case RemedyKind::set_rpo:
+      return {Results::tr("Set an RPO…"), "set-rpo", ButtonRole::link};
+    case RemedyKind::set_write_rate:
+      return {Results::tr("Enter a write rate…"), "set-write-rate"};
+    case RemedyKind::set_failover_times:
+      return {Results::tr("Set the times"), "set-failover-times"};
+    case RemedyKind::set_placement:
+      return {Results::tr("Set the placement"), "set-placement"};
+    case RemedyKind::show_spofs:
+      return {Results::tr("Show on the diagram"), "show-spofs", ButtonRole::link};
+    case RemedyKind::run_longer:
+      return {Results::tr("Run longer"), "run-longer"};
+    case RemedyKind::run_again:
+      break;
+  }
+  return {Results::tr("Run again"), "run-again"};
+}
+
+/// Returns the question that a remedy asks before it edits the design, if it asks one.
+std::optional<ValueQuestion> question_for(const report::Remedy& remedy) {
+  switch (remedy.kind) {
+    case RemedyKind::set_slo:
+      return ValueQuestion{Results::tr("Set an SLO"),
+                           Results::tr("Share of the time that the service must be up:"),
+                           "99.9 %",
+                           " %",
+                           {"objectives", "availability"}};
+    case RemedyKind::set_rto:
+      return ValueQuestion{Results::tr("Set an RTO"),
+                           Results::tr("Longest outage that you can accept:"),
+                           "15min",
+                           "min",
+                           {"objectives", "rto"}};
+    case RemedyKind::set_rpo:
+      return ValueQuestion{Results::tr("Set an RPO"),
+                           Results::tr("Most that one incident may lose, in writes or as a time:"),
+                           "0 writes",
+                           " writes",
+                           {"objectives", "rpo"}};
+    case RemedyKind::set_write_rate:
+      return ValueQuestion{Results::tr("Enter a write rate"),
+                           Results::tr("Writes that %1 receives:").arg(to_qstring(remedy.subject)),
+                           "20/s",
+                           "/s",
+                           {"services", remedy.subject, "workload", "writes"}};
+    default:
+      return std::nullopt;
+  }
+}
+
+}  // namespace
+
+Remedies::Remedies(Document& document, QWidget& dialog_parent)
+    : document_(document), dialog_parent_(dialog_parent) {
+  connect(&document_, &Document::changed, this, [this] { can_double_by_name_.clear(); });
+}
+
+bool Remedies::can_double(const std::string& name) {
+  const auto [entry, is_new] = can_double_by_name_.try_emplace(name, false);
+  if (is_new) entry->second = document_.can_make_redundant(to_qstring(name));
+  return entry->second;
+}
+
+std::optional<PaintedPage::Button> Remedies::button_for(const report::Remedy& remedy) {
+  if (!is_enabled_ || (remedy.kind == RemedyKind::double_element && !can_double(remedy.subject)))
+    return std::nullopt;
+  PaintedPage::Button button = describe_remedy_button(remedy);
+  button.on_click = [this, remedy] { apply(remedy); };
+  return button;
+}
+
+std::vector<PaintedPage::Button> Remedies::buttons_for(const std::vector<report::Remedy>& remedies,
+                                                       Naming naming) {
+  const bool is_unambiguous =
+      naming == Naming::if_several &&
+      std::ranges::count(remedies, RemedyKind::double_element, &report::Remedy::kind) == 1;
+  std::vector<PaintedPage::Button> buttons;
+  for (const report::Remedy& remedy : remedies) {
+    std::optional<PaintedPage::Button> button = button_for(remedy);
+    if (!button) continue;
+    if (is_unambiguous && remedy.kind == RemedyKind::double_element)
+      button->text = double_button_text("");
+    buttons.push_back(std::move(*button));
+  }
+  return buttons;
+}
+
+void Remedies::apply(const report::Remedy& remedy) {
+  if (const std::optional<ValueQuestion> question = question_for(remedy)) {
+    auto* const dialog = new ValueDialog(document_, *question, dialog_parent_);
+    connect(dialog, &QDialog::accepted, this, [this, remedy] { Q_EMIT design_edited(remedy); });
+    dialog->open();
+  } else if (remedy.kind != RemedyKind::double_element) {
+    Q_EMIT requested(remedy);
+  } else if (document_.make_redundant(to_qstring(remedy.subject)).isEmpty()) {
+    Q_EMIT status_message(
+        Results::tr("Cannot double %1.").arg(doubled_element_name(remedy.subject)));
+  } else {
+    Q_EMIT design_edited(remedy);
+  }
+}
+
+QString double_button_text(const std::string& name) {
+  return name.empty() ? Results::tr("Double it")
+                      : Results::tr("Double %1").arg(doubled_element_name(name));
+}
+
+QString doubled_message(const std::string& name) {
+  return Results::tr("Doubled %1.").arg(doubled_element_name(name));
+}
+
+double add_button_row(PaintedPage& page, QPointF start, std::vector<PaintedPage::Button> buttons) {
+  QPointF position = start;
+  for (PaintedPage::Button& button : buttons) {
+    const double right = position.x() + PaintedPage::button_width(button.text, button.role);
+    if (position.x() > start.x() && right > page.width() + 1)
+      position = {start.x(), position.y() + kControlHeight + 4};
+    position.setX(page.add_button(std::move(button), position).right() + kSpacing);
+  }
+  return position.y() + kControlHeight;
+}
+
+}  // namespace nines::gui

@@ -1,0 +1,59 @@
+// Offers the remedies of a result's findings as buttons, and applies those that edit the design.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include <QObject>
+
+#include "gui/document/document.hpp"
+#include "gui/style/painted_page.hpp"
+#include "studies/report/summary/remedy.hpp"
+
+namespace nines::gui {
+
+class Remedies final : public QObject {
+  Q_OBJECT
+ public:
+  Remedies(Document& document, QWidget& dialog_parent);
+
+  /// While disabled, no remedy has a button.
+  void set_enabled(bool enabled) { is_enabled_ = enabled; }
+  bool is_enabled() const { return is_enabled_; }
+
+  /// Returns nullopt if the remedy cannot be applied to the design.
+  std::optional<PaintedPage::Button> button_for(const report::Remedy& remedy);
+  /// Whether a button says "Double lb" even if "Double it" would be clear.
+  enum class Naming : unsigned char { if_several, always };
+  /// Returns the buttons for the remedies of one finding.
+  std::vector<PaintedPage::Button> buttons_for(const std::vector<report::Remedy>& remedies,
+                                               Naming naming = Naming::if_several);
+
+ Q_SIGNALS:
+  /// Emitted after a remedy has changed the design, in one undo step.
+  void design_edited(const nines::report::Remedy& remedy);
+  /// Emitted for a remedy that is no edit, such as running longer.
+  void requested(const nines::report::Remedy& remedy);
+  void status_message(const QString& text);
+
+ private:
+  void apply(const report::Remedy& remedy);
+  bool can_double(const std::string& name);
+
+  Document& document_;
+  QWidget& dialog_parent_;
+  bool is_enabled_ = true;
+  std::map<std::string, bool> can_double_by_name_;  ///< cached, as finding out tries the edit
+};
+
+/// Returns "Double lb", or "Double it" if `name` is empty.
+QString double_button_text(const std::string& name);
+/// Returns "Doubled lb."
+QString doubled_message(const std::string& name);
+
+/// Adds `buttons` in a row from `start`, wrapping at the edge of the page. Returns the bottom y.
+double add_button_row(PaintedPage& page, QPointF start, std::vector<PaintedPage::Button> buttons);
+
+}  // namespace nines::gui

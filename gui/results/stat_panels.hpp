@@ -1,0 +1,19 @@
+// The row of panels with a result's key figures, their confidence intervals and their objectives.
+#pragma once
+
+#include <span>
+
+#include "gui/results/remedies.hpp"
+#include "gui/style/painted_page.hpp"
+#include "studies/report/summary/key_figures.hpp"
+
+namespace nines::gui {
+
+QColor Theme::*tone_color(report::SummaryTone tone);
+
+/// Adds a panel for each figure, side by side if they fit, and returns the bottom y. With
+/// `remedies`, a panel offers to enter the input that its figure lacks.
+double add_stat_panels(PaintedPage& page, double y, std::span<const report::KeyFigure> figures,
+                       Remedies* remedies);
+
+}  // namespace nines::gui

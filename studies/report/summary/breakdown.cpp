@@ -1,0 +1,77 @@
+#include "studies/report/summary/breakdown.hpp"
+
+#include <algorithm>
+#include <utility>
+
+#include "studies/report/summary/summary_context.hpp"
+
+namespace nines::report {
+namespace {
+
+/// Sums the causes after the last one that deserves a row of its own. `causes` is sorted.
+std::vector<LabelledDowntimeCause> merge_minor_causes(const Localiser& i18n,
+                                                      std::vector<LabelledDowntimeCause> causes,
+                                                      std::size_t max_rows) {
+  std::erase_if(causes, [](const auto& cause) { return !(cause.share.value > 0); });
+  const auto major_count = static_cast<std::size_t>(std::ranges::count_if(
+      causes, [](const auto& cause) { return heat_level_of_share(cause.share.value) > 0; }));
+  const std::size_t kept = std::min(std::max<std::size_t>(1, major_count), max_rows - 1);
+  if (causes.size() <= kept + 1) return causes;
+  LabelledDowntimeCause rest{
+      i18n("{} other causes", "기타 원인 {}개", format_integer(causes.size() - kept)),
+      {0.0, 0.0, 0.0}};
+  for (std::size_t i = kept; i < causes.size(); ++i) add_share_to_sum(rest.share, causes[i].share);
+  causes.resize(kept);
+  causes.push_back(std::move(rest));
+  return causes;
+}
+
+std::string incident_phase_text(const Localiser& i18n, const std::string& phase) {
+  return phase == "unnoticed"    ? i18n("not yet detected", "인지 전")
+         : phase == "unanswered" ? i18n("waiting for on-call", "당직 응답 대기")
+         : phase == "diagnosis"  ? i18n("diagnosis", "원인 파악 중")
+                                 : i18n("repair", "수리 중");
+}
+
+}  // namespace
+
+DowntimeBreakdown downtime_breakdown(const RunReportData& report, Language language,
+                                     std::size_t service, Breakdown kind, std::size_t max_rows) {
+  const SummaryOptions options{language};
+  const SummaryContext context = make_summary_context(report, options);
+  const Localiser& i18n = context.i18n;
+  const ServiceEstimates& s = context.estimates.services.at(service);
+  DowntimeBreakdown breakdown;
+  switch (kind) {
+    case Breakdown::causes:
+      breakdown = {i18n("Causes of downtime", "중단 원인"),
+                   i18n("share of the downtime", "중단 시간 비중"), leading_causes(context, s)};
+      if (failed_requests_dominate(s)) {
+        breakdown.title = i18n("Causes of failed requests", "요청 실패 원인");
+        breakdown.subtitle = i18n("share of the failed requests", "실패한 요청 중 비중");
+      }
+      break;
+    case Breakdown::trigger:
+      breakdown = {i18n("Downtime by trigger", "계기별 중단 시간"),
+                   i18n("the event that started each outage", "각 장애를 일으킨 이벤트"),
+                   downtime_by_trigger(context, s)};
+      break;
+    case Breakdown::category:
+      breakdown = {
+          i18n("Downtime by category", "원인 종류별 중단 시간"),
+          i18n("the kind of event that started each outage", "각 장애를 일으킨 원인의 종류"),
+          downtime_by_category(context, s)};
+      break;
+    case Breakdown::incident_phase:
+      breakdown = {i18n("Downtime by incident phase", "대응 단계별 중단 시간"),
+                   i18n("from failure to completed repair", "고장부터 수리가 끝날 때까지"),
+                   {}};
+      for (const CauseShare& phase : s.downtime_by_crew_phase)
+        breakdown.shares.push_back({incident_phase_text(i18n, phase.names.front()), phase.share});
+      return breakdown;
+  }
+  breakdown.shares = merge_minor_causes(i18n, std::move(breakdown.shares), max_rows);
+  return breakdown;
+}
+
+}  // namespace nines::report

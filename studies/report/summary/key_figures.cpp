@@ -1,0 +1,234 @@
+#include "studies/report/summary/key_figures.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include "engine/base/lists.hpp"
+#include "studies/report/summary/findings.hpp"
+#include "studies/report/summary/summary_context.hpp"
+#include "topologies/structure/blind_spots.hpp"
+
+namespace nines::report {
+namespace {
+
+std::string with_confidence_level(const SummaryContext& context, const std::string& range) {
+  return context.i18n("{} CI {}", "{} 신뢰 구간 {}",
+                      context.i18n.exact_percent(context.report.campaign.confidence), range);
+}
+
+std::string limit_with_confidence_level(const SummaryContext& context, const std::string& limit) {
+  return context.i18n("{} ({} confidence)", "{}(신뢰 수준 {})", limit,
+                      context.i18n.exact_percent(context.report.campaign.confidence));
+}
+
+std::string reporting_period_unit(const SummaryContext& context) {
+  return context.estimates.rate_basis.is_per_run ? context.i18n("a run", "/ 실행")
+                                                 : context.i18n("a year", "/ 년");
+}
+
+/// Never rounds up to a whole number: 3.996 nines must not appear as 4.00.
+std::string key_nines_text(const Estimate& nines, RunState state) {
+  const double width = nines.high - nines.low;
+  const int decimals = state == RunState::finished || width < 0.03 ? 2 : width < 0.3 ? 1 : 0;
+  const double limit = std::floor(nines.value) + 1.0 - std::pow(0.1, decimals);
+  return fmt::format("{:.{}f}", std::min(nines.value, limit), decimals);
+}
+
+KeyFigure availability_figure(const SummaryContext& context, const ServiceEstimates& s,
+                              RunState state) {
+  const Localiser& i18n = context.i18n;
+  const bool is_by_requests = failed_requests_dominate(s);
+  const Estimate failed = is_by_requests ? *failed_request_share(s) : s.unavailability;
+  const Estimate nines = is_by_requests
+                             ? map_decreasing(failed, [](double f) { return 0.0 - std::log10(f); })
+                             : s.nines;
+  KeyFigure figure{.title = is_by_requests ? i18n("Request success", "요청 성공률")
+                                           : i18n("Availability", "가용성"),
+                   .unit = i18n("nines", "나인")};
+  if (!is_by_requests && cannot_go_down(s)) {
+    figure.value = "100";
+    figure.unit = "%";
+    figure.notes = {i18n("no failure can take it down", "중단을 일으키는 고장 없음")};
+  } else if (!is_by_requests && s.no_downtime_seen) {
+    const double bound = std::floor(10.0 * std::clamp(nines.low, 0.0, kMaxNines)) / 10.0;
+    figure.value = fmt::format(">{:g}", bound);
+    figure.notes = {limit_with_confidence_level(context, i18n("lower limit", "하한"))};
+  } else if (nines.value > kMaxNines) {
+    figure.value = ">9";
+    figure.notes = {i18n("more than a model can predict", "모델로 예측할 수 있는 범위를 넘음")};
+  } else {
+    figure.value = key_nines_text(nines, state);
+    const double low = std::max(0.0, nines.low);
+    const std::string range = nines.high <= kMaxNines
+                                  ? i18n("{:.2f} to {:.2f}", "{:.2f}~{:.2f}", low, nines.high)
+                                  : i18n("{:.2f} or more", "{:.2f} 이상", low);
+    figure.notes = {with_confidence_level(context, range),
+                    is_by_requests ? i18n("{} % of requests succeed", "요청의 {}% 성공",
+                                          format_availability_digits(failed.value))
+                                   : i18n("up {} % of the time", "전체 시간의 {}% 가동",
+                                          format_availability_digits(failed.value))};
+  }
+  return figure;
+}
+
+KeyFigure downtime_figure(const SummaryContext& context, const ServiceEstimates& s,
+                          RunState state) {
+  const Localiser& i18n = context.i18n;
+  const Estimate& downtime = s.downtime_per_year_s;
+  KeyFigure figure{.title = failed_requests_dominate(s)
+                                ? i18n("Downtime (full outages)", "중단 시간(전체 중단만)")
+                                : i18n("Downtime", "중단 시간")};
+  if (cannot_go_down(s) || is_availability_above_nine_nines(s)) {
+    figure.value = cannot_go_down(s) ? i18n("None", "없음") : i18n("Negligible", "무시할 수준");
+    figure.is_number = false;
+    figure.notes = {i18n("from the causes in this model", "이 모델에 넣은 원인 기준")};
+    return figure;
+  }
+  figure.unit = reporting_period_unit(context);
+  if (s.no_downtime_seen) {
+    figure.value = "<" + i18n.rough_duration(downtime.high);
+    figure.notes = {limit_with_confidence_level(context, i18n("upper limit", "상한")),
+                    i18n("no outage in any run", "관측된 장애 없음")};
+    return figure;
+  }
+  figure.value = state == RunState::finished ? i18n.duration(downtime.value)
+                                             : i18n.rough_duration(downtime.value);
+  // Use the form of the value for its limits, unless that makes them look equal.
+  const std::string low = i18n.duration(std::max(0.0, downtime.low));
+  const std::string high = i18n.duration(downtime.high);
+  const bool is_constant = downtime.high - downtime.low < 1e-4 * downtime.value;
+  figure.notes = {
+      is_constant ? i18n("about the same in every run", "모든 실행에서 거의 같음")
+      : low == high || std::isinf(downtime.high)
+          ? with_confidence_level(context, i18n.duration_range(downtime.low, downtime.high))
+          : with_confidence_level(context, i18n("{} to {}", "{}~{}", low, high))};
+  if (s.outages_per_year.value > 0) {
+    figure.notes.push_back(
+        i18n("an outage {}", "장애 {}",
+             frequency_text(i18n, context.estimates.rate_basis, s.outages_per_year.value)));
+  }
+  return figure;
+}
+
+/// Fills in the figure of a service none of whose groups tracks losses of data.
+void describe_absent_losses(const SummaryContext& context, const ServiceEstimates& service,
+                            KeyFigure& figure) {
+  const Localiser& i18n = context.i18n;
+  const Topology& topology = context.report.topology;
+  const std::vector<std::string> without_lag =
+      find_failure_model_omissions(topology).groups_without_replication_lag;
+  bool stores_data = false;
+  bool lacks_lag = false;
+  for (const TopologyGroup* const group : groups_of_service(topology, service.name)) {
+    stores_data = stores_data || group->policy->stores_data;
+    lacks_lag = lacks_lag || contains(without_lag, group->declared_name());
+  }
+  const bool is_modelled = stores_data && !lacks_lag;
+  figure.value = is_modelled ? i18n("None", "없음") : i18n("Not modelled", "모델에 없음");
+  figure.notes = {
+      is_modelled
+          ? i18n("no group in this model can lose writes", "쓰기를 유실할 수 있는 그룹 없음")
+      : lacks_lag ? i18n("a quorum group has no replication lag", "쿼럼 그룹에는 복제 지연이 없음")
+                  : i18n("no group replicates data", "데이터를 복제하는 그룹 없음")};
+}
+
+KeyFigure lost_writes_figure(const SummaryContext& context, const ServiceEstimates& service) {
+  const Localiser& i18n = context.i18n;
+  const RateReportingPeriod& basis = context.estimates.rate_basis;
+  const ServiceDataLoss loss = service_data_loss(context.estimates, service);
+  KeyFigure figure{.title = i18n("Lost writes", "유실된 쓰기"), .is_number = false};
+  if (loss.storage_group_names.empty()) {
+    describe_absent_losses(context, service, figure);
+    return figure;
+  }
+  const Estimate none{0.0, 0.0, 0.0};
+  const Estimate incidents = loss.write_loss_events_per_year.value_or(none);
+  const Estimate total_losses = loss.data_losses_per_year.value_or(none);
+  const Estimate writes = loss.lost_writes_per_year.value_or(none);
+  if (writes.value > 0) {
+    const auto amount = [](double count) { return format_two_significant_digits(count); };
+    const std::string low = amount(std::max(0.0, writes.low));
+    figure.value = amount(writes.value);
+    figure.unit = i18n("{}", "건 {}", reporting_period_unit(context));
+    figure.is_number = true;
+    figure.notes = {with_confidence_level(
+        context, lacks_upper_limit(writes) ? i18n("{} or more", "{} 이상", low)
+                                           : i18n("{} to {}", "{}~{}", low, amount(writes.high)))};
+  } else if (!loss.lost_writes_per_year && (loss.lacks_write_rate() || total_losses.value > 0)) {
+    figure.value = i18n("Not counted", "집계 안 함");
+    if (loss.lacks_write_rate()) {
+      figure.notes = {i18n("no write rate is given", "쓰기 부하가 지정되지 않음")};
+      figure.missing_input = {Remedy::Kind::set_write_rate, service.name};
+    }
+  } else {
+    figure.value = i18n("None seen", "관측되지 않음");
+    const double at_most = loss.write_loss_events_per_year ? incidents.high : total_losses.high;
+    if (at_most > 0 && std::isfinite(at_most)) {
+      figure.notes = {limit_with_confidence_level(
+          context, i18n("at most {}", "많아야 {}", frequency_text(i18n, basis, at_most)))};
+    }
+  }
+  if (incidents.value > 0) {
+    figure.notes.push_back(
+        i18n("a loss {}", "유실 {}", frequency_text(i18n, basis, incidents.value)));
+  }
+  if (total_losses.value > 0) {
+    figure.notes.push_back(i18n("all replicas lost {}", "모든 복제본 유실 {}",
+                                frequency_text(i18n, basis, total_losses.value)));
+  }
+  if (!figure.missing_input && loss.write_loss_events_per_year)
+    figure.missing_input = {Remedy::Kind::set_rpo};
+  return figure;
+}
+
+/// Returns the error budget of an availability SLO as a limit on the downtime.
+std::optional<ObjectiveVerdict> error_budget_verdict(const SummaryContext& context,
+                                                     const ObjectiveEstimate& objective) {
+  if (!objective.error_budget || !objective.error_budget->allowed_downtime_s) return std::nullopt;
+  const Localiser& i18n = context.i18n;
+  const MeasureOptions& options = context.report.campaign.measure_options;
+  std::string size = i18n.rough_duration(*objective.error_budget->allowed_downtime_s);
+  if (options.slo_window_s)
+    size = i18n("{} per {}", "{1}당 {0}", size, i18n.duration(*options.slo_window_s));
+  if (options.service_hours) size = i18n("{} in service hours", "서비스 시간 중 {}", size);
+  const double used = objective.error_budget->share_used.value;
+  return ObjectiveVerdict{
+      i18n("Error budget {}", "에러 버짓 {}", size),
+      used < 2.0 ? i18n("{} used", "{} 사용", i18n.rounded_percent(used))
+                 : i18n("used {} times", "{}배 사용", format_two_significant_digits(used)),
+      used > 1.0 ? SummaryTone::bad : SummaryTone::good};
+}
+
+}  // namespace
+
+std::array<KeyFigure, 3> make_key_figures(const RunReportData& report, Language language,
+                                          std::size_t service, RunState state) {
+  const SummaryOptions options{.language = language, .medium = Medium::window};
+  const SummaryContext context = make_summary_context(report, options);
+  const ServiceEstimates& s = context.estimates.services.at(service);
+  const ServiceEstimates& whole =
+      context.estimates.services.at(s.parent_service_index.value_or(service));
+  std::array figures{availability_figure(context, s, state), downtime_figure(context, s, state),
+                     lost_writes_figure(context, whole)};
+  auto& [availability, downtime, lost_writes] = figures;
+  availability.missing_input = {Remedy::Kind::set_slo};
+  downtime.missing_input = {Remedy::Kind::set_rto};
+  for (const ObjectiveEstimate* const objective : objectives_of_service(context, whole)) {
+    KeyFigure& figure = objective->name.starts_with("rpo") ? lost_writes
+                        : objective->name == "rto_s"       ? downtime
+                                                           : availability;
+    figure.verdicts.push_back(objective_verdict(context, *objective));
+    const bool lacks_write_rate =
+        figure.missing_input && figure.missing_input->kind == Remedy::Kind::set_write_rate;
+    if (!lacks_write_rate && objective->name != "experiments") figure.missing_input.reset();
+    if (const auto budget = error_budget_verdict(context, *objective))
+      downtime.verdicts.push_back(*budget);
+  }
+  if (state == RunState::running) {
+    for (KeyFigure& figure : figures)
+      figure.title = context.i18n("{}, so far", "{}(현재까지)", figure.title);
+  }
+  return figures;
+}
+
+}  // namespace nines::report
