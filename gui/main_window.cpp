@@ -125,6 +125,7 @@ void MainWindow::connect_form_signals() {
 
 /// Gives the text view the width of its lines, and reduces the palette to its icons to make room.
 void MainWindow::widen_text_view_if_shown() {
+  panel_widths_before_text_view_.clear();
   if (side_tabs_->currentWidget() != editor_ || side_tabs_->isHidden()) return;
   panel_widths_before_text_view_ = design_page_splitter_->sizes();
   const int page_width = width() - (lesson_panel_->isHidden() ? 0 : lesson_panel_->width());

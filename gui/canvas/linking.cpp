@@ -6,6 +6,7 @@
 #include <QGraphicsLineItem>
 
 #include "gui/canvas/canvas.hpp"
+#include "gui/editing/replication_edits.hpp"
 #include "gui/style/formatting.hpp"
 
 namespace nines::gui {
@@ -98,7 +99,7 @@ void CanvasView::add_links_or_replication_stream(const QStringList& from, const 
   };
   if (tool_ == Tool::stream) {
     document_.apply_edit(tr("Add replication stream"), [&](EditableYamlText& edit) {
-      return add_replication_stream(edit, to_utf8(from.front()), to_utf8(to.front()));
+      return connect_replica(edit, to_utf8(from.front()), to_utf8(to.front()));
     });
     return;
   }

@@ -53,7 +53,7 @@ NextStepBar::NextStepBar(Document& document, Problems& problems)
   message_label_ = new ThemedLabel(FontSize::body);
   message_label_->setWordWrap(true);
   action_button_ = make_button(ButtonRole::outline, "next-step");
-  alternative_button_ = make_button(ButtonRole::outline, "other-next-step");
+  alternative_button_ = make_button(ButtonRole::normal, "other-next-step");
   close_button_ = make_button(ButtonRole::compact, "no-next-step");
   close_button_->setText(QStringLiteral("×"));
   auto* layout = new QHBoxLayout(this);
@@ -125,8 +125,7 @@ void NextStepBar::refresh() {
   action_button_->setText(button_text.replace("&", "&&"));
   action_button_->setAccessibleName(button_text.isEmpty() ? tr("Next step") : QString());
   action_button_->setVisible(!button_text.isEmpty());
-  set_button_role(*action_button_,
-                  message_kind_ == MessageKind::problem ? ButtonRole::normal : ButtonRole::outline);
+  set_button_role(*action_button_, is_warning() ? ButtonRole::normal : ButtonRole::outline);
   const bool has_alternative = message_kind_ == MessageKind::suggestion &&
                                suggested_step_ == SuggestedDesignStep::add_spare_member &&
                                can_lower_min_healthy(*group_without_spare);
@@ -137,6 +136,12 @@ void NextStepBar::refresh() {
   close_button_->setVisible(message_kind_ != MessageKind::problem);
   setVisible(message_kind_ != MessageKind::none && !is_suppressed_);
   update();
+}
+
+bool NextStepBar::is_warning() const {
+  return message_kind_ == MessageKind::problem ||
+         (message_kind_ == MessageKind::suggestion &&
+          suggested_step_ == SuggestedDesignStep::add_spare_member);
 }
 
 void NextStepBar::on_button_clicked() {
@@ -159,7 +164,7 @@ void NextStepBar::paintEvent(QPaintEvent*) {
   QPainter painter(this);
   painter.setRenderHint(QPainter::Antialiasing);
   painter.setPen(Qt::NoPen);
-  painter.setBrush(message_kind_ == MessageKind::problem ? theme.warning_fill : theme.accent_fill);
+  painter.setBrush(is_warning() ? theme.warning_fill : theme.accent_fill);
   painter.drawRoundedRect(rect().adjusted(2 * kSpacing, 2 * kSpacing, -2 * kSpacing, 0),
                           kCornerRadius, kCornerRadius);
 }

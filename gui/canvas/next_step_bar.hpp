@@ -32,6 +32,7 @@ class NextStepBar final : public QWidget {
  private:
   enum class MessageKind : unsigned char { none, problem, suggestion, import_notice };
   void refresh();
+  bool is_warning() const;
   void on_button_clicked();
 
   Document& document_;

@@ -34,8 +34,10 @@ const std::map<std::string, const char*>& field_labels_by_key() {
       {"misses", QT_TRANSLATE_NOOP("ProblemText", "Missed beats")},
       {"mttf", "MTTF"},
       {"mttr", "MTTR"},
+      {"read_quorum", QT_TRANSLATE_NOOP("ProblemText", "Read quorum")},
       {"reads", QT_TRANSLATE_NOOP("ProblemText", "Reads")},
       {"ttl", "TTL"},
+      {"write_quorum", QT_TRANSLATE_NOOP("ProblemText", "Write quorum")},
       {"writes", QT_TRANSLATE_NOOP("ProblemText", "Writes")}};
   return kLabels;
 }
@@ -44,14 +46,18 @@ const std::map<std::string, const char*>& field_labels_by_key() {
 
 QString field_label(const std::string& key) {
   const auto label = field_labels_by_key().find(key);
-  return label == field_labels_by_key().end() ? to_qstring(key) : ProblemText::tr(label->second);
+  return label == field_labels_by_key().end() ? to_qstring(key).replace('_', ' ')
+                                              : ProblemText::tr(label->second);
 }
 
 QString problem_message(const LoadResult& design, const Diagnostic& problem) {
   QString message = translate_message(problem.message);
-  for (const auto& [key, label] : field_labels_by_key()) {
+  if (problem.message.starts_with("unknown ")) return message;  // it must quote what was typed
+  static const QRegularExpression kQuotedWord("'([a-z_]+)'");
+  for (auto words = kQuotedWord.globalMatch(to_qstring(problem.message)); words.hasNext();) {
+    const std::string key = to_utf8(words.next().captured(1));
     const QString quoted_key = "'" + to_qstring(key) + "'";
-    if (!message.contains(quoted_key) || locate_entry(design.root, key)) continue;
+    if (field_label(key) == to_qstring(key) || locate_entry(design.root, key)) continue;
     // A Korean particle depends on the word before it, so it must be chosen again.
     for (const QString particles : {"은(는)", "이(가)", "을(를)", "와(과)"}) {
       for (const QChar particle : {particles[0], particles[2]})

@@ -10,7 +10,7 @@
 
 namespace nines::gui {
 
-/// Returns the label that the short form has for a key, or else the key as All properties lists it.
+/// Returns the label that the short form has for a key, or else the key in words.
 QString field_label(const std::string& key);
 
 /// Returns the translated message of `problem`, which belongs to `design`.

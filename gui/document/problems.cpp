@@ -66,6 +66,7 @@ QString Problems::fix_button_label(std::size_t problem_index) const {
   const QuickFix* const fix = fix_of(problem_index);
   if (fix == nullptr)
     return field_path_of(problem_index).empty() ? tr("Show in YAML") : tr("Show the field");
+  if (!document_.is_valid_yaml()) return tr("Correct it");
   const auto shorten = [](const QString& text) {
     constexpr qsizetype kMaxLength = 32;
     return text.size() > kMaxLength ? text.left(kMaxLength) + "…" : text;
@@ -78,7 +79,10 @@ QString Problems::fix_button_label(std::size_t problem_index) const {
     case QuickFix::Kind::drop_failover:
       return tr("Remove failover");
     case QuickFix::Kind::remove_entry:
-      return tr("Remove %1").arg(shorten(field_label(fix->written_or_removed_text)));
+      return tr("Remove %1")
+          .arg(shorten(locate_entry(document_.load_result().root, fix->written_or_removed_text)
+                           ? to_qstring(fix->written_or_removed_text)
+                           : field_label(fix->written_or_removed_text)));
   }
   static const QRegularExpression kKeyAndValue(R"(^([\w.-]+): (.*)$)");
   const QString written = to_qstring(fix->written_or_removed_text);
@@ -86,7 +90,7 @@ QString Problems::fix_button_label(std::size_t problem_index) const {
   if (!match.hasMatch())
     return written.contains('{') ? tr("Correct it") : tr("Use %1").arg(shorten(written));
   const QString field = shorten(field_label(to_utf8(match.captured(1))));
-  const bool is_nested = match.captured(2).startsWith('{') || match.captured(2).startsWith('[');
+  const bool is_nested = match.captured(2).contains(QRegularExpression(R"([{\[(])"));
   return is_nested ? tr("Fill in %1").arg(field)
                    : tr("Set %1 to %2").arg(field, shorten(match.captured(2)));
 }
@@ -99,6 +103,8 @@ void Problems::apply_fix(std::size_t problem_index) {
     return path.empty() ? Q_EMIT show_in_text_requested(problem_index)
                         : Q_EMIT show_field_requested(path);
   }
+  if (!document_.is_valid_yaml())
+    return document_.replace_text(fix_button_label(problem_index), fix->fixed_document_text);
   document_.apply_edit(fix_button_label(problem_index), [&](EditableYamlText& edit) {
     return edit.replace_text_range(0, edit.text().size(), fix->fixed_document_text);
   });

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <functional>
 #include <regex>
+#include <string_view>
 
 #include "engine/base/lists.hpp"
 #include "gui/editing/cited_values.hpp"
@@ -161,10 +162,32 @@ bool erase_ineffective_keys_and_verify_fix(EditableYamlText& edit, const LoadRes
   return false;
 }
 
+/// Applies the hint of a syntax error, such as a missing bracket, if the design is then valid.
+std::optional<QuickFix> fix_syntax_error(const LoadResult& loaded, const Diagnostic& problem) {
+  constexpr std::string_view kPrefix = "write ";
+  if (!problem.hint.starts_with(kPrefix)) return std::nullopt;
+  const std::string replacement = problem.hint.substr(kPrefix.size());
+  EditableYamlText edit(loaded.source.text());
+  if (!edit.replace_text_range(problem.span.begin, problem.span.end, replacement))
+    return std::nullopt;
+  if (!load_topology(loaded.source.path(), edit.text(), loaded.data_files, ComputeHash::no)
+           .topology)
+    return std::nullopt;
+  return QuickFix{QuickFix::Kind::set_value, replacement, edit.text()};
+}
+
+/// Returns true if the hint lists examples that have nothing to do with what the user typed.
+bool hint_only_lists_examples(const LoadResult& loaded, const Diagnostic& problem) {
+  static const std::regex kExamples("^write [^:]* or [^:]*$");
+  return std::regex_match(problem.hint, kExamples) &&
+         loaded.source.text_at(problem.span).find_first_of("0123456789") == std::string_view::npos;
+}
+
 }  // namespace
 
 std::optional<QuickFix> find_quick_fix(const LoadResult& loaded, const Diagnostic& problem) {
-  if (loaded.root.kind != YamlValue::Kind::map) return std::nullopt;
+  if (loaded.root.kind != YamlValue::Kind::map) return fix_syntax_error(loaded, problem);
+  if (hint_only_lists_examples(loaded, problem)) return std::nullopt;
   const KeyPath path = key_path_at(loaded.root, problem.span.begin);
   FixCandidates candidates;
   if (message_contains(problem, "has no link") || message_contains(problem, "not reached"))

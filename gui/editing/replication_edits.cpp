@@ -5,9 +5,11 @@
 #include <set>
 
 #include "gui/editing/cited_values.hpp"
+#include "gui/editing/compound_edits.hpp"
 #include "gui/editing/default_settings.hpp"
 #include "gui/editing/topology_edits.hpp"
 #include "topologies/layout/connections.hpp"
+#include "topologies/layout/rows.hpp"
 
 namespace nines {
 namespace {
@@ -144,6 +146,24 @@ bool set_group_default_mode(EditableYamlText& edit, const std::string& group,
          edit.set({"groups", group, "replication", "mode"}, mode);
 }
 
+const TopologyGroup* first_group_with_member(const Topology& topology, const std::string& name) {
+  const auto group = std::ranges::find_if(topology.groups, [&](const TopologyGroup& g) {
+    return std::ranges::any_of(g.members,
+                               [&](ComponentOrGroupRef m) { return topology.name_of(m) == name; });
+  });
+  return group == topology.groups.end() ? nullptr : &*group;
+}
+
+/// Replaces the policy of `group`, and erases the settings that belonged to the old one.
+bool convert_to_primary_replica(EditableYamlText& edit, const std::string& group) {
+  if (!split_from_name_range(edit, group)) return false;
+  for (const char* key : {"min_healthy", "detection", "failover"}) {
+    if (!erase_value_and_citation(edit, {"groups", group, key})) return false;
+  }
+  return edit.set({"groups", group, "policy"}, "primary_replica") &&
+         add_default_failover_settings(edit, group);
+}
+
 }  // namespace
 
 const Settings& ReplicaFeed::settings_defining(const std::string& key) const {
@@ -237,6 +257,27 @@ bool set_replica_value(EditableYamlText& edit, const std::string& replica, const
   return set_group_default_mode(edit, group, feed->mode()) &&
          (value.empty() ? erase_value_and_citation(edit, path)
                         : set_uncited_value(edit, path, value));
+}
+
+bool connect_replica(EditableYamlText& edit, const std::string& from, const std::string& to) {
+  const Topology topology = parse_topology(edit);
+  const TopologyGroup* const group = first_group_with_member(topology, from);
+  const TopologyGroup* const group_of_replica = first_group_with_member(topology, to);
+  if (group == nullptr && group_of_replica == nullptr) {
+    const std::string stem = name_without_numbering(from);
+    const std::string name =
+        locate_entry(edit.root(), stem) ? unused_name(edit.root(), stem + "-group") : stem;
+    return add_group(edit, name, "primary_replica", {from, to});
+  }
+  if (group == nullptr || group->policy == nullptr || group->shard)
+    return add_replication_stream(edit, from, to);
+  if (group_of_replica != group && !move_to_group(edit, to, group->name)) return false;
+  if (!group->policy->stores_data)
+    return convert_to_primary_replica(edit, group->name) && make_primary(edit, group->name, from);
+  // The primary replicates to every member anyway; only a cascade needs a stream of its own.
+  const bool is_from_primary =
+      has_replica_feeds(*group) && topology.name_of(group->members.front()) == from;
+  return (is_from_primary && group_of_replica != group) || add_replication_stream(edit, from, to);
 }
 
 bool can_choose_primary(const TopologyGroup& group) {

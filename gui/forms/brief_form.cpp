@@ -220,6 +220,7 @@ void BriefForm::add_selection_link(const QString& text, const QString& element) 
   link->setText(
       link->fontMetrics().elidedText(text, Qt::ElideMiddle, max_width).replace("&", "&&"));
   link->setAccessibleName(text);
+  link->setFixedHeight(scaled_px(20));
   grid_->addWidget(link, grid_->rowCount(), 0, 1, 3, Qt::AlignLeft);
   connect(link, &QPushButton::clicked, this, [this, element] {
     Q_EMIT selection_requested(element);

@@ -113,6 +113,10 @@ void BriefForm::add_group_rows(const TopologyGroup& group, const KeyPath& path) 
   if (group.policy == nullptr) return;
   if (find_parameter(group.policy->schema, "min_healthy") != nullptr)
     add_value_row({path[0], path[1], "min_healthy"}, &group.settings, "1");
+  for (const char* key : {"write_quorum", "read_quorum"}) {
+    if (find_parameter(group.policy->schema, key) != nullptr)
+      add_value_row({path[0], path[1], key}, &group.settings, tr("majority"));
+  }
   if (can_choose_primary(group)) {
     const Topology& topology = document_.displayed_topology();
     std::vector<ComponentOrGroupRef> members = group.members;

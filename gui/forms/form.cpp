@@ -55,7 +55,7 @@ ElementFormSpec make_form_spec(const Topology& topology, const std::string& sect
       form.settings = &g.settings;
       if (g.policy == nullptr) break;
       form.schema = non_owning_ptr(g.policy->schema);
-      form.element_kind_label = to_qstring(g.policy->schema.name);
+      form.element_kind_label = translate_message(g.policy->schema.name).replace('_', '-');
       break;
     }
   } else if (section == "services") {
@@ -79,7 +79,8 @@ ElementFormSpec make_form_spec(const Topology& topology, const std::string& sect
       if (section == "crews" || !is_match) continue;
       form.settings = c.settings.get();
       if (section == "components") form.schema = common_component_schema(topology, c.kind, names);
-      form.element_kind_label = c.kind == nullptr ? QString() : to_qstring(c.kind->schema.name);
+      form.element_kind_label =
+          c.kind == nullptr ? QString() : translate_message(c.kind->schema.name).replace('_', ' ');
       break;
     }
   }

@@ -1345,6 +1345,10 @@
 <context>
     <name>nines::gui::BriefForm</name>
     <message>
+        <source>majority</source>
+        <translation>과반</translation>
+    </message>
+    <message>
         <source>%1 selected</source>
         <translation>%1개 선택됨</translation>
     </message>
@@ -3988,6 +3992,14 @@
 </context>
 <context>
     <name>ProblemText</name>
+    <message>
+        <source>Write quorum</source>
+        <translation>쓰기 쿼럼</translation>
+    </message>
+    <message>
+        <source>Read quorum</source>
+        <translation>읽기 쿼럼</translation>
+    </message>
     <message>
         <source>For example, set '%1' to %2.</source>
         <translation>예를 들어 '%1' 값을 다음으로 설정하세요: %2</translation>

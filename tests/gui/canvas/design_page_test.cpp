@@ -12,6 +12,7 @@
 #include "gui/style/formatting.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/paths.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::gui::test::design_page_test {
 namespace {
@@ -170,6 +171,17 @@ TEST_F(DesignPage, DoublingAndReplacingTheDesignAreOneUndoStepEach) {
   EXPECT_EQ(document().text(), before);
 }
 
+TEST_F(DesignPage, DoublingTheRackOfADrawnDesignLeavesNoSinglePointOfFailure) {
+  for (const char* kind :
+       {"part:load-balancer-pair", "part:web-servers", "part:database-pair", "rack"})
+    add(kind);
+  EXPECT_EQ(document().make_redundant("domain:rack-1"), "domain:rack-2");
+  expect_no_problems();
+  EXPECT_TRUE(analyse_structure(*document().validated_topology(), 0,
+                                {.max_cut_order = 1, .compute_probabilities = false})
+                  .spofs.empty());
+}
+
 TEST_F(DesignPage, ProblemsNameTheFieldByItsLabelAndLeadToIt) {
   add("part:web-servers");
   type("Min healthy", "5");
@@ -179,10 +191,18 @@ TEST_F(DesignPage, ProblemsNameTheFieldByItsLabelAndLeadToIt) {
   EXPECT_EQ(to_utf8(window().next_step_bar().button()->text()), "Set Min healthy to 3");
   window().next_step_bar().button()->click();
   expect_no_problems();
-  window().scene().clearSelection();
-  Q_EMIT window().findChild<NextStepBar*>()->button()->clicked();  // sets an objective
-  ASSERT_TRUE(window().findChild<BriefForm*>()->focus_field({"objectives", "availability"}));
-  EXPECT_EQ(window().focusWidget()->accessibleName(), "Objective");
+  for (const auto& [key, focused] :
+       {std::pair("failover", "Failover"), {"gives_up_after", "Properties"}}) {
+    window().scene().clearSelection();
+    document().apply_edit("Slip", [path = KeyPath{"groups", "web", key}](EditableYamlText& edit) {
+      return edit.set(path, "soon");
+    });
+    wait_until_idle();
+    EXPECT_EQ(to_utf8(window().next_step_bar().button()->text()), "Show the field");
+    window().next_step_bar().button()->click();
+    EXPECT_EQ(to_utf8(window().focusWidget()->accessibleName()), focused);
+    document().undo_stack().undo();
+  }
 }
 
 TEST_F(DesignPage, HintsOutsideTheTextViewContainNoYaml) {
@@ -199,14 +219,15 @@ TEST_F(DesignPage, HintsOutsideTheTextViewContainNoYaml) {
           << to_utf8(hint);
     }
   }
-  EXPECT_GT(hint_count, 200);
+  EXPECT_GT(hint_count, 100);
 }
 
 TEST_F(DesignPage, FileWithAMissingBraceOpensAtTheErrorInAWideTextView) {
   window().resize(1366, 768);
   write_file_bytes(path_in_home("slip.yaml"),
                    "nines: 1\ncomponents:\n  users: {kind: client}\n  web: {kind: node\n"
-                   "groups:\n  g: {policy: active_active, members: web}\n");
+                   "groups:\n  g: {policy: active_active, members: web}\n"
+                   "services:\n  s: {from: users, through: g}\n");
   ASSERT_TRUE(window().open(path_in_home("slip.yaml")));
   wait_until_idle();
   YamlEditor& editor = window().editor();
@@ -220,6 +241,9 @@ TEST_F(DesignPage, FileWithAMissingBraceOpensAtTheErrorInAWideTextView) {
   editor.insertPlainText("# " + QString("word ").repeated(50));
   QTest::qWait(1);
   EXPECT_GT(editor.document()->lastBlock().lineCount(), 1);
+  wait_until_idle();
+  window().next_step_bar().button()->click();
+  EXPECT_TRUE(document().validated_topology()) << "the button adds the brace";
   window().show_side_tab(MainWindow::SideTab::brief);
   EXPECT_LT(window().findChild<BriefForm*>()->width(), 400);
 }

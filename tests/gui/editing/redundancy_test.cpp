@@ -198,6 +198,18 @@ TEST(ReplicationEdits, AStreamGetsTheLagOfItsTypeBack) {
       "200ms");
 }
 
+TEST(ReplicationEdits, DrawingAStreamTurnsPlainServersIntoAReplicatedGroup) {
+  EditableYamlText edit(R"(nines: 1
+components: {users: {kind: client}, a-1: {kind: node}, a-2: {kind: node}, a-3: {kind: node}}
+groups: {a: {policy: active_active, members: [a-1, a-2], min_healthy: 2}}
+services: {s: {from: users, through: a}}
+)");
+  ASSERT_TRUE(connect_replica(edit, "a-2", "a-1") && connect_replica(edit, "a-2", "a-3"));
+  EXPECT_EQ(modes_of_first_group(edit), "a-1 asynchronous, a-3 asynchronous");
+  ASSERT_TRUE(edit.erase({"groups"}) && connect_replica(edit, "a-3", "a-1"));
+  EXPECT_EQ(modes_of_first_group(edit), "a-1 asynchronous");
+}
+
 TEST(NextSteps, OfferASpareForAGroupThatNeedsAllOfItsMembers) {
   EditableYamlText edit = library_design("etcd-three");
   EXPECT_EQ(find_group_without_spare(*load_cleanly(edit)), nullptr);
