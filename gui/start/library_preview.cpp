@@ -1,43 +1,112 @@
 #include "gui/start/library_preview.hpp"
 
-#include <QCoreApplication>
-#include <QPainter>
+#include <algorithm>
+#include <array>
+#include <utility>
 
-#include "gui/diagram/diagram.hpp"
+#include <QCoreApplication>
+#include <QRegularExpression>
+#include <QTranslator>
+
 #include "gui/style/formatting.hpp"
-#include "topologies/document/library.hpp"
+#include "topologies/document/library_search.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {
+namespace {
 
-QPixmap render_library_thumbnail(const QString& name, const Theme& theme, QSize size) {
-  QPixmap pixmap(2 * size * text_scale());
-  pixmap.setDevicePixelRatio(2);
-  pixmap.fill(theme.panel_background);
-  const LoadResult loaded =
-      load_topology_file(library_topology_path(name.toStdString()), ComputeHash::no);
-  if (!loaded.topology) return pixmap;
-  Diagram diagram;
-  diagram.set_theme(theme);
-  diagram.set_content({loaded.topology});
-  QPainter painter(&pixmap);
-  diagram.paint_into(
-      painter,
-      QRectF({}, QSizeF(size) * text_scale()).adjusted(kSpacing, kSpacing, -kSpacing, -kSpacing),
-      0.85 * text_scale());
-  return pixmap;
+struct LibraryTopic {
+  const char* name;
+  const char* title;  ///< translated in library_ko.ts
+};
+constexpr std::array<LibraryTopic, 11> kLibraryTopics{
+    {{"basics", "Basics"},
+     {"failover", "Failover and load balancing"},
+     {"replication", "Replication"},
+     {"quorum", "Quorum"},
+     {"storage", "Storage"},
+     {"networks", "Networks and failure domains"},
+     {"capacity", "Capacity and overload"},
+     {"kubernetes", "Kubernetes"},
+     {"cloud", "Cloud"},
+     {"maintenance", "Maintenance and deployments"},
+     {"operations", "Operations and recovery"}}};
+
+/// Returns the position in `kLibraryTopics`, or its size for a topic of the user's own library.
+std::size_t library_topic_rank(const std::string& topic) {
+  return static_cast<std::size_t>(std::ranges::find(kLibraryTopics, topic, &LibraryTopic::name) -
+                                  kLibraryTopics.begin());
+}
+
+std::string english_topic_title(const std::string& topic) {
+  const std::size_t rank = library_topic_rank(topic);
+  if (rank < kLibraryTopics.size()) return kLibraryTopics[rank].title;
+  return topic.empty() ? "Other" : topic;
+}
+
+/// Returns the text under which library_ko.ts has the entry's description.
+std::string description_key(const LibraryEntry& entry) { return "about " + entry.name; }
+
+QString translate_library_text(const std::string& text) {
+  return QCoreApplication::translate("Library", text.c_str());
+}
+
+/// Leaves out the sentences that tell the reader of the file which shell command to run.
+QString without_shell_commands(const QString& description) {
+  static const QRegularExpression kSentenceWithCommand(
+      R"((?:[^.\n]|\.(?=\S))*(?:nines run|[ `]--[a-z])(?:[^.\n]|\.(?=\S))*\.?)");
+  return QString(description).remove(kSentenceWithCommand);
+}
+
+}  // namespace
+
+LibraryTopologyDescription describe_library_entry(const LibraryEntry& entry) {
+  const QString translated = translate_library_text(description_key(entry));
+  const bool has_translation = translated != to_qstring(description_key(entry));
+  return {translate_library_text(entry.title.empty() ? entry.name : entry.title),
+          without_shell_commands(has_translation ? translated : to_qstring(entry.description))};
 }
 
 LibraryTopologyDescription read_library_description(const QString& name) {
-  const LibraryEntry entry = read_library_entry(name.toStdString());
-  LibraryTopologyDescription out;
-  out.description = to_qstring(entry.description);
-  // Use the translated title and description if the current UI language has them.
-  out.title = QCoreApplication::translate("Library", entry.title.c_str());
-  const QByteArray key = ("about " + name).toUtf8();
-  const QString translated = QCoreApplication::translate("Library", key.constData());
-  if (translated != QString::fromUtf8(key)) out.description = translated;
-  return out;
+  return describe_library_entry(read_library_entry(to_utf8(name)));
+}
+
+QString library_topic_title(const std::string& topic) {
+  return translate_library_text(english_topic_title(topic));
+}
+
+std::shared_ptr<const Topology> load_library_topology(const QString& name) {
+  return load_topology_file(library_topology_path(to_utf8(name)), ComputeHash::no).topology;
+}
+
+LibraryIndex::LibraryIndex() {
+  QTranslator korean;
+  const bool has_korean = korean.load(":/translations/library_ko");
+  for (const std::string& name : library_topology_names()) {
+    LibraryEntry entry = read_library_entry(name);
+    const std::string topic_title = english_topic_title(entry.topic);
+    QString translations = to_qstring(topic_title);
+    for (const std::string& source : {topic_title, entry.title, description_key(entry)}) {
+      const QString text = has_korean ? korean.translate("Library", source.c_str()) : QString();
+      // Korean compounds are written with or without a space: "장애 조치" and "장애조치".
+      translations += '\n' + text + '\n' + QString(text).remove(' ');
+    }
+    entries_.push_back({std::move(entry), to_utf8(translations)});
+  }
+  std::ranges::stable_sort(entries_, {}, [](const IndexedEntry& indexed) {
+    return std::pair(library_topic_rank(indexed.entry.topic), indexed.entry.topic);
+  });
+}
+
+std::vector<const LibraryEntry*> LibraryIndex::search(const QString& query) const {
+  std::vector<std::string> words;
+  for (const QString& word : query.simplified().split(' ', Qt::SkipEmptyParts))
+    words.push_back(to_utf8(word));
+  std::vector<const LibraryEntry*> matches;
+  for (const auto& [entry, translations] : entries_) {
+    if (mentions_all(entry, words, translations)) matches.push_back(&entry);
+  }
+  return matches;
 }
 
 }  // namespace nines::gui

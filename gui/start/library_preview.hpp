@@ -1,10 +1,14 @@
-// Previews of the topologies in the library: title, description and thumbnail.
+// The topologies of the library as the GUI presents them: translated, by topic, and searchable.
 #pragma once
 
-#include <QPixmap>
+#include <memory>
+#include <string>
+#include <vector>
+
 #include <QString>
 
-#include "gui/style/theme.hpp"
+#include "topologies/document/library.hpp"
+#include "topologies/document/topology.hpp"
 
 namespace nines::gui {
 
@@ -13,11 +17,29 @@ struct LibraryTopologyDescription {
   QString title;
   QString description;
 };
+/// Returns the texts in the current UI language.
+LibraryTopologyDescription describe_library_entry(const LibraryEntry& entry);
 LibraryTopologyDescription read_library_description(const QString& name);
+/// Returns the heading for a `LibraryEntry::topic` in the current UI language.
+QString library_topic_title(const std::string& topic);
 
-inline constexpr QSize kThumbnailSize{248, 152};
-/// `size` is in pixels at a text scale of 100 %.
-QPixmap render_library_thumbnail(const QString& name, const Theme& theme,
-                                 QSize size = kThumbnailSize);
+/// Returns null if the file has errors.
+std::shared_ptr<const Topology> load_library_topology(const QString& name);
+
+class LibraryIndex {
+ public:
+  /// Reads the opening comments of all library files.
+  LibraryIndex();
+  /// Returns the entries that mention all words of `query` in English or Korean, whichever the UI
+  /// language is. They are sorted by topic, from the basics to operations, and then by name.
+  std::vector<const LibraryEntry*> search(const QString& query) const;
+
+ private:
+  struct IndexedEntry {
+    LibraryEntry entry;
+    std::string translations;
+  };
+  std::vector<IndexedEntry> entries_;
+};
 
 }  // namespace nines::gui

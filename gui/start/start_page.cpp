@@ -9,6 +9,7 @@
 #include <QVBoxLayout>
 
 #include "gui/start/library_preview.hpp"
+#include "gui/start/thumbnails.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
@@ -49,7 +50,6 @@ void lay_out_recent_file_row(PaintedPage& page, const QModelIndex& row) {
 StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
   auto* headline = new ThemedLabel(FontSize::headline);
   headline->setWordWrap(true);
-  auto* examples_title = new ThemedLabel(FontSize::large, FontWeight::bold);
   recent_files_title_ = new ThemedLabel(FontSize::large, FontWeight::bold);
   recent_files_list_ = new QListWidget;
   recent_files_list_->setObjectName("recent");
@@ -64,7 +64,7 @@ StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
   column->addSpacing(kSpacing);
   column->addLayout(make_action_cards());
   column->addSpacing(3 * kSpacing);
-  column->addWidget(examples_title);
+  column->addLayout(make_examples_header());
   column->addLayout(make_example_cards());
   column->addSpacing(2 * kSpacing);
   column->addWidget(recent_files_title_);
@@ -78,11 +78,10 @@ StartPage::StartPage(QWidget* parent) : QScrollArea(parent) {
   auto* centering_layout = new QHBoxLayout(widget());
   centering_layout->setContentsMargins(0, 0, 0, 0);
   centering_layout->addWidget(content_);
-  retranslator_.add_text_setter([this, headline, examples_title] {
+  retranslator_.add_text_setter([this, headline] {
     headline->setText(tr("How many nines will it have?"));
     recent_files_title_->setText(tr("Recent files"));
     recent_files_list_->setAccessibleName(tr("Recent files"));
-    examples_title->setText(tr("Or start from an example"));
     update_example_labels();
   });
   const auto open = [this](const QListWidgetItem* item) {
@@ -130,6 +129,22 @@ QLayout* StartPage::make_action_cards() {
   return cards;
 }
 
+QLayout* StartPage::make_examples_header() {
+  auto* title = new ThemedLabel(FontSize::large, FontWeight::bold);
+  QPushButton* const library_button = make_button(ButtonRole::outline, "begin-page-library");
+  auto* row = new QHBoxLayout;
+  row->addWidget(title, 1);
+  row->addWidget(library_button);
+  title->setWordWrap(true);
+  retranslator_.add_text_setter([title, library_button] {
+    title->setText(tr("Or start from an example"));
+    library_button->setText(tr("Browse all %1 examples").arg(library_topology_names().size()));
+  });
+  connect(library_button, &QPushButton::clicked, this,
+          [this] { Q_EMIT action_requested("page-library"); });
+  return row;
+}
+
 /// Creates the cards of three examples: the same web site, from one server to several tiers.
 QLayout* StartPage::make_example_cards() {
   auto* row = new FlowLayout(2 * kSpacing);
@@ -151,12 +166,11 @@ QLayout* StartPage::make_example_cards() {
 void StartPage::lay_out_example_card(PaintedPage& page, ExampleTopologyCard& example) {
   const QRectF box(4, 4, kExampleCardSize.width() - 8,
                    kExampleCardSize.height() - kCardFooterHeight - 8);
-  if (example.thumbnail.isNull())
-    example.thumbnail = render_library_thumbnail(example.name, page.theme(), box.size().toSize());
-  page.add_custom_drawing(box, [box, thumbnail = example.thumbnail](QPainter& painter) {
-    painter.setRenderHint(QPainter::SmoothPixmapTransform);
-    painter.drawPixmap(box, thumbnail, thumbnail.rect());
-  });
+  if (example.thumbnail.isNull()) {
+    example.thumbnail =
+        render_thumbnail(load_library_topology(example.name), page.theme(), box.size().toSize());
+  }
+  add_thumbnail(page, box, example.thumbnail);
   const double y = kExampleCardSize.height() - kCardFooterHeight;
   page.add_horizontal_rule({1, y}, page.width() - 2);
   const double title_bottom =

@@ -1,5 +1,5 @@
-// The start page: action cards, example topologies with their nines, and recent files. Its
-// thumbnails come from library_preview.hpp.
+// The start page: action cards, example topologies with their nines, and recent files. The
+// other way to start from an example is library_page.hpp.
 #pragma once
 
 #include <optional>
@@ -23,7 +23,7 @@ class StartPage final : public QScrollArea {
   bool is_simulating_examples() const { return example_simulation_task_.is_running(); }
 
  Q_SIGNALS:
-  /// Asks the main window to trigger one of its actions: "new", "open", "import" or "page-lessons".
+  /// Asks the main window to trigger one of its actions, such as "new" or "page-lessons".
   void action_requested(const QString& action_name);
   void open_file_requested(const QString& path);
   void forget_file_requested(const QString& path);
@@ -43,6 +43,7 @@ class StartPage final : public QScrollArea {
     std::optional<double> unavailability = {};  ///< nullopt until simulated
   };
   QLayout* make_action_cards();
+  QLayout* make_examples_header();
   QLayout* make_example_cards();
   static void lay_out_example_card(PaintedPage& page, ExampleTopologyCard& example);
   void simulate_examples();

@@ -2,7 +2,6 @@
 #include "topologies/document/library.hpp"
 
 #include <algorithm>
-#include <cctype>
 #include <filesystem>
 #include <map>
 
@@ -14,6 +13,7 @@
 #include "studies/cli/options.hpp"
 #include "studies/report/output.hpp"
 #include "studies/report/text.hpp"
+#include "topologies/document/library_search.hpp"
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines::cli {
@@ -28,24 +28,6 @@ struct InitOptions {
   std::string example = "checkout";
   std::string output_path;
 };
-
-/// Ignores case, and treats "active_standby", "active-standby" and "active standby" alike.
-std::string to_searchable_text(std::string text) {
-  std::ranges::transform(text, text.begin(), [](unsigned char c) {
-    return c == '-' || c == '_' ? ' ' : static_cast<char>(std::tolower(c));
-  });
-  return text;
-}
-
-bool mentions_all(const LibraryEntry& entry, const std::vector<std::string>& words) {
-  // The opening comment also has the sources, which name the products that the example models.
-  const std::string opening_comment = entry.text.substr(0, entry.text.find("\nnines:"));
-  const std::string text = to_searchable_text(fmt::format(
-      "{} {} {} {} {}", entry.name, entry.topic, entry.title, entry.description, opening_comment));
-  return std::ranges::all_of(words, [&](const std::string& word) {
-    return text.find(to_searchable_text(word)) != std::string::npos;
-  });
-}
 
 std::string library_entries_text(const std::vector<LibraryEntry>& entries) {
   std::size_t name_width = 0;

@@ -177,8 +177,7 @@ void visit_screens(MainWindow& w, const QString& folder, const ScreenCallback& o
   visit_design_screens(w, when_ready);
   visit_result_screens(w, when_ready);
   visit_planning_screens(w, when_ready);
-  w.show_page(MainWindow::Page::lessons);
-  w.lessons_page().topology_gallery()->setCurrentRow(0);
+  w.show_page(MainWindow::Page::library);
   QTest::qWait(300);  // wait for the gallery's first thumbnails
   when_ready("gallery");
   w.begin_lesson(lesson_paths_for_ui_language()[2]);
