@@ -17,6 +17,7 @@ LessonFlow::LessonFlow(ControlledWidgets widgets, QObject* parent)
   connect(&widgets_.lesson, &LessonPanel::lesson_closed, this, [this] {
     running_step_action_ = StepAction::none;
     grading_task_.cancel();
+    widgets_.results.show_only_blocks({});
   });
   connect(exercise, &ExerciseBox::check_requested, this, &LessonFlow::check_exercise);
   connect(&grading_task_, &BackgroundTask::running_changed, exercise,
@@ -68,6 +69,7 @@ void LessonFlow::begin_step() {
   grading_task_.cancel();
   widgets_.results.job().stop_with_partial_result();
   LessonProgress& progress = widgets_.lesson.progress();
+  widgets_.results.show_only_blocks(progress.current_step().shown_result_blocks);
   const std::string& draft = progress.edited_yaml_by_step[progress.step_index];
   if (progress.current_step().design)
     open_design(draft.empty() ? progress.current_step().design->yaml : draft);

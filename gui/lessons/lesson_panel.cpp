@@ -123,16 +123,20 @@ void LessonPanel::update_text() {
   std::string markdown = "### " + report::escape_markdown(current.title) + "\n\n" + current.text;
   const bool is_done =
       displayed_grade_ && (displayed_grade_->is_correct || !is_exercise(current.action));
-  for (std::size_t h = 0; h < progress_->current_attempt().hints_shown && !is_done; ++h)
+  std::string already_read = markdown;  // all but the last hint or the explanation
+  for (std::size_t h = 0; h < progress_->current_attempt().hints_shown && !is_done; ++h) {
+    already_read = markdown;
     markdown += "\n\n**" + to_utf8(tr("Hint %1:").arg(h + 1)) + "** " + current.hints[h];
+  }
   if (is_done) {
     markdown += "\n\n" + report::LessonStepFormatter(current, ui_language())
                              .explanation_markdown(displayed_grade_->result);
   }
   text_view_->show_sheet(lesson(), {markdown});
   if (!is_done && progress_->current_attempt().hints_shown == 0) return;
-  // Scroll to the new hint or explanation at the end, once layout has set the view's size.
-  QTimer::singleShot(0, text_view_, [this] { text_view_->moveCursor(QTextCursor::End); });
+  // Scroll once layout has set the view's size.
+  QTimer::singleShot(0, text_view_,
+                     [this, already_read] { text_view_->scroll_past(already_read); });
 }
 
 void LessonPanel::refresh_step_display() {

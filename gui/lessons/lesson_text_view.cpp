@@ -151,6 +151,14 @@ void LessonTextView::show_sheet(const Lesson& lesson, report::LessonSheet sheet)
   rebuild_document();
 }
 
+void LessonTextView::scroll_past(const std::string& opening_markdown) {
+  SandboxedTextDocument opening;
+  opening.setMarkdown(to_qstring(opening_markdown));
+  moveCursor(QTextCursor::End);
+  const QTextBlock next_block = document()->findBlockByNumber(opening.blockCount());
+  if (next_block.isValid()) setTextCursor(QTextCursor(next_block));
+}
+
 void LessonTextView::resizeEvent(QResizeEvent* event) {
   QTextBrowser::resizeEvent(event);
   if (width_at_last_layout_ != width() &&

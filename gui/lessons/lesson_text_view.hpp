@@ -15,6 +15,8 @@ class LessonTextView final : public QTextBrowser {
  public:
   explicit LessonTextView(const QString& object_name);
   void show_sheet(const Lesson& lesson, report::LessonSheet sheet);
+  /// Shows as much as fits of the text that follows `opening_markdown`, from its first line.
+  void scroll_past(const std::string& opening_markdown);
 
  protected:
   void resizeEvent(QResizeEvent* event) override;

@@ -4,6 +4,54 @@
  <context>
   <name>Library</name>
   <message>
+   <source>Other</source>
+   <translation>기타</translation>
+  </message>
+  <message>
+   <source>Operations and recovery</source>
+   <translation>운영과 복구</translation>
+  </message>
+  <message>
+   <source>Maintenance and deployments</source>
+   <translation>계획된 작업과 배포</translation>
+  </message>
+  <message>
+   <source>Cloud</source>
+   <translation>클라우드</translation>
+  </message>
+  <message>
+   <source>Kubernetes</source>
+   <translation>Kubernetes</translation>
+  </message>
+  <message>
+   <source>Capacity and overload</source>
+   <translation>용량과 과부하</translation>
+  </message>
+  <message>
+   <source>Networks and failure domains</source>
+   <translation>네트워크와 장애 도메인</translation>
+  </message>
+  <message>
+   <source>Storage</source>
+   <translation>스토리지</translation>
+  </message>
+  <message>
+   <source>Quorum</source>
+   <translation>쿼럼</translation>
+  </message>
+  <message>
+   <source>Replication</source>
+   <translation>복제</translation>
+  </message>
+  <message>
+   <source>Failover and load balancing</source>
+   <translation>장애 조치와 로드 밸런싱</translation>
+  </message>
+  <message>
+   <source>Basics</source>
+   <translation>기초</translation>
+  </message>
+  <message>
    <source>about aws-managed-services</source>
    <translation>가용 영역 세 곳에 걸친 SaaS입니다. ALB, 애플리케이션 인스턴스, ElastiCache, RDS Multi-AZ를 쓰고, 결제에는 SQS와 외부 결제 API도 필요합니다. 인스턴스 하나나 가용 영역 한 곳이 고장 나도 복구되지만, 리전, ALB, SQS, 결제 API는 단일 장애점입니다. 결제 서비스의 중단 시간은 대부분 결제 API 때문입니다. 가정한 수치는 실제 데이터로 바꾸세요.</translation>
   </message>

@@ -2315,28 +2315,8 @@
 <context>
     <name>nines::gui::LessonsPage</name>
     <message>
-        <source>Topology library</source>
-        <translation>라이브러리 갤러리</translation>
-    </message>
-    <message>
         <source>Lessons</source>
         <translation>실습</translation>
-    </message>
-    <message>
-        <source>What it teaches</source>
-        <translation>학습 내용</translation>
-    </message>
-    <message>
-        <source>Open</source>
-        <translation>열기</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>비교</translation>
-    </message>
-    <message>
-        <source>&lt;p&gt;Select a topology to read its description. Press Enter to open it.&lt;/p&gt;</source>
-        <translation>&lt;p&gt;토폴로지를 선택하면 학습 내용이 나옵니다. Enter를 누르면 열립니다.&lt;/p&gt;</translation>
     </message>
     <message>
         <source>Remove from the list</source>
@@ -2349,6 +2329,14 @@
 </context>
 <context>
     <name>nines::gui::MainWindow</name>
+    <message>
+        <source>Li&amp;brary</source>
+        <translation>라이브러리(&amp;B)</translation>
+    </message>
+    <message>
+        <source>Library</source>
+        <translation>라이브러리</translation>
+    </message>
     <message>
         <source>Ask next time</source>
         <translation>다음에 다시 묻기</translation>
@@ -3796,6 +3784,10 @@
 <context>
     <name>nines::gui::StartPage</name>
     <message>
+        <source>Browse all %1 examples</source>
+        <translation>예제 %1개 모두 보기</translation>
+    </message>
+    <message>
         <source>Draw a topology</source>
         <translation>토폴로지 그리기</translation>
     </message>
@@ -4089,6 +4081,65 @@
     <message>
         <source>%1: from %2 to %3.</source>
         <translation>%1: %2 → %3.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LibraryPage</name>
+    <message>
+        <source>Search all topics</source>
+        <translation>모든 주제에서 검색</translation>
+    </message>
+    <message>
+        <source>Show all topologies</source>
+        <translation>모든 토폴로지 보기</translation>
+    </message>
+    <message>
+        <source>Matches in other topics: %1</source>
+        <translation>다른 주제에 검색 결과가 %1개 있습니다.</translation>
+    </message>
+    <message>
+        <source>Try fewer words, a product such as Kafka, or a technique such as failover.</source>
+        <translation>검색어를 줄이거나, Kafka 같은 제품 이름 또는 장애 조치 같은 기법으로 검색해 보세요.</translation>
+    </message>
+    <message>
+        <source>Nothing found for “%1”</source>
+        <translation>“%1” 검색 결과가 없습니다</translation>
+    </message>
+    <message>
+        <source>%1 of %2</source>
+        <translation>%2개 중 %1개</translation>
+    </message>
+    <message>
+        <source>All topics</source>
+        <translation>모든 주제</translation>
+    </message>
+    <message>
+        <source>Compare</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>Open</source>
+        <translation>열기</translation>
+    </message>
+    <message>
+        <source>What it teaches</source>
+        <translation>학습 내용</translation>
+    </message>
+    <message>
+        <source>Topic</source>
+        <translation>주제</translation>
+    </message>
+    <message>
+        <source>Search, e.g. PostgreSQL, quorum, backup</source>
+        <translation>검색 (예: PostgreSQL, 쿼럼, 백업)</translation>
+    </message>
+    <message>
+        <source>Search the library</source>
+        <translation>라이브러리 검색</translation>
+    </message>
+    <message>
+        <source>Topology library</source>
+        <translation>토폴로지 라이브러리</translation>
     </message>
 </context>
 </TS>

@@ -79,6 +79,8 @@ struct LessonStep {
   /// Components to fail, in order, or for the student to find.
   std::vector<std::string> components_to_fail_or_find;
   double injected_failure_interval_s = 0.0;  ///< time between consecutive failures
+  /// Blocks of the results that a simulating step shows, from `result_block_names`; empty: all.
+  std::vector<std::string> shown_result_blocks;
   DesignGoals goals;
   std::vector<std::string> hints;
   std::string explanation;  ///< shown after the demonstration or exercise

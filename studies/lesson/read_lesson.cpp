@@ -116,6 +116,7 @@ class LessonStepReader {
       diagnostics_.add_ineffective_key_error(
           settings_, "apart", "'fail' names fewer than two components", "leave it out");
     }
+    read_shown_result_blocks();
     read_answers();
     if (settings_.has("hints")) read_hints(*node.find("hints"));
     for (const char* key : {"text", "question", "explanation"}) {
@@ -143,6 +144,20 @@ class LessonStepReader {
             "write two steps");
       }
       step_.action = action;
+    }
+  }
+
+  void read_shown_result_blocks() {
+    if (step_.action != StepAction::simulate && !may_have_invalid_action_key()) {
+      diagnostics_.add_ineffective_key_error(settings_, "show",
+                                             "the step does not have 'run: true'", "leave it out");
+      return;
+    }
+    for (const LocatedName& block : settings_.names("show")) {
+      add_unique(step_.shown_result_blocks, block.name);
+      if (contains(result_block_names(), block.name)) continue;
+      diagnostics_.add_error(block.span, fmt::format("the results have no block '{}'", block.name),
+                             suggestion_for(block.name, result_block_names()));
     }
   }
 

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "engine/base/lists.hpp"
+
 namespace nines {
 namespace {
 
@@ -65,6 +67,10 @@ std::shared_ptr<const MapSchema> step_schema() {
        keyword("judged_by", std::move(deciding_metrics),
                "Metric that decides which answer is correct."),
        boolean("run", "Simulates 10,000 years."),
+       names("show", "block of the results",
+             "Blocks of the results that the step's text refers to. They are shown below the "
+             "headline, in place of the whole summary: " +
+                 join(result_block_names(), ", ") + "."),
        boolean("points", "Highlights the single points of failure."),
        names("fail", "component, link, domain or group", "Components to fail during playback."),
        apart,
@@ -102,6 +108,12 @@ const char* action_yaml_key(StepAction action) {
   constexpr std::array kKeys{"",       "run",  "points",   "fail", "compare_with",
                              "design", "find", "calculate"};
   return kKeys.at(static_cast<std::size_t>(action));
+}
+
+const std::vector<std::string>& result_block_names() {
+  static const std::vector<std::string> all{"causes", "failure_modes", "incident_phases",
+                                            "yearly_downtime", "outage_duration"};
+  return all;
 }
 
 std::span<const LessonMetric> lesson_metrics() {

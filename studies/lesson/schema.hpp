@@ -2,6 +2,8 @@
 #pragma once
 
 #include <span>
+#include <string>
+#include <vector>
 
 #include "models/declarations/declaration.hpp"
 #include "studies/lesson/lesson.hpp"
@@ -11,6 +13,8 @@ namespace nines {
 const MapSchema& lesson_schema();
 /// Returns the YAML key that selects `action` in a step.
 const char* action_yaml_key(StepAction action);
+/// Returns the names that a step can list under `show`.
+const std::vector<std::string>& result_block_names();
 
 /// A result of a step, which an explanation can insert as {name}.
 struct LessonMetric {

@@ -18,8 +18,9 @@ steps:
     points: true
     judged_by: points
     explanation: |
-      The server is highlighted. However carefully you operate it, it remains a SPOF. For each
-      failure mode, its availability is MTTF / (MTTF + MTTR).
+      The highlighted *server* is a SPOF. It runs for a mean time to failure (MTTF), and is then
+      down for a mean time to repair (MTTR). Its **availability**, the share of time that it is up,
+      is MTTF / (MTTF + MTTR).
   - title: How many nines?
     topology: one-server
     text: 99 % availability is two nines, 99.9 % is three. Three nines allow 8 hours and 46 minutes of downtime per year.
@@ -29,8 +30,9 @@ steps:
       - {text: about 5 minutes, below: 30min}
       - {text: about 3 days, from: 12h}
     run: true
+    show: [yearly_downtime, failure_modes]
     judged_by: downtime
     explanation: |
-      The simulation gives **{downtime}** per year, or {nines} nines. As the histogram shows, most
-      years have far less and a few have a whole day. Software fails far more often, but rare, long
-      hardware repairs dominate the mean. *Causes of downtime* shows both.
+      **{downtime}** per year, or {nines} nines. *Yearly downtime* shows that most years have far
+      less, and a few have much more. Software fails more often, but *Downtime by trigger* shows
+      that the long hardware repairs cost the most.

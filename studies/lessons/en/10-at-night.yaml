@@ -13,10 +13,11 @@ steps:
       - {text: about half an hour, from: 1min, below: 2h}
       - {text: a whole day, from: 2h}
     run: true
+    show: incident_phases
     judged_by: downtime
     explanation: |
-      **{downtime}** per year. The replica is ready from the start. The time goes into alerting,
-      paging and the engineer's response.
+      **{downtime}** per year. The replica is ready from the start. *Downtime by incident phase*
+      shows where the time goes: into alerting, paging and the engineer's response.
   - title: Automatic failover
     topology: on-call-automatic
     text: |

@@ -46,7 +46,7 @@ steps:
     topology: ../designs/three-tiers
     text: |
       The load balancer is 99.95 % available, the web server 99 %, the database 99.5 %. Click a
-      component, press **Make redundant**, then **Check**.
+      component, press *Make redundant*, then *Check*.
     design: {availability: 99.9 %, most_parts: 5, solution: ../designs/three-tiers-three-nines}
     hints:
       - In series, unavailabilities roughly add up. Their sum must not exceed 0.1 %.

@@ -15,7 +15,7 @@ steps:
   - title: Three nines
     text: |
       A server costs 3,000 EUR, a site 8,000 EUR. You have paid for one of each. Click a server or a
-      site, and press **Make redundant**.
+      site, and press *Make redundant*.
     design: {availability: 99.9 %, budget: 15000 EUR, solution: ../designs/two-servers}
     hints:
       - The cheaper of the two causes most of the downtime.

@@ -27,5 +27,5 @@ steps:
     judged_by: downtime_ratio
     explanation: |
       Downtime: **{downtime_change}** per year. Outages are rarer, because the appliance fails less
-      often than software, but each lasts longer, because it must be replaced. The next step is a
-      second load balancer, as in *haproxy-keepalived* in the *Topology library*.
+      often than software, but each lasts longer, because it must be replaced. The remedy is a
+      second load balancer.

@@ -31,7 +31,8 @@ steps:
       servers need a few minutes to restart.
   - title: A second feed
     topology: two-racks-shared-power
-    text: With `depends_on_any`, each rack stays up as long as either of two power feeds works.
+    text: |
+      Now there are two power feeds, and each rack stays up as long as either of them works.
     question: How many nines does the second feed add?
     answers:
       - {text: less than one, below: 1}

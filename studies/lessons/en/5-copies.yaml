@@ -27,5 +27,5 @@ steps:
     judged_by: downtime_ratio
     explanation: |
       Downtime: **{downtime_change}** per year, because writes stop whenever either server is down.
-      Lost writes: {lost_change} per year. Most products offer a middle ground, such as
-      *mysql-semi-synchronous*.
+      Lost writes: {lost_change} per year. Most products also offer a middle ground,
+      semi-synchronous replication.

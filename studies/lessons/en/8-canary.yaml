@@ -13,6 +13,7 @@ steps:
       - {text: about four, from: 3, below: 5}
       - {text: "more than six, there are ten servers", from: 5}
     run: true
+    show: causes
     judged_by: nines
     explanation: |
       **{nines}** nines, or {downtime} of downtime per year. *Causes of downtime* shows why: the

@@ -13,11 +13,12 @@ steps:
       - {text: a few seconds, below: 1min}
       - {text: half a day, from: 2h}
     run: true
+    show: outage_duration
     judged_by: downtime
     explanation: |
-      **{downtime}** per year: each sale takes the shop down for an hour. When the sale ends,
-      thousands of requests are still queued. Each is answered too late, after the client has
-      already retried it.
+      **{downtime}** per year. *Outage duration* shows that a five-minute sale takes the shop down
+      for about an hour. When the sale ends, thousands of requests are still queued. Each is
+      answered too late, after the client has already retried it.
   - title: A short queue
     topology: retry-budget
     text: |

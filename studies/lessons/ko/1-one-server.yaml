@@ -18,7 +18,8 @@ steps:
     points: true
     judged_by: points
     explanation: |
-      서버가 빨갛게 표시됩니다. 아무리 조심해서 운영해도 바뀌지 않습니다. 고장 모드마다 가용성은
+      빨갛게 표시된 *server*가 단일 장애점입니다. 서버는 평균 고장 시간(MTTF)만큼
+      동작하고 평균 수리 시간(MTTR)만큼 멈춥니다. 동작하는 시간의 비율인 **가용성**은
       MTTF / (MTTF + MTTR)입니다.
   - title: 나인으로 본 가용성
     topology: one-server
@@ -29,8 +30,9 @@ steps:
       - {text: 5분쯤, below: 30min}
       - {text: 3일쯤, from: 12h}
     run: true
+    show: [yearly_downtime, failure_modes]
     judged_by: downtime
     explanation: |
-      실행 결과는 연간 **{downtime}**, {nines} 나인입니다. 대부분의 해는 훨씬 적고, 몇몇 해는 하루나
-      됩니다. 히스토그램에서 볼 수 있습니다. 소프트웨어가 훨씬 자주 고장 나지만, 평균은 드물고 긴 하드웨어
-      수리에 좌우됩니다. *중단 원인*에 둘 다 나옵니다.
+      연간 **{downtime}**, {nines} 나인입니다. *연간 중단 시간 분포*를 보면
+      대부분의 해는 훨씬 적고 몇몇 해는 훨씬 많습니다. 고장은 소프트웨어가 더 잦지만, *계기별
+      중단 시간*을 보면 오래 걸리는 하드웨어 수리의 비중이 가장 큽니다.

@@ -13,10 +13,11 @@ steps:
       - {text: 30분쯤, from: 1min, below: 2h}
       - {text: 하루 종일, from: 2h}
     run: true
+    show: incident_phases
     judged_by: downtime
     explanation: |
-      한 해에 **{downtime}**입니다. 복제본은 처음부터 준비되어 있습니다. 시간이 걸리는 것은 경보와 전화, 그리고
-      사람입니다.
+      한 해에 **{downtime}**입니다. 복제본은 처음부터 준비되어 있습니다. *대응
+      단계별 중단 시간*을 보면 시간이 걸리는 것은 경보와 전화, 그리고 사람입니다.
   - title: 자동 장애 조치
     topology: on-call-automatic
     text: |

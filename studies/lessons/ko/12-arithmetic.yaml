@@ -42,7 +42,7 @@ steps:
   - title: 쓰리 나인
     topology: ../designs/three-tiers
     text: |
-      가용성은 로드 밸런서 99.95%, 웹 서버 99%, 데이터베이스 99.5%입니다. 구성 요소를 클릭하고 **이중화**, **채점** 버튼을 차례로 클릭하세요.
+      가용성은 로드 밸런서 99.95%, 웹 서버 99%, 데이터베이스 99.5%입니다. 구성 요소를 클릭하고 *이중화*, *채점* 버튼을 차례로 클릭하세요.
     design: {availability: 99.9 %, most_parts: 5, solution: ../designs/three-tiers-three-nines}
     hints:
       - 직렬에서는 비가용성이 거의 그대로 더해집니다. 합이 0.1% 이하여야 합니다.

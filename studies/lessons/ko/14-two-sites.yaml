@@ -13,7 +13,7 @@ steps:
       6시간 + 16시간 + 4.8시간, 약 **{downtime}**입니다. 가용성은 {availability}입니다.
   - title: 쓰리 나인
     text: |
-      서버는 3,000 EUR, 사이트는 8,000 EUR이고 이미 하나씩 있습니다. 서버나 사이트를 클릭하고 **이중화** 버튼을 클릭하세요.
+      서버는 3,000 EUR, 사이트는 8,000 EUR이고 이미 하나씩 있습니다. 서버나 사이트를 클릭하고 *이중화* 버튼을 클릭하세요.
     design: {availability: 99.9 %, budget: 15000 EUR, solution: ../designs/two-servers}
     hints:
       - 중단 시간의 대부분은 더 싼 쪽에서 생깁니다.

@@ -26,6 +26,6 @@ steps:
     compare_with: spof-moved
     judged_by: downtime_ratio
     explanation: |
-      중단 시간이 연간 **{downtime_change}**. 전용 장비는 소프트웨어보다 드물게 고장 나므로 장애는
-      줄었지만, 교체해야 하므로 한 번의 장애는 더 깁니다. 다음 단계는 두 번째 로드 밸런서입니다. 갤러리의
-      *haproxy-keepalived*에 있습니다.
+      중단 시간이 연간 **{downtime_change}**. 전용 장비는 소프트웨어보다 드물게
+      고장 나므로 장애는 줄었지만, 교체해야 하므로 한 번의 장애는 더 깁니다. 해결책은 두 번째
+      로드 밸런서입니다.

@@ -31,7 +31,8 @@ steps:
       재시작해야 하므로 곧바로 복구되지는 않습니다.
   - title: 두 번째 전원
     topology: two-racks-shared-power
-    text: 이번에는 `depends_on_any` 키를 씁니다. 각 랙은 두 전원 가운데 하나만 있으면 됩니다.
+    text: |
+      이번에는 전원이 두 개입니다. 각 랙은 두 전원 가운데 하나만 있으면 됩니다.
     question: 두 번째 전원을 두면 가용성이 몇 나인 높아집니까?
     answers:
       - {text: 1 나인 미만, below: 1}

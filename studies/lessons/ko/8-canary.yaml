@@ -13,6 +13,7 @@ steps:
       - {text: 약 4 나인, from: 3, below: 5}
       - {text: 서버가 10대이므로 6 나인 초과, from: 5}
     run: true
+    show: causes
     judged_by: nines
     explanation: |
       **{nines}** 나인이고, 연간 중단 시간은 {downtime}입니다. *중단 원인*을 보세요. 원인은 배포입니다. 잘못된 버전은 열 대 모두에

@@ -13,10 +13,12 @@ steps:
       - {text: 몇 초, below: 1min}
       - {text: 반나절, from: 2h}
     run: true
+    show: outage_duration
     judged_by: downtime
     explanation: |
-      한 해에 **{downtime}**입니다. 행사 한 번에 한 시간씩 중단됩니다. 행사가 끝난 뒤에도 요청 수천 건이 기다립니다. 모두
-      너무 늦게 응답을 받고, 그때는 이미 다시 보낸 뒤입니다.
+      한 해에 **{downtime}**입니다. *장애 지속 시간*을 보면 5분짜리 행사 한 번에
+      한 시간쯤 중단됩니다. 행사가 끝난 뒤에도 요청 수천 건이 기다립니다. 모두 너무 늦게
+      응답을 받고, 그때는 이미 다시 보낸 뒤입니다.
   - title: 짧은 대기열
     topology: retry-budget
     text: |

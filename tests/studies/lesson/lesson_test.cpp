@@ -115,6 +115,8 @@ TEST_F(Lessons, InvalidStepsGetHelpfulErrors) {
             "{points} is only available in a step with 'points'"},
            {"run: true, text: '{downtime}'", "has no value until the step has run"},
            {"text: '![](plan.png)'", "image 'plan.png' was not found in the lesson's folder"},
+           {"run: true, show: [causes, yearly_downtim]", "did you mean 'yearly_downtime'?"},
+           {"points: true, show: causes", "'show' has no effect"},
            {"question: q", "both 'question' and 'answers'"},
            {"question: q, answers: [{text: x}]", "none of the answers can be correct"},
            {"question: q, answers: [{text: no, not at all, right: true}]",
@@ -400,7 +402,7 @@ TEST_F(Lessons, BundledLessonsDifferBetweenLanguagesOnlyInText) {
                       s.comparison_or_solution_design ? s.comparison_or_solution_design->yaml : "",
                       s.components_to_fail_or_find, s.grading_metric, join(s.answers, ";", bounds),
                       s.hints.size(), s.goals.min_availability, s.goals.max_components,
-                      s.goals.max_spofs, s.goals.budget);
+                      s.goals.max_spofs, s.goals.budget, s.shown_result_blocks);
   };
   ASSERT_EQ(bundled_lesson_paths("en").size(), bundled_lesson_paths("ko").size());
   for (const std::string& path : bundled_lesson_paths("en")) {
