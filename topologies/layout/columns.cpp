@@ -40,31 +40,25 @@ class DomainColumnAssigner {
   }
 
   void add_strip(const std::vector<std::size_t>& components) {
-    if (components.empty()) return;
     for (const std::size_t component : components)
       assignment_.vertical_strip_by_component[component] = assignment_.vertical_strip_count;
     ++assignment_.vertical_strip_count;
   }
 
-  void add_empty_domain(std::size_t domain) {
-    assignment_.empty_domains.push_back(domain);
-    for (const std::size_t inner : child_domains_[domain]) add_empty_domain(inner);
-  }
-
   void add_columns(const std::vector<std::size_t>& domains, std::size_t depth) {
     std::map<std::string, std::vector<std::size_t>> by_stem;
-    std::vector<std::size_t> non_empty;
+    std::vector<std::size_t> drawn;
     for (const std::size_t domain : domains) {
       std::vector<std::size_t> components;
       collect_components(domain, components);
-      if (components.empty()) {
-        add_empty_domain(domain);
+      if (components.empty() && depth == 0) {
+        assignment_.empty_domains.push_back(domain);
         continue;
       }
-      non_empty.push_back(domain);
+      drawn.push_back(domain);
       by_stem[name_without_numbering(components_[domain].name)].push_back(domain);
     }
-    for (const std::size_t domain : non_empty) {
+    for (const std::size_t domain : drawn) {
       const std::string key = name_without_numbering(components_[domain].name) + "*";
       const std::vector<std::size_t>& similar =
           by_stem[name_without_numbering(components_[domain].name)];
@@ -78,7 +72,10 @@ class DomainColumnAssigner {
       std::vector<std::size_t> components;
       for (const std::size_t similar_domain : first_n(similar, is_collapsed ? similar.size() : 0))
         collect_components(similar_domain, components);
-      add_strip(is_collapsed ? components : direct_members_by_domain_[domain]);
+      if (!is_collapsed) components = direct_members_by_domain_[domain];
+      // An empty rack in a data centre gets an empty strip.
+      if (!components.empty() || is_collapsed || child_domains_[domain].empty())
+        add_strip(components);
       if (!is_collapsed) add_columns(child_domains_[domain], depth + 1);
       assignment_.columns[column_index].end_strip = assignment_.vertical_strip_count;
     }

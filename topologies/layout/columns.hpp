@@ -22,7 +22,7 @@ struct DomainColumnAssignment {
   std::size_t vertical_strip_count = 0;
   /// Index of each component's strip; nullopt if the component is in no failure domain.
   std::vector<std::optional<std::size_t>> vertical_strip_by_component;
-  std::vector<std::size_t> empty_domains;  ///< domains with no component to draw
+  std::vector<std::size_t> empty_domains;  ///< outermost domains with no component to draw
 };
 
 /// Puts each component in the column of its first domain. If `can_collapse`, more than four domains

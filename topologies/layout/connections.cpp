@@ -6,19 +6,6 @@
 #include "engine/base/lists.hpp"
 
 namespace nines {
-namespace {
-
-/// Returns the first member of the group in which `replica` is a later member, if there is one.
-std::optional<std::size_t> primary_of(const Topology& topology, std::size_t replica) {
-  for (const TopologyGroup& group : topology.groups) {
-    if (!contains(group.members, ComponentOrGroupRef{false, replica})) continue;
-    const ComponentOrGroupRef first = group.members.front();
-    if (!first.is_group && first.index != replica) return first.index;
-  }
-  return std::nullopt;
-}
-
-}  // namespace
 
 std::vector<DiagramConnection> list_connections(const Topology& topology) {
   const std::vector<TopologyComponent>& components = topology.components;
@@ -28,28 +15,10 @@ std::vector<DiagramConnection> list_connections(const Topology& topology) {
     if (from != to && components[from].is_network_node() && components[to].is_network_node())
       connections.push_back({kind, name, from, to});
   };
-  std::set<std::size_t> has_declared_stream;
   for (const TopologyComponent& c : components) {
     if (c.link_end_components.size() == 2) {
       add(DiagramConnection::Kind::link, c.name, c.link_end_components[0],
           c.link_end_components[1]);
-    }
-    if (!c.replication_target) continue;
-    has_declared_stream.insert(*c.replication_target);
-    if (const auto from = c.replication_source ? c.replication_source
-                                               : primary_of(topology, *c.replication_target))
-      add(DiagramConnection::Kind::replication, c.name, *from, *c.replication_target);
-  }
-  for (const TopologyGroup& group : topology.groups) {
-    const Policy* const policy = group.policy;
-    if (policy == nullptr || !policy->has_active_standby_roles || !policy->uses_replication_streams)
-      continue;
-    if (group.members.empty() || group.members.front().is_group) continue;
-    for (const std::size_t replica : group.component_members()) {
-      if (has_declared_stream.contains(replica)) continue;
-      add(DiagramConnection::Kind::replication,
-          implicit_replication_stream_name(group.name, components[replica].name),
-          group.members[0].index, replica);
     }
   }
   for (std::size_t c = 0; c < components.size(); ++c) {

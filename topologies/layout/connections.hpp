@@ -16,12 +16,12 @@ struct DiagramConnection {
     dependency,
   };
   Kind kind = Kind::link;
-  std::string name;  ///< the link's or stream's name, or "db→db-2", "needs:db-1", "service:shop"
+  std::string name;  ///< the link's name, or "needs:db-1", "service:shop"
   std::size_t from_component = 0;
   std::size_t to_component = 0;
 };
 
-/// Returns the network links, replication streams and dependencies between components.
+/// Returns the network links and dependencies between components. replication.hpp has the streams.
 std::vector<DiagramConnection> list_connections(const Topology& topology);
 /// Returns an edge from each member of a service's step to each member of the next step.
 std::vector<DiagramConnection> list_request_connections(const Topology& topology);

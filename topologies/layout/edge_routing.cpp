@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <set>
+#include <tuple>
 
 #include "engine/base/lists.hpp"
 #include "topologies/layout/rows.hpp"
@@ -12,23 +14,7 @@ namespace {
 
 constexpr double kBypassLaneSpacing = 16.0;  // pixels between arrows that bypass rows
 constexpr double kCardClearance = 8.0;  // pixels between a component's box and an edge around it
-constexpr double kReplicationEdgeOffset = 10.0;  // pixels from a parallel network link
-
-bool segment_crosses_box(const Box& box, Point a, Point b) {
-  double t_enter = 0.0;
-  double t_exit = 1.0;
-  const auto clip = [&](double start, double delta, double low, double high) {
-    if (delta == 0) {
-      if (start <= low || start >= high) t_exit = -1.0;
-      return;
-    }
-    t_enter = std::max(t_enter, std::min((low - start) / delta, (high - start) / delta));
-    t_exit = std::min(t_exit, std::max((low - start) / delta, (high - start) / delta));
-  };
-  clip(a.x, b.x - a.x, box.x, box.right());
-  clip(a.y, b.y - a.y, box.y, box.bottom());
-  return t_enter < t_exit;
-}
+constexpr double kOffsetFromStream = 14.0;  // pixels between a stream and a parallel edge
 
 /// Routes the arrows between rows. An arrow that skips rows runs in a lane left of the table.
 class ArrowRouter {
@@ -50,12 +36,12 @@ class ArrowRouter {
     const double x = from.box.centre().x;
     const Box& b = layout_.rows[to_row].box;
     if (to_row + 1 == from.row) return add({{x, from.box.y}, {x, b.bottom()}});
-    const double below = layout_.rows[from.row].box.bottom() + kCardClearance;
+    const double below = layout_.rows[from.row].box.bottom() + kCardClearance + 4;
     const Point start{x, from.box.bottom()};
     if (to_row != from.row + 1) return add_via_bypass_lane({start, {x, below}}, from.row, to_row);
-    // Detour through the vertical arrow channel to avoid crossing the column headers.
-    if (b.y - below < kColumnHeaderHeight || x == layout_.arrow_channel_x)
-      return add({start, {x, b.y}});
+    // The arrows of a row merge in the arrow channel. An arrow straight down would cross a column
+    // header, or seem to lead only to the member below it.
+    if (x == layout_.arrow_channel_x) return add({start, {x, b.y}});
     add({start, {x, below}, {layout_.arrow_channel_x, below}, {layout_.arrow_channel_x, b.y}});
   }
 
@@ -132,18 +118,20 @@ bool hide_links_within_domains(const Topology& topology, const LinksByEndpoints&
 /// Edge bundling: one arrow replaces a full mesh of links from a row or component to a group.
 void replace_full_meshes_with_arrows(TableLayout& layout, const LinksByEndpoints& links,
                                      ArrowRouter& arrows) {
+  std::vector<std::vector<std::size_t>> on_cards(layout.rows.size());
+  for (const TableLayout::ComponentCard& card : layout.cards)
+    append(on_cards[card.row], card.components);
   for (std::size_t to = 0; to < layout.rows.size(); ++to) {
-    const TableLayout::Row& target = layout.rows[to];
-    if (!target.group) continue;
+    if (!layout.rows[to].group) continue;
     for (std::size_t from = 0; from < to; ++from) {
       if (layout.rows[from].group &&
-          hide_edges(full_mesh_links(links, layout.rows[from].components, target.components)))
+          hide_edges(full_mesh_links(links, on_cards[from], on_cards[to])))
         arrows.add_arrow_from_row(from, to);
     }
     for (std::size_t card = 0; card < layout.cards.size(); ++card) {
       const TableLayout::ComponentCard& from = layout.cards[card];
       if (!layout.rows[from.row].group &&
-          hide_edges(full_mesh_links(links, from.components, target.components)))
+          hide_edges(full_mesh_links(links, from.components, on_cards[to])))
         arrows.add_arrow_from_card(card, to);
     }
   }
@@ -168,6 +156,20 @@ void add_request_arrows(const TableLayout& layout, const Topology& topology,
   }
 }
 
+/// Returns the point at which an edge leaves the bottom of `card`, clear of any stream label.
+Point bottom_exit(const TableLayout::ComponentCard& card) {
+  return {card.stream_band_height > 0 ? card.box.x + 4 : card.box.centre().x, card.box.bottom()};
+}
+
+/// Returns a straight edge between two cards on one line. It runs below a stream between them.
+Polyline horizontal_route(const TableLayout& layout, const Box& left, const Box& right) {
+  const Box gap{left.right(), left.y, right.x - left.right(), left.height};
+  const bool has_stream = std::ranges::any_of(
+      layout.streams, [&](const StreamArrow& arrow) { return arrow.label.overlaps(gap); });
+  const double y = left.centre().y + (has_stream ? kOffsetFromStream : 0.0);
+  return {{left.right(), y}, {right.x, y}};
+}
+
 }  // namespace
 
 Polyline route_edge(const TableLayout& layout, std::size_t from_card, std::size_t to_card) {
@@ -180,31 +182,39 @@ Polyline route_edge(const TableLayout& layout, std::size_t from_card, std::size_
           segment_crosses_box(layout.cards[c].box, route[0], route[1]))
         return false;
     }
-    return true;
+    return std::ranges::none_of(layout.streams, [&](const StreamArrow& arrow) {
+      return segment_crosses_box(arrow.label, route[0], route[1]);
+    });
   };
   if (a.y > b.y || (a.y == b.y && a.x > b.x)) {
     Polyline route = route_edge(layout, to_card, from_card);
     std::ranges::reverse(route);
     return route;
   }
-  const double below = a.bottom() + kCardClearance;
-  const Point start{a.centre().x, a.bottom()};
+  const double band_height = layout.cards[from_card].stream_band_height;
+  const double below = a.bottom() + (band_height > 0 ? band_height + 2 : kCardClearance);
+  const Point start = bottom_exit(layout.cards[from_card]);
   if (b.y < a.bottom()) {
-    const bool rightwards = a.x < b.x;
-    Polyline horizontal{{rightwards ? a.right() : a.x, a.centre().y},
-                        {rightwards ? b.x : b.right(), b.centre().y}};
+    Polyline horizontal = horizontal_route(layout, a, b);
     if (is_unobstructed(horizontal)) return horizontal;
-    return {start, {start.x, below}, {b.centre().x, below}, {b.centre().x, b.bottom()}};
+    const Point end = bottom_exit(layout.cards[to_card]);
+    return {start, {start.x, below}, {end.x, below}, end};
   }
+  Polyline route{start};
+  if (band_height > 0) route.push_back({start.x, below});
   // Column names are on the left, so an edge from above crosses the header on the right.
   const double header_y = layout.columns.empty() ? 0.0 : layout.columns.front().box.y;
   const bool crosses_headers = a.bottom() < header_y && header_y < b.y;
   const double right = b.right() - 2 * kCardClearance;
   if (crosses_headers && b.y - header_y < 4 * kColumnHeaderHeight &&
-      is_unobstructed({{right, header_y}, {right, b.y}}))
-    return {start, {right, header_y}, {right, b.y}};
-  Polyline straight{start, {b.centre().x, b.y}};
-  if (is_unobstructed(straight)) return straight;
+      is_unobstructed({{right, header_y}, {right, b.y}})) {
+    append(route, Polyline{{right, header_y}, {right, b.y}});
+    return route;
+  }
+  if (is_unobstructed({route.back(), {b.centre().x, b.y}})) {
+    route.push_back({b.centre().x, b.y});
+    return route;
+  }
   const double detour_x = b.right() + kCardClearance;
   return {start,
           {start.x, below},
@@ -237,17 +247,7 @@ void route_edges_and_arrows(TableLayout& layout, const Topology& topology,
     const auto [entry, is_new] = routes.try_emplace({from, to});
     if (is_new) entry->second = route_edge(layout, from, to);
     edge.route = entry->second;
-    const bool is_horizontal = edge.route.size() == 2 && edge.route[0].y == edge.route[1].y;
-    const bool is_stream = edge.connection.kind == DiagramConnection::Kind::replication;
-    if (is_stream && is_horizontal &&
-        links.contains(std::minmax(edge.connection.from_component, edge.connection.to_component))) {
-      for (Point& point : edge.route) point.y -= kReplicationEdgeOffset;
-    }
-    // Hide the replication streams of shards, which would connect every pair of members.
-    const bool is_shard_stream = is_stream && layout.rows[layout.cards[to].row].group &&
-                                 topology.groups[*layout.rows[layout.cards[to].row].group].shard;
-    edge.is_hidden =
-        edge.is_hidden || is_shard_stream || !drawn.emplace(edge.connection.kind, from, to).second;
+    edge.is_hidden = edge.is_hidden || !drawn.emplace(edge.connection.kind, from, to).second;
   }
 }
 

@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <deque>
 #include <map>
+#include <set>
 
 #include "engine/base/lists.hpp"
+#include "topologies/layout/chips.hpp"
 #include "topologies/layout/connections.hpp"
 
 namespace nines {
@@ -46,8 +48,10 @@ std::vector<std::size_t> hop_counts_from_clients(const Topology& topology) {
 
 class RowAssigner {
  public:
-  explicit RowAssigner(const Topology& topology)
-      : topology_(topology), is_component_placed_(topology.components.size(), false) {}
+  RowAssigner(const Topology& topology, const std::vector<bool>& is_embedded)
+      : topology_(topology),
+        is_embedded_(is_embedded),
+        is_component_placed_(topology.components.size(), false) {}
 
   std::vector<DiagramRowContents> build() {
     add_row(rows_.end(), "clients", take_unplaced_components_if([](const auto& c) {
@@ -60,6 +64,7 @@ class RowAssigner {
               return !c.has_network_role(NetworkRole::storage);
             }));
     add_row(rows_.end(), "storage", take_unplaced_components_if([](const auto&) { return true; }));
+    add_ungrouped_guests();
     return std::move(rows_);
   }
 
@@ -75,7 +80,8 @@ class RowAssigner {
   std::vector<std::size_t> take_unplaced_components_if(Predicate predicate) {
     std::vector<std::size_t> components;
     for (std::size_t c = 0; c < is_component_placed_.size(); ++c) {
-      if (predicate(topology_.components[c]) && mark_placed_if_new(c)) components.push_back(c);
+      if (!is_embedded_[c] && predicate(topology_.components[c]) && mark_placed_if_new(c))
+        components.push_back(c);
     }
     return components;
   }
@@ -91,26 +97,75 @@ class RowAssigner {
         group == row.group ? std::nullopt : std::optional(group), {}};
     const std::vector<ComponentOrGroupRef>& members =
         topology_.groups[group].members_across_shards();
+    std::set<std::size_t> hosts;
     for (const ComponentOrGroupRef member : members) {
-      if (!member.is_group && mark_placed_if_new(member.index))
-        section.components.push_back(member.index);
+      if (member.is_group || !mark_placed_if_new(member.index)) continue;
+      (is_embedded_[member.index] ? row.guests : section.components).push_back(member.index);
+      if (!is_embedded_[member.index]) continue;
+      const std::vector<std::size_t>& candidates =
+          topology_.components[member.index].candidate_hosts;
+      hosts.insert(candidates.begin(), candidates.end());
+    }
+    for (const std::size_t host : hosts) {
+      if (!group_by_component_.contains(host) && mark_placed_if_new(host))
+        section.components.push_back(host);
     }
     if (!section.components.empty()) row.member_sections.push_back(std::move(section));
+    for (const std::size_t host : hosts) {
+      const auto pool = group_by_component_.find(host);
+      if (pool != group_by_component_.end() && host_pools_without_row_.erase(pool->second) > 0)
+        add_group_members(row, pool->second);
+    }
     for (const ComponentOrGroupRef member : members) {
       if (member.is_group) add_group_members(row, first_shard(topology_, member.index));
     }
+  }
+
+  /// Finds the groups of hosts that take no requests themselves. Such a group is drawn as a frame
+  /// in the row of its guests.
+  void find_host_pools(const std::vector<std::size_t>& request_targets) {
+    group_by_component_ = first_group_by_component(topology_);
+    std::set<std::size_t> pools;
+    for (std::size_t c = 0; c < is_embedded_.size(); ++c) {
+      if (!is_embedded_[c]) continue;
+      for (const std::size_t host : topology_.components[c].candidate_hosts) {
+        if (group_by_component_.contains(host)) pools.insert(group_by_component_[host]);
+      }
+    }
+    for (const std::size_t pool : pools) {
+      if (outermost_group(topology_, pool) == pool && !contains(request_targets, pool))
+        host_pools_without_row_.insert(pool);
+    }
+  }
+
+  void add_group_row(std::size_t group) {
+    rows_.push_back({topology_.groups[group].declared_name(), group, {}});
+    add_group_members(rows_.back(), group);
   }
 
   void add_group_rows() {
     std::vector<std::size_t> order;
     for (const RequestHop& hop : list_request_hops(topology_))
       add_unique(order, outermost_group(topology_, hop.to_group));
+    find_host_pools(order);
     for (std::size_t g = 0; g < topology_.groups.size(); ++g) {
-      if (g == first_shard(topology_, g)) add_unique(order, outermost_group(topology_, g));
+      if (g == first_shard(topology_, g) && !host_pools_without_row_.contains(g))
+        add_unique(order, outermost_group(topology_, g));
     }
-    for (const std::size_t group : order) {
-      rows_.push_back({topology_.groups[group].declared_name(), group, {}});
-      add_group_members(rows_.back(), group);
+    for (const std::size_t group : order) add_group_row(group);
+    while (!host_pools_without_row_.empty())
+      add_group_row(host_pools_without_row_.extract(host_pools_without_row_.begin()).value());
+  }
+
+  /// Adds each guest that is in no group to the row of its first host.
+  void add_ungrouped_guests() {
+    std::map<std::size_t, DiagramRowContents*> row_by_component;
+    for (DiagramRowContents& row : rows_) {
+      for (const std::size_t c : row.components()) row_by_component[c] = &row;
+    }
+    for (std::size_t c = 0; c < is_embedded_.size(); ++c) {
+      if (mark_placed_if_new(c))
+        row_by_component.at(topology_.components[c].candidate_hosts.front())->guests.push_back(c);
     }
   }
 
@@ -157,7 +212,10 @@ class RowAssigner {
   }
 
   const Topology& topology_;
+  const std::vector<bool>& is_embedded_;
   std::vector<bool> is_component_placed_;
+  std::map<std::size_t, std::size_t> group_by_component_;  ///< the first group that lists it
+  std::set<std::size_t> host_pools_without_row_;
   std::vector<DiagramRowContents> rows_;
 };
 
@@ -169,8 +227,10 @@ std::vector<std::size_t> DiagramRowContents::components() const {
   return result;
 }
 
-std::vector<DiagramRowContents> assign_rows(const Topology& topology) {
-  return RowAssigner(topology).build();
+std::vector<DiagramRowContents> assign_rows(const Topology& topology,
+                                            std::vector<bool> is_embedded) {
+  is_embedded.resize(topology.components.size());
+  return RowAssigner(topology, is_embedded).build();
 }
 
 std::size_t outermost_group(const Topology& topology, std::size_t group) {

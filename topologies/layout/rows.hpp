@@ -18,12 +18,17 @@ struct DiagramRowContents {
   std::string collapse_key;
   std::optional<std::size_t> group;
   std::vector<MemberSection> member_sections;
+  std::vector<std::size_t> guests = {};  ///< members that are drawn inside their hosts
+  /// Returns the components that have cards in this row, which excludes `guests`.
   std::vector<std::size_t> components() const;
 };
 
 /// Puts each component in one row. Clients come first, then groups in request order, then the rest.
-/// Network devices go above the groups behind them, and hosts below their guests.
-std::vector<DiagramRowContents> assign_rows(const Topology& topology);
+/// Network devices go above the groups behind them. A guest that `is_embedded` is drawn inside its
+/// host, which takes its place in the row. The hosts of other guests go below them.
+/// `is_embedded` is by component; if it is empty, no guest is embedded.
+std::vector<DiagramRowContents> assign_rows(const Topology& topology,
+                                            std::vector<bool> is_embedded = {});
 
 /// Returns the top-level group that contains `group`. All shards map to their first shard.
 std::size_t outermost_group(const Topology& topology, std::size_t group);

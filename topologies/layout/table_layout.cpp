@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cmath>
 #include <map>
+#include <tuple>
 
 #include "engine/base/lists.hpp"
-#include "engine/base/utf8.hpp"
 #include "topologies/layout/columns.hpp"
 #include "topologies/layout/edge_routing.hpp"
 #include "topologies/layout/rows.hpp"
@@ -19,13 +19,11 @@ constexpr double kFramePadding = 12.0;
 constexpr double kRowGap = 32.0;
 constexpr double kColumnGap = 48.0;
 constexpr double kEmptyRowHeight = 56.0;
-constexpr double kCountLabelWidth = 48.0;  // the "× 24" label on a stack of cards
-constexpr double kCardStackOffset = 8.0;   // pixels that a stack's rear cards stick out
-
-/// Estimates the width of `name`, rounded up to 8 pixels. A Hangul character counts double.
-double estimate_text_width(const std::string& name, double char_width) {
-  return std::ceil(static_cast<double>(terminal_width(name)) * char_width / 8.0) * 8.0;
-}
+constexpr double kCountLabelWidth = 48.0;             // the "× 24" label on a stack of cards
+constexpr double kCardStackOffset = 8.0;              // pixels that a stack's rear cards stick out
+constexpr double kPairGap = kStreamLabelWidth + 8.0;  // between two cards with a direct stream
+constexpr double kMinRowTitleWidth = 144.0;
+constexpr std::size_t kMaxReplicasPerLine = 8;  // a larger replicated group wraps or is stacked
 
 /// A grid of component cards: the members of one (nested) group within one vertical strip.
 struct CardGrid {
@@ -37,48 +35,81 @@ struct CardGrid {
   double horizontal_gap = kCardGap;
   double card_width = kMinCardWidth;
   double stacked_card_offset = 0.0;
+  double side_margin = 0.0;  ///< room for the label of a stream to a neighbouring strip
 
   double width() const {
     return static_cast<double>(cards_per_line) *
                (card_width + stacked_card_offset + horizontal_gap) -
            horizontal_gap;
   }
-  double height() const {
-    const std::size_t line_count = (cards.size() + cards_per_line - 1) / cards_per_line;
-    return static_cast<double>(line_count) * (kCardHeight + stacked_card_offset + kCardGap) -
-           kCardGap;
-  }
+};
+
+/// The heights that all cards of a row share, so that their lines and streams align.
+struct RowMetrics {
+  double card_height = kCardHeight;
+  double badge_margin = 0.0;         ///< extra space above the cards, for role badges
+  double band_below_cards = 0.0;     ///< space for streams below each line of cards
+  double band_below_sections = 0.0;  ///< space for streams between nested groups
 };
 
 class TableLayoutBuilder {
  public:
   TableLayoutBuilder(const Topology& topology,
-                     const std::set<std::string>& expanded_row_column_keys)
+                     const std::set<std::string>& expanded_row_column_keys, DiagramState start)
       : topology_(topology),
+        is_embedded_(find_embedded_guests(topology)),
         expanded_row_column_keys_(expanded_row_column_keys),
-        can_collapse_(static_cast<std::size_t>(std::ranges::count_if(
-                          topology.components, &TopologyComponent::is_network_node)) >
-                      kMaxUncollapsedComponents),
-        rows_(assign_rows(topology)),
+        can_collapse_(
+            static_cast<std::size_t>(
+                std::ranges::count_if(topology.components, &TopologyComponent::is_network_node) -
+                std::ranges::count(is_embedded_, true)) > kMaxUncollapsedComponents),
+        rows_(assign_rows(topology, is_embedded_)),
         columns_(assign_columns(topology, can_collapse_, expanded_row_column_keys)),
         connections_(list_connections(topology)),
-        card_grids_by_row_(rows_.size()) {
+        card_grids_by_row_(rows_.size()),
+        row_metrics_(rows_.size()) {
     layout_.card_by_component.resize(topology.components.size());
+    layout_.is_embedded = is_embedded_;
+    layout_.replicated_groups = list_replicated_groups(topology);
+    layout_.state = std::move(start);
+    roles_ = member_roles(topology, layout_.replicated_groups, layout_.state);
+    for (const ReplicatedGroup& group : layout_.replicated_groups) {
+      if (group.shares_members) continue;
+      const std::vector<ComponentOrGroupRef>& members = topology.groups[group.group].members;
+      for (std::size_t m = 0; m < members.size(); ++m) stream_ends_[members[m]] = {&group, m};
+    }
   }
 
   TableLayout build() {
     find_rows_spanned_by_columns();
-    for (std::size_t r = 0; r < rows_.size(); ++r) make_card_grids(r);
+    const ChipPlanner chip_planner(topology_, layout_.replicated_groups, layout_.state);
+    for (std::size_t r = 0; r < rows_.size(); ++r) make_card_grids(r, chip_planner);
+    assign_guests_to_cards();
     place_vertical_strips();
-    double y = 0.0;
-    for (std::size_t r = 0; r < rows_.size(); ++r) y = place_row(r, y);
-    place_columns(y);
+    // Route the streams once to learn which rows need space for them.
+    place_rows();
+    reserve_stream_bands();
+    place_columns(place_rows());
+    compute_bounds();
+    layout_.key = make_key(topology_, layout_, {0.0, layout_.bounds.bottom() + kCardGap});
+    show_state(layout_, topology_, layout_.state);
     route_edges_and_arrows(layout_, topology_, std::move(connections_));
     compute_bounds();
     return std::move(layout_);
   }
 
  private:
+  /// A member of a group whose streams are drawn as arrows.
+  struct StreamEnd {
+    const ReplicatedGroup* group = nullptr;
+    std::size_t member = 0;
+  };
+
+  const StreamEnd* stream_end(std::size_t component) const {
+    const auto end = stream_ends_.find({false, component});
+    return end == stream_ends_.end() ? nullptr : &end->second;
+  }
+
   /// Finds the rows that the columns span: from the first to the last with a component in a domain.
   /// Adds a vertical strip for any components in those rows that have no domain.
   void find_rows_spanned_by_columns() {
@@ -115,11 +146,22 @@ class TableLayoutBuilder {
   }
 
   void add_cards(CardGrid& grid, std::size_t r, const std::vector<std::size_t>& components) {
-    std::map<std::pair<const ComponentKind*, std::string>, std::vector<std::size_t>>
-        by_kind_and_stem;
+    // Components share a stack only if they have the same role and are replicated in the same way.
+    using Likeness =
+        std::tuple<const ComponentKind*, std::string, MemberRole, ReplicatedGroup::Feed>;
+    std::map<Likeness, std::vector<std::size_t>> by_likeness;
     const auto similar_to = [&](std::size_t component) -> std::vector<std::size_t>& {
       const TopologyComponent& c = topology_.components[component];
-      return by_kind_and_stem[{c.kind, name_without_numbering(c.name)}];
+      const StreamEnd* const end = stream_end(component);
+      const auto role = roles_.find({false, component});
+      const bool is_in_small_group =
+          end != nullptr &&
+          topology_.groups[end->group->first_shard].members_across_shards().size() <=
+              kMaxReplicasPerLine;
+      return by_likeness[{
+          c.kind, is_in_small_group ? c.name : name_without_numbering(c.name),
+          role == roles_.end() ? MemberRole::none : role->second,
+          end == nullptr ? ReplicatedGroup::Feed{} : end->group->feeds[end->member]}];
     };
     for (const std::size_t component : components) similar_to(component).push_back(component);
     for (const std::size_t component : components) {
@@ -133,6 +175,41 @@ class TableLayoutBuilder {
     }
   }
 
+  /// Enlarges the cards of `grid` for their chips, role badges and stream labels.
+  void size_cards(CardGrid& grid, std::size_t r, const ChipPlanner& chip_planner) {
+    for (const std::size_t index : grid.cards) {
+      TableLayout::ComponentCard& card = layout_.cards[index];
+      card.chip_space = chip_planner.space_for(card.components);
+      grid.card_width = std::max(grid.card_width, card.chip_space.card_width());
+      RowMetrics& metrics = row_metrics_[r];
+      metrics.card_height = std::max(metrics.card_height, card.chip_space.card_height());
+      if (roles_.contains({false, card.components.front()})) metrics.badge_margin = 6.0;
+      if (const StreamEnd* const end = stream_end(card.components.front()))
+        grid.card_width = std::max(grid.card_width, min_stream_end_width(*end->group));
+    }
+  }
+
+  /// Keeps the members of a replicated group or shard on one line. Returns false if it has none.
+  bool arrange_replicas(CardGrid& grid) const {
+    const auto group_of = [&](std::size_t card) {
+      const StreamEnd* const end = stream_end(layout_.cards[card].components.front());
+      return end == nullptr ? nullptr : end->group;
+    };
+    if (!std::ranges::all_of(grid.cards, group_of)) return false;
+    std::ranges::stable_sort(grid.cards, {}, [&](std::size_t c) { return group_of(c)->group; });
+    const ReplicatedGroup* const first = group_of(grid.cards.front());
+    const auto count = static_cast<std::size_t>(std::ranges::count(grid.cards, first, group_of));
+    if (count > kMaxReplicasPerLine) return false;
+    grid.cards_per_line = count;
+    if (!first->is_pair()) return true;
+    grid.horizontal_gap = kPairGap;
+    if (count == 1) {
+      const bool is_nested = column_header_level_count() > 1;
+      grid.side_margin = (kPairGap - (is_nested ? kCardGap : kColumnGap)) / 2 - kCardGap;
+    }
+    return true;
+  }
+
   /// Sets `cards_per_line` to fit a typical window. Very many cards form a square.
   void choose_cards_per_line(CardGrid& grid) const {
     const auto is_internal_edge = [&](const DiagramConnection& c) {
@@ -140,24 +217,31 @@ class TableLayoutBuilder {
       const auto to = layout_.card_by_component[c.to_component];
       return from && to && from != to && contains(grid.cards, *from) && contains(grid.cards, *to);
     };
+    if (arrange_replicas(grid)) return;
     const std::size_t count = grid.cards.size();
     if (count <= 3 && std::ranges::any_of(connections_, is_internal_edge))
       grid.horizontal_gap = kConnectedCardGap;
-    const std::size_t fitting_cards = !grid.vertical_strip || vertical_strip_count_ == 1 ? 5
-                                      : vertical_strip_count_ <= 3                       ? 2
-                                                                                         : 1;
+    const std::size_t fitting_cards = !grid.vertical_strip || vertical_strip_count_ == 1
+                                          ? (grid.card_width > 1.25 * kMinCardWidth ? 4 : 5)
+                                      : vertical_strip_count_ <= 3 ? 2
+                                                                   : 1;
     const auto square_side = static_cast<std::size_t>(std::sqrt(static_cast<double>(count)));
     const std::size_t max_per_line = std::max(fitting_cards, square_side);
     const std::size_t line_count = (count + max_per_line - 1) / max_per_line;
     grid.cards_per_line = (count + line_count - 1) / line_count;
   }
 
-  void make_card_grids(std::size_t r) {
+  void make_card_grids(std::size_t r, const ChipPlanner& chip_planner) {
     const DiagramRowContents& row = rows_[r];
     layout_.rows.push_back({row.collapse_key, row.group, row.components(), {}});
-    if (row.group) {
+    layout_.rows[r].has_cards = !row.member_sections.empty();
+    append(layout_.rows[r].components, row.guests);
+    if (row.group || !row.guests.empty()) {
+      // The note of a sharded group, such as "128 shards × 3 copies", is the longest.
+      const bool is_sharded = row.group && topology_.groups[*row.group].shard;
       const double title_width =
-          std::clamp(40.0 + estimate_text_width(row.collapse_key, 9.2), 144.0, 256.0);
+          std::clamp(40.0 + estimate_text_width(row.group ? row.collapse_key : "", 9.2),
+                     kMinRowTitleWidth + (is_sharded ? 16.0 : 0.0), 256.0);
       layout_.row_title_width = std::max(layout_.row_title_width, title_width);
     }
     for (std::size_t s = 0; s < row.member_sections.size(); ++s) {
@@ -170,17 +254,32 @@ class TableLayoutBuilder {
       for (const auto& [strip, components] : by_strip) {
         CardGrid grid{s, is_spanned_by_columns(r) ? std::optional(strip) : std::nullopt};
         add_cards(grid, r, components);
+        size_cards(grid, r, chip_planner);
         choose_cards_per_line(grid);
         card_grids_by_row_[r].push_back(std::move(grid));
       }
     }
   }
 
-  double needed_width(std::size_t row, const CardGrid& grid) const {
+  void assign_guests_to_cards() {
+    for (std::size_t c = 0; c < is_embedded_.size(); ++c) {
+      if (!is_embedded_[c]) continue;
+      layout_.card_by_component[c] =
+          layout_.card_by_component[layout_.state.host_by_component[c].value_or(
+              topology_.components[c].candidate_hosts.front())];
+    }
+  }
+
+  /// Returns the width of `grid` with the frame of its nested group, if it has one.
+  double framed_width(std::size_t row, const CardGrid& grid) const {
     const auto nested_group = rows_[row].member_sections[grid.member_section].nested_group;
     if (!nested_group) return grid.width();
-    return std::max(grid.width(),
-                    estimate_text_width(topology_.groups[*nested_group].declared_name(), 8.0)) +
+    const double title_width =
+        estimate_text_width(topology_.groups[*nested_group].declared_name(), 8.0) +
+        (roles_.contains({true, *nested_group}) ? 88.0 : 0.0);
+    const auto end = stream_ends_.find({true, *nested_group});
+    return std::max({grid.width(), title_width,
+                     end == stream_ends_.end() ? 0.0 : min_stream_end_width(*end->second.group)}) +
            kCardGap;
   }
 
@@ -190,7 +289,7 @@ class TableLayoutBuilder {
     for (std::size_t r = 0; r < rows_.size(); ++r) {
       for (const CardGrid& grid : card_grids_by_row_[r]) {
         double& width = grid.vertical_strip ? strip_widths_[*grid.vertical_strip] : widest;
-        width = std::max(width, needed_width(r, grid));
+        width = std::max(width, framed_width(r, grid) + 2 * grid.side_margin);
       }
     }
     std::vector<double> left_margins(vertical_strip_count_, 0.0);
@@ -200,10 +299,10 @@ class TableLayoutBuilder {
       right_margins[column.end_strip - 1] += kCardGap;
       const double header_width = 32.0 + estimate_text_width(column_name(column), 8.4) +
                                   (column.collapse_key.empty() ? 0 : kCountLabelWidth);
-      if (column.end_strip == column.first_strip + 1) {
-        strip_widths_[column.first_strip] =
-            std::max(strip_widths_[column.first_strip], header_width);
-      }
+      const auto strip_count = static_cast<double>(column.end_strip - column.first_strip);
+      for (std::size_t strip = column.first_strip; strip < column.end_strip; ++strip)
+        strip_widths_[strip] =
+            std::max(strip_widths_[strip], std::ceil(header_width / strip_count));
     }
     double x = layout_.row_title_width;
     std::vector<double> channels;
@@ -227,7 +326,9 @@ class TableLayoutBuilder {
     layout_.arrow_channel_x = nearest == channels.end() ? middle : *nearest;
   }
 
-  Box place_grid(const CardGrid& grid, double top) {
+  Box place_grid(const CardGrid& grid, const RowMetrics& metrics, double top) {
+    const double line_height = metrics.badge_margin + grid.stacked_card_offset +
+                               metrics.card_height + metrics.band_below_cards + kCardGap;
     // A grid outside the columns is centred on the arrow channel, within the row's frame.
     const double left =
         grid.vertical_strip
@@ -240,11 +341,13 @@ class TableLayoutBuilder {
       layout_.cards[grid.cards[i]].box = {
           left + static_cast<double>(i % grid.cards_per_line) *
                      (grid.card_width + grid.stacked_card_offset + grid.horizontal_gap),
-          top + grid.stacked_card_offset +
-              static_cast<double>(line) * (kCardHeight + grid.stacked_card_offset + kCardGap),
-          grid.card_width, kCardHeight};
+          top + metrics.badge_margin + grid.stacked_card_offset +
+              static_cast<double>(line) * line_height,
+          grid.card_width, metrics.card_height};
+      layout_.cards[grid.cards[i]].stream_band_height = metrics.band_below_cards;
     }
-    return {left, top, grid.width(), grid.height()};
+    const double bottom = layout_.cards[grid.cards.back()].box.bottom() + metrics.band_below_cards;
+    return {left, top, grid.width(), bottom - top};
   }
 
   /// Places the nested groups of row `r` side by side if their vertical strips do not overlap, else
@@ -265,8 +368,9 @@ class TableLayoutBuilder {
       double right = 0.0;
       double section_bottom = top;
       for (const CardGrid* const grid : grids) {
-        const Box box = place_grid(*grid, top + (nested_group ? kNestedGroupTitleHeight : 0.0));
-        const double margin = (needed_width(r, *grid) - box.width) / 2;
+        const Box box = place_grid(*grid, row_metrics_[r],
+                                   top + (nested_group ? kNestedGroupTitleHeight : 0.0));
+        const double margin = (framed_width(r, *grid) - box.width) / 2;
         left = std::min(left, box.x - margin);
         right = std::max(right, box.right() + margin);
         section_bottom =
@@ -276,7 +380,7 @@ class TableLayoutBuilder {
         layout_.nested_groups.push_back(
             {*nested_group, {left, top, right - left, section_bottom - top}});
       }
-      bottom = std::max(bottom, section_bottom);
+      bottom = std::max(bottom, section_bottom + row_metrics_[r].band_below_sections);
     }
     return bottom;
   }
@@ -299,10 +403,41 @@ class TableLayoutBuilder {
                               ? y + kEmptyRowHeight
                               : place_member_sections(r, y + padding) + padding;
     layout_.rows[r].box = {0.0, y, strips_right_edge_ + kCardGap, bottom - y};
+    // Guests without a host wait below the title, or at the right end of a row without cards.
+    const Box& box = layout_.rows[r].box;
+    layout_.rows[r].unplaced_guests_box =
+        layout_.rows[r].has_cards ? Box{kCardGap, box.centre().y + 24, kMinCardWidth, kChipHeight}
+                                  : Box{box.right() - kMinCardWidth - kCardGap,
+                                        box.bottom() - kChipHeight - 4, kMinCardWidth, kChipHeight};
     return bottom + kRowGap +
            (r == last_row_spanned_by_columns_ && is_spanned_by_columns(r)
                 ? kCardGap * (column_header_level_count() - 0.5)
                 : 0.0);
+  }
+
+  /// Places all rows, and returns the y below the last.
+  double place_rows() {
+    layout_.nested_groups.clear();
+    double y = 0.0;
+    for (std::size_t r = 0; r < rows_.size(); ++r) y = place_row(r, y);
+    return y;
+  }
+
+  /// Makes room below the members of each group whose streams do not run straight across a gap.
+  void reserve_stream_bands() {
+    for (const StreamArrow& arrow : route_streams(layout_, topology_)) {
+      if (arrow.is_direct) continue;
+      const std::vector<ComponentOrGroupRef>& members =
+          topology_.groups[arrow.stream.group].members;
+      for (const ComponentOrGroupRef end : {members[arrow.stream.from], members[arrow.stream.to]}) {
+        const std::size_t leaf = topology_.leaf_components(end).front();
+        RowMetrics& metrics =
+            row_metrics_[layout_.cards[layout_.card_by_component[leaf].value_or(0)].row];
+        double& band = end.is_group ? metrics.band_below_sections : metrics.band_below_cards;
+        band = std::max(band, stream_band_height(std::max(
+                                  arrow.lane + 1, stream_ends_.at(end).group->max_line_count())));
+      }
+    }
   }
 
   std::string column_name(const DomainColumnAssignment::Column& column) const {
@@ -331,17 +466,40 @@ class TableLayoutBuilder {
                                  {left, top, right - left, bottom - top},
                                  column.nesting_depth});
     }
-    double x = layout_.row_title_width;
+    place_empty_domains(y - kCardGap / 2);
+  }
+
+  /// Adds a box for the empty `domain` at `corner`, around those of the domains in it.
+  Box add_empty_domain(std::size_t domain, Point corner, std::size_t depth) {
+    const std::string name = topology_.components[domain].declared_name();
+    const std::size_t index = layout_.columns.size();
+    layout_.columns.push_back({{domain}, name, {}, {}, depth});
+    Box box{corner.x, corner.y, 64.0 + estimate_text_width(name, 8.4), kColumnHeaderHeight};
+    Point next{corner.x + kCardGap, box.bottom()};
+    for (std::size_t c = 0; c < topology_.components.size(); ++c) {
+      const TopologyComponent& inner = topology_.components[c];
+      if (!inner.has_network_role(NetworkRole::domain) || inner.failure_domains.empty() ||
+          inner.failure_domains.front() != domain)
+        continue;
+      const Box inner_box = add_empty_domain(c, next, depth + 1);
+      next.x = inner_box.right() + kCardGap;
+      box = enclosing_box(box, {next.x, inner_box.bottom() + kCardGap, 0.0, 0.0});
+    }
+    return layout_.columns[index].box = box;
+  }
+
+  void place_empty_domains(double y) {
+    Point corner{layout_.row_title_width, y};
+    double bottom = y;
     for (const std::size_t domain : columns_.empty_domains) {
-      const std::string name = topology_.components[domain].declared_name();
-      const double width = 64.0 + estimate_text_width(name, 8.4);
-      if (x > layout_.row_title_width && x + width > strips_right_edge_) {
-        x = layout_.row_title_width;
-        y += kColumnHeaderHeight + kCardGap;
+      const std::size_t column_count = layout_.columns.size();
+      Box box = add_empty_domain(domain, corner, 0);
+      if (corner.x > layout_.row_title_width && box.right() > strips_right_edge_) {
+        layout_.columns.resize(column_count);
+        box = add_empty_domain(domain, {layout_.row_title_width, bottom + kCardGap}, 0);
       }
-      layout_.columns.push_back(
-          {{domain}, name, {}, {x, y - kCardGap / 2, width, kColumnHeaderHeight}, 0});
-      x += width + kCardGap;
+      corner = {box.right() + kCardGap, box.y};
+      bottom = std::max(bottom, box.bottom());
     }
   }
 
@@ -362,12 +520,16 @@ class TableLayoutBuilder {
   }
 
   const Topology& topology_;
+  std::vector<bool> is_embedded_;
   const std::set<std::string>& expanded_row_column_keys_;
   bool can_collapse_;
   std::vector<DiagramRowContents> rows_;
   DomainColumnAssignment columns_;
   std::vector<DiagramConnection> connections_;
   std::vector<std::vector<CardGrid>> card_grids_by_row_;
+  std::vector<RowMetrics> row_metrics_;
+  std::map<ComponentOrGroupRef, MemberRole> roles_;
+  std::map<ComponentOrGroupRef, StreamEnd> stream_ends_;
   std::size_t first_row_spanned_by_columns_ = SIZE_MAX;
   std::size_t last_row_spanned_by_columns_ = 0;
   std::size_t vertical_strip_count_ = 0;
@@ -380,8 +542,23 @@ class TableLayoutBuilder {
 }  // namespace
 
 TableLayout compute_table_layout(const Topology& topology,
-                                 const std::set<std::string>& expanded_row_column_keys) {
-  return TableLayoutBuilder(topology, expanded_row_column_keys).build();
+                                 const std::set<std::string>& expanded_row_column_keys,
+                                 std::optional<DiagramState> start) {
+  return TableLayoutBuilder(topology, expanded_row_column_keys,
+                            start ? std::move(*start) : declared_diagram_state(topology))
+      .build();
+}
+
+void show_state(TableLayout& layout, const Topology& topology, DiagramState state) {
+  layout.state = std::move(state);
+  layout.streams = route_streams(layout, topology);
+  layout.chips = place_chips(layout, topology);
+}
+
+Box TableLayout::bounds_with_key() const {
+  Box box = bounds;
+  for (const KeyEntry& entry : key) box = enclosing_box(box, entry.box);
+  return box;
 }
 
 }  // namespace nines

@@ -12,10 +12,6 @@
 namespace nines::layout_test {
 namespace {
 
-bool boxes_overlap(const Box& a, const Box& b) {
-  return a.x < b.right() && b.x < a.right() && a.y < b.bottom() && b.y < a.bottom();
-}
-
 bool is_inside(const Box& inner, const Box& outer) {
   return inner.x >= outer.x && inner.y >= outer.y && inner.right() <= outer.right() &&
          inner.bottom() <= outer.bottom();
@@ -28,13 +24,13 @@ void expect_valid_layout(const Topology& topology, const TableLayout& table) {
   for (const TableLayout::ComponentCard& card : table.cards) {
     EXPECT_TRUE(is_inside(card.box, table.rows[card.row].box)) << card.name;
     for (const TableLayout::ComponentCard& other : table.cards)
-      EXPECT_TRUE(&card == &other || !boxes_overlap(card.box, other.box)) << card.name;
+      EXPECT_TRUE(&card == &other || !card.box.overlaps(other.box)) << card.name;
     const TopologyComponent& component = topology.components[card.components.front()];
     for (const TableLayout::Column& column : table.columns) {
       const bool is_member = std::ranges::any_of(column.domains, [&](std::size_t d) {
         return members.contains(d) && contains(members.at(d), card.components.front());
       });
-      EXPECT_TRUE(is_member || !boxes_overlap(card.box, column.box))
+      EXPECT_TRUE(is_member || !card.box.overlaps(column.box))
           << card.name << " over " << column.name;
       if (component.failure_domains.empty() ||
           !contains(column.domains, component.failure_domains.front()))
@@ -44,14 +40,14 @@ void expect_valid_layout(const Topology& topology, const TableLayout& table) {
   }
   for (const TableLayout::Column& a : table.columns) {
     for (const TableLayout::Column& b : table.columns) {
-      EXPECT_TRUE(&a == &b || !boxes_overlap(a.box, b.box) || is_inside(a.box, b.box) ||
+      EXPECT_TRUE(&a == &b || !a.box.overlaps(b.box) || is_inside(a.box, b.box) ||
                   is_inside(b.box, a.box))
           << a.name << " across " << b.name;
     }
   }
   for (const TableLayout::NestedGroupFrame& a : table.nested_groups) {
     for (const TableLayout::NestedGroupFrame& b : table.nested_groups)
-      EXPECT_TRUE(&a == &b || !boxes_overlap(a.box, b.box));
+      EXPECT_TRUE(&a == &b || !a.box.overlaps(b.box));
   }
 }
 
@@ -89,10 +85,12 @@ TEST(TableLayout, IncludesEveryNetworkNodeOfADocumentWithErrors) {
     const LoadResult loaded = load_topology_file(file.path().string(), ComputeHash::no);
     if (!loaded.partial_topology || loaded.partial_topology->components.size() > 500) continue;
     ++draft_count;
+    const TableLayout table = compute_table_layout(*loaded.partial_topology);
     std::size_t node_count = 0;
-    for (const TableLayout::ComponentCard& card :
-         compute_table_layout(*loaded.partial_topology).cards)
-      node_count += card.components.size();
+    for (const TableLayout::ComponentCard& card : table.cards) node_count += card.components.size();
+    for (const Chip& chip : table.chips) {
+      if (chip.kind != Chip::Kind::guest_with_card) node_count += chip.guests.size();
+    }
     EXPECT_EQ(node_count, std::ranges::count_if(loaded.partial_topology->components,
                                                 &TopologyComponent::is_network_node))
         << file.path();
@@ -106,7 +104,7 @@ TEST(TableLayout, OrdersRowsAlongTheRequestPath) {
   EXPECT_EQ(card_names_by_row("two-racks-dual-feeds"),
             "users / isp-1 isp-2 / router-1 router-2 / fw-1 fw-2 / switch-1 switch-2 / web-1 web-3 "
             "web-2 web-4 / db-1 db-2");
-  EXPECT_EQ(card_names_by_row("kubernetes-autoscaling"), "users / pod / worker");
+  EXPECT_EQ(card_names_by_row("kubernetes-autoscaling"), "users / worker");
 }
 
 TEST(TableLayout, HidesLinksWithinARack) {
@@ -116,7 +114,8 @@ TEST(TableLayout, HidesLinksWithinARack) {
   for (const TableLayout::Edge& edge : table.edges) {
     if (!edge.is_hidden) drawn.push_back(edge.connection.name);
   }
-  EXPECT_EQ(join(drawn, " "), "isp-a isp-b trunk db→db-2");
+  EXPECT_EQ(join(drawn, " "), "isp-a isp-b trunk");
+  EXPECT_EQ(table.streams.size(), 1U);
   EXPECT_EQ(table.request_arrows.size(), 2U);
 }
 
