@@ -1,5 +1,6 @@
 // `GroupOrDomainItem`: the frame and title of a domain or group.
 #include <algorithm>
+#include <utility>
 
 #include <QStyleOptionGraphicsItem>
 
@@ -32,6 +33,10 @@ void GroupOrDomainItem::set_mark(const StatusMark& mark) {
                  .toHtmlEscaped()
                  .prepend("<p>"));
   update();
+}
+
+void GroupOrDomainItem::set_role(const RoleBadge& role) {
+  if (std::exchange(role_, role) != role) update();
 }
 
 void GroupOrDomainItem::set_table_layout_geometry(const QRectF& box, double title_width,
@@ -84,13 +89,11 @@ QPainterPath GroupOrDomainItem::contour_around_members() const {
     return std::pair(a->pos().y(), a->pos().x()) < std::pair(b->pos().y(), b->pos().x());
   });
   const auto add_frame = [&](const ComponentItem* item, double title_height) {
-    const QPointF position = item->pos();
     QPainterPath frame_path;
-    frame_path.addRoundedRect(
-        QRectF(position.x() - kMinCardWidth / 2.0 - margin_,
-               position.y() - kCardHeight / 2.0 - margin_ - title_height,
-               kMinCardWidth + 2 * margin_, kCardHeight + 2 * margin_ + title_height),
-        kGroupCornerRadius, kGroupCornerRadius);
+    frame_path.addRoundedRect(item->box()
+                                  .translated(item->pos())
+                                  .adjusted(-margin_, -margin_ - title_height, margin_, margin_),
+                              kGroupCornerRadius, kGroupCornerRadius);
     path.addPath(frame_path);
   };
   while (!remaining.empty()) {
@@ -133,7 +136,7 @@ QRectF GroupOrDomainItem::title_box() const {
       std::ranges::min(members, {}, [](const auto* m) { return std::pair(m->y(), m->x()); });
   return {
       top_member->pos() + top_member->box().topLeft() - QPointF(margin_, margin_ + kTitleHeight),
-      QSizeF(kMinCardWidth + 2 * margin_, kTitleHeight + 6)};
+      QSizeF(top_member->box().width() + 2 * margin_, kTitleHeight + 6)};
 }
 
 /// Returns only the title and border as clickable, so that clicks inside reach the members.
@@ -156,6 +159,10 @@ void GroupOrDomainItem::paint_title(QPainter& painter, const QColor& color) cons
     paint_glyph(painter, collapse_glyph_,
                 {box.left() - 8, box.center().y() - (title_on_left ? 15 : 6), 12, 12}, color);
     box.setLeft(box.left() + 8);
+  }
+  if (!role_.text.isEmpty()) {
+    box.setRight(box.right() - role_badge_width(role_));
+    paint_role_badge(painter, {box.right() + 4, box.center().y() + 1}, role_, *theme_);
   }
   const int max_pixels = title_on_left ? 26 : kind_ == Kind::domain ? 24 : 16;
   QFont font = font_readable_at_zoom(title_on_left ? FontSize::large : FontSize::body,

@@ -1,6 +1,7 @@
 // `ComponentItem`: draws one component as a box, or several similar ones collapsed into a stack.
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include <QCoreApplication>
 #include <QCursor>
@@ -8,9 +9,16 @@
 #include <QStyleOptionGraphicsItem>
 
 #include "gui/diagram/items.hpp"
+#include "gui/style/formatting.hpp"
 #include "gui/style/icons.hpp"
 
 namespace nines::gui {
+
+QString describe_lost_writes(double count) {
+  return count < 1.5 ? QCoreApplication::translate("Diagram", "1 write lost")
+                     : QCoreApplication::translate("Diagram", "%1 writes lost")
+                           .arg(format_rounded_integer(count));
+}
 
 ComponentItem::ComponentItem(QString name, QString kind, QString icon_name, double width,
                              const Theme* theme)
@@ -18,7 +26,7 @@ ComponentItem::ComponentItem(QString name, QString kind, QString icon_name, doub
       kind_(std::move(kind)),
       icon_name_(std::move(icon_name)),
       label_(name_),
-      width_(width),
+      size_(width, kCardHeight),
       theme_(theme) {
   setFlags(ItemIsSelectable | ItemSendsGeometryChanges);
   setZValue(10);
@@ -27,7 +35,10 @@ ComponentItem::ComponentItem(QString name, QString kind, QString icon_name, doub
 }
 
 void ComponentItem::update_tooltip() {
-  const QString& detail = !diagnostic_text_.isEmpty() ? diagnostic_text_ : mark_.tooltip;
+  // A chip has no room for a caption.
+  const QString& detail = !diagnostic_text_.isEmpty()            ? diagnostic_text_
+                          : is_chip() && mark_.tooltip.isEmpty() ? mark_.caption
+                                                                 : mark_.tooltip;
   setToolTip((detail.isEmpty() ? name_ : name_ + ": " + detail).toHtmlEscaped().prepend("<p>"));
   visible_item_of_stack_->update();
 }
@@ -41,6 +52,42 @@ void ComponentItem::set_mark(const StatusMark& mark) {
 void ComponentItem::set_diagnostic_text(const QString& text) {
   diagnostic_text_ = text;
   update_tooltip();
+}
+
+void ComponentItem::set_role(const RoleBadge& role) {
+  if (std::exchange(role_, role) != role) visible_item_of_stack_->update();
+}
+
+void ComponentItem::set_lost_writes(double count) {
+  if (std::exchange(lost_writes_, count) != count) visible_item_of_stack_->update();
+}
+
+void ComponentItem::set_absent(bool is_absent) {
+  if (std::exchange(is_absent_, is_absent) != is_absent) visible_item_of_stack_->update();
+}
+
+void ComponentItem::set_card_height(double height, bool has_chips) {
+  prepareGeometryChange();
+  size_.setHeight(height);
+  has_chips_ = has_chips;
+}
+
+void ComponentItem::set_chips(std::vector<PaintedChip> chips, std::vector<ComponentItem*> guests) {
+  guests_ = std::move(guests);
+  if (chips == painted_chips_) return;
+  painted_chips_ = std::move(chips);
+  update();
+}
+
+void ComponentItem::show_as_chip(const PaintedChip& chip) {
+  PaintedChip centred = chip;
+  centred.box.moveCenter({});
+  setPos(chip.box.center());
+  if (chip_ != centred) prepareGeometryChange();
+  size_ = chip.box.size();
+  chip_ = centred;
+  stacked_items_ = {this};
+  setZValue(11);
 }
 
 void ComponentItem::collapse_into_stack(const QString& name, std::vector<ComponentItem*> items) {
@@ -61,7 +108,10 @@ QPainterPath ComponentItem::shape() const {
 /// Returns the status to paint. Collapsed components show their worst status and how many have it.
 StatusMark ComponentItem::worst_mark_in_stack() const {
   const auto item_mark = [](const ComponentItem* item) {
-    return item->diagnostic_text_.isEmpty() ? item->mark_ : StatusMark{StatusMark::Style::warning};
+    if (!item->diagnostic_text_.isEmpty()) return StatusMark{StatusMark::Style::warning};
+    return item->is_absent_ && item->mark_.style == StatusMark::Style::normal
+               ? StatusMark{StatusMark::Style::absent}
+               : item->mark_;
   };
   StatusMark worst = item_mark(this);
   if (stacked_items_.size() == 1) return worst;
@@ -92,16 +142,21 @@ void ComponentItem::paint_label(QPainter& painter, const StatusMark& mark,
       stacked_items_.size() > 1 ? QStringLiteral(" × %1").arg(stacked_items_.size()) : QString();
   const QString name = label_ + count_suffix;
   QFont font = font_readable_at_zoom(FontSize::body, FontWeight::normal, zoom,
-                                     mark.caption.isEmpty() ? 32 : 22);
-  QFont caption_font = font_readable_at_zoom(FontSize::caption, FontWeight::normal, zoom, 18);
+                                     mark.caption.isEmpty() ? 32
+                                     : role_.text.isEmpty() ? 22
+                                                            : 17);
+  QFont caption_font = font_readable_at_zoom(FontSize::caption, FontWeight::normal, zoom,
+                                             role_.text.isEmpty() ? 18 : 15);
   const auto text_width = [](const QFont& text_font, const QString& label) {
     return QFontMetricsF(text_font).horizontalAdvance(label);
   };
-  const QRectF beside_icon = box().adjusted(44, 0, -4, 0);
+  QRectF header = box();
+  if (has_chips_) header.setHeight(kChipCardHeaderHeight + 4);
+  const QRectF beside_icon = header.adjusted(44, 0, -4, 0);
   const bool has_icon = zoom >= kMinZoomForDetails &&
                         text_width(font, name) <= beside_icon.width() &&
                         text_width(caption_font, mark.caption) <= beside_icon.width();
-  const QRectF text_box = has_icon ? beside_icon : box().adjusted(4, 0, -4, 0);
+  const QRectF text_box = has_icon ? beside_icon : header.adjusted(4, 0, -4, 0);
   const auto shrink_to_fit = [&](QFont& text_font, const QString& label, int min_pixels) {
     const double fitting_pixels =
         text_font.pixelSize() * text_box.width() / std::max(1.0, text_width(text_font, label));
@@ -114,7 +169,8 @@ void ComponentItem::paint_label(QPainter& painter, const StatusMark& mark,
   if (has_icon) {
     const QPixmap icon = icon_pixmap(icon_name_, color, 32);
     painter.setRenderHint(QPainter::SmoothPixmapTransform);
-    painter.drawPixmap(QRectF(box().left() + 12, -12, 24, 24), icon, icon.rect());
+    painter.drawPixmap(QRectF(box().left() + 12, header.center().y() - 12, 24, 24), icon,
+                       icon.rect());
   }
   painter.setPen(color);
   painter.setFont(font);
@@ -126,12 +182,51 @@ void ComponentItem::paint_label(QPainter& painter, const StatusMark& mark,
                     align);
 }
 
+/// Paints the role and the lost writes on the top edge. Lost writes replace a passive role.
+void ComponentItem::paint_badges(QPainter& painter) const {
+  double lost_writes = 0.0;
+  bool has_common_role = true;
+  for (const ComponentItem* const item : stacked_items_) {
+    lost_writes += item->lost_writes_;
+    has_common_role = has_common_role && item->role_ == role_;
+  }
+  const bool has_loss = lost_writes >= 0.5;
+  const bool shows_role =
+      has_common_role && !role_.text.isEmpty() && (role_.is_leading || !has_loss);
+  QPointF left = box().topLeft() + QPointF(4, 0);
+  if (shows_role) {
+    paint_role_badge(painter, left, role_, *theme_);
+    left.rx() += role_badge_width(role_) + 2;
+  }
+  if (!has_loss) return;
+  RoleBadge badge{describe_lost_writes(lost_writes), true, theme_->bad};
+  const double room = boundingRect().right() - left.x();
+  if (role_badge_width(badge) > room)
+    badge.text =
+        QCoreApplication::translate("Diagram", "%1 lost").arg(format_rounded_integer(lost_writes));
+  // The light outline sets the badge off against the card of a failed component.
+  left.setX(std::min(left.x(), boundingRect().right() - role_badge_width(badge) - 2));
+  painter.setPen(QPen(theme_->panel_background, 2));
+  painter.drawRoundedRect(QRectF(left - QPointF(0, kRoleBadgeHeight / 2),
+                                 QSizeF(role_badge_width(badge), kRoleBadgeHeight))
+                              .adjusted(-0.5, -0.5, 0.5, 0.5),
+                          kRoleBadgeHeight / 2, kRoleBadgeHeight / 2);
+  paint_role_badge(painter, left, badge, *theme_);
+}
+
 void ComponentItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
   const StatusMark mark = worst_mark_in_stack();
+  const bool is_selected = (option->state & QStyle::State_Selected) != 0;
+  if (chip_) {
+    paint_chip(*painter, *chip_, mark.style, *theme_);
+    if (is_selected) paint_selection_ring(*painter, box().adjusted(2, 2, -2, -2), *theme_);
+    return;
+  }
   const StatusMarkColors colors = mark_colors(mark.style, *theme_);
   const bool is_dashed =
       mark.style == StatusMark::Style::absent || mark.style == StatusMark::Style::out_of_service;
   QPen frame(mark.style == StatusMark::Style::down ? colors.frame : theme_->border, 1);
+  if (role_.is_leading && mark.style == StatusMark::Style::normal) frame = QPen(role_.color, 2);
   if (is_dashed) frame.setDashPattern({4, 4});
   painter->setPen(frame);
   painter->setBrush(colors.background);
@@ -142,16 +237,18 @@ void ComponentItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* opt
                   : painter->drawRoundedRect(card, kCornerRadius, kCornerRadius);
   }
   if (!is_zoomed_out) paint_label(*painter, mark, colors.text);
-  paint_glyph(*painter, colors.status_glyph, {box().right() - 15, box().top() + 3, 12, 12},
-              colors.text);
-  if ((option->state & QStyle::State_Selected) != 0) paint_selection_ring(*painter, box(), *theme_);
+  for (const PaintedChip& chip : painted_chips_) paint_chip(*painter, chip, {}, *theme_);
+  const double glyph_y = box().top() + (lost_writes_ >= 0.5 ? 12 : 3);
+  paint_glyph(*painter, colors.status_glyph, {box().right() - 15, glyph_y, 12, 12}, colors.text);
+  if (is_selected) paint_selection_ring(*painter, box(), *theme_);
+  if (!is_zoomed_out) paint_badges(*painter);
 }
 
 bool ComponentItem::is_on_border(QPointF local_pos) const {
   constexpr double kBorderWidth = 9.0;
-  return !box()
-              .adjusted(kBorderWidth, kBorderWidth, -kBorderWidth, -kBorderWidth)
-              .contains(local_pos);
+  return !is_chip() && !box()
+                            .adjusted(kBorderWidth, kBorderWidth, -kBorderWidth, -kBorderWidth)
+                            .contains(local_pos);
 }
 
 void ComponentItem::hoverMoveEvent(QGraphicsSceneHoverEvent* event) {
@@ -162,7 +259,13 @@ void ComponentItem::hoverMoveEvent(QGraphicsSceneHoverEvent* event) {
 }
 
 QVariant ComponentItem::itemChange(GraphicsItemChange change, const QVariant& value) {
+  if (change == ItemPositionChange) {
+    for (ComponentItem* const guest : guests_) {
+      if (!guest->isSelected()) guest->setPos(guest->pos() + value.toPointF() - pos());
+    }
+  }
   if (change == ItemPositionHasChanged) {
+    if (on_moved) on_moved();
     for (EdgeItem* edge : attached_edges) edge->update_geometry();
     for (GroupOrDomainItem* area : enclosing_areas) area->update_geometry();
   }

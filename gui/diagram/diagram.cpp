@@ -5,7 +5,8 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/layout/rows.hpp"
+#include "studies/report/diagram_state.hpp"
+#include "studies/report/diagram_text.hpp"
 
 namespace nines::gui {
 namespace {
@@ -25,30 +26,7 @@ bool domain_can_fail(const Topology& topology, std::size_t domain) {
 }  // namespace
 
 QString describe_redundancy(const TopologyGroup& group) {
-  const auto members = static_cast<int>(group.members_across_shards().size());
-  const Policy* const policy = group.policy;
-  if (policy == nullptr) return {};
-  const std::string& name = policy->schema.name;
-  if (group.shard) return Diagram::tr("%1 shards").arg(group.shard->shard_count);
-  if (members == 1) return Diagram::tr("single");
-  if (name == "primary_replica") {
-    return members == 2 ? Diagram::tr("primary + replica")
-                        : Diagram::tr("primary, %1 replicas").arg(members - 1);
-  }
-  if (name == "active_standby") {
-    const int active = std::min(members, static_cast<int>(group.settings.number_or("active", 1.0)));
-    return Diagram::tr("%1 active, %2 standby").arg(active).arg(members - active);
-  }
-  if (policy->is_look_aside_cache || policy->buffers_writes || group.settings.has("votes"))
-    return translate_message(name).replace('_', ' ');
-  // A topology with errors has no computed cut set model, so prefer `min_healthy` as written.
-  const bool has_explicit_need = name == "active_active" && group.settings.has("min_healthy");
-  const QString need = has_explicit_need ? to_qstring(group.settings.at("min_healthy").source_text)
-                                         : QString::number(group.cut_set_model.min_healthy);
-  if (need == "all") return Diagram::tr("all %1 needed").arg(members);
-  return Diagram::tr("%1 of %2 needed")
-      .arg(need.isEmpty() ? QStringLiteral("1") : need)
-      .arg(members);
+  return to_qstring(report::describe_redundancy(group, diagram_localiser()));
 }
 
 QString component_icon_name(const Topology& topology, std::size_t component) {
@@ -77,6 +55,7 @@ Diagram::~Diagram() {
 
 void Diagram::set_content(DiagramContent content) {
   content_ = std::move(content);
+  starting_state_ = report::starting_diagram_state(topology());
   std::erase_if(color_index_by_group_, [&](const auto& entry) {
     return std::ranges::none_of(topology().groups, [&](const auto& g) {
       return to_qstring(g.declared_name()) == entry.first;
@@ -102,16 +81,16 @@ void Diagram::rebuild() {
   const QStringList selected = selected_names();
   component_items_by_name_.clear();
   edges_.clear();
+  stream_items_.clear();
   area_items_.clear();
   area_name_by_shard_or_domain_.clear();
   shard_and_domain_marks_by_area_.clear();
   overlays_.clear();
   clear();
   items_by_component_.assign(topology().components.size(), nullptr);
-  table_layout_ = is_table_layout()
-                      ? compute_table_layout(topology(), expanded_row_and_column_keys_)
-                      : TableLayout{};
   is_table_layout() ? build_table_layout() : build_free_layout();
+  add_key();
+  update_items_from_state();
   const double margin = is_table_layout() ? 16.0 : 1500.0;
   setSceneRect(content_rect().adjusted(-margin, -margin, margin, margin));
   select_items_by_name(selected);
@@ -120,20 +99,32 @@ void Diagram::rebuild() {
   Q_EMIT rebuilt();
 }
 
-ComponentItem* Diagram::add_component_item(std::size_t component, double width, QPointF position) {
+ComponentItem* Diagram::add_component_item(std::size_t component, const Box& box) {
   const TopologyComponent& c = topology().components[component];
   auto* item = new ComponentItem(to_qstring(c.name),
                                  c.kind == nullptr ? QString() : to_qstring(c.kind->schema.name),
-                                 component_icon_name(topology(), component), width, theme_);
-  item->setPos(position);
+                                 component_icon_name(topology(), component), box.width, theme_);
+  item->setPos(to_qrect(box).center());
   addItem(item);
   return items_by_component_[component] = component_items_by_name_[item->name()] = item;
 }
 
-void Diagram::add_edge(EdgeItem* edge, const DiagramConnection& connection) {
-  if (connection.kind == DiagramConnection::Kind::replication &&
-      contains(content_.unreachable_replicas, connection.to_component))
-    edge->set_unreachable(tr("cannot replicate: no network path between them"));
+/// Adds an item for each component on a card, and for each guest that is drawn inside a card.
+void Diagram::add_cards() {
+  for (const TableLayout::ComponentCard& card : table_layout_.cards) {
+    std::vector<ComponentItem*> items;
+    for (const std::size_t c : card.components) {
+      items.push_back(add_component_item(c, card.box));
+      items.back()->set_card_height(card.box.height, card.chip_space.lines > 0);
+    }
+    if (items.size() > 1) items.front()->collapse_into_stack(to_qstring(card.name), items);
+  }
+  for (std::size_t c = 0; c < items_by_component_.size(); ++c) {
+    if (table_layout_.is_embedded[c]) add_component_item(c, {});
+  }
+}
+
+void Diagram::add_edge(EdgeItem* edge) {
   addItem(edge);
   edges_.emplace(edge->name(), edge);
 }
@@ -170,12 +161,8 @@ GroupOrDomainItem* Diagram::add_domain_area(std::size_t domain, const QString& t
 }
 
 void Diagram::build_table_layout() {
-  for (const TableLayout::ComponentCard& card : table_layout_.cards) {
-    std::vector<ComponentItem*> items;
-    for (const std::size_t c : card.components)
-      items.push_back(add_component_item(c, card.box.width, to_qrect(card.box).center()));
-    if (items.size() > 1) items.front()->collapse_into_stack(to_qstring(card.name), items);
-  }
+  table_layout_ = compute_table_layout(topology(), expanded_row_and_column_keys_, starting_state_);
+  add_cards();
   auto members = topology().members_by_domain();
   for (const TableLayout::Column& column : table_layout_.columns) {
     const bool is_collapsed = column.domains.size() > 1;
@@ -204,11 +191,9 @@ void Diagram::build_table_layout() {
                                  : Glyph::chevron_right);
     }
     addItem(area);
-    if (!row.components.empty()) continue;
-    QStringList names;
-    for (const ComponentItem* const member : first_n(area->members, 6)) names << member->name();
-    const QString label =
-        tr("on %1").arg(names.join(", ") + (area->members.size() > 6 ? ", …" : ""));
+    if (row.has_cards) continue;
+    const QString label = to_qstring(
+        report::describe_row_without_cards(topology(), table_layout_, row, diagram_localiser()));
     const QRectF box = area->box().adjusted(table_layout_.row_title_width, 0, -kSpacing, 0);
     addItem(new CallbackPaintedItem(box, [this, box, label](QPainter& painter) {
       painter.setFont(unscaled_font(FontSize::body));
@@ -225,17 +210,21 @@ void Diagram::build_table_layout() {
     auto* edge = new EdgeItem(to_qstring(table_edge.connection.name), table_edge.connection.kind,
                               table_edge.route, theme_);
     if (table_edge.is_hidden) edge->hide_as_duplicate();
-    add_edge(edge, table_edge.connection);
+    add_edge(edge);
   }
   for (const Polyline& route : table_layout_.request_arrows)
     addItem(new EdgeItem({}, EdgeItem::Kind::request, route, theme_));
 }
 
 void Diagram::build_free_layout() {
-  for (std::size_t c = 0; c < topology().components.size(); ++c) {
-    const auto at = content_.positions.find(topology().components[c].name);
-    if (at != content_.positions.end())
-      add_component_item(c, kMinCardWidth, {at->second.x, at->second.y});
+  std::map<std::string, Point> positions;
+  for (const auto& [name, position] : content_.positions)
+    positions[name] = {position.x, position.y};
+  table_layout_ = compute_free_layout(topology(), positions, starting_state_);
+  add_cards();
+  for (std::size_t card = 0; card < table_layout_.cards.size(); ++card) {
+    ComponentItem* const item = items_by_component_[table_layout_.cards[card].components.front()];
+    item->on_moved = [this, card, item] { follow_moved_card(card, *item); };
   }
   std::vector<DiagramConnection> connections = list_connections(topology());
   // A topology without links shows the request paths of its services instead.
@@ -245,8 +234,7 @@ void Diagram::build_free_layout() {
         items_by_component_[c.to_component] == nullptr)
       continue;
     add_edge(new EdgeItem(to_qstring(c.name), c.kind, items_by_component_[c.from_component],
-                          items_by_component_[c.to_component], theme_),
-             c);
+                          items_by_component_[c.to_component], theme_));
   }
   const auto add_around_members = [&](GroupOrDomainItem* area, int margin) {
     if (area->members.empty()) {
@@ -293,7 +281,9 @@ void Diagram::expand_stack_containing(const QString& name) {
   const std::size_t card =
       table_layout_.card_by_component[static_cast<std::size_t>(at - items_by_component_.begin())]
           .value_or(0);
-  toggle_expanded(to_qstring(table_layout_.rows[table_layout_.cards[card].row].collapse_key));
+  // Guests may share a chip even though their host is not in a stack.
+  if (table_layout_.cards[card].components.size() > 1)
+    toggle_expanded(to_qstring(table_layout_.rows[table_layout_.cards[card].row].collapse_key));
 }
 
 void Diagram::drawBackground(QPainter* painter, const QRectF& rect) {

@@ -27,7 +27,7 @@ class Diagram : public QGraphicsScene {
   const Theme& theme() const { return *theme_; }
   const Topology& topology() const { return *content_.topology; }
   bool is_table_layout() const { return content_.positions.empty(); }
-  /// Returns the automatic layout in rows and columns; empty if the file gives positions.
+  /// Returns the layout. It has no rows or columns if the file gives positions.
   const TableLayout& table_layout() const { return table_layout_; }
 
   ComponentItem* find_component_item(const QString& name) const;
@@ -48,6 +48,8 @@ class Diagram : public QGraphicsScene {
   void select(const QStringList& names);
   std::vector<ComponentItem*> selected_components() const;
 
+  /// Turns the streams, and moves the roles and guests, until `clear_marks` or the next rebuild.
+  void show_state(DiagramState state);
   /// Shows a state or downtime share on the element `name`, until the next rebuild.
   void set_status_mark(const QString& name, const StatusMark& mark);
   void set_link_traffic(const QString& link, double share, const QString& text);
@@ -59,7 +61,8 @@ class Diagram : public QGraphicsScene {
   void add_labelled_line(const QString& from, const QString& to, const QString& label);
   void clear_marks();
   QRectF content_rect() const;
-  /// Paints the diagram centred in `box`, scaled to fit but by no more than `max_scale`.
+  /// Paints the diagram centred in `box`, scaled to fit but by no more than `max_scale`. Omits the
+  /// key if it would be too small to read.
   void paint_into(QPainter& painter, const QRectF& box, double max_scale);
 
  Q_SIGNALS:
@@ -72,8 +75,17 @@ class Diagram : public QGraphicsScene {
   void rebuild();
 
  private:
-  ComponentItem* add_component_item(std::size_t component, double width, QPointF position);
-  void add_edge(EdgeItem* edge, const DiagramConnection& connection);
+  ComponentItem* add_component_item(std::size_t component, const Box& box);
+  void add_cards();
+  void add_edge(EdgeItem* edge);
+  void add_key();
+  void update_items_from_state();
+  void update_stream_items();
+  void update_chips();
+  void follow_moved_card(std::size_t card, const ComponentItem& item);
+  PaintedChip painted_chip(const Chip& chip) const;
+  QColor color_of_group(std::optional<std::size_t> group) const;
+  QRectF content_rect_without_key() const;
   GroupOrDomainItem* add_group_area(std::size_t group);
   GroupOrDomainItem* add_domain_area(std::size_t domain, const QString& title,
                                      const std::vector<std::size_t>& members);
@@ -85,12 +97,14 @@ class Diagram : public QGraphicsScene {
   GroupColorMode group_color_mode_;
   const Theme* theme_ = &light_theme();
   DiagramContent content_;
+  DiagramState starting_state_;
   TableLayout table_layout_;
   std::set<std::string> expanded_row_and_column_keys_;
   std::map<QString, std::size_t> color_index_by_group_;  ///< stable while the group exists
   std::vector<ComponentItem*> items_by_component_;
   std::map<QString, ComponentItem*> component_items_by_name_;
   std::multimap<QString, EdgeItem*> edges_;
+  std::map<QString, EdgeItem*> stream_items_;  ///< those of `edges_` that are streams
   std::map<QString, GroupOrDomainItem*> area_items_;
   std::map<QString, QString> area_name_by_shard_or_domain_;  ///< many-to-one
   std::map<QString, std::map<QString, StatusMark>> shard_and_domain_marks_by_area_;

@@ -1,6 +1,7 @@
 // `EdgeItem`: a network link, replication stream, dependency or request arrow.
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include <QStyleOptionGraphicsItem>
 
@@ -48,7 +49,22 @@ void paint_arrowhead(QPainter& painter, const QLineF& last_segment, const QColor
   painter.drawPolygon(QPolygonF{last_segment.p2(), wing_tip(0.55), wing_tip(-0.55)});
 }
 
+QPen stream_pen(const StreamLabel& label, const QColor& color, double width) {
+  QPen pen(color, width, Qt::SolidLine, Qt::FlatCap);
+  if (!label.is_synchronous()) pen.setDashPattern({6 / width, 4 / width});
+  return pen;
+}
+
+constexpr double kStreamLineWidth = 1.75;
+
 }  // namespace
+
+void paint_stream_sample(QPainter& painter, const QLineF& line, const StreamLabel& label,
+                         const Theme& theme) {
+  painter.setPen(stream_pen(label, theme.text, kStreamLineWidth));
+  painter.drawLine(line.p1(), line.p2() - QPointF(6, 0));
+  paint_arrowhead(painter, line, theme.text);
+}
 
 EdgeItem::EdgeItem(QString name, Kind kind, const Polyline& route, const Theme* theme)
     : name_(std::move(name)), kind_(kind), theme_(theme) {
@@ -56,7 +72,7 @@ EdgeItem::EdgeItem(QString name, Kind kind, const Polyline& route, const Theme* 
   setFlag(ItemUsesExtendedStyleOption);  // makes Qt fill in `exposedRect`
   if (kind == Kind::link || kind == Kind::replication) {
     setFlag(ItemIsSelectable);
-    setToolTip(name_);
+    update_tooltip();
   }
   QPolygonF points;
   for (const Point& point : route) points << QPointF(point.x, point.y);
@@ -79,18 +95,35 @@ void EdgeItem::set_route(QPolygonF route) {
   bounds_ = route_.isEmpty() ? QRectF() : route_.boundingRect().adjusted(-56, -24, 56, 24);
 }
 
+void EdgeItem::set_stream(const StreamArrow& arrow, const QString& label, const QString& note) {
+  if (arrow == stream_arrow_) return;
+  stream_arrow_ = arrow;
+  stream_label_ = label;
+  stream_note_ = note;
+  QPolygonF points;
+  for (const Point& point : arrow.route) points << QPointF(point.x, point.y);
+  set_route(points);
+  if (!points.isEmpty()) bounds_ |= to_qrect(arrow.label).adjusted(-2, -2, 2, 2);
+  update_tooltip();
+}
+
+void EdgeItem::update_tooltip() {
+  QStringList lines{name_, stream_label_, unreachable_reason_, traffic_text_, mark_.tooltip};
+  lines.removeAll(QString());
+  setToolTip("<p>" + lines.join('\n').toHtmlEscaped().replace('\n', "<br>"));
+}
+
 void EdgeItem::hide_as_duplicate() { is_hidden_as_duplicate_ = true; }
 
 bool EdgeItem::is_drawn() const {
-  return route_.size() > 1 && (!is_hidden_as_duplicate_ || is_unreachable_ || isSelected() ||
+  return route_.size() > 1 && (!is_hidden_as_duplicate_ || is_unreachable() || isSelected() ||
                                mark_.style != StatusMark::Style::normal);
 }
 
 void EdgeItem::set_mark(const StatusMark& mark) {
   if (mark == mark_) return;
   const bool was_drawn = is_drawn();
-  mark_ = mark;
-  if (!mark.tooltip.isEmpty()) setToolTip(name_ + ": " + mark.tooltip);
+  if (std::exchange(mark_, mark).tooltip != mark.tooltip) update_tooltip();
   if (was_drawn || is_drawn()) update();
 }
 
@@ -98,36 +131,24 @@ void EdgeItem::set_relative_traffic(double share, const QString& text) {
   if (share == relative_traffic_ && text == traffic_text_) return;
   relative_traffic_ = share;
   traffic_text_ = text;
-  setToolTip(text.isEmpty() ? name_ : name_ + "\n" + text);
+  update_tooltip();
   if (is_drawn()) update();
 }
 
 void EdgeItem::set_unreachable(const QString& reason) {
-  is_unreachable_ = true;
-  setToolTip(name_ + "\n" + reason);
+  unreachable_reason_ = reason;
+  update_tooltip();
 }
 
 /// Routes the edge straight from the border of one component's box to the border of the other.
 void EdgeItem::update_geometry() {
-  const auto border_point = [](QPointF from, QPointF to) {
-    const QPointF direction = to - from;
-    const double x_fraction =
-        std::abs(direction.x()) < 1e-9 ? 1e9 : (kMinCardWidth / 2.0 + 3) / std::abs(direction.x());
-    const double y_fraction =
-        std::abs(direction.y()) < 1e-9 ? 1e9 : (kCardHeight / 2.0 + 3) / std::abs(direction.y());
-    return from + direction * std::min({x_fraction, y_fraction, 0.5});
+  const auto end_at = [](const ComponentItem* item, const ComponentItem* other) {
+    const Box box =
+        box_around({item->x(), item->y()}, item->box().width() + 6, item->box().height() + 6);
+    const Point point = border_point(box, {other->x(), other->y()});
+    return QPointF(point.x, point.y);
   };
-  QPointF a = border_point(from_->pos(), to_->pos());
-  QPointF b = border_point(to_->pos(), from_->pos());
-  if (kind_ == Kind::replication && a != b) {
-    // Shift the arrow sideways, off the network link. Overlapping boxes (a == b) give no direction.
-    const QLineF line(a, b);
-    const QLineF normal = line.normalVector().unitVector();
-    const QPointF offset(normal.dx() * 10, normal.dy() * 10);
-    a += offset;
-    b += offset;
-  }
-  set_route({a, b});
+  set_route({end_at(from_, to_), end_at(to_, from_)});
 }
 
 QPainterPath EdgeItem::shape() const {
@@ -136,7 +157,11 @@ QPainterPath EdgeItem::shape() const {
   path.addPolygon(route_);
   QPainterPathStroker stroker;
   stroker.setWidth(12);
-  return stroker.createStroke(path);
+  path = stroker.createStroke(path);
+  if (kind_ != Kind::replication) return path;
+  QPainterPath label;
+  label.addRect(to_qrect(stream_arrow_.label));
+  return path.united(label);
 }
 
 QLineF EdgeItem::longest_segment() const {
@@ -152,7 +177,7 @@ QLineF EdgeItem::longest_segment() const {
 void EdgeItem::paint_caption(QPainter& painter, const QColor& color) const {
   const QLineF segment = longest_segment();
   const Glyph sign =
-      is_unreachable_ ? Glyph::cross : mark_colors(mark_.style, *theme_).status_glyph;
+      is_unreachable() ? Glyph::cross : mark_colors(mark_.style, *theme_).status_glyph;
   const QString& label = !mark_.caption.isEmpty() ? mark_.caption : traffic_text_;
   if (sign != Glyph::none) {
     painter.setPen(Qt::NoPen);
@@ -171,40 +196,81 @@ void EdgeItem::paint_caption(QPainter& painter, const QColor& color) const {
       (sign != Glyph::none && !is_horizontal))
     return;
   const double offset = !is_horizontal ? 0.0 : sign == Glyph::none ? 11.0 : 17.0;
-  // Caption a replication stream above the line and a link below, as they may run side by side.
-  box.moveCenter(segment.center() + QPointF(0, kind_ == Kind::replication ? -offset : offset));
+  box.moveCenter(segment.center() + QPointF(0, offset));  // a stream may run above the link
   if (!is_horizontal) painter.fillRect(box, theme_->panel_background);
   painter.setPen(mark_.style == StatusMark::Style::normal ? theme_->text : color);
   paint_elided_text(painter, box, label, Qt::AlignHCenter);
 }
 
+/// Paints the mode of a stream and, below it, its state in a run.
+void EdgeItem::paint_stream_label(QPainter& painter, const QColor& color) const {
+  const QString& second_line = !mark_.caption.isEmpty() ? mark_.caption : stream_note_;
+  const QRectF room = to_qrect(stream_arrow_.label);
+  QFont font =
+      font_readable_at_zoom(FontSize::caption, FontWeight::normal, painter_zoom(painter), 16);
+  const auto text_width = [&] {
+    const QFontMetricsF metrics(font);
+    return std::max(metrics.horizontalAdvance(stream_label_),
+                    metrics.horizontalAdvance(second_line));
+  };
+  while (font.pixelSize() > 11 && text_width() > room.width() - 6)
+    font.setPixelSize(font.pixelSize() - 1);
+  QRectF box(0, 0, std::min(room.width(), text_width() + 12),
+             second_line.isEmpty() ? kStreamLabelLineHeight + 2 : room.height());
+  box.moveCenter(room.center());
+  if (stream_arrow_.is_label_above) box.moveBottom(room.bottom());
+  painter.setPen(stream_arrow_.is_label_above ? QPen(Qt::NoPen) : QPen(theme_->divider));
+  painter.setBrush(theme_->panel_background);
+  if (!stream_arrow_.is_label_above) painter.drawRoundedRect(box, kCornerRadius, kCornerRadius);
+  painter.setFont(font);
+  painter.setPen(isSelected() ? color : theme_->text);
+  if (!second_line.isEmpty()) box.setHeight(kStreamLabelLineHeight);
+  paint_elided_text(painter, box, stream_label_, Qt::AlignHCenter);
+  painter.setPen(mark_.style == StatusMark::Style::normal ? theme_->muted_text : color);
+  paint_elided_text(painter, box.translated(0, kStreamLabelLineHeight - 1), second_line,
+                    Qt::AlignHCenter);
+  if (!is_unreachable()) return;
+  const QPointF centre =
+      longest_segment().center() + QPointF(0, stream_arrow_.is_label_above ? 5 : 0);
+  painter.setPen(Qt::NoPen);
+  painter.setBrush(color);
+  painter.drawEllipse(centre, 9, 9);
+  paint_glyph(painter, Glyph::cross, {centre - QPointF(6, 6), QSizeF(12, 12)},
+              theme_->panel_background);
+}
+
 void EdgeItem::paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) {
   if (!is_drawn()) return;
+  const bool is_stream = kind_ == Kind::replication;
   const bool is_flow_arrow = kind_ == Kind::request && from_ == nullptr;
   const bool is_marked = mark_.style != StatusMark::Style::normal;
-  const QColor color = isSelected()      ? theme_->accent
-                       : is_unreachable_ ? theme_->bad
-                                         : mark_colors(mark_.style, *theme_).frame;
+  const QColor color = isSelected()       ? theme_->accent
+                       : is_unreachable() ? theme_->bad
+                       : is_stream && !is_marked && !stream_arrow_.stream.is_idle
+                           ? theme_->text
+                           : mark_colors(mark_.style, *theme_).frame;
   const double width = isSelected()    ? 4.0
+                       : is_stream     ? kStreamLineWidth
                        : is_marked     ? 3.0
                        : is_flow_arrow ? 2.0
                                        : 1.25 + 3.0 * relative_traffic_;
   QPen pen(color, width, Qt::SolidLine, Qt::FlatCap);
-  if (kind_ == Kind::replication || mark_.style == StatusMark::Style::down)
-    pen.setDashPattern({4, 3});
+  if (mark_.style == StatusMark::Style::down) pen.setDashPattern({4, 3});
   if (kind_ == Kind::dependency) pen.setStyle(Qt::DotLine);
-  painter->setPen(pen);
-  QLineF last_segment(route_[route_.size() - 2], route_.back());
-  const bool has_arrowhead =
-      (kind_ == Kind::replication || kind_ == Kind::request) && last_segment.length() > 10;
+  painter->setPen(is_stream ? stream_pen(stream_arrow_.stream.label, color, width) : pen);
+  const QLineF last_segment(route_[route_.size() - 2], route_.back());
+  const bool has_arrowhead = (is_stream || kind_ == Kind::request) && last_segment.length() > 10;
+  const bool is_two_way = has_arrowhead && stream_arrow_.stream.label.is_two_way;
   for (qsizetype i = 1; i < route_.size(); ++i) {
     QLineF segment(route_[i - 1], route_[i]);
     if (has_arrowhead && i + 1 == route_.size()) segment.setLength(segment.length() - 6);
+    if (is_two_way && i == 1) segment.setP1(segment.pointAt(6 / segment.length()));
     draw_clipped_line(painter, segment, option->exposedRect);
   }
   if (painter_zoom(*painter) < kMinZoomForText) return;
   if (has_arrowhead) paint_arrowhead(*painter, last_segment, color);
-  paint_caption(*painter, color);
+  if (is_two_way) paint_arrowhead(*painter, {route_[1], route_[0]}, color);
+  is_stream ? paint_stream_label(*painter, color) : paint_caption(*painter, color);
 }
 
 }  // namespace nines::gui

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <functional>
+#include <optional>
 #include <vector>
 
 #include <QGraphicsItem>
@@ -9,6 +10,10 @@
 #include "gui/style/glyphs.hpp"
 #include "gui/style/theme.hpp"
 #include "topologies/layout/table_layout.hpp"
+
+namespace nines::report {
+class Localiser;
+}
 
 namespace nines::gui {
 
@@ -56,6 +61,34 @@ void paint_selection_ring(QPainter& painter, const QRectF& box, const Theme& the
 void paint_elided_text(QPainter& painter, const QRectF& box, const QString& label,
                        Qt::Alignment align = Qt::AlignLeft);
 inline QRectF to_qrect(const Box& box) { return {box.x, box.y, box.width, box.height}; }
+/// Returns the localiser for the UI language.
+report::Localiser diagram_localiser();
+
+/// The role of a group's member, such as "primary", as a badge.
+struct RoleBadge {
+  QString text = {};
+  bool is_leading = false;  ///< the badge is filled
+  QColor color = {};
+  bool operator==(const RoleBadge&) const = default;
+};
+double role_badge_width(const RoleBadge& badge);
+/// Paints `badge` with the middle of its left edge at `left`.
+void paint_role_badge(QPainter& painter, QPointF left, const RoleBadge& badge, const Theme& theme);
+/// Returns "20 writes lost".
+QString describe_lost_writes(double count);
+
+struct PaintedChip {
+  QRectF box = {};
+  QString text = {};
+  Chip::Kind kind = Chip::Kind::guest;
+  QColor color = {};
+  bool operator==(const PaintedChip&) const = default;
+};
+void paint_chip(QPainter& painter, const PaintedChip& chip, StatusMark::Style style,
+                const Theme& theme);
+/// Paints `line` as the arrow of a stream with `label`, for the key.
+void paint_stream_sample(QPainter& painter, const QLineF& line, const StreamLabel& label,
+                         const Theme& theme);
 
 class EdgeItem;
 class GroupOrDomainItem;
@@ -77,15 +110,31 @@ class ComponentItem final : public QGraphicsItem {
   const std::vector<ComponentItem*>& stacked_items() const { return stacked_items_; }
   /// Returns the visible item into which this one is collapsed, or this item if it is not.
   ComponentItem* visible_item_of_stack() const { return visible_item_of_stack_; }
-  QRectF box() const { return {-width_ / 2, -kCardHeight / 2, width_, kCardHeight}; }
+  QRectF box() const { return {{-size_.width() / 2, -size_.height() / 2}, size_}; }
+  void set_role(const RoleBadge& role);
+  const RoleBadge& role() const { return role_; }
+  /// Sets the number of writes that this component acknowledged and that were then lost.
+  void set_lost_writes(double count);
+  double lost_writes() const { return lost_writes_; }
+  /// Draws the component dashed while it has no mark, because autoscaling has not added it.
+  void set_absent(bool is_absent);
+  /// Makes the card `height` tall, with its name at the top if it `has_chips`.
+  void set_card_height(double height, bool has_chips);
+  /// Sets the chips that the card paints, in its own coordinates, and the items that move with it.
+  void set_chips(std::vector<PaintedChip> chips, std::vector<ComponentItem*> guests);
+  const std::vector<PaintedChip>& painted_chips() const { return painted_chips_; }
+  /// Draws the component as `chip`, whose box is in scene coordinates, instead of as a card.
+  void show_as_chip(const PaintedChip& chip);
+  bool is_chip() const { return chip_.has_value(); }
   /// Returns true near the edge of the component's box, where a drag starts a link.
   bool is_on_border(QPointF local_pos) const;
 
   /// The geometry of these edges and areas is updated when this item moves.
   std::vector<EdgeItem*> attached_edges;
   std::vector<GroupOrDomainItem*> enclosing_areas;
+  std::function<void()> on_moved;
 
-  QRectF boundingRect() const override { return box().adjusted(-6, -10, 10, 6); }
+  QRectF boundingRect() const override { return box().adjusted(-6, -10, 14, 6); }
   QPainterPath shape() const override;
   void paint(QPainter* painter, const QStyleOptionGraphicsItem* option, QWidget*) override;
 
@@ -96,13 +145,21 @@ class ComponentItem final : public QGraphicsItem {
  private:
   StatusMark worst_mark_in_stack() const;
   void paint_label(QPainter& painter, const StatusMark& mark, const QColor& color) const;
+  void paint_badges(QPainter& painter) const;
   void update_tooltip();
 
   QString name_;
   QString kind_;
   QString icon_name_;
   QString label_;
-  double width_;
+  QSizeF size_;
+  bool has_chips_ = false;
+  bool is_absent_ = false;
+  RoleBadge role_;
+  double lost_writes_ = 0.0;
+  std::optional<PaintedChip> chip_;
+  std::vector<PaintedChip> painted_chips_;
+  std::vector<ComponentItem*> guests_;
   const Theme* theme_;
   StatusMark mark_;
   QString diagnostic_text_;
@@ -128,9 +185,13 @@ class EdgeItem final : public QGraphicsItem {
   const StatusMark& mark() const { return mark_; }
   /// Sets the traffic as a share (0 to 1) of the busiest edge, and its label.
   void set_relative_traffic(double share, const QString& text);
+  /// Makes this edge the arrow of a replication stream. `note` is shown while it has no caption.
+  void set_stream(const StreamArrow& arrow, const QString& label, const QString& note);
+  const StreamArrow& stream_arrow() const { return stream_arrow_; }
+  const QString& stream_label() const { return stream_label_; }
   /// Flags a replication edge that has no network path even when all components are up.
   void set_unreachable(const QString& reason);
-  bool is_unreachable() const { return is_unreachable_; }
+  bool is_unreachable() const { return !unreachable_reason_.isEmpty(); }
   void update_geometry();
 
   QRectF boundingRect() const override { return bounds_; }
@@ -142,6 +203,8 @@ class EdgeItem final : public QGraphicsItem {
   void set_route(QPolygonF route);
   QLineF longest_segment() const;
   void paint_caption(QPainter& painter, const QColor& color) const;
+  void paint_stream_label(QPainter& painter, const QColor& color) const;
+  void update_tooltip();
 
   QString name_;
   Kind kind_;
@@ -150,9 +213,12 @@ class EdgeItem final : public QGraphicsItem {
   const Theme* theme_;
   StatusMark mark_;
   bool is_hidden_as_duplicate_ = false;
-  bool is_unreachable_ = false;
   double relative_traffic_ = 0.0;
   QString traffic_text_;
+  QString unreachable_reason_;
+  StreamArrow stream_arrow_;
+  QString stream_label_;
+  QString stream_note_;
   QPolygonF route_;
   QRectF bounds_;
 };
@@ -173,6 +239,8 @@ class GroupOrDomainItem final : public QGraphicsItem {
   Kind kind() const { return kind_; }
   void set_mark(const StatusMark& mark);
   const StatusMark& mark() const { return mark_; }
+  /// Sets the role that this nested group has in the group around it.
+  void set_role(const RoleBadge& role);
   /// `title_width` is the width of a title on the left; 0 puts the title at the top.
   void set_table_layout_geometry(const QRectF& box, double title_width, std::size_t depth);
   /// Makes the area a frame, `margin` pixels around its members, that follows them as they move.
@@ -200,6 +268,7 @@ class GroupOrDomainItem final : public QGraphicsItem {
 
   QString name_;
   Labels labels_;
+  RoleBadge role_;
   Kind kind_;
   QColor color_;  ///< invalid: use neutral colours
   const Theme* theme_;

@@ -45,7 +45,9 @@ void Diagram::select_items_by_name(const QStringList& names) {
     if (const auto it = edges_.find(name); it != edges_.end()) it->second->setSelected(true);
     ComponentItem* const item = find_component_item(name);
     // A box of several collapsed components is selected only if all of them are in `names`.
-    if (item != nullptr && item->isVisible()) {
+    if (item != nullptr && item->is_chip()) {
+      item->visible_item_of_stack()->setSelected(true);  // a chip cannot always be expanded
+    } else if (item != nullptr && item->isVisible()) {
       item->setSelected(std::ranges::all_of(item->stacked_items(), [&](const auto* stacked) {
         return name_set.contains(stacked->name());
       }));
@@ -139,22 +141,35 @@ void Diagram::add_labelled_line(const QString& from, const QString& to, const QS
   const QRectF bounds = first | second;
   const double gap = bounds.width() - first.width() - second.width();
   const bool is_same_row = first.top() == second.top();
-  const bool label_fits_between =
-      gap >= badge_size(label, 1.0).width() + 16 &&
-      std::ranges::none_of(component_items_by_name_, [&](const auto& c) {
-        const ComponentItem* const item = c.second;
-        return item->visible_item_of_stack() != a->visible_item_of_stack() &&
-               item->visible_item_of_stack() != b->visible_item_of_stack() &&
-               bounds.contains(item->pos());
-      });
+  // Keep clear of the streams between and below the components, and of the cards that hold chips.
+  double clear_y = is_same_row ? bounds.bottom() : std::min(first.bottom(), second.bottom());
+  if (a->is_chip() || b->is_chip()) clear_y += kSpacing;
+  bool has_stream = false;
+  double inset = 0.0;
+  for (const StreamArrow& arrow : table_layout_.streams) {
+    if (!to_qrect(arrow.label)
+             .intersects(QRectF(bounds.topLeft(), QPointF(bounds.right(), clear_y + 18))))
+      continue;
+    has_stream = true;
+    if (!arrow.is_direct) inset = first.width() / 2 - 3;
+    for (const Point& point : arrow.route) clear_y = std::max(clear_y, point.y);
+  }
+  const bool is_straight = is_same_row && !has_stream && !a->is_chip() &&
+                           gap >= badge_size(label, 1.0).width() + 16 &&
+                           std::ranges::none_of(component_items_by_name_, [&](const auto& c) {
+                             const ComponentItem* const item = c.second;
+                             return item->visible_item_of_stack() != a->visible_item_of_stack() &&
+                                    item->visible_item_of_stack() != b->visible_item_of_stack() &&
+                                    !item->is_chip() && bounds.contains(item->pos());
+                           });
   // Draw the line straight if the label fits between the components; otherwise route it below.
-  const double below_y =
-      (is_same_row ? bounds.bottom() : std::min(first.bottom(), second.bottom())) + 18;
-  const QPolygonF route = is_same_row && label_fits_between
-                              ? QPolygonF{a->pos(), b->pos()}
-                              : QPolygonF{a->pos(), {a->x(), below_y}, {b->x(), below_y}, b->pos()};
-  const QPointF label_centre(bounds.center().x(),
-                             is_same_row && label_fits_between ? bounds.center().y() : below_y);
+  const double below_y = clear_y + 18;
+  const QPointF start = a->pos() - QPointF(inset, 0);
+  const QPointF end = b->pos() - QPointF(inset, 0);
+  const QPolygonF route = is_straight
+                              ? QPolygonF{start, end}
+                              : QPolygonF{start, {start.x(), below_y}, {end.x(), below_y}, end};
+  const QPointF label_centre((start.x() + end.x()) / 2, is_straight ? start.y() : below_y);
   const auto paint = [this, route, label_centre, label](QPainter& painter) {
     painter.setPen(QPen(theme_->heat_scale[3], 4, Qt::SolidLine, Qt::FlatCap, Qt::RoundJoin));
     painter.drawPolyline(route);
@@ -169,7 +184,11 @@ void Diagram::add_labelled_line(const QString& from, const QString& to, const QS
 }
 
 void Diagram::clear_marks() {
-  for (const auto& [name, item] : component_items_by_name_) item->set_mark({});
+  show_state(starting_state_);
+  for (const auto& [name, item] : component_items_by_name_) {
+    item->set_mark({});
+    item->set_lost_writes(0.0);
+  }
   for (const auto& [name, edge] : edges_) {
     edge->set_mark({});
     edge->set_relative_traffic(0.0, {});
@@ -182,8 +201,18 @@ void Diagram::clear_marks() {
 }
 
 QRectF Diagram::content_rect() const {
-  QRectF box = to_qrect(table_layout_.bounds);
+  QRectF box = content_rect_without_key();
+  for (const KeyEntry& entry : table_layout_.key) box |= to_qrect(entry.box);
+  return box;
+}
+
+QRectF Diagram::content_rect_without_key() const {
+  QRectF box = is_table_layout() ? to_qrect(table_layout_.bounds) : QRectF();
   if (!is_table_layout()) {
+    for (const StreamArrow& arrow : table_layout_.streams) {
+      if (arrow.is_direct) continue;
+      for (const Point& point : arrow.route) box |= QRectF(point.x - 2, point.y - 2, 4, 4);
+    }
     for (const auto& [name, item] : component_items_by_name_)
       box |= item->box().translated(item->pos());
     for (const auto& [name, area] : area_items_) box |= area->box();
@@ -193,9 +222,14 @@ QRectF Diagram::content_rect() const {
 }
 
 void Diagram::paint_into(QPainter& painter, const QRectF& box, double max_scale) {
-  const QRectF source_rect = content_rect().adjusted(-4, -4, 4, 4);
-  QRectF it({}, source_rect.size() * std::min({max_scale, box.width() / source_rect.width(),
-                                               box.height() / source_rect.height()}));
+  constexpr double kMinScaleForKey = 0.6;
+  const auto scale_for = [&](const QRectF& source) {
+    return std::min({max_scale, box.width() / source.width(), box.height() / source.height()});
+  };
+  QRectF source_rect = content_rect().adjusted(-4, -4, 4, 4);
+  if (scale_for(source_rect) < kMinScaleForKey)
+    source_rect = content_rect_without_key().adjusted(-4, -4, 4, 4);
+  QRectF it({}, source_rect.size() * scale_for(source_rect));
   it.moveCenter(box.center());
   painter.setRenderHint(QPainter::Antialiasing);
   render(&painter, it, source_rect);

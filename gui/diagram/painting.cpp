@@ -3,6 +3,8 @@
 #include <cmath>
 
 #include "gui/diagram/items.hpp"
+#include "gui/style/formatting.hpp"
+#include "studies/report/summary/localiser.hpp"
 
 namespace nines::gui {
 
@@ -68,6 +70,54 @@ void paint_badge(QPainter& painter, QPointF centre, const QString& label, const 
   painter.setFont(badge_font(painter_zoom(painter)));
   painter.setPen(text_color);
   paint_elided_text(painter, box, label, Qt::AlignHCenter);
+}
+
+report::Localiser diagram_localiser() {
+  return report::Localiser(is_korean_ui() ? report::Language::korean : report::Language::english);
+}
+
+double role_badge_width(const RoleBadge& badge) {
+  const QFontMetricsF metrics(unscaled_font(FontSize::caption, FontWeight::bold));
+  return metrics.horizontalAdvance(badge.text) + 12;
+}
+
+void paint_role_badge(QPainter& painter, QPointF left, const RoleBadge& badge, const Theme& theme) {
+  const QRectF box(left.x(), left.y() - kRoleBadgeHeight / 2, role_badge_width(badge),
+                   kRoleBadgeHeight);
+  painter.setPen(badge.is_leading ? badge.color : theme.border);
+  painter.setBrush(badge.is_leading ? badge.color : theme.panel_background);
+  painter.drawRoundedRect(box, kRoleBadgeHeight / 2, kRoleBadgeHeight / 2);
+  painter.setPen(badge.is_leading ? theme.panel_background : theme.muted_text);
+  painter.setFont(
+      unscaled_font(FontSize::caption, badge.is_leading ? FontWeight::bold : FontWeight::normal));
+  paint_elided_text(painter, box.translated(0, -0.5), badge.text, Qt::AlignHCenter);
+}
+
+void paint_chip(QPainter& painter, const PaintedChip& chip, StatusMark::Style style,
+                const Theme& theme) {
+  const bool is_marked = style > StatusMark::Style::absent;
+  const bool is_filled = chip.kind == Chip::Kind::primary_copy;
+  const StatusMarkColors colors = mark_colors(style, theme);
+  QPen frame(is_marked ? colors.text : chip.color, 1);
+  QColor fill = chip.color;
+  if (chip.kind == Chip::Kind::guest || chip.kind == Chip::Kind::guest_with_card) {
+    // An opaque tint, because the card behind the chip may be red.
+    const auto tint = [](int background, int color) { return (5 * background + color) / 6; };
+    const QColor& background = theme.panel_background;
+    fill = QColor(tint(background.red(), fill.red()), tint(background.green(), fill.green()),
+                  tint(background.blue(), fill.blue()));
+  } else if (!is_filled) {
+    fill = theme.panel_background;
+  }
+  if (chip.kind == Chip::Kind::unplaced_guest) frame.setDashPattern({4, 3});
+  painter.setPen(frame);
+  painter.setBrush(is_marked ? colors.background : fill);
+  if (painter_zoom(painter) < kMinZoomForText) return painter.drawRect(chip.box);
+  painter.drawRoundedRect(chip.box, kCornerRadius, kCornerRadius);
+  painter.setPen(is_marked ? colors.text : is_filled ? theme.panel_background : theme.text);
+  painter.setFont(
+      unscaled_font(FontSize::caption, is_filled ? FontWeight::bold : FontWeight::normal));
+  paint_elided_text(painter, chip.box.adjusted(1, 0, -1, 0), chip.text, Qt::AlignHCenter);
 }
 
 void paint_selection_ring(QPainter& painter, const QRectF& box, const Theme& theme) {

@@ -31,6 +31,14 @@ constexpr double kMaxSpeed = kYear_s;
 constexpr double kMinSegmentWallTime_s = 1.2;
 constexpr double kMaxSegmentWallTime_s = 4.0;
 
+/// Sizes `row` for its text, wrapped to the width of `list`, so that it is measured only once.
+void wrap_event_row(QListWidgetItem& row, const QListWidget& list) {
+  const int width = list.viewport()->width();
+  const QRect text = list.fontMetrics().boundingRect(0, 0, std::max(1, width - 2 * kSpacing), 0,
+                                                     Qt::TextWordWrap, row.text());
+  row.setSizeHint({width, text.height() + 2});
+}
+
 }  // namespace
 
 PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView& view,
@@ -69,6 +77,9 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
   event_list_->setObjectName("events");
   event_list_->setFrameShape(QFrame::NoFrame);
   event_list_->setTextElideMode(Qt::ElideNone);
+  event_list_->setWordWrap(true);
+  event_list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
+  event_list_->viewport()->installEventFilter(this);
 
   run_number_label_ = new QLabel;
   run_number_label_->setBuddy(run_number_box_);
@@ -156,6 +167,15 @@ void PlaybackPanel::changeEvent(QEvent* event) {
     update_view();
   }
   QWidget::changeEvent(event);
+}
+
+bool PlaybackPanel::eventFilter(QObject* watched, QEvent* event) {
+  if (watched == event_list_->viewport() && event->type() == QEvent::Resize) {
+    for (int row = 0; row < event_list_->count(); ++row)
+      wrap_event_row(*event_list_->item(row), *event_list_);
+    event_list_->scrollToBottom();
+  }
+  return QWidget::eventFilter(watched, event);
 }
 
 void PlaybackPanel::update_icons() {
@@ -511,7 +531,8 @@ void PlaybackPanel::update_view() {
 }
 
 void PlaybackPanel::update_marks_and_status() {
-  if (!is_in_playback_mode()) return;
+  // An edit rebuilds the scene before it ends the playback, whose indices then no longer apply.
+  if (!is_in_playback_mode() || topology_ != document_.validated_topology()) return;
   const Theme& theme = scene_.theme();
   const Playback::SystemView snapshot = playback_->view();
   const Topology& topology = playback_->topology();
@@ -584,8 +605,7 @@ void PlaybackPanel::update_event_list() {
     auto* item = new QListWidgetItem(format_short_simulation_time(line.t_s) + "   " +
                                      (line.is_effect_of_previous_event ? "   " : "") +
                                      format_trace_line(line));
-    // Set a fixed size hint, so that the text is measured only once.
-    item->setSizeHint(event_list_->fontMetrics().size(0, item->text()) + QSize(kSpacing, 2));
+    wrap_event_row(*item, *event_list_);
     item->setData(Qt::UserRole, line.t_s);
     item->setData(Qt::UserRole + 1, static_cast<qulonglong>(next_trace_line_index_));
     switch (line.tone) {

@@ -69,6 +69,7 @@ class PlaybackPanel final : public QWidget {
 
  protected:
   void changeEvent(QEvent* event) override;
+  bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
   void on_frame();

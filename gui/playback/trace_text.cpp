@@ -96,7 +96,7 @@ QString status_name(ComponentStatus status) {
     case ComponentStatus::restarting:
       return QCoreApplication::translate("Story", "restarting");
     case ComponentStatus::host_or_domain_down:
-      return QCoreApplication::translate("Story", "parent down");
+      return QCoreApplication::translate("Story", "host down");
     case ComponentStatus::failed:
       return QCoreApplication::translate("Story", "failed");
   }

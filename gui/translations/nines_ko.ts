@@ -384,6 +384,18 @@
 <context>
     <name>Diagram</name>
     <message>
+        <source>%1 lost</source>
+        <translation>%1건 유실</translation>
+    </message>
+    <message>
+        <source>%1 writes lost</source>
+        <translation>쓰기 %1건 유실</translation>
+    </message>
+    <message>
+        <source>1 write lost</source>
+        <translation>쓰기 1건 유실</translation>
+    </message>
+    <message>
         <source>%1 of %2 %3</source>
         <translation>%2개 중 %1개 %3</translation>
     </message>
@@ -406,6 +418,26 @@
 <context>
     <name>Marks</name>
     <message>
+        <source>%1 behind</source>
+        <translation>%1 뒤처짐</translation>
+    </message>
+    <message>
+        <source>1 write behind</source>
+        <translation>쓰기 1건 뒤처짐</translation>
+    </message>
+    <message>
+        <source>waiting for a host</source>
+        <translation>호스트 대기 중</translation>
+    </message>
+    <message>
+        <source>%1 down</source>
+        <translation>%1 중단</translation>
+    </message>
+    <message>
+        <source>no power</source>
+        <translation>전원 없음</translation>
+    </message>
+    <message>
         <source>no response</source>
         <translation>응답 없음</translation>
     </message>
@@ -418,10 +450,6 @@
         <translation>쓰기 %1건 뒤처짐</translation>
     </message>
     <message>
-        <source>lag %1</source>
-        <translation>복제 지연 %1</translation>
-    </message>
-    <message>
         <source>in sync</source>
         <translation>동기화됨</translation>
     </message>
@@ -432,14 +460,6 @@
     <message>
         <source>%1, %2 left</source>
         <translation>%1, %2 남음</translation>
-    </message>
-    <message>
-        <source>active</source>
-        <translation>활성</translation>
-    </message>
-    <message>
-        <source>standby</source>
-        <translation>대기</translation>
     </message>
     <message>
         <source>out of rotation</source>
@@ -1190,8 +1210,8 @@
         <translation>재시작 중</translation>
     </message>
     <message>
-        <source>parent down</source>
-        <translation>함께 멈춤</translation>
+        <source>host down</source>
+        <translation>호스트와 함께 멈춤</translation>
     </message>
     <message>
         <source>failed</source>
@@ -1977,44 +1997,12 @@
 <context>
     <name>nines::gui::Diagram</name>
     <message>
-        <source>%1 shards</source>
-        <translation>샤드 %1개</translation>
-    </message>
-    <message>
-        <source>single</source>
-        <translation>단일</translation>
-    </message>
-    <message>
-        <source>primary + replica</source>
-        <translation>프라이머리와 복제본</translation>
-    </message>
-    <message>
-        <source>primary, %1 replicas</source>
-        <translation>프라이머리, 복제본 %1개</translation>
-    </message>
-    <message>
-        <source>%1 active, %2 standby</source>
-        <translation>활성 %1개, 대기 %2개</translation>
-    </message>
-    <message>
-        <source>all %1 needed</source>
-        <translation>%1개 모두 필요</translation>
-    </message>
-    <message>
-        <source>%1 of %2 needed</source>
-        <translation>%2개 중 %1개 필요</translation>
-    </message>
-    <message>
         <source>cannot replicate: no network path between them</source>
         <translation>복제되지 않음: 둘 사이에 경로가 없습니다</translation>
     </message>
     <message>
         <source>never fails</source>
         <translation>고장 없음</translation>
-    </message>
-    <message>
-        <source>on %1</source>
-        <translation>위치: %1</translation>
     </message>
 </context>
 <context>

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <deque>
 #include <functional>
+#include <utility>
 
 #include "engine/run/fluids.hpp"
 
@@ -50,19 +51,19 @@ std::optional<std::uint32_t> find_run_with_outage(const System& system, std::uin
 
 class Playback::LostWritesObserver final : public Observer {
  public:
-  LostWritesObserver(const System& system, std::vector<double>& lost_writes)
-      : system_(system), lost_writes_by_group_(lost_writes) {}
+  LostWritesObserver(const System& system, std::vector<PrimaryHistory>& histories)
+      : system_(system), primary_history_by_group_(histories) {}
   void on_reward(const ObserverRunView&, MeasureId measure, double amount) override {
     for (std::size_t g = 0; g < system_.groups.size(); ++g) {
       const auto& replication = system_.groups[g].replication_measures;
       if (replication && replication->has_workload() && replication->lost_writes == measure)
-        lost_writes_by_group_[g] += amount;
+        primary_history_by_group_[g].lost_writes += amount;
     }
   }
 
  private:
   const System& system_;
-  std::vector<double>& lost_writes_by_group_;
+  std::vector<PrimaryHistory>& primary_history_by_group_;
 };
 
 Playback::Playback(const Topology& topology, std::uint64_t seed, std::uint32_t run,
@@ -74,14 +75,16 @@ Playback::Playback(const Topology& topology, std::uint64_t seed, std::uint32_t r
       horizon_s_(horizon_s) {
   tracer_ =
       std::make_unique<Tracer>(*system_, [this](const TraceLine& line) { trace_.push_back(line); });
-  loss_observer_ = std::make_unique<LostWritesObserver>(*system_, lost_writes_by_group_);
+  loss_observer_ = std::make_unique<LostWritesObserver>(*system_, primary_history_by_group_);
   const SimulatorOptions options{seed_, StartCondition::all_components_new, SimdWidth::automatic,
                                  horizon_s_};
   simulator_ = std::make_unique<Simulator>(
       *system_->model, options, std::vector<Observer*>{tracer_.get(), loss_observer_.get()},
       tracer_.get());
-  lost_writes_by_group_.assign(system_->groups.size(), 0.0);
+  for (const CompiledGroup& group : system_->groups)
+    primary_history_by_group_.emplace_back().lost_writes_by_member.resize(group.members.size());
   simulator_->begin_run(run_number_);
+  record_primaries_and_losses();
   for (std::size_t c = 0; c < system_->components.size(); ++c) {
     component_statuses_.push_back(compute_status(c));
     if (component_statuses_[c] != ComponentStatus::up)
@@ -206,6 +209,7 @@ void Playback::perform_next_action() {
   perform_action(action);
   ++performed_action_count_;
   record_status_changes();
+  record_primaries_and_losses();
   action.is_notable = status_changes_.size() > action.status_change_count_before ||
                       action.kind != Action::Kind::event;
   for (std::size_t i = action.trace_size_before; i < trace_.size(); ++i) {
@@ -238,7 +242,7 @@ void Playback::rewind_to(std::size_t position) {
   performed_action_count_ = checkpoint.action_count;
   component_statuses_ = checkpoint.statuses;
   service_up_ = checkpoint.service_up;
-  lost_writes_by_group_ = checkpoint.lost_writes;
+  primary_history_by_group_ = checkpoint.primary_histories;
   simulator_->load(checkpoint.state);
   *tracer_ = checkpoint.tracer;  // must follow `load`, which resets the tracer
   while (performed_action_count_ < position) perform_next_action();
@@ -247,7 +251,7 @@ void Playback::rewind_to(std::size_t position) {
 void Playback::save_checkpoint() {
   if (!checkpoints_.empty() && checkpoints_.back().action_count >= performed_action_count_) return;
   checkpoints_.push_back({performed_action_count_, simulator_->current_state(), *tracer_,
-                          component_statuses_, service_up_, lost_writes_by_group_});
+                          component_statuses_, service_up_, primary_history_by_group_});
 }
 
 void Playback::discard_future() {
@@ -335,6 +339,37 @@ void Playback::record_status_changes() {
   }
 }
 
+/// Follows the active role of each group, and attributes newly lost writes to the member that had
+/// acknowledged them: the rival if a split brain has just ended, and else the previous primary.
+void Playback::record_primaries_and_losses() {
+  const auto is_set = [&](VariableId variable) {
+    return variable != kNone<VariableId> && simulator_->variable(variable) != 0;
+  };
+  for (std::size_t g = 0; g < system_->groups.size(); ++g) {
+    const CompiledGroup& group = system_->groups[g];
+    if (group.roles.active_count != 1) continue;
+    PrimaryHistory& history = primary_history_by_group_[g];
+    const std::size_t previous_primary = history.primary;
+    const std::optional<std::size_t> previous_rival = std::exchange(history.rival, std::nullopt);
+    for (std::size_t m = 0; m < group.members.size(); ++m) {
+      if (!is_set(group.members[m].active)) continue;
+      is_set(group.members[m].superseded) ? void(history.rival = m) : void(history.primary = m);
+    }
+    const std::size_t loser = previous_rival && !history.rival ? *previous_rival : previous_primary;
+    history.lost_writes_by_member[loser] +=
+        history.lost_writes - std::exchange(history.attributed_lost_writes, history.lost_writes);
+  }
+}
+
+std::optional<std::size_t> Playback::current_host(std::size_t c) const {
+  if (component_statuses_[c] == ComponentStatus::not_provisioned) return std::nullopt;
+  const std::vector<SignalId>& is_on_host = system_->components[c].placed_on_host_signals;
+  for (std::size_t h = 0; h < is_on_host.size(); ++h) {
+    if (simulator_->value(is_on_host[h])) return topology_.components[c].candidate_hosts[h];
+  }
+  return std::nullopt;
+}
+
 double Playback::furthest_played_time_s() const {
   return std::max(now_s_, actions_.empty() ? 0.0 : actions_.back().t_s);
 }
@@ -343,6 +378,8 @@ Playback::SystemView Playback::view() const {
   SystemView view;
   view.t_s = now_s_;
   view.components = component_statuses_;
+  for (std::size_t c = 0; c < topology_.components.size(); ++c)
+    view.hosts.push_back(current_host(c));
   for (const CompiledService& service : system_->services) {
     ServiceView& s = view.services.emplace_back();
     s.available = simulator_->value(service.available);
@@ -366,7 +403,9 @@ Playback::SystemView Playback::view() const {
   for (std::size_t g = 0; g < system_->groups.size(); ++g) {
     const CompiledGroup& group = system_->groups[g];
     GroupView& out = view.groups.emplace_back();
-    out.lost_writes = lost_writes_by_group_[g];
+    const PrimaryHistory& history = primary_history_by_group_[g];
+    out.lost_writes = history.lost_writes;
+    out.primary = history.primary;
     out.recovery_phase = current_recovery_phase(g);
     out.has_split_brain = group.failover_measures.no_split_brain != kNone<SignalId> &&
                           !simulator_->value(group.failover_measures.no_split_brain);
@@ -379,9 +418,11 @@ Playback::SystemView Playback::view() const {
         usable = usable && simulator_->value(condition);
       }
       m.is_serving = m.is_active && usable;
+      m.lost_writes = history.lost_writes_by_member[out.members.size() - 1];
       if (member.feed.backlog == kNone<FluidId>) continue;
       m.is_replica = true;
       m.missing_writes = level(member.feed.backlog);
+      m.is_behind = m.missing_writes >= 0.5;
       if (member.feed.unsent_writes == kNone<FluidId>) continue;
       const FluidDefinition& definition = model.fluids[index(member.feed.unsent_writes)];
       // A replica that is updated periodically also misses the writes since its last snapshot.

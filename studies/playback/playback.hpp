@@ -54,12 +54,15 @@ class Playback {
     double missing_writes = 0.0;  ///< acknowledged writes that this replica does not have
     bool is_replica = false;      ///< if false, `missing_writes` has no meaning
     double lag_s = 0.0;           ///< mean replication lag while in sync
+    bool is_behind = false;       ///< it misses more writes than its normal lag explains
+    double lost_writes = 0.0;  ///< writes that it acknowledged as the primary, and that were lost
   };
   struct GroupView {
     double lost_writes = 0.0;  ///< total since the start of the run
     double queued_writes = 0.0;
     std::string recovery_phase;  ///< current recovery step, such as "takeover"; empty: none
     bool has_split_brain = false;
+    std::size_t primary = 0;  ///< the member that most recently took the active role
     std::vector<MemberView> members;
   };
   struct SystemView {
@@ -67,6 +70,8 @@ class Playback {
     std::vector<ComponentStatus> components;  ///< parallel to `Topology::components`
     std::vector<ServiceView> services;        ///< parallel to `System::services`
     std::vector<GroupView> groups;            ///< parallel to `Topology::groups`
+    /// By component: the component that it runs on now, if any.
+    std::vector<std::optional<std::size_t>> hosts;
     /// Requests per second on each link, indexed by component, both directions together. Assumes
     /// that every served request takes a shortest path.
     std::vector<double> link_requests_per_s;
@@ -132,13 +137,21 @@ class Playback {
     std::size_t status_change_count_before = 0;
     bool is_notable = false;
   };
+  /// Which member of a group acknowledges the writes, and whose writes were lost.
+  struct PrimaryHistory {
+    std::size_t primary = 0;
+    std::optional<std::size_t> rival = {};  ///< a former primary that is still active
+    double lost_writes = 0.0;
+    double attributed_lost_writes = 0.0;  ///< the sum of `lost_writes_by_member`
+    std::vector<double> lost_writes_by_member = {};
+  };
   struct Checkpoint {
     std::size_t action_count = 0;
     State state;
     Tracer tracer;
     std::vector<ComponentStatus> statuses;
     std::vector<bool> service_up;
-    std::vector<double> lost_writes;
+    std::vector<PrimaryHistory> primary_histories;
   };
   class LostWritesObserver;
 
@@ -152,6 +165,8 @@ class Playback {
   std::optional<double> next_time_when(double until_s, const std::function<bool()>& condition);
   std::string current_recovery_phase(std::size_t group) const;
   void record_status_changes();
+  void record_primaries_and_losses();
+  std::optional<std::size_t> current_host(std::size_t component) const;
   void save_checkpoint();
   std::vector<std::size_t> serving_components(const SystemView& view, std::size_t group) const;
   void compute_traffic(SystemView& view) const;
@@ -172,7 +187,7 @@ class Playback {
   std::vector<StatusChange> status_changes_;
   std::vector<ComponentStatus> component_statuses_;
   std::vector<bool> service_up_;
-  std::vector<double> lost_writes_by_group_;
+  std::vector<PrimaryHistory> primary_history_by_group_;
 };
 
 }  // namespace nines

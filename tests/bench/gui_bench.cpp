@@ -1,12 +1,14 @@
 // GUI benchmark: nines_gui_bench [FRAMES]. Prints the time to load, lay out and paint 10, 100 and
 // 1,000 components. Then prints the median and 95th percentile of the frame time while a canvas
-// with 500 components is panned during a simulation. Last, prints the longest stall of the event
+// with 500 components is panned during a simulation: first a network of racks, then a cluster with
+// pods, replicas and shards, which is also played back. Last, prints the longest stall of the event
 // loop in each of several interactions, as a ratio to the limit of 50 ms.
 #include <algorithm>
 #include <cstdio>
 #include <cstdlib>
 #include <fstream>
 #include <utility>
+#include <vector>
 
 #include <QApplication>
 #include <QElapsedTimer>
@@ -49,6 +51,84 @@ bool stop_simulation(MainWindow& window) {
   window.results_page().job().stop_with_partial_result();
   return QTest::qWaitFor(
       [&] { return window.results_page().job().state() == SimulationJob::State::idle; }, 120'000);
+}
+
+/// Returns 500 components: a client, 300 pods on 60 workers, 19 brokers with 38 shards, and 40
+/// databases of three replicas each.
+QString cluster_yaml() {
+  QString components =
+      "nines: 1\ntypes: {server: {failures: {crash: {mttf: 1y, mttr: 1h}}}}\n"
+      "components:\n  users: {kind: client}\n  worker-[1..60]: {kind: node, type: server}\n"
+      "  pod-[1..300]: {kind: node, type: server, runs_on: {hosts: worker-*, start: 20s}}\n"
+      "  broker-[1..19]: {kind: node, type: server}\n";
+  QString groups =
+      "groups:\n  app: {policy: active_active, members: pod-*, min_healthy: 200}\n"
+      "  topic: {policy: primary_replica, members: broker-*, shards: 38, replicas: 3, "
+      "replication: {mode: synchronous}}\n";
+  QString services = "services:\n  shop: {from: users, through: [app, topic, db0]}\n";
+  for (int d = 0; d < 40; ++d) {
+    components += QStringLiteral("  db%1-[1..3]: {kind: node, type: server}\n").arg(d);
+    groups += QStringLiteral(
+                  "  db%1: {policy: primary_replica, members: db%1-*, failover: 30s, "
+                  "replication: {lag: 1s}}\n")
+                  .arg(d);
+    if (d > 0) services += QStringLiteral("  store%1: {from: users, through: db%1}\n").arg(d);
+  }
+  return components + groups + services;
+}
+
+void print_frame_times(std::vector<double> times_ms) {
+  std::sort(times_ms.begin(), times_ms.end());
+  std::printf("median %.1f ms, one in 20 above %.1f ms\n", times_ms[times_ms.size() / 2],
+              times_ms[times_ms.size() * 19 / 20]);
+}
+
+/// Pans the open topology at three zoom levels during a simulation. Returns false if a step failed.
+bool report_panning(MainWindow& window, int frames) {
+  std::printf("%zu components drawn\n", window.scene().component_items().size());
+  CanvasView& view = window.canvas();
+  bool is_ok = window.document().validated_topology() != nullptr;
+  for (const double zoom : {0.0, 0.5, 1.0}) {
+    view.zoom_to_whole_diagram();
+    if (zoom > 0) view.zoom_by(zoom / view.transform().m11());
+    window.results_page().start_simulation(2'000'000'000, "1y", 1);
+    QTest::qWait(500);
+    std::vector<double> frame_times_ms;
+    for (int i = 0; i < frames; ++i) {
+      const int scroll_step = i % 40 < 20 ? 17 : -17;
+      QElapsedTimer timer;
+      timer.start();
+      view.horizontalScrollBar()->setValue(view.horizontalScrollBar()->value() + scroll_step);
+      view.verticalScrollBar()->setValue(view.verticalScrollBar()->value() + scroll_step / 2);
+      view.viewport()->repaint();
+      frame_times_ms.push_back(1e-6 * static_cast<double>(timer.nsecsElapsed()));
+      QTest::qWait(2);
+    }
+    const bool running = window.results_page().job().state() == SimulationJob::State::running;
+    if (!stop_simulation(window)) is_ok = false;
+    std::printf("zoom %.2f%s: ", view.transform().m11(), running ? "" : " (no run going on)");
+    print_frame_times(std::move(frame_times_ms));
+    if (!running) is_ok = false;
+  }
+  return is_ok;
+}
+
+/// Plays back the open topology, one event per frame. Returns false if playback did not start.
+bool report_playback(MainWindow& window, int frames) {
+  if (!window.playback_panel().begin_playback()) return false;
+  std::vector<double> frame_times_ms;
+  for (int i = 0; i < frames; ++i) {
+    QElapsedTimer timer;
+    timer.start();
+    window.playback_panel().step_forward();
+    window.canvas().viewport()->repaint();
+    frame_times_ms.push_back(1e-6 * static_cast<double>(timer.nsecsElapsed()));
+    QTest::qWait(2);
+  }
+  window.playback_panel().end_playback();
+  std::printf("playback: ");
+  print_frame_times(std::move(frame_times_ms));
+  return true;
 }
 
 /// Uses a topology of 500 components as a user would. Returns false if a step failed.
@@ -117,34 +197,9 @@ int main(int argc, char** argv) {
                                           "large.yaml");
   // Expand all collapsed stacks, so that every component is drawn.
   for (const char* key : {"domain:rack*", "web"}) window.scene().toggle_expanded(key);
-  const bool valid = window.document().validated_topology() != nullptr;
-  std::printf("%zu components drawn\n", window.scene().component_items().size());
-  CanvasView& view = window.canvas();
-  int status = valid ? 0 : 1;
-  for (const double zoom : {0.0, 0.5, 1.0}) {
-    view.zoom_to_whole_diagram();
-    if (zoom > 0) view.zoom_by(zoom / view.transform().m11());
-    window.results_page().start_simulation(2'000'000'000, "1y", 1);
-    QTest::qWait(500);
-    std::vector<double> frame_times_ms;
-    for (int i = 0; i < frames; ++i) {
-      const int scroll_step = i % 40 < 20 ? 17 : -17;
-      QElapsedTimer timer;
-      timer.start();
-      view.horizontalScrollBar()->setValue(view.horizontalScrollBar()->value() + scroll_step);
-      view.verticalScrollBar()->setValue(view.verticalScrollBar()->value() + scroll_step / 2);
-      view.viewport()->repaint();
-      frame_times_ms.push_back(1e-6 * static_cast<double>(timer.nsecsElapsed()));
-      QTest::qWait(2);
-    }
-    const bool running = window.results_page().job().state() == SimulationJob::State::running;
-    if (!stop_simulation(window)) status = 1;
-    std::sort(frame_times_ms.begin(), frame_times_ms.end());
-    std::printf("zoom %.2f: median %.1f ms, one in 20 above %.1f ms%s\n", view.transform().m11(),
-                frame_times_ms[frame_times_ms.size() / 2],
-                frame_times_ms[frame_times_ms.size() * 19 / 20],
-                running ? "" : " (no run going on)");
-    if (!running) status = 1;
-  }
-  return report_event_loop_stalls(window, folder.filePath("large.yaml")) ? status : 1;
+  bool is_ok = report_panning(window, frames);
+  window.document().open_text_as_modified(cluster_yaml(), {}, "cluster.yaml");
+  window.scene().toggle_expanded("app");
+  is_ok = report_panning(window, frames) && report_playback(window, frames) && is_ok;
+  return report_event_loop_stalls(window, folder.filePath("large.yaml")) && is_ok ? 0 : 1;
 }
