@@ -269,7 +269,9 @@ bool connect_replica(EditableYamlText& edit, const std::string& from, const std:
         locate_entry(edit.root(), stem) ? unused_name(edit.root(), stem + "-group") : stem;
     return add_group(edit, name, "primary_replica", {from, to});
   }
-  if (group == nullptr || group->policy == nullptr || group->shard)
+  // Never take a member away from another group.
+  if (group == nullptr || group->policy == nullptr || group->shard ||
+      (group_of_replica != nullptr && group_of_replica != group))
     return add_replication_stream(edit, from, to);
   if (group_of_replica != group && !move_to_group(edit, to, group->name)) return false;
   if (!group->policy->stores_data)

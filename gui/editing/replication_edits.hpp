@@ -41,8 +41,8 @@ bool set_replica_mode(EditableYamlText& edit, const std::string& replica, const 
 bool set_replica_value(EditableYamlText& edit, const std::string& replica, const std::string& key,
                        const std::string& value);
 
-/// Makes `to` a replica of `from`, as when the user draws a stream between them. If they are not
-/// yet members of one primary-replica group, creates, extends or converts a group.
+/// Makes `to` a replica of `from`, as when the user draws a stream between them. Creates, extends
+/// or converts the group of `from` if necessary, unless `to` belongs to another group.
 bool connect_replica(EditableYamlText& edit, const std::string& from, const std::string& to);
 
 /// Returns true if the first member of `group` is its one primary or active member.
