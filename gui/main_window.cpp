@@ -130,7 +130,7 @@ void MainWindow::widen_text_view_if_shown() {
   panel_widths_before_text_view_ = design_page_splitter_->sizes();
   const int page_width = width() - (lesson_panel_->isHidden() ? 0 : lesson_panel_->width());
   const int text_width = std::max(panel_widths_before_text_view_.back(),
-                                  std::min(editor_->preferred_width(), page_width * 3 / 5));
+                                  std::min(editor_->preferred_width(), page_width * 55 / 100));
   const int palette_width = scaled_px(Palette::kIconOnlyWidth);
   design_page_splitter_->setSizes(
       {palette_width, page_width - palette_width - text_width, text_width});

@@ -29,7 +29,7 @@ void CanvasScene::on_document_changed() {
   };
   for (const TopologyComponent& c : topology.components) {
     add_token(c.name);
-    add_number(c.initial_host_index);
+    if (c.settings && c.settings->has("runs_on")) add_settings(c.settings->map("runs_on"));
     if (c.has_network_role(NetworkRole::stream) && c.settings) add_settings(*c.settings);
     add_token(c.kind == nullptr ? "" : c.kind->schema.name);
     for (const std::size_t d : c.failure_domains) add_number(d);
@@ -50,6 +50,8 @@ void CanvasScene::on_document_changed() {
     for (const ComponentOrGroupRef ref : g.members)
       add_number(2 * ref.index + (ref.is_group ? 1 : 0));
   }
+  // The initial size of an autoscaled group depends on the load.
+  if (!topology.autoscaled_components().empty()) add_token(topology.input_hash);
   for (const TopologyService& s : topology.services) {
     add_token(s.name);
     add_number(s.client_component);

@@ -31,14 +31,17 @@ std::map<std::string, Position> read_layout_positions(const YamlValue& root) {
 }
 
 std::map<std::string, Position> positions_from_table_layout(const Topology& topology) {
-  const TableLayout collapsed_layout = compute_table_layout(topology);
+  // The table draws guests inside their hosts, but in a free layout each needs a card of its own.
+  Topology unhosted = topology;
+  for (TopologyComponent& c : unhosted.components) c.candidate_hosts.clear();
+  const TableLayout collapsed_layout = compute_table_layout(unhosted);
   std::set<std::string> expanded_keys;
   for (const TableLayout::Row& row : collapsed_layout.rows) expanded_keys.insert(row.collapse_key);
   for (const TableLayout::Column& column : collapsed_layout.columns)
     expanded_keys.insert(column.collapse_key);
   std::map<std::string, Position> positions;
   for (const TableLayout::ComponentCard& card :
-       compute_table_layout(topology, expanded_keys).cards) {
+       compute_table_layout(unhosted, expanded_keys).cards) {
     // With explicit positions, titles go above the members, which needs more height than a table.
     constexpr double kVerticalStretch = 1.25;
     positions[card.name] = {card.box.centre().x,

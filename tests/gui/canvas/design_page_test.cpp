@@ -114,7 +114,12 @@ TEST_F(DesignPage, GroupFormEditsReplicationDetectionAndPrimary) {
 TEST_F(DesignPage, SelectedArrowEditsOneReplicaAndStaysSelected) {
   window().open_library_topology("postgresql-patroni");
   const std::string before = document().text();
-  window().scene().select({"pg→pg-3"});
+  QTest::qWait(1);
+  const auto arrow = window().scene().edges().find("pg→pg-3");
+  ASSERT_NE(arrow, window().scene().edges().end());
+  QTest::mouseClick(
+      window().canvas().viewport(), Qt::LeftButton, {},
+      window().canvas().mapFromScene(to_qrect(arrow->second->stream_arrow().label).center()));
   choose("Mode", "Asynchronous");
   EXPECT_EQ(window().scene().selected_names(), QStringList{"to-pg-3"});
   type("Lag", "2s");
