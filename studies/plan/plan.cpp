@@ -214,8 +214,11 @@ std::optional<BlockAssignment> PlanScheduler::next_assignment(std::uint32_t max_
 }
 
 void PlanScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> blocks) {
-  for (const SerializedBlockResult& block : blocks)
-    design_states_[block.design_index]->result->add_block(block);
+  for (const SerializedBlockResult& block : blocks) {
+    DesignState& design = *design_states_[block.design_index];
+    design.result->add_block(block);
+    design.cached_cost_intervals.clear();
+  }
   const bool is_round_complete =
       std::ranges::all_of(design_states_, [](const std::unique_ptr<DesignState>& design) {
         return !design->is_valid() || !design->result->has_pending_blocks();
@@ -248,7 +251,6 @@ void PlanScheduler::process_completed_round() {
           std::max(design->unavailability, sum / static_cast<double>(block_means.size()));
     }
     design->mean_cost_per_year = design->estimate_cost_per_year();
-    design->cached_cost_interval.reset();
     if (design->verdict == DesignVerdict::undecided) decide_feasibility(*design);
   }
   // The runs may have missed rare, long outages, so check the cheapest feasible design with
@@ -423,12 +425,27 @@ bool PlanScheduler::may_be_cheaper(DesignState& a, DesignState& b) {
   const auto is_cheaper_by_sign = [&] {
     return partial.sum < 0.0 || (partial.sum == 0.0 && wins_tie());
   };
+  // A clear difference is decided early: by the two cost intervals, which allow for skewness and
+  // unobserved costs, until there are enough blocks for a paired t-test.
+  const double interim_error =
+      kIntervalErrorShare * cost_test_error_probability_ / kMaxInterimTests;
+  if (differing_blocks >= kMinNonzeroRuns) {
+    const double critical_value =
+        t_critical_value(1.0 - 2.0 * interim_error, partial.term_count - 1.0);
+    if (partial.sum >= critical_value * std::sqrt(partial.term_variance * partial.term_count))
+      return false;
+  } else if (a.mean_cost_per_year > b.mean_cost_per_year &&
+             a.cost_interval(0.5 * interim_error).low > b.cost_interval(0.5 * interim_error).high) {
+    return false;
+  }
   if (differing_blocks < kMinDifferingBlocks) {
     const auto nonzero_runs = [](const DesignState& design) {
       return count_nonzero_runs(design.result->summary(), 0, ComparedMeasure::cost_per_year);
     };
-    if (std::min(nonzero_runs(a), nonzero_runs(b)) < kMinNonzeroRuns)
-      return cost_interval(a).low < cost_interval(b).high;
+    if (std::min(nonzero_runs(a), nonzero_runs(b)) < kMinNonzeroRuns) {
+      return a.cost_interval(cost_test_error_probability_).low <
+             b.cost_interval(cost_test_error_probability_).high;
+    }
     double max_run_cost = 0.0;
     for (const DesignState* design : {&a, &b}) {
       const RunsSummary& summary = design->result->summary();
@@ -445,14 +462,6 @@ bool PlanScheduler::may_be_cheaper(DesignState& a, DesignState& b) {
     const double mean = partial.sum / partial.term_count;
     return unobserved_cost < cost_tolerance_per_year_ ? is_cheaper_by_sign()
                                                       : mean < unobserved_cost;
-  }
-  // A t-test decides large cost differences sooner than the sequential test does.
-  if (differing_blocks >= kMinNonzeroRuns) {
-    const double critical_value = t_critical_value(
-        1.0 - 2.0 * kIntervalErrorShare * cost_test_error_probability_ / kMaxInterimTests,
-        partial.term_count - 1.0);
-    if (partial.sum >= critical_value * std::sqrt(partial.term_variance * partial.term_count))
-      return false;
   }
   const double half_width =
       continuation_half_width(partial, cost_tolerance_per_year_,
@@ -481,16 +490,15 @@ double PlanScheduler::yearly_cost_difference(const DesignState& a, const DesignS
          random_difference / static_cast<double>(blocks);
 }
 
-const Estimate& PlanScheduler::cost_interval(DesignState& design) const {
-  if (!design.cached_cost_interval) {
-    const CompiledDesign& compiled = design.result->compiled_design();
-    Campaign adjusted = compiled.campaign;
-    adjusted.confidence = 1.0 - 2.0 * cost_test_error_probability_;
-    const auto costs =
-        estimate(*compiled.system, adjusted, design.result->outcome(), EstimateDetail::means).costs;
-    design.cached_cost_interval = costs ? costs->total : Estimate{0.0, 0.0, 0.0};
-  }
-  return *design.cached_cost_interval;
+Estimate PlanScheduler::DesignState::cost_interval(double error_probability) {
+  const auto [cached, is_new] = cached_cost_intervals.try_emplace(error_probability);
+  if (!is_new) return cached->second;
+  const CompiledDesign& compiled = result->compiled_design();
+  Campaign adjusted = compiled.campaign;
+  adjusted.confidence = 1.0 - 2.0 * error_probability;
+  const auto costs =
+      estimate(*compiled.system, adjusted, result->outcome(), EstimateDetail::means).costs;
+  return cached->second = costs ? costs->total : Estimate{0.0, 0.0, 0.0};
 }
 
 void PlanScheduler::eliminate_costlier_designs() {

@@ -83,7 +83,8 @@ struct PlanResult {
 /// blocks (KN++ [4]), so the confidence level holds asymptotically. Rare outages are far from
 /// normal, so a partial sum decides alone only after 100 runs with a non-zero value (for cost, 20
 /// blocks that differ). Until then, confidence intervals that allow for unobserved events must
-/// agree. The error probability is split evenly over the tests (Bonferroni).
+/// agree. Cost intervals that do not overlap decide at any time. The error probability is split
+/// evenly over the tests (Bonferroni).
 ///
 /// `rto` and `rpo` are tested by the confidence interval of the share of asset lifetimes without a
 /// violation. Failed requests count against availability. An overloaded service is down, unless it
@@ -133,7 +134,6 @@ class PlanScheduler final : public RunBlockScheduler {
   bool may_be_cheaper(DesignState& a, DesignState& b);
   double yearly_cost_difference(const DesignState& a, const DesignState& b) const;
   DesignAssessment assess_design(const DesignState& design) const;
-  const Estimate& cost_interval(DesignState& design) const;
 
   DesignCache& designs_;
   std::function<void(const PlanProgress&)> on_progress_;

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <array>
+#include <map>
 #include <memory>
 #include <optional>
 #include <string>
@@ -20,7 +21,7 @@ struct PlanScheduler::DesignState {
   double fixed_cost_per_year = 0.0;            ///< the yearly cost that is not random
   double yearly_fixed_cost_at_max_size = 0.0;  ///< yearly, if autoscaling buys every member it may
   double mean_cost_per_year = 0.0;  ///< fixed plus mean random cost, as of the last round
-  std::optional<Estimate> cached_cost_interval;  ///< confidence interval of the yearly cost
+  std::map<double, Estimate> cached_cost_intervals;  ///< by error probability
   double unavailability = 0.0;   ///< the worst service's mean over the blocks so far
   std::string missed_objective;  ///< key of the objective that made the design infeasible
   bool plain_monte_carlo_suffices = false;  ///< the design needs no rare-event sampling
@@ -33,6 +34,8 @@ struct PlanScheduler::DesignState {
     return verdict == DesignVerdict::undecided || verdict == DesignVerdict::feasible;
   }
   bool is_below_run_limit() const { return result->merged_block_count() < result->max_blocks(); }
+  /// Returns the confidence interval of the yearly cost, with this error probability on each side.
+  Estimate cost_interval(double error_probability);
   /// Returns each block's mean random cost per year, which is recorded under service 0.
   const std::vector<double>& random_costs_by_block() const {
     return result->per_block_means().rare_event_or_plain_means(0, ComparedMeasure::cost_per_year);
