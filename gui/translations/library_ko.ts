@@ -751,6 +751,26 @@
  <context>
   <name>Declarations</name>
   <message>
+   <source>A cost that belongs to no component.</source>
+   <translation>어느 구성 요소에도 속하지 않는 비용.</translation>
+  </message>
+  <message>
+   <source>Costs that belong to no component, such as a licence or a leased line, by name.</source>
+   <translation>라이선스나 전용 회선처럼 어느 구성 요소에도 속하지 않는 비용(이름별).</translation>
+  </message>
+  <message>
+   <source>Cost of each total data loss in a group that a service needs. It is charged in addition to `lost_write`.</source>
+   <translation>서비스에 필요한 그룹이 데이터를 모두 잃을 때마다 드는 비용. `lost_write`와 별도로 더해집니다.</translation>
+  </message>
+  <message>
+   <source>Salvage value: what the part is worth at the end of its lifetime.</source>
+   <translation>잔존 가치: 내용 연수가 끝났을 때 부품의 가치.</translation>
+  </message>
+  <message>
+   <source>Useful life. The purchase price is depreciated evenly over this time, and the part is then bought again. Default: the planning horizon (`lifetime` under `costs`).</source>
+   <translation>내용 연수. 이 기간에 걸쳐 구매 가격을 정액법으로 감가상각하고, 기간이 끝나면 부품을 다시 구매합니다. 기본값: 계획 기간(`costs`의 `lifetime`).</translation>
+  </message>
+  <message>
    <source>Name to show in reports, such as `Edge firewall`. It does not affect results.</source>
    <translation>보고서에 표시할 이름(예: `Edge firewall`). 결과에는 영향을 주지 않습니다.</translation>
   </message>
@@ -891,8 +911,8 @@
    <translation>이 모드로 고장 날 때마다 드는 비용. 구성 요소의 `cost: {repair: …}`를 대신합니다.</translation>
   </message>
   <message>
-   <source>Number of these components that you already own. Their `buy` price is not charged. For example, `owned: 2` on `web-[1..4]` covers `web-1` and `web-2`.</source>
-   <translation>이 항목의 구성 요소 가운데 이미 구매한 수(첫 번째부터). 그 `buy`는 다시 내지 않습니다. 예를 들어 `web-[1..4]`의 `owned: 2`는 `web-1`과 `web-2`를 뜻합니다.</translation>
+   <source>Number of these components that you already own. Their `buy` price is not charged. With their own `lifetime`, they are replaced when their `age` reaches it. For example, `owned: 2` on `web-[1..4]` covers `web-1` and `web-2`.</source>
+   <translation>이 구성 요소 가운데 이미 보유한 수. 그 `buy` 가격은 내지 않습니다. `lifetime`을 따로 정했다면 `age`가 그 값에 이를 때 교체합니다. 예를 들어 `web-[1..4]`의 `owned: 2`는 `web-1`과 `web-2`를 뜻합니다.</translation>
   </message>
   <message>
    <source>Costs of the crew.</source>
@@ -903,8 +923,8 @@
    <translation>수리 인력의 운영비: 지원 계약, 대기 수당.</translation>
   </message>
   <message>
-   <source>Purchase price of each spare part in `spares`, paid once per `lifetime` (set under `costs`).</source>
-   <translation>`spares` 하나의 구매 가격. `costs`의 `lifetime` 동안 한 번 냅니다.</translation>
+   <source>Purchase price of each spare part in `spares`, paid once per `lifetime`.</source>
+   <translation>`spares` 하나의 구매 가격. `lifetime`마다 한 번 냅니다.</translation>
   </message>
   <message>
    <source>Name of the unit of load, if it is not requests. For example, with `unit: machines`, `nines plan` shows a rate of `640/s` as 640 machines.</source>
@@ -919,12 +939,12 @@
    <translation>고장 날 때마다 드는 비용: 출장, 부품, 작업. 고장 모드마다 `repair_cost`를 따로 설정할 수 있습니다.</translation>
   </message>
   <message>
-   <source>Purchase price, paid once per `lifetime` (set under `costs`).</source>
-   <translation>구입 가격. `costs`의 `lifetime` 동안 한 번 냅니다.</translation>
+   <source>Purchase price, paid once per `lifetime`.</source>
+   <translation>구매 가격. `lifetime`마다 한 번 냅니다.</translation>
   </message>
   <message>
-   <source>Depreciation period: purchase prices are spread evenly over this time.</source>
-   <translation>구입 가격을 균등하게 나누어 계산하는 기간.</translation>
+   <source>Planning horizon: the period over which costs are added up. It is also the lifetime of every part that does not set its own.</source>
+   <translation>계획 기간: 비용을 합산하는 기간. 내용 연수를 따로 정하지 않은 부품의 내용 연수이기도 합니다.</translation>
   </message>
   <message>
    <source>Running cost: power, space, licences, rent.</source>

@@ -43,32 +43,53 @@ double cost_of_outage(const CompiledCosts& prices, const RunsSummary& summary, d
   return cost;
 }
 
-/// Returns the mean costs of each autoscaled member. The running cost is measured for each group,
-/// and is divided among its members in proportion to their prices.
-std::vector<OnDemandMemberCosts> estimate_on_demand_members(const System& system,
-                                                            const RunsSummary& summary) {
-  const auto runs = static_cast<double>(summary.runs);
-  std::vector<OnDemandMemberCosts> members;
-  for (const ScaledGroupRunningCost& group : system.costs.scaled_member_running_costs) {
-    const std::size_t g = group.group_index;
-    const std::size_t first = members.size();
-    double full_cost_per_s = 0.0;
-    for (const std::size_t c : group.component_indices) {
-      const Asset& asset = system.components[c].asset;
-      const BivariateRunSums bought = member_cost_sums(summary, g, kMemberPurchases, c);
+/// Appends the mean costs of each member of `group`. The running cost is measured for the group,
+/// and is divided in proportion to the members' prices. If no run recorded the members, as in an
+/// old store, all count as present from the start.
+void append_on_demand_members(const System& system, const RunsSummary& summary,
+                              const ScaledGroupRunningCost& group,
+                              std::vector<OnDemandMemberCosts>& members) {
+  const BivariateRunSums running = member_cost_sums(summary, group.group_index, kMemberRunningCost);
+  const auto runs = static_cast<double>(running.runs_added);
+  const double run_s = summary.total_simulated_s / static_cast<double>(summary.runs);
+  double full_cost = 0.0;
+  for (const std::size_t c : group.component_indices)
+    full_cost += system.components[c].running_cost_per_s * run_s * runs;
+  const double used_share = full_cost > 0 ? running.x / full_cost : 1.0;
+  for (const std::size_t c : group.component_indices) {
+    const CompiledComponent& component = system.components[c];
+    const Asset& asset = component.asset;
+    AssetCashFlow flow = cash_flow(asset, system.costs.planning_horizon_s);
+    if (runs > 0 && asset.may_be_bought()) {
+      const BivariateRunSums bought =
+          member_cost_sums(summary, group.group_index, kMemberPurchases, c);
       const double first_purchases = asset.is_owned ? 0.0 : static_cast<double>(bought.runs_added);
-      const double replacements =
-          bought.x > 0 ? std::round(bought.x / asset.price) - first_purchases : 0.0;
-      members.push_back({c, 0.0, {replacements / runs, bought.x / runs, bought.y / runs}});
-      full_cost_per_s += system.components[c].running_cost_per_s;
+      flow = {(std::round(bought.x / asset.price) - first_purchases) / runs, bought.x / runs,
+              bought.y / runs};
     }
-    if (!(full_cost_per_s > 0)) continue;
-    const double used_share = member_cost_sums(summary, g, kMemberRunningCost).x /
-                              (full_cost_per_s * summary.total_simulated_s);
-    for (std::size_t m = first; m < members.size(); ++m) {
-      members[m].running_cost_per_year =
-          used_share * system.components[members[m].component_index].running_cost_per_s * kYear_s;
-    }
+    members.push_back({c, used_share * component.running_cost_per_s * kYear_s, flow});
+  }
+}
+
+/// Divides the yearly `capital` and `operating` costs of autoscaling among the members.
+std::vector<OnDemandMemberCosts> estimate_on_demand_members(const System& system,
+                                                            const RunsSummary& summary,
+                                                            double capital, double operating) {
+  std::vector<OnDemandMemberCosts> members;
+  for (const ScaledGroupRunningCost& group : system.costs.scaled_member_running_costs)
+    append_on_demand_members(system, summary, group, members);
+  double listed_capital = 0.0;
+  double listed_operating = 0.0;
+  for (const OnDemandMemberCosts& member : members) {
+    listed_capital += member.cash_flow.net_cost() * kYear_s / system.costs.planning_horizon_s;
+    listed_operating += member.running_cost_per_year;
+  }
+  // The two factors are 1 unless some runs come from an old store.
+  for (OnDemandMemberCosts& member : members) {
+    if (listed_operating > 0) member.running_cost_per_year *= operating / listed_operating;
+    if (!(listed_capital > 0)) continue;
+    member.cash_flow.purchases *= capital / listed_capital;
+    member.cash_flow.residual_value *= capital / listed_capital;
   }
   return members;
 }
@@ -137,12 +158,14 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary,
   const double fixed_cost = costs.capital + costs.operating;
   // Members that exist only part of the time (autoscaling) add their mean cost to the fixed costs.
   if (!compiled.scaled_member_running_costs.empty()) {
-    costs.capital += observed.total.y * per_year / static_cast<double>(summary.runs);
-    costs.operating +=
+    const double capital = observed.total.y * per_year / static_cast<double>(summary.runs);
+    const double operating =
         (observed.total.x - observed.total.y - observed.repair_costs.x - observed.downtime_costs.x -
          observed.lost_write_costs.x - observed_data_loss_cost) *
         per_year / static_cast<double>(summary.runs);
-    costs.on_demand_members = estimate_on_demand_members(system, summary);
+    costs.capital += capital;
+    costs.operating += operating;
+    costs.on_demand_members = estimate_on_demand_members(system, summary, capital, operating);
   }
   costs.total = map_increasing(costs.total, [&](double x) { return fixed_cost + x; });
   return costs;

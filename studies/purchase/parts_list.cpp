@@ -4,6 +4,7 @@
 #include <map>
 #include <tuple>
 
+#include "models/declarations/title.hpp"
 #include "studies/run/run_campaign.hpp"
 
 namespace nines {
@@ -20,9 +21,13 @@ std::string name_without_numbers(const std::string& name) {
   return stem == name ? name.substr(0, name.find_last_not_of("0123456789") + 1) : stem;
 }
 
+std::string title_of(const Settings& part) {
+  const std::string title = part.has(kTitleKey) ? part.text(kTitleKey) : "";
+  return title.find_first_not_of(' ') == std::string::npos ? "" : title;
+}
+
 /// Returns the line for `part` alone, without the amounts over the horizon.
 PartCosts describe_part(const Topology& topology, const FixedCost& part) {
-  const auto title_of = [](const Settings& s) { return s.has("title") ? s.text("title") : ""; };
   PartCosts line{.kind = part.kind,
                  .quantity = static_cast<std::size_t>(part.quantity),
                  .owned_quantity = part.asset.is_owned ? 1U : 0U,

@@ -9,6 +9,7 @@
 #include "engine/base/cores.hpp"
 #include "engine/base/hash.hpp"
 #include "engine/base/lists.hpp"
+#include "models/measures/summary_bytes.hpp"
 #include "studies/version/version.hpp"
 
 namespace nines {
@@ -36,6 +37,16 @@ std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& 
   return blocks;
 }
 
+/// Returns a block's summary as it was stored before the costs of autoscaled members were itemised.
+std::string without_member_costs(const std::string& serialized_summary) {
+  RunsSummary summary = deserialize_summary(serialized_summary);
+  for (GroupSummary& group : summary.groups) {
+    for (const char* key : {kMemberRunningCost, kMemberPurchases, kMemberPayments})
+      group.extra_measure_sums.erase(key);
+  }
+  return serialize_summary(summary);
+}
+
 bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
                                  const SerializedBlockResult& stored,
                                  const std::atomic<bool>& interrupted) {
@@ -45,8 +56,10 @@ bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
   try {
     const std::vector<SerializedBlockResult> replayed =
         StudyWorker(designs).simulate_blocks(design, stored.block_index, 1, interrupted);
-    return !replayed.empty() && replayed.front().runs == stored.runs &&
-           replayed.front().serialized_summary == stored.serialized_summary;
+    if (replayed.empty() || replayed.front().runs != stored.runs) return false;
+    const std::string& summary = replayed.front().serialized_summary;
+    return summary == stored.serialized_summary ||
+           without_member_costs(summary) == stored.serialized_summary;
   } catch (const InvalidDesignError&) {
     return false;
   }

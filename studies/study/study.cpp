@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "models/declarations/title.hpp"
 #include "models/measures/service_hours.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
@@ -36,6 +37,17 @@ void shift_source_spans_past_study_file(YamlValue& node) {
   node.span.end += kMaxDocumentBytes;
   for (YamlValue& item : node.items) shift_source_spans_past_study_file(item);
   for (MapEntry& entry : node.entries) shift_source_spans_past_study_file(entry.value);
+}
+
+/// Returns the `title` of a factor or a choice, or "" if it has none.
+std::string read_title(const YamlValue& owner, Diagnostics& diagnostics) {
+  const YamlValue* const title = owner.find(kTitleKey);
+  if (title == nullptr) return {};
+  const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7F; };
+  if (title->kind != YamlValue::Kind::scalar || std::ranges::any_of(title->text, is_control))
+    diagnostics.add_error(title->span,
+                          "the title must be a single line without control characters");
+  return title->text;
 }
 
 /// Reads the sections of a study file, in dependency order.
@@ -240,8 +252,8 @@ class StudyReader {
     Factor factor;
     factor.name = entry.key.text;
     factor.span = entry.key.span;
-    if (s.has("title")) factor.title = s.text("title");
     if (!s.invalid_values.empty()) return;
+    factor.title = read_title(entry.value, diagnostics_);
     int kind_count = 0;
     for (const char* key : {"path", "count", "part", "choices"}) kind_count += s.has(key) ? 1 : 0;
     if (kind_count != 1) return;  // the schema check has reported this error
@@ -465,7 +477,7 @@ class StudyReader {
       }
       for (const LocatedName& part : s.names("part")) replaced_type_paths_.insert(part.name);
       FactorLevel level{name.name, {}, std::nullopt};
-      if (const YamlValue* const title = it->second->find("title")) level.title = title->text;
+      if (const YamlValue* const title = it->second->find(kTitleKey)) level.title = title->text;
       const YamlValue* const like = it->second->find("like");
       for (const DocumentPath& path : paths) {
         const bool extends_type = like != nullptr && like->text == path.keys.back();
@@ -473,15 +485,6 @@ class StudyReader {
       }
       factor.levels.push_back(std::move(level));
     }
-  }
-
-  std::string read_choice_title(const std::string& choice_name, const MapEntry& title) {
-    YamlValue map;
-    map.kind = YamlValue::Kind::map;
-    map.entries = {title};
-    const MapSchema schema{"choice", "", {*find_parameter(study_file_schema(), "title")}};
-    const Settings s = checker_.check_map(map, schema, fmt::format("choice '{}'", choice_name));
-    return s.has("title") ? s.text("title") : "";
   }
 
   void read_choices_factor(Factor& factor, const YamlValue& choices) {
@@ -502,11 +505,9 @@ class StudyReader {
                                "write {}; it leaves the topology unchanged");
         continue;
       }
+      level.title = read_title(choice.value, diagnostics_);
       for (const MapEntry& change : choice.value.entries) {
-        if (change.key.text == "title") {
-          level.title = read_choice_title(choice.key.text, change);
-          continue;
-        }
+        if (change.key.text == kTitleKey) continue;
         const std::vector<DocumentPath> paths =
             resolve_paths({{change.key.text, change.key.span}},
                           change.value.kind == YamlValue::Kind::map ? UndeclaredNamePolicy::allow

@@ -120,7 +120,7 @@ MapSchema make_study_schema() {
                           "margin may be classified as either meeting or missing the objective."),
        fraction_parameter("lifetimes_without_violation", "90 %",
                           "one purchase in ten may see a violation",
-                          "Minimum probability of no violation during the equipment's `lifetime`. "
+                          "Minimum probability of no violation during the planning horizon. "
                           "Applies separately to the `rto` and the `rpo`."),
        quantity("cost_tolerance", Dimension::money_rate,
                 "Difference in yearly cost below which two designs count as equally cheap. "
@@ -161,7 +161,7 @@ MapSchema make_study_schema() {
        keyword("precision_of", precision_measure_keywords(),
                "Measure that `precision` applies to."),
        quantity("horizon", Dimension::duration,
-                "Simulated time per run. If omitted, `nines plan` uses the equipment lifetime.")
+                "Simulated time per run. If omitted, `nines plan` uses the planning horizon.")
            .above_zero()
            .by_default("1y", "results are reported per year"),
        seed,

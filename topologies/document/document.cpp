@@ -1,6 +1,7 @@
 #include "topologies/document/document.hpp"
 
 #include "models/catalogue/catalogue.hpp"
+#include "models/declarations/title.hpp"
 #include "models/measures/depreciation.hpp"
 #include "models/measures/service_hours.hpp"
 #include "models/mechanisms/alerts.hpp"
@@ -204,6 +205,7 @@ std::shared_ptr<const MapSchema> extra_cost_schema() {
   std::vector<Parameter> keys = with_depreciation_keys(
       {quantity("buy", Dimension::money, "Purchase price, paid once per `lifetime`."),
        quantity("run", Dimension::money_rate, "Running cost: power, space, licences, rent.")});
+  keys.push_back(title_key());
   return std::make_shared<MapSchema>(
       MapSchema{"extra", "A cost that belongs to no component.", std::move(keys)});
 }

@@ -135,7 +135,7 @@ groups: {web: {policy: active_active, members: web-*, depends_on: ups}}
 crews: {shop: {spares: 2, resupply: 1d, cost: {spare: 500 EUR, lifetime: 10y, run: 50 EUR/y}}}
 services: {app: {from: users, through: web}}
 objectives: {availability: 99 %}
-costs: {lifetime: 5y, extras: {licence: {buy: 200 EUR, salvage: 50 EUR}}}
+costs: {lifetime: 5y, extras: {licence: {title: Licence, buy: 200 EUR, salvage: 50 EUR}}}
 )";
 
 TEST(PartsList, AgreesWithTheTotalsAndThePaymentsByYear) {
@@ -145,6 +145,7 @@ TEST(PartsList, AgreesWithTheTotalsAndThePaymentsByYear) {
   for (const PartCosts& part : design.costs.parts)
     names.push_back(std::to_string(part.quantity) + " " + part.name);
   ASSERT_EQ(names, (std::vector<std::string>{"3 web", "1 ups", "2 shop", "1 shop", "1 licence"}));
+  EXPECT_EQ(design.costs.parts.back().title, "Licence");
   // Two new servers are used for 5 years, and the successor of the owned one for 3.
   const PartCosts& web = design.costs.parts[0];
   EXPECT_EQ(web.owned_quantity, 1U);
@@ -187,6 +188,26 @@ objectives: {availability: 99 %}
   EXPECT_NEAR(design.costs.capital, 900 * 12.5, 1e-6);
   expect_spending_by_year(design, {6200, 200, 3250, 6300, 300});
   expect_parts_and_years_add_up(design);
+}
+
+TEST(PartsList, EachAutoscaledGroupHasItsOwnRunningCost) {
+  const PurchaseAnalysis purchase = plan_with_forecasts("", R"(components:
+  users: {kind: client}
+  web-[1..4]: {kind: node, capacity: 40/s, cost: {run: 100 EUR/y}}
+  app-[1..4]: {kind: node, capacity: 40/s, cost: {run: 1000 EUR/y}}
+groups:
+  web: {policy: active_active, members: web-*,
+        scaling: {by: schedule, start: 1d, min: 3, stages: {all: {at: 4y}}}}
+  app: {policy: active_active, members: app-*,
+        scaling: {by: schedule, start: 1d, min: 1, stages: {all: {at: 3y}}}}
+services: {shop: {from: users, through: [web, app], workload: {reads: 10/s}}}
+objectives: {availability: 99 %}
+)");
+  const std::vector<PartCosts>& parts = purchase.designs.at(0).costs.parts;
+  ASSERT_EQ(parts.size(), 2U);
+  EXPECT_NEAR(parts[0].running_costs, 100 * (3 * 5 + 1), 1e-6);
+  EXPECT_NEAR(parts[1].running_costs, 1000 * (5 + 3 * 2), 1e-6);
+  expect_parts_and_years_add_up(purchase.designs[0]);
 }
 
 TEST(PartsList, ReplacingBeatsKeepingOnlyIfNewServersKeepTheirValue) {
