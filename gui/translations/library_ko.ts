@@ -771,6 +771,22 @@
    <translation>내용 연수. 이 기간에 걸쳐 구매 가격을 정액법으로 감가상각하고, 기간이 끝나면 부품을 다시 구매합니다. 기본값: 계획 기간(`costs`의 `lifetime`).</translation>
   </message>
   <message>
+   <source>Planning horizon: the period over which costs are added up. It is also the lifetime of every part that does not set its own.</source>
+   <translation>계획 기간: 비용을 합산하는 기간. 내용 연수를 따로 정하지 않은 부품의 내용 연수이기도 합니다.</translation>
+  </message>
+  <message>
+   <source>Purchase price, paid once per `lifetime`.</source>
+   <translation>구매 가격. `lifetime`마다 한 번 냅니다.</translation>
+  </message>
+  <message>
+   <source>Purchase price of each spare part in `spares`, paid once per `lifetime`.</source>
+   <translation>`spares` 하나의 구매 가격. `lifetime`마다 한 번 냅니다.</translation>
+  </message>
+  <message>
+   <source>Number of these components that you already own. Their `buy` price is not charged. With their own `lifetime`, they are replaced when their `age` reaches it. For example, `owned: 2` on `web-[1..4]` covers `web-1` and `web-2`.</source>
+   <translation>이 구성 요소 가운데 이미 보유한 수. 그 `buy` 가격은 내지 않습니다. `lifetime`을 따로 정했다면 `age`가 그 값에 이를 때 교체합니다. 예를 들어 `web-[1..4]`의 `owned: 2`는 `web-1`과 `web-2`를 뜻합니다.</translation>
+  </message>
+  <message>
    <source>Name to show in reports, such as `Edge firewall`. It does not affect results.</source>
    <translation>보고서에 표시할 이름(예: `Edge firewall`). 결과에는 영향을 주지 않습니다.</translation>
   </message>
@@ -911,20 +927,12 @@
    <translation>이 모드로 고장 날 때마다 드는 비용. 구성 요소의 `cost: {repair: …}`를 대신합니다.</translation>
   </message>
   <message>
-   <source>Number of these components that you already own. Their `buy` price is not charged. With their own `lifetime`, they are replaced when their `age` reaches it. For example, `owned: 2` on `web-[1..4]` covers `web-1` and `web-2`.</source>
-   <translation>이 구성 요소 가운데 이미 보유한 수. 그 `buy` 가격은 내지 않습니다. `lifetime`을 따로 정했다면 `age`가 그 값에 이를 때 교체합니다. 예를 들어 `web-[1..4]`의 `owned: 2`는 `web-1`과 `web-2`를 뜻합니다.</translation>
-  </message>
-  <message>
    <source>Costs of the crew.</source>
    <translation>수리 인력에 드는 비용.</translation>
   </message>
   <message>
    <source>Running cost of the crew, such as a support contract or on-call pay.</source>
    <translation>수리 인력의 운영비: 지원 계약, 대기 수당.</translation>
-  </message>
-  <message>
-   <source>Purchase price of each spare part in `spares`, paid once per `lifetime`.</source>
-   <translation>`spares` 하나의 구매 가격. `lifetime`마다 한 번 냅니다.</translation>
   </message>
   <message>
    <source>Name of the unit of load, if it is not requests. For example, with `unit: machines`, `nines plan` shows a rate of `640/s` as 640 machines.</source>
@@ -937,14 +945,6 @@
   <message>
    <source>Cost of each repair: call-out, parts and labour. A failure mode can override it with `repair_cost`.</source>
    <translation>고장 날 때마다 드는 비용: 출장, 부품, 작업. 고장 모드마다 `repair_cost`를 따로 설정할 수 있습니다.</translation>
-  </message>
-  <message>
-   <source>Purchase price, paid once per `lifetime`.</source>
-   <translation>구매 가격. `lifetime`마다 한 번 냅니다.</translation>
-  </message>
-  <message>
-   <source>Planning horizon: the period over which costs are added up. It is also the lifetime of every part that does not set its own.</source>
-   <translation>계획 기간: 비용을 합산하는 기간. 내용 연수를 따로 정하지 않은 부품의 내용 연수이기도 합니다.</translation>
   </message>
   <message>
    <source>Running cost: power, space, licences, rent.</source>

@@ -43,6 +43,20 @@ double cost_of_outage(const CompiledCosts& prices, const RunsSummary& summary, d
   return cost;
 }
 
+/// Returns the sums of the number of priced repairs in each run.
+BivariateRunSums repair_visit_sums(const CompiledCosts& prices, const BivariateRunSums& repairs) {
+  double min_repair_cost = kNever;
+  for (const auto& [mode, price] : prices.repair_cost_by_mode)
+    min_repair_cost = std::min(min_repair_cost, price);
+  // No run had more repair visits than the highest repair cost of a run divided by the lowest
+  // price, nor more than the square root of the sum of squared visits.
+  const double max_visits = std::min(repairs.max_x / min_repair_cost, std::sqrt(repairs.yy));
+  return {.x = repairs.y,
+          .xx = repairs.yy,
+          .max_x = std::max(1.0, max_visits),
+          .runs_added = repairs.runs_added};
+}
+
 /// Appends the mean costs of each member of `group`. The running cost is measured for the group,
 /// and is divided in proportion to the members' prices. If no run recorded the members, as in an
 /// old store, all count as present from the start.
@@ -123,20 +137,8 @@ CostEstimates estimate_costs(const System& system, const RunsSummary& summary,
   costs.capital = compiled.capital_cost_per_s * kYear_s;
   costs.operating = compiled.running_cost_per_s * kYear_s;
   costs.repairs = yearly(observed.repair_costs, max_repair_cost);
-  BivariateRunSums visits;
-  visits.x = observed.repair_costs.y;
-  visits.xx = observed.repair_costs.yy;
-  // No run had more repair visits than the highest repair cost of a run divided by the lowest
-  // price, nor more than the square root of the sum of squared visits.
-  double min_repair_cost = max_repair_cost;
-  for (const auto& [mode, price] : compiled.repair_cost_by_mode) {
-    min_repair_cost = std::min(min_repair_cost, price);
-  }
-  visits.max_x =
-      std::max(1.0, std::min(observed.repair_costs.max_x / std::max(1e-300, min_repair_cost),
-                             std::sqrt(observed.repair_costs.yy)));
-  visits.runs_added = observed.repair_costs.runs_added;
-  costs.repair_visits_per_year = yearly(visits, compiled.repair_cost_by_mode.empty() ? 0.0 : 1.0);
+  costs.repair_visits_per_year = yearly(repair_visit_sums(compiled, observed.repair_costs),
+                                        compiled.repair_cost_by_mode.empty() ? 0.0 : 1.0);
   costs.downtime = yearly(observed.downtime_costs, max_outage_cost);
   // If no loss was observed, its size is unknown, so the cost has no upper limit.
   const bool prices_lost_writes = compiled.lost_write_cost > 0;

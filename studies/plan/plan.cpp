@@ -12,6 +12,7 @@
 #include "studies/rare_events/combine.hpp"
 #include "studies/run/stopping.hpp"
 #include "studies/study/bounds.hpp"
+#include "studies/uncertainty/perturbed_inputs.hpp"
 
 namespace nines {
 namespace {
@@ -19,6 +20,8 @@ namespace {
 constexpr std::uint64_t kMinNonzeroRuns = 100;  // with fewer, the sequential test is unreliable
 // The sequential test alone may compare two designs only if their costs differ in this many blocks.
 constexpr std::size_t kMinDifferingBlocks = 20;
+// Until a plan has used this much CPU time, more runs are cheap and sharpen the reported estimates.
+constexpr double kQuickPlanCpuTime_s = 2.0;
 
 std::uint64_t count_nonzero_runs(const RunsSummary& summary, std::size_t service,
                                  ComparedMeasure measure) {
@@ -236,9 +239,11 @@ void PlanScheduler::accept_simulated_blocks(std::vector<SerializedBlockResult> b
 }
 
 void PlanScheduler::process_completed_round() {
+  cpu_time_s_ = 0.0;
   for (const auto& design : design_states_) {
     if (!design->is_valid()) continue;
     const System& system = *design->result->compiled_design().system;
+    cpu_time_s_ += estimated_cpu_s(system, design->result->outcome());
     design->unavailability = 0.0;
     for (std::size_t s = 0; s < system.services.size(); ++s) {
       if (system.services[s].parent_service_index) continue;
@@ -395,6 +400,22 @@ void PlanScheduler::decide_feasibility(DesignState& design) {
   if (all_meet) design.verdict = DesignVerdict::feasible;
 }
 
+/// Returns true if `a` costs so much more than `b` that the sequential test need not finish. Until
+/// there are enough blocks for a paired t-test, a slow plan compares the two cost intervals, which
+/// allow for skewness and unobserved costs.
+bool PlanScheduler::clearly_costs_more(DesignState& a, DesignState& b,
+                                       const SequentialTestStatistic& difference,
+                                       std::size_t differing_blocks) const {
+  const double error = kIntervalErrorShare * cost_test_error_probability_ / kMaxInterimTests;
+  if (differing_blocks >= kMinNonzeroRuns) {
+    const double critical_value = t_critical_value(1.0 - 2.0 * error, difference.term_count - 1.0);
+    return difference.sum >=
+           critical_value * std::sqrt(difference.term_variance * difference.term_count);
+  }
+  return cpu_time_s_ > kQuickPlanCpuTime_s && a.mean_cost_per_year > b.mean_cost_per_year &&
+         a.cost_interval(0.5 * error).low > b.cost_interval(0.5 * error).high;
+}
+
 /// Returns false once paired blocks of runs show that `a` is not cheaper than `b`. If few blocks
 /// differ in cost, unobserved costs are allowed for: while few runs have random costs, by comparing
 /// the two cost intervals; later, by bounding the share of runs whose costs differ
@@ -425,19 +446,7 @@ bool PlanScheduler::may_be_cheaper(DesignState& a, DesignState& b) {
   const auto is_cheaper_by_sign = [&] {
     return partial.sum < 0.0 || (partial.sum == 0.0 && wins_tie());
   };
-  // A clear difference is decided early: by the two cost intervals, which allow for skewness and
-  // unobserved costs, until there are enough blocks for a paired t-test.
-  const double interim_error =
-      kIntervalErrorShare * cost_test_error_probability_ / kMaxInterimTests;
-  if (differing_blocks >= kMinNonzeroRuns) {
-    const double critical_value =
-        t_critical_value(1.0 - 2.0 * interim_error, partial.term_count - 1.0);
-    if (partial.sum >= critical_value * std::sqrt(partial.term_variance * partial.term_count))
-      return false;
-  } else if (a.mean_cost_per_year > b.mean_cost_per_year &&
-             a.cost_interval(0.5 * interim_error).low > b.cost_interval(0.5 * interim_error).high) {
-    return false;
-  }
+  if (clearly_costs_more(a, b, partial, differing_blocks)) return false;
   if (differing_blocks < kMinDifferingBlocks) {
     const auto nonzero_runs = [](const DesignState& design) {
       return count_nonzero_runs(design.result->summary(), 0, ComparedMeasure::cost_per_year);

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "studies/estimate/objectives.hpp"
+#include "studies/plan/sequential_test.hpp"
 #include "studies/study/block_scheduler.hpp"
 #include "studies/study/bottleneck.hpp"
 #include "studies/study/results.hpp"
@@ -83,8 +84,8 @@ struct PlanResult {
 /// blocks (KN++ [4]), so the confidence level holds asymptotically. Rare outages are far from
 /// normal, so a partial sum decides alone only after 100 runs with a non-zero value (for cost, 20
 /// blocks that differ). Until then, confidence intervals that allow for unobserved events must
-/// agree. Cost intervals that do not overlap decide at any time. The error probability is split
-/// evenly over the tests (Bonferroni).
+/// agree. In a slow plan, cost intervals that do not overlap also decide. The error probability is
+/// split evenly over the tests (Bonferroni).
 ///
 /// `rto` and `rpo` are tested by the confidence interval of the share of asset lifetimes without a
 /// violation. Failed requests count against availability. An overloaded service is down, unless it
@@ -131,6 +132,8 @@ class PlanScheduler final : public RunBlockScheduler {
   void eliminate_costlier_designs();
   void schedule_next_round();
   std::optional<std::size_t> best_design_so_far() const;
+  bool clearly_costs_more(DesignState& a, DesignState& b, const SequentialTestStatistic& difference,
+                          std::size_t differing_blocks) const;
   bool may_be_cheaper(DesignState& a, DesignState& b);
   double yearly_cost_difference(const DesignState& a, const DesignState& b) const;
   DesignAssessment assess_design(const DesignState& design) const;
@@ -147,6 +150,7 @@ class PlanScheduler final : public RunBlockScheduler {
   double cost_test_error_probability_ = 0.0;
   bool has_random_costs_ = false;
   double cost_tolerance_per_year_ = 0.0;  ///< yearly costs that differ by less count as equal
+  double cpu_time_s_ = 0.0;               ///< estimated, as of the last round
   bool is_done_ = false;
   bool hit_run_limit_ = false;
   std::optional<std::size_t> chosen_index_;

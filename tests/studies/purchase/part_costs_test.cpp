@@ -191,7 +191,8 @@ objectives: {availability: 99 %}
 }
 
 TEST(PartsList, EachAutoscaledGroupHasItsOwnRunningCost) {
-  const PurchaseAnalysis purchase = plan_with_forecasts("", R"(components:
+  const std::string study = "plan: {cost_tolerance: 10 EUR/y}\n";
+  const PurchaseAnalysis purchase = plan_with_forecasts(study, R"(components:
   users: {kind: client}
   web-[1..4]: {kind: node, capacity: 40/s, cost: {run: 100 EUR/y}}
   app-[1..4]: {kind: node, capacity: 40/s, cost: {run: 1000 EUR/y}}
@@ -304,19 +305,28 @@ TEST(DataLossPrice, EntersTheLifetimeCostsAndThePaymentsByYear) {
   expect_parts_and_years_add_up(purchase.designs[0]);
 }
 
-TEST(PlanCosts, ClearDifferenceInANoisyCostIsDecidedAtOnce) {
-  // Downtime costs about 24,000 or 2,400 EUR a year, which dwarfs the cost tolerance of 1 EUR.
-  const LoadedStudy loaded = load_inline_study(
-      "factors: {mttr: {path: components.a.failures.crash.mttr, values: [24h, 2.4h]}}\n",
-      "components:\n  users: {kind: client}\n"
-      "  a: {kind: node, failures: {crash: {mttf: 1y, mttr: 24h}}, cost: {buy: 500 EUR}}\n"
-      "groups: {g: {policy: active_active, members: a}}\n"
-      "services: {app: {from: users, through: g, downtime_cost: 1000 EUR/h}}\n");
+TEST(PlanCosts, SlowPlanDecidesAClearDifferenceInANoisyCost) {
+  // Lost writes make backups alone cost about 23,000 EUR a year, against 11,000 with a replica.
+  // The paired tests alone need 6,400 runs of each design, and each run has 1,825 backups.
+  const LoadedStudy loaded =
+      load_inline_study("factors: {servers: {count: 'db-[1..2]', values: [1, 2]}}\n",
+                        R"(components:
+  clerks: {kind: client}
+  db-[1..2]:
+    kind: node
+    failures: {destroyed: {mttf: 8y, time_to_repair: 48h, destroys_data: true}}
+    cost: {buy: 15000 EUR, run: 200 EUR/month}
+groups:
+  db: {policy: primary_replica, members: db-*, replication: {lag: 30s}, detection: perfect,
+       backup: {every: 1d, restore: 6h}}
+services: {orders: {from: clerks, through: db, workload: {writes: 10/min}}}
+costs: {lost_write: 20 EUR}
+)");
   DesignCache designs(loaded);
   const PlanResult result = select_design(designs);
   EXPECT_EQ(result.chosen_index, 1U);
   EXPECT_TRUE(result.is_conclusive);
-  EXPECT_LE(result.total_runs, 4 * kRunsPerBlock);
+  EXPECT_LT(result.designs[0].runs, 2000U);
 }
 
 TEST(StudyTitles, NameDesignsForReadersAndLeaveLabelsAlone) {

@@ -65,16 +65,19 @@ TEST(StudyHints, SuggestedFixesWorkWhenAppliedVerbatim) {
 TEST(Docs, ExampleStudiesAreValid) {
   std::size_t study_count = 0;
   for (const fs::path& page : doc_pages()) {
+    const TempDir folder;
     for (const std::string& text : code_blocks(page, "yaml")) {
+      // A block that begins with "# NAME.yaml" is a file that later studies may refer to.
+      const std::string first_line = text.substr(0, text.find('\n'));
+      if (first_line.starts_with("# ") && first_line.ends_with(".yaml"))
+        std::ofstream(folder / first_line.substr(2)) << text;
       if (!is_study_yaml(text)) continue;
-      const fs::path path =
-          fs::path(testing::TempDir()) / ("shown-" + page.stem().string() + ".yaml");
+      const fs::path path = folder / ("shown-" + page.stem().string() + ".yaml");
       std::ofstream(path) << text;
       LoadedStudy loaded = load_study_file(path.string());
       ASSERT_TRUE(loaded.study) << format_study_errors(loaded);
       EXPECT_EQ(validate_designs(loaded), "");
       ++study_count;
-      fs::remove(path);
     }
   }
   EXPECT_GE(study_count, 1u);
