@@ -373,6 +373,7 @@ class ServingGraphBuilder {
     if (it != group_index_of_.end()) return it->second;
     ServingGraph::Group compiled;
     compiled.min_healthy = group->min_healthy;
+    compiled.members_per_set = group->members_per_set;
     compiled.required_acks = group->required_acks;
     compiled.key_placement = group->key_placement;
     compiled.active_count = group->roles.active_count;

@@ -32,6 +32,18 @@ CompiledService make_and_gate_service(const ServiceSpec& spec,
 
 }  // namespace
 
+SignalId add_min_healthy_gate(const std::string& name, const CompiledGroup& group,
+                              const std::vector<SignalId>& members, ModelBuilder& model) {
+  if (group.members_per_set == 0) return model.add_gate(name, group.min_healthy, members);
+  const auto size = static_cast<std::ptrdiff_t>(group.members_per_set);
+  std::vector<SignalId> sets;
+  for (auto first = members.begin(); first != members.end(); first += size) {
+    sets.push_back(model.add_gate(fmt::format("{}/set {}", name, sets.size() + 1),
+                                  group.min_healthy, std::vector<SignalId>(first, first + size)));
+  }
+  return model.all_of(name, sets);
+}
+
 bool tracks_active_members(const ServiceSpec& spec) {
   return std::ranges::any_of(spec.paths, [](const ServiceSpec::Path& path) {
     return std::ranges::any_of(path.steps, [](const ServiceSpec::Step& step) {
@@ -113,7 +125,7 @@ CompiledService compile_single_group_service(const ServiceSpec& spec, const Comp
   required.insert(required.end(), group.availability_conditions.begin(),
                   group.availability_conditions.end());
   required.push_back(
-      model.add_gate(fmt::format("service/{}/enough", spec.name), group.min_healthy, members));
+      add_min_healthy_gate(fmt::format("service/{}/enough", spec.name), group, members, model));
   ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
   add_with_dependencies(&group, support);
   return make_and_gate_service(spec, required,

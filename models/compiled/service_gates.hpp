@@ -1,12 +1,17 @@
 // Compiles simple services into a tree of logic gates, which is faster than a `ServingGraph`.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "models/compiled/relevant_components.hpp"
 #include "models/compiled/service.hpp"
 
 namespace nines {
+
+/// Returns a gate that is true while `group` has `min_healthy` of `members`, in each of its sets.
+SignalId add_min_healthy_gate(const std::string& name, const CompiledGroup& group,
+                              const std::vector<SignalId>& members, ModelBuilder& model);
 
 /// True if any group on the service's paths tracks which members are active or in rotation.
 bool tracks_active_members(const ServiceSpec& spec);

@@ -219,6 +219,19 @@ struct ServingGraph::ReachabilityPass {
     });
   }
 
+  /// Returns the fewest live members in any set of `group`, whose members must be components.
+  static int live_members_of_worst_set(const Group& group, std::size_t first_leaf,
+                                       const RouteLiveness& live) {
+    int fewest = static_cast<int>(group.members_per_set);
+    for (std::size_t first = 0; first < group.members.size(); first += group.members_per_set) {
+      int count = 0;
+      for (std::size_t m = first; m < first + group.members_per_set; ++m)
+        count += live.is_live[first_leaf + m] != 0 ? 1 : 0;
+      fewest = std::min(fewest, count);
+    }
+    return fewest;
+  }
+
   /// Returns whether group `g`, whose leaves start at `first_leaf`, is available, and advances
   /// `first_leaf`. Clears the leaves of every unavailable group.
   bool prune_group_if_unavailable(int g, const ActiveOnlyMask& roles, std::size_t& first_leaf,
@@ -233,6 +246,7 @@ struct ServingGraph::ReachabilityPass {
         available += prune_group_if_unavailable(member.group, roles, first_leaf, live) ? 1 : 0;
       }
     }
+    if (group.members_per_set > 0) available = live_members_of_worst_set(group, begin, live);
     const bool paused =
         roles[to_index(g)] != 0 && !all_bits_on(input_bits, group.self_recovering_conditions);
     const int required = any_member_suffices.empty() || any_member_suffices[to_index(g)] == 0

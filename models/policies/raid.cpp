@@ -1,5 +1,6 @@
 // RAID policy: a failed disk is replaced and rebuilt from the others. If more disks are lost than
-// the level tolerates, the data is lost and is restored from a backup.
+// the level tolerates, the data is lost and is restored from a backup. RAID 10, 50 and 60
+// apply this to each of their mirrors or parity sets.
 //
 // Patterson, Gibson, Katz, "A case for redundant arrays of inexpensive disks (RAID)", SIGMOD 1988;
 // Chen et al., "RAID: high-performance, reliable secondary storage", ACM Computing Surveys 26(2),
@@ -7,6 +8,7 @@
 #include <algorithm>
 #include <cmath>
 #include <memory>
+#include <span>
 
 #include <fmt/format.h>
 
@@ -16,6 +18,37 @@
 
 namespace nines {
 namespace {
+
+/// The members of a RAID group form consecutive sets of equal size. Every set is needed.
+struct RaidLayout {
+  std::size_t set_size = 1;  ///< all disks, unless the level is 10, 50 or 60
+  int tolerated_losses = 1;  ///< disks that each set can lose without losing data
+  int min_healthy = 1;       ///< disks that each set needs in order to serve
+  int data_disks() const { return static_cast<int>(set_size) - tolerated_losses; }
+};
+
+/// True for the levels that stripe data over several sets: 10, 50 and 60.
+bool is_striped_raid(const Settings& settings) {
+  const double level = settings.number_or("level", 0);
+  return level == 10 || level == 50 || level == 60;
+}
+
+/// Returns the layout of a RAID level (Chen et al. 1994, section 3) or of an erasure code.
+RaidLayout raid_layout(const Settings& settings, std::size_t disks) {
+  RaidLayout layout{disks};
+  auto level = static_cast<int>(settings.number_or("level", 0));
+  if (is_striped_raid(settings)) {
+    layout.set_size = static_cast<std::size_t>(settings.number_or("set_size", 2));
+    level /= 10;
+  }
+  layout.tolerated_losses = settings.has("parity") ? static_cast<int>(settings.number("parity"))
+                            : level == 1           ? static_cast<int>(layout.set_size) - 1
+                            : level == 5           ? 1
+                                                   : 2;
+  layout.min_healthy =
+      std::max(static_cast<int>(settings.number_or("min_healthy", 1)), layout.data_disks());
+  return layout;
+}
 
 class RaidArray final : public Reaction {
  public:
@@ -27,7 +60,7 @@ class RaidArray final : public Reaction {
   };
   struct Config {
     std::vector<Disk> disks;
-    int tolerated_disk_losses = 1;
+    RaidLayout layout;
     bool serial_rebuilds = false;
     double read_error_probability = 0.0;  ///< per rebuild that has no redundancy left
     DistributionId rebuild_time{};
@@ -48,9 +81,12 @@ class RaidArray final : public Reaction {
       if (why.is(disk.rebuild_timer)) finish_rebuild(context, disk);
     }
     for (const Disk& disk : config_.disks) apply_disk_loss(context, disk);
-    if (context.variable(config_.is_data_lost) == 0 &&
-        count_disks_without_data(context) > config_.tolerated_disk_losses)
-      mark_array_data_lost(context);
+    for (std::size_t first = 0; first < config_.disks.size(); first += config_.layout.set_size) {
+      if (context.variable(config_.is_data_lost) == 0 &&
+          count_disks_without_data(context, set_of(config_.disks[first])) >
+              config_.layout.tolerated_losses)
+        mark_array_data_lost(context);
+    }
     context.variable(config_.is_data_lost) != 0 ? update_restore(context)
                                                 : update_rebuilds(context);
   }
@@ -63,9 +99,16 @@ class RaidArray final : public Reaction {
   }
 
  private:
-  int count_disks_without_data(const ReactionContext& context) const {
+  /// Returns the mirror or parity set that contains `disk`.
+  std::span<const Disk> set_of(const Disk& disk) const {
+    const auto position = static_cast<std::size_t>(&disk - config_.disks.data());
+    const std::size_t size = config_.layout.set_size;
+    return std::span(config_.disks).subspan(position - position % size, size);
+  }
+
+  static int count_disks_without_data(const ReactionContext& context, std::span<const Disk> set) {
     int count = 0;
-    for (const Disk& disk : config_.disks) count += context.variable(disk.has_data) == 0 ? 1 : 0;
+    for (const Disk& disk : set) count += context.variable(disk.has_data) == 0 ? 1 : 0;
     return count;
   }
 
@@ -79,7 +122,7 @@ class RaidArray final : public Reaction {
 
   void finish_rebuild(ReactionContext& context, const Disk& disk) const {
     const bool without_redundancy =
-        count_disks_without_data(context) == config_.tolerated_disk_losses;
+        count_disks_without_data(context, set_of(disk)) == config_.layout.tolerated_losses;
     if (without_redundancy && config_.read_error_probability > 0) {
       const double probabilities[] = {config_.read_error_probability,
                                       1.0 - config_.read_error_probability};
@@ -108,15 +151,19 @@ class RaidArray final : public Reaction {
     }
   }
 
-  /// Starts rebuilds of replaced disks. A rebuild pauses while too few other disks are readable.
+  static int count_readable_disks(const ReactionContext& context, std::span<const Disk> set) {
+    int count = 0;
+    for (const Disk& disk : set)
+      count += context.variable(disk.has_data) != 0 && context.value(disk.usable) ? 1 : 0;
+    return count;
+  }
+
+  /// Starts rebuilds of replaced disks. A rebuild pauses while too few disks of its set are
+  /// readable.
   void update_rebuilds(ReactionContext& context) const {
-    int readable = 0;
     bool any_rebuilding = false;
-    for (const Disk& disk : config_.disks) {
-      readable += context.variable(disk.has_data) != 0 && context.value(disk.usable) ? 1 : 0;
+    for (const Disk& disk : config_.disks)
       any_rebuilding = any_rebuilding || context.is_pending(disk.rebuild_timer);
-    }
-    const int disks_needed = static_cast<int>(config_.disks.size()) - config_.tolerated_disk_losses;
     for (const Disk& disk : config_.disks) {
       if (context.variable(disk.has_data) != 0) continue;
       const bool is_usable = context.value(disk.usable);
@@ -125,19 +172,14 @@ class RaidArray final : public Reaction {
         context.start(disk.rebuild_timer, config_.rebuild_time);
         any_rebuilding = true;
       }
-      context.set_speed(disk.rebuild_timer, is_usable && readable >= disks_needed ? 1.0 : 0.0);
+      const bool has_source =
+          count_readable_disks(context, set_of(disk)) >= config_.layout.data_disks();
+      context.set_speed(disk.rebuild_timer, is_usable && has_source ? 1.0 : 0.0);
     }
   }
 
   Config config_;
 };
-
-/// Returns how many disks the RAID level (Chen et al. 1994, section 3) or erasure code can lose.
-int tolerated_disk_losses(const Settings& settings, std::size_t disks) {
-  if (settings.has("parity")) return static_cast<int>(settings.number("parity"));
-  const auto level = static_cast<int>(settings.number("level"));
-  return level == 1 ? static_cast<int>(disks) - 1 : level == 5 ? 1 : 2;
-}
 
 /// Returns the probability of at least one unrecoverable error while reading `bytes`.
 double read_error_probability(double errors_per_bit, double bytes) {
@@ -145,9 +187,9 @@ double read_error_probability(double errors_per_bit, double bytes) {
 }
 
 void prepare_raid(CompiledGroup& group, const Settings& settings, ModelBuilder& model) {
-  const std::size_t disks = group.members.size();
-  group.min_healthy = std::max(static_cast<int>(settings.number_or("min_healthy", 1)),
-                               static_cast<int>(disks) - tolerated_disk_losses(settings, disks));
+  const RaidLayout layout = raid_layout(settings, group.members.size());
+  group.min_healthy = layout.min_healthy;
+  if (is_striped_raid(settings)) group.members_per_set = layout.set_size;
   group.replication_measures = {kNone<MeasureId>, model.add_measure(group.name + "/data losses")};
   for (CompiledGroup::Member& member : group.members) {
     const VariableId has_data =
@@ -169,13 +211,11 @@ void prepare_raid(CompiledGroup& group, const Settings& settings, ModelBuilder& 
 void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const Settings& settings,
                        ModelBuilder& model) {
   RaidArray::Config config;
-  config.tolerated_disk_losses = tolerated_disk_losses(settings, group.members.size());
+  config.layout = raid_layout(settings, group.members.size());
   config.serial_rebuilds = settings.text("rebuilds") == "one_at_a_time";
   if (settings.has("read_errors")) {
     config.read_error_probability = read_error_probability(
-        settings.number("read_errors"),
-        (static_cast<int>(group.members.size()) - config.tolerated_disk_losses) *
-            settings.number("disk_size"));
+        settings.number("read_errors"), config.layout.data_disks() * settings.number("disk_size"));
   }
   config.rebuild_time = model.add_distribution(settings.distribution("rebuild"));
   config.restore_time = model.add_distribution(settings.distribution("restore"));
@@ -202,6 +242,46 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const Settings
                      std::move(watches));
 }
 
+/// Returns the fewest disks in one mirror or parity set of a RAID level.
+std::size_t min_set_size(int level) {
+  return level == 6 || level == 60 ? 4 : level == 5 || level == 50 ? 3 : 2;
+}
+
+/// Checks that the disks of a RAID 10, 50 or 60 group form at least two complete sets.
+void check_striped_sets(const GroupValidator& validator, int level) {
+  const Settings& s = validator.settings();
+  const GroupFacts& group = validator.group();
+  if (s.is_invalid("set_size")) return;
+  const std::size_t disks = group.members.size();
+  const std::size_t min_size = min_set_size(level);
+  const std::string size_hint = fmt::format("write set_size: {}", std::max(min_size, disks / 2));
+  if (level != 10 && !s.has("set_size")) {
+    return validator.report(
+        s.at("level").value_span,
+        fmt::format("RAID-{} needs 'set_size', the number of disks in each parity set", level),
+        size_hint);
+  }
+  const std::size_t size = raid_layout(s, disks).set_size;
+  if (size < min_size) {
+    validator.report(s.at("set_size").value_span,
+                     fmt::format("'set_size' is {}; expected {} or more", size, min_size));
+  } else if (disks < 2 * size) {
+    validator.report(group.location,
+                     fmt::format("RAID-{} needs at least {} disks; group '{}' has {}", level,
+                                 2 * size, group.name, disks));
+  } else if (disks % size != 0) {
+    validator.report(
+        group.location,
+        fmt::format("RAID-{} needs a multiple of {} disks; group '{}' has {}", level, size,
+                    group.name, disks),
+        fmt::format("use {} or {} disks", disks - disks % size, disks - disks % size + size));
+  } else if (s.number_or("min_healthy", 1) > static_cast<double>(size)) {
+    validator.report(s.at("min_healthy").value_span,
+                     fmt::format("'min_healthy' is {}, but it applies to each set of {} disks",
+                                 s.number("min_healthy"), size));
+  }
+}
+
 /// Checks that the group has enough disks for its `level` or `parity`.
 void check_disk_count(const GroupValidator& validator) {
   const Settings& s = validator.settings();
@@ -215,10 +295,13 @@ void check_disk_count(const GroupValidator& validator) {
             s.number("parity"), group.name, disks, disks == 1 ? "" : "s"));
   }
   const auto level = static_cast<int>(s.number_or("level", 1));
-  const std::size_t min_disks = level == 6 ? 4 : level == 5 ? 3 : 2;
+  if (is_striped_raid(s)) return check_striped_sets(validator, level);
+  if (!s.is_invalid("level"))
+    validator.report_no_effect("set_size", "only levels 10, 50 and 60 have several sets");
+  const std::size_t min_disks = min_set_size(level);
   if (level != 1 && level != 5 && level != 6) {
     validator.report(s.at("level").value_span,
-                     fmt::format("'level' is {}; expected 1, 5 or 6", level));
+                     fmt::format("'level' is {}; expected 1, 5, 6, 10, 50 or 60", level));
   } else if (disks < min_disks) {
     validator.report(group.location,
                      fmt::format("RAID-{} needs at least {} disks; group '{}' has {}", level,
@@ -267,14 +350,17 @@ void check_raid(const GroupValidator& validator) {
 
 GroupCutSetModel raid_cut_set_model(const GroupFacts& group) {
   const Settings& s = *group.settings;
-  const double disks = static_cast<double>(group.members.size());
   const double level = s.number_or("level", 0);
+  const double disks =
+      s.number_or("set_size", level == 10 ? 2.0 : static_cast<double>(group.members.size()));
   const double data_disks = s.has("parity") ? disks - s.number("parity")
-                            : level == 1    ? 1.0
-                                            : disks - (level == 5 ? 1.0 : 2.0);
+                            : level == 1 || level == 10
+                                ? 1.0
+                                : disks - (level == 5 || level == 50 ? 1.0 : 2.0);
   const auto min_healthy =
       static_cast<std::size_t>(std::max(s.number_or("min_healthy", 1), data_disks));
   GroupCutSetModel structure{min_healthy, min_healthy, {}, {"rebuilding a disk takes time"}};
+  if (is_striped_raid(s)) structure.members_per_set = static_cast<std::size_t>(disks);
   if (s.number_or("read_errors", 0.0) > 0) {
     structure.outage_causes_missed_by_single_failure_test.emplace_back(
         "a rebuild can hit an unrecoverable read error");
@@ -292,9 +378,14 @@ std::vector<Parameter> raid_keys() {
   read_errors.max_exclusive = read_errors.min_exclusive = true;
   std::vector<Parameter> keys = common_group_keys();
   for (const Parameter& key :
-       {count("level", 6, "", "",
+       {count("level", 60, "", "",
               "RAID level. Level `1` (mirroring) survives the loss of all but one disk. Level `5` "
-              "survives the loss of one disk, and level `6` the loss of two."),
+              "survives the loss of one disk, and level `6` the loss of two. Levels `10`, `50` and "
+              "`60` stripe the data over several such sets, and lose it if any one set does."),
+        count("set_size", 1000, "", "",
+              "Number of disks in each mirror of level `10`, or in each parity set of level `50` "
+              "or `60`. The sets are formed in the order of `members`, and `min_healthy` applies "
+              "to each. Default for level `10`: 2."),
         count("parity", 1000, "", "",
               "Number of parity chunks of an erasure code. The data survives the loss of this many "
               "members. Use this key instead of `level`. For example, 8 data chunks and 3 parity "

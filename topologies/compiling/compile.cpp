@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 
 #include "models/catalogue/catalogue.hpp"
+#include "models/compiled/service_gates.hpp"
 #include "models/mechanisms/autoscaling.hpp"
 #include "models/mechanisms/crew.hpp"
 #include "models/mechanisms/detection.hpp"
@@ -347,7 +348,7 @@ class TopologyCompiler {
         serving.push_back(model_.nonzero_signal(member.active));
       members.push_back(model_.all_of(fmt::format("{}/{}", group.name, member.name()), serving));
     }
-    std::vector<SignalId> required{model_.add_gate(group.name, group.min_healthy, members)};
+    std::vector<SignalId> required{add_min_healthy_gate(group.name, group, members, model_)};
     required.insert(required.end(), group.availability_conditions.begin(),
                     group.availability_conditions.end());
     return group.is_available = model_.all_of(group.name + "/stands", required);

@@ -181,6 +181,11 @@ class InterchangeableComponentFinder {
       const bool shares_keys = group.shard && group.shard->key_placement;
       const std::string group_tag = fmt::format(" g{}", shares_keys ? g - group.shard->index : g);
       if (!shares_keys || !equivalence_key.ends_with(group_tag)) equivalence_key += group_tag;
+      if (const std::size_t set_size = groups_[g].members_per_set; set_size > 0) {
+        const auto member = std::ranges::find(group.members, ComponentOrGroupRef{false, c});
+        const auto position = static_cast<std::size_t>(member - group.members.begin());
+        equivalence_key += fmt::format(" set {}", position / set_size);
+      }
     }
     return equivalence_key;
   }

@@ -126,6 +126,17 @@ class SuccessTree {
                              static_cast<std::int32_t>(units.size()) - max_missing);
   }
 
+  /// Returns a signal that is true if each consecutive set of `size` members has `required` up.
+  SignalId add_every_set_gate(const std::vector<SignalId>& members, std::size_t size,
+                              std::int32_t required) {
+    std::vector<std::vector<SignalId>> sets(members.size() / size);
+    for (std::size_t m = 0; m < members.size(); ++m) sets[m / size].push_back(members[m]);
+    std::vector<SignalId> gates;
+    for (const std::vector<SignalId>& set : sets)
+      gates.push_back(add_weighted_gate(set, std::vector<int>(size, 1), required));
+    return add_and_gate(std::move(gates));
+  }
+
   SignalId group_available_signal(std::size_t g, bool for_reads = false) {
     const auto cached = group_signals_.find({g, for_reads});
     if (cached != group_signals_.end()) return cached->second;
@@ -137,8 +148,10 @@ class SuccessTree {
     }
     const auto required =
         static_cast<std::int32_t>(structure_function_.required_votes(g, for_reads));
+    const std::size_t set_size = declared.cut_set_model.members_per_set;
     std::vector<SignalId> conditions{
-        declared.shard && declared.shard->key_placement
+        set_size > 0 ? add_every_set_gate(members, set_size, required)
+        : declared.shard && declared.shard->key_placement
             ? add_every_key_has_quorum_gate(*declared.shard->key_placement, members, required)
             : add_weighted_gate(members, structure_function_.member_votes(g), required)};
     for (const AnyOfDependency& clause : declared.dependencies)

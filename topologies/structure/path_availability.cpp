@@ -162,6 +162,8 @@ class RequestPathAvailabilityEvaluator {
       if (count == 0) return fmt::format("'{}' has no votes left", group.name);
       return fmt::format("'{}' has only {} of the {} votes it needs", group.name, count, required);
     }
+    if (group.cut_set_model.members_per_set > 0)
+      return fmt::format("a mirror or parity set of '{}' has too few healthy disks", group.name);
     if (count == 0) return fmt::format("'{}' has no healthy members", group.name);
     return fmt::format("'{}' has only {} healthy member{} but needs {}", group.name, count,
                        count == 1 ? "" : "s", required);
@@ -357,7 +359,9 @@ bool StructureFunction::are_paths_available(const TerminalPredicates& state) con
 std::optional<std::size_t> StructureFunction::only_required_group() const {
   const bool has_one_simple_path = service_.paths.size() == 1 && is_single_group_path_[0];
   if (!has_one_simple_path || !carries_load(service_, service_.paths[0])) return std::nullopt;
-  return service_.paths[0].steps[0].groups[0];
+  const std::size_t g = service_.paths[0].steps[0].groups[0];
+  if (topology_.groups[g].cut_set_model.members_per_set > 0) return std::nullopt;
+  return g;
 }
 
 bool StructureFunction::is_available(const ComponentStates& up) const {

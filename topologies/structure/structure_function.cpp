@@ -147,6 +147,13 @@ std::size_t StructureFunction::available_votes(std::size_t g,
                                                const std::vector<std::uint8_t>& member_up,
                                                bool for_reads) const {
   const TopologyGroup& group = topology_.groups[g];
+  if (const auto size = static_cast<std::ptrdiff_t>(group.cut_set_model.members_per_set);
+      size > 0) {
+    std::ptrdiff_t most_down = 0;
+    for (auto first = member_up.begin(); first != member_up.end(); first += size)
+      most_down = std::max(most_down, std::count(first, first + size, 0));
+    return static_cast<std::size_t>(size - most_down);
+  }
   if (!group.shard || !group.shard->key_placement) {
     const std::vector<int> votes = member_votes(g, for_reads);
     std::size_t count = 0;

@@ -70,7 +70,8 @@ class StructureFunction {
   /// Returns the group's members or, if keys are spread over all nodes, the members of all shards.
   const std::vector<ComponentOrGroupRef>& serving_members(std::size_t group) const;
   /// Returns the number to compare with `required_votes`: the votes of the members that are up or,
-  /// if keys are spread over all nodes, the replicas left of the worst-hit key.
+  /// if keys are spread over all nodes, the replicas left of the worst-hit key. If the members
+  /// form sets, as in RAID 10, returns the members left in the worst-hit set.
   std::size_t available_votes(std::size_t group, const std::vector<std::uint8_t>& member_up,
                               bool for_reads = false) const;
   /// True if the members that are up, and the witness, form the majority that the group requires.

@@ -67,6 +67,8 @@ std::vector<std::size_t> compute_symmetry_classes(const Topology& topology) {
     for (std::size_t m = 0; m < members.size(); ++m) {
       const ComponentOrGroupRef ref = members[m];
       if (!ref.is_group) memberships[ref.index] += fmt::format(" g{}x{}", g, votes[m]);
+      if (const std::size_t set_size = group.cut_set_model.members_per_set; set_size > 0)
+        memberships[ref.index] += fmt::format(" set {}", m / set_size);
       if (!counts.empty() && counts[m] == 0) memberships[ref.index] += " not counted";
     }
   }

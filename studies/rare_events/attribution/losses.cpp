@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "studies/rare_events/attribution/striped_sets.hpp"
+
 namespace nines {
 
 DataLossAttribution::DataLossAttribution(DowntimeAndLossLedger& ledger,
@@ -112,6 +114,7 @@ CutSet DataLossAttribution::elements_causing_loss(const GroupLossState& group) c
   for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
     if (ledger_.is_group_member[group.group_index][element.id]) elements.push_back(element.id);
   }
+  keep_most_impaired_set(ledger_.system, elements);
   if (elements.size() < 2) {
     for (const ImpairedElements::Impairment& element : impaired_elements_.all()) {
       if (!ledger_.is_group_member.back()[element.id]) elements.push_back(element.id);

@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <iterator>
 
+#include "studies/rare_events/attribution/striped_sets.hpp"
+
 namespace nines {
 
 OutageAttribution::OutageAttribution(DowntimeAndLossLedger& ledger, ImpactCountingState& counting,
@@ -165,6 +167,7 @@ CutSet OutageAttribution::elements_causing_outage(const Outage& outage,
     // No single repair ends the outage. If data was lost, blame the components that lack it.
     std::copy_if(down_elements_.begin(), down_elements_.end(), std::back_inserter(cut),
                  [&](std::uint32_t c) { return !impaired_elements_.has_data(c, state_view); });
+    keep_most_impaired_set(ledger_.system, cut);
     if (cut.empty() && delay.size() < 2)
       cut = elements_causing_recovery_delay(outage.service, delay);
   }

@@ -1,9 +1,14 @@
 // Tests RAID and erasure-coded groups against birth-death chains from the literature.
 #include <cmath>
 #include <limits>
+#include <set>
+
+#include <fmt/format.h>
 
 #include "studies/exact/exact.hpp"
 #include "tests/models/campaigns.hpp"
+#include "topologies/compiling/symmetry.hpp"
+#include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::test::raid_test {
 namespace {
@@ -131,6 +136,118 @@ TEST(ErasureCode, DataLossRateMatchesBirthDeathChain) {
   const std::string other_keys = ", rebuild: exponential(mean=100h), restore: 1h";
   EXPECT_EQ(solve_with("parity: 2" + other_keys).services[0].unavailability,
             solve_with("level: 6" + other_keys).services[0].unavailability);
+}
+
+ExactSolution solve_lumped(const std::string& yaml) {
+  const Topology topology = topology_from_yaml(yaml);
+  const auto system = compile(topology, DistributionForm::memoryless);
+  ExactSolverOptions options;
+  options.interchangeable_sets = find_interchangeable_components(topology, *system);
+  return solve_exact(*system, options);
+}
+
+double data_losses_per_h(const std::string& yaml) {
+  return *solve_lumped(yaml).groups.at(0).data_losses_per_s * kHour_s;
+}
+
+TEST(StripedRaid, DataLossRateIsTheSumOverItsSets) {
+  // Rebuilds are short, so that the sets are almost always healthy and lose data independently.
+  const auto rate = [](int disks, const std::string& level) {
+    return data_losses_per_h(
+        disk_array_yaml(disks, level + ", rebuild: exponential(mean=1h), restore: 1min"));
+  };
+  EXPECT_NEAR(rate(8, "level: 10") * mttdl_h(2, 1, 1000, 1, 2), 4.0, 1e-3);
+  EXPECT_NEAR(rate(6, "level: 10, set_size: 3") * mttdl_h(3, 2, 1000, 1, 3), 2.0, 1e-3);
+  EXPECT_NEAR(rate(9, "level: 50, set_size: 3") * mttdl_h(3, 1, 1000, 1, 3), 3.0, 1e-3);
+  EXPECT_NEAR(rate(10, "level: 60, set_size: 5") * mttdl_h(5, 2, 1000, 1, 5), 2.0, 1e-3);
+}
+
+TEST(StripedRaid, RebuildReadsOnlyTheDisksOfItsOwnSet) {
+  const std::string keys =
+      ", rebuild: exponential(mean=1s), restore: 1s, disk_size: 16TB, read_errors: 1e-15";
+  const double errors_per_disk = 16e12 * 8 * 1e-15;
+  EXPECT_NEAR(data_losses_per_h(disk_array_yaml(6, "level: 10" + keys)),
+              6 / 1000.0 * -std::expm1(-errors_per_disk), 1e-7);
+  EXPECT_NEAR(data_losses_per_h(disk_array_yaml(6, "level: 50, set_size: 3" + keys)),
+              6 / 1000.0 * -std::expm1(-2 * errors_per_disk), 1e-7);
+}
+
+TEST(StripedRaid, SimulationMatchesTheExactSolutionWithACrewAndSerialRebuilds) {
+  const std::string yaml =
+      disk_array_yaml(4,
+                      "level: 10, rebuilds: one_at_a_time, rebuild: exponential(mean=80h), "
+                      "restore: exponential(mean=20h)",
+                      "mttf: 1000h", "mttr: 30h, repair: {crew: ops}") +
+      "crews: {ops: {size: 1}}\n";
+  expect_agrees(run_topology(yaml, one_year_steady_state_campaign(4000)).service().unavailability,
+                solve_lumped(yaml).services[0].unavailability, "unavailability");
+}
+
+TEST(StripedRaid, RareEventSamplingFindsReadErrorLossesQuickly) {
+  const std::string yaml = disk_array_yaml(
+      12, "level: 10, rebuild: 36h, restore: 1h, disk_size: 16TB, read_errors: 1e-15", "mttf: 50y",
+      "time_to_repair: 24h");
+  Campaign campaign = fixed_runs(kYear_s, 10'000);
+  campaign.sampling = Sampling::with_rare_events;
+  const SimulatedTopology result = run_topology(yaml, campaign);
+  const double expected_per_year = 12 / 50.0 * -std::expm1(-16e12 * 8 * 1e-15);
+  EXPECT_NEAR(result.service().outages_per_year.value, expected_per_year, 0.15 * expected_per_year);
+  ASSERT_TRUE(result.outcome.rare_event_summary);
+  EXPECT_LT(result.outcome.rare_event_summary->runs, 60'000U);
+}
+
+/// Six disks that are each unreachable or unplugged for about 1 % of the time, and never erased.
+std::string unplugged_mirrors_yaml(const std::string& disk_failure, const std::string& service_keys,
+                                   const std::string& links) {
+  return fmt::format(
+      "nines: 1\ncomponents:\n  users: {{kind: client}}\n  d-[1..6]: {{kind: volume, failures: "
+      "{{{}f: {{time_to_failure: never, mttr: 1h, destroys_data: true}}}}}}\n"
+      "groups: {{array: {{policy: raid, level: 10, members: d-*, rebuild: 1h, restore: 1h}}}}\n"
+      "services: {{data: {{from: users, through: array{}}}}}\n{}",
+      disk_failure, service_keys, links);
+}
+
+TEST(StripedRaid, IsDownExactlyWhenBothDisksOfOneMirrorAreUnavailable) {
+  const std::string mode = "cable: {mttf: 99h, mttr: 1h}";
+  const std::string links = "links: {sas: {between: [users, d-*], failures: {" + mode + "}}}\n";
+  const double expected = 1 - std::pow(1 - 0.01 * 0.01, 3);
+  for (const char* workload : {"", ", workload: {reads: 10/s}"}) {
+    for (const std::string& yaml : {unplugged_mirrors_yaml(mode + ", ", workload, ""),
+                                    unplugged_mirrors_yaml("", workload, links)}) {
+      EXPECT_NEAR(solve_lumped(yaml).services[0].unavailability, expected, 1e-10) << yaml;
+    }
+  }
+}
+
+TEST(StripedRaid, CutSetsAreTheMirrors) {
+  const StructuralAnalysis analysis =
+      analyse_structure(topology_from_yaml(disk_array_yaml(6, "level: 10, rebuild: 1h, restore: 1h",
+                                                           "mttf: 99h", "mttr: 1h")),
+                        0, {});
+  std::set<std::string> cuts;
+  for (const auto& cut : analysis.cut_sets.sets) {
+    std::string names;
+    for (const auto event : cut) names += analysis.basic_events[event].name + " ";
+    cuts.insert(names);
+  }
+  EXPECT_EQ(cuts, (std::set<std::string>{"d-1 d-2 ", "d-3 d-4 ", "d-5 d-6 "}));
+}
+
+TEST(StripedRaid, RejectsIncompleteSets) {
+  const auto error_for = [](int disks, const std::string& level) {
+    const LoadResult loaded = load_topology(
+        "test.yaml", disk_array_yaml(disks, level + ", rebuild: 1h, restore: 1h"), "");
+    return loaded.errors.size() == 1 ? loaded.errors[0].message : "not exactly one error";
+  };
+  EXPECT_EQ(error_for(7, "level: 10"), "RAID-10 needs a multiple of 2 disks; group 'array' has 7");
+  EXPECT_EQ(error_for(2, "level: 10"), "RAID-10 needs at least 4 disks; group 'array' has 2");
+  EXPECT_EQ(error_for(8, "level: 50"),
+            "RAID-50 needs 'set_size', the number of disks in each parity set");
+  EXPECT_EQ(error_for(9, "level: 60, set_size: 3"), "'set_size' is 3; expected 4 or more");
+  EXPECT_EQ(error_for(8, "level: 10, min_healthy: 3"),
+            "'min_healthy' is 3, but it applies to each set of 2 disks");
+  EXPECT_EQ(error_for(8, "level: 6, set_size: 4"),
+            "'set_size' has no effect: only levels 10, 50 and 60 have several sets");
 }
 
 }  // namespace
