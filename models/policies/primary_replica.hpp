@@ -12,6 +12,10 @@ void check_primary_replica(const GroupValidator& validator);
 /// `members` is the total of all shards.
 bool primaries_vote_on_failover(const Settings& settings, std::size_t members);
 
+/// Returns a lagging replica that is not promoted only because the group also has a synchronous
+/// member and leaves `stale_promotion` unset. Null if there is none, and for any other policy.
+const MemberFacts* find_replica_unpromoted_by_default(const GroupFacts& group);
+
 GroupCutSetModel primary_replica_cut_set_model(const GroupFacts& group);
 
 }  // namespace nines

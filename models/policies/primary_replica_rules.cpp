@@ -355,27 +355,32 @@ bool restrict_to_sync_replicas_if_required(const GroupFacts& group, GroupCutSetM
   return structure.min_healthy > 1;
 }
 
+bool has_synchronous_member(const GroupFacts& group) {
+  return std::ranges::any_of(group.members, [&](const MemberFacts& member) {
+    return stream_mode(group, member) == "synchronous" ||
+           stream_mode(group, member) == "semi_synchronous";
+  });
+}
+
+/// True if `member` is a replica that lags behind the primary even in normal operation.
+bool is_always_behind(const GroupFacts& group, const MemberFacts& member) {
+  if (&member == group.members.data()) return false;
+  const std::string& mode = stream_mode(group, member);
+  return mode == "periodic" ||
+         (mode == "asynchronous" &&
+          (stream_settings_defining(group, member, "lag").distribution("lag")->mean() > 0 ||
+           stream_settings_defining(group, member, "delay").number_or("delay", 0.0) > 0));
+}
+
 /// Excludes the replicas that `stale_promotion: never` keeps from being promoted.
 void exclude_unpromotable_replicas(const GroupFacts& group, GroupCutSetModel& structure) {
   const Settings& s = *group.settings;
   structure.member_counts_for_writes.clear();
-  const bool has_synchronous = std::ranges::any_of(group.members, [&](const MemberFacts& member) {
-    return stream_mode(group, member) == "synchronous" ||
-           stream_mode(group, member) == "semi_synchronous";
-  });
   if (s.chosen_alternative("stale_promotion") != "never" ||
-      !(has_synchronous || s.is_explicit("stale_promotion")))
+      !(has_synchronous_member(group) || s.is_explicit("stale_promotion")))
     return;
-  for (const MemberFacts& member : group.members) {
-    const std::string& mode = stream_mode(group, member);
-    const bool has_lag =
-        mode == "periodic" ||
-        (mode == "asynchronous" &&
-         (stream_settings_defining(group, member, "lag").distribution("lag")->mean() > 0 ||
-          stream_settings_defining(group, member, "delay").number_or("delay", 0.0) > 0));
-    structure.member_counts_for_writes.push_back(has_lag && &member != group.members.data() ? 0
-                                                                                            : 1);
-  }
+  for (const MemberFacts& member : group.members)
+    structure.member_counts_for_writes.push_back(is_always_behind(group, member) ? 0 : 1);
 }
 
 /// Checks `voters`, which needs three or more shards and heartbeat detection.
@@ -438,6 +443,16 @@ void check_primary_replica(const GroupValidator& validator) {
                      "'vrrp' cannot choose which replica to promote; expected heartbeat, "
                      "health_check, delay or perfect");
   }
+}
+
+const MemberFacts* find_replica_unpromoted_by_default(const GroupFacts& group) {
+  const Settings& s = *group.settings;
+  if (!s.has("stale_promotion") || s.is_explicit("stale_promotion") ||
+      s.text("promotion") != "failover" || !has_synchronous_member(group))
+    return nullptr;
+  const auto replica = std::ranges::find_if(
+      group.members, [&](const MemberFacts& member) { return is_always_behind(group, member); });
+  return replica == group.members.end() ? nullptr : &*replica;
 }
 
 GroupCutSetModel primary_replica_cut_set_model(const GroupFacts& group) {

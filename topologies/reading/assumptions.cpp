@@ -1,6 +1,11 @@
 #include "topologies/reading/assumptions.hpp"
 
+#include <algorithm>
+
 #include <fmt/format.h>
+
+#include "models/policies/primary_replica.hpp"
+#include "topologies/reading/group_facts.hpp"
 
 namespace nines {
 namespace {
@@ -35,6 +40,25 @@ void warn_about_missing_replica(const TopologyGroup& group, Diagnostics& diagnos
       "");
 }
 
+void warn_about_unpromoted_replicas(const Topology& topology, Diagnostics& diagnostics) {
+  // Only a stream can give a replica another mode than the rest of its group.
+  if (std::ranges::none_of(topology.components, [](const TopologyComponent& component) {
+        return component.has_network_role(NetworkRole::stream);
+      }))
+    return;
+  for (const GroupFacts& group : collect_group_facts(topology)) {
+    const MemberFacts* const replica = find_replica_unpromoted_by_default(group);
+    if (replica == nullptr) continue;
+    diagnostics.add_warning(
+        group.location,
+        fmt::format("'{}' never fails over to the asynchronous replica '{}': by default, a group "
+                    "with synchronous replication promotes only up-to-date replicas",
+                    group.name, replica->name),
+        "write stale_promotion: {after: 30min}; set it to never if the replica must not be "
+        "promoted");
+  }
+}
+
 void warn_about_max_surge_on_stateful_group(const Topology& topology, const PlannedWork& work,
                                             Diagnostics& diagnostics) {
   if (!work.settings.has("rolling")) return;
@@ -58,6 +82,7 @@ void warn_about_stateful_group_pitfalls(const Topology& topology, Diagnostics& d
     warn_about_failover_votes(group, diagnostics);
     warn_about_missing_replica(group, diagnostics);
   }
+  warn_about_unpromoted_replicas(topology, diagnostics);
   for (const PlannedWork& work : topology.planned_work)
     warn_about_max_surge_on_stateful_group(topology, work, diagnostics);
 }

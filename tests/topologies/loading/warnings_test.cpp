@@ -165,5 +165,19 @@ TEST(Warnings, LibraryTopologiesHaveNone) {
   }
 }
 
+TEST(Warnings, ReportAnAsynchronousReplicaThatIsNotPromotedByDefault) {
+  const auto warning_with = [](const std::string& mode, const std::string& keys) {
+    return first_warning(
+        "nines: 1\ncomponents:\n  u: {kind: client}\n  db-[1..3]: {kind: node}\n"
+        "streams: {far: {to: db-3, mode: asynchronous, lag: 2s}}\n"
+        "groups: {g: {policy: primary_replica, members: db-*, replication: {mode: " +
+        mode + "}" + keys + "}}\nservices: {s: {from: u, through: g}}\n");
+  };
+  EXPECT_TRUE(warning_with("synchronous", "")
+                  .starts_with("'g' never fails over to the asynchronous replica 'db-3'"));
+  EXPECT_EQ(warning_with("synchronous", ", stale_promotion: never"), "");
+  EXPECT_EQ(warning_with("asynchronous", ""), "");
+}
+
 }  // namespace
 }  // namespace nines::test::warnings_test
