@@ -64,8 +64,10 @@ std::string missing_link_hint(const Topology& topology, const TopologyComponent&
                               const TopologyService& service) {
   const std::set<std::size_t> linked = topology.link_endpoints();
   if (linked.empty()) {  // one link is not enough: all components then need one
-    return fmt::format("connect every component to it, as in links: {{lan: {{between: [{}, {}]}}}}",
-                       component.name, topology.components[service.client_component].name);
+    return fmt::format(
+        "connect every component to it, as in links: {{lan: {{between: [{}, {}]}}}}; without "
+        "links, use it as a group member or dependency",
+        component.name, topology.components[service.client_component].name);
   }
   const auto self = static_cast<std::size_t>(&component - topology.components.data());
   const auto forwarder = std::ranges::find_if(

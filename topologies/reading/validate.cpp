@@ -9,6 +9,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/measures/depreciation.hpp"
 #include "models/mechanisms/crew.hpp"
 #include "models/mechanisms/profile.hpp"
@@ -254,6 +255,32 @@ std::optional<std::size_t> find_duplicate_member(const Topology& topology, Compo
   return std::nullopt;
 }
 
+/// True if component `c` affects a service without forwarding: as a member or a dependency.
+bool is_used_as_node(const Topology& topology, std::size_t c) {
+  const ComponentOrGroupRef ref{false, c};
+  const auto uses_in_group = [&](const TopologyGroup& group) {
+    return contains(group.members, ref) || group.backed_up_by == ref;
+  };
+  return std::ranges::any_of(topology.groups, uses_in_group) ||
+         topology.depended_on_components_and_groups().contains(ref);
+}
+
+/// Reports a network device without a link, unless it serves as a node in a topology without links.
+void check_unlinked_device(const Topology& topology, std::size_t c,
+                           std::set<std::uint32_t>& reported, Diagnostics& diagnostics) {
+  const TopologyComponent& device = topology.components[c];
+  if (!topology.has_links() && is_used_as_node(topology, c)) {
+    return diagnostics.add_ineffective_key_error(*device.settings, "latency",
+                                                 fmt::format("'{}' has no link", device.name));
+  }
+  if (!reported.insert(device.span.begin).second) return;
+  diagnostics.add_unused_entry_error(
+      device.span,
+      fmt::format("{} '{}' has no link, so it cannot forward any traffic", device.kind->schema.name,
+                  device.name),
+      missing_link_hint(topology, device, topology.services.front()));
+}
+
 /// Checks network keys. If there are any links, every component that a service uses needs one.
 void check_network(const Topology& topology, Diagnostics& diagnostics) {
   const bool any_workload = std::ranges::any_of(topology.services, &TopologyService::has_workload);
@@ -266,14 +293,8 @@ void check_network(const Topology& topology, Diagnostics& diagnostics) {
       diagnostics.add_ineffective_key_error(
           s, "latency", "no service has a workload, so there is no response time");
     }
-    if (component.has_network_role(NetworkRole::forwarder) && linked.count(c) == 0 &&
-        reported.insert(component.span.begin).second) {
-      diagnostics.add_unused_entry_error(
-          component.span,
-          fmt::format("{} '{}' has no link, so it cannot forward any traffic",
-                      component.kind->schema.name, component.name),
-          missing_link_hint(topology, component, topology.services.front()));
-    }
+    if (component.has_network_role(NetworkRole::forwarder) && linked.count(c) == 0)
+      check_unlinked_device(topology, c, reported, diagnostics);
     if (s.boolean("forwards") && linked.count(c) == 0 && component.index_in_name_range == 0) {
       diagnostics.add_ineffective_key_error(s, "forwards",
                                             fmt::format("'{}' has no link", component.name));
