@@ -751,6 +751,10 @@
  <context>
   <name>Declarations</name>
   <message>
+   <source>Number of disks in each mirror of level `10`, or in each parity set of level `50` or `60`. The sets are formed in the order of `members`, and `min_healthy` applies to each. Default for level `10`: 2.</source>
+   <translation>레벨 `10`의 미러 하나, 또는 레벨 `50`이나 `60`의 패리티 세트 하나에 들어가는 디스크 수. 세트는 `members`의 순서대로 묶이며 `min_healthy`는 세트마다 적용됩니다. 레벨 `10`의 기본값: 2.</translation>
+  </message>
+  <message>
    <source>A cost that belongs to no component.</source>
    <translation>어느 구성 요소에도 속하지 않는 비용.</translation>
   </message>
@@ -979,8 +983,8 @@
    <translation>컴퓨터는 5년 자산(미국 국세청 간행물 946)</translation>
   </message>
   <message>
-   <source>RAID level. Level `1` (mirroring) survives the loss of all but one disk. Level `5` survives the loss of one disk, and level `6` the loss of two.</source>
-   <translation>RAID 레벨. 1: 미러, 디스크 1개만 남아도 됨. 5: 1개를 잃어도 됨. 6: 2개를 잃어도 됨.</translation>
+   <source>RAID level. Level `1` (mirroring) survives the loss of all but one disk. Level `5` survives the loss of one disk, and level `6` the loss of two. Levels `10`, `50` and `60` stripe the data over several such sets, and lose it if any one set does.</source>
+   <translation>RAID 레벨. 레벨 `1`(미러링)은 디스크가 하나만 남아도 견딥니다. 레벨 `5`는 디스크 하나, 레벨 `6`은 둘의 손실을 견딥니다. 레벨 `10`, `50`, `60`은 이런 세트 여러 개에 데이터를 스트라이핑하며, 세트 하나만 잃어도 데이터가 손실됩니다.</translation>
   </message>
   <message>
    <source>VRRP version: `2` (RFC 3768) or `3` (RFC 5798). The version affects the skew time, an extra wait before a standby takes over. That wait is a fraction of a second in version 2, and a fraction of the advertisement interval in version 3.</source>

@@ -16,6 +16,7 @@
 #include "topologies/language/quantity.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/language/standard_spellings.hpp"
+#include "topologies/reading/range_edits.hpp"
 #include "topologies/reading/types.hpp"
 
 namespace nines {
@@ -199,12 +200,13 @@ class StudyReader {
       read_factor(study, entry, factor);
     }
     std::map<std::string, std::string> factor_by_path;
-    std::set<std::string> resized_ranges;  // component ranges that a `count` factor varies
+    std::set<std::string> resized_ranges;  // name ranges whose size a factor varies
     for (const Factor& factor : study.factors) {
       std::set<std::string> changed_paths;
       for (const FactorLevel& level : factor.levels) {
         for (const DocumentChange& change : level.topology_changes) {
-          if (!change.rename_last_key_to.empty()) resized_ranges.insert(change.path.back());
+          if (!change.rename_last_key_to.empty() || resizes_range(change))
+            resized_ranges.insert(change.path.back());
           changed_paths.insert(join(change.path, "."));
         }
       }
@@ -246,6 +248,17 @@ class StudyReader {
         diagnostics_.add_error(name.span, found.error.message, found.error.hint);
     }
     return paths;
+  }
+
+  std::vector<DocumentChange> read_changes(const std::vector<DocumentPath>& paths,
+                                           const YamlValue& value) {
+    const YamlValue& topology = loaded_study_.base_topology->root;
+    std::vector<DocumentChange> changes = make_document_changes(paths, value, topology);
+    for (const DocumentChange& change : changes) {
+      if (const std::optional<Diagnostic> error = find_range_edit_error(change, topology))
+        diagnostics_.add_error(error->span, error->message, error->hint);
+    }
+    return changes;
   }
 
   void read_factor(Study& study, const MapEntry& entry, const Settings& s) {
@@ -387,8 +400,7 @@ class StudyReader {
         continue;
       }
       factor.levels.push_back(
-          {format_inline_yaml(value),
-           make_document_changes(paths, value, loaded_study_.base_topology->root),
+          {format_inline_yaml(value), read_changes(paths, value),
            value.kind == YamlValue::Kind::scalar ? parse_si_value(value.text) : std::nullopt});
     }
   }
@@ -512,8 +524,7 @@ class StudyReader {
             resolve_paths({{change.key.text, change.key.span}},
                           change.value.kind == YamlValue::Kind::map ? UndeclaredNamePolicy::allow
                                                                     : UndeclaredNamePolicy::reject);
-        append(level.topology_changes,
-               make_document_changes(paths, change.value, loaded_study_.base_topology->root));
+        append(level.topology_changes, read_changes(paths, change.value));
       }
       factor.levels.push_back(std::move(level));
     }

@@ -7,7 +7,6 @@
 #include "engine/base/lists.hpp"
 #include "engine/random/random.hpp"
 #include "studies/study/study.hpp"
-#include "topologies/document/document.hpp"
 #include "topologies/document/names.hpp"
 #include "topologies/loading/removal.hpp"
 #include "topologies/loading/what_if.hpp"
@@ -26,21 +25,11 @@ std::vector<DocumentChange> changes_of_design(const Study& study, std::size_t de
   return changes;
 }
 
-/// True for a change that removes a named entry, such as `components.lte: none`.
-bool is_removal(const DocumentChange& change) {
-  const YamlValue& value = change.value;
-  if (value.kind != YamlValue::Kind::scalar || value.is_quoted || value.text != "none")
-    return false;
-  if (change.path.size() != 2 || change.path.front() == "types") return false;
-  const Parameter* const section = find_parameter(document_schema(), change.path.front());
-  return section != nullptr && section->type == ValueType::table;
-}
-
 /// Returns the entries that `changes` remove, with ranges expanded to their new sizes.
 std::vector<std::string> removed_names(const std::vector<DocumentChange>& changes) {
   std::vector<std::string> names;
   for (const DocumentChange& change : changes) {
-    if (!is_removal(change)) continue;
+    if (!removes_entry(change)) continue;
     std::string key = change.path.back();
     for (const DocumentChange& other : changes) {
       if (!other.rename_last_key_to.empty() && other.path == change.path)
@@ -70,7 +59,7 @@ LoadResult remove_unused_entries(LoadResult design) {
 
 LoadResult load_skipping_removal_changes(const LoadResult& base,
                                          std::vector<DocumentChange> changes) {
-  std::erase_if(changes, is_removal);
+  std::erase_if(changes, removes_entry);
   if (changes.empty()) {
     LoadResult as_written = base;
     // `load_study` gave an invalid base the topology of a valid design; drop that substitute.

@@ -49,6 +49,21 @@ std::vector<std::string> expand_name_range(const std::string& text, std::string&
   return names;
 }
 
+std::optional<NumberedName> split_at_last_number(std::string_view name) {
+  constexpr std::string_view kDigits = "0123456789";
+  const std::size_t last = name.find_last_of(kDigits);
+  if (last == std::string_view::npos) return std::nullopt;
+  const std::size_t first = name.find_last_not_of(kDigits, last) + 1;  // npos wraps around to 0
+  return NumberedName{name.substr(0, first), name.substr(first, last + 1 - first),
+                      name.substr(last + 1)};
+}
+
+bool is_same_series(std::string_view a, std::string_view b) {
+  const std::optional<NumberedName> x = split_at_last_number(a);
+  const std::optional<NumberedName> y = split_at_last_number(b);
+  return x && y && x->prefix == y->prefix && x->suffix == y->suffix;
+}
+
 bool matches_glob(std::string_view pattern, std::string_view name) {
   std::size_t star = pattern.find('*');
   if (star == std::string_view::npos) return pattern == name;

@@ -232,6 +232,7 @@ std::string make_language_reference() {
       "\n"
       "A topology is a YAML file in which every quantity has a unit. A name may contain a range:\n"
       "`web-[1..4]` defines four components, and `n-[01..10]` defines `n-01` to `n-10`.\n"
+      "A list of components or domains, such as `members`, may contain ranges too.\n"
       "Setting an optional key to `null` is the same as omitting it. YAML merge keys work:\n"
       "`<<: *web` copies the keys of the map marked `&web`, except those that you set yourself.\n"
       "To record where a value comes from, add a `source` key to the same map: see\n"

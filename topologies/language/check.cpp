@@ -8,8 +8,10 @@
 #include "engine/base/lists.hpp"
 #include "models/declarations/spellings.hpp"
 #include "models/mechanisms/profile.hpp"
+#include "topologies/document/names.hpp"
 #include "topologies/language/everyday_words.hpp"
 #include "topologies/language/quantity.hpp"
+#include "topologies/language/surplus_ranges.hpp"
 #include "topologies/language/typos.hpp"
 #include "topologies/language/unit_spelling.hpp"
 
@@ -20,6 +22,27 @@ std::string format_list(const std::vector<std::string>& words,
                         std::string_view last_separator = " or ") {
   if (words.size() < 2) return join(words, "");
   return join(first_n(words, words.size() - 1), ", ").append(last_separator).append(words.back());
+}
+
+/// Replaces each range in a selection of components or domains with its members. Returns false
+/// after an error. The ends of a link stay as they are, because a range there is one of two ends.
+bool expand_selected_ranges(std::vector<LocatedName>& names, const Parameter& p,
+                            Diagnostics& diagnostics) {
+  const bool selects =
+      p.referenced_kinds.starts_with("component") || p.referenced_kinds == "domain";
+  if (!selects || p.takes_single_name || p.key == "between") return true;
+  std::vector<LocatedName> expanded;
+  for (const LocatedName& name : names) {
+    std::string problem;
+    for (std::string& member : expand_name_range(name.name, problem))
+      expanded.push_back({std::move(member), name.span});
+    if (problem.empty()) continue;
+    diagnostics.add_error(name.span,
+                          fmt::format("'{}' is not a valid name: {}", name.name, problem));
+    return false;
+  }
+  names = std::move(expanded);
+  return true;
 }
 
 /// Turns "component, group or domain" into "components, groups or domains".
@@ -221,6 +244,15 @@ bool SchemaChecker::check_number_list(const YamlValue& node, const Parameter& p,
 
 bool SchemaChecker::check_distribution(const YamlValue& node, const Parameter& p, Setting& out) {
   const std::string text = record_and_strip_uncertainty_range(node);
+  if (const auto surplus = find_surplus_uncertainty_ranges(node.text)) {
+    diagnostics_.add_error(
+        node.span,
+        surplus->range_count > 1
+            ? fmt::format("'{}' has several uncertainty ranges; expected at most one", p.key)
+            : fmt::format("'{}' has an uncertainty range on a value that is not a time", p.key),
+        "write " + surplus->text_without_them);
+    return false;
+  }
   ParsedDistribution& result = distribution_cache_[text];
   if (!result.distribution) result = parse_distribution(text, read_file_);
   const bool is_verbatim = !node.is_quoted && node.span.end - node.span.begin == node.text.size();
@@ -259,6 +291,7 @@ bool SchemaChecker::check_names(const YamlValue& node, const Parameter& p, Setti
       ok = report_invalid_value(item, p.key + "[…]", "a name or a pattern such as web-*", {});
     }
   }
+  ok = expand_selected_ranges(names, p, diagnostics_) && ok;
   out.value = std::move(names);
   return ok;
 }
@@ -457,7 +490,9 @@ ParseResult<double> SchemaChecker::parse_quantity_with_uncertainty(const YamlVal
 bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p,
                                        std::vector<TaggedNames>& found) {
   if (node.kind == YamlValue::Kind::scalar) {
-    found.push_back({{}, {{node.text, node.span}}, node.span});
+    std::vector<LocatedName> members{{node.text, node.span}};
+    if (!expand_selected_ranges(members, p, diagnostics_)) return false;
+    for (const LocatedName& member : members) found.push_back({{}, {member}, node.span});
     return true;
   }
   const bool has_one_key = node.kind == YamlValue::Kind::map && node.entries.size() == 1;
@@ -484,6 +519,7 @@ bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p
     return report_invalid_value(
         names, *tag, fmt::format("a list of names of {}", pluralise(p.referenced_kinds)), {});
   }
+  if (!expand_selected_ranges(tagged.names, p, diagnostics_)) return false;
   found.push_back(std::move(tagged));
   return true;
 }

@@ -347,6 +347,10 @@ MaybeDiagnostic diagnose_unquoted_name_range(const SourceText& source,
     return {};
   }
   const std::size_t begin = text.find_last_of(" \t\n,[{", pos - 1) + 1;
+  // A range that starts a line is more likely the next key after a bracket that was left open.
+  const std::size_t before = begin == 0 ? 0 : text.find_last_not_of(' ', begin - 1);
+  const bool starts_line = before < begin && text[before] == '\n';
+  if (starts_line && is_inside_brackets(source, to_offset(text.size()))) return {};
   std::size_t end = begin;
   for (int depth = 0; end < text.size(); ++end) {
     if (text[end] == '\n' || (depth == 0 && is_one_of(text[end], " \t,]}:"))) break;

@@ -10,6 +10,7 @@
 #include "topologies/language/reader.hpp"
 #include "topologies/loading/removal.hpp"
 #include "topologies/reading/document_paths.hpp"
+#include "topologies/reading/range_edits.hpp"
 
 namespace nines {
 namespace {
@@ -29,19 +30,23 @@ class WhatIfEditor {
       if (assignment && !try_set_in_original_document(*assignment))
         deferred.push_back(std::move(*assignment));
     }
-    const bool needs_expansion = !deferred.empty() || !what_if.removals.empty();
+    for (const std::string& text : what_if.removals)
+      request_removal(append_option_to_source("--without ", text));
+    const bool needs_expansion = !deferred.empty() || !removals_.empty();
     if (needs_expansion && deferred.size() < what_if.assignments.size()) reload();
-    const Topology* const topology = topology_if_valid_or_fixable(what_if);
+    const Topology* const topology = needs_expansion ? topology_if_valid_or_fixable() : nullptr;
     if (needs_expansion && topology == nullptr && option_errors_.empty()) return std::move(result_);
-    if (needs_expansion && topology != nullptr) {
+    if (topology != nullptr) {
       const YamlValue original =
           std::exchange(current_load_result().root, to_expanded_document(*topology));
       for (const SetOption& assignment : deferred) set_in_expanded_document(assignment, original);
-      apply_removals(what_if.removals);
+      if (!removals_.empty())
+        result_.removed_labels =
+            remove_entries(current_load_result().root, removals_, option_errors_);
     }
     append_changes_to_title(what_if);
     if (option_errors_.empty()) reload();
-    while (option_errors_.empty() && !what_if.removals.empty() &&
+    while (option_errors_.empty() && !removals_.empty() &&
            remove_unused_keys_and_entries(current_load_result(), result_.removed_labels))
       reload();
     if (option_errors_.empty()) return std::move(result_);
@@ -102,8 +107,24 @@ class WhatIfEditor {
   void assign(const std::vector<DocumentPath>& paths, const YamlValue& value) {
     std::vector<DocumentChange> changes =
         make_document_changes(paths, value, current_load_result().root);
-    for (DocumentChange& change : changes) change.keeps_source_span_of_value = true;
+    for (DocumentChange& change : changes) {
+      change.keeps_source_span_of_value = true;
+      if (removes_entry(change)) request_removal({join(change.path, "."), value.span});
+      if (const auto error = find_range_edit_error(change, current_load_result().root))
+        return option_errors_.add_error(error->span, error->message, error->hint);
+    }
+    std::erase_if(changes, removes_entry);
     apply_changes(changes, current_load_result().root);
+  }
+
+  /// Queues a name, a pattern or each member of a range for removal after all assignments.
+  void request_removal(const LocatedName& name) {
+    std::string problem;
+    for (std::string& member : expand_name_range(name.name, problem))
+      removals_.push_back({std::move(member), name.span});
+    if (problem.empty()) return;
+    option_errors_.add_error(name.span,
+                             fmt::format("'{}' is not a valid name: {}", name.name, problem));
   }
 
   /// True if the glob sets a key that depends on the position in a name range, and matches all or
@@ -129,17 +150,32 @@ class WhatIfEditor {
                });
   }
 
+  /// True if the expanded form of an invalid topology has the same errors. The errors then concern
+  /// the design, such as a RAID 10 with seven disks, and expansion drops no invalid value.
+  static bool expansion_keeps_errors(const LoadResult& loaded) {
+    const Topology& topology = *loaded.partial_topology;
+    if (topology.resolved_document->has_invalid_components ||
+        std::ranges::count(topology.components, nullptr, &TopologyComponent::kind) > 0)
+      return false;
+    const LoadResult expanded =
+        load_topology(loaded.source, to_expanded_document(topology), loaded.data_files);
+    return std::ranges::all_of(loaded.errors, [&](const Diagnostic& error) {
+      return std::ranges::count(expanded.errors, error.message, &Diagnostic::message) > 0;
+    });
+  }
+
   /// Returns the topology, or the partial one if the changes may fix all its errors; else null.
-  const Topology* topology_if_valid_or_fixable(const WhatIf& what_if) {
+  const Topology* topology_if_valid_or_fixable() {
     const auto is_fixable = [](const Diagnostic& diagnostic) {
       return diagnostic.is_unused_entry || diagnostic.is_host_capacity_error ||
              diagnostic.message.find(" has no effect") != std::string::npos ||
              diagnostic.message.find(" numbers; group '") != std::string::npos;
     };
     if (!current_load_result().partial_topology) return current_load_result().topology.get();
-    const bool is_usable = current_load_result().is_valid_but_down_with_all_components_up ||
-                           (!what_if.removals.empty() &&
-                            std::ranges::all_of(current_load_result().errors, is_fixable));
+    const bool is_usable =
+        current_load_result().is_valid_but_down_with_all_components_up ||
+        (!removals_.empty() && (std::ranges::all_of(current_load_result().errors, is_fixable) ||
+                                expansion_keeps_errors(current_load_result())));
     return is_usable ? &*current_load_result().partial_topology : nullptr;
   }
 
@@ -152,6 +188,13 @@ class WhatIfEditor {
     const bool has_wildcard = text.find('*') != std::string::npos && !text.starts_with("types.");
     if (paths.empty() || (has_wildcard && !must_set_before_range_expansion(text, paths)))
       return false;
+    const KeyPath& keys = paths.front().keys;
+    // Expansion makes the inherited keys of a range's members reachable, but drops types and parts.
+    const bool names_inherited_keys = keys.size() == 3 && is_inheritance_key(keys[2]);
+    const bool is_key_of_range_member =
+        keys.size() > 2 && allows_name_ranges(keys[0]) &&
+        current_load_result().root.find(keys[0])->find(keys[1]) == nullptr;
+    if (is_key_of_range_member && !names_inherited_keys) return false;
     assign(paths, assignment.value);
     return true;
   }
@@ -160,26 +203,17 @@ class WhatIfEditor {
     const KeyPathMatches found = find_paths_to_set(current_load_result().root, assignment);
     if (!found.paths.empty() && found.paths.front().keys.back() == "part") {
       return option_errors_.add_error(assignment.path.span,
-                                      "'part' can be set only on an entry as it is written in the "
-                                      "file, not through a pattern or on one component of a range",
-                                      "");
+                                      "'part' cannot be set through a pattern",
+                                      "write the name of a component or a range");
     }
     if (!found.paths.empty()) return assign(found.paths, assignment.value);
     // The path may name a type or range, so try the unexpanded document; report the deeper error.
-    const Diagnostic other = find_paths_to_set(original, assignment).error;
-    const Diagnostic& problem = other.span.begin > found.error.span.begin ? other : found.error;
+    const KeyPathMatches other = find_paths_to_set(original, assignment);
+    const bool prefers_other =
+        other.is_outside_range || other.error.span.begin > found.error.span.begin;
+    const Diagnostic& problem = prefers_other ? other.error : found.error;
     option_errors_.add_error(shift_span(problem.span, assignment.path.span.begin), problem.message,
                              problem.hint);
-  }
-
-  void apply_removals(const std::vector<std::string>& texts) {
-    std::vector<LocatedName> names;
-    for (const std::string& text : texts)
-      names.push_back(append_option_to_source("--without ", text));
-    if (!names.empty()) {
-      result_.removed_labels =
-          nines::remove_entries(current_load_result().root, names, option_errors_);
-    }
   }
 
   void append_changes_to_title(const WhatIf& what_if) {
@@ -194,6 +228,7 @@ class WhatIfEditor {
   }
 
   WhatIfResult result_;
+  std::vector<LocatedName> removals_;
   Diagnostics option_errors_;
 };
 

@@ -11,6 +11,7 @@
 #include "topologies/document/document.hpp"
 #include "topologies/document/names.hpp"
 #include "topologies/language/standard_spellings.hpp"
+#include "topologies/reading/range_edits.hpp"
 #include "topologies/reading/types.hpp"
 
 namespace nines {
@@ -90,16 +91,20 @@ void set_span(YamlValue& node, SourceSpan span) {
 /// Marks the scalars under `node` as overridden, except in maps that cite their own `source`.
 void mark_as_overridden(YamlValue& node) {
   node.is_set_by_option_or_sweep = node.kind == YamlValue::Kind::scalar;
+  for (YamlValue& item : node.items)
+    item.is_set_by_option_or_sweep = item.kind == YamlValue::Kind::scalar;
   if (node.find(kCitationKey) != nullptr) return;
   for (MapEntry& entry : node.entries) mark_as_overridden(entry.value);
 }
 
-void rename_everywhere(YamlValue& node, const std::string& from, const std::string& to) {
-  if (node.kind == YamlValue::Kind::scalar && node.text == from) node.text = to;
-  for (YamlValue& item : node.items) rename_everywhere(item, from, to);
-  for (MapEntry& entry : node.entries) {
-    if (entry.key.text == from) entry.key.text = to;
-    rename_everywhere(entry.value, from, to);
+/// Replaces `keys` with the member of one of their ranges that is closest to `name`, if any.
+void suggest_closest_member(const std::string& name, std::vector<std::string>& keys) {
+  for (const std::string& key : keys) {
+    std::string ignored;
+    std::string closest = closest_name(name, expand_name_range(key, ignored));
+    if (closest.empty()) continue;
+    keys = {std::move(closest)};
+    return;
   }
 }
 
@@ -123,10 +128,14 @@ class KeyPathMatcher {
       follow_entry_name({node, 0, {section.key}, {}}, section);
       for (const MapEntry& entry : node->entries) first_segments.push_back(entry.key.text);
     }
+    // A name as it is written takes precedence over a member of a range in another section.
+    if (matches_.paths.empty()) follow_range_members_in_any_section();
     record_error(0, "is neither a top-level key nor a name defined in the topology",
                  first_segments);
     const std::vector<DocumentPath>& paths = matches_.paths;
-    if (paths.size() < 2 || path_.find('*') != std::string::npos) return std::move(matches_);
+    if (paths.empty() || paths.front().keys.front() == paths.back().keys.front() ||
+        path_.find('*') != std::string::npos)
+      return std::move(matches_);
     const std::string& first_section = paths.front().keys.front();
     const std::string& last_section = paths.back().keys.front();
     return {{},
@@ -143,6 +152,7 @@ class KeyPathMatcher {
     std::size_t offset;     ///< start of the remaining path in `path_`
     KeyPath keys;
     std::string description;
+    const YamlValue* entry = nullptr;  ///< the entry of a section that the path leads through
   };
 
   /// True for a key of the document. An entry that is called "maintenance" takes precedence over
@@ -161,8 +171,12 @@ class KeyPathMatcher {
   static std::uint32_t span_length(const std::string& text) {
     return static_cast<std::uint32_t>(text.size());
   }
+  /// Returns the text up to the next dot that is not inside a range such as [1..4].
   std::string segment_at(std::size_t offset) const {
-    return path_.substr(offset, path_.find('.', offset) - offset);
+    std::size_t end = path_.find_first_of(".[", offset);
+    while (end != std::string::npos && path_[end] == '[')
+      end = path_.find_first_of(".[", path_.find(']', end));
+    return path_.substr(offset, end - offset);
   }
 
   /// Keeps the error that is furthest along the path. `alternatives` are suggested in its hint.
@@ -240,29 +254,99 @@ class KeyPathMatcher {
     for (const auto& [key, value] : entries) {
       if (!matches_glob(name, key.text)) {
         alternatives.push_back(key.text);
-      } else if (std::optional<Cursor> next = advance(cursor, key.text, name.size(), nullptr)) {
-        next->node = &value;
-        next->description = fmt::format("{} '{}'", table.nested_schema->name, key.text);
-        follow_schema_key(*next, entry_schemas(cursor.keys.front(), table, &value));
+      } else {
+        follow_entry(cursor, table, {key.text, name.size()}, value);
       }
     }
     if (alternatives.size() < entries.size() || cursor.offset == 0) return;
-    const bool is_new = new_name_policy_ == UndeclaredNamePolicy::allow && name + "." == rest &&
-                        name.find('*') == std::string::npos;
-    if (is_new) return static_cast<void>(advance(cursor, name, name.size(), nullptr));
-    if (const YamlValue* const modes = catalogue_failure_modes(cursor.keys);
+    if (follow_range_members(cursor, table, name)) return;
+    if (may_add(cursor, name))
+      return static_cast<void>(advance(cursor, name, name.size(), nullptr));
+    if (const YamlValue* const modes = catalogue_failure_modes(cursor);
         modes != nullptr && modes != cursor.node) {
-      return follow_entry_name({modes, cursor.offset, cursor.keys, cursor.description}, table);
+      return follow_entry_name(
+          {modes, cursor.offset, cursor.keys, cursor.description, cursor.entry}, table);
     }
+    if (cursor.keys.size() == 1 && closest_name(name, alternatives).empty())
+      suggest_closest_member(name, alternatives);
     record_error(cursor.offset, fmt::format("{} has no entry named ", cursor.description),
                  alternatives);
     suggest_path_in_component_type(cursor);
   }
 
-  /// Returns the failure modes that the entry at `keys` gets from the parts catalogue, or null.
-  const YamlValue* catalogue_failure_modes(const KeyPath& keys) const {
-    if (keys.size() != 3 || keys[2] != "failures") return nullptr;
-    const YamlValue* const name = root_.find(keys[0])->find(keys[1])->find("part");
+  /// The key of an entry, and the length of the text in the path that selects it.
+  struct MatchedKey {
+    std::string key;
+    std::size_t length;
+  };
+
+  void follow_entry(const Cursor& cursor, const Parameter& table, const MatchedKey& match,
+                    const YamlValue& value) {
+    std::optional<Cursor> next = advance(cursor, match.key, match.length, nullptr);
+    if (!next) return;
+    next->node = &value;
+    if (cursor.keys.size() == 1) next->entry = &value;
+    next->description = fmt::format("{} '{}'", table.nested_schema->name, match.key);
+    follow_schema_key(*next, entry_schemas(cursor.keys.front(), table, &value));
+  }
+
+  /// True if the path ends in `name`, and may thereby declare a new entry.
+  bool may_add(const Cursor& cursor, const std::string& name) const {
+    return new_name_policy_ == UndeclaredNamePolicy::allow &&
+           cursor.offset + name.size() == path_.size() && name.find('*') == std::string::npos;
+  }
+
+  void follow_range_members_in_any_section() {
+    for (const Parameter& section : document_schema().parameters) {
+      const YamlValue* const node = root_.find(section.key);
+      if (node != nullptr)
+        follow_range_members({node, 0, {section.key}, {}}, section, segment_at(0));
+    }
+  }
+
+  /// Follows `name` if it is a range or a member of one, or continues a numbered series. Returns
+  /// false if it is none of those, and otherwise records either its paths or an error.
+  bool follow_range_members(const Cursor& cursor, const Parameter& table, const std::string& name) {
+    if (cursor.keys.size() != 1 || !allows_name_ranges(cursor.keys[0]) ||
+        name.find('*') != std::string::npos)
+      return false;
+    std::string problem;
+    const std::vector<std::string> names = expand_name_range(name, problem);
+    if (names.empty()) {
+      record_error(cursor.offset, "is not a valid name: " + problem, {});
+      return true;
+    }
+    if (cursor.node == nullptr) return false;
+    const MemberSelection selection = select_members(*cursor.node, names);
+    const MapEntry* const series = find_entry_of_same_series(*cursor.node, names.front());
+    if (selection.declared.empty() && series == nullptr) return false;
+    if (!selection.undeclared.empty() && !may_add(cursor, name)) {
+      if (series == nullptr || series->key.text.find('[') == std::string::npos) return false;
+      record_undeclared_member(cursor.offset, selection.undeclared.front(), series->key.text);
+    } else if (cursor.offset + name.size() == path_.size()) {
+      advance(cursor, name, name.size(), nullptr);
+    } else {
+      for (const SelectedMembers& members : selection.declared)
+        follow_entry(cursor, table, {members.key, name.size()}, members.entry->value);
+    }
+    return true;
+  }
+
+  void record_undeclared_member(std::size_t offset, const std::string& member,
+                                const std::string& range) {
+    const auto begin = static_cast<std::uint32_t>(offset);
+    if (!matches_.error.message.empty() && begin < matches_.error.span.begin) return;
+    matches_.error = {
+        {begin, begin + span_length(segment_at(offset))},
+        fmt::format("invalid path '{}': '{}' is not in the range '{}'", path_, member, range),
+        fmt::format("to resize the range, set '{}' to a number", range)};
+    matches_.is_outside_range = true;
+  }
+
+  /// Returns the failure modes that the entry at `cursor` gets from the parts catalogue, or null.
+  static const YamlValue* catalogue_failure_modes(const Cursor& cursor) {
+    if (cursor.keys.size() != 3 || cursor.keys[2] != "failures") return nullptr;
+    const YamlValue* const name = cursor.entry->find("part");
     const PartsCatalogueEntry* const part =
         name != nullptr ? find_catalogue_entry(name->text) : nullptr;
     return part != nullptr ? part->definition.find("failures") : nullptr;
@@ -271,7 +355,7 @@ class KeyPathMatcher {
   /// If the component inherits the value from its type, makes the hint point to the type.
   void suggest_path_in_component_type(const Cursor& cursor) {
     if (cursor.keys.size() < 3 || cursor.keys[0] != "components") return;
-    const YamlValue* const type = root_.find("components")->find(cursor.keys[1])->find("type");
+    const YamlValue* const type = cursor.entry->find("type");
     if (type == nullptr) return;
     const std::string type_path =
         fmt::format("types.{}.{}.{}", type->text, cursor.keys[2], path_.substr(cursor.offset));
@@ -299,10 +383,13 @@ YamlValue& find_or_add_entry(YamlValue& map, const std::string& key, const Schem
   return map.entries.back().value;
 }
 
+bool is_unquoted_none(const YamlValue& value) {
+  return value.kind == YamlValue::Kind::scalar && !value.is_quoted && value.text == "none";
+}
+
 /// True for `none` in a group or service. A component keeps its `none` to cancel its type's value.
 bool is_none_in_group_or_service(const DocumentChange& change) {
-  const YamlValue& value = change.value;
-  return value.kind == YamlValue::Kind::scalar && !value.is_quoted && value.text == "none" &&
+  return is_unquoted_none(change.value) &&
          (change.path.front() == "groups" || change.path.front() == "services");
 }
 
@@ -347,33 +434,12 @@ void rotate_round_robin_domains(YamlValue& node, std::size_t rotation, bool is_s
     rotate_round_robin_domains(entry.value, rotation, entry.key.text == "spread");
 }
 
-}  // namespace
-
-std::vector<DocumentChange> make_document_changes(const std::vector<DocumentPath>& paths,
-                                                  YamlValue value, const YamlValue& root) {
-  const bool is_spread_list = !paths.empty() && paths.front().keys.back() == "spread";
-  is_spread_list ? expand_domain_patterns(value, root) : expand_spread_patterns(value, root);
-  std::vector<DocumentChange> changes;
-  std::size_t rotation = 0;
-  for (const DocumentPath& path : paths) {
-    changes.push_back({path.keys, value, {}});
-    const bool is_single = path.keys.size() > 1 && path.keys[0] != "types" &&
-                           path.keys[1].find('[') == std::string::npos;
-    if (is_single) rotate_round_robin_domains(changes.back().value, rotation++, is_spread_list);
-  }
-  return changes;
-}
-
-KeyPathMatches find_document_paths(const YamlValue& root, const std::string& path,
-                                   UndeclaredNamePolicy new_name_policy) {
-  return KeyPathMatcher(root, path, new_name_policy).find();
-}
-
-void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root) {
+/// Applies changes whose paths name entries exactly as they are written, or name new entries.
+void apply_to_written_entries(const std::vector<DocumentChange>& changes, YamlValue& root) {
   std::vector<std::size_t> search_starts;  // by depth in the path
   for (const DocumentChange& change : changes) {
     if (!change.rename_last_key_to.empty()) {
-      rename_everywhere(root, change.path.back(), change.rename_last_key_to);
+      resize_range(root, change.path.back(), change.rename_last_key_to);
       continue;
     }
     search_starts.resize(std::max(search_starts.size(), change.path.size()));
@@ -413,6 +479,43 @@ void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root) 
     if (!change.keeps_source_span_of_value) set_span(value, node->span);
     *node = change.merges_with_existing ? extend_type(*node, value) : std::move(value);
   }
+}
+
+}  // namespace
+
+bool removes_entry(const DocumentChange& change) {
+  if (!is_unquoted_none(change.value) || change.path.size() != 2 || change.path[0] == "types")
+    return false;
+  const Parameter* const section = find_parameter(document_schema(), change.path[0]);
+  return section != nullptr && section->type == ValueType::table;
+}
+
+std::vector<DocumentChange> make_document_changes(const std::vector<DocumentPath>& paths,
+                                                  YamlValue value, const YamlValue& root) {
+  const bool is_spread_list = !paths.empty() && paths.front().keys.back() == "spread";
+  is_spread_list ? expand_domain_patterns(value, root) : expand_spread_patterns(value, root);
+  std::vector<DocumentChange> changes;
+  std::size_t rotation = 0;
+  for (const DocumentPath& path : paths) {
+    changes.push_back({path.keys, value, {}});
+    const bool is_single = path.keys.size() > 1 && path.keys[0] != "types" &&
+                           path.keys[1].find('[') == std::string::npos;
+    if (is_single) rotate_round_robin_domains(changes.back().value, rotation++, is_spread_list);
+  }
+  return changes;
+}
+
+KeyPathMatches find_document_paths(const YamlValue& root, const std::string& path,
+                                   UndeclaredNamePolicy new_name_policy) {
+  return KeyPathMatcher(root, path, new_name_policy).find();
+}
+
+void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root) {
+  std::vector<DocumentChange> others = changes;
+  const std::vector<DocumentChange> range_edits = take_range_edits(others, root);
+  apply_to_written_entries(others, root);
+  for (const DocumentChange& edit : range_edits)
+    apply_to_written_entries(prepare_range_edit(edit, root), root);
 }
 
 }  // namespace nines

@@ -77,7 +77,7 @@ void limit_already_owned_count(std::vector<TopologyComponent>& components) {
     if (!component.settings->has("cost")) continue;
     const Settings& cost = component.settings->map("cost");
     if (!cost.has("owned") ||
-        static_cast<double>(component.index_in_name_range) < cost.number("owned"))
+        static_cast<double>(component.position_in_name_range) < cost.number("owned"))
       continue;
     std::shared_ptr<const Settings>& shared = without_owned[component.settings];
     if (!shared) {

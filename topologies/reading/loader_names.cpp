@@ -77,7 +77,10 @@ void TopologyBuilder::report_unknown_name(const LocatedName& name, const std::st
   }
   const std::string message = is_pattern ? fmt::format("no {} matches '{}'", noun, name.name)
                                          : fmt::format("no {} is named '{}'", noun, name.name);
-  if (!reported_unknown_names_.emplace(name.span.begin, message).second) return;
+  // The members of a range share a span, so only the first unknown one is reported.
+  const std::optional<NumberedName> numbered = split_at_last_number(name.name);
+  const std::string series = numbered ? fmt::format("{} {}", noun, numbered->prefix) : message;
+  if (!reported_unknown_names_.emplace(name.span.begin, series).second) return;
   std::string hint;
   if (component_by_name_.contains("domain:" + name.name)) {
     hint = fmt::format("write domain:{}; it selects all components in that domain", name.name);
@@ -125,7 +128,7 @@ void TopologyBuilder::assign_domains() {
         const auto [cached, is_new] = domains_by_list.try_emplace(&tagged);
         if (is_new) cached->second = expand_domain_globs(tagged.names);
         const std::vector<LocatedName>& domains = cached->second;
-        add_to_domain(component, domains[component.index_in_name_range % domains.size()]);
+        add_to_domain(component, domains[component.position_in_name_range % domains.size()]);
         if (component.index_in_name_range > 0) continue;
         // Report unknown domain names, even those that no component is assigned to.
         for (const LocatedName& name : domains) find_domain(name);
@@ -166,6 +169,13 @@ std::vector<std::size_t> TopologyBuilder::find_components(const LocatedName& nam
     }
     return found;
   }
+  std::string range_error;
+  if (const std::vector<std::string> range = expand_name_range(name.name, range_error);
+      !range.empty() && range.front() != name.name) {
+    for (const std::string& member : range)
+      append(found, find_components({member, name.span}, other_end));
+    return found;
+  }
   if (name.name.find('*') == std::string::npos) {
     const auto it = component_by_name_.find(name.name);
     if (it != component_by_name_.end()) found.push_back(it->second);
@@ -202,6 +212,11 @@ std::string TopologyBuilder::link_ends_hint(const std::vector<LocatedName>& ends
 }
 
 void TopologyBuilder::resolve_links() {
+  if (!topology_.has_links()) {  // a network device then acts as a plain node
+    for (TopologyComponent& component : topology_.components) {
+      if (component.has_network_role(NetworkRole::forwarder)) component.forwards_traffic = false;
+    }
+  }
   std::vector<TopologyComponent> expanded_links;
   for (TopologyComponent& link : topology_.components) {
     if (!link.has_network_role(NetworkRole::link) || !link.settings->has("between")) continue;
@@ -215,7 +230,7 @@ void TopologyBuilder::resolve_links() {
       continue;
     }
     const auto is_multiple = [](const LocatedName& name) {
-      return name.name.find_first_of("*:") != std::string::npos;
+      return name.name.find_first_of("*:[") != std::string::npos;
     };
     if (is_multiple(ends[0]) && is_multiple(ends[1])) {
       diagnostics_.add_error(
@@ -460,7 +475,7 @@ void TopologyBuilder::assign_initial_hosts() {
       if (host == scaled.end() || host->second.initially_present) candidates.push_back(h);
     }
     if (candidates.empty()) candidates.push_back(0);
-    component.initial_host_index = candidates[component.index_in_name_range % candidates.size()];
+    component.initial_host_index = candidates[component.position_in_name_range % candidates.size()];
     const Settings& runs_on = component.settings->map("runs_on");
     if (runs_on.has("first_host"))
       set_initial_host(component, runs_on.name("first_host"), candidates);
@@ -635,8 +650,9 @@ std::optional<std::size_t> TopologyBuilder::find_group(const LocatedName& name,
   // An invalid group has already been reported.
   if (is_group_name(name.name)) return std::nullopt;
   const bool is_component = component_by_name_.count(name.name) != 0;
-  if (is_component && topology_.components[component_by_name_.at(name.name)].has_network_role(
-                          NetworkRole::forwarder)) {
+  if (is_component && topology_.has_links() &&
+      topology_.components[component_by_name_.at(name.name)].has_network_role(
+          NetworkRole::forwarder)) {
     diagnostics_.add_error(name.span,
                            fmt::format("'{}' is a component; expected a group", name.name),
                            "remove it here; requests cross a network device over its links");

@@ -105,6 +105,7 @@ void TopologyBuilder::add_components(const std::string& section) {
     component.settings = map.settings;
     component.span = map.name.span;
     component.index_in_name_range = map.index_in_name_range;
+    component.position_in_name_range = map.offset_in_name_range + map.index_in_name_range;
     component.forwards_traffic =
         component.has_network_role(NetworkRole::forwarder) || map.settings->boolean("forwards");
     const auto [entry, is_new] =

@@ -218,6 +218,7 @@ class DocumentResolver {
       component_count_ += names.size();
       ResolvedEntry map = type_resolver_.resolve_component(key, value, kind);
       check_title(*map.settings);
+      map.offset_in_name_range = key.offset_in_name_range;
       for (const std::string& name : names) {
         map.name.name = name;
         maps.push_back(map);
