@@ -49,7 +49,7 @@ double round_duration_step_s(double min_step_s) {
                                 12 * kTickHour_s};
   if (min_step_s <= kSteps_s.front()) return round_decimal_step(min_step_s);
   if (min_step_s <= kSteps_s.back()) return *std::ranges::lower_bound(kSteps_s, min_step_s);
-  const double unit_s = min_step_s <= 100 * kTickDay_s ? kTickDay_s : kTickYear_s;
+  const double unit_s = min_step_s < kTickYear_s / 3 ? kTickDay_s : kTickYear_s;
   return unit_s * round_decimal_step(std::max(1.0, min_step_s / unit_s));
 }
 

@@ -300,9 +300,9 @@ void reset_chart(QChart& chart, const Chart& data, const Theme& theme) {
                       to_qstring(data.subtitle).toHtmlEscaped());
   }
   // Qt Charts leaves no gap between the title and the plot, so end with a low, empty line.
-  chart.setTitle(
-      title +
-      QStringLiteral("<br/><span style=\"font-size:%1px\">&nbsp;</span>").arg(scaled_px(kSpacing)));
+  title +=
+      QStringLiteral("<br/><span style=\"font-size:%1px\">&nbsp;</span>").arg(scaled_px(kSpacing));
+  chart.setTitle("<div align=\"center\">" + title + "</div>");
   chart.legend()->hide();
 }
 

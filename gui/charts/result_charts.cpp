@@ -331,7 +331,7 @@ QString capitalise_unless_element_name(const std::string& text, const Topology& 
       std::ranges::any_of(topology.groups,
                           [&](const auto& g) { return g.declared_name() == first_word; });
   const QString result = to_qstring(text);
-  return is_name ? result : result.left(1).toUpper() + result.mid(1);
+  return is_name || is_korean_ui() ? result : result.left(1).toUpper() + result.mid(1);
 }
 
 Chart make_density_and_hazard_chart(const Distribution& distribution) {

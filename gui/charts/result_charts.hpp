@@ -34,7 +34,7 @@ inline bool has_one_year_runs(const Campaign& campaign) {
 }
 QString downtime_histogram_title(const Campaign& campaign);
 SeriesColor histogram_bin_color(const report::DowntimeHistogram& histogram, std::size_t bin);
-/// Capitalises the first letter of `text`, unless its first word names a component or a group.
+/// Capitalises English `text`, unless its first word names a component or a group.
 QString capitalise_unless_element_name(const std::string& text, const Topology& topology);
 
 /// Charts the density and the hazard rate of `distribution`, each scaled to a maximum of 1.

@@ -64,6 +64,7 @@ const std::map<QString, const char*>& labels_by_measure_key() {
       {"repair_visits", QT_TRANSLATE_NOOP("Measures", "paid repairs")},
       {"downtime_cost", QT_TRANSLATE_NOOP("Measures", "cost of downtime")},
       {"lost_writes_cost", QT_TRANSLATE_NOOP("Measures", "cost of lost writes")},
+      {"data_loss_cost", QT_TRANSLATE_NOOP("Measures", "cost of data losses")},
       {"availability_in_service_hours",
        QT_TRANSLATE_NOOP("Measures", "availability in service hours")},
       {"experiments_failed", QT_TRANSLATE_NOOP("Measures", "failed chaos experiments")},

@@ -24,6 +24,9 @@ PaintedPage::Button describe_remedy_button(const report::Remedy& remedy) {
               .object_name = "double-it",
               .tooltip = Results::tr("Add a second %1 to the design and run again")
                              .arg(doubled_element_name(remedy.subject))};
+    case RemedyKind::add_member:
+      return {Results::tr("Add another %1").arg(doubled_element_name(remedy.subject)),
+              "add-member"};
     case RemedyKind::set_slo:
       return {Results::tr("Set an SLO…"), "set-slo", ButtonRole::link};
     case RemedyKind::set_rto:
@@ -92,8 +95,7 @@ bool Remedies::can_double(const std::string& name) {
 }
 
 std::optional<PaintedPage::Button> Remedies::button_for(const report::Remedy& remedy) {
-  if (!is_enabled_ || (remedy.kind == RemedyKind::double_element && !can_double(remedy.subject)))
-    return std::nullopt;
+  if (!is_enabled_ || (adds_redundancy(remedy) && !can_double(remedy.subject))) return std::nullopt;
   PaintedPage::Button button = describe_remedy_button(remedy);
   button.on_click = [this, remedy] { apply(remedy); };
   return button;
@@ -120,7 +122,7 @@ void Remedies::apply(const report::Remedy& remedy) {
     auto* const dialog = new ValueDialog(document_, *question, dialog_parent_);
     connect(dialog, &QDialog::accepted, this, [this, remedy] { Q_EMIT design_edited(remedy); });
     dialog->open();
-  } else if (remedy.kind != RemedyKind::double_element) {
+  } else if (!adds_redundancy(remedy)) {
     Q_EMIT requested(remedy);
   } else if (document_.make_redundant(to_qstring(remedy.subject)).isEmpty()) {
     Q_EMIT status_message(
@@ -135,8 +137,10 @@ QString double_button_text(const std::string& name) {
                       : Results::tr("Double %1").arg(doubled_element_name(name));
 }
 
-QString doubled_message(const std::string& name) {
-  return Results::tr("Doubled %1.").arg(doubled_element_name(name));
+QString redundancy_added_message(const report::Remedy& remedy) {
+  return (remedy.kind == RemedyKind::add_member ? Results::tr("Added another %1.")
+                                                : Results::tr("Doubled %1."))
+      .arg(doubled_element_name(remedy.subject));
 }
 
 double add_button_row(PaintedPage& page, QPointF start, std::vector<PaintedPage::Button> buttons) {

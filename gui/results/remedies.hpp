@@ -50,8 +50,12 @@ class Remedies final : public QObject {
 
 /// Returns "Double lb", or "Double it" if `name` is empty.
 QString double_button_text(const std::string& name);
-/// Returns "Doubled lb."
-QString doubled_message(const std::string& name);
+inline bool adds_redundancy(const report::Remedy& remedy) {
+  return remedy.kind == report::Remedy::Kind::double_element ||
+         remedy.kind == report::Remedy::Kind::add_member;
+}
+/// Returns "Doubled lb." or "Added another web-1."
+QString redundancy_added_message(const report::Remedy& remedy);
 
 /// Adds `buttons` in a row from `start`, wrapping at the edge of the page. Returns the bottom y.
 double add_button_row(PaintedPage& page, QPointF start, std::vector<PaintedPage::Button> buttons);

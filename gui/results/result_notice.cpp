@@ -1,5 +1,7 @@
 #include "gui/results/result_notice.hpp"
 
+#include <array>
+
 #include <QHBoxLayout>
 
 #include "gui/results/remedies.hpp"
@@ -14,7 +16,7 @@ ResultNotice::ResultNotice() {
   run_button_ = make_button(ButtonRole::outline, "run-stale-again");
   undo_button_ = make_button(ButtonRole::normal, "undo-remedy");
   auto* const row = new QHBoxLayout(this);
-  row->setContentsMargins(0, kSpacing, 0, 0);
+  row->setContentsMargins(0, 12, 0, 0);
   row->addWidget(run_button_);
   row->addWidget(undo_button_);
   row->addSpacing(kSpacing / 2);
@@ -26,12 +28,12 @@ ResultNotice::ResultNotice() {
 void ResultNotice::remember_edit(const report::Remedy& remedy,
                                  const DisplayedSimulationResult& before) {
   // The other remedies enter a value, whose effect is in the panel in which it was entered.
-  if (remedy.kind == report::Remedy::Kind::double_element) last_edit_ = Edit{remedy, before};
+  if (adds_redundancy(remedy)) last_edit_ = Edit{remedy, before};
 }
 
 QString ResultNotice::describe_effect(const DisplayedSimulationResult& current) const {
   const DisplayedSimulationResult& before = last_edit_->before;
-  QString message = doubled_message(last_edit_->remedy.subject);
+  QString message = redundancy_added_message(last_edit_->remedy);
   if (!before.has_estimates() || !current.has_estimates() || !current.summaries ||
       before.service_estimates().name != current.service_estimates().name)
     return message;

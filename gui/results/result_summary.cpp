@@ -19,19 +19,20 @@ constexpr std::size_t kMaxBreakdownRows = 5;
 
 using SummarySection = std::function<double(PageColumn)>;
 
-/// Adds `sections` in as many equal columns as fit, at most `max_columns`. Returns the bottom y.
+/// Adds each section to the shortest of as many equal columns as fit, at most `max_columns`.
+/// Returns the bottom y.
 double add_sections(PaintedPage& page, double y, const std::vector<SummarySection>& sections,
                     std::size_t max_columns) {
   const std::size_t count = std::clamp<std::size_t>(
       static_cast<std::size_t>((page.width() + kGutter) / 320), 1, max_columns);
   const double width = (page.width() + kGutter) / static_cast<double>(count) - kGutter;
-  double bottom = y;
-  for (std::size_t i = 0; i < sections.size(); ++i) {
-    if (i % count == 0) y = bottom;
-    const double x = static_cast<double>(i % count) * (width + kGutter);
-    bottom = std::max(bottom, sections[i]({x, y, width}) + 3 * kSpacing);
+  std::vector<double> bottoms(count, y);
+  for (const SummarySection& section : sections) {
+    const auto shortest = std::ranges::min_element(bottoms);
+    const double x = static_cast<double>(shortest - bottoms.begin()) * (width + kGutter);
+    *shortest = section({x, *shortest, width}) + 3 * kSpacing;
   }
-  return bottom;
+  return std::ranges::max(bottoms);
 }
 
 /// Returns the section with this name (see `lay_out_result_blocks`); empty if it has no data.
@@ -67,13 +68,18 @@ bool triggers_differ_from_causes(const DisplayedSimulationResult& snapshot,
          !triggers.front().label.starts_with(headline.causes.front().label);
 }
 
-/// Adds the sentence, in a smaller font if it needs more than one line. Returns the bottom y.
+/// Adds the headline. If it is too long, shrinks it and then breaks it between sentences.
 double add_headline_sentence(PaintedPage& page, const report::ServiceHeadline& headline) {
   const QString sentence = to_qstring(headline.sentence);
-  const bool fits = PaintedPage::text_width(sentence, {FontSize::headline}) <= page.width();
-  return page.add_text(sentence, {fits ? FontSize::headline : FontSize::heading}, {}, page.width())
-             .bottom() +
-         12;
+  const auto fits = [&](FontSize size) {
+    return PaintedPage::text_width(sentence, {size}) <= page.width();
+  };
+  const FontSize size = fits(FontSize::headline) ? FontSize::headline : FontSize::heading;
+  double y = 0.0;
+  for (const QString& line :
+       fits(size) ? QStringList{sentence} : QString(sentence).replace(". ", ".\n").split('\n'))
+    y = page.add_text(line, {size}, {0, y}, page.width()).bottom();
+  return y + 12;
 }
 
 /// Returns the caveats that must accompany the key figures.
@@ -151,19 +157,19 @@ void lay_out_result_summary(PaintedPage& page, const DisplayedSimulationResult& 
     if (cause_remedy && contains(line.remedies, *cause_remedy)) cause_remedy.reset();
   }
   std::optional<PaintedPage::Button> cause_button;
-  if (cause_remedy) cause_button = remedies.button_for(*cause_remedy);
+  if (cause_remedy) {
+    const std::vector<PaintedPage::Button> buttons = remedies.buttons_for({*cause_remedy});
+    if (!buttons.empty()) cause_button = buttons.front();
+  }
   std::vector<SummarySection> sections{make_section(page, snapshot, "causes", cause_button),
                                        make_section(page, snapshot, "yearly_downtime"),
                                        make_section(page, snapshot, "outage_duration")};
-  std::erase_if(sections, std::logical_not<>());
-  y = add_sections(page, y + kSpacing, sections, 3);
   // A cause such as "server failure" does not tell which of the server's failure modes matter.
-  sections = {triggers_differ_from_causes(snapshot, headline)
-                  ? make_section(page, snapshot, "failure_modes")
-                  : SummarySection(),
-              make_section(page, snapshot, "incident_phases")};
+  if (triggers_differ_from_causes(snapshot, headline))
+    sections.push_back(make_section(page, snapshot, "failure_modes"));
+  sections.push_back(make_section(page, snapshot, "incident_phases"));
   std::erase_if(sections, std::logical_not<>());
-  y = add_sections(page, y, sections, 3);
+  y = add_sections(page, y + 12, sections, 3);
   if (const report::RunSummaryText* const summary = snapshot.summary())
     add_summary_lines(page, y, *summary);
 }

@@ -242,7 +242,8 @@ void StructurePanel::update_double_button() {
 void StructurePanel::double_current_element() {
   const QString name = current_element();
   if (name.isEmpty() || document_.make_redundant(name).isEmpty()) return;
-  Q_EMIT status_message(doubled_message(to_utf8(name)));
+  Q_EMIT status_message(
+      redundancy_added_message({report::Remedy::Kind::double_element, to_utf8(name)}));
   start_analysis();
 }
 

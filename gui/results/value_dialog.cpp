@@ -1,5 +1,6 @@
 #include "gui/results/value_dialog.hpp"
 
+#include <algorithm>
 #include <string>
 #include <utility>
 
@@ -61,9 +62,11 @@ void ValueDialog::accept() {
   if (!loaded.topology) {
     // An error elsewhere than in the value is a conflict with the rest of the design.
     const YamlValue* const node = trial.find(question_.path);
-    const bool is_conflict = node != nullptr && !loaded.errors.empty() &&
-                             (loaded.errors.front().span.begin < node->span.begin ||
-                              loaded.errors.front().span.begin > node->span.end);
+    const bool is_conflict =
+        node != nullptr && !loaded.errors.empty() &&
+        std::ranges::none_of(loaded.errors, [&](const Diagnostic& error) {
+          return error.span.begin >= node->span.begin && error.span.begin < node->span.end;
+        });
     return show_error(is_conflict
                           ? translate_message(loaded.errors.front().message)
                           : tr("This is not a valid value. Example: %1").arg(question_.example));

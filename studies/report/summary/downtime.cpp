@@ -91,10 +91,8 @@ std::string downtime_summary(const SummaryContext& context, const ServiceEstimat
     return i18n("no outage in any run; probably less than {}", "관측되지 않음. {} 미만으로 추정",
                 context.with_per_year_or_run_suffix(i18n.rough_duration(downtime.high)));
   }
-  const bool is_constant = downtime.high - downtime.low < 1e-4 * downtime.value;
-  return context.with_per_year_or_run_suffix(
-             is_constant ? i18n.duration(downtime.value)
-                         : i18n.duration_within(downtime.value, downtime.low, downtime.high)) +
+  const bool is_constant = is_same_in_every_run(downtime);
+  return context.with_per_year_or_run_suffix(mean_downtime_text(i18n, downtime)) +
          (is_constant ? i18n(" (about the same in every run)", "(모든 실행에서 거의 같음)")
                       : confidence_interval_text(
                             context, i18n.duration_range(downtime.low, downtime.high))) +
@@ -198,6 +196,12 @@ SummaryLines transient_outage_lines(const SummaryContext& context) {
 }
 
 }  // namespace
+
+std::string mean_downtime_text(const Localiser& i18n, const Estimate& downtime_s) {
+  return is_same_in_every_run(downtime_s)
+             ? i18n.duration(downtime_s.value)
+             : i18n.duration_within(downtime_s.value, downtime_s.low, downtime_s.high);
+}
 
 SummaryLines single_service_lines(const SummaryContext& context) {
   const Localiser& i18n = context.i18n;

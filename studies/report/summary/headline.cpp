@@ -46,7 +46,7 @@ std::string headline_sentence(const SummaryContext& context, const ServiceEstima
                       format_count(runs, "run"), format_integer(runs));
   }
   const std::string downtime =
-      context.with_per_year_or_run_suffix(i18n.duration(s.downtime_per_year_s.value));
+      context.with_per_year_or_run_suffix(mean_downtime_text(i18n, s.downtime_per_year_s));
   if (causes.empty()) return i18n("The {} is down {}.", "{}는 {} 중단됩니다.", name, downtime);
   return causes.front().share.value >= 0.5
              ? i18n("The {} is down {}. Main cause: {}.", "{}는 {} 중단됩니다. 주된 원인: {}.",
@@ -107,12 +107,13 @@ std::optional<Remedy> find_main_cause_remedy(const SummaryContext& context,
            }) == std::ssize(names);
   };
   // One failure that is no single point of failure causes only a pause, as until a failover.
-  const bool helps = names.size() == 1
-                         ? contains(spof_names(whole), names.front())
-                         : std::ranges::any_of(topology.groups, [&](const TopologyGroup& group) {
-                             return gains_from_another_member(group) && has_all_as_members(group);
-                           });
-  return helps ? std::optional(Remedy{Remedy::Kind::double_element, names.front()}) : std::nullopt;
+  if (names.size() == 1 && contains(spof_names(whole), names.front()))
+    return Remedy{Remedy::Kind::double_element, names.front()};
+  if (names.size() > 1 && std::ranges::any_of(topology.groups, [&](const TopologyGroup& group) {
+        return gains_from_another_member(group) && has_all_as_members(group);
+      }))
+    return Remedy{Remedy::Kind::add_member, names.front()};
+  return std::nullopt;
 }
 
 std::optional<SummaryLine> find_instant_failover_caveat(const SummaryContext& context,

@@ -20,10 +20,10 @@ struct ObjectiveVerdict {
 };
 
 struct ServiceHeadline {
-  std::string sentence;  ///< such as "The shop service is down 1 h 45 min a year. …"
+  std::string sentence;  ///< such as "The shop service is down 1.7 h a year. …"
   std::vector<ObjectiveVerdict> verdicts;
   std::vector<LabelledDowntimeCause> causes;  ///< largest share first
-  /// Doubles a component whose failure is the largest cause; nullopt if that would not help.
+  /// Adds redundancy against the largest cause; nullopt if that would not help.
   std::optional<Remedy> main_cause_remedy = {};
   /// Warns that the result assumes instant detection and failover; nullopt if it does not.
   std::optional<SummaryLine> instant_failover_caveat = {};

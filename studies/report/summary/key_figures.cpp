@@ -26,6 +26,20 @@ std::string reporting_period_unit(const SummaryContext& context) {
                                                  : context.i18n("a year", "/ 년");
 }
 
+/// Returns "6.4 outages a year" or "one outage in 12 years". `count` is per reporting period.
+std::string event_rate_text(const SummaryContext& context, double count, const char* english_noun,
+                            const char* korean_noun) {
+  const Localiser& i18n = context.i18n;
+  const std::string noun = i18n(english_noun, korean_noun);
+  if (count < 0.995 && !context.estimates.rate_basis.is_per_run) {
+    return i18n("one {0} in {1} years", "{1}년에 {0} 1회", noun,
+                format_two_significant_digits(1.0 / count));
+  }
+  const std::string amount = format_two_significant_digits(count);
+  return context.with_per_year_or_run_suffix(
+      i18n("{1} {0}{2}", "{0} {1}회", noun, amount, amount == "1" ? "" : "s"));
+}
+
 /// Never rounds up to a whole number: 3.996 nines must not appear as 4.00.
 std::string key_nines_text(const Estimate& nines, RunState state) {
   const double width = nines.high - nines.low;
@@ -71,8 +85,7 @@ KeyFigure availability_figure(const SummaryContext& context, const ServiceEstima
   return figure;
 }
 
-KeyFigure downtime_figure(const SummaryContext& context, const ServiceEstimates& s,
-                          RunState state) {
+KeyFigure downtime_figure(const SummaryContext& context, const ServiceEstimates& s) {
   const Localiser& i18n = context.i18n;
   const Estimate& downtime = s.downtime_per_year_s;
   KeyFigure figure{.title = failed_requests_dominate(s)
@@ -91,22 +104,13 @@ KeyFigure downtime_figure(const SummaryContext& context, const ServiceEstimates&
                     i18n("no outage in any run", "관측된 장애 없음")};
     return figure;
   }
-  figure.value = state == RunState::finished ? i18n.duration(downtime.value)
-                                             : i18n.rough_duration(downtime.value);
-  // Use the form of the value for its limits, unless that makes them look equal.
-  const std::string low = i18n.duration(std::max(0.0, downtime.low));
-  const std::string high = i18n.duration(downtime.high);
-  const bool is_constant = downtime.high - downtime.low < 1e-4 * downtime.value;
+  figure.value = mean_downtime_text(i18n, downtime);
   figure.notes = {
-      is_constant ? i18n("about the same in every run", "모든 실행에서 거의 같음")
-      : low == high || std::isinf(downtime.high)
-          ? with_confidence_level(context, i18n.duration_range(downtime.low, downtime.high))
-          : with_confidence_level(context, i18n("{} to {}", "{}~{}", low, high))};
-  if (s.outages_per_year.value > 0) {
-    figure.notes.push_back(
-        i18n("an outage {}", "장애 {}",
-             frequency_text(i18n, context.estimates.rate_basis, s.outages_per_year.value)));
-  }
+      is_same_in_every_run(downtime)
+          ? i18n("about the same in every run", "모든 실행에서 거의 같음")
+          : with_confidence_level(context, i18n.duration_range(downtime.low, downtime.high))};
+  if (s.outages_per_year.value > 0)
+    figure.notes.push_back(event_rate_text(context, s.outages_per_year.value, "outage", "장애"));
   return figure;
 }
 
@@ -165,13 +169,12 @@ KeyFigure lost_writes_figure(const SummaryContext& context, const ServiceEstimat
     const double at_most = loss.write_loss_events_per_year ? incidents.high : total_losses.high;
     if (at_most > 0 && std::isfinite(at_most)) {
       figure.notes = {limit_with_confidence_level(
-          context, i18n("at most {}", "많아야 {}", frequency_text(i18n, basis, at_most)))};
+          context,
+          i18n("at most {}", "최대 {}", event_rate_text(context, at_most, "incident", "유실")))};
     }
   }
-  if (incidents.value > 0) {
-    figure.notes.push_back(
-        i18n("a loss {}", "유실 {}", frequency_text(i18n, basis, incidents.value)));
-  }
+  if (incidents.value > 0)
+    figure.notes.push_back(event_rate_text(context, incidents.value, "incident", "유실"));
   if (total_losses.value > 0) {
     figure.notes.push_back(i18n("all replicas lost {}", "모든 복제본 유실 {}",
                                 frequency_text(i18n, basis, total_losses.value)));
@@ -208,7 +211,7 @@ std::array<KeyFigure, 3> make_key_figures(const RunReportData& report, Language 
   const ServiceEstimates& s = context.estimates.services.at(service);
   const ServiceEstimates& whole =
       context.estimates.services.at(s.parent_service_index.value_or(service));
-  std::array figures{availability_figure(context, s, state), downtime_figure(context, s, state),
+  std::array figures{availability_figure(context, s, state), downtime_figure(context, s),
                      lost_writes_figure(context, whole)};
   auto& [availability, downtime, lost_writes] = figures;
   availability.missing_input = {Remedy::Kind::set_slo};

@@ -26,7 +26,7 @@ struct KeyFigure {
 enum class RunState : unsigned char { running, finished };
 
 /// Returns the figures of the service with this index in `Estimates::services`. While the
-/// simulation is running, they have only the digits that their confidence intervals support.
+/// simulation is running, the nines have only the digits that their confidence interval supports.
 std::array<KeyFigure, 3> make_key_figures(const RunReportData& report, Language language,
                                           std::size_t service, RunState state);
 

@@ -51,6 +51,9 @@ std::vector<const ObjectiveEstimate*> objectives_of_service(const SummaryContext
 ObjectiveVerdict objective_verdict(const SummaryContext& context, const ObjectiveEstimate& o);
 
 // Defined in downtime.cpp.
+inline bool is_same_in_every_run(const Estimate& e) { return e.high - e.low < 1e-4 * e.value; }
+/// Formats a mean downtime to the digits that its confidence interval supports.
+std::string mean_downtime_text(const Localiser& i18n, const Estimate& downtime_s);
 /// Returns the lines on availability, downtime, lost writes and causes of the only service.
 SummaryLines single_service_lines(const SummaryContext& context);
 /// Returns the same results, and the verdicts, for each of several services.

@@ -1,0 +1,169 @@
+// Tests the stat panels of a result, and that charts show the same causes and limits as the
+// summary.
+#include <string>
+#include <vector>
+
+#include <QRegularExpression>
+
+#include "gui/results/estimates_table.hpp"
+#include "gui/style/formatting.hpp"
+#include "studies/report/summary/summary_context.hpp"
+#include "tests/gui/results/results_fixture.hpp"
+
+namespace nines::gui::test::key_figures_test {
+namespace {
+
+using KeyFigures = ResultsTest;
+using ResultCharts = ResultsTest;
+
+TEST_F(KeyFigures, ShowNinesDowntimeAndLostWritesWithIntervalsAndObjectives) {
+  simulate_text(database_pair_yaml("workload: {writes: 20/s}") +
+                "objectives: {availability: 99.9 %, rto: 1min, rpo: 0 writes}\n");
+  const auto [availability, downtime, lost_writes] = page().snapshot().key_figures();
+  for (const report::KeyFigure& figure : {availability, downtime, lost_writes}) {
+    EXPECT_TRUE(figure.notes.front().starts_with("95 % CI ")) << figure.notes.front();
+    EXPECT_TRUE(summary_texts().contains(to_qstring(figure.value))) << figure.title;
+    EXPECT_FALSE(figure.missing_input) << figure.title;
+  }
+  // The primary fails about 12 times a year, and each time loses 20 writes/s × 500 ms.
+  EXPECT_NEAR(std::stod(lost_writes.value), 120.0, 15.0);
+  EXPECT_EQ(availability.verdicts.at(0).objective_text, "SLO 99.9 %");
+  EXPECT_EQ(downtime.verdicts.at(0).objective_text, "Error budget 8.8 h");
+  EXPECT_EQ(downtime.verdicts.at(1).objective_text, "RTO 1 min");
+  EXPECT_EQ(lost_writes.verdicts.at(0).tone, report::SummaryTone::bad);
+}
+
+TEST_F(KeyFigures, DoNotReportZeroLostWritesUnlessTheyWereCounted) {
+  const auto lost_writes = [&](const std::string& yaml) {
+    simulate_text(yaml, 64);
+    return page().snapshot().key_figures()[2];
+  };
+  EXPECT_EQ(lost_writes(one_server_yaml("server")).value, "Not modelled");
+  EXPECT_EQ(lost_writes(database_pair_yaml("")).value, "Not counted");
+  const report::KeyFigure unseen =
+      lost_writes(database_pair_yaml("workload: {writes: 20/s}", "100000y"));
+  EXPECT_EQ(unseen.value, "None seen");
+  EXPECT_TRUE(unseen.notes.at(0).starts_with("at most one incident in ")) << unseen.notes.at(0);
+  const auto figures = page().snapshot().key_figures();
+  EXPECT_TRUE(figures[0].value.starts_with('>')) << figures[0].value;
+  EXPECT_TRUE(figures[1].value.starts_with('<')) << figures[1].value;
+}
+
+TEST_F(KeyFigures, AreMarkedAsPreliminaryWhileTheSimulationRuns) {
+  document().open_text_as_unmodified(to_qstring(one_server_yaml("server")), "a.yaml");
+  window().show_page(MainWindow::Page::results);
+  page().start_simulation(2'000'000'000, "1y", 1);
+  EXPECT_TRUE(wait_for([&] { return summary_texts().contains("Downtime, so far"); }));
+  page().job().stop_with_partial_result();
+  wait_until_idle();
+  EXPECT_TRUE(summary_texts().contains("Downtime"));
+  EXPECT_NE(button("run-again"), nullptr);
+}
+
+TEST_F(KeyFigures, WarnOfInstantFailoverOnlyIfAGroupHasIt) {
+  const QString warning = "assume instant detection and failover in db";
+  simulate_text(database_pair_yaml(""), 64);
+  EXPECT_EQ(summary_texts().filter(warning).size(), 0);
+  simulate_text(database_pair_yaml("", "30d", ""), 64);
+  EXPECT_EQ(summary_texts().filter(warning).size(), 1);
+  click("set-failover-times");
+  EXPECT_TRUE(window().canvas().isVisible());
+  EXPECT_EQ(window().scene().selected_names(), QStringList{"db"});
+}
+
+TEST_F(KeyFigures, AreFollowedOnlyByTheBlocksThatALessonNames) {
+  page().show_only_blocks({"failure_modes", "incident_phases", "yearly_downtime"});
+  simulate_text(one_server_yaml("server"));
+  for (const char* text : {"Lost writes", "Hardware failures (server)", "Yearly downtime"})
+    EXPECT_TRUE(summary_texts().contains(text)) << text;
+  for (const char* text : {"Downtime by incident phase", "Causes of downtime", "Details"})
+    EXPECT_FALSE(summary_texts().contains(text)) << text;
+  EXPECT_TRUE(page().painted_summary().buttons().empty());
+}
+
+TEST_F(KeyFigures, CallTheWaitOfAGroupOfOneARecoveryAndNotAFailover) {
+  const auto label_in = [&](const std::string& yaml, const char* cut_set) {
+    const LoadResult loaded = load_topology("design.yaml", yaml, {});
+    return report::describe_cut_set(*loaded.topology, report::Localiser(report::Language::english),
+                                    {cut_set});
+  };
+  EXPECT_EQ(label_in(one_server_yaml("server"), "app: takeover"), "app recovery");
+  EXPECT_EQ(label_in(database_pair_yaml(""), "db: takeover"), "db failover");
+}
+
+TEST_F(ResultCharts, ShowTheCausesOfTheSummaryAndMergeThoseUnderOnePercent) {
+  simulate_text(R"(nines: 1
+components:
+  users: {kind: client}
+  big: {kind: node, failures: {crash: {mttf: 10d, mttr: 10h}}}
+  one: {kind: node, failures: {crash: {mttf: 10d, mttr: 1min}}}
+  two: {kind: node, failures: {crash: {mttf: 10d, mttr: 1min}}}
+groups:
+  a: {policy: active_active, members: big}
+  b: {policy: active_active, members: one}
+  c: {policy: active_active, members: two}
+services: {events: {from: users, through: [a, b, c]}}
+)",
+                64);
+  EXPECT_TRUE(summary_texts().front().startsWith("The events service is down"));
+  const Chart chart = chart_named("causes");
+  EXPECT_TRUE(summary_texts().contains(to_qstring(chart.title)));
+  ASSERT_EQ(chart.y.categories, (std::vector<std::string>{"big failure", "2 other causes"}));
+  for (const std::string& label : chart.y.categories)
+    EXPECT_TRUE(summary_texts().contains(to_qstring(label))) << label;
+  EXPECT_EQ(chart.bar_series.at(0).bars.at(0).color, SeriesColor::high_share);
+  EXPECT_EQ(chart.bar_series.at(0).bars.at(1).color, SeriesColor::minor_share);
+  EXPECT_TRUE(chart.lines.empty());
+}
+
+TEST_F(ResultCharts, DoNotTakeAComponentNamedWorkForMaintenance) {
+  simulate_text(one_server_yaml("work"), 64);
+  EXPECT_EQ(chart_named("blame").y.categories.at(0), "Hardware failures (work)");
+  EXPECT_EQ(to_utf8(measure_label("blame:work/hardware", document().validated_topology().get())),
+            "share of the downtime: work hardware");
+}
+
+TEST_F(ResultCharts, DoNotJudgeWholeYearsByAnSloThatHasAWindow) {
+  simulate_text(one_server_yaml("server") + "objectives: {availability: 99.9 %}\n", 64);
+  EXPECT_EQ(chart_named("downtime").reference_lines.size(), 1U);
+  EXPECT_EQ(summary_texts().filter("objective: 8").size(), 1);
+  simulate_text(one_server_yaml("server") + "objectives: {availability: 99.9 %, window: 30d}\n",
+                64);
+  const Chart chart = chart_named("downtime");
+  EXPECT_TRUE(chart.reference_lines.empty());
+  for (const BarSeries::Bar& bar : chart.bar_series.at(0).bars)
+    EXPECT_EQ(bar.color, SeriesColor::neutral);
+  EXPECT_EQ(summary_texts().filter("objective: 8").size(), 0);
+  EXPECT_TRUE(summary_texts().contains("the SLO applies to each window of 30 d"));
+  EXPECT_TRUE(summary_texts().contains("Error budget 43 min per 30 d"));
+}
+
+TEST_F(ResultCharts, HaveOneMeaningForEachTitleInBothLanguages) {
+  simulate_text(database_pair_yaml("workload: {writes: 20/s}"), 64);
+  for (const char* language : {"ko", "en"}) {
+    window().set_language(language);
+    QStringList titles;
+    for (const Chart& chart : page().charts()) titles << to_qstring(chart.title);
+    EXPECT_GE(titles.size(), 6);
+    EXPECT_EQ(titles.removeDuplicates(), 0) << language;
+  }
+}
+
+TEST_F(ResultCharts, LabelTimeAxesOfAnyLengthWithRoundValuesInOneUnit) {
+  const QRegularExpression round_label("^(0|\\d{1,3}(\\.5)?\\x{A0}(ms|s|min|h|d|y))$");
+  for (double high_s = 0.02; high_s < 1e9; high_s *= 1.13) {
+    std::vector<double> ticks = round_ticks(DisplayUnit::duration, 0.0, high_s, 7);
+    EXPECT_TRUE(ticks.size() >= 3 && ticks.size() <= 7) << high_s;
+    for (const double tick : round_logarithmic_ticks(DisplayUnit::duration, 0.01, high_s, 7))
+      ticks.push_back(tick);
+    for (const double tick : ticks) {
+      const QString label = format_tick(tick, DisplayUnit::duration);
+      EXPECT_TRUE(round_label.match(label).hasMatch()) << to_utf8(label);
+    }
+  }
+  EXPECT_EQ(round_logarithmic_ticks(DisplayUnit::duration, 50.0, 30'000.0, 7),
+            (std::vector{60.0, 600.0, 3600.0, 21'600.0}));
+}
+
+}  // namespace
+}  // namespace nines::gui::test::key_figures_test

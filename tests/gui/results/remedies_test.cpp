@@ -1,0 +1,204 @@
+// Tests that findings offer their remedies as controls, and never as commands or YAML.
+#include <string>
+
+#include <QContextMenuEvent>
+#include <QDialog>
+#include <QMenu>
+#include <QRegularExpression>
+
+#include "gui/style/formatting.hpp"
+#include "studies/run/simulate.hpp"
+#include "tests/gui/results/results_fixture.hpp"
+#include "topologies/document/library.hpp"
+
+namespace nines::gui::test::remedies_test {
+namespace {
+
+class FindingRemedies : public ResultsTest {
+ protected:
+  double nines() { return page().snapshot().service_estimates().nines.value; }
+  std::size_t component_count() { return document().validated_topology()->components.size(); }
+  QDialog* dialog() { return page().findChild<QDialog*>("value-dialog"); }
+  void answer(const char* text) {
+    ASSERT_NE(dialog(), nullptr);
+    auto* const field = dialog()->findChild<QLineEdit*>();
+    QTest::keyClicks(field, text);
+    QTest::keyClick(field, Qt::Key_Return);
+    wait_until_idle();
+    QCoreApplication::sendPostedEvents(nullptr, QEvent::DeferredDelete);
+  }
+};
+
+TEST_F(FindingRemedies, DoublingASinglePointOfFailureShowsTheEffectAndCanBeUndone) {
+  const std::string yaml = one_server_yaml("server");
+  simulate_text(yaml);
+  const double nines_before = nines();
+  ASSERT_NE(button("double-it"), nullptr);
+  EXPECT_EQ(to_utf8(button("double-it")->text()), "Double it");
+  QWidget* widget = page().findChild<QWidget*>("summary");
+  for (int tabs = 0; tabs < 6 && widget != button("double-it"); ++tabs)
+    widget = widget->nextInFocusChain();
+  ASSERT_EQ(widget, button("double-it"));
+  QTest::keyClick(widget, Qt::Key_Space);
+  QTest::qWait(1);
+  wait_until_idle();
+  EXPECT_EQ(component_count(), 3U);
+  EXPECT_GT(nines(), nines_before + 1.0);
+  EXPECT_EQ(summary_texts().filter("single point of failure").size(), 0);
+  EXPECT_TRUE(contains_text(page(), "Doubled server. Availability: from "));
+  click("undo-remedy");
+  EXPECT_EQ(document().text(), yaml);
+  EXPECT_EQ(nines(), nines_before);
+  EXPECT_EQ(button("undo-remedy"), nullptr);
+}
+
+TEST_F(FindingRemedies, DoublingIsOfferedInTheTabTheContextMenuAndTheStructurePanel) {
+  simulate_text(one_server_yaml("server"), 64);
+  page().show_view(ResultsPage::View::spofs);
+  wait_until_idle();
+  click("double-it");
+  EXPECT_TRUE(contains_text(page(), "No single point of failure."));
+  click("undo-remedy");
+
+  auto* const view = page().findChild<QGraphicsView*>("result-drawing");
+  const QPoint at =
+      view->mapFromScene(page().result_diagram().diagram().find_component_item("server")->pos());
+  QContextMenuEvent right_click(QContextMenuEvent::Mouse, at, view->viewport()->mapToGlobal(at));
+  QApplication::sendEvent(view->viewport(), &right_click);
+  auto* const menu = qobject_cast<QMenu*>(QApplication::activePopupWidget());
+  ASSERT_NE(menu, nullptr);
+  EXPECT_EQ(to_utf8(menu->actions().front()->text()), "Double server");
+  QTest::mouseClick(menu, Qt::LeftButton, {}, menu->actionGeometry(menu->actions()[0]).center());
+  wait_until_idle();
+  EXPECT_EQ(component_count(), 3U);
+  click("undo-remedy");
+
+  window().action("spof")->trigger();
+  wait_until_idle();
+  click("double-spof");
+  EXPECT_TRUE(window().structure_panel().analyses().at(0).spofs.empty());
+}
+
+TEST_F(FindingRemedies, DoublingIsNotOfferedForAFailoverPauseAStaleResultOrALesson) {
+  simulate_text(database_pair_yaml(""), 64);
+  EXPECT_EQ(button("double-it"), nullptr);
+  simulate_text(one_server_yaml("server"), 64);
+  page().set_controls_visible(false);
+  EXPECT_TRUE(page().painted_summary().buttons().empty());
+  page().set_controls_visible(true);
+  document().set_text_from_editor(one_server_yaml("host"));
+  EXPECT_EQ(button("double-it"), nullptr);
+  click("run-stale-again");
+  EXPECT_NE(button("double-it"), nullptr);
+}
+
+TEST_F(FindingRemedies, AMainCauseOfTwoFailuresOffersAnotherMember) {
+  simulate_text(R"(nines: 1
+components:
+  users: {kind: client}
+  web-[1..2]: {kind: node, failures: {crash: {mttf: 10d, mttr: 10h}}}
+groups: {web: {policy: active_active, members: web-*}}
+services: {site: {from: users, through: web}}
+)",
+                64);
+  const double nines_before = nines();
+  click("add-member");
+  EXPECT_EQ(component_count(), 4U);
+  EXPECT_GT(nines(), nines_before + 1.0);
+}
+
+TEST_F(FindingRemedies, ARunShorterThanTheSloWindowOpensTheSettings) {
+  simulate_text(one_server_yaml("server") + "objectives: {availability: 99 %, window: 30d}\n", 8);
+  page().start_simulation(8, "7d", 1);
+  EXPECT_TRUE(contains_text(window(), "A run must last at least one SLO window"));
+  EXPECT_TRUE(page().findChild<QLineEdit*>("horizon")->isVisible());
+}
+
+TEST_F(FindingRemedies, AnObjectiveAndAWriteRateAreEnteredBesideTheirFigures) {
+  simulate_text(database_pair_yaml(""), 64);
+  click("set-write-rate");
+  answer("many}, x: {");
+  EXPECT_TRUE(contains_text(*dialog(), "This is not a valid value"));
+  EXPECT_EQ(document().undo_stack().count(), 0);
+  answer("20");
+  EXPECT_TRUE(page().snapshot().key_figures()[2].is_number);
+  for (const auto& [name, value] :
+       {std::pair("set-rto", "5"), {"set-slo", "99.95"}, {"set-rpo", "10s"}}) {
+    click(name);
+    answer(value);
+  }
+  for (const char* objective : {"SLO 99.95 %", "RTO 5 min", "RPO 10 s"})
+    EXPECT_TRUE(summary_texts().contains(objective)) << objective;
+  EXPECT_EQ(document().undo_stack().count(), 4);
+}
+
+TEST_F(FindingRemedies, TooFewRunsCanBeExtended) {
+  simulate_text(R"(nines: 1
+components: {users: {kind: client}, n: {kind: node}}
+groups: {g: {policy: active_active, members: n}}
+services: {s: {from: users, through: g}}
+faults: [{at: 100d, component: n, for: 10min}]
+)",
+                1);
+  click("run-longer");
+  EXPECT_GE(page().snapshot().result->outcome.summary.runs, 4U);
+  EXPECT_EQ(button("run-longer"), nullptr);
+}
+
+TEST_F(FindingRemedies, TheExactSolverOffersExponentialTimesOnlyIfTheyHelp) {
+  simulate_text(one_server_yaml("server"), 8);
+  page().solve_markov_chain();
+  EXPECT_TRUE(wait_for([&] { return button("solve-exponential") != nullptr; }));
+  click("solve-exponential");
+  const auto* const table = page().findChild<QTableWidget*>("exact");
+  ASSERT_TRUE(wait_for([&] { return table->rowCount() > 0; }));
+  EXPECT_NEAR(table->item(0, 2)->text().toDouble(), 5.0 / (30 * 1440) + 8.0 / 8760, 3e-6);
+  EXPECT_TRUE(page().markov_solver_note().startsWith("Approximation"));
+
+  simulate_text(one_server_yaml("server") + "faults: [{at: 3d, component: server, for: 1h}]\n", 8);
+  page().solve_markov_chain();
+  EXPECT_TRUE(wait_for([&] { return page().markov_solver_note().contains("no steady state"); }));
+  EXPECT_EQ(button("solve-exponential"), nullptr);
+  click("simulate-instead");
+  EXPECT_TRUE(page().findChild<QWidget*>("summary")->isVisible());
+}
+
+/// Returns the texts that the Results page takes from the library for a brief simulation.
+QStringList texts_of_result(const LazilyCompiledTopology& topology, const CampaignResult& result,
+                            report::Language language) {
+  const report::RunReportData data{topology, result.campaign, result.outcome, result.estimates};
+  const report::RunSummaryText summary =
+      report::make_summary(data, {.language = language, .medium = report::Medium::window});
+  QStringList texts{to_qstring(summary.details_hint),
+                    to_qstring(report::make_headline(data, language, 0).sentence)};
+  for (const report::SummaryLine& line : summary.lines) texts << to_qstring(line.text);
+  for (const report::KeyFigure& figure :
+       report::make_key_figures(data, language, 0, report::RunState::finished)) {
+    EXPECT_FALSE(figure.value.empty());
+    texts << to_qstring(figure.value);
+    for (const std::string& note : figure.notes) texts << to_qstring(note);
+    for (const report::ObjectiveVerdict& verdict : figure.verdicts)
+      texts << to_qstring(verdict.objective_text + " " + verdict.outcome_text);
+  }
+  return texts;
+}
+
+TEST_F(FindingRemedies, NoResultOfALibraryTopologyShowsACommandAFlagAKeyOrYaml) {
+  const QRegularExpression leak(
+      R"(`|--[a-z]|[{}]|\.yaml|[a-z]_[a-z]|\([a-z]+: [a-z]+\)|\b(nan|inf)\b)");
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
+    Campaign campaign = default_campaign(*loaded.topology);
+    campaign.runs = 2;
+    campaign.threads = 1;
+    campaign.horizon_s = campaign.measure_options.slo_window_s.value_or(10 * 86400.0);
+    const CampaignResult result = simulate(*loaded.topology, campaign);
+    for (const report::Language language : {report::Language::english, report::Language::korean}) {
+      for (const QString& text : texts_of_result(*loaded.topology, result, language))
+        EXPECT_FALSE(text.contains(leak)) << name << ": " << to_utf8(text);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace nines::gui::test::remedies_test
