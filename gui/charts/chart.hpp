@@ -92,7 +92,6 @@ struct Chart {
   std::vector<LineSeries> lines;
   std::vector<DotAndWhiskerSeries> dot_series;
   std::vector<ReferenceLine> reference_lines;
-  bool show_legend = true;  ///< applies only if more than one series has a name
   bool empty() const;
 };
 

@@ -424,7 +424,7 @@ void populate_chart(QChart& chart, const Chart& data, const Theme& theme) {
       attach(series);
     }
   }
-  chart.legend()->setVisible(named_count > 1 && data.show_legend);
+  chart.legend()->setVisible(named_count > 1);
   chart.legend()->setLabelColor(theme.text);
   chart.legend()->setAlignment(Qt::AlignBottom);
   new BarsAndMarkersItem(chart, data, theme, anchor_series);

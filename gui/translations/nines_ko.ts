@@ -473,6 +473,10 @@
 <context>
     <name>Measures</name>
     <message>
+        <source>cost of data losses</source>
+        <translation>데이터 유실 비용</translation>
+    </message>
+    <message>
         <source>unavailability</source>
         <translation>비가용성</translation>
     </message>
@@ -814,6 +818,14 @@
 </context>
 <context>
     <name>Results</name>
+    <message>
+        <source>Added another %1.</source>
+        <translation>%1 하나를 더 추가했습니다.</translation>
+    </message>
+    <message>
+        <source>Add another %1</source>
+        <translation>%1 하나 더 추가</translation>
+    </message>
     <message>
         <source>the Markov chain has too many states.</source>
         <translation>마르코프 체인의 상태가 너무 많습니다.</translation>

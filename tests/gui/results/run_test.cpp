@@ -247,7 +247,7 @@ TEST_F(InteractivePlayback, FailingThePrimaryFromTheContextMenuShowsAFailover) {
   PlaybackPanel& panel = w.playback_panel();
   ASSERT_TRUE(panel.begin_playback());
   panel.seek(60.0);
-  EXPECT_EQ(w.scene().find_component_item("db-1")->mark().caption, "active");
+  EXPECT_EQ(w.scene().find_component_item("db-1")->role().text, "primary");
   // Fail the primary from its context menu.
   QMenu* menu = panel.make_context_menu("db-1");
   QAction* fail = nullptr;
@@ -261,7 +261,7 @@ TEST_F(InteractivePlayback, FailingThePrimaryFromTheContextMenuShowsAFailover) {
   panel.set_speed(10.0);
   panel.play();
   ASSERT_TRUE(
-      wait_for([&] { return w.scene().find_component_item("db-2")->mark().caption == "active"; }));
+      wait_for([&] { return w.scene().find_component_item("db-2")->role().text == "primary"; }));
   panel.pause();
   bool failover_listed = false;
   for (int i = 0; i < panel.event_list()->count(); ++i) {
@@ -307,7 +307,7 @@ TEST_F(InteractivePlayback, ShowsEachFailoverStageOfAScenarioForAtLeastASecond) 
   ASSERT_TRUE(wait_for([&] { return finished; }));
   EXPECT_TRUE(w.scene().find_component_item("users")->mark().caption.isEmpty());
   EXPECT_FALSE(panel.is_playing());
-  EXPECT_EQ(w.scene().find_component_item("web-2")->mark().caption, "active");
+  EXPECT_EQ(w.scene().find_component_item("web-2")->role().text, "active");
   EXPECT_LT(panel.playback()->now_s(), 120.0) << "playback should stop when the failover ends";
   ASSERT_GE(shown_ms.size(), 3u) << "failure, detection, failover";
   for (auto at = std::next(shown_ms.begin()); at != shown_ms.end(); ++at) {
