@@ -1,8 +1,7 @@
 // nines-figures: renders the charts of a report as SVG and prints them as JSON. `nines study
-// report` and `nines run --report` start it, so that `nines` itself need not link Qt.
+// report` starts it, so that `nines` itself need not link Qt.
 #include <algorithm>
 #include <cstdio>
-#include <iostream>
 
 #include <QApplication>
 #include <QBuffer>
@@ -127,14 +126,6 @@ void append_first_service_charts(const Topology& topology, const CampaignResult&
   }
 }
 
-/// Reads the serialised result of one simulation from standard input and renders its charts.
-Json render_run_charts_from_stdin(const std::string& design) {
-  const std::string bytes(std::istreambuf_iterator<char>(std::cin), {});
-  Json charts = Json::array();
-  append_first_service_charts({}, deserialize_chart_data(bytes), design, charts);
-  return {{"version", version()}, {"figures", std::move(charts)}};
-}
-
 Json render_study_charts(const std::string& path) {
   const Store store = Store::open(path, Store::Access::read);
   const LoadedStudy loaded = load_stored_study(store);
@@ -176,8 +167,7 @@ Json render_study_charts(const std::string& path) {
 }  // namespace
 
 int main(int argc, char** argv) {
-  const bool is_single_run = argc == 3 && std::string_view(argv[1]) == "--run";
-  if (!is_single_run && (argc != 2 || argv[1][0] == '-')) {
+  if (argc != 2 || argv[1][0] == '-') {
     std::fprintf(stderr,
                  "usage: nines-figures STORE\nThis helper is run by `nines study report STORE`.\n");
     return 2;
@@ -191,10 +181,7 @@ int main(int argc, char** argv) {
   QApplication app(argc, argv);
   QApplication::setStyle("Fusion");
   try {
-    std::printf("%s\n", (is_single_run ? render_run_charts_from_stdin(argv[2])
-                                       : render_study_charts(argv[1]))
-                            .dump()
-                            .c_str());
+    std::printf("%s\n", render_study_charts(argv[1]).dump().c_str());
     return 0;
   } catch (const std::exception& error) {
     std::fprintf(stderr, "nines-figures: %s\n", error.what());

@@ -315,15 +315,15 @@ void ResultsPage::save_report(const QString& path) {
   if (path.isEmpty() || !snapshot_.has_estimates() || snapshot_.summary() == nullptr) return;
   Q_EMIT status_message(tr("Writing the report…"));
   report_task_.start([this, path, snapshot = snapshot_, summary = *snapshot_.summary(),
-                      loaded = simulated_design_, trim = trim_options_,
+                      loaded = simulated_design_,
                       language = ui_language()](const std::atomic<bool>&) {
-    const LoadedStudy study = report::make_single_design_study(*loaded, loaded->source.text(),
-                                                               snapshot.result->campaign, trim, "");
-    report::ChartRendererProcess chart_renderer(
-        {"--run", study.study ? study.study->design_label(0) : ""},
-        serialize_chart_data(*snapshot.result));
-    report::write_output(to_utf8(path), report::run_report_html(study, snapshot.report(), summary,
-                                                                language, &chart_renderer, ""));
+    report::write_output(to_utf8(path),
+                         report::run_report_html({.topology = loaded->topology,
+                                                  .topology_text = loaded->source.text(),
+                                                  .report = snapshot.report(),
+                                                  .summary = summary,
+                                                  .convergence = snapshot.result->convergence,
+                                                  .language = language}));
     return [this, path] { Q_EMIT status_message(tr("Saved %1.").arg(path)); };
   });
 }

@@ -229,30 +229,22 @@ ExactSolution solve_for_exact_check(const Topology& topology, const System& syst
   }
 }
 
-LoadedStudy make_study_for_html_report(const RunOptions& options, const LoadResult& loaded,
-                                       const Campaign& campaign) {
-  if (options.force_exponential || campaign.measure_options.until_first_outage ||
-      options.compare_with_exact || !options.point_availability_times.empty() ||
-      !options.time_limit.empty() || campaign.seed > (std::uint64_t{1} << 53U)) {
-    throw report::UsageError(
-        "--report cannot be used with --memoryless, --until, --at, --check-exact, --time-limit or "
-        "a seed above 2^53");
-  }
-  std::string text = options.what_if.empty()
-                         ? loaded.source.text()
-                         : to_expanded_yaml_text(*loaded.topology, loaded.data_files);
-  return report::make_single_design_study(
-      loaded, std::move(text), campaign,
-      {options.random_failures_only, options.chaos_experiment_name}, options.precision_metric);
-}
-
-void write_html_report(const RunOptions& options, const LoadedStudy& study,
-                       const report::RunReportData& report, const report::RunSummaryText& summary,
-                       report::ChartRendererProcess* chart_renderer) {
-  report::write_output(
-      options.report_path,
-      report::run_report_html(study, report, summary, summary_options(options).language,
-                              chart_renderer, options.command_line));
+void write_html_report(const RunOptions& options, const LoadResult& loaded,
+                       const report::RunReportData& report, const CampaignResult& result) {
+  report::SummaryOptions summary = summary_options(options);
+  summary.medium = report::Medium::window;  // the reader of a report has no command line at hand
+  const std::string html = report::run_report_html(
+      {.topology = loaded.topology,
+       .topology_text = options.what_if.empty()
+                            ? loaded.source.text()
+                            : to_expanded_yaml_text(*loaded.topology, loaded.data_files),
+       .report = report,
+       .summary = report::make_summary(report, summary),
+       .convergence = result.convergence,
+       .language = summary.language,
+       .has_charts = !options.omit_charts,
+       .command = options.command_line});
+  report::write_output(options.report_path, html);
   if (!options.output.quiet) report::print_stderr("{}\n", options.report_path);
 }
 
@@ -324,6 +316,15 @@ std::vector<std::string> input_paths(const LoadResult& loaded) {
   return inputs;
 }
 
+void check_report_option(const RunOptions& options, const LoadResult& loaded) {
+  report::check_output_path(options.report_path, input_paths(loaded));
+  if (options.force_exponential || !options.run_ending_event.empty() ||
+      options.compare_with_exact || !options.point_availability_times.empty()) {
+    throw report::UsageError(
+        "--report cannot be used with --memoryless, --until, --at or --check-exact");
+  }
+}
+
 std::string format_result(const RunOptions& options, report::RunReportData report,
                           double elapsed_s) {
   const report::OutputOptions& output = options.output;
@@ -361,12 +362,7 @@ int execute_run(const RunOptions& options) {
     }
   }
 
-  std::optional<LoadedStudy> study;
-  if (!options.report_path.empty()) {
-    report::check_output_path(options.report_path, input_paths(loaded));
-    if (!options.omit_charts) report::find_chart_program();  // throws now if it is missing
-    study = make_study_for_html_report(options, loaded, campaign);
-  }
+  if (!options.report_path.empty()) check_report_option(options, loaded);
   StatusLine status(options.output);
   CampaignResult result = simulate(*topology, campaign, [&](const Progress& progress, const auto&) {
     disable_forced_exit();
@@ -386,23 +382,13 @@ int execute_run(const RunOptions& options) {
       parse_required_pass_fraction(options).value_or(kDefaultRequiredShareOfRuns);
   if (exact) report.exact_solution = &*exact;
   if (uncertainty) report.input_uncertainty = &*uncertainty;
-  const bool has_report = study && outcome.summary.runs > 0;
-  std::optional<report::ChartRendererProcess> chart_renderer;
-  if (has_report && !options.omit_charts) {
-    chart_renderer.emplace(std::vector<std::string>{"--run", study->study->design_label(0)},
-                           serialize_chart_data(result));
-  }
-  const report::RunSummaryText summary =
-      has_report || should_print_short_summary(options)
-          ? report::make_summary(report, summary_options(options))
-          : report::RunSummaryText{};
-  report::write_output("-", should_print_short_summary(options)
-                                ? report::summary_text(summary, report::AnsiStyle(options.output))
-                                : format_result(options, report, elapsed_s));
-  if (has_report) {
-    write_html_report(options, *study, report, summary,
-                      chart_renderer ? &*chart_renderer : nullptr);
-  }
+  report::write_output(
+      "-", should_print_short_summary(options)
+               ? report::summary_text(report::make_summary(report, summary_options(options)),
+                                      report::AnsiStyle(options.output))
+               : format_result(options, report, elapsed_s));
+  if (!options.report_path.empty() && outcome.summary.runs > 0)
+    write_html_report(options, loaded, report, result);
   if (!options.per_run_csv_path.empty())
     write_per_run_csv(options.per_run_csv_path, system, outcome.summary);
   if (interrupted_exit_code() != 0) return interrupted_exit_code();
@@ -413,7 +399,7 @@ int execute_run(const RunOptions& options) {
 
 void add_run_output_options(Command& command, RunOptions& options) {
   command.add_option("--report", options.report_path,
-                     "Write a single-page HTML report to this file");
+                     "Write a report for sign-off to this HTML file");
   command
       .add_option("--outcomes", options.per_run_csv_path,
                   "Write the downtime, outages and failed requests of each run to this CSV file")
@@ -422,7 +408,8 @@ void add_run_output_options(Command& command, RunOptions& options) {
       .requires_option("--report");
   command.add_flag("--details", options.show_details,
                    "Print detailed results instead of the summary");
-  command.add_option("--language", options.language, "Language of the summary. Default: en")
+  command
+      .add_option("--language", options.language, "Language of the summary and report. Default: en")
       .one_of({"en", "ko"});
   add_output_options(command, options.output);
   add_dataframe_csv_flag(command, options.output);

@@ -170,8 +170,7 @@ int execute_report(const StoreCommandOptions& options) {
   DesignCache designs(loaded);
   const StudyEstimates estimates = estimate_study(designs, store);
   std::vector<report::ReportChart> charts;
-  if (!options.omit_charts)
-    charts = report::ChartRendererProcess({options.store_path}).wait_for_charts();
+  if (!options.omit_charts) charts = report::run_chart_program(options.store_path);
   const std::vector<std::string> commands{
       fmt::format("nines study run {} --store {}", shell_quote_path(loaded.texts.study_path),
                   shell_quote_path(options.store_path)),

@@ -5,7 +5,6 @@
 #include <fmt/format.h>
 
 #include "studies/purchase/assumptions.hpp"
-#include "studies/purchase/lifetime_costs.hpp"
 #include "studies/study/runner.hpp"
 #include "topologies/language/quantity.hpp"
 
@@ -89,8 +88,7 @@ class ChoiceSensitivityAnalyser {
     trial.is_conclusive = result.is_conclusive;
     if (const DesignAssessment& assessment = result.designs[best_design_index_];
         assessment.runs > 0) {
-      trial.downtime_per_year_s =
-          reported_service_estimates(purchase_, assessment.estimates).downtime_per_year_s;
+      trial.downtime_per_year_s = reported_downtime_s(purchase_, assessment.estimates);
     }
     return trial;
   }

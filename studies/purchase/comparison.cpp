@@ -55,6 +55,8 @@ void update_design_from_resimulation(const PurchaseAnalysis& purchase, ComparedD
   assessment.objectives =
       evaluate_objectives(purchase.plan_settings, compiled, summary, assessment.estimates);
   compute_costs_and_compliance(purchase, design);
+  design.longest_outages = find_longest_outages(
+      summary, assessment.estimates, reported_service_index(purchase, assessment.estimates));
   for (const DesignDifference& d : compared.differences) {
     if (d.measure == ComparedMeasure::unavailability &&
         d.service == purchase.reported_service_name) {

@@ -21,6 +21,7 @@ void add_designs_with_fewer_components(Study& study, const CandidateDesign& chos
   std::optional<std::size_t>& level =
       design.level_index_by_factor[static_cast<std::size_t>(factor - study.factors.begin())];
   const FactorLevel chosen_level = factor->levels[level.value_or(0)];
+  if (!resizes_component_range(chosen_level)) return;
   const auto chosen_count = static_cast<int>(chosen_level.numeric_value.value_or(0.0));
   for (int count = std::max(1, chosen_count - kMaxSmallerDesigns); count < chosen_count; ++count) {
     if (std::ranges::count(factor->levels, count, &FactorLevel::numeric_value) > 0) continue;

@@ -3,7 +3,9 @@
 #include <algorithm>
 #include <cmath>
 
+#include "models/measures/service_hours.hpp"
 #include "studies/plan/plan_design.hpp"
+#include "studies/purchase/break_even.hpp"
 #include "topologies/compiling/costs.hpp"
 
 namespace nines {
@@ -84,31 +86,14 @@ ObjectiveCompliance compliance_of(const PurchaseAnalysis& purchase, const Candid
   return all_meet ? ObjectiveCompliance::meets : ObjectiveCompliance::inconclusive;
 }
 
-/// Returns the confidence half-width of all random costs other than downtime.
-double non_downtime_costs_half_width(const LifetimeCosts& costs) {
-  const auto half_width = [](const Estimate& e) { return e.value - e.low; };
-  return std::hypot(half_width(costs.repairs), half_width(costs.failed_requests),
-                    half_width(costs.data_loss_cost));
-}
-
 /// Returns the hourly downtime price at which a design and the best one cost the same in total.
 std::optional<Estimate> compute_break_even_downtime_price(const PurchaseAnalysis& purchase,
                                                           const CandidateDesign& best,
                                                           const CandidateDesign& other) {
   const Estimate extra_hours =
       scale_estimate(other.priced_downtime_vs_best_s, purchase.asset_lifetime_s / kYear_s / 3600.0);
-  if (!purchase.downtime_cost_per_h || !(extra_hours.low > 0 || extra_hours.high < 0))
-    return std::nullopt;
-  const auto other_costs = [](const LifetimeCosts& c) { return c.total.value - c.downtime.value; };
-  const double saving = other_costs(best.costs) - other_costs(other.costs);
-  if (!(saving * extra_hours.value > 0)) return std::nullopt;
-  const double uncertainty = std::hypot(non_downtime_costs_half_width(best.costs),
-                                        non_downtime_costs_half_width(other.costs));
-  const double min_hours = std::min(std::fabs(extra_hours.low), std::fabs(extra_hours.high));
-  const double max_hours = std::max(std::fabs(extra_hours.low), std::fabs(extra_hours.high));
-  return Estimate{saving / extra_hours.value,
-                  std::max(0.0, std::fabs(saving) - uncertainty) / max_hours,
-                  (std::fabs(saving) + uncertainty) / min_hours};
+  if (!purchase.downtime_cost_per_h) return std::nullopt;
+  return break_even_price(best.costs, other.costs, &LifetimeCosts::downtime, extra_hours);
 }
 
 /// Returns the purchases and the residual value until `until_s`. If the design has another planning
@@ -131,6 +116,8 @@ std::vector<YearForecast> spread_costs_over_years(const PurchaseAnalysis& purcha
   std::vector<YearForecast> forecast;
   if (purchase.varies_by_year || years > kMaxYearsListed) return forecast;
   const LifetimeCosts& costs = design.costs;
+  const Estimate& all_hours_downtime_s =
+      reported_service_estimates(purchase, design.assessment.estimates).downtime_per_year_s;
   AssetCashFlow before;
   while (static_cast<double>(forecast.size()) < years - 1e-9) {
     const auto start_y = static_cast<double>(forecast.size());
@@ -140,7 +127,8 @@ std::vector<YearForecast> spread_costs_over_years(const PurchaseAnalysis& purcha
                                     (costs.running_costs + costs.repairs.value) * length_y / years,
                         .monetary_losses = costs.outage_and_data_loss_cost() * length_y / years,
                         .downtime_s = scale_estimate(design.downtime_per_year_s, length_y),
-                        .residual_value = after.residual_value - before.residual_value});
+                        .residual_value = after.residual_value - before.residual_value,
+                        .all_hours_downtime_s = scale_estimate(all_hours_downtime_s, length_y)});
     before = after;
   }
   return forecast;
@@ -189,13 +177,15 @@ bool exceeds_downtime_budget(const PurchaseAnalysis& purchase, const CandidateDe
     const MeasureBound& service_bound = bound.for_service(purchase.reported_service_name);
     if (bound.measure == "unavailability") tolerance = service_bound.tolerance * kYear_s;
     if (bound.measure == "downtime_per_year_s") tolerance = service_bound.tolerance;
+    if (bound.measure == kAvailabilityInServiceHours.key && purchase.service_time_per_year_s)
+      tolerance = service_bound.tolerance * *purchase.service_time_per_year_s;
   }
   return design.downtime_per_year_s.low > *purchase.yearly_downtime_budget_s + tolerance;
 }
 
 void compute_costs_and_compliance(const PurchaseAnalysis& purchase, CandidateDesign& design) {
   const Estimates& estimates = design.assessment.estimates;
-  design.downtime_per_year_s = reported_service_estimates(purchase, estimates).downtime_per_year_s;
+  design.downtime_per_year_s = reported_downtime_s(purchase, estimates);
   design.costs = lifetime_costs(*design.compiled, estimates, purchase.asset_lifetime_s / kYear_s);
   design.compliance = compliance_of(purchase, design);
 }
@@ -207,16 +197,19 @@ void compare_designs_with_best(PurchaseAnalysis& purchase) {
   for (CandidateDesign& design : purchase.designs) {
     design.year_forecasts.clear();
     if (!design.has_estimates() || &design == &best) continue;
-    if (!design.was_resimulated) {
+    // The additional runs give paired differences, but only of the downtime at all hours.
+    const bool counts_service_hours = purchase.service_time_per_year_s.has_value();
+    if (!design.was_resimulated || counts_service_hours) {
       design.downtime_vs_best_s =
           subtract_estimates(design.downtime_per_year_s, best.downtime_per_year_s);
-      design.cost_vs_best = subtract_estimates(design.costs.total, best.costs.total);
     }
+    if (!design.was_resimulated)
+      design.cost_vs_best = subtract_estimates(design.costs.total, best.costs.total);
     const auto priced_s = [&](const CandidateDesign& candidate) {
       return priced_downtime_s(
           reported_service_estimates(purchase, candidate.assessment.estimates));
     };
-    design.priced_downtime_vs_best_s = purchase.prices_service_hours_only
+    design.priced_downtime_vs_best_s = purchase.prices_service_hours_only || counts_service_hours
                                            ? subtract_estimates(priced_s(design), priced_s(best))
                                            : design.downtime_vs_best_s;
     design.break_even_downtime_price = compute_break_even_downtime_price(purchase, best, design);

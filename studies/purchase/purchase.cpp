@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "models/measures/service_hours.hpp"
 #include "studies/purchase/assumptions.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
 #include "studies/study/bounds.hpp"
@@ -21,6 +22,41 @@ std::optional<double> downtime_budget_of(const PlanSettings& settings, const std
     budget_s = std::min(budget_s.value_or(limit_s), limit_s);
   }
   return budget_s;
+}
+
+/// Returns the downtime that an objective for service hours allows, as a share of those hours.
+std::optional<double> service_hours_budget_share(const PlanSettings& settings,
+                                                 const std::string& service) {
+  const auto bound =
+      std::ranges::find(settings.bounds, kAvailabilityInServiceHours.key, &MeasureBound::measure);
+  if (bound == settings.bounds.end() || !(bound->for_service(service).limit > 0))
+    return std::nullopt;
+  return 1.0 - bound->for_service(service).limit;
+}
+
+/// Returns the service's unavailability in service hours; nullopt if it has no service hours.
+std::optional<Estimate> unavailability_in_service_hours(const ServiceEstimates& service) {
+  const auto measure = std::ranges::find(service.extra_measures, &kAvailabilityInServiceHours,
+                                         &MeasureEstimate::measure);
+  if (measure == service.extra_measures.end()) return std::nullopt;
+  return map_decreasing(measure->estimate, [](double available) { return 1.0 - available; });
+}
+
+/// True if the factor's choices add or remove components and are called by their number, such as
+/// "1" and "2", or by a number and a replication mode, such as "2 synchronous".
+bool has_component_counts_as_choices(const Factor& factor) {
+  bool changes_components = false;
+  for (const FactorLevel& level : factor.levels) {
+    const std::size_t end = level.label.find_first_not_of("0123456789");
+    const bool has_mode = level.label.ends_with("synchronous") || level.label.ends_with("as drawn");
+    if (end == 0 || (end != std::string::npos && !has_mode)) return false;
+    for (const DocumentChange& change : level.topology_changes) {
+      if (change.path.back() == "level") return false;  // the choices are RAID levels
+      changes_components =
+          changes_components || (change.path.size() == 2 && change.path.front() == "components");
+    }
+  }
+  return changes_components;
 }
 
 /// Returns how far the design's worst objective is beyond its limit, as a share of that limit.
@@ -56,12 +92,24 @@ void set_reported_service_and_prices(const CandidateDesign& best, PurchaseAnalys
   const std::vector<ServiceEstimates>& services = best.assessment.estimates.services;
   const auto sort_key = [&](const ServiceEstimates& s) {
     const std::optional<double> budget_s = downtime_budget_of(purchase.plan_settings, s.name);
+    const std::optional<double> share = service_hours_budget_share(purchase.plan_settings, s.name);
+    const std::optional<Estimate> in_hours = unavailability_in_service_hours(s);
+    if (!budget_s && share && in_hours)
+      return std::tuple(!s.parent_service_index, true, in_hours->value / *share);
     return std::tuple(!s.parent_service_index, budget_s.has_value(),
                       s.downtime_per_year_s.value / budget_s.value_or(1.0));
   };
   const auto worst = std::ranges::max_element(services, {}, sort_key);
   purchase.reported_service_name = worst->name;
   purchase.yearly_downtime_budget_s = downtime_budget_of(purchase.plan_settings, worst->name);
+  const auto& hours = best.compiled->campaign.measure_options.service_hours;
+  if (const auto share = service_hours_budget_share(purchase.plan_settings, worst->name);
+      share && hours && !purchase.yearly_downtime_budget_s) {
+    const double service_time_s =
+        hours->time_in_service_hours_s(0.0, purchase.horizon_s) * kYear_s / purchase.horizon_s;
+    purchase.service_time_per_year_s = service_time_s;
+    purchase.yearly_downtime_budget_s = *share * service_time_s;
+  }
   const std::vector<double>& prices = system.costs.downtime_cost_per_s;
   const double cost_per_s = prices[static_cast<std::size_t>(worst - services.begin())];
   const auto priced_services =
@@ -93,13 +141,27 @@ std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t de
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
     const std::optional<std::size_t>& level_index = study.designs[design].level_index_by_factor[f];
     if (!level_index) continue;
-    const FactorLevel& level = study.factors[f].levels[*level_index];
-    const bool is_count = !level.topology_changes.empty() &&
-                          !level.topology_changes.front().rename_last_key_to.empty();
-    settings.push_back({study.factors[f].name, level.label,
-                        is_count ? FactorSetting::Kind::count : FactorSetting::Kind::other});
+    const Factor& factor = study.factors[f];
+    const FactorLevel& level = factor.levels[*level_index];
+    const bool is_count = resizes_component_range(level) || has_component_counts_as_choices(factor);
+    settings.push_back({factor.name, level.label,
+                        is_count ? FactorSetting::Kind::count : FactorSetting::Kind::other,
+                        factor.title, level.title});
   }
   return settings;
+}
+
+std::size_t reported_service_index(const PurchaseAnalysis& purchase, const Estimates& estimates) {
+  return static_cast<std::size_t>(&reported_service_estimates(purchase, estimates) -
+                                  estimates.services.data());
+}
+
+Estimate reported_downtime_s(const PurchaseAnalysis& purchase, const Estimates& estimates) {
+  const ServiceEstimates& service = reported_service_estimates(purchase, estimates);
+  const std::optional<Estimate> in_hours = unavailability_in_service_hours(service);
+  if (!purchase.service_time_per_year_s || !in_hours) return service.downtime_per_year_s;
+  return map_increasing(*in_hours,
+                        [&](double share) { return share * *purchase.service_time_per_year_s; });
 }
 
 const SensitivityTrial* PurchaseAnalysis::find_tipping_point(
@@ -147,7 +209,7 @@ PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult&
 }
 
 PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesign> design,
-                                             Estimates estimates, std::uint64_t runs) {
+                                             Estimates estimates, const RunsSummary& summary) {
   const Topology& topology = *design->topology;
   PurchaseAnalysis purchase;
   purchase.study_title = topology.title.empty() ? topology.name : topology.title;
@@ -161,28 +223,28 @@ PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesig
   add_objective_bounds(topology, 0.0, purchase.plan_settings.bounds);
   purchase.is_conclusive = true;
   purchase.chosen_or_closest_design_index = 0;
-  purchase.comparison_runs_per_design = runs;
+  purchase.comparison_runs_per_design = summary.runs;
   add_input_assumptions(topology, purchase.assumptions);
   CandidateDesign candidate{
       .assessment = {}, .compiled = std::move(design), .was_resimulated = true};
-  candidate.assessment.runs = runs;
+  candidate.assessment.runs = summary.runs;
   candidate.assessment.estimates = std::move(estimates);
   for (const ObjectiveEstimate& o : candidate.assessment.estimates.objectives) {
-    const bool is_bound = o.name == "availability" &&
-                          std::ranges::count(purchase.plan_settings.bounds, "unavailability",
-                                             &MeasureBound::measure) > 0;
     if (objective_status(o) == ObjectiveStatus::missed_by_requests) {
       candidate.assessment.verdict = DesignVerdict::infeasible;
       candidate.assessment.missed_objective = "request_availability";
     }
-    if (is_bound) continue;
-    ObjectiveResult result{o.name, o.target, false, std::nullopt, std::nullopt};
+    if (o.name == "availability") continue;  // the downtime budget stands for it
+    ObjectiveResult result{o.name, o.target, is_slo(o.name), std::nullopt, std::nullopt};
     if (!o.is_met_on_average) result.share_of_years_met = o.met_probability;
     if (o.is_met_on_average == false) candidate.assessment.missed_objective = o.name;
     candidate.assessment.objectives.push_back(std::move(result));
   }
   purchase.designs.push_back(std::move(candidate));
   compute_all_costs(purchase);
+  const Estimates& results = purchase.designs.front().assessment.estimates;
+  purchase.designs.front().longest_outages =
+      find_longest_outages(summary, results, reported_service_index(purchase, results));
   return purchase;
 }
 

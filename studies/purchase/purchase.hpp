@@ -12,6 +12,7 @@
 #include <vector>
 
 #include "studies/plan/plan.hpp"
+#include "studies/purchase/longest_outages.hpp"
 #include "studies/purchase/parts_list.hpp"
 
 namespace nines {
@@ -58,15 +59,24 @@ struct YearForecast {
       {};  ///< nullopt unless this year was simulated separately
   /// A credit: the salvage value of replaced parts and, in the last year, the book value of all.
   double residual_value = 0.0;
+  Estimate all_hours_downtime_s = {};  ///< `downtime_s` may count service hours only
 };
 
 /// The level of one factor in a design.
 struct FactorSetting {
-  enum class Kind : unsigned char { count, other };
+  enum class Kind : unsigned char { count, other };  ///< count: a number of components
   std::string factor_name;
   std::string level_label;
   Kind kind = Kind::other;
+  std::string factor_title = {};  ///< empty if the study gives none
+  std::string level_title = {};
 };
+
+/// True for a level of a `count` factor.
+inline bool resizes_component_range(const FactorLevel& level) {
+  return level.numeric_value && !level.topology_changes.empty() &&
+         !level.topology_changes.front().rename_last_key_to.empty();
+}
 
 std::vector<FactorSetting> factor_settings_of(const Study& study, std::size_t design);
 
@@ -79,7 +89,7 @@ struct CandidateDesign {
   std::shared_ptr<const CompiledDesign> compiled = {};  ///< null if the design has no runs
   bool was_resimulated = false;                         ///< was simulated again after the plan
   ObjectiveCompliance compliance = ObjectiveCompliance::inconclusive;
-  Estimate downtime_per_year_s = {};  ///< mean downtime of the reported service
+  Estimate downtime_per_year_s = {};  ///< see `reported_downtime_s`
   LifetimeCosts costs = {};
   // The three `vs_best` estimates are this design's value minus the best design's.
   Estimate downtime_vs_best_s = {};         ///< difference per year
@@ -90,6 +100,7 @@ struct CandidateDesign {
   std::optional<Estimate> break_even_downtime_price = {};
   std::vector<YearForecast> year_forecasts =
       {};  ///< only for the best design and close alternatives
+  std::optional<LongestOutages> longest_outages = {};  ///< unset unless `was_resimulated`
 
   bool has_estimates() const { return compiled != nullptr; }
   /// Returns the sum over all groups; nullopt if no replicated group has a write rate.
@@ -136,6 +147,8 @@ struct PurchaseAnalysis {
   double horizon_s = 0.0;  ///< length of each run
   bool varies_by_year = false;
   std::optional<double> yearly_downtime_budget_s;  ///< the reported service's error budget
+  /// Set if the budget applies to service hours only. Downtime is then counted in those hours.
+  std::optional<double> service_time_per_year_s;
   /// Downtime price of the reported service; 0 if none. Nullopt if another service has a price.
   std::optional<double> downtime_cost_per_h;
   bool prices_service_hours_only = false;
@@ -153,7 +166,8 @@ struct PurchaseAnalysis {
   /// The first design to become the cheapest as the price of downtime falls, and as it rises.
   std::optional<std::size_t> cheapest_if_downtime_price_falls;
   std::optional<std::size_t> cheapest_if_downtime_price_rises;
-  /// The best design for year 1 alone. Empty if unknown, equal to the chosen one, or no load grows.
+  /// The best design for year 1 alone. Empty if unknown, equal to the chosen one, or no load
+  /// grows.
   std::vector<FactorSetting> best_design_for_first_year;
   std::optional<LongOutageRisk> long_outage_risk;  ///< computed for the best design only
   std::vector<InputAssumption> assumptions;
@@ -162,9 +176,15 @@ struct PurchaseAnalysis {
   std::uint64_t comparison_runs_per_design = 0;  ///< set by `resimulate_leading_designs`
   double plan_cpu_time_s = 0.0;
 
-  /// Returns the trial with the smallest input change that conclusively alters the choice, or null.
+  /// Returns the trial with the smallest input change that conclusively alters the choice, or
+  /// null.
   const SensitivityTrial* find_tipping_point(const InputAssumption& assumption) const;
 };
+
+/// Returns the index of the service that the report is about, or else 0.
+std::size_t reported_service_index(const PurchaseAnalysis& purchase, const Estimates& estimates);
+/// Returns the yearly downtime of the reported service in the hours to which its budget applies.
+Estimate reported_downtime_s(const PurchaseAnalysis& purchase, const Estimates& estimates);
 
 struct PurchaseAnalysisOptions {
   enum class Stage : unsigned char { plan, comparison, yearly_forecast, sensitivity };
@@ -172,8 +192,8 @@ struct PurchaseAnalysisOptions {
   const std::atomic<bool>* interrupted = nullptr;  ///< set to true to stop with a partial result
   /// Receives the completed share of a stage. Called by one thread at a time, but by any thread.
   std::function<void(Stage, double share)> progress = {};
-  /// Receives the analysis so far, on the calling thread: as soon as the plan has chosen, and again
-  /// after each later step before the sensitivity analysis, which takes longest.
+  /// Receives the analysis so far, on the calling thread: as soon as the plan has chosen, and
+  /// again after each later step before the sensitivity analysis, which takes longest.
   std::function<void(const PurchaseAnalysis&)> on_preliminary_result = {};
 };
 
@@ -189,7 +209,7 @@ PurchaseAnalysis analyse_purchase(const LoadedStudy& loaded,
 PurchaseAnalysis make_analysis_from_plan(DesignCache& designs, const PlanResult& result);
 /// Builds the analysis of a single design that was simulated without a plan.
 PurchaseAnalysis make_single_design_analysis(std::shared_ptr<const CompiledDesign> design,
-                                             Estimates estimates, std::uint64_t runs);
+                                             Estimates estimates, const RunsSummary& summary);
 /// Runs the paired comparison, yearly forecast, first-year choice and sensitivity analysis.
 void run_follow_up_analyses(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                             const PurchaseAnalysisOptions& options);
@@ -199,7 +219,8 @@ void resimulate_leading_designs(PurchaseAnalysis& purchase, const PurchaseAnalys
 void simulate_year_forecasts(PurchaseAnalysis& purchase, const PurchaseAnalysisOptions& options);
 void find_best_design_for_one_year_horizon(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                            const PurchaseAnalysisOptions& options);
-/// Repeats the design selection with one input perturbed at a time: loads first, sourced ones last.
+/// Repeats the design selection with one input perturbed at a time: loads first, sourced ones
+/// last.
 void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& loaded,
                                 const PurchaseAnalysisOptions& options);
 

@@ -16,12 +16,18 @@ constexpr double kMaxSimulatedYears = 50.0;
 
 /// The results of a set of runs, from time 0 to some end time.
 struct CumulativeResults {
-  std::vector<double> downtime_by_run_s;
+  std::vector<double> downtime_by_run_s;  ///< in the hours to which the budget applies
   std::vector<double> longest_outage_by_run_s;
+  std::vector<double> all_hours_downtime_by_run_s;
   double mean_spending = 0.0;
   double mean_monetary_losses = 0.0;
   double mean_residual_value = 0.0;
 };
+
+std::vector<double> increase_by_run(const std::vector<double>& before, std::vector<double> after) {
+  for (std::size_t r = 0; r < after.size(); ++r) after[r] = std::max(0.0, after[r] - before[r]);
+  return after;
+}
 
 class YearForecastSimulator {
  public:
@@ -39,21 +45,22 @@ class YearForecastSimulator {
     if (year_count_ > kMaxSimulatedYears) return {};
     const std::uint64_t runs = runs_within_budget(0.5 * (year_count_ + 1.0));
     std::vector<YearForecast> years;
-    CumulativeResults previous{std::vector<double>(runs), {}};
+    CumulativeResults previous{std::vector<double>(runs), {}, std::vector<double>(runs)};
     while (static_cast<double>(years.size()) < year_count_) {
       const double share = static_cast<double>(years.size() + 1) / year_count_;
       std::optional<CumulativeResults> cumulative =
           simulate_until(share * purchase_.horizon_s, runs);
       if (!cumulative) return {};
-      std::vector<double> downtime_s = cumulative->downtime_by_run_s;
-      for (std::size_t r = 0; r < runs; ++r)
-        downtime_s[r] = std::max(0.0, downtime_s[r] - previous.downtime_by_run_s[r]);
+      const std::vector<double> downtime_s =
+          increase_by_run(previous.downtime_by_run_s, cumulative->downtime_by_run_s);
       years.push_back(
           {cumulative->mean_spending - previous.mean_spending,
            std::max(0.0, cumulative->mean_monetary_losses - previous.mean_monetary_losses),
            estimate_mean_downtime(downtime_s),
            downtime_probabilities(downtime_s, purchase_.horizon_s / year_count_)});
       years.back().residual_value = cumulative->mean_residual_value - previous.mean_residual_value;
+      years.back().all_hours_downtime_s = estimate_mean_downtime(increase_by_run(
+          previous.all_hours_downtime_by_run_s, cumulative->all_hours_downtime_by_run_s));
       previous = std::move(*cumulative);
       if (options_.progress)
         options_.progress(PurchaseAnalysisOptions::Stage::yearly_forecast, share);
@@ -118,10 +125,13 @@ class YearForecastSimulator {
     const System& system = *design_.system;
     const RunsSummary summary = run_campaign(system, campaign).summary;
     if (summary.runs < runs) return std::nullopt;
-    CumulativeResults cumulative{std::vector<double>(runs), std::vector<double>(runs)};
+    CumulativeResults cumulative{std::vector<double>(runs), std::vector<double>(runs),
+                                 std::vector<double>(runs)};
     for (const ServiceRunTotals& run : summary.outcomes) {
       if (system.services[run.service_index].name != purchase_.reported_service_name) continue;
-      cumulative.downtime_by_run_s.at(run.run_index) = run.downtime_s;
+      cumulative.downtime_by_run_s.at(run.run_index) =
+          purchase_.service_time_per_year_s ? run.service_hours_downtime_s : run.downtime_s;
+      cumulative.all_hours_downtime_by_run_s.at(run.run_index) = run.downtime_s;
       cumulative.longest_outage_by_run_s.at(run.run_index) = run.longest_outage_s;
     }
     const VariableCostSummary& costs = summary.costs;

@@ -1,11 +1,9 @@
 #include "studies/report/chart_renderer.hpp"
 
 #include <array>
-#include <csignal>
-#include <cstdio>
+#include <cerrno>
+#include <cstdlib>
 #include <filesystem>
-#include <memory>
-#include <utility>
 
 #include <spawn.h>
 #include <sys/wait.h>
@@ -16,6 +14,8 @@
 #include "studies/report/report.hpp"
 
 namespace nines::report {
+
+namespace {
 
 std::string find_chart_program() {
   namespace fs = std::filesystem;
@@ -44,67 +44,54 @@ std::string find_chart_program() {
       "result store to a machine that has nines-figures");
 }
 
-ChartRendererProcess::ChartRendererProcess(std::vector<std::string> arguments,
-                                           const std::string& input) {
-  // Give the child its stdin as a file: a second pipe could deadlock with the output pipe.
-  const std::unique_ptr<FILE, int (*)(FILE*)> file(
-      input.empty() ? std::fopen("/dev/null", "r") : std::tmpfile(), std::fclose);
+/// Runs `program` with one argument. Returns its output, or "" unless it exits with 0.
+std::string read_program_output(std::string program, std::string argument) {
   std::array<int, 2> pipe_ends{};
-  if (!file || std::fwrite(input.data(), 1, input.size(), file.get()) != input.size() ||
-      std::fseek(file.get(), 0, SEEK_SET) != 0 || lseek(fileno(file.get()), 0, SEEK_SET) != 0 ||
-      pipe(pipe_ends.data()) != 0) {
-    throw std::runtime_error(
-        "cannot start nines-figures: failed to create a pipe or temporary file");
-  }
-  std::vector<char*> argv{program_path_.data()};
-  for (std::string& argument : arguments) argv.push_back(argument.data());
-  argv.push_back(nullptr);
+  if (pipe(pipe_ends.data()) != 0)
+    throw std::runtime_error("cannot start nines-figures: failed to create a pipe");
+  const std::array<char*, 3> argv{program.data(), argument.data(), nullptr};
   posix_spawn_file_actions_t file_actions;
   posix_spawn_file_actions_init(&file_actions);
-  posix_spawn_file_actions_adddup2(&file_actions, fileno(file.get()), STDIN_FILENO);
   posix_spawn_file_actions_adddup2(&file_actions, pipe_ends[1], STDOUT_FILENO);
   posix_spawn_file_actions_addclose(&file_actions, pipe_ends[0]);
-  // If the spawn fails, `wait_for_charts` finds no output and reports the error.
-  if (posix_spawn(&child_pid_, argv[0], &file_actions, nullptr, argv.data(), environ) != 0)
-    child_pid_ = -1;
+  pid_t child = -1;
+  const bool has_started =
+      posix_spawn(&child, argv[0], &file_actions, nullptr, argv.data(), environ) == 0;
   posix_spawn_file_actions_destroy(&file_actions);
   close(pipe_ends[1]);
-  stdout_fd_ = pipe_ends[0];
-}
-
-ChartRendererProcess::~ChartRendererProcess() {
-  close(stdout_fd_);
-  if (child_pid_ < 0) return;
-  kill(child_pid_, SIGKILL);
-  waitpid(child_pid_, nullptr, 0);
-}
-
-std::vector<ReportChart> ChartRendererProcess::wait_for_charts() {
   std::string output;
   std::array<char, 65536> buffer{};
   while (true) {
-    const ssize_t n = read(stdout_fd_, buffer.data(), buffer.size());
+    const ssize_t n = read(pipe_ends[0], buffer.data(), buffer.size());
     if (n < 0 && errno == EINTR) continue;
     if (n <= 0) break;
     output.append(buffer.data(), static_cast<std::size_t>(n));
   }
+  close(pipe_ends[0]);
   int status = 0;
-  if (child_pid_ >= 0) waitpid(std::exchange(child_pid_, -1), &status, 0);
+  if (has_started) waitpid(child, &status, 0);
+  return WIFEXITED(status) && WEXITSTATUS(status) == 0 ? output : "";
+}
+
+}  // namespace
+
+std::vector<ReportChart> run_chart_program(const std::string& store_path) {
+  const std::string program = find_chart_program();
+  const std::string output = read_program_output(program, store_path);
   Json json;
   try {
     json = Json::parse(output);
   } catch (const std::runtime_error&) {
     // Invalid JSON leaves `json` empty, which the next check reports.
   }
-  if (!WIFEXITED(status) || WEXITSTATUS(status) != 0 || !json.contains("version") ||
-      !json.contains("figures")) {
+  if (!json.contains("version") || !json.contains("figures")) {
     throw std::runtime_error(fmt::format(
         "{}: failed to draw the charts\nhint: add --no-figures to write the report without charts",
-        program_path_));
+        program));
   }
   if (json.at("version").as_string() != version()) {
-    throw std::runtime_error(fmt::format("{}: is version {}, but nines is version {}",
-                                         program_path_, json.at("version").as_string(), version()));
+    throw std::runtime_error(fmt::format("{}: is version {}, but nines is version {}", program,
+                                         json.at("version").as_string(), version()));
   }
   std::vector<ReportChart> charts;
   for (const Json& f : json.at("figures").elements()) {

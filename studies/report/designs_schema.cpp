@@ -21,13 +21,17 @@ Json with_estimate_list_schemas(Json design) {
 
 Json lifetime_costs_schema(const Json& estimate) {
   return object_schema_of(
-      {{"buy", with_description(kNumberType, "Purchase costs")},
+      {{"buy", with_description(kNumberType, "Purchase costs, less the residual value")},
        {"buy_now", with_description(kNumberType, "Purchase costs paid up front")},
+       {"residual_value",
+        with_description(kNumberType,
+                         "Value of the parts at the end, and of those that were replaced")},
        {"run", with_description(kNumberType, "Running costs")},
        {"repairs", with_description(estimate, "Cost of repairs")},
        {"downtime", with_description(estimate, "Cost of downtime")},
        {"failed_requests", with_description(estimate, "Cost of failed requests")},
-       {"lost_data", with_description(estimate, "Cost of lost acknowledged writes")},
+       {"lost_data",
+        with_description(estimate, "Cost of lost acknowledged writes and of data losses")},
        {"all", with_description(estimate, "Total cost")}});
 }
 
@@ -118,8 +122,7 @@ std::string plan_output_schema() {
        {"availability_met_in_runs", kNumberType},
        {"reason",
         with_description(kStringType, "Short explanation of why the design was or was not chosen")},
-       {"lifetime_costs",
-        with_description(costs, "Breakdown of costs over the equipment lifetime")},
+       {"lifetime_costs", with_description(costs, "Breakdown of costs over the planning horizon")},
        {"break_even_per_hour",
         with_description(
             estimate,

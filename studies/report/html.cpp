@@ -1,7 +1,6 @@
 #include "studies/report/html.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <cstdio>
 
@@ -10,7 +9,6 @@
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
 #include "studies/report/markup.hpp"
-#include "studies/report/purchase/purchase_html.hpp"
 #include "studies/report/report.hpp"
 #include "studies/report/study_output.hpp"
 
@@ -22,11 +20,11 @@ constexpr std::size_t kMaxTableRows = 500;  // HTML only; `nines study export` l
 // The colours match the themes of the GUI.
 constexpr const char* kReportCss = R"(
 :root { --ground: #f6f7f9; --surface: #ffffff; --text: #1d2530; --faint: #5d6978; --line: #d9dee5;
-  --accent: #2563c9; --good: #2e7d32; --warm: #9a5b00; --bad: #c62828; }
+  --accent: #2563c9; }
 .dark { display: none; }
 @media screen and (prefers-color-scheme: dark) {
   :root { --ground: #14181e; --surface: #1c222b; --text: #e6eaf0; --faint: #9aa6b5; --line: #333d4a;
-    --accent: #7aa7f5; --good: #81c784; --warm: #ffb74d; --bad: #ef7b76; }
+    --accent: #7aa7f5; }
   .light { display: none; }
   .dark { display: block; }
 }
@@ -55,11 +53,6 @@ figcaption { color: var(--faint); font-size: 13px; padding: 4px 8px; }
 @media (min-width: 900px) { .pair { grid-template-columns: 1fr 1fr; } }
 pre { background: var(--surface); border: 1px solid var(--line); border-radius: 6px; padding: 12px;
   overflow-x: auto; font: 13px/1.45 "DejaVu Sans Mono", monospace; }
-table.summary { margin: 6px 0 10px; }
-table.summary th { width: 1%; vertical-align: top; font-size: inherit; white-space: nowrap; }
-table.summary th, table.summary td { border: 0; padding: 3px 14px 3px 0; }
-.good { color: var(--good); } .warm { color: var(--warm); }
-.bad { color: var(--bad); font-weight: 600; }
 details summary { cursor: pointer; color: var(--accent); margin: 8px 0; }
 @media print {
   body { background: #fff; font-size: 11px; } main { max-width: none; padding: 0; }
@@ -187,7 +180,7 @@ std::string differences_table_html(const HtmlReportContent& content) {
       rows += fmt::format(
           "<tr><td class=\"t\">{}</td><td class=\"t\">{}</td><td>{}</td><td>{}</td>"
           "<td>{}</td><td class=\"t\">{}</td></tr>",
-          escape_html(study.design_label(design.index)), escape_html(d.service),
+          escape_html(study.design_title(design.index)), escape_html(d.service),
           formatter.signed_value_text(d.measure, d.difference.value),
           formatter.interval_text(d.measure, d.difference),
           d.variance_reduction ? fmt::format("{:.3g} ×", *d.variance_reduction) : "",
@@ -216,22 +209,6 @@ std::string chart_html(const ReportChart& chart) {
       chart.design_label.empty()
           ? ""
           : "<figcaption>" + escape_html(chart.design_label) + "</figcaption>");
-}
-
-std::string summary_html(const RunSummaryText& summary) {
-  constexpr std::array kClasses{"t", "t good", "t warm", "t bad"};  // by `SummaryTone`
-  std::string out =
-      fmt::format("<p><strong>{}</strong>: {} ({})</p>\n<table class=\"summary\">\n",
-                  escape_html(summary.topology_name), escape_html(summary.modelled_events_text),
-                  escape_html(summary.run_count_text));
-  std::string previous_label;
-  for (const SummaryLine& line : summary.lines) {
-    out += fmt::format(
-        "<tr><th class=\"t\" scope=\"row\">{}</th><td class=\"{}\">{}</td></tr>\n",
-        std::exchange(previous_label, line.label) == line.label ? "" : escape_html(line.label),
-        kClasses.at(static_cast<std::size_t>(line.tone)), escape_html(line.text));
-  }
-  return out + "</table>\n";
 }
 
 /// Returns the section with the charts of individual designs, in two columns.
@@ -281,7 +258,7 @@ std::string provenance_html(const HtmlReportContent& content) {
 
 }  // namespace
 
-std::string report_html(const HtmlReportContent& content, const std::string& first_page) {
+std::string report_html(const HtmlReportContent& content) {
   const Study& study = *content.loaded_study.study;
   const Topology& topology = *content.loaded_study.base_topology->topology;
   const bool is_single = study.designs.size() == 1;
@@ -290,13 +267,8 @@ std::string report_html(const HtmlReportContent& content, const std::string& fir
       "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
       "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
       "<meta name=\"color-scheme\" content=\"light dark\">\n<title>" +
-      escape_html(title) + "</title>\n<style>" + kReportCss +
-      (first_page.empty() ? "" : first_page_css()) + "</style>\n</head>\n<body>\n" + first_page +
-      "<main>\n";
+      escape_html(title) + "</title>\n<style>" + kReportCss + "</style>\n</head>\n<body>\n<main>\n";
   out += "<h1>" + escape_html(title) + "</h1>\n";
-  if (content.summary) out += summary_html(*content.summary);
-  if (!content.topology_diagram_svg.empty())
-    out += "<figure data-key=\"drawing\">" + content.topology_diagram_svg + "</figure>\n";
   out += fmt::format(
       "<p class=\"sub\">{} design{} of {} · runs of {} · seed {} · {:.4g} % confidence intervals "
       "(simulation error only)</p>\n",

@@ -174,9 +174,8 @@ std::string verdict_reason(const DesignAssessment& d, const PlanResult& result, 
 
 /// States the length of a run, and notes if one-off events occur only once in a multi-year run.
 std::string horizon_text(const PlanHorizon& horizon) {
-  std::string out =
-      fmt::format("  each run: {}{}", format_period(horizon.length_s()),
-                  horizon.spans_asset_lifetime() ? ", the lifetime of the equipment" : "");
+  std::string out = fmt::format("  each run: {}{}", format_period(horizon.length_s()),
+                                horizon.spans_asset_lifetime() ? ", the planning horizon" : "");
   if (horizon.has_one_off_event_in_multi_year_run())
     out += "; one-off events occur once per run, not every year";
   return out + "\n";
@@ -249,7 +248,7 @@ std::string chosen_design_text(const Study& study, const PlanResult& result, dou
   if (!result.chosen_index) return style.bad("No design meets the objectives.") + "\n";
   const DesignAssessment& chosen = result.designs[*result.chosen_index];
   std::string out = style.good(style.bold(fmt::format("Design {}: {}", chosen.design_index + 1,
-                                                      study.design_label(chosen.design_index)))) +
+                                                      study.design_title(chosen.design_index)))) +
                     "\n";
   const Estimate cost = yearly_cost(chosen);
   const std::string price = fmt::format(

@@ -1,20 +1,29 @@
-// The HTML report of a single run, for the command line and the GUI.
+// The HTML report of a single run, for the command line and the GUI. It is the purchase report for
+// one design, followed by the run's summary, diagram and charts.
 #pragma once
 
-#include "studies/report/html.hpp"
+#include <string>
+#include <vector>
+
 #include "studies/report/report.hpp"
+#include "studies/report/summary/summary.hpp"
+#include "studies/run/run_result.hpp"
 
 namespace nines::report {
 
-/// Wraps a run in a study with one design, as `report_html` needs. `text` is the topology's YAML,
-/// and `measure` is the measure that the precision applies to. Throws std::runtime_error.
-LoadedStudy make_single_design_study(const LoadResult& loaded, std::string text,
-                                     const Campaign& campaign, const SimulatedEventFilter& trim,
-                                     const std::string& measure);
+struct RunReportContent {
+  PreparedTopologyPtr topology;  ///< the topology of `report`, after any events were filtered out
+  std::string topology_text;     ///< its YAML, which the report includes
+  const RunReportData& report;
+  const RunSummaryText& summary;
+  const std::vector<std::vector<ConvergencePoint>>& convergence;  ///< as in `CampaignResult`
+  Language language = Language::english;
+  bool has_charts = true;    ///< false: no charts and no diagram
+  std::string command = {};  ///< the command line that reproduces the report, if any
+};
 
-/// Returns the HTML report, with no charts if `renderer` is null. `command` may be empty.
-std::string run_report_html(const LoadedStudy& study, const RunReportData& report,
-                            const RunSummaryText& summary, Language language,
-                            ChartRendererProcess* renderer, const std::string& command);
+/// Returns a self-contained HTML page. It has no page for approval if the runs are shorter than a
+/// year or were interrupted. May simulate more years, to forecast how single years turn out.
+std::string run_report_html(const RunReportContent& content);
 
 }  // namespace nines::report

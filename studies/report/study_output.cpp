@@ -453,7 +453,7 @@ std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimate
   for (const EstimatedDesign& design : estimates.designs) {
     if (design.invalid_reason.empty()) continue;
     out += fmt::format("Design {} ({}) is invalid: {}\n\n", design.index + 1,
-                       study.design_label(design.index), design.invalid_reason);
+                       study.design_title(design.index), design.invalid_reason);
   }
   const bool one_at_a_time = study.sweep == SweepKind::one_at_a_time;
   const bool is_base_valid = estimates.designs.front().invalid_reason.empty();

@@ -2,7 +2,6 @@
 #pragma once
 
 #include <string>
-#include <string_view>
 #include <vector>
 
 #include "studies/estimate/estimates.hpp"
@@ -24,10 +23,5 @@ struct CampaignResult {
   /// For each charted service, the history of its estimate.
   std::vector<std::vector<ConvergencePoint>> convergence;
 };
-
-/// Serialises the data for the charts of the first service, for the program that draws them.
-std::string serialize_chart_data(const CampaignResult& result);
-/// Returns a result with only the chart data. Throws std::runtime_error if `bytes` is corrupt.
-CampaignResult deserialize_chart_data(std::string_view bytes);
 
 }  // namespace nines

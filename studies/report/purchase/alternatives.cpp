@@ -1,9 +1,12 @@
 // The report sections on rejected designs: what each would save or cost, and the effect on risk.
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <functional>
+#include <tuple>
 
 #include "engine/base/lists.hpp"
+#include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::report::purchase {
@@ -19,35 +22,123 @@ double spending_tolerance(const PurchaseReportFormatter& p) {
   return std::max(0.5, 1e-3 * p.best_design()->costs.spending_excluding_losses());
 }
 
+Estimate observed_cost_vs_best(const PurchaseReportFormatter& p, const CandidateDesign& design) {
+  const LifetimeCosts& own = design.costs;
+  const LifetimeCosts& best = p.best_design()->costs;
+  if (!has_unseen_priced_write_losses(own) && !has_unseen_priced_write_losses(best))
+    return design.cost_vs_best;
+  const double difference = own.total.value - best.total.value;
+  const double half_width =
+      std::hypot(own.total.value - own.total.low, best.total.value - best.total.low);
+  return {difference, difference - half_width, difference + half_width};
+}
+
 /// Returns `sign` * (money that the design loses to outages and data loss, minus the best's).
 Estimate monetary_losses_vs_best(const PurchaseReportFormatter& p, const CandidateDesign& design,
                                  double sign) {
   const double spending = spending_vs_best(p, design);
   const auto losses_of = [&](double cost) { return sign * (cost - spending); };
-  return sign > 0 ? map_increasing(design.cost_vs_best, losses_of)
-                  : map_decreasing(design.cost_vs_best, losses_of);
+  const Estimate extra_cost = observed_cost_vs_best(p, design);
+  return sign > 0 ? map_increasing(extra_cost, losses_of) : map_decreasing(extra_cost, losses_of);
+}
+
+/// True if `design` clearly loses fewer writes than `other`, or all its data less often.
+bool loses_less_data(const CandidateDesign& design, const CandidateDesign& other) {
+  return std::ranges::any_of(
+      std::array{DataLossKind::lost_write, DataLossKind::loss_of_all_replicas},
+      [&](DataLossKind kind) {
+        const std::optional<Estimate> own = losses_per_year(design, kind);
+        const std::optional<Estimate> others = losses_per_year(other, kind);
+        return own && others && own->high < others->low;
+      });
+}
+
+std::string design_name_html(const PurchaseReportFormatter& p, const CandidateDesign& design) {
+  return html_tag("b", p.as_sentence_start(p.name_relative_to_best(design)));
+}
+
+/// Compares the spending and the losses of `design` with those of the best design.
+std::string money_comparison_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
+  const Localiser& i18n = p.i18n;
+  const double spending = spending_vs_best(p, design);
+  const std::string amount = p.rounded_money_text(std::fabs(spending));
+  const bool is_cheaper = spending < -spending_tolerance(p);
+  const bool is_costlier = spending > spending_tolerance(p);
+  std::string text =
+      is_cheaper ? i18n("saves {} over {}", "{1} 동안 지출은 {0} 적", amount, p.lifetime_text())
+      : is_costlier
+          ? i18n("costs {} more over {}", "{1} 동안 지출은 {0} 많", amount, p.lifetime_text())
+          : i18n("needs the same spending", "지출은 같");
+  const Estimate lost = monetary_losses_vs_best(p, design, 1.0);
+  const Estimate avoided = monetary_losses_vs_best(p, design, -1.0);
+  // The Korean phrases above are stems, which take their ending here.
+  if (p.has_priced_losses() && lost.low > 0) {
+    return text + i18n(is_costlier ? " and loses {} more." : ", but loses {} more.",
+                       is_costlier ? "고 손실도 {} 많습니다." : "지만 손실이 {} 많습니다.",
+                       p.rounded_money_text(lost));
+  }
+  if (p.has_priced_losses() && avoided.low > 0) {
+    return text +
+           i18n(" and loses {} less.", "고 손실은 {} 적습니다.", p.rounded_money_text(avoided));
+  }
+  return text + i18n(".", "습니다.");
+}
+
+std::string downtime_comparison_text(const PurchaseReportFormatter& p,
+                                     const CandidateDesign& design) {
+  const std::string downtime = p.rounded_duration_text(design.downtime_per_year_s);
+  const std::string best_downtime = p.rounded_duration_text(p.best_design()->downtime_per_year_s);
+  const Estimate& extra_s = design.downtime_vs_best_s;
+  if (!(extra_s.low > 0) && !(extra_s.high < 0))
+    return p.i18n("No clear difference in downtime.", "중단 시간에는 뚜렷한 차이가 없습니다.");
+  if (downtime != best_downtime) {
+    return p.i18n("Down {} a year instead of {}.", "연간 중단은 {1} 대신 {0}입니다.", downtime,
+                  best_downtime);
+  }
+  return extra_s.low > 0
+             ? p.i18n("Yearly downtime rises by {}.", "연간 중단은 {} 늘어납니다.",
+                      p.rounded_duration_text(extra_s))
+             : p.i18n("Yearly downtime falls by {}.", "연간 중단은 {} 줄어듭니다.",
+                      p.rounded_duration_text(map_decreasing(extra_s, std::negate<>())));
+}
+
+/// Returns a sentence for each kind of data loss in which `design` clearly differs from the best.
+std::string data_loss_comparison_text(const PurchaseReportFormatter& p,
+                                      const CandidateDesign& design) {
+  std::string text;
+  for (const DataLossKind kind : {DataLossKind::lost_write, DataLossKind::loss_of_all_replicas}) {
+    const std::optional<Estimate> own = losses_per_year(design, kind);
+    const std::optional<Estimate> best = losses_per_year(*p.best_design(), kind);
+    if (!own || !best || !(own->low > best->high || own->high < best->low)) continue;
+    if (kind == DataLossKind::lost_write) {
+      const auto writes = [&](const Estimate& e) {
+        return e.value > 0 ? p.count_text(e) : p.i18n("none seen", "0건");
+      };
+      text += p.i18n(" Lost writes a year: {} instead of {}.",
+                     " 연간 쓰기 유실은 {1} 대신 {0}입니다.", writes(*own), writes(*best));
+    } else if (own->value > 0 && best->value > 0) {
+      text += p.i18n(
+          " A data loss once in {} instead of {}.", " 데이터 유실은 {1} 대신 {0}에 한 번입니다.",
+          mean_time_between_events_text(p, *own), mean_time_between_events_text(p, *best));
+    } else if (own->value > 0) {
+      text += p.i18n(" A data loss once in {}.", " 데이터 유실은 {}에 한 번입니다.",
+                     mean_time_between_events_text(p, *own));
+    }
+  }
+  return text;
 }
 
 std::string cheaper_design_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
-  const std::string saved = p.rounded_money_text(-spending_vs_best(p, design));
-  const std::string downtime = yearly_downtime_text(p, design);
-  std::string text = html_tag("b", capitalise(p.name_relative_to_best(design))) + ": ";
-  if (const Estimate lost = monetary_losses_vs_best(p, design, 1.0);
-      p.has_priced_losses() && lost.low > 0) {
-    text += i18n("saves {} over {}, but loses {} more. {}",
-                 "{1} 동안 {0} 덜 내지만 {2} 더 잃습니다. {3}", saved, p.lifetime_text(),
-                 p.rounded_money_text(lost), capitalise(downtime));
-  } else {
-    text += i18n(
-        design.downtime_vs_best_s.low > 0 ? "saves {} over {}, but is {}" : "saves {} over {}; {}",
-        "{1} 동안 {0} 덜 냅니다. {2}", saved, p.lifetime_text(), downtime);
-  }
+  const std::string text = design_name_html(p, design) + ": " + money_comparison_text(p, design) +
+                           data_loss_comparison_text(p, design) + " " +
+                           capitalise(yearly_downtime_text(p, design));
   if (design.compliance == ObjectiveCompliance::inconclusive) {
     return text + i18n("; may not meet the objectives.", ", 목표 충족 여부 불확실.");
   }
   if (design.compliance == ObjectiveCompliance::meets) return text + ".";
-  if (design.assessment.objectives.size() == 1)
+  if (design.assessment.objectives.size() == 1 &&
+      p.is_downtime_objective(design.assessment.objectives.front()))
     return text + i18n("; misses the objective.", ", 목표 미달.");
   return text + i18n("; misses the objective for {}.", ", 목표 미달({}).",
                      i18n.join_names(describe_missed_objectives(p, design)));
@@ -61,40 +152,33 @@ bool cheaper_design_breaks_even_first(const PurchaseReportFormatter& p,
          winner->costs.spending_excluding_losses() < design.costs.spending_excluding_losses();
 }
 
-std::string costlier_design_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
+/// Compares a design with the best one. For the runner-up, also gives the difference in total cost.
+std::string alternative_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
-  std::string text = html_tag("b", capitalise(p.name_relative_to_best(design))) + ": " +
-                     i18n("costs {} more over {}", "{1} 동안 {0} 더 냅니다",
-                          p.rounded_money_text(spending_vs_best(p, design)), p.lifetime_text());
-  if (const Estimate avoided = monetary_losses_vs_best(p, design, -1.0);
-      p.has_priced_losses() && avoided.low > 0) {
-    text += i18n(", loses {} less", ". 손실은 {} 줄어듭니다", p.rounded_money_text(avoided));
+  std::string text = design_name_html(p, design) + ": " + money_comparison_text(p, design);
+  const Estimate extra_cost = observed_cost_vs_best(p, design);
+  if (&design == p.design_at(p.purchase.runner_up_index) && p.has_priced_losses() &&
+      extra_cost.low > 0) {
+    text += i18n(" In total it costs {} more.", " 합계는 {} 더 듭니다.",
+                 p.rounded_money_text(extra_cost));
   }
-  const std::string new_downtime = p.rounded_duration_text(design.downtime_per_year_s);
-  const std::string best_downtime = p.rounded_duration_text(p.best_design()->downtime_per_year_s);
-  text +=
-      new_downtime == best_downtime
-          ? i18n(
-                ". Yearly downtime falls by {}.", ". 연간 중단은 {} 줄어듭니다.",
-                p.rounded_duration_text(map_decreasing(design.downtime_vs_best_s, std::negate<>())))
-          : i18n(". Down {} a year instead of {}.", ". 연간 중단은 {1} 대신 {0}입니다.",
-                 new_downtime, best_downtime);
+  text += " " + downtime_comparison_text(p, design) + data_loss_comparison_text(p, design);
   if (design.compliance == ObjectiveCompliance::misses) {
     return text + i18n(" It misses the objective for {}.", " 목표 미달({}).",
                        i18n.join_names(describe_missed_objectives(p, design)));
   }
   if (design.break_even_downtime_price && std::isfinite(design.break_even_downtime_price->high) &&
-      p.purchase.downtime_cost_per_h == 0.0 && !cheaper_design_breaks_even_first(p, design)) {
+      p.purchase.downtime_cost_per_h == 0.0 && design.priced_downtime_vs_best_s.value < 0 &&
+      !cheaper_design_breaks_even_first(p, design)) {
     const Estimate& break_even = *design.break_even_downtime_price;
     const std::string price = has_wide_interval(break_even) ? p.rounded_money_text(break_even.high)
                                                             : p.rounded_money_text(break_even);
     text +=
         p.has_priced_losses()
             ? i18n(" Worth it if downtime costs over {} an hour beyond the losses counted here.",
-                   " 여기서 계산한 손실 밖에 중단 한 시간의 손실이 다음을 넘으면 이득입니다: {}.",
-                   price)
+                   " 여기서 계산한 것 외에 중단 1시간의 손실이 {}보다 크면 이득입니다.", price)
             : i18n(" Worth it if downtime costs over {} an hour.",
-                   " 중단 한 시간의 손실이 다음을 넘으면 이득입니다: {}.", price);
+                   " 중단 1시간의 손실이 {}보다 크면 이득입니다.", price);
   }
   return text;
 }
@@ -103,7 +187,8 @@ std::string costlier_design_text(const PurchaseReportFormatter& p, const Candida
 /// day and is not known to miss an objective. Returns null unless that design costs more.
 const CandidateDesign* cheapest_design_bought_upfront(const PurchaseReportFormatter& p) {
   const auto buys_later = [](const CandidateDesign& d) {
-    return d.costs.capital - d.costs.upfront >= 0.5;
+    return !d.compiled->system->costs.amortised_purchase_costs.empty() &&
+           d.costs.purchases() - d.costs.upfront >= 0.5;
   };
   const CandidateDesign* cheapest = nullptr;
   for (const CandidateDesign& d : p.purchase.designs) {
@@ -118,70 +203,96 @@ const CandidateDesign* cheapest_design_bought_upfront(const PurchaseReportFormat
                                                                                        : nullptr;
 }
 
-}  // namespace
-
-ReportSection cheaper_designs_section(const PurchaseReportFormatter& p) {
-  ReportSection section{p.i18n("Why not spend less?", "더 싼 안을 고르지 않은 이유"), {}, 2};
-  std::vector<const CandidateDesign*> cheaper;
-  const CandidateDesign* too_small = nullptr;  // rejected for lack of capacity, without simulation
+/// Returns the designs with estimates whose spending differs from the best design's by `sign`.
+std::vector<const CandidateDesign*> designs_that_spend(const PurchaseReportFormatter& p,
+                                                       double sign) {
+  std::vector<const CandidateDesign*> designs;
   for (const CandidateDesign& design : p.purchase.designs) {
-    if (!design.has_estimates() && !design.assessment.missed_objective.empty()) too_small = &design;
-    if (design.has_estimates() && spending_vs_best(p, design) < -spending_tolerance(p))
-      cheaper.push_back(&design);
+    if (design.has_estimates() && sign * spending_vs_best(p, design) > spending_tolerance(p))
+      designs.push_back(&design);
   }
+  return designs;
+}
+
+std::vector<std::string> cheaper_design_texts(const PurchaseReportFormatter& p,
+                                              std::size_t max_count) {
+  std::vector<const CandidateDesign*> cheaper = designs_that_spend(p, -1.0);
+  std::erase(cheaper, p.design_at(p.purchase.runner_up_index));
   std::ranges::stable_sort(cheaper, {}, [&](const CandidateDesign* d) {
     return p.has_priced_losses() ? d->costs.total.value : d->downtime_per_year_s.value;
   });
-  for (const CandidateDesign* const design : first_n(cheaper, 3)) {
-    section.paragraphs.push_back(cheaper_design_text(p, *design));
+  std::vector<std::string> texts;
+  for (const CandidateDesign* const design : first_n(cheaper, max_count))
+    texts.push_back(cheaper_design_text(p, *design));
+  const CandidateDesign* too_small = nullptr;  // rejected for lack of capacity, without simulation
+  for (const CandidateDesign& design : p.purchase.designs) {
+    if (!design.has_estimates() && !design.assessment.missed_objective.empty()) too_small = &design;
   }
-  if (too_small != nullptr && cheaper.size() < 3) {
-    section.paragraphs.push_back(
-        html_tag("b", capitalise(p.name_relative_to_best(*too_small))) +
-        p.i18n(": too little capacity even with no failures.", ": 모두 정상이어도 부족합니다."));
+  if (too_small != nullptr && texts.size() < max_count) {
+    texts.push_back(design_name_html(p, *too_small) +
+                    p.i18n(": too little capacity even with no failures.",
+                           ": 모두 정상이어도 용량이 부족합니다."));
   }
-  if (section.paragraphs.empty()) {
-    section.paragraphs.push_back(p.i18n("No design compared needs less spending.",
-                                        "낼 돈이 더 적은 안은 비교 대상에 없었습니다."));
-  }
-  return section;
+  return texts;
 }
 
-ReportSection costlier_designs_section(const PurchaseReportFormatter& p) {
-  ReportSection section{p.i18n("What more money buys", "돈을 더 쓰면 얻는 것"), {}, 1};
-  std::vector<const CandidateDesign*> better;
-  bool any_costlier = false;
-  for (const CandidateDesign& design : p.purchase.designs) {
-    if (!design.has_estimates() || spending_vs_best(p, design) <= spending_tolerance(p)) continue;
-    any_costlier = true;
-    if (design.downtime_vs_best_s.high < 0) better.push_back(&design);
-  }
-  std::ranges::stable_sort(better, {}, [](const CandidateDesign* d) {
-    return std::pair(std::round(d->costs.spending_excluding_losses()),
-                     d->downtime_per_year_s.value);
-  });
+/// Returns the costlier designs that have less downtime or lose less data: dominated ones last.
+std::vector<const CandidateDesign*> costlier_designs_worth_naming(
+    const PurchaseReportFormatter& p) {
   const CandidateDesign* const upfront_design = cheapest_design_bought_upfront(p);
-  if (upfront_design != nullptr && !contains(better, upfront_design)) {
-    section.paragraphs.push_back(
-        html_tag("b", capitalise(p.name_relative_to_best(*upfront_design))) +
-        p.i18n(": costs {} more over {}, with no clear drop in downtime.",
-               ": {1} 동안 {0} 더 내지만 중단이 줄어드는 것은 확인되지 않았습니다.",
-               p.rounded_money_text(spending_vs_best(p, *upfront_design)), p.lifetime_text()));
-    section.paragraphs_kept_on_overflow = 2;
-  } else if (upfront_design != nullptr) {
-    std::stable_partition(better.begin(), better.end(),
-                          [&](const CandidateDesign* d) { return d == upfront_design; });
+  std::vector<const CandidateDesign*> designs = designs_that_spend(p, 1.0);
+  std::erase_if(designs, [&](const CandidateDesign* d) {
+    const bool is_better = d->downtime_vs_best_s.high < 0 || loses_less_data(*d, *p.best_design());
+    return d == p.design_at(p.purchase.runner_up_index) || (!is_better && d != upfront_design);
+  });
+  std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
+    return std::tuple(d != upfront_design, is_dominated(p, *d),
+                      std::round(d->costs.spending_excluding_losses()),
+                      d->downtime_per_year_s.value);
+  });
+  return designs;
+}
+
+}  // namespace
+
+bool is_dominated(const PurchaseReportFormatter& p, const CandidateDesign& design) {
+  return std::ranges::any_of(p.purchase.designs, [&](const CandidateDesign& other) {
+    return other.has_estimates() && other.compliance == ObjectiveCompliance::meets &&
+           other.costs.total.value < design.costs.total.value &&
+           other.downtime_per_year_s.value <= design.downtime_per_year_s.value &&
+           !loses_less_data(design, other);
+  });
+}
+
+std::vector<ReportSection> alternatives_sections(const PurchaseReportFormatter& p, Detail detail) {
+  const Localiser& i18n = p.i18n;
+  const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up_index);
+  const std::size_t max_cheaper = detail == Detail::full ? 3 : detail == Detail::reduced ? 2 : 1;
+  const ReportSection cheaper{i18n("Why not spend less?", "더 싼 안을 고르지 않은 이유"),
+                              cheaper_design_texts(p, max_cheaper)};
+  ReportSection costlier{i18n("What more money buys", "비용을 더 들이면 얻는 것")};
+  const std::vector<const CandidateDesign*> better = costlier_designs_worth_naming(p);
+  for (const CandidateDesign* const design : first_n(better, detail == Detail::full ? 2 : 1)) {
+    if (detail != Detail::minimal || runner_up == nullptr)
+      costlier.paragraphs.push_back(alternative_text(p, *design));
   }
-  for (const CandidateDesign* const design : first_n(better, 2 - section.paragraphs.size())) {
-    section.paragraphs.push_back(costlier_design_text(p, *design));
+  std::vector<std::string> notes;
+  if (runner_up == nullptr) {
+    notes.push_back(i18n("No other design is known to meet the objectives.",
+                         "목표 충족이 확인된 다른 안은 없습니다."));
   }
-  if (!section.paragraphs.empty()) return section;
-  section.paragraphs.push_back(
-      any_costlier
-          ? p.i18n("No costlier design has clearly less downtime.",
-                   "더 비싼 안에서 중단이 줄어드는 것은 확인되지 않았습니다.")
-          : p.i18n("No costlier design was compared.", "더 비싼 안은 비교하지 않았습니다."));
-  return section;
+  if (cheaper.paragraphs.empty() && designs_that_spend(p, -1.0).empty()) {
+    notes.push_back(i18n("No design compared needs less spending.",
+                         "지출이 더 적은 안은 비교 대상에 없었습니다."));
+  }
+  if (designs_that_spend(p, 1.0).empty()) {
+    notes.push_back(i18n("No costlier design was compared.", "더 비싼 안은 비교하지 않았습니다."));
+  } else if (better.empty() && (runner_up == nullptr || spending_vs_best(p, *runner_up) <= 0)) {
+    notes.push_back(i18n("No costlier design has clearly less downtime.",
+                         "더 비싼 안에서 중단이 줄어드는 것은 확인되지 않았습니다."));
+  }
+  if (runner_up != nullptr) notes.insert(notes.begin(), alternative_text(p, *runner_up));
+  return {{i18n("The runner-up", "차선책"), {join(notes, " ")}}, cheaper, costlier};
 }
 
 }  // namespace nines::report::purchase

@@ -1,8 +1,12 @@
 // The appendix of the purchase report: assumptions, all designs, and the method of computation.
 #include <algorithm>
 #include <cmath>
+#include <tuple>
+#include <utility>
 
 #include "engine/base/lists.hpp"
+#include "studies/purchase/break_even.hpp"
+#include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::report::purchase {
@@ -11,22 +15,11 @@ namespace {
 constexpr std::size_t kMaxAssumptionRows = 100;
 constexpr std::size_t kMaxDesignRows = 30;
 
-std::string cells_html(const std::vector<std::string>& texts, const char* css_class = "") {
-  return join(texts, "", [&](const std::string& text) { return html_tag("td", text, css_class); });
-}
-
 std::string omitted_rows_html(const PurchaseReportFormatter& p, std::size_t total,
                               std::size_t shown = kMaxAssumptionRows) {
   return total > shown
              ? html_tag("p", p.i18n("And {} more.", "그 밖에 {}개.", format_integer(total - shown)))
              : "";
-}
-
-template <class Format>
-std::string estimate_html(const Estimate& e, Format format) {
-  if (format(e.low) == format(std::isinf(e.high) ? -1.0 : e.high)) return format(e.value);
-  return format(e.value) +
-         html_tag("small", format(e.low) + " … " + (std::isinf(e.high) ? "∞" : format(e.high)));
 }
 
 /// Formats a share as a whole percentage. For 0 or 100, shows a confidence limit ("<1", ">99").
@@ -36,36 +29,78 @@ std::string percent_cell(const Estimate& share) {
   return fmt::format("{:.0f}", 100 * share.value);
 }
 
-std::string assumption_row_html(const PurchaseReportFormatter& p, const InputAssumption& a) {
+std::vector<std::string> assumption_cells(const PurchaseReportFormatter& p,
+                                          const InputAssumption& a) {
   const Localiser& i18n = p.i18n;
   const std::string source = a.input.citation.empty()
                                  ? html_tag("span", i18n("none given", "없음"), "none")
                              : a.input.citation == "round" || a.input.citation == "guess"
                                  ? html_tag("span", i18n("guessed", "어림값"), "none")
-                                 : escape_html(a.input.citation);
-  const std::string input_cells = cells_html(
-      {capitalise(p.assumption_name(a)),
-       escape_html(a.input.text_as_written) +
-           (a.varies_by_design ? html_tag("small", i18n("differs by design", "안마다 다름")) : ""),
-       source});
-  if (a.sensitivity_trials.empty()) {
-    return html_tag("tr",
-                    input_cells + cells_html({"–", "–", i18n("not tested", "시험 안 함")}, "soft"));
+                                 : html_tag("cite", escape_html(a.input.citation));
+  std::string value = p.input_value_text(a.input.text_as_written);
+  const std::string spread = readable_value(i18n, a.input.text_as_written).spread;
+  if (!spread.empty()) value += html_tag("small", escape_html(spread));
+  if (a.varies_by_design) {
+    value += html_tag("small", i18n("others differ in this value", "다른 안에서는 값이 다름"));
   }
-  const auto per_trial = [&](auto text_of) { return join(a.sensitivity_trials, "<br>", text_of); };
-  const auto value = [](const SensitivityTrial& t) { return escape_html(t.input_value_text); };
-  const auto downtime = [&](const SensitivityTrial& t) {
-    return t.downtime_per_year_s ? p.rounded_duration_text(*t.downtime_per_year_s)
-                                 : i18n("too small", "용량 부족");
-  };
-  const auto choice = [&](const SensitivityTrial& t) {
-    if (!t.is_conclusive) return i18n("undecided", "미정");
-    return t.chosen_index == p.purchase.chosen_index
-               ? i18n("unchanged", "같음")
-               : html_tag("span", p.sensitivity_outcome_text(t), "miss");
-  };
-  return html_tag("tr", input_cells + cells_html({per_trial(value), per_trial(downtime)}, "tight") +
-                            html_tag("td", per_trial(choice)));
+  return {p.as_sentence_start(p.assumption_name(a)), value, source};
+}
+
+/// Returns one table row for each trial, so that a long choice stays level with its value.
+std::string assumption_rows_html(const PurchaseReportFormatter& p, const InputAssumption& a) {
+  const Localiser& i18n = p.i18n;
+  if (a.sensitivity_trials.empty()) {
+    return html_tag("tr", cells_html(assumption_cells(p, a)) +
+                              cells_html({"–", "–", i18n("not tested", "바꿔 보지 않음")}, "soft"));
+  }
+  std::string input_cells = join(assumption_cells(p, a), "", [&](const std::string& cell) {
+    return fmt::format(R"(<td rowspan="{}">{}</td>)", a.sensitivity_trials.size(), cell);
+  });
+  std::string rows;
+  for (const SensitivityTrial& t : a.sensitivity_trials) {
+    const std::string downtime = t.downtime_per_year_s
+                                     ? p.rounded_duration_text(*t.downtime_per_year_s)
+                                     : i18n("too small", "용량 부족");
+    const std::string choice = !t.is_conclusive ? i18n("undecided", "미정")
+                               : t.chosen_index == p.purchase.chosen_index
+                                   ? i18n("unchanged", "같음")
+                                   : html_tag("span", p.sensitivity_outcome_text(t), "miss");
+    rows +=
+        html_tag("tr", std::exchange(input_cells, "") +
+                           cells_html({p.input_value_text(t.input_value_text), downtime, choice}));
+  }
+  return rows;
+}
+
+std::string assumptions_table_html(const PurchaseReportFormatter& p) {
+  const Localiser& i18n = p.i18n;
+  std::vector<InputAssumption> assumptions = p.purchase.assumptions;
+  std::ranges::stable_sort(assumptions, {}, [&](const InputAssumption& a) {
+    return std::pair(p.purchase.find_tipping_point(a) == nullptr, a.kind);
+  });
+  const bool has_trials = std::ranges::any_of(
+      assumptions, [](const InputAssumption& a) { return !a.sensitivity_trials.empty(); });
+  std::vector<std::string> headers{"", i18n("Value", "값"), i18n("Source", "출처")};
+  if (has_trials) {
+    append(headers,
+           std::vector{i18n("Tested", "바꿔 본 값"), i18n("Yearly downtime", "이때 연간 중단"),
+                       p.is_single_design() ? i18n("Objective", "이때 목표")
+                                            : i18n("Choice", "이때 선택")});
+  }
+  // Each input is a row group of its own, which a page break does not split.
+  const std::string rows = join(first_n(assumptions, kMaxAssumptionRows),
+                                "</tbody><tbody class=\"whole\">", [&](const InputAssumption& a) {
+                                  return has_trials
+                                             ? assumption_rows_html(p, a)
+                                             : html_tag("tr", cells_html(assumption_cells(p, a)));
+                                });
+  if (rows.empty()) return {};
+  const std::string note =
+      i18n("Inputs were changed one at a time, in all designs that use them. Downtime is for {}.",
+           "값은 한 번에 하나씩, 그 값을 쓰는 모든 안에서 바꾸었습니다. 중단 시간의 기준: {}.",
+           p.design_name(*p.best_design()));
+  return html_tag("h2", i18n("Assumptions", "가정")) + table_html(headers, rows) +
+         omitted_rows_html(p, assumptions.size()) + (has_trials ? html_tag("p", note, "note") : "");
 }
 
 std::string verdict_html(const PurchaseReportFormatter& p, const CandidateDesign& d) {
@@ -98,6 +133,18 @@ std::string verdict_html(const PurchaseReportFormatter& p, const CandidateDesign
              : i18n("may not meet the objectives", "목표 충족 여부 불확실");
 }
 
+/// Returns the kinds of data loss that some design has.
+std::vector<DataLossKind> data_loss_columns(const PurchaseReportFormatter& p) {
+  std::vector<DataLossKind> kinds;
+  for (const DataLossKind kind : {DataLossKind::lost_write, DataLossKind::loss_of_all_replicas}) {
+    const auto has_losses = [&](const CandidateDesign& design) {
+      return losses_per_year(design, kind).value_or(Estimate{0.0, 0.0, 0.0}).value > 0;
+    };
+    if (std::ranges::any_of(p.purchase.designs, has_losses)) kinds.push_back(kind);
+  }
+  return kinds;
+}
+
 std::string design_row_html(const PurchaseReportFormatter& p, const CandidateDesign& d) {
   const LifetimeCosts& c = d.costs;
   std::vector<std::string> cells(7, "–");
@@ -106,22 +153,27 @@ std::string design_row_html(const PurchaseReportFormatter& p, const CandidateDes
              format_money(c.running_costs),
              format_money(c.repairs.value),
              format_money(c.outage_and_data_loss_cost()),
-             estimate_html(c.total, format_money),
-             estimate_html(d.downtime_per_year_s,
+             estimate_html(p.i18n, c.total, format_money),
+             estimate_html(p.i18n, d.downtime_per_year_s,
                            [&](double s) { return p.exact_duration(std::max(0.0, s)); }),
              "–"};
   }
   for (const ObjectiveResult& o : d.assessment.objectives) {
-    if (o.measure == "unavailability" && o.share_of_years_met)
+    if (p.is_downtime_objective(o) && o.share_of_years_met)
       cells.back() = percent_cell(*o.share_of_years_met);
   }
-  return html_tag("tr",
-                  html_tag("td",
-                           capitalise(p.has_conclusive_choice() ? p.name_relative_to_best(d)
-                                                                : p.design_name(d)),
-                           "name") +
-                      cells_html(cells, "n") + html_tag("td", verdict_html(p, d), "reason"),
-                  &d == p.best_design() && p.has_conclusive_choice() ? "pick" : "");
+  for (const DataLossKind kind : data_loss_columns(p)) {
+    const std::optional<Estimate> losses = losses_per_year(d, kind);
+    cells.insert(cells.end() - 1, losses ? format_significant(losses->value, 2) : "–");
+  }
+  return html_tag(
+      "tr",
+      html_tag("td",
+               p.as_sentence_start(p.has_conclusive_choice() ? p.name_relative_to_best(d)
+                                                             : p.design_name(d)),
+               "name") +
+          cells_html(cells, "n") + html_tag("td", verdict_html(p, d), "reason"),
+      &d == p.best_design() && p.has_conclusive_choice() ? "pick" : "");
 }
 
 std::string objectives_html(const PurchaseReportFormatter& p, const CandidateDesign& best) {
@@ -135,56 +187,34 @@ std::string objectives_html(const PurchaseReportFormatter& p, const CandidateDes
     rows += html_tag(
         "tr",
         html_tag("td", capitalise(p.measure_label(o.measure))) +
-            cells_html({p.limit_text(o), o.mean ? estimate_html(*o.mean, amount) : "–",
+            cells_html({p.limit_text(o), o.mean ? estimate_html(p.i18n, *o.mean, amount) : "–",
                         o.share_of_years_met ? p.cases_in_100_text(*o.share_of_years_met) : "–"},
                        "n"));
   }
   if (rows.empty()) return {};
   return html_tag("h2", i18n("Objectives: {}", "목표: {}", p.design_name(best))) +
          table_html({"", i18n("Objective", "목표"), i18n("Mean", "평균"),
-                     i18n("Years met, of 100", "지키는 해(100 중)")},
+                     i18n("Years met, of 100", "충족하는 해(100년 중)")},
                     rows, 1, 4);
 }
 
-std::string cost_breakdown_html(const PurchaseReportFormatter& p, const CandidateDesign& best) {
-  const Localiser& i18n = p.i18n;
-  const LifetimeCosts& c = best.costs;
-  std::vector<std::string> headers{i18n("Purchase", "구매"), i18n("Running", "운영")};
-  std::vector<std::string> cells{format_money(c.capital), format_money(c.running_costs)};
-  const auto add = [&](const Estimate& cost, const char* english, const char* korean) {
-    if (!(cost.high > 0)) return;
-    headers.push_back(i18n(english, korean));
-    cells.push_back(estimate_html(cost, format_money));
-  };
-  add(c.repairs, "Repairs", "수리");
-  add(c.downtime, "Downtime", "중단 손실");
-  add(c.failed_requests, "Failed requests", "요청 실패");
-  add(c.data_loss_cost, "Lost data", "데이터 유실");
-  add(c.total, "Total", "합계");
-  std::string year_rows;
-  for (std::size_t y = 0; y < best.year_forecasts.size() && p.purchase.varies_by_year; ++y) {
-    const YearForecast& year = best.year_forecasts[y];
-    year_rows += html_tag(
-        "tr", html_tag("td", std::to_string(y + 1)) +
-                  cells_html({format_money(year.spending), format_money(year.monetary_losses),
-                              p.rounded_duration_text(year.downtime_s)},
-                             "n"));
-  }
-  return html_tag("h2", i18n("Costs over {}: {}", "{} 비용: {}", p.lifetime_text(),
-                             p.design_name(best))) +
-         table_html(headers, html_tag("tr", cells_html(cells, "n")), 0, headers.size()) +
-         (year_rows.empty()
-              ? ""
-              : table_html({i18n("Year", "연도"), i18n("Spending", "낼 돈"), i18n("Losses", "손실"),
-                            i18n("Downtime", "중단")},
-                           year_rows, 1, 4) +
-                    html_tag("p", i18n("Yearly values come from separate runs, so their losses may "
-                                       "not add up to the total.",
-                                       "연도별 수치는 별도의 실행에서 얻었으므로 손실의 합이 위 "
-                                       "수치와 다를 수 있습니다.")));
+}  // namespace
+
+std::string cells_html(const std::vector<std::string>& texts, const char* css_class) {
+  return join(texts, "", [&](const std::string& text) { return html_tag("td", text, css_class); });
 }
 
-}  // namespace
+std::string estimate_html(const Localiser& i18n, const Estimate& e,
+                          const std::function<std::string(double)>& format) {
+  if (lacks_upper_limit(e)) {
+    return format(e.value) + html_tag("small", e.low > 0
+                                                   ? i18n("{} or more", "{} 이상", format(e.low))
+                                                   : i18n("too few runs", "실행 부족"));
+  }
+  if (format(e.low) == format(e.high)) return format(e.value);
+  return format(e.value) +
+         html_tag("small", i18n("{} to {}", "{}~{}", format(e.low), format(e.high)));
+}
 
 std::string table_html(const std::vector<std::string>& headers, const std::string& rows,
                        std::size_t numeric_begin, std::size_t numeric_end) {
@@ -199,34 +229,63 @@ std::string table_html(const std::vector<std::string>& headers, const std::strin
 
 std::string assumptions_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
-  std::vector<InputAssumption> assumptions = p.purchase.assumptions;
-  std::ranges::stable_sort(assumptions, {}, [&](const InputAssumption& a) {
-    return std::pair(p.purchase.find_tipping_point(a) == nullptr, a.kind);
-  });
-  std::string out =
-      html_tag("h2", i18n("Assumptions", "가정")) +
-      table_html(
-          {"", i18n("Value", "값"), i18n("Source", "출처"), i18n("Tested", "시험한 값"),
-           i18n("Yearly downtime", "그때 연간 중단"),
-           p.is_single_design() ? i18n("Objective", "그때 목표") : i18n("Choice", "그때 선택")},
-          join(first_n(assumptions, kMaxAssumptionRows), "",
-               [&](const InputAssumption& a) { return assumption_row_html(p, a); })) +
-      omitted_rows_html(p, assumptions.size()) +
-      html_tag(
-          "p",
-          i18n("Inputs were changed one at a time, in all designs that use them. Downtime is for "
-               "{}.",
-               "값은 한 번에 하나씩, 그 값을 쓰는 모든 안에서 바꾸었습니다. 중단 시간의 기준: {}.",
-               p.design_name(*p.best_design()))) +
-      html_tag("h2", i18n("Not modelled", "넣지 않은 것"));
+  std::string omissions;
   for (const auto& [label, sentence] : list_unmodelled_risks(p))
-    out += html_tag("p", html_tag("b", capitalise(label) + ".") + " " + sentence);
-  return out +
-         html_tag("p",
-                  html_tag("b", i18n("Price changes.", "가격 변동.")) +
-                      i18n(" Today's prices apply for {}: no inflation, interest, tax or resale.",
-                           " {} 내내 오늘 가격입니다. 물가, 이자, 세금, 중고 가격은 없습니다.",
-                           p.lifetime_text()));
+    omissions += html_tag("p", html_tag("b", p.as_sentence_start(label) + ".") + " " + sentence);
+  if (!p.purchase.currency.empty()) {
+    omissions +=
+        html_tag("p", html_tag("b", i18n("Price changes.", "가격 변동.")) +
+                          i18n(" Today's prices apply for {}: no inflation, interest or tax.",
+                               " {} 내내 오늘 가격입니다. 물가 상승, 이자, 세금은 넣지 않았습니다.",
+                               p.lifetime_text()));
+  }
+  if (!omissions.empty()) omissions.insert(0, html_tag("h2", i18n("Not modelled", "넣지 않은 것")));
+  return all_parts_html(p) + assumptions_table_html(p) + omissions;
+}
+
+std::string cost_breakdown_html(const PurchaseReportFormatter& p) {
+  if (p.purchase.currency.empty()) return {};
+  const CandidateDesign& best = *p.best_design();
+  const Localiser& i18n = p.i18n;
+  const LifetimeCosts& c = best.costs;
+  std::vector<std::string> headers{i18n("Purchase", "구매"), i18n("Running", "운영")};
+  std::vector<std::string> cells{format_money(c.purchases()), format_money(c.running_costs)};
+  if (c.residual_value >= 0.5) {
+    headers.push_back(i18n("Residual value", "잔존 가치"));
+    cells.push_back("−" + format_money(c.residual_value));
+  }
+  const auto add = [&](const Estimate& cost, const char* english, const char* korean) {
+    if (!(cost.high > 0)) return;
+    headers.push_back(i18n(english, korean));
+    cells.push_back(estimate_html(p.i18n, cost, format_money));
+  };
+  add(c.repairs, "Repairs", "수리");
+  add(c.downtime, "Downtime", "중단 손실");
+  add(c.failed_requests, "Failed requests", "요청 실패");
+  add(c.lost_writes, "Lost writes", "쓰기 유실");
+  add(c.data_losses, "Data losses", "데이터 유실");
+  add(c.total, "Total", "합계");
+  std::string year_rows;
+  for (std::size_t y = 0; y < best.year_forecasts.size() && p.purchase.varies_by_year; ++y) {
+    const YearForecast& year = best.year_forecasts[y];
+    year_rows += html_tag(
+        "tr", html_tag("td", std::to_string(y + 1)) +
+                  cells_html({format_money(year.spending), format_money(year.monetary_losses),
+                              p.rounded_duration_text(year.downtime_s)},
+                             "n"));
+  }
+  return html_tag("h2", i18n("Costs over {} in {}: {}", "{} 비용({}): {}", p.lifetime_text(),
+                             escape_html(p.purchase.currency), p.design_name(best))) +
+         table_html(headers, html_tag("tr", cells_html(cells, "n")), 0, headers.size()) +
+         (year_rows.empty()
+              ? ""
+              : table_html({i18n("Year", "연도"), i18n("Spending", "지출"), i18n("Losses", "손실"),
+                            i18n("Downtime", "중단")},
+                           year_rows, 1, 4) +
+                    html_tag("p", i18n("Yearly values come from separate runs, so their losses may "
+                                       "not add up to the total.",
+                                       "연도별 수치는 별도의 실행에서 얻었으므로 손실의 합이 위 "
+                                       "수치와 다를 수 있습니다.")));
 }
 
 std::string all_designs_html(const PurchaseReportFormatter& p) {
@@ -234,77 +293,97 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
   std::vector<const CandidateDesign*> designs;
   for (const CandidateDesign& design : p.purchase.designs) designs.push_back(&design);
   std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
-    return std::tuple(d != p.best_design(), !d->was_resimulated, !d->has_estimates(),
-                      d->costs.total.value);
+    return std::tuple(d != p.best_design(), d != p.design_at(p.purchase.runner_up_index),
+                      !d->was_resimulated, !d->has_estimates(), d->costs.total.value);
   });
-  std::string out =
-      html_tag("h2", i18n("All designs compared", "비교한 모든 안")) +
-      table_html(
-          {"", i18n("Purchase", "구매"), i18n("Running", "운영"), i18n("Repairs", "수리"),
-           i18n("Losses", "손실"), i18n("Total", "합계"), i18n("Yearly downtime", "연간 중단"),
-           i18n("Good years of 100", "지키는 해(100 중)"), i18n("Reason", "이유")},
-          join(first_n(designs, kMaxDesignRows), "",
-               [&](const CandidateDesign* d) { return design_row_html(p, *d); }),
-          1, 8) +
-      omitted_rows_html(p, designs.size(), kMaxDesignRows);
+  std::vector<std::string> headers{"",
+                                   i18n("Purchase", "구매"),
+                                   i18n("Running", "운영"),
+                                   i18n("Repairs", "수리"),
+                                   i18n("Losses", "손실"),
+                                   i18n("Total", "합계"),
+                                   p.downtime_label()};
+  for (const DataLossKind kind : data_loss_columns(p)) {
+    headers.push_back(kind == DataLossKind::lost_write
+                          ? i18n("Lost writes a year", "연간 쓰기 유실")
+                          : i18n("Data losses a year", "연간 데이터 유실"));
+  }
+  headers.push_back(i18n("Good years of 100", "충족하는 해(100년 중)"));
+  headers.push_back(i18n("Reason", "이유"));
+  const std::string rows = join(first_n(designs, kMaxDesignRows), "",
+                                [&](const CandidateDesign* d) { return design_row_html(p, *d); });
+  std::string out = html_tag("h2", i18n("All designs compared", "비교한 모든 안")) +
+                    html_tag("div", table_html(headers, rows, 1, headers.size() - 1), "designs") +
+                    omitted_rows_html(p, designs.size(), kMaxDesignRows);
   if (p.best_design() == nullptr) return out;
   return out +
          html_tag(
              "p",
-             i18n("In {}, over {}. A good year meets the availability objective. Grey: {} "
-                  "confidence interval, covering simulation error but not errors in the inputs.",
-                  "단위: {}, {} 합계. 지키는 해: 가용성 목표를 지키는 해. 회색: 시뮬레이션 오차 "
-                  "범위({}). "
-                  "가정의 오류는 들어 있지 않습니다.",
+             i18n("In {}, over {}; purchases are net of their residual value. A good year meets "
+                  "the availability objective. Grey: {} confidence interval, covering simulation "
+                  "error but not errors in the inputs.",
+                  "단위: {}, {} 합계. 구매는 잔존 가치를 뺀 금액입니다. 충족하는 해: 가용성 목표를 "
+                  "충족하는 해. 회색: 시뮬레이션 오차 범위({})이며 가정의 오류는 들어 있지 "
+                  "않습니다.",
                   escape_html(p.purchase.currency), p.lifetime_text(),
                   with_non_breaking_spaces(
-                      i18n.exact_percent(p.best_design()->compiled->campaign.confidence)))) +
-         cost_breakdown_html(p, *p.best_design()) + objectives_html(p, *p.best_design()) +
-         (p.is_single_design() ? "" : downtime_by_cause_chart(p));
+                      i18n.exact_percent(p.best_design()->compiled->campaign.confidence))),
+             "note") +
+         cost_breakdown_html(p) + objectives_html(p, *p.best_design());
 }
 
-std::string methodology_html(const PurchaseReportFormatter& p, const std::string& command) {
+MethodRows plan_method_rows(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   const PurchaseAnalysis& purchase = p.purchase;
-  std::string rows;
-  const auto add = [&](const std::string& label, const std::string& text) {
-    rows += html_tag("tr", html_tag("td", label, "tight") + html_tag("td", text));
-  };
-  add(i18n("Method", "방법"),
-      i18n("Simulation. Components with the same name fail at the same times in all designs. "
-           "Overload counts as downtime.",
-           "시뮬레이션. 이름이 같은 부분은 모든 안에서 같은 때에 고장 남. 과부하는 중단으로 셈."));
-  add(i18n("Runs", "실행"),
-      i18n("{1} runs of {0} to choose, then {2} per finalist ({3} of the designs). Seed {4}.",
-           "한 번에 {0}: 선택에 {1}회, 이어서 {3}개 안마다 {2}회. 시드 {4}.",
-           p.period_text(purchase.horizon_s), format_integer(purchase.plan_run_count),
-           format_integer(purchase.comparison_runs_per_design),
-           std::ranges::count_if(purchase.designs, &CandidateDesign::was_resimulated),
-           purchase.seed));
-  add(i18n("Confidence", "선택의 확실성"),
-      purchase.is_conclusive
-          ? i18n("{}, covering simulation error only. Costs within {} a year count as equal.",
-                 "시뮬레이션 오차에 대해 {}. 연간 {} 이내의 비용 차이는 같다고 봄.",
-                 with_non_breaking_spaces(i18n.exact_percent(purchase.plan_settings.confidence)),
-                 p.rounded_money_text(purchase.cost_tolerance_per_year))
-          : i18n("Not reached: too few runs to distinguish the designs.",
-                 "도달하지 못함: 안들을 가리기 전에 실행이 끝남."));
+  std::string runs =
+      i18n("{1} runs of {0} to choose", "한 번에 {0}: 선택에 {1}회",
+           p.period_text(purchase.horizon_s), format_integer(purchase.plan_run_count));
+  if (purchase.comparison_runs_per_design > 0) {
+    runs += i18n(", then {0} per finalist ({1} of the designs)", ", 이어서 {1}개 안마다 {0}회",
+                 format_integer(purchase.comparison_runs_per_design),
+                 std::ranges::count_if(purchase.designs, &CandidateDesign::was_resimulated));
+  }
+  MethodRows rows{
+      {i18n("Method", "방법"),
+       i18n("Simulation. Components with the same name fail at the same times in all designs. "
+            "Overload counts as downtime.",
+            "시뮬레이션. 이름이 같은 구성 요소는 모든 안에서 같은 때에 고장 남. 과부하는 중단으로 "
+            "셈.")},
+      {i18n("Runs", "실행"), runs + i18n(". Seed {}.", ". 시드 {}.", purchase.seed)},
+      {i18n("Confidence", "선택의 신뢰 수준"),
+       purchase.is_conclusive
+           ? i18n("{}, covering simulation error only. Costs within {} a year count as equal.",
+                  "시뮬레이션 오차에 대해 {}. 연간 {} 이내의 비용 차이는 같다고 봄.",
+                  with_non_breaking_spaces(i18n.exact_percent(purchase.plan_settings.confidence)),
+                  p.rounded_money_text(purchase.cost_tolerance_per_year))
+           : i18n("Not reached: too few runs to distinguish the designs.",
+                  "도달하지 못함: 안들을 가리기 전에 실행이 끝남.")}};
   std::size_t trials = 0;
   for (const InputAssumption& a : purchase.assumptions) trials += a.sensitivity_trials.size();
   if (trials > 0) {
-    add(i18n("Sensitivity", "민감도 분석"), i18n("Searches repeated with one input changed: {}.",
-                                                 "값 하나씩을 바꾼 계획 {}번.", trials));
+    rows.emplace_back(i18n("Sensitivity", "민감도 분석"),
+                      i18n("Searches repeated with one input changed: {}.",
+                           "값을 하나씩 바꾸어 {}회 다시 탐색.", trials));
   }
+  return rows;
+}
+
+std::string methodology_html(const PurchaseReportFormatter& p, MethodRows rows,
+                             const std::string& command) {
+  const Localiser& i18n = p.i18n;
   if (p.best_design() != nullptr) {
-    add(i18n("Design hash", "설계 해시"),
-        html_tag("code", p.best_design()->compiled->topology->input_hash));
+    rows.emplace_back(i18n("Design hash", "설계 해시"),
+                      html_tag("code", p.best_design()->compiled->topology->input_hash));
   }
-  add(i18n("Program", "프로그램"),
-      "nines " + escape_html(version()) +
-          (command.empty() ? "" : ": " + html_tag("code", escape_html(command))));
-  return html_tag("div",
-                  html_tag("h2", i18n("How it was computed", "계산 방법")) + table_html({}, rows),
-                  "whole");
+  rows.emplace_back(i18n("Program", "프로그램"),
+                    html_tag("code", "nines " + escape_html(version())));
+  if (!command.empty())
+    rows.emplace_back(i18n("Command", "명령"), html_tag("code", escape_html(command)));
+  const std::string table = table_html(
+      {}, join(rows, "", [](const auto& row) {
+        return html_tag("tr", html_tag("td", row.first, "tight") + html_tag("td", row.second));
+      }));
+  return html_tag("div", html_tag("h2", i18n("How it was computed", "계산 방법")) + table, "whole");
 }
 
 }  // namespace nines::report::purchase

@@ -6,7 +6,6 @@
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/failure_modes.hpp"
-#include "studies/purchase/lifetime_costs.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "topologies/compiling/loads.hpp"
 #include "topologies/structure/blind_spots.hpp"
@@ -17,20 +16,19 @@ namespace {
 std::string tipping_point_text(const PurchaseReportFormatter& p, const InputAssumption& assumption,
                                const SensitivityTrial& trial) {
   const Localiser& i18n = p.i18n;
-  const std::string value = with_non_breaking_spaces(escape_html(trial.input_value_text));
-  const std::string heading = html_tag(
-      "b", capitalise(p.assumption_name(assumption)) + ", " +
-               with_non_breaking_spaces(escape_html(assumption.input.text_as_written)) + ".");
+  const std::string value = p.input_value_text(trial.input_value_text);
+  const std::string assumed = p.input_value_text(assumption.input.text_as_written);
+  const std::string heading =
+      html_tag("b", p.as_sentence_start(p.assumption_name(assumption)) + ": " + assumed + ".");
   if (p.is_single_design()) {
     return heading + i18n(" At {}, the objective is {}.", " 값이 {}이면 목표 {}입니다.", value,
                           p.sensitivity_outcome_text(trial));
   }
   if (assumption.varies_by_design) {
-    return html_tag("b", capitalise(p.assumption_name(assumption)) + ".") +
+    return html_tag("b", p.as_sentence_start(p.assumption_name(assumption)) + ".") +
            i18n(" At {} times its value in every design (here {} instead of {}), the choice is {}.",
                 " 모든 안에서 값이 {0}배이면(여기서는 {2} 대신 {1}) 선택이 바뀝니다: {3}.",
-                format_number(trial.input_multiplier), value,
-                with_non_breaking_spaces(escape_html(assumption.input.text_as_written)),
+                format_number(trial.input_multiplier), value, assumed,
                 p.sensitivity_outcome_text(trial));
   }
   if (!trial.chosen_index) {
@@ -140,21 +138,16 @@ std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_
 }
 
 std::string service_hours_downtime_price_text(const PurchaseReportFormatter& p, double price) {
-  const Settings& objectives = p.best_design()->compiled->topology->objectives.settings;
-  std::string hours;
-  if (objectives.has("service_hours")) {
-    const Settings& service_hours = objectives.map("service_hours");
-    hours = fmt::format(" ({} {})", escape_html(service_hours.text("days")),
-                        escape_html(service_hours.text("hours")));
+  if (p.counts_service_hours()) {
+    return p.i18n("Downtime costs {} an hour in service hours, otherwise nothing.",
+                  "중단 1시간의 손실은 서비스 시간에만 {}입니다.", p.exact_money(price));
   }
   return p.i18n(
-      "Downtime costs {} an hour in service hours{}, otherwise nothing. Downtime in those hours: "
-      "{} a year.",
-      "중단 한 시간의 손실은 서비스 시간{1}에는 {0}이고, 그 밖에는 없습니다. 서비스 시간 중 중단은 "
-      "연간 {2}입니다.",
-      p.exact_money(price), hours,
-      p.rounded_duration_text(priced_downtime_s(
-          reported_service_estimates(p.purchase, p.best_design()->assessment.estimates))));
+      "Downtime costs {} an hour in service hours ({}), otherwise nothing. Downtime in those "
+      "hours: {} a year.",
+      "중단 1시간의 손실은 서비스 시간({1})에만 {0}입니다. 서비스 시간 중 중단은 연간 {2}입니다.",
+      p.exact_money(price), p.service_hours_text(),
+      p.rounded_duration_text(priced_downtime_s(p.best_service_estimates())));
 }
 
 std::string downtime_price_text(const PurchaseReportFormatter& p) {
@@ -164,7 +157,7 @@ std::string downtime_price_text(const PurchaseReportFormatter& p) {
   std::string text = p.purchase.prices_service_hours_only
                          ? service_hours_downtime_price_text(p, price)
                          : i18n("Downtime costs {} an hour, day or night.",
-                                "중단 한 시간의 손실은 밤낮없이 {}입니다.", p.exact_money(price));
+                                "중단 1시간의 손실은 낮과 밤 모두 {}입니다.", p.exact_money(price));
   if (!p.purchase.prices_service_hours_only && p.has_service_hours_objective()) {
     text += i18n(" It costs the same outside service hours.",
                  " 서비스 시간 밖의 중단도 같은 손실로 계산했습니다.");
@@ -173,23 +166,10 @@ std::string downtime_price_text(const PurchaseReportFormatter& p) {
   for (const CandidateDesign* const rival :
        {p.design_at(p.purchase.cheapest_if_downtime_price_falls),
         p.design_at(p.purchase.cheapest_if_downtime_price_rises)}) {
-    if (rival == nullptr || !rival->break_even_downtime_price ||
-        std::isinf(rival->break_even_downtime_price->high))
-      continue;
-    const Estimate& break_even = *rival->break_even_downtime_price;
-    if (has_wide_interval(break_even)) {
-      text += i18n(" Somewhere between {} and {}, {} becomes the cheapest.",
-                   " 손실이 {}~{} 사이에서 가장 싼 안이 바뀝니다: {}.",
-                   p.rounded_money_text(break_even.low), p.rounded_money_text(break_even.high),
-                   p.name_relative_to_best(*rival));
-    } else if (rival->priced_downtime_vs_best_s.value > 0) {
-      text += i18n(" Below {} on average, {} is the cheapest.",
-                   " 평균 손실이 {} 미만이면 가장 싼 안: {}.", p.rounded_money_text(break_even),
-                   p.name_relative_to_best(*rival));
-    } else {
-      text += i18n(" Above {}, {} is the cheapest.", " 손실이 {}보다 크면 가장 싼 안: {}.",
-                   p.rounded_money_text(break_even), p.name_relative_to_best(*rival));
-    }
+    if (rival == nullptr || !rival->break_even_downtime_price) continue;
+    text += break_even_sentence(p, *rival, i18n("an hour", "중단 1시간"),
+                                *rival->break_even_downtime_price,
+                                rival->priced_downtime_vs_best_s.value < 0);
   }
   return text;
 }
@@ -240,14 +220,14 @@ std::string time_horizon_caveat_text(const PurchaseReportFormatter& p) {
     return d.has_estimates() && !d.compiled->system->costs.amortised_purchase_costs.empty();
   };
   const bool buys_all_upfront =
-      best.costs.capital > 0 && std::ranges::none_of(purchase.designs, buys_later);
+      best.costs.upfront > 0 && std::ranges::none_of(purchase.designs, buys_later);
   if (!p.has_conclusive_choice() || !buys_all_upfront || !has_load_growth(*best.compiled->topology))
     return {};
   if (!purchase.best_design_for_first_year.empty()) {
     return p.i18n(
         "Load grows, and capacity for {} is bought up front. For the first year alone, {} would "
         "do; buying in stages was not compared.",
-        "부하가 늘기 때문에 {} 동안 쓸 것을 첫날에 모두 삽니다. 첫해만 보면 {}(으)로 충분합니다. "
+        "부하가 늘기 때문에 {} 동안 쓸 것을 첫날에 모두 삽니다. 첫해만 보면 충분한 안: {}. "
         "나누어 사는 안은 비교하지 않았습니다.",
         p.lifetime_text(),
         p.design_name(CandidateDesign{.assessment = {},
@@ -268,7 +248,7 @@ std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
   std::vector<std::pair<std::string, std::string>> omissions;
   std::vector<std::string> never_fail;
   for (const std::string& name : blind_spots.never_failing_infrastructure)
-    never_fail.push_back(escape_html(strip_failure_domain_prefix(name)));
+    never_fail.push_back(p.component_name(name));
   if (!never_fail.empty()) {
     const std::string names = i18n.join_names(never_fail);
     omissions.emplace_back(
@@ -284,17 +264,17 @@ std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
     const bool is_excluded = events.has_scripted_faults || events.has_human_error ||
                              contains(blind_spots.never_failing_infrastructure, component.name);
     if (!is_excluded && !modes.empty() && std::ranges::all_of(modes, never_occurs))
-      no_random_failures.push_back(escape_html(component.declared_name()));
+      no_random_failures.push_back(p.component_name(component.name));
   }
   if (!no_random_failures.empty()) {
     const std::string names = i18n.join_names(no_random_failures);
     omissions.emplace_back(i18n("failures of {} while running", "{} 가동 중 고장", names),
                            i18n("Assumed to have no random failures: {}.",
-                                "다음은 저절로 고장 나지 않습니다: {}.", names));
+                                "다음의 가동 중 고장은 넣지 않았습니다: {}.", names));
   }
   if (blind_spots.has_no_common_cause || !blind_spots.groups_without_common_cause.empty()) {
     omissions.emplace_back(
-        i18n("common-cause failures", "여러 부분을 함께 멈추는 원인"),
+        i18n("common-cause failures", "여러 장비를 함께 멈추는 원인"),
         i18n("Redundant components are assumed to fail independently. Weather, power, a network or "
              "a deployment can stop several at once.",
              "서로 대신하는 부분은 따로 고장 난다고 봅니다. 날씨, 전기, 네트워크, 배포는 여러 "
@@ -303,12 +283,12 @@ std::vector<std::pair<std::string, std::string>> list_unmodelled_risks(
   if (!events.has_maintenance && !events.has_bad_releases) {
     omissions.emplace_back(
         i18n("maintenance", "정비"),
-        i18n("No component is ever taken out of service.", "정비하려고 멈추는 부분이 없습니다."));
+        i18n("No component is ever taken out of service.", "정비로 인한 중단은 넣지 않았습니다."));
   }
   if (!events.has_human_error) {
     omissions.emplace_back(
         i18n("human error", "사람의 실수"),
-        i18n("Operators are assumed to make no mistakes.", "작업 중에 실수하는 사람이 없습니다."));
+        i18n("Operators are assumed to make no mistakes.", "사람의 실수는 넣지 않았습니다."));
   }
   return omissions;
 }
@@ -322,13 +302,15 @@ std::vector<std::string> describe_sensitivity(const PurchaseReportFormatter& p) 
   return sentences;
 }
 
-ReportSection assumptions_section(const PurchaseReportFormatter& p) {
-  ReportSection section{p.i18n("Key assumptions", "근거"), tipping_point_texts(p, 2)};
+ReportSection assumptions_section(const PurchaseReportFormatter& p, Detail detail) {
+  ReportSection section{p.i18n("Key assumptions", "근거"),
+                        tipping_point_texts(p, detail == Detail::full ? 2 : 1)};
   std::vector<std::string> input_notes{input_citation_counts_text(p),
                                        insensitive_inputs_text(p, section.paragraphs.size())};
   std::erase(input_notes, "");
   append(section.paragraphs,
-         std::vector{join(input_notes, " "), downtime_price_text(p), tolerable_price_rise_text(p),
+         std::vector{join(input_notes, " "), downtime_price_text(p),
+                     detail == Detail::minimal ? "" : tolerable_price_rise_text(p),
                      time_horizon_caveat_text(p)});
   if (const auto omissions = list_unmodelled_risks(p); !omissions.empty()) {
     section.paragraphs.push_back(

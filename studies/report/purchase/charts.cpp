@@ -2,47 +2,17 @@
 #include <algorithm>
 #include <array>
 #include <cmath>
+#include <tuple>
 
 #include "engine/base/lists.hpp"
+#include "studies/report/purchase/chart_elements.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::report::purchase {
 namespace {
 
-constexpr double kChartWidth = 284.0;
 constexpr double kPanelOffsetX = 146.0;  // horizontal offset between the panels of two designs
-constexpr const char* kChosenColour = "#0b5573";
-constexpr const char* kOtherColour = "#8b959d";
-constexpr const char* kMissedObjectiveColour = "#b4451c";
 constexpr std::array kYearOutcomeColours{"#c9d6dc", "#5f93a8", kMissedObjectiveColour};
-
-bool boxes_overlap(const Box& a, const Box& b) {
-  return a.x < b.right() && b.x < a.right() && a.y < b.bottom() && b.y < a.bottom();
-}
-
-std::string chart_label_svg(Point at, const std::string& html, const char* anchor = "start",
-                            const char* css_class = "") {
-  return svg_text(at, html, fmt::format(R"(text-anchor="{}" class="{}")", anchor, css_class));
-}
-
-std::string svg_fill_attribute(const char* colour) { return fmt::format(R"(fill="{}")", colour); }
-
-std::string figure_html(const std::string& title, const std::string& note, double height,
-                        const std::string& shapes) {
-  return html_tag("figure",
-                  html_tag("figcaption", title + html_tag("small", note)) +
-                      fmt::format(R"(<svg viewBox="0 0 {} {}" role="img" aria-label="{}">{}</svg>)",
-                                  kChartWidth, height, title, shapes));
-}
-
-/// Returns the smallest step >= `min_step` that is 1, 2 or 5 times a power of ten.
-double round_up_tick_step(double min_step) {
-  const double power = std::pow(10.0, std::floor(std::log10(min_step)));
-  for (const double factor : {1.0, 2.0, 5.0}) {
-    if (factor * power >= min_step) return factor * power;
-  }
-  return 10.0 * power;
-}
 
 /// Returns the best design and the runner-up, stopping at the first that has no yearly forecast.
 std::vector<const CandidateDesign*> best_and_runner_up_with_forecasts(
@@ -56,17 +26,28 @@ std::vector<const CandidateDesign*> best_and_runner_up_with_forecasts(
   return designs;
 }
 
+/// Returns a design's name for a chart. If it is too wide, the role of the design takes its place.
+std::string design_label_html(const PurchaseReportFormatter& p, const CandidateDesign& design,
+                              double max_width) {
+  const std::string name = p.short_design_name(design);
+  if (chart_text_width(escape_html(name)) > max_width && p.has_conclusive_choice()) {
+    if (&design == p.best_design()) return p.i18n("chosen", "선택한 안");
+    if (&design == p.design_at(p.purchase.runner_up_index)) return p.i18n("runner-up", "차선책");
+  }
+  return chart_text_within(name, max_width);
+}
+
 std::string panel_title_svg(const PurchaseReportFormatter& p, const CandidateDesign& design,
                             double x) {
   return p.is_single_design() ? ""
-                              : chart_label_svg({x, 9}, escape_html(p.short_design_name(design)),
-                                                "start", &design == p.best_design() ? "pick" : "");
+                              : chart_label_svg({x, 9}, design_label_html(p, design, 138), "start",
+                                                &design == p.best_design() ? "pick" : "");
 }
 
 /// A scatter plot of designs, with spending on the x axis and downtime on the y axis.
 class SpendingVsDowntimePlot {
  public:
-  static constexpr Box kPlotArea{40, 18, 236, 150};
+  static constexpr Box kPlotArea{44, 18, 232, 124};
 
   SpendingVsDowntimePlot(const PurchaseReportFormatter& p,
                          const std::vector<const CandidateDesign*>& designs)
@@ -82,7 +63,7 @@ class SpendingVsDowntimePlot {
       max_downtime_s_ = 2 * p.purchase.yearly_downtime_budget_s.value_or(0.0);
     const double spread = std::max({highest - lowest, 0.05 * highest, 4.0});
     spending_tick_step_ = round_up_tick_step(
-        1.2 * spread * (text_width(format_money(highest)) + 12) / kPlotArea.width);
+        1.2 * spread * (chart_text_width(format_money(highest)) + 12) / kPlotArea.width);
     min_spending_ = std::max(0.0, lowest - 0.1 * spread);
     max_spending_ = highest + 0.1 * spread;
   }
@@ -102,14 +83,10 @@ class SpendingVsDowntimePlot {
                       svg_fill_attribute(kMissedObjectiveColour));
       budget_label =
           chart_label_svg({kPlotArea.x + kPlotArea.width - 3, y - 4}, text, "end", "miss");
-      occupied_boxes_.push_back(
-          {kPlotArea.x + kPlotArea.width - text_width(text), y - 14, text_width(text), 15});
+      occupied_boxes_.push_back({kPlotArea.x + kPlotArea.width - chart_text_width(text), y - 14,
+                                 chart_text_width(text), 15});
     }
-    const double unit_s = max_downtime_s_ > 6 * 86400  ? 86400
-                          : max_downtime_s_ > 3 * 3600 ? 3600
-                          : max_downtime_s_ > 180      ? 60
-                                                       : 1;
-    const double step_s = unit_s * round_up_tick_step(max_downtime_s_ / unit_s / 4);
+    const double step_s = round_up_duration_step_s(max_downtime_s_ / 3);
     for (int i = 0; i * step_s <= max_downtime_s_; ++i) {
       const double y = y_of(i * step_s);
       out += svg_rect({kPlotArea.x, y, kPlotArea.width, i == 0 ? 0.9 : 0.4},
@@ -124,11 +101,10 @@ class SpendingVsDowntimePlot {
              chart_label_svg({x_of(amount), bottom + 14}, format_money(amount), "middle", "soft");
     }
     return out + budget_label +
-           chart_label_svg({kPlotArea.x, 9}, i18n("Mean yearly downtime", "연평균 중단"), "start",
-                           "soft") +
+           chart_label_svg({kPlotArea.x, 9}, formatter_.downtime_label(), "start", "soft") +
            chart_label_svg(
                {kPlotArea.x + kPlotArea.width, bottom + 27},
-               i18n("{} spent over {}", "{1} 동안 낼 돈({0})",
+               i18n("{} spent over {}", "{1} 동안의 지출({0})",
                     escape_html(formatter_.purchase.currency), formatter_.lifetime_text()),
                "end", "soft");
   }
@@ -149,34 +125,54 @@ class SpendingVsDowntimePlot {
                     svg_fill_attribute(colour));
   }
 
-  /// Draws the design's name next to its marker. Returns "" if there is no free space.
+  /// Draws the design's name next to its marker. If there is no room, the best design and the
+  /// runner-up get a label further away, on a leader line; other designs get none.
   std::string draw_label(const CandidateDesign& design) {
     const Point at = point_of(design);
-    std::string text = escape_html(formatter_.short_design_name(design));
+    const bool is_best = &design == formatter_.best_design();
+    const bool is_runner_up = &design == formatter_.design_at(formatter_.purchase.runner_up_index);
+    std::string text = design_label_html(formatter_, design, 170);
+    const std::string role = formatter_.i18n("runner-up", "차선책");
+    if (is_runner_up && text != role) text = role + ": " + text;
     if (design.downtime_per_year_s.value > max_downtime_s_)
       text += ": " + formatter_.rounded_duration_text(design.downtime_per_year_s.value);
-    const double width = text_width(text);
+    const double width = chart_text_width(text) * (is_best ? 1.06 : 1.0);
     const double centred_x =
         std::clamp(at.x - width / 2, kPlotArea.x, std::max(kPlotArea.x, kChartWidth - width));
-    for (const Point corner :
-         {Point{centred_x, at.y - 18}, Point{centred_x, at.y + 5}, Point{at.x + 7, at.y - 6},
-          Point{at.x - 7 - width, at.y - 6}, Point{centred_x, at.y + 17}}) {
-      const Box box{corner.x, corner.y, width, 12};
-      const bool inside = corner.x >= kPlotArea.x && corner.x + width <= kChartWidth &&
-                          corner.y >= 11 && corner.y + 12 <= y_of(0);
-      if (!inside ||
-          std::ranges::any_of(occupied_boxes_, [&](const Box& b) { return boxes_overlap(b, box); }))
-        continue;
+    std::vector<Point> corners{{centred_x, at.y - 18},
+                               {centred_x, at.y + 6},
+                               {at.x + 7, at.y - 6},
+                               {at.x - 7 - width, at.y - 6}};
+    const std::size_t adjacent_corners = corners.size();
+    for (int step = 1; step <= (is_best || is_runner_up ? 10 : 1); ++step) {
+      corners.push_back({centred_x, at.y - 18 - 13 * step});
+      corners.push_back({centred_x, at.y + 6 + 13 * step});
+    }
+    for (std::size_t i = 0; i < corners.size(); ++i) {
+      const Box box{corners[i].x, corners[i].y, width, 12};
+      if (!is_free(box)) continue;
+      std::string leader;
+      if (i >= adjacent_corners) {
+        const double top = box.y < at.y ? box.bottom() : at.y + 5;
+        const Box line{at.x - 0.25, top, 0.5, (box.y < at.y ? at.y - 5 : box.y) - top};
+        if (!is_best && !is_runner_up && overlaps_occupied(line)) continue;
+        occupied_boxes_.push_back(line);
+        leader = svg_rect(line, svg_fill_attribute(kOtherColour));
+      }
       occupied_boxes_.push_back(box);
-      return chart_label_svg({corner.x + width / 2, corner.y + 9.5}, text, "middle",
-                             &design == formatter_.best_design() ? "pick" : "");
+      return leader + chart_label_svg({box.x + width / 2, box.y + 9.5}, text, "middle",
+                                      is_best ? "pick" : "");
     }
     return {};
   }
 
  private:
-  static double text_width(const std::string& text) {
-    return 6.2 * static_cast<double>(character_count(text));
+  bool overlaps_occupied(const Box& box) const {
+    return std::ranges::any_of(occupied_boxes_, [&](const Box& b) { return b.overlaps(box); });
+  }
+  bool is_free(const Box& box) const {
+    return box.x >= kPlotArea.x && box.right() <= kChartWidth + 1 && box.y >= 11 &&
+           box.bottom() <= y_of(0) && !overlaps_occupied(box);
   }
   double x_of(double spending) const {
     return kPlotArea.x +
@@ -251,19 +247,20 @@ std::string draw_waffle_chart(const PurchaseReportFormatter& p,
 
 }  // namespace
 
-std::string cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
+PageBlock cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
+  const CandidateDesign* const runner_up = p.design_at(p.purchase.runner_up_index);
   std::vector<const CandidateDesign*> designs;
   for (const CandidateDesign& design : p.purchase.designs) {
     const bool is_shown = design.was_resimulated || (p.purchase.comparison_runs_per_design == 0 &&
                                                      design.assessment.is_pareto_optimal);
-    if (design.has_estimates() && (is_shown || &design == p.best_design()))
-      designs.push_back(&design);
+    const bool is_leading = &design == p.best_design() || &design == runner_up;
+    if (design.has_estimates() && (is_shown || is_leading)) designs.push_back(&design);
   }
   if (designs.size() < 2) return {};
   std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
-    return std::pair(d != p.best_design(),
-                     std::fabs(d->costs.spending_excluding_losses() -
-                               p.best_design()->costs.spending_excluding_losses()));
+    return std::tuple(d != p.best_design(), d != runner_up, is_dominated(p, *d),
+                      std::fabs(d->costs.spending_excluding_losses() -
+                                p.best_design()->costs.spending_excluding_losses()));
   });
   SpendingVsDowntimePlot plot(p, designs);
   std::string shapes = plot.draw_axes();
@@ -272,14 +269,14 @@ std::string cost_vs_downtime_chart(const PurchaseReportFormatter& p) {
   shapes += plot.draw_marker(*p.best_design());  // drawn last, so that it is on top
   for (const CandidateDesign* const design : designs) shapes += plot.draw_label(*design);
   const std::size_t design_count = p.purchase.designs.size();
-  return figure_html(p.i18n("Cost and downtime", "비용과 중단 시간"),
+  return chart_block(p.i18n("Cost and downtime", "비용과 중단 시간"),
                      designs.size() < design_count ? p.i18n("{} of {} designs", "{1}개 안 중 {0}개",
                                                             designs.size(), design_count)
                                                    : "",
-                     198, shapes);
+                     172, shapes);
 }
 
-std::string yearly_downtime_odds_chart(const PurchaseReportFormatter& p) {
+PageBlock yearly_downtime_odds_chart(const PurchaseReportFormatter& p) {
   std::string shapes;
   double x = 0.0;
   for (const CandidateDesign* const design : best_and_runner_up_with_forecasts(p)) {
@@ -294,11 +291,16 @@ std::string yearly_downtime_odds_chart(const PurchaseReportFormatter& p) {
       p.purchase.varies_by_year
           ? p.i18n("100 possible outcomes of year {}", "{}년 차를 100번 겪는다면",
                    p.spell_number(index_of_year_with_most_downtime(p) + 1))
-          : p.i18n("Downtime in 100 typical years", "100년을 겪는다면");
-  return figure_html(title, p.i18n("One dot is one possible year", "점 하나 = 1년"), 88, shapes);
+          : p.i18n("Downtime in 100 typical years", "중단 시간별 햇수(100년 기준)");
+  return chart_block(
+      title,
+      p.counts_service_hours()
+          ? p.i18n("One dot is one year's service hours", "점 하나 = 1년(서비스 시간 기준)")
+          : p.i18n("One dot is one possible year", "점 하나 = 1년"),
+      88, shapes);
 }
 
-std::string cost_by_year_chart(const PurchaseReportFormatter& p) {
+PageBlock cost_by_year_chart(const PurchaseReportFormatter& p) {
   constexpr double kBaselineY = 108.0;
   const std::vector<const CandidateDesign*> designs = best_and_runner_up_with_forecasts(p);
   double max_cost = 0.0;
@@ -344,36 +346,33 @@ std::string cost_by_year_chart(const PurchaseReportFormatter& p) {
               svg_rect({x, kBaselineY, 132, 0.8}, svg_fill_attribute("#1b2228"));
     x += kPanelOffsetX;
   }
-  return figure_html(
+  const bool has_residual_value = std::ranges::any_of(
+      designs, [](const CandidateDesign* d) { return d->costs.residual_value >= 0.5; });
+  const std::string residual_note =
+      has_residual_value ? p.i18n(". Residual values are not deducted", ". 잔존 가치는 빼지 않음")
+                         : "";
+  return chart_block(
       p.i18n("Cost by year, {}", "연도별 비용({})", escape_html(p.purchase.currency)),
-      p.has_priced_losses()
-          ? p.i18n("Solid: spending. Hatched: expected losses", "채움: 낼 돈. 빗금: 예상 손실")
-          : p.i18n("Purchase, running and repair costs", "구매비, 운영비, 수리비"),
+      (p.has_priced_losses()
+           ? p.i18n("Solid: spending. Hatched: expected losses", "채움: 지출, 빗금: 예상 손실")
+           : p.i18n("Purchase, running and repair costs", "구매비, 운영비, 수리비")) +
+          residual_note,
       122, shapes);
 }
 
-std::string downtime_by_cause_chart(const PurchaseReportFormatter& p) {
-  const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
-  std::string shapes;
-  double y = 0.0;
+PageBlock downtime_by_cause_chart(const PurchaseReportFormatter& p) {
+  std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
+  std::erase_if(causes, [](const LabelledDowntimeCause& c) { return c.share.value < 0.005; });
+  causes.resize(std::min<std::size_t>(causes.size(), 5));
   double rest = 1.0;
-  const auto add_bar = [&](const std::string& text, double share) {
-    const double width = 240 * share;
-    shapes += chart_label_svg({0, y + 10}, escape_html(truncate_text(text, 48))) +
-              svg_rect({0, y + 14, width, 8}, svg_fill_attribute(kOtherColour)) +
-              chart_label_svg({width + 4, y + 22}, escape_html(p.i18n.rounded_percent(share)),
-                              "start", "bold");
-    y += 27;
-    rest -= share;
-  };
-  for (const LabelledDowntimeCause& cause : first_n(causes, 5)) {
-    if (cause.share.value >= 0.005) add_bar(cause.label, cause.share.value);
-  }
-  if (!shapes.empty() && rest >= 0.05) add_bar(p.i18n("all other causes", "그 밖의 원인"), rest);
-  if (shapes.empty()) return {};
-  return figure_html(p.i18n("Downtime by cause", "원인별 중단 시간"),
-                     p.is_single_design() ? "" : capitalise(p.design_name(*p.best_design())), y,
-                     shapes);
+  for (const LabelledDowntimeCause& cause : causes) rest -= cause.share.value;
+  if (!causes.empty() && rest >= 0.05)
+    causes.push_back({p.i18n("all other causes", "그 밖의 원인"), {rest, rest, rest}});
+  std::vector<std::string> notes;
+  if (!p.is_single_design()) notes.push_back(p.as_sentence_start(p.design_name(*p.best_design())));
+  if (p.counts_service_hours()) notes.push_back(p.i18n("Counting all hours", "모든 시간 기준"));
+  return share_bars_chart(p.i18n, p.i18n("Downtime by cause", "원인별 중단 시간"),
+                          join(notes, ". "), causes);
 }
 
 }  // namespace nines::report::purchase

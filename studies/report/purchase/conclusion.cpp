@@ -5,6 +5,8 @@
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/autoscaling.hpp"
 #include "studies/plan/plan_design.hpp"
+#include "studies/purchase/break_even.hpp"
+#include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/sections.hpp"
 
 namespace nines::report::purchase {
@@ -13,15 +15,35 @@ namespace {
 /// Describes how often an RTO or RPO is violated: "violated in 7 of 100 cases".
 std::string violation_frequency_text(const PurchaseReportFormatter& p, const ObjectiveResult& o) {
   const std::string violations = p.cases_in_100_text(
-      map_decreasing(o.share_met().value_or(Estimate{}), [](double met) { return 1.0 - met; }));
+      map_decreasing(o.share_met().value_or(Estimate{}), [](double met) { return 1.0 - met; }),
+      "%");
   return o.share_of_lifetimes_met
-             ? p.i18n("violated in {} of 100 periods of {}", "{1}을 100번 겪으면 그중 {0} 위반",
-                      violations, p.lifetime_text())
-             : p.i18n("violated in {} of 100 cases", "100번 중 {} 위반", violations);
+             ? p.i18n("violated in {} of 100 periods of {}", "{1} 동안 위반할 확률 {0}", violations,
+                      p.lifetime_text())
+             : p.i18n("violated in {} of 100 cases", "위반할 확률 {}", violations);
 }
 
-bool is_downtime_objective(const ObjectiveResult& o) {
-  return o.measure == "unavailability" || o.measure == "downtime_per_year_s";
+/// Names an objective with its limit and, for an RTO or RPO, how often it is violated.
+std::string objective_with_limit_text(const PurchaseReportFormatter& p, const ObjectiveResult& o) {
+  const std::string odds = !o.mean && o.share_met() ? "; " + violation_frequency_text(p, o) : "";
+  return p.i18n(
+      "{} ({}{})", "{} {}{}", p.measure_label(o.measure), p.limit_text(o),
+      p.language == Language::korean && !odds.empty() ? "(" + odds.substr(2) + ")" : odds);
+}
+
+bool is_missed(const CandidateDesign& design, const ObjectiveResult& o) {
+  const std::optional<Estimate> met = o.share_met();
+  const bool misses = o.mean ? (o.is_minimum ? o.mean->high < o.limit : o.mean->low > o.limit)
+                             : met && met->high < o.required_share;
+  return misses || o.measure == design.assessment.missed_objective;
+}
+
+/// Says which hours count, and how long the service is down if all hours count.
+std::string service_hours_sentence(const PurchaseReportFormatter& p) {
+  return p.i18n("Downtime here counts service hours only ({}); around the clock it is {} a year.",
+                "중단 시간은 서비스 시간({}) 기준이며, 모든 시간을 세면 연간 {}입니다.",
+                p.service_hours_text(),
+                p.rounded_duration_text(p.best_service_estimates().downtime_per_year_s));
 }
 
 std::string key_figure_html(const std::string& caption, const std::string& value,
@@ -33,47 +55,59 @@ std::string key_figure_html(const std::string& caption, const std::string& value
                       html_tag("span", note));
 }
 
-/// Formats the total cost. A nearly exact total with small losses is rounded up to four digits,
-/// since at three digits it could appear to be less than the payments shown beside it.
-std::string total_cost_text(const PurchaseReportFormatter& p, const LifetimeCosts& c) {
-  const bool is_nearly_exact = c.total.high - c.total.low < 1e-3 * c.total.value;
-  if (!is_nearly_exact || c.outage_and_data_loss_cost() > 0.005 * c.spending_excluding_losses())
-    return p.rounded_money_text(c.total);
-  const double last_digit = std::pow(10.0, std::floor(std::log10(c.total.value)) - 3.0);
-  return p.exact_money(std::ceil(c.total.value / last_digit - 1e-6) * last_digit);
+bool has_fixed_yearly_cost(const CandidateDesign& design) {
+  return design.costs.repairs.high == 0 &&
+         design.compiled->system->costs.scaled_member_running_costs.empty();
+}
+
+/// Returns the key figures that take the place of the costs if nothing has a price.
+std::string outage_key_figures_html(const PurchaseReportFormatter& p,
+                                    const CandidateDesign& design) {
+  const Localiser& i18n = p.i18n;
+  const ServiceEstimates& s = p.best_service_estimates();
+  const std::string hours = p.counts_service_hours() ? i18n("at all hours", "모든 시간 기준") : "";
+  std::string html = key_figure_html(i18n("Outages a year", "연간 중단 횟수"),
+                                     p.count_text(s.outages_per_year, "회"), hours);
+  if (s.outages_per_year.value > 0) {
+    html += key_figure_html(
+        i18n("Mean outage length", "평균 중단 지속 시간"),
+        p.rounded_duration_text(s.downtime_per_year_s.value / s.outages_per_year.value), hours);
+  }
+  if (const std::optional<Estimate> lost = losses_per_year(design, DataLossKind::lost_write))
+    html += key_figure_html(i18n("Lost writes a year", "연간 쓰기 유실"), p.count_text(*lost), "");
+  return html;
 }
 
 std::string key_figures_row_html(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
   const LifetimeCosts& c = design.costs;
   const std::string downtime = key_figure_html(
-      i18n("Mean yearly downtime", "연평균 중단"),
+      p.counts_service_hours() ? i18n("Down a year, service hours", "서비스 시간 중 연간 중단")
+                               : p.downtime_label(),
       p.rounded_duration_text(design.downtime_per_year_s),
       p.purchase.yearly_downtime_budget_s
           ? i18n("allowed: {}", "허용: {}", p.exact_duration(*p.purchase.yearly_downtime_budget_s))
       : p.has_service_hours_objective() || p.purchase.prices_service_hours_only
           ? i18n("includes off-hours", "서비스 시간 밖 포함")
           : i18n("no limit set", "이 수치는 허용치 없음"));
-  if (p.purchase.currency.empty()) return html_tag("div", downtime, "four");
-  const double deferred = c.capital - c.upfront;
+  if (p.purchase.currency.empty())
+    return html_tag("div", downtime + outage_key_figures_html(p, design), "four");
+  const double deferred = c.purchases() - c.upfront;
   const std::string payment_note =
       deferred >= 0.5 ? i18n("and {} later", "이후 {} 추가", p.rounded_money_text(deferred))
-      : c.upfront > 0 ? i18n("one-time cost", "한 번")
+      : c.upfront > 0 ? i18n("one-time cost", "일회성 비용")
                       : i18n("nothing to buy", "구매할 것 없음");
-  const double yearly = (c.running_costs + c.repairs.value) / p.lifetime_years();
-  const bool is_fixed =
-      c.repairs.high == 0 && design.compiled->system->costs.scaled_member_running_costs.empty();
   const std::string purpose = c.repairs.value > 0 ? i18n("running and repairs", "운영비와 수리비")
                                                   : i18n("running costs", "운영비");
+  const Estimate& lost_data = has_unseen_priced_write_losses(c) ? c.data_losses : c.data_loss_cost;
   const Estimate losses{c.outage_and_data_loss_cost(),
-                        c.downtime.low + c.failed_requests.low + c.data_loss_cost.low,
-                        c.downtime.high + c.failed_requests.high + c.data_loss_cost.high};
+                        c.downtime.low + c.failed_requests.low + lost_data.low,
+                        c.downtime.high + c.failed_requests.high + lost_data.high};
   return html_tag(
       "div",
-      key_figure_html(i18n("Upfront cost", "지금 낼 돈"), p.exact_money(c.upfront), payment_note) +
-          key_figure_html(i18n("Yearly cost", "해마다 낼 돈"),
-                          is_fixed ? p.exact_money(yearly) : p.rounded_money_text(yearly),
-                          p.purchase.varies_by_year && !is_fixed
+      key_figure_html(i18n("Upfront cost", "초기 비용"), p.exact_money(c.upfront), payment_note) +
+          key_figure_html(i18n("Yearly cost", "연간 비용"), yearly_cost_text(p, design),
+                          p.purchase.varies_by_year && !has_fixed_yearly_cost(design)
                               ? i18n("{}, on average", "{}(평균)", purpose)
                               : purpose) +
           key_figure_html(capitalise(i18n("total over {}", "{} 합계", p.lifetime_text())),
@@ -96,28 +130,30 @@ std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& 
     if (design.downtime_per_year_s.high > *budget_s) {
       sentences.push_back(i18n("Its downtime is close to the limit of {} in an average year.",
                                "중단 시간은 허용치인 연평균 {}에 가깝습니다.", allowed));
+    } else if (p.counts_service_hours()) {
+      sentences.push_back(i18n(
+          "It meets the {} objective: down {} a year in service hours, {} allowed.",
+          "목표 {} 충족: 서비스 시간 중 연간 중단 {}, 허용치 {}.", p.availability_target_text(),
+          p.rounded_duration_text(design.downtime_per_year_s), allowed));
     } else if (p.availability_target_text().empty()) {
       sentences.push_back(i18n("It meets the downtime limit of {} in an average year.",
-                               "연평균 중단 {} 이하라는 목표를 지킵니다.", allowed));
+                               "연평균 중단 {} 이하라는 목표를 충족합니다.", allowed));
     } else {
       sentences.push_back(i18n(
           "It meets the {} objective (at most {} of downtime in an average year).",
-          "목표 {}, 곧 연평균 중단 {} 이하를 지킵니다.", p.availability_target_text(), allowed));
+          "목표 {}(연평균 중단 {} 이하)를 충족합니다.", p.availability_target_text(), allowed));
     }
   }
   std::vector<std::string> other_objectives;
   for (const ObjectiveResult& o : design.assessment.objectives) {
-    if (!is_downtime_objective(o) || !p.purchase.yearly_downtime_budget_s) {
-      other_objectives.push_back(
-          p.measure_label(o.measure) + " (" + p.limit_text(o) +
-          (!o.mean && o.share_met() ? "; " + violation_frequency_text(p, o) : "") + ")");
-    }
+    if (!p.is_downtime_objective(o) || !p.purchase.yearly_downtime_budget_s)
+      other_objectives.push_back(objective_with_limit_text(p, o));
   }
   if (!other_objectives.empty()) {
     sentences.push_back(
         i18n(sentences.empty() ? "It meets the objective for {}."
                                : "It also meets the objective for {}.",
-             sentences.empty() ? "다음 목표를 지킵니다: {}." : "다음 목표도 지킵니다: {}.",
+             sentences.empty() ? "다음 목표를 충족합니다: {}." : "다음 목표도 충족합니다: {}.",
              i18n.join_names(other_objectives)));
   }
   if (sentences.empty())
@@ -141,7 +177,7 @@ void add_over_budget_year_sentence(const PurchaseReportFormatter& p, const Candi
       }));
   if (bad_years == 1) {
     sentences.push_back(p.i18n("Only year {} misses it (down {}).",
-                               "다만 {}년 차에는 중단 {}(으)로 목표를 넘습니다.",
+                               "다만 {}년 차(중단 {})에는 허용치를 넘습니다.",
                                p.spell_number(index_of_year_with_most_downtime(p) + 1),
                                p.rounded_duration_text(worst.downtime_s)));
   } else if (bad_years > 1) {
@@ -153,8 +189,8 @@ void add_over_budget_year_sentence(const PurchaseReportFormatter& p, const Candi
   } else if (worst.downtime_probabilities && worst.downtime_probabilities->over_budget.low > 0.1 &&
              !years_differ) {
     sentences.push_back(
-        p.i18n("{} of 100 years exceed that limit.", "그보다 나쁜 해는 100년 중 {}입니다.",
-               capitalise(p.cases_in_100_text(worst.downtime_probabilities->over_budget))));
+        p.i18n("{} of 100 years exceed that limit.", "허용치를 넘는 해는 100년 중 {}입니다.",
+               capitalise(p.cases_in_100_text(worst.downtime_probabilities->over_budget, "년"))));
   }
 }
 
@@ -202,10 +238,11 @@ void add_scaling_sentences(const PurchaseReportFormatter& p, const CandidateDesi
     int min_members = static_cast<int>(scaling.number("min"));
     const std::vector<MinGroupSizeStage> stages = scaling_stages_of(scaling, group.members.size());
     if (!scales_by_schedule(scaling)) {
-      sentences.push_back(p.i18n(
-          "Group {} scales from {} to {} members with the load.",
-          "{} 구성원은 최소 {}대이고, 부하에 따라 {}대까지 늘어납니다.", escape_html(group.name),
-          min_members, scaling.number_or("max", static_cast<double>(group.members.size()))));
+      sentences.push_back(
+          p.i18n("Group {} scales from {} to {} members with the load.",
+                 "{} 구성원은 최소 {}대이고, 부하에 따라 {}대까지 늘어납니다.",
+                 p.component_name(group.name), min_members,
+                 scaling.number_or("max", static_cast<double>(group.members.size()))));
     }
     // List purchase orders only if fixed stages set the group size, not load or a weekly schedule.
     if (stages.empty() || !scales_by_schedule(scaling) || !scaling.table("schedule").empty())
@@ -218,23 +255,27 @@ void add_scaling_sentences(const PurchaseReportFormatter& p, const CandidateDesi
       min_members = stage.min_members;
     }
     sentences.push_back(
-        p.i18n("Orders for {}: {}.", "{} 주문: {}.", escape_html(group.name), orders));
+        p.i18n("Orders for {}: {}.", "{} 주문: {}.", p.component_name(group.name), orders));
   }
+}
+
+std::string recommendation_text(const PurchaseReportFormatter& p, const CandidateDesign& chosen) {
+  const std::vector<FactorSetting>& settings = chosen.factor_settings;
+  const std::string name = p.design_name(chosen);
+  const bool has_purchases = chosen.costs.upfront > 0;
+  if (p.are_all_factors_set_to_none(chosen) && !has_purchases)
+    return p.i18n("Buy nothing", "구매하지 않음");
+  if (!settings.empty() && is_action(settings.front()))
+    return capitalise(p.i18n("{}", "권고: {}", name));
+  const bool is_count = settings.size() == 1 && settings.front().kind == FactorSetting::Kind::count;
+  const char* const colon = is_count ? "" : ":";
+  return has_purchases ? p.i18n("Buy{} {}", "구매 권고: {1}", colon, name)
+                       : p.i18n("Choose{} {}", "권고: {1}", colon, name);
 }
 
 PurchaseConclusion recommend_design(const PurchaseReportFormatter& p,
                                     const CandidateDesign& chosen) {
-  const Localiser& i18n = p.i18n;
-  const std::string name = p.design_name(chosen);
-  const bool needs_no_colon = chosen.factor_settings.size() == 1 &&
-                              (chosen.factor_settings.front().kind == FactorSetting::Kind::count ||
-                               name.find(": ") != std::string::npos);
-  const char* const colon = needs_no_colon ? "" : ":";
-  const bool has_purchases = chosen.costs.capital > 0;
-  PurchaseConclusion conclusion{p.are_all_factors_set_to_none(chosen) && !has_purchases
-                                    ? i18n("Buy nothing", "구매하지 않음")
-                                : has_purchases ? i18n("Buy{} {}", "구매: {1}", colon, name)
-                                                : i18n("Choose{} {}", "선택: {1}", colon, name),
+  PurchaseConclusion conclusion{recommendation_text(p, chosen),
                                 {choice_reason_text(p, chosen)},
                                 key_figures_row_html(p, chosen)};
   add_scaling_sentences(p, chosen, conclusion.sentences);
@@ -270,6 +311,13 @@ PurchaseConclusion conclude_none_feasible(const PurchaseReportFormatter& p,
   return conclusion;
 }
 
+std::string total_cost_range_text(const PurchaseReportFormatter& p, const Estimate& total) {
+  const std::string low = format_significant(total.low, 3);
+  if (lacks_upper_limit(total)) return p.i18n("{} or more", "{} 이상", low);
+  const std::string high = format_significant(total.high, 3);
+  return low == high ? low : p.i18n("{} to {}", "{}~{}", low, high);
+}
+
 PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
   constexpr std::size_t kMaxContenders = 5;
   const Localiser& i18n = p.i18n;
@@ -299,50 +347,58 @@ PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
   std::string rows;
   for (const CandidateDesign* const d : first_n(contenders, kMaxContenders)) {
     const LifetimeCosts& c = d->costs;
-    rows += html_tag(
-        "tr",
-        html_tag("td", capitalise(p.design_name(*d))) +
-            html_tag("td", p.exact_money(c.upfront), "n") +
-            html_tag("td",
-                     p.rounded_money_text((c.running_costs + c.repairs.value) / p.lifetime_years()),
-                     "n") +
-            html_tag(
-                "td",
-                c.total.high > c.total.low
-                    ? format_interval(c.total, [](double x) { return format_significant(x, 3); })
-                    : format_significant(c.total.value, 3),
-                "n") +
-            html_tag("td", p.rounded_duration_text(d->downtime_per_year_s), "n"));
+    rows +=
+        html_tag("tr", html_tag("td", capitalise(p.design_name(*d))) +
+                           html_tag("td", p.exact_money(c.upfront), "n") +
+                           html_tag("td", yearly_cost_text(p, *d), "n") +
+                           html_tag("td", total_cost_range_text(p, c.total), "n") +
+                           html_tag("td", p.rounded_duration_text(d->downtime_per_year_s), "n"));
   }
   if (rows.empty()) return conclusion;
   conclusion.key_figures_html =
-      table_html({"", i18n("Upfront cost", "지금 낼 돈"), i18n("Yearly cost", "해마다 낼 돈"),
+      table_html({"", i18n("Upfront cost", "초기 비용"), i18n("Yearly cost", "연간 비용"),
                   capitalise(i18n("total over {}, {}", "{} 합계({})", p.lifetime_text(),
                                   escape_html(p.purchase.currency))),
-                  i18n("Mean yearly downtime", "연평균 중단")},
+                  p.downtime_label()},
                  rows, 1, 5);
   return conclusion;
+}
+
+std::string single_design_headline(const PurchaseReportFormatter& p,
+                                   const CandidateDesign& design) {
+  const Localiser& i18n = p.i18n;
+  const std::string time = p.rounded_duration_text(design.downtime_per_year_s);
+  const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s;
+  const std::string downtime =
+      p.counts_service_hours()
+          ? i18n("{} in service hours, {} allowed", "서비스 시간 중 중단 {}, 허용치 {}", time,
+                 p.exact_duration(budget_s.value_or(0.0)))
+          : i18n("down {} a year", "연간 중단 {}", time);
+  if (!budget_s) return capitalise(downtime);
+  const std::string goal = p.availability_target_text().empty() ? i18n("its objective", "목표")
+                                                                : p.availability_target_text();
+  if (design.downtime_per_year_s.low > *budget_s)
+    return i18n("Misses {}: {}", "{} 미달: {}", goal, downtime);
+  if (design.downtime_per_year_s.high > *budget_s)
+    return i18n("Close to the limit: {}", "허용치에 근접: {}", downtime);
+  return describe_missed_objectives(p, design).empty()
+             ? i18n("Meets {}: {}", "{} 충족: {}", goal, downtime)
+             : i18n("Misses an objective", "목표 미달");
 }
 
 PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
                                           const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
-  const std::string downtime =
-      i18n("down {} a year", "연간 중단 {}", p.rounded_duration_text(design.downtime_per_year_s));
-  PurchaseConclusion conclusion{capitalise(downtime), {}, key_figures_row_html(p, design)};
-  const std::vector<std::string> missed = describe_missed_objectives(p, design);
+  PurchaseConclusion conclusion{
+      single_design_headline(p, design), {}, key_figures_row_html(p, design)};
   if (const std::optional<double> budget_s = p.purchase.yearly_downtime_budget_s) {
-    const std::string goal = p.availability_target_text().empty() ? i18n("its objective", "목표")
-                                                                  : p.availability_target_text();
-    conclusion.headline = design.downtime_per_year_s.low > *budget_s
-                              ? i18n("Misses {}: {}", "{} 미달: {}", goal, downtime)
-                          : design.downtime_per_year_s.high > *budget_s
-                              ? i18n("Close to the limit: {}", "허용치에 근접: {}", downtime)
-                          : missed.empty() ? i18n("Meets {}: {}", "{} 충족: {}", goal, downtime)
-                                           : i18n("Misses an objective", "목표 미달");
-    conclusion.sentences.push_back(i18n("The downtime limit is {} in an average year.",
-                                        "연평균 중단 허용치는 {}입니다.",
-                                        p.exact_duration(*budget_s)));
+    const std::string target = p.availability_target_text();
+    conclusion.sentences.push_back(
+        target.empty() ? i18n("The downtime limit is {} in an average year.",
+                              "연평균 중단 허용치는 {}입니다.", p.exact_duration(*budget_s))
+                       : i18n("The {} objective allows {} of downtime in an average year.",
+                              "목표 {}의 연평균 중단 허용치는 {}입니다.", target,
+                              p.exact_duration(*budget_s)));
     const std::optional<YearlyDowntimeProbabilities> probabilities =
         design.year_forecasts.empty() ? std::nullopt
                                       : design.year_forecasts.front().downtime_probabilities;
@@ -350,18 +406,32 @@ PurchaseConclusion conclude_single_design(const PurchaseReportFormatter& p,
       add_over_budget_year_sentence(p, design, conclusion.sentences);
     } else if (probabilities) {
       conclusion.sentences.push_back(
-          i18n("{} of 100 years exceed that limit.", "그보다 나쁜 해는 100년 중 {}입니다.",
-               capitalise(p.cases_in_100_text(probabilities->over_budget))));
+          i18n("{} of 100 years exceed that limit.", "허용치를 넘는 해는 100년 중 {}입니다.",
+               capitalise(p.cases_in_100_text(probabilities->over_budget, "년"))));
     }
   } else if (!design.compiled->topology->has_objectives() &&
              p.purchase.plan_settings.bounds.empty()) {
     conclusion.sentences.push_back(i18n("No objective was set.", "목표는 정하지 않았습니다."));
   }
-  if (!missed.empty() && (design.assessment.missed_objective == "request_availability" ||
-                          std::ranges::count_if(design.assessment.objectives,
-                                                std::not_fn(is_downtime_objective)) > 0)) {
+  std::vector<std::string> met;
+  bool has_other_objectives = design.assessment.missed_objective == "request_availability";
+  for (const ObjectiveResult& o : design.assessment.objectives) {
+    if (p.is_downtime_objective(o)) continue;
+    has_other_objectives = true;
+    if (!is_missed(design, o)) add_unique(met, objective_with_limit_text(p, o));
+  }
+  const std::vector<std::string> missed = describe_missed_objectives(p, design);
+  if (!missed.empty() && has_other_objectives) {
     conclusion.sentences.push_back(
         i18n("Missed: {}.", "미달한 목표: {}.", i18n.join_names(missed)));
+  }
+  if (!met.empty()) {
+    conclusion.sentences.push_back(
+        i18n(design.compliance == ObjectiveCompliance::inconclusive ? "Other objectives: {}."
+                                                                    : "Met: {}.",
+             design.compliance == ObjectiveCompliance::inconclusive ? "그 밖의 목표: {}."
+                                                                    : "충족한 목표: {}.",
+             i18n.join_names(met)));
   }
   return conclusion;
 }
@@ -376,24 +446,38 @@ PurchaseConclusion conclusion_without_caveats(const PurchaseReportFormatter& p) 
 
 }  // namespace
 
+std::string yearly_cost_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
+  const double yearly =
+      (design.costs.running_costs + design.costs.repairs.value) / p.lifetime_years();
+  return has_fixed_yearly_cost(design) ? p.exact_money(yearly) : p.rounded_money_text(yearly);
+}
+
+std::string total_cost_text(const PurchaseReportFormatter& p, const LifetimeCosts& c) {
+  if (has_unseen_priced_write_losses(c))
+    return p.rounded_money_text({c.total.value, c.total.low, 2 * c.total.value - c.total.low});
+  // A nearly exact total with small losses is rounded up to four digits, since at three digits it
+  // could appear to be less than the payments shown beside it.
+  const bool is_nearly_exact = c.total.high - c.total.low < 1e-3 * c.total.value;
+  if (!is_nearly_exact || c.outage_and_data_loss_cost() > 0.005 * c.spending_excluding_losses())
+    return p.rounded_money_text(c.total);
+  const double last_digit = std::pow(10.0, std::floor(std::log10(c.total.value)) - 3.0);
+  return p.exact_money(std::ceil(c.total.value / last_digit - 1e-6) * last_digit);
+}
+
 std::vector<std::string> describe_missed_objectives(const PurchaseReportFormatter& p,
                                                     const CandidateDesign& design) {
   std::vector<std::string> names;
   for (const ObjectiveResult& o : design.assessment.objectives) {
-    const std::optional<Estimate> met = o.share_met();
-    const bool misses = o.mean ? (o.is_minimum ? o.mean->high < o.limit : o.mean->low > o.limit)
-                               : met && met->high < o.required_share;
-    if (!misses && o.measure != design.assessment.missed_objective) continue;
-    std::string detail;
-    if (o.mean && !is_downtime_objective(o)) {
-      detail =
-          p.i18n(" ({} instead of {})", "({}, 목표는 {})",
-                 p.measure_value_text(o.measure, o.mean->value, 0.5 * (o.mean->high - o.mean->low)),
-                 p.measure_value_text(o.measure, o.limit, 1e-6 * o.limit));
-    } else if (!o.mean && met) {
-      detail = " (" + violation_frequency_text(p, o) + ")";
+    if (!is_missed(design, o)) continue;
+    if (!o.mean) {
+      add_unique(names, objective_with_limit_text(p, o));
+      continue;
     }
-    add_unique(names, p.measure_label(o.measure) + detail);
+    const std::string detail =
+        p.i18n(" ({} instead of {})", "({}, 목표는 {})",
+               p.measure_value_text(o.measure, o.mean->value, 0.5 * (o.mean->high - o.mean->low)),
+               p.limit_value_text(o));
+    add_unique(names, p.measure_label(o.measure) + (p.is_downtime_objective(o) ? "" : detail));
   }
   if (names.empty() && design.assessment.missed_objective == "request_availability")
     names.push_back(p.i18n("availability, counting failed requests", "가용성(실패한 요청 포함)"));
@@ -433,6 +517,7 @@ std::size_t index_of_year_with_most_downtime(const PurchaseReportFormatter& p) {
 
 PurchaseConclusion make_conclusion(const PurchaseReportFormatter& p) {
   PurchaseConclusion conclusion = conclusion_without_caveats(p);
+  if (p.counts_service_hours()) conclusion.sentences.push_back(service_hours_sentence(p));
   const auto unjudged_count =
       std::ranges::count_if(p.purchase.designs, [](const CandidateDesign& d) {
         return !d.assessment.invalid_reason.empty() && d.assessment.missed_objective.empty();
@@ -455,12 +540,16 @@ PurchaseConclusion make_conclusion(const PurchaseReportFormatter& p) {
   return conclusion;
 }
 
-std::string conclusion_html(const PurchaseReportFormatter& p) {
+PageBlock conclusion_block(const PurchaseReportFormatter& p) {
   const PurchaseConclusion conclusion = make_conclusion(p);
-  constexpr std::size_t kMaxHeadlineWidth = 42;
-  return html_tag("h1", conclusion.headline,
-                  character_count(conclusion.headline) > kMaxHeadlineWidth ? "long" : "") +
-         html_tag("p", join(conclusion.sentences, " "), "lead") + conclusion.key_figures_html;
+  const std::string lead = join(conclusion.sentences, " ");
+  const double headline_width = displayed_width(conclusion.headline);
+  const bool is_long = headline_width > 40;
+  const double headline_mm = is_long ? 7.1 * std::ceil(headline_width / 58) : 9.6;
+  const double figures_mm = p.purchase.currency.empty() ? 25.0 : 28.0;
+  return {html_tag("h1", conclusion.headline, is_long ? "long" : "") + html_tag("p", lead, "lead") +
+              conclusion.key_figures_html,
+          3.0 + headline_mm + 5.2 * std::ceil(displayed_width(lead) / 92) + figures_mm};
 }
 
 }  // namespace nines::report::purchase

@@ -7,29 +7,15 @@
 #include <map>
 
 #include "engine/base/lists.hpp"
-#include "models/declarations/spellings.hpp"
+#include "studies/purchase/lifetime_costs.hpp"
+#include "studies/report/purchase/names.hpp"
 #include "studies/report/study_output.hpp"
+#include "topologies/document/readable_name.hpp"
 
 namespace nines::report::purchase {
 namespace {
 
 using BilingualText = std::pair<const char*, const char*>;
-
-bool is_set_to_none(const FactorSetting& setting) {
-  return setting.level_label == "none" || setting.level_label == "없음";
-}
-
-/// Returns the singular of an English noun: "servers" gives "server", "switches" gives "switch".
-std::string singular(std::string noun) {
-  if (noun.ends_with("ies")) return noun.replace(noun.size() - 3, 3, "y");
-  if (noun.ends_with("ches") || noun.ends_with("xes")) {
-    if (!noun.ends_with("aches")) noun.pop_back();
-  } else if (!noun.ends_with('s') || noun.ends_with("ss")) {
-    return noun;
-  }
-  noun.pop_back();
-  return noun;
-}
 
 bool has_any_price(const std::vector<double>& prices) {
   return std::ranges::any_of(prices, [](double price) { return price > 0; });
@@ -53,11 +39,30 @@ std::string html_tag(const char* name, const std::string& content, const std::st
                      css_class.empty() ? "" : " class=\"" + css_class + "\"");
 }
 
+double displayed_width(const std::string& html) {
+  std::string text;
+  for (std::size_t i = 0; i < html.size(); ++i) {
+    if (html[i] != '<') text += html[i];
+    if (html[i] == '<' || html[i] == '&')
+      i = std::min(html.size(), html.find(html[i] == '<' ? '>' : ';', i));
+  }
+  return static_cast<double>(display_width(text));
+}
+
 std::string format_significant(double value, int digits) {
   if (!(value > 0) || std::isinf(value)) return format_number(std::max(0.0, value));
   const double last_digit = std::pow(10.0, std::floor(std::log10(value)) + 1.0 - digits);
   const double rounded = std::round(value / last_digit) * last_digit;
   return rounded >= 100 && rounded < 1e18 ? report::format_money(rounded) : format_number(rounded);
+}
+
+bool PurchaseReportFormatter::is_downtime_objective(const ObjectiveResult& o) const {
+  return o.measure == "unavailability" || o.measure == "downtime_per_year_s" ||
+         (o.measure == kServiceHoursMeasure && counts_service_hours());
+}
+
+const ServiceEstimates& PurchaseReportFormatter::best_service_estimates() const {
+  return reported_service_estimates(purchase, best_design()->assessment.estimates);
 }
 
 bool PurchaseReportFormatter::has_priced_losses() const {
@@ -71,7 +76,7 @@ std::string PurchaseReportFormatter::priced_loss_kinds_text() const {
   if (has_any_price(prices.downtime_cost_per_s)) kinds.push_back(i18n("downtime", "중단"));
   if (has_any_price(prices.failed_request_cost))
     kinds.push_back(i18n("failed requests", "요청 실패"));
-  if (prices.lost_write_cost > 0) kinds.push_back(i18n("lost data", "데이터 유실"));
+  if (prices.prices_lost_data()) kinds.push_back(i18n("lost data", "데이터 유실"));
   return i18n.join_names(kinds);
 }
 
@@ -89,32 +94,26 @@ std::string PurchaseReportFormatter::value_or_range_text(const Estimate& e, Form
   return low == high ? i18n("about {}", "약 {}", low) : i18n("{} to {}", "{}~{}", low, high);
 }
 
-std::string PurchaseReportFormatter::with_currency(const std::string& digits) const {
-  static const std::map<std::string, std::string> kKoreanCurrencies{
-      {"USD", "달러"}, {"EUR", "유로"}, {"KRW", "원"}, {"JPY", "엔"}};
-  const auto korean_name = kKoreanCurrencies.find(purchase.currency);
-  if (language == Language::korean && korean_name != kKoreanCurrencies.end())
-    return digits + korean_name->second;
-  return with_non_breaking_spaces(digits + " " + escape_html(purchase.currency));
+std::string PurchaseReportFormatter::with_plan_currency(const std::string& digits) const {
+  return with_non_breaking_spaces(escape_html(with_currency(i18n, digits, purchase.currency)));
 }
 
 std::string PurchaseReportFormatter::rounded_money_text(double amount) const {
-  return with_currency(amount < 100 ? report::format_money(amount) : format_significant(amount, 3));
+  return with_plan_currency(amount >= 100  ? format_significant(amount, 3)
+                            : amount >= 10 ? report::format_money(amount)
+                                           : format_significant(amount, 2));
 }
 
 std::string PurchaseReportFormatter::rounded_money_text(const Estimate& amount) const {
   using Format = std::function<std::string(double)>;
   return value_or_range_text<Format>(
       amount, [&](double x) { return rounded_money_text(x); },
-      [&](double x) {
-        return with_currency(x < 10 ? report::format_money(std::ceil(x))
-                                    : format_significant(x, 2));
-      });
+      [&](double x) { return with_plan_currency(format_significant(x, x < 10 ? 1 : 2)); });
 }
 
 std::string PurchaseReportFormatter::exact_money(double amount) const {
   const bool has_cents = amount < 100 && std::fabs(amount - std::round(amount)) > 1e-6;
-  return with_currency(has_cents ? fmt::format("{:.4g}", amount) : report::format_money(amount));
+  return with_plan_currency(has_cents ? format_decimal(amount, 4) : report::format_money(amount));
 }
 
 std::string PurchaseReportFormatter::rounded_duration_text(double seconds) const {
@@ -138,14 +137,42 @@ std::string PurchaseReportFormatter::rounded_duration_text(const Estimate& secon
   return value_or_range_text(seconds, format, format);
 }
 
-std::string PurchaseReportFormatter::cases_in_100_text(const Estimate& share) const {
-  if (share.value < 0.005 && share.high < 0.01) return i18n("fewer than 1", "1 미만");
-  if (share.value < 0.005) return i18n("at most {}", "최대 {}", std::ceil(100 * share.high));
-  if (share.value >= 0.995 && share.low > 0.99) return i18n("more than 99", "99 초과");
-  if (share.value >= 0.995) return i18n("at least {}", "최소 {}", std::floor(100 * share.low));
-  const auto percentage = std::llround(100 * share.value);
-  return share.high - share.low > 0.06 ? i18n("about {}", "약 {}", percentage)
-                                       : std::to_string(percentage);
+std::string PurchaseReportFormatter::count_text(const Estimate& count,
+                                                const char* korean_counter) const {
+  const auto format = [&](double x) {
+    return i18n("{0}", "{0}{1}", format_significant(x, 2), korean_counter);
+  };
+  return value_or_range_text(count, format, format);
+}
+
+std::string PurchaseReportFormatter::cases_in_100_text(const Estimate& share,
+                                                       const char* korean_counter) const {
+  const auto cases = [&](double count) { return i18n("{0}", "{0}{1}", count, korean_counter); };
+  if (share.value < 0.005 && share.high < 0.01) return i18n("fewer than {}", "{} 미만", cases(1));
+  if (share.value < 0.005) return i18n("at most {}", "최대 {}", cases(std::ceil(100 * share.high)));
+  if (share.value >= 0.995 && share.low > 0.99) return i18n("more than {}", "{} 초과", cases(99));
+  if (share.value >= 0.995)
+    return i18n("at least {}", "최소 {}", cases(std::floor(100 * share.low)));
+  const std::string rounded = cases(std::round(100 * share.value));
+  return share.high - share.low > 0.06 ? i18n("about {}", "약 {}", rounded) : rounded;
+}
+
+std::string PurchaseReportFormatter::downtime_label() const {
+  return counts_service_hours()
+             ? i18n("Yearly downtime in service hours", "서비스 시간 중 연간 중단")
+             : i18n("Mean yearly downtime", "연평균 중단");
+}
+
+std::string PurchaseReportFormatter::service_hours_text() const {
+  const Settings& objectives = best_design()->compiled->topology->objectives.settings;
+  std::string hours = objectives.has("service_hours")
+                          ? weekly_window_text(i18n, objectives.map("service_hours"))
+                          : i18n("all hours", "모든 시간");
+  if (objectives.has("maintenance")) {
+    hours += i18n(", except the maintenance window {}", ", 점검 시간 {} 제외",
+                  weekly_window_text(i18n, objectives.map("maintenance")));
+  }
+  return escape_html(hours);
 }
 
 std::string PurchaseReportFormatter::spell_number(std::size_t number) const {
@@ -173,6 +200,8 @@ std::string PurchaseReportFormatter::availability_target_text() const {
     if (bound.measure == "unavailability" && limit * kYear_s == purchase.yearly_downtime_budget_s) {
       return with_non_breaking_spaces(i18n.exact_percent(1.0 - limit));
     }
+    if (bound.measure == kServiceHoursMeasure && counts_service_hours())
+      return with_non_breaking_spaces(i18n.exact_percent(limit));
   }
   return {};
 }
@@ -202,54 +231,43 @@ std::string PurchaseReportFormatter::measure_value_text(const std::string& key, 
                                                         double half_width) const {
   if (key == "unavailability") return exact_duration(value * kYear_s);
   if (key.ends_with("_s")) return exact_duration(value);
+  if (key == "rpo_writes") return i18n("{}", "{}건", format_number(value));
+  const std::string text = format_measure_value(key, value, half_width);
   return with_non_breaking_spaces(
-      key == "rpo_writes" ? format_number(value) : format_measure_value(key, value, half_width));
+      text.ends_with(" %") ? i18n("{} %", "{}%", text.substr(0, text.size() - 2)) : text);
+}
+
+std::string PurchaseReportFormatter::limit_value_text(const ObjectiveResult& o) const {
+  const std::string value = measure_value_text(o.measure, o.limit, 1e-6 * o.limit);
+  return value.ends_with('%') ? with_non_breaking_spaces(i18n.exact_percent(o.limit)) : value;
 }
 
 std::string PurchaseReportFormatter::limit_text(const ObjectiveResult& o) const {
-  std::string value = measure_value_text(o.measure, o.limit, 1e-6 * o.limit);
-  if (value.ends_with('%')) value = with_non_breaking_spaces(i18n.exact_percent(o.limit));
+  const std::string value = limit_value_text(o);
   return o.is_minimum ? i18n("at least {}", "{} 이상", value)
                       : i18n("at most {}", "{} 이하", value);
 }
 
 bool PurchaseReportFormatter::are_all_factors_set_to_none(const CandidateDesign& design) const {
   return !design.factor_settings.empty() &&
-         std::ranges::all_of(design.factor_settings, is_set_to_none);
+         std::ranges::all_of(design.factor_settings, is_left_out);
 }
 
 std::string PurchaseReportFormatter::design_name(const CandidateDesign& design) const {
   const std::vector<FactorSetting>& settings = design.factor_settings;
   if (settings.empty()) return i18n("the current design", "현재 구성");
-  if (are_all_factors_set_to_none(design)) {
-    return settings.size() == 1
-               ? i18n("no {}", "{} 없음", escape_html(settings.front().factor_name))
-               : i18n("none of them", "모두 없음");
-  }
+  if (settings.size() == 1) return escape_html(setting_text(i18n, settings.front(), settings));
+  if (are_all_factors_set_to_none(design)) return i18n("none of them", "모두 없음");
   std::vector<std::string> parts;
+  // "Generator alone" implies that the other options are left out, but "2 servers" does not.
+  const bool names_an_option = std::ranges::any_of(settings, [](const FactorSetting& s) {
+    return !is_left_out(s) && s.kind != FactorSetting::Kind::count && !is_action(s);
+  });
   for (const FactorSetting& setting : settings) {
-    const std::string factor = escape_html(setting.factor_name);
-    const std::string label = escape_html(setting.level_label);
-    if (is_set_to_none(setting)) continue;
-    if (setting.kind == FactorSetting::Kind::count || settings.size() > 1) {
-      parts.push_back(escape_html(setting_text(setting)));
-    } else {
-      // A multi-word level label describes the design well enough without the factor's name.
-      const bool has_words =
-          label.find(' ') != std::string::npos && !parse_si_value(setting.level_label);
-      parts.push_back(has_words ? label : fmt::format("{}: {}", factor, label));
-    }
+    if (!is_left_out(setting) || !names_an_option)
+      parts.push_back(escape_html(setting_text(i18n, setting, settings)));
   }
-  const bool is_only_one = parts.size() == 1 && settings.size() > 1;
-  return is_only_one ? i18n("{} alone", "{}만", parts.front()) : join(parts, ", ");
-}
-
-std::string PurchaseReportFormatter::setting_text(const FactorSetting& setting) const {
-  if (is_set_to_none(setting)) return i18n("no {}", "{} 없음", setting.factor_name);
-  if (setting.kind != FactorSetting::Kind::count)
-    return setting.factor_name + " " + setting.level_label;
-  return i18n("{0}\u00a0{2}", "{1} {0}대", setting.level_label, setting.factor_name,
-              setting.level_label == "1" ? singular(setting.factor_name) : setting.factor_name);
+  return parts.size() == 1 ? i18n("{} alone", "{}만", parts.front()) : join(parts, ", ");
 }
 
 std::vector<FactorSetting> PurchaseReportFormatter::settings_differing_from_best(
@@ -268,67 +286,65 @@ std::vector<FactorSetting> PurchaseReportFormatter::settings_differing_from_best
 std::string PurchaseReportFormatter::name_relative_to_best(const CandidateDesign& design) const {
   std::vector<std::string> changes;
   for (const FactorSetting& setting : settings_differing_from_best(design))
-    changes.push_back(escape_html(setting_text(setting)));
+    changes.push_back(escape_html(setting_text(i18n, setting, design.factor_settings)));
   if (changes.empty() || changes.size() == design.factor_settings.size())
     return design_name(design);
-  return i18n("the same with {}", "변경안({})", i18n.join_names(changes, changes.size()));
+  const std::string list = i18n.join_names(changes, changes.size());
+  return list.starts_with("with") ? i18n("the same {}", "변경안({})", list)
+                                  : i18n("the same with {}", "변경안({})", list);
 }
 
 std::string PurchaseReportFormatter::short_design_name(const CandidateDesign& design) const {
-  constexpr std::size_t kMaxWidth = 22;
-  if (design.factor_settings.size() >= 3 && &design == best_design() && has_conclusive_choice())
+  const std::vector<FactorSetting>& settings = design.factor_settings;
+  if (settings.empty()) return i18n("current", "현재 구성");
+  if (settings.size() >= 3 && &design == best_design() && has_conclusive_choice())
     return i18n("chosen", "선택한 안");
+  const auto text_of = [&](const FactorSetting& s) {
+    return short_setting_text(i18n, s, settings);
+  };
   if (const auto changed = settings_differing_from_best(design);
-      !changed.empty() && has_conclusive_choice()) {
-    return truncate_text(
-        join(changed, ", ", [&](const FactorSetting& o) { return setting_text(o); }),
-        kMaxWidth + 4);
-  }
+      !changed.empty() && has_conclusive_choice())
+    return join(changed, ", ", text_of);
+  if (are_all_factors_set_to_none(design))
+    return settings.size() == 1 ? text_of(settings.front()) : i18n("none of them", "모두 없음");
   std::vector<std::string> parts;
-  for (const FactorSetting& setting : design.factor_settings) {
-    const bool is_count =
-        setting.kind == FactorSetting::Kind::count && design.factor_settings.size() == 1;
-    if (is_set_to_none(setting)) continue;
-    parts.push_back(is_count ? setting_text(setting) : setting.level_label);
+  for (const FactorSetting& setting : settings) {
+    if (!is_left_out(setting)) parts.push_back(text_of(setting));
   }
-  if (design.factor_settings.empty()) return i18n("current", "현재 구성");
-  return parts.empty() ? i18n("none", "없음") : truncate_text(join(parts, " + "), kMaxWidth);
+  return join(parts, " + ");
 }
 
 std::string PurchaseReportFormatter::assumption_name(const InputAssumption& assumption) const {
-  static const std::map<std::string, BilingualText> kParameterLabels{
-      {"mttf", {"time to failure", "고장까지의 시간"}},
-      {"time_to_failure", {"time to failure", "고장까지의 시간"}},
-      {"afr", {"failures a year", "연간 고장률"}},
-      {"mttr", {"time to repair", "수리 시간"}},
-      {"time_to_repair", {"time to repair", "수리 시간"}},
-      {"fails_on_demand", {"failed failovers", "장애 조치 실패 확률"}},
-      {"fails_to_start", {"failed starts", "시작 실패 확률"}},
-      {"failover", {"failover time", "장애 조치 시간"}},
-      {"growth", {"monthly growth", "월간 증가율"}},
-      {"reads", {"load", "부하"}},
-      {"writes", {"writes", "쓰기 부하"}},
-      {"load", {"load", "부하"}},
-      {"lasts", {"duration", "지속 시간"}},
-      {"capacity", {"capacity", "처리 용량"}},
-      {"buy", {"price", "구매 가격"}},
-      {"run", {"running cost", "운영비"}},
-      {"spare", {"price of a spare", "예비 부품 가격"}},
-      {"repair", {"repair cost", "수리비"}},
-      {"repair_cost", {"repair cost", "수리비"}},
-      {"downtime_cost", {"cost of downtime", "중단 손실"}},
-      {"request_cost", {"cost of a failed request", "요청 실패 손실"}},
-      {"lost_write", {"cost of a lost write", "쓰기 유실 손실"}}};
-  NumericModelInput input = assumption.input;
-  input.key_path = path_with_range_wildcard(input.key_path.substr(0, input.key_path.rfind('.')));
-  for (const std::string_view filler : {"-*", ".cost", ".surges", ".profile"}) {
-    const std::size_t at = input.key_path.find(filler);
-    if (at != std::string::npos) input.key_path.erase(at, filler.size());
+  std::vector<const Topology*> topologies{best_design()->compiled->topology.get()};
+  for (const CandidateDesign& design : purchase.designs) {
+    if (design.was_resimulated) topologies.push_back(design.compiled->topology.get());
   }
-  const std::string key(standard_key(input.parameter->key));
-  const auto label = kParameterLabels.find(key);
-  return escape_html(input.display_name()) + ": " +
-         (label == kParameterLabels.end() ? key : i18n(label->second.first, label->second.second));
+  return escape_html(input_name(i18n, assumption.input, topologies));
+}
+
+std::string PurchaseReportFormatter::input_value_text(const std::string& text_as_written) const {
+  std::string text = escape_html(readable_value(i18n, text_as_written).value);
+  for (std::size_t i = 1; i < text.size(); ++i) {  // keep each number with its unit
+    if (text[i] == ' ' && text[i - 1] >= '0' && text[i - 1] <= '9') text.replace(i, 1, "\u00a0");
+  }
+  return text;
+}
+
+std::string PurchaseReportFormatter::component_name(const std::string& name) const {
+  return escape_html(
+      strip_failure_domain_prefix(readable_name(*best_design()->compiled->topology, name)));
+}
+
+std::string PurchaseReportFormatter::as_sentence_start(const std::string& html) const {
+  if (language == Language::korean) return html;
+  if (best_design() == nullptr) return capitalise(html);
+  const Topology& topology = *best_design()->compiled->topology;
+  const std::string word = html.substr(0, html.find_first_of(" ,("));
+  const auto is_named = [&](const auto& entry) { return entry.declared_name() == word; };
+  return std::ranges::any_of(topology.components, is_named) ||
+                 std::ranges::any_of(topology.groups, is_named)
+             ? html
+             : capitalise(html);
 }
 
 std::string PurchaseReportFormatter::sensitivity_outcome_text(const SensitivityTrial& trial) const {

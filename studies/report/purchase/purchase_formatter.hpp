@@ -22,6 +22,8 @@ std::string with_non_breaking_spaces(const std::string& text);
 /// Returns an HTML element, such as "<b>content</b>". `content` is not escaped.
 std::string html_tag(const char* name, const std::string& content,
                      const std::string& css_class = "");
+/// Returns the width of `html` as it is displayed, in Latin characters. A Hangul syllable is two.
+double displayed_width(const std::string& html);
 /// Formats a value to `digits` significant digits, with thousands separators.
 std::string format_significant(double value, int digits);
 
@@ -51,6 +53,12 @@ class PurchaseReportFormatter {
     return std::ranges::count(purchase.plan_settings.bounds, kServiceHoursMeasure,
                               &MeasureBound::measure) > 0;
   }
+  /// True if downtime is counted in service hours only, because the objective is.
+  bool counts_service_hours() const { return purchase.service_time_per_year_s.has_value(); }
+  /// True for the objective that sets the downtime budget.
+  bool is_downtime_objective(const ObjectiveResult& objective) const;
+  /// Returns the estimates of the reported service in the best design, which must exist.
+  const ServiceEstimates& best_service_estimates() const;
   bool has_priced_losses() const;
   /// Lists the kinds of loss that have a price, such as "downtime and lost data".
   std::string priced_loss_kinds_text() const;
@@ -64,8 +72,15 @@ class PurchaseReportFormatter {
   std::string exact_duration(double seconds) const {
     return with_non_breaking_spaces(i18n.duration(seconds));
   }
+  /// Formats a number of things, such as lost writes, to two significant digits. In Korean,
+  /// `korean_counter` follows the number.
+  std::string count_text(const Estimate& count, const char* korean_counter = "건") const;
   /// Formats a probability as a number of cases out of 100: "19", "fewer than 1".
-  std::string cases_in_100_text(const Estimate& share) const;
+  std::string cases_in_100_text(const Estimate& share, const char* korean_counter = "") const;
+  /// Returns the title of a figure or column that shows `CandidateDesign::downtime_per_year_s`.
+  std::string downtime_label() const;
+  /// Describes the hours that count: "Mon–Fri 08:00–18:00".
+  std::string service_hours_text() const;
   /// Spells out numbers up to ten in English ("five"); otherwise uses digits.
   std::string spell_number(std::size_t number) const;
   /// Formats a period in whole years or months where possible: "ten years".
@@ -75,12 +90,13 @@ class PurchaseReportFormatter {
   std::string availability_target_text() const;
   /// Returns the display name of a measure, such as "outages a year".
   std::string measure_label(const std::string& key) const;
+  std::string limit_value_text(const ObjectiveResult& objective) const;
   /// Formats the limit of an objective: "at least 99.95 %".
   std::string limit_text(const ObjectiveResult& objective) const;
   /// Formats a value in the unit of the measure `key`.
   std::string measure_value_text(const std::string& key, double value, double half_width) const;
 
-  /// Names a design by its factor levels: "29 hosts", "generator 22 kW, second line LTE".
+  /// Names a design by its factor levels: "29 hosts", "generator (22 kW), second line (LTE)".
   std::string design_name(const CandidateDesign& design) const;
   /// Names a design by how it differs from the best design: "the same with 1 balancer". Falls back
   /// to `design_name` if there are fewer than three factors, or if all or none of them differ.
@@ -89,19 +105,23 @@ class PurchaseReportFormatter {
   std::string short_design_name(const CandidateDesign& design) const;
   /// True if every factor of the design has the level `none`.
   bool are_all_factors_set_to_none(const CandidateDesign& design) const;
-  /// Names a model input for display: "mains outage: time to failure".
+  /// Names a model input for display: "time to failure of mains (outage)".
   std::string assumption_name(const InputAssumption& assumption) const;
+  /// Puts an input's value into words: "8 years on average" for "weibull(shape=3 mean=8y)".
+  std::string input_value_text(const std::string& text_as_written) const;
+  /// Returns the title of a component, domain or group of the best design, or else its name.
+  std::string component_name(const std::string& name) const;
+  /// Capitalises a phrase, unless it begins with a name from the topology, such as "fw".
+  std::string as_sentence_start(const std::string& html) const;
   /// Names the design that a sensitivity trial chose; with a single design, "met" or "missed".
   std::string sensitivity_outcome_text(const SensitivityTrial& trial) const;
 
  private:
   /// Returns the settings that differ from the best design's; empty with fewer than three factors.
   std::vector<FactorSetting> settings_differing_from_best(const CandidateDesign& design) const;
-  /// Formats one factor setting as plain text: "29 hosts", "generator 22 kW".
-  std::string setting_text(const FactorSetting& setting) const;
   template <class Format>
   std::string value_or_range_text(const Estimate& e, Format format, Format coarse_format) const;
-  std::string with_currency(const std::string& digits) const;
+  std::string with_plan_currency(const std::string& digits) const;
 };
 
 }  // namespace nines::report::purchase

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <utility>
 
 #include "engine/base/lists.hpp"
 #include "studies/report/purchase/sections.hpp"
@@ -10,8 +11,8 @@ namespace nines::report {
 namespace purchase {
 namespace {
 
-// All rules are scoped to `.sheet`, so that a sheet can be embedded in another page.
 constexpr const char* kPrintPageCss = R"(
+body{margin:0}@media screen{body{background:#d9dee2}}@page{size:A4;margin:0}
 .sheet{--ink:#1b2228;--soft:#56616b;--rule:#cdd4d9;--pick:#0b5573;--miss:#b4451c;
 box-sizing:border-box;
 width:210mm;min-height:296mm;margin:6mm auto;padding:14mm 15mm 11mm;background:#fff;
@@ -20,32 +21,44 @@ display:flex;flex-direction:column;break-after:page;overflow-wrap:break-word;
 font:10.5pt/15.2pt Inter,"Segoe UI","Helvetica Neue",Arial,"Noto Sans KR","Noto Sans CJK KR",
 "Malgun Gothic",sans-serif;
 font-variant-numeric:tabular-nums;-webkit-print-color-adjust:exact;print-color-adjust:exact;
-page:sheet;
 -webkit-box-decoration-break:clone;box-decoration-break:clone}
-@page{size:A4}@page sheet{margin:0}
+.sheet.appendix{display:block}
 .sheet:last-child{break-after:auto}.sheet:lang(ko){word-break:keep-all}
 .sheet p{margin:0 0 1.4mm}.sheet .for{font-size:8.6pt;line-height:11.6pt;color:var(--soft)}
-.sheet .ask{font-size:11.5pt;margin:0}.sheet .lead{font-size:11pt;line-height:15.4pt;margin:0}
+.sheet .ask{font-size:11.5pt;margin:0}.sheet .lead{font-size:10.5pt;line-height:14.7pt;margin:0}
 .sheet h1{font-size:23pt;line-height:27pt;letter-spacing:-.015em;margin:1mm 0 2mm}
-.sheet h1.long{font-size:18pt;line-height:22pt}
+.sheet h1.long{font-size:16pt;line-height:20pt}
 .sheet h2{font-size:11pt;line-height:14.2pt;margin:4mm 0 .8mm;color:var(--pick);break-after:avoid}
-.sheet>h2:first-child{margin-top:0}
-.sheet .four{display:grid;grid-template-columns:repeat(4,1fr);margin:5mm 0 1mm;
+.sheet .four{display:grid;grid-template-columns:repeat(4,1fr);margin:3.5mm 0 0;
 border-top:.6mm solid var(--ink);border-bottom:.25mm solid var(--rule)}
 .sheet .four>div{padding:2mm 2mm 2.2mm 0}
 .sheet .four>div+div{padding-left:3mm;border-left:.25mm solid var(--rule)}
 .sheet .four span{display:block;font-size:8pt;line-height:10.6pt;color:var(--soft)}
 .sheet .four b{display:block;font-size:15pt;line-height:20pt}.sheet .four b.long{font-size:11pt}
-.sheet .two{display:grid;grid-template-columns:97mm 75mm;gap:8mm;margin-bottom:4mm}
-.sheet .dense{font-size:9.5pt;line-height:13.2pt}
+.sheet .two{display:grid;grid-template-columns:99mm 75mm;gap:6mm;margin-bottom:2mm}
+.sheet .roomy{font-size:10.5pt;line-height:15pt}.sheet .dense{font-size:9.3pt;line-height:12.6pt}
+.sheet .densest{font-size:8.5pt;line-height:11.2pt}
+.sheet .dense h2,.sheet .densest h2{font-size:10pt;line-height:13pt;margin:2.6mm 0 .4mm}
+.sheet .dense p,.sheet .densest p{margin-bottom:1mm}
+.sheet .parts th:first-child{font-size:10pt;color:var(--pick);font-weight:700}
+.sheet .parts td,.sheet .parts th{padding-top:.45mm;padding-bottom:.45mm}
+.sheet .parts :is(td,th):last-child{padding-right:0}.sheet .parts p{text-align:right;margin:0}
+.sheet .parts tr:last-child td{font-weight:700;border-bottom:0}.sheet .parts table{margin:2mm 0 0}
+.sheet .charts{display:flex;flex-wrap:wrap;gap:0 10mm}
+.sheet .charts figure{flex:0 0 85mm;max-width:100%}
+.sheet figure.wide{max-width:none}.sheet figure.wide svg{max-height:170mm}
+@media screen and (prefers-color-scheme:dark){.sheet figure.wide svg{background:#1b222a}}
+.sheet summary{cursor:pointer;color:var(--pick);margin-top:2mm}
+.sheet pre{font-size:8.2pt;line-height:11pt;white-space:pre-wrap}
+.sheet .good{color:#00695c}.sheet .warn{color:#6e4a00}
 .sheet figure{margin:4.2mm 0 0;padding:0;border:0;background:none;max-width:75mm;break-inside:avoid}
 .sheet figcaption{font-size:8.6pt;line-height:11.4pt;font-weight:600;margin:0 0 .8mm;padding:0;
 color:var(--ink)}
 .sheet small{display:block;font-weight:400;font-size:7.7pt;line-height:10pt;color:var(--soft)}
 .sheet svg{display:block;width:100%;height:auto;overflow:visible}
-.sheet text{font-size:10.4px;fill:var(--ink)}.sheet text.soft{fill:var(--soft)}
-.sheet text.pick{fill:var(--pick);font-weight:700}.sheet text.bold{font-weight:700}
-.sheet text.miss{fill:var(--miss);font-weight:400;
+.chart text{font-size:10.4px;fill:var(--ink)}.chart text.soft{fill:var(--soft)}
+.chart text.pick{fill:var(--pick);font-weight:700}.chart text.bold{font-weight:700}
+.chart text.miss{fill:var(--miss);font-weight:400;
 paint-order:stroke;stroke:#f7e6de;stroke-width:3px}
 .sheet .sign{margin-top:auto;border-top:.6mm solid var(--ink);padding-top:2.2mm;display:grid;
 grid-template-columns:1.35fr 1fr 1fr;gap:6mm;font-size:8.6pt;line-height:12pt}
@@ -54,83 +67,108 @@ margin-right:1.6mm}
 .sheet .sign u{display:inline-block;width:30mm;border-bottom:.25mm solid var(--ink)}
 .sheet .line{border-bottom:.25mm solid var(--ink);height:8mm;margin-bottom:.8mm}
 .sheet .foot{font-size:7.6pt;line-height:10pt;color:var(--soft);margin-top:auto;padding-top:3mm}
-.sheet .sign+.foot{margin-top:0}
+.sheet .sign+.foot{margin-top:0;padding-top:1.5mm}
 .sheet table{border-collapse:collapse;width:100%;font-size:8.5pt;line-height:11.2pt;
 margin:1.5mm 0 1mm}
+.sheet cite{font-style:normal;display:block;max-width:85mm}
 .sheet tr,.sheet .whole{break-inside:avoid}
 .sheet th,.sheet td{text-align:left;white-space:normal;font-size:inherit;padding:.8mm 2.5mm .8mm 0}
 .sheet th{font-weight:600;color:var(--soft);border-bottom:.3mm solid var(--ink);
 vertical-align:bottom}
 .sheet td{border-bottom:.2mm solid var(--rule);vertical-align:top}
 .sheet .n{text-align:right}.sheet td.n,.sheet td.tight{white-space:nowrap}
-.sheet td.name{min-width:20mm}.sheet td.reason{min-width:30mm}
+.sheet td.name,.sheet td.reason{min-width:20mm}.sheet td.n small{white-space:normal}
+.sheet .designs :is(td,th){font-size:7.8pt;padding-right:2.2mm}
 .sheet tr.pick td{background:#dfebf0;font-weight:600}
 .sheet .miss{color:var(--miss);font-weight:600}.sheet .none{color:var(--miss)}
 .sheet .soft,.sheet .note{color:var(--soft)}.sheet .note{font-size:8.5pt;line-height:12pt}
 .sheet code{font:8.2pt/12pt Consolas,Menlo,"DejaVu Sans Mono",monospace;overflow-wrap:anywhere}
-@media print{.sheet{margin:0}}
+@media print{.sheet{margin:0}.sheet.appendix{min-height:0}.sheet details{display:none}}
 @media screen and (max-width:210mm){.sheet{width:auto;min-height:0;margin:0 0 2mm;padding:5mm}
 .sheet .two,.sheet .sign{display:block}.sheet .four{grid-template-columns:1fr 1fr}
 .sheet .four>div:nth-child(odd){padding-left:0;border-left:0}
 .sheet table{display:block;overflow-x:auto}}
 )";
 
-/// Estimates how many lines the sections fill in the text column.
-double estimate_line_count(const std::vector<ReportSection>& sections, Language language) {
-  constexpr double kCharsPerLine = 50.0;
-  double lines = 0.0;
+constexpr double kPageHeight_mm = 272.0;   // A4 within its margins
+constexpr double kHeightReserve_mm = 4.0;  // for fonts that are wider than the estimates assume
+
+/// A type size of the text column, as the style sheet defines it.
+struct TextSize {
+  const char* css_class;
+  double line_mm;
+  double heading_mm;
+  double characters_per_line;  ///< beside the charts
+};
+constexpr TextSize kRoomyText{"roomy", 5.3, 9.8, 50};
+constexpr TextSize kDenseText{"dense", 4.45, 7.6, 58};
+constexpr TextSize kDensestText{"densest", 3.95, 7.6, 63};
+
+std::vector<ReportSection> first_page_sections(const PurchaseReportFormatter& p, Detail detail) {
+  std::vector<ReportSection> sections;
+  if (p.has_conclusive_choice() && !p.is_single_design()) {
+    sections = alternatives_sections(p, detail);
+    sections.push_back(residual_risk_section(p));
+  } else if (p.purchase.is_conclusive || p.is_single_design()) {
+    sections = {causes_section(p, detail), improvements_section(p, detail),
+                residual_risk_section(p)};
+  }
+  sections.push_back(assumptions_section(p, detail));
+  std::erase_if(sections, [](const ReportSection& section) { return section.paragraphs.empty(); });
+  return sections;
+}
+
+PageBlock lay_out_sections(const std::vector<ReportSection>& sections, const TextSize& size,
+                           ChartInclusion charts) {
+  const double line_width =
+      size.characters_per_line * (charts == ChartInclusion::with_charts ? 1.0 : 1.8);
+  PageBlock column;
   for (const ReportSection& section : sections) {
-    lines += 1.9;
+    column.html += html_tag("h2", section.heading);
+    column.height_mm += size.heading_mm;
     for (const std::string& text : section.paragraphs) {
-      const double markup_chars = 3.5 * static_cast<double>(std::ranges::count(text, '<'));
-      lines += 0.26 + std::ceil((static_cast<double>(character_count(text)) - markup_chars) /
-                                kCharsPerLine);
+      column.html += html_tag("p", text);
+      column.height_mm += 1.1 + size.line_mm * std::ceil(displayed_width(text) / line_width);
     }
   }
-  // Korean lines are taller, and break only between words.
-  return language == Language::korean ? 1.12 * lines : lines;
+  column.html = html_tag("div", column.html, size.css_class);
+  return column;
 }
 
-/// Lays out the text column. If it is too long, drops optional paragraphs, then shrinks the font.
-std::string text_column_html(std::vector<ReportSection> sections, Language language) {
-  constexpr double kMaxLines = 35.0;
-  std::erase_if(sections, [](const ReportSection& section) { return section.paragraphs.empty(); });
-  for (ReportSection& section : sections) {
-    const bool may_drop = section.paragraphs.size() > section.paragraphs_kept_on_overflow;
-    if (may_drop && estimate_line_count(sections, language) > kMaxLines)
-      section.paragraphs.pop_back();
+/// Returns the text column in the largest type and with the most detail that fit the height.
+std::string text_column_html(const PurchaseReportFormatter& p, ChartInclusion charts,
+                             double max_height_mm) {
+  PageBlock column;
+  for (const auto& [detail, sizes] :
+       {std::pair(Detail::full, std::vector{kRoomyText, kDenseText}),
+        std::pair(Detail::reduced, std::vector{kDenseText}),
+        std::pair(Detail::minimal, std::vector{kDenseText, kDensestText})}) {
+    const std::vector<ReportSection> sections = first_page_sections(p, detail);
+    for (const TextSize& size : sizes) {
+      column = lay_out_sections(sections, size, charts);
+      if (column.height_mm <= max_height_mm) return column.html;
+    }
   }
-  std::string out;
-  for (const ReportSection& section : sections) {
-    out += html_tag("h2", section.heading);
-    for (const std::string& text : section.paragraphs) out += html_tag("p", text);
-  }
-  return html_tag("div", out, estimate_line_count(sections, language) > kMaxLines ? "dense" : "");
+  return column.html;
 }
 
-std::string justification_html(const PurchaseReportFormatter& p, ChartInclusion charts) {
+/// Returns the text beside as many charts as fit the height.
+FirstPage justify_conclusion(const PurchaseReportFormatter& p, ChartInclusion charts,
+                             double max_height_mm) {
   if (p.best_design() == nullptr) return {};
-  if (!p.purchase.is_conclusive && !p.is_single_design()) {
-    return html_tag("div",
-                    text_column_html({assumptions_section(p)}, p.language) +
-                        html_tag("div", cost_vs_downtime_chart(p)),
-                    "two");
+  const std::string text = text_column_html(p, charts, max_height_mm);
+  if (charts == ChartInclusion::without_charts) return {text};
+  std::vector<PageBlock> figures{p.is_single_design() ? downtime_by_cause_chart(p)
+                                                      : cost_vs_downtime_chart(p)};
+  if (p.purchase.is_conclusive || p.is_single_design())
+    append(figures, std::vector{yearly_downtime_odds_chart(p), cost_by_year_chart(p)});
+  FirstPage page;
+  for (const PageBlock& figure : figures) {
+    max_height_mm -= figure.height_mm;
+    (max_height_mm >= 0 ? page.html : page.remaining_charts_html) += figure.html;
   }
-  std::string column =
-      p.has_conclusive_choice() && !p.is_single_design()
-          ? text_column_html({cheaper_designs_section(p), costlier_designs_section(p),
-                              residual_risk_section(p), assumptions_section(p)},
-                             p.language)
-          : text_column_html({causes_section(p), improvements_section(p), residual_risk_section(p),
-                              assumptions_section(p)},
-                             p.language);
-  if (charts == ChartInclusion::without_charts) return column;
-  const std::string top_chart =
-      p.is_single_design() ? downtime_by_cause_chart(p) : cost_vs_downtime_chart(p);
-  return html_tag(
-      "div",
-      column + html_tag("div", top_chart + yearly_downtime_odds_chart(p) + cost_by_year_chart(p)),
-      "two");
+  page.html = html_tag("div", text + html_tag("div", page.html), "two");
+  return page;
 }
 
 /// Returns the signature block, or "" if the report reaches no conclusion that could be approved.
@@ -153,57 +191,67 @@ std::string signature_html(const PurchaseReportFormatter& p) {
                   "sign");
 }
 
-std::string printable_page_html(const PurchaseReportFormatter& p, const std::string& content,
-                                const std::string& footer) {
-  return fmt::format("<section class=\"sheet\" lang=\"{}\">{}{}</section>\n", p.i18n("en", "ko"),
-                     content, html_tag("div", footer, "foot"));
-}
-
-std::string decision_page_html(const PurchaseReportFormatter& p, ChartInclusion charts,
-                               const std::string& footer) {
-  const std::string subtitle = p.is_single_design() ? p.i18n("One design, no alternative compared",
-                                                             "안 하나, 비교한 대안 없음")
-                                                    : escape_html(p.purchase.topology_title);
-  return printable_page_html(
-      p,
-      html_tag("p", subtitle, "for") + html_tag("p", escape_html(p.purchase.study_title), "ask") +
-          conclusion_html(p) + justification_html(p, charts) + signature_html(p),
-      footer);
-}
-
 }  // namespace
+
+FirstPage make_first_page(const PurchaseReportFormatter& p, ChartInclusion charts) {
+  const Localiser& i18n = p.i18n;
+  const std::string subject = p.is_single_design() ? i18n("One design, no alternative compared",
+                                                          "안 하나, 비교한 대안 없음")
+                                                   : escape_html(p.purchase.topology_title);
+  const std::string question = escape_html(p.purchase.study_title);
+  const PageBlock conclusion = conclusion_block(p);
+  const PageBlock parts = parts_block(p);
+  const std::string signature = signature_html(p);
+  const double titles_mm = 4.1 * std::ceil(displayed_width(subject) / 112) +
+                           5.4 * std::ceil(displayed_width(question) / 84);
+  const double foot_mm = signature.empty() ? 9.0 : 23.0;
+  FirstPage page = justify_conclusion(p, charts,
+                                      kPageHeight_mm - kHeightReserve_mm - titles_mm -
+                                          conclusion.height_mm - parts.height_mm - foot_mm);
+  const std::string footer =
+      p.is_single_design()
+          ? i18n("Next pages: assumptions and sources, full results, how it was computed",
+                 "다음 쪽: 가정과 출처, 전체 결과, 계산 방법")
+          : i18n("Next pages: assumptions and sources, all designs, causes, how it was computed",
+                 "다음 쪽: 가정과 출처, 모든 안, 중단 원인, 계산 방법");
+  page.html =
+      html_tag("section",
+               html_tag("p", subject, "for") + html_tag("p", question, "ask") + conclusion.html +
+                   parts.html + page.html + signature + html_tag("div", footer, "foot"),
+               "sheet") +
+      "\n";
+  return page;
+}
+
+std::string appendix_sheet_html(const PurchaseReportFormatter& p, const std::string& content) {
+  return html_tag("section", html_tag("p", escape_html(p.purchase.study_title), "for") + content,
+                  "sheet appendix") +
+         "\n";
+}
+
+std::string document_html(const PurchaseReportFormatter& p, const std::string& sheets) {
+  return fmt::format(
+      "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n"
+      "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
+      "<title>{}</title>\n<style>{}</style>\n</head>\n<body>\n{}</body>\n</html>\n",
+      p.i18n("en", "ko"), escape_html(p.purchase.study_title), kPrintPageCss, sheets);
+}
+
 }  // namespace purchase
 
 std::string purchase_html(const PurchaseAnalysis& purchase, Language language,
                           const std::string& command) {
   const purchase::PurchaseReportFormatter p(purchase, language);
-  const std::string title = escape_html(purchase.study_title);
-  std::string sheets = purchase::decision_page_html(
-      p, ChartInclusion::with_charts,
-      p.i18n("Next pages: assumptions and sources, all designs, causes, how it was computed",
-             "다음 쪽: 가정과 출처, 모든 안, 중단 원인, 계산 방법"));
-  if (p.best_design() != nullptr)
-    sheets += purchase::printable_page_html(p, assumptions_html(p), title);
-  sheets +=
-      purchase::printable_page_html(p, all_designs_html(p) + methodology_html(p, command), title);
-  return fmt::format(
-      "<!DOCTYPE html>\n<html lang=\"{}\">\n<head>\n<meta charset=\"utf-8\">\n"
-      "<meta name=\"viewport\" content=\"width=device-width, "
-      "initial-scale=1\">\n<title>{}</title>\n"
-      "<style>body{{margin:0}}@media "
-      "screen{{body{{background:#d9dee2}}}}@page{{size:A4;margin:0}}{}</style>\n"
-      "</head>\n<body>\n{}</body>\n</html>\n",
-      p.i18n("en", "ko"), title, purchase::kPrintPageCss, sheets);
-}
-
-const char* first_page_css() { return purchase::kPrintPageCss; }
-
-std::string first_page_html(const PurchaseAnalysis& purchase, Language language,
-                            ChartInclusion charts) {
-  const purchase::PurchaseReportFormatter p(purchase, language);
-  return purchase::decision_page_html(p, charts,
-                                      p.i18n("Next pages: full results and how they were computed",
-                                             "다음 쪽: 전체 수치와 계산 방법"));
+  purchase::FirstPage page = make_first_page(p, purchase::ChartInclusion::with_charts);
+  std::string sheets = page.html;
+  if (p.best_design() != nullptr) {
+    sheets += appendix_sheet_html(p, assumptions_html(p));
+    if (!p.is_single_design()) page.remaining_charts_html += downtime_by_cause_chart(p).html;
+  }
+  sheets += appendix_sheet_html(
+      p, all_designs_html(p) + purchase::html_tag("div", page.remaining_charts_html, "charts") +
+             methodology_html(p, plan_method_rows(p), command));
+  return document_html(p, sheets);
 }
 
 }  // namespace nines::report

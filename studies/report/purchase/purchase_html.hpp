@@ -14,11 +14,4 @@ namespace nines::report {
 std::string purchase_html(const PurchaseAnalysis& purchase, Language language,
                           const std::string& command);
 
-enum class ChartInclusion : unsigned char { with_charts, without_charts };
-
-/// Returns only the first page, to embed at the top of a document that includes `first_page_css`.
-std::string first_page_html(const PurchaseAnalysis& purchase, Language language,
-                            ChartInclusion charts);
-const char* first_page_css();
-
 }  // namespace nines::report

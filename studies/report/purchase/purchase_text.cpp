@@ -22,8 +22,11 @@ std::string lifetime_costs_text(const PurchaseAnalysis& purchase, const Candidat
                                     (e.high > e.low ? style.interval_text(e, format_money) : "") +
                                     suffix);
   };
-  add("purchase", {c.capital, c.capital, c.capital},
-      c.capital - c.upfront >= 0.5 ? ", " + format_money(c.upfront) + " of it up front" : "");
+  add("purchase", {c.purchases(), c.purchases(), c.purchases()},
+      c.purchases() - c.upfront >= 0.5 ? ", " + format_money(c.upfront) + " of it up front" : "");
+  if (c.residual_value >= 0.5)
+    out += labelled_line("residual value",
+                         "-" + format_money(c.residual_value) + " " + purchase.currency);
   add("running costs", {c.running_costs, c.running_costs, c.running_costs});
   add("repairs", c.repairs);
   add("downtime", c.downtime);
@@ -57,7 +60,7 @@ std::string break_even_text(const Study& study, const PurchaseAnalysis& purchase
     if (!winner || !price) continue;
     out += labelled_line(out.empty() ? "break-even" : "",
                          fmt::format("{} is the cheapest if an hour of downtime costs {} than {}",
-                                     study.design_label(*winner), direction,
+                                     study.design_title(*winner), direction,
                                      style.estimate_text(*price, format_money, purchase.currency)));
   }
   return out;
@@ -80,7 +83,7 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
                                                        format_number(trial.input_multiplier))
                                          : "",
                       !trial.is_conclusive ? "undecided"
-                      : trial.chosen_index ? study.design_label(*trial.chosen_index)
+                      : trial.chosen_index ? study.design_title(*trial.chosen_index)
                                            : "no design meets the objectives");
     }
   }
@@ -96,6 +99,7 @@ std::string sensitivity_text(const Study& study, const PurchaseAnalysis& purchas
 Json lifetime_costs_json(const LifetimeCosts& c) {
   return {{"buy", c.capital},
           {"buy_now", c.upfront},
+          {"residual_value", c.residual_value},
           {"run", c.running_costs},
           {"repairs", estimate_json(c.repairs)},
           {"downtime", estimate_json(c.downtime)},
@@ -129,7 +133,7 @@ void add_purchase_json(const PurchaseAnalysis& purchase, Json& plan) {
     for (const YearForecast& year : design.year_forecasts) {
       Json year_json = {{"paid", year.spending},
                         {"lost", year.monetary_losses},
-                        {"downtime_s", estimate_json(year.downtime_s)}};
+                        {"downtime_s", estimate_json(year.all_hours_downtime_s)}};
       entry["years"].push_back(std::move(year_json));
     }
   }

@@ -1,10 +1,8 @@
-// The report sections on the remaining risks of the best design: outages, their causes, data loss.
+// The report sections on the remaining risks of the best design: outages and their causes.
 #include <algorithm>
 #include <cmath>
-#include <set>
 
 #include "engine/base/lists.hpp"
-#include "studies/estimate/data_loss.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "studies/report/summary/summary_context.hpp"
@@ -12,61 +10,26 @@
 namespace nines::report::purchase {
 namespace {
 
-/// Formats the mean time between events of a yearly rate: "about 50 years", "20 to 400 years".
-std::string mean_time_between_events_text(const PurchaseReportFormatter& p,
-                                          const Estimate& per_year) {
-  const auto years = [](double rate) { return format_significant(1 / rate, rate > 0.1 ? 1 : 2); };
-  if (!has_wide_interval(per_year) || std::isinf(per_year.high))
-    return p.i18n("about {} years", "약 {}년", years(per_year.value));
-  if (!(per_year.low > 0)) return p.i18n("{} years or more", "{}년 이상", years(per_year.high));
-  return p.i18n("{} to {} years", "{}~{}년", years(per_year.high), years(per_year.low));
-}
+/// The downtime that the shares of the causes divide.
+struct AttributedDowntime {
+  Estimate per_year_s;
+  std::string note = {};  ///< says so if it covers more hours than the rest of the page
+};
 
-std::string outage_frequency_text(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
-  const Localiser& i18n = p.i18n;
-  const double per_year = s.outages_per_year.value;
-  if (s.no_downtime_seen || !(per_year > 0)) {
-    if (s.downtime_per_year_s.value > 0) return {};
-    const double years =
-        static_cast<double>(p.best_design()->assessment.runs) * p.purchase.horizon_s / kYear_s;
-    return i18n("No outage in {} simulated years.", "시뮬레이션한 {}년 동안 중단이 없었습니다.",
-                format_significant(years, 3));
-  }
-  const std::string count =
-      per_year < 10 ? format_money(per_year) : format_significant(per_year, 2);
-  const std::string frequency =
-      per_year < 0.67 ? i18n("One outage in {}", "{}에 한 번 끊깁니다",
-                             mean_time_between_events_text(p, s.outages_per_year))
-      : count == "1"  ? i18n("About one outage a year", "1년에 한 번쯤 끊깁니다")
-                      : i18n("About {} outages a year", "1년에 {}번쯤 끊깁니다", count);
-  const auto& durations = s.outage_duration_quantiles_s;
-  if (!durations || !std::isfinite(durations->p95.high)) return frequency + ".";
-  return frequency + i18n("; nearly all end within {}.", ". 거의 모두 {} 안에 끝납니다.",
-                          p.rounded_duration_text(durations->p95.high));
-}
-
-std::string long_outages_text(const PurchaseReportFormatter& p, const LongOutageRisk& risk) {
-  const Localiser& i18n = p.i18n;
-  const std::string limit =
-      risk.threshold_s == 3600 ? i18n("an hour", "한 시간") : p.exact_duration(risk.threshold_s);
-  std::vector<std::string> parts;
-  if (risk.probability_per_year) {
-    parts.push_back(
-        i18n("in {} of 100 years", "100년 중 {}", p.cases_in_100_text(*risk.probability_per_year)));
-  }
-  if (risk.probability_per_lifetime && (p.lifetime_years() > 1 || parts.empty())) {
-    parts.push_back(i18n("in {} of 100 periods of {}", "{1}을 100번 겪으면 그중 {0}",
-                         p.cases_in_100_text(*risk.probability_per_lifetime), p.lifetime_text()));
-  }
-  if (parts.empty()) return {};
-  return i18n("An outage of over {} occurs {}.", "{} 넘는 중단이 생기는 빈도: {}.", limit,
-              join(parts, i18n(", and ", "; ")));
+/// The shares cover all hours. They hold for service hours too if outages are spread evenly.
+AttributedDowntime attributed_downtime(const PurchaseReportFormatter& p) {
+  const Estimate& all_hours_s = p.best_service_estimates().downtime_per_year_s;
+  const Estimate& counted_s = p.best_design()->downtime_per_year_s;
+  if (!p.counts_service_hours()) return {all_hours_s};
+  const double even_s =
+      all_hours_s.value * p.purchase.service_time_per_year_s.value_or(0.0) / kYear_s;
+  if (std::fabs(counted_s.value - even_s) <= 0.15 * even_s) return {counted_s};
+  return {all_hours_s, p.i18n(", counting all hours", "(모든 시간 기준)")};
 }
 
 /// Returns the name of the load surge that triggers most of the downtime, or "" if none does.
 std::string dominant_load_surge_name(const PurchaseReportFormatter& p) {
-  const ServiceEstimates& s =
-      reported_service_estimates(p.purchase, p.best_design()->assessment.estimates);
+  const ServiceEstimates& s = p.best_service_estimates();
   if (s.downtime_by_cause.empty() || s.downtime_by_cause.front().share.low <= 0.5) return {};
   for (const TopologyService& service : p.best_design()->compiled->topology->services) {
     for (const TableEntry& surge : service.settings.table("surges")) {
@@ -114,8 +77,9 @@ std::string worst_year_text(const PurchaseReportFormatter& p) {
   if (worst.downtime_probabilities && p.purchase.yearly_downtime_budget_s &&
       worst.downtime_probabilities->over_budget.value >= 0.005) {
     sentences.push_back(i18n("In {} of 100 cases, year {} exceeds the downtime limit.",
-                             "{1}년 차에 연간 허용치를 넘는 경우는 100번 중 {0}입니다.",
-                             p.cases_in_100_text(worst.downtime_probabilities->over_budget), year));
+                             "{1}년 차에 연간 허용치를 넘을 확률은 {0}입니다.",
+                             p.cases_in_100_text(worst.downtime_probabilities->over_budget, "%"),
+                             year));
   }
   std::erase(sentences, "");
   return join(sentences, " ");
@@ -144,19 +108,6 @@ bool downtime_includes_degraded_time(const PurchaseReportFormatter& p, const Ser
   return p.purchase.plan_run_count > 0 && service != services.end() &&
          !service->settings.is_explicit("serves_at_least") && s.degraded_per_year_s &&
          s.degraded_per_year_s->low <= 2 * s.downtime_per_year_s.high;
-}
-
-std::string data_loss_sentence(const PurchaseReportFormatter& p) {
-  const Estimates& estimates = p.best_design()->assessment.estimates;
-  Estimate per_year{0.0, 0.0, 0.0};  // the highest rate of any service
-  for (const ServiceEstimates& service : estimates.services) {
-    const std::optional<Estimate> rate = service_data_loss(estimates, service).data_losses_per_year;
-    if (rate && rate->value > per_year.value) per_year = *rate;
-  }
-  if (!(per_year.value > 0)) return {};
-  return p.i18n("Some data is lost from all replicas once in {}.",
-                "{}에 한 번 데이터의 모든 복제본이 유실됩니다.",
-                mean_time_between_events_text(p, per_year));
 }
 
 }  // namespace
@@ -190,52 +141,57 @@ std::string load_vs_capacity_text(const PurchaseReportFormatter& p, const Candid
                 load(at_end->load_per_s), load(at_end->capacity_per_s));
 }
 
-ReportSection causes_section(const PurchaseReportFormatter& p) {
+ReportSection causes_section(const PurchaseReportFormatter& p, Detail detail) {
   ReportSection section{p.i18n("Causes of downtime", "중단 원인")};
   const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
-  const Estimate& downtime_s = p.best_design()->downtime_per_year_s;
-  for (const LabelledDowntimeCause& cause : first_n(causes, 4)) {
+  const AttributedDowntime attributed = attributed_downtime(p);
+  const Estimate& downtime_s = attributed.per_year_s;
+  for (const LabelledDowntimeCause& cause : first_n(causes, detail == Detail::minimal ? 2 : 4)) {
     if (cause.share.value < 0.1 && !section.paragraphs.empty()) break;
     const Estimate cause_downtime_s{cause.share.value * downtime_s.value,
                                     cause.share.low * downtime_s.low,
                                     cause.share.high * downtime_s.high};
-    section.paragraphs.push_back(
-        html_tag("b", capitalise(escape_html(cause.label))) +
-        p.i18n(": {} a year.", ": 연간 {}.", p.rounded_duration_text(cause_downtime_s)));
+    section.paragraphs.push_back(html_tag("b", p.as_sentence_start(escape_html(cause.label))) +
+                                 p.i18n(": {} a year{}.", ": 연간 {}{}.",
+                                        p.rounded_duration_text(cause_downtime_s),
+                                        attributed.note));
   }
   std::vector<std::string> spofs;
   Estimates estimates = p.best_design()->assessment.estimates;
   add_single_failure_analysis(*p.best_design()->compiled->topology, estimates);
   for (const std::string& name : spof_names(reported_service_estimates(p.purchase, estimates))) {
-    spofs.push_back(escape_html(strip_failure_domain_prefix(name)));
+    spofs.push_back(p.component_name(name));
   }
   if (!spofs.empty()) {
-    section.paragraphs.push_back(
-        p.i18n("No redundancy for {}.", "대신할 것이 없는 부분: {}.", p.i18n.join_names(spofs)));
+    section.paragraphs.push_back(p.i18n("No redundancy for {}.", "이중화되지 않은 구성 요소: {}.",
+                                        p.i18n.join_names(spofs)));
   }
   return section;
 }
 
-ReportSection improvements_section(const PurchaseReportFormatter& p) {
+ReportSection improvements_section(const PurchaseReportFormatter& p, Detail detail) {
   const Localiser& i18n = p.i18n;
-  ReportSection section{i18n("What would help most", "가장 효과가 큰 개선"), {}, 1};
+  ReportSection section{i18n("What would help most", "가장 효과가 큰 개선")};
   const std::vector<LabelledDowntimeCause> causes = best_design_downtime_causes(p);
   if (causes.size() < 2 || !p.is_single_design()) return section;
-  const Estimate& downtime_s = p.best_design()->downtime_per_year_s;
+  const AttributedDowntime attributed = attributed_downtime(p);
+  const Estimate& downtime_s = attributed.per_year_s;
   const std::optional<double>& budget_s = p.purchase.yearly_downtime_budget_s;
-  // Show no savings if only service hours have a price: the downtime shares cover all hours.
-  const double cost_per_s = p.purchase.prices_service_hours_only
+  // Show no savings if the price applies to other hours than those that the shares divide.
+  const bool divides_service_hours = p.counts_service_hours() && attributed.note.empty();
+  const double cost_per_s = p.purchase.prices_service_hours_only != divides_service_hours
                                 ? 0.0
                                 : p.purchase.downtime_cost_per_h.value_or(0.0) / 3600.0;
   // Outages rarely overlap, so removing one cause leaves the downtime of the others unchanged.
-  for (const auto& [label, share] : first_n(causes, 2)) {
+  for (const auto& [label, share] : first_n(causes, detail == Detail::full ? 2 : 1)) {
     if (share.value < 0.1) break;
     const Estimate remaining_s{(1 - share.value) * downtime_s.value,
                                (1 - share.high) * downtime_s.low,
                                (1 - share.low) * downtime_s.high};
     std::string text =
         html_tag("b", i18n("Without {}", "{} 제거", escape_html(label))) +
-        i18n(": down {} a year", ": 연간 중단 {}", p.rounded_duration_text(remaining_s));
+        i18n(": down {} a year", ": 연간 중단 {}", p.rounded_duration_text(remaining_s)) +
+        attributed.note;
     if (budget_s && p.best_design()->compliance == ObjectiveCompliance::misses &&
         remaining_s.high < *budget_s)
       text += i18n(", within the limit", ", 허용치 이내");
@@ -255,14 +211,9 @@ ReportSection improvements_section(const PurchaseReportFormatter& p) {
 }
 
 ReportSection residual_risk_section(const PurchaseReportFormatter& p) {
-  const ServiceEstimates& s =
-      reported_service_estimates(p.purchase, p.best_design()->assessment.estimates);
-  std::vector<std::string> sentences{outage_frequency_text(p, s)};
-  if (p.purchase.long_outage_risk && !s.no_downtime_seen && !sentences.front().empty()) {
-    sentences.push_back(long_outages_text(p, *p.purchase.long_outage_risk));
-  }
+  const ServiceEstimates& s = p.best_service_estimates();
+  std::vector<std::string> sentences = outage_sentences(p);
   if (p.has_conclusive_choice() && !p.is_single_design()) sentences.push_back(main_causes_text(p));
-  sentences.push_back(data_loss_sentence(p));
   if (const std::string maintenance_note =
           unfinished_maintenance_text(p.i18n, p.best_design()->assessment.estimates);
       !maintenance_note.empty())
@@ -279,10 +230,10 @@ ReportSection residual_risk_section(const PurchaseReportFormatter& p) {
                                "드물고 긴 중단은 이 수치에서 빠졌을 수 있습니다."));
   }
   std::erase(sentences, "");
-  ReportSection section{p.has_conclusive_choice() && !p.is_single_design()
-                            ? p.i18n("Remaining risk", "남는 위험")
-                            : p.i18n("What to expect", "예상되는 일"),
-                        {worst_year_text(p), join(sentences, " "), overload_start_month_text(p)}};
+  ReportSection section{p.i18n("How bad can it get?", "남는 위험"), {join(sentences, " ")}};
+  append(section.paragraphs, data_loss_paragraphs(p));
+  section.paragraphs.push_back(worst_year_text(p));
+  section.paragraphs.push_back(overload_start_month_text(p));
   std::erase(section.paragraphs, "");
   return section;
 }

@@ -6,6 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/report/summary/similar_components.hpp"
 #include "studies/report/summary/summary_context.hpp"
+#include "topologies/document/readable_name.hpp"
 
 namespace nines::report {
 namespace {
@@ -46,6 +47,10 @@ const std::pair<const char*, const char*>* find_cause_phrase(const std::string& 
       {": planned work", {"{} maintenance", "{} 계획된 작업"}}};
   const auto at = kCausePhrases.find(key);
   return at == kCausePhrases.end() ? nullptr : &at->second;
+}
+
+std::string display_name_of(const Topology& topology, const std::string& name) {
+  return strip_failure_domain_prefix(readable_name(topology, name));
 }
 
 /// Returns the smallest group that has all the named components as members, or null.
@@ -126,16 +131,6 @@ std::string cause_category_label(const SummaryContext& context, const ServiceEst
                             : context.i18n(phrase->first, phrase->second);
 }
 
-/// Translates the common names of failure modes. Other names are the user's and stay as written.
-std::string failure_mode_word(const Localiser& i18n, const std::string& category) {
-  static const std::map<std::string, const char*> kKoreanWords{
-      {"hardware", "하드웨어"}, {"software", "소프트웨어"},     {"disk", "디스크"},
-      {"power", "전원"},        {"network", "네트워크"},        {"memory", "메모리"},
-      {"false alarms", "오탐"}, {"before the start", "시작 전"}};
-  const auto word = kKoreanWords.find(category);
-  return word == kKoreanWords.end() ? category : i18n(word->first.c_str(), word->second);
-}
-
 enum class TriggerDetail : unsigned char {
   as_needed,  ///< by component, or by category if the top four then explain too little
   component,  ///< by failure mode and kind of component, or by entry of planned work
@@ -169,7 +164,7 @@ std::vector<LabelledDowntimeCause> causes_by_trigger(
       if (names_work) return i18n("{} ({})", "{}({})", mode, name.substr(5, name.find('/', 5) - 5));
       return is_component_failure ? i18n("{} ({})", "{}({})", mode, subject) : mode;
     };
-    by_component.add(label_for(strip_failure_domain_prefix(component)),
+    by_component.add(label_for(display_name_of(context.report.topology, component)),
                      label_for(similar.family_label(component)), cause.share);
     by_mode.add(mode, mode, cause.share);
   }
@@ -223,7 +218,7 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
     if (colon == std::string::npos) {
       return first == kLoadOnlyLabel
                  ? i18n("overload", "과부하")
-                 : i18n("{} failure", "{} 고장", strip_failure_domain_prefix(first));
+                 : i18n("{} failure", "{} 고장", display_name_of(topology, first));
     }
     const auto* phrase = find_cause_phrase(first.substr(colon));
     if (phrase == nullptr) return first;
@@ -234,20 +229,21 @@ std::string describe_cut_set(const Topology& topology, const Localiser& i18n,
         group->members.size() == 1)
       phrase = find_cause_phrase(": recovery");
     return i18n(phrase->first, phrase->second,
-                group == topology.groups.end() ? first.substr(0, colon) : group->declared_name());
+                group == topology.groups.end() ? display_name_of(topology, first.substr(0, colon))
+                                               : readable_name(*group));
   }
   const TopologyGroup* const group = smallest_group_with(topology, names);
   if (group != nullptr && names.size() > 2 && names.size() == group->members.size()) {
-    return i18n("all {} in {} down together", "{1} 구성원 {0}개 모두 동시 고장", names.size(),
-                group->declared_name());
+    return i18n("all {} down together", "{} 모두 동시 고장",
+                counted_members_text(i18n, names.size(), readable_name(*group)));
   }
   if (group != nullptr && group->members.size() > 2) {
-    return i18n("any {} of the {} in {} down together", "{2} 구성원 {1}개 중 {0}개 동시 고장",
-                names.size(), group->members.size(), group->declared_name());
+    return i18n("any {0} of the {1} down together", "{1} 중 {0}개 동시 고장", names.size(),
+                counted_members_text(i18n, group->members.size(), readable_name(*group)));
   }
   std::vector<std::string> plain_names;
   for (const std::string& name : names)
-    plain_names.push_back(strip_failure_domain_prefix(name.substr(0, name.find(": "))));
+    plain_names.push_back(display_name_of(topology, name.substr(0, name.find(": "))));
   return i18n("{} down together", "{} 동시 고장", i18n.join_names(plain_names));
 }
 

@@ -3,6 +3,7 @@
 #include <cctype>
 
 #include "studies/report/text.hpp"
+#include "topologies/document/readable_name.hpp"
 
 namespace nines::report {
 namespace {
@@ -19,20 +20,37 @@ std::string replace_numbers_with_wildcard(const std::string& name) {
 
 }  // namespace
 
+std::string failure_mode_word(const Localiser& i18n, const std::string& category) {
+  static const std::map<std::string, const char*> kKoreanWords{
+      {"hardware", "하드웨어"}, {"software", "소프트웨어"},     {"disk", "디스크"},
+      {"power", "전원"},        {"network", "네트워크"},        {"memory", "메모리"},
+      {"false alarms", "오탐"}, {"before the start", "시작 전"}};
+  const auto word = kKoreanWords.find(category);
+  return word == kKoreanWords.end() ? category : i18n(word->first.c_str(), word->second);
+}
+
+std::string counted_members_text(const Localiser& i18n, std::size_t count,
+                                 const std::string& group_name) {
+  return i18n(group_name.ends_with('s') ? "{0} {1}" : "{0} members of {1}", "{1} 구성원 {0}개",
+              count, group_name);
+}
+
 ComponentFamilyLabeller::ComponentFamilyLabeller(const Topology& topology, const Localiser& i18n)
-    : i18n_(i18n) {
+    : topology_(topology), i18n_(i18n) {
   for (const TopologyGroup& group : topology.groups) {
     const std::vector<ComponentOrGroupRef>& members = group.members_across_shards();
     for (std::size_t m = 0; members.size() > 1 && m < members.size(); ++m) {
       if (!members[m].is_group) {
         family_by_name_.try_emplace(topology.name_of(members[m]),
-                                    Family{group.declared_name(), true});
+                                    Family{readable_name(group), true});
       }
     }
   }
   for (const TopologyComponent& component : topology.components) {
+    const std::string name = readable_name(component);
+    const bool is_title = name != component.declared_name();
     family_by_name_.try_emplace(component.name,
-                                Family{replace_numbers_with_wildcard(component.declared_name())});
+                                Family{is_title ? name : replace_numbers_with_wildcard(name)});
   }
   for (const auto& [name, family] : family_by_name_) ++family_sizes_[family];
 }
@@ -40,7 +58,7 @@ ComponentFamilyLabeller::ComponentFamilyLabeller(const Topology& topology, const
 std::string ComponentFamilyLabeller::family_label(const std::string& name) const {
   const auto match = family_by_name_.find(name);
   if (match == family_by_name_.end() || family_sizes_.at(match->second) < 2)
-    return strip_failure_domain_prefix(name);
+    return strip_failure_domain_prefix(readable_name(topology_, name));
   const Family& family = match->second;
   return family.is_group ? i18n_("{} members", "{} 구성원", family.name) : family.name;
 }
@@ -48,9 +66,9 @@ std::string ComponentFamilyLabeller::family_label(const std::string& name) const
 std::string ComponentFamilyLabeller::describe_n_of_family(const Family& family, std::size_t count,
                                                           const std::string& example) const {
   const std::size_t size = family_sizes_.at(family);
-  if (size < 2) return strip_failure_domain_prefix(example);
+  if (size < 2) return readable_name(topology_, example);
   const std::string whole_family = family.is_group
-                                       ? i18n_("{0} in {1}", "{1} 구성원 {0}개", size, family.name)
+                                       ? counted_members_text(i18n_, size, family.name)
                                        : i18n_("{0} {1}", "{1} {0}개", size, family.name);
   return count == size ? i18n_("all {}", "{} 모두", whole_family)
          : count == 1  ? i18n_("any one of the {}", "{} 중 하나", whole_family)

@@ -8,6 +8,14 @@
 
 namespace nines::report {
 
+/// Translates the common names of failure modes. Other names are the user's and stay as written.
+std::string failure_mode_word(const Localiser& i18n, const std::string& category);
+
+/// Names the members of a group with their number: "29 hosts", or "3 members of db" if the name is
+/// not a plural.
+std::string counted_members_text(const Localiser& i18n, std::size_t count,
+                                 const std::string& group_name);
+
 class ComponentFamilyLabeller {
  public:
   ComponentFamilyLabeller(const Topology& topology, const Localiser& i18n);
@@ -21,13 +29,14 @@ class ComponentFamilyLabeller {
 
  private:
   struct Family {
-    std::string name;  ///< the group's name, or a pattern such as "host-*"
+    std::string name;  ///< a title, the group's name, or a pattern such as "host-*"
     bool is_group = false;
     auto operator<=>(const Family&) const = default;
   };
   std::string describe_n_of_family(const Family& family, std::size_t count,
                                    const std::string& example) const;
 
+  const Topology& topology_;
   const Localiser& i18n_;
   std::map<std::string, Family> family_by_name_;
   std::map<Family, std::size_t> family_sizes_;

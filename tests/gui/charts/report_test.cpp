@@ -101,21 +101,24 @@ TEST_F(HtmlReport, IsSelfContainedAndHasAllCharts) {
   EXPECT_NE(html.find("nines study run "), std::string::npos);
 }
 
-TEST_F(HtmlReport, RunCommandWritesAReportThatMatchesItsJson) {
+TEST_F(HtmlReport, RunCommandNeedsNoOtherProgramAndMatchesItsJson) {
+  // Install only `nines`, as on a server: nines-figures is neither next to it nor on the PATH.
+  fs::copy_file(kNinesProgram, temp_path("nines"));
   const CommandResult run_result =
-      run_shell(kNinesProgram + " run " + (kStudyFilesDirectory / "pair.yaml").string() +
+      run_shell("PATH=/nowhere " + temp_path("nines") + " run " +
+                (kStudyFilesDirectory / "pair.yaml").string() +
                 " --runs 640 --json --quiet --report " + temp_path("run.html"));
   ASSERT_EQ(run_result.exit_code, 0) << run_result.output;
   const std::string html = file_contents(temp_path("run.html"));
-  EXPECT_NE(html.find("<h1>Pair</h1>"), std::string::npos);
+  EXPECT_NE(html.find("<title>Pair</title>"), std::string::npos);
   EXPECT_NE(html.find("--runs 640 --json --quiet --report"), std::string::npos);
-  EXPECT_EQ(regex_captures(html, "data-key=\"(convergence)\"").size(), 1u);
+  EXPECT_EQ(regex_captures(html, "aria-label=\"(Convergence)").size(), 1u);
   // The report's table shows the same outage rate as the JSON output of the same command.
   const auto value =
       regex_captures(run_result.output, "\"outages_per_year\": \\{\\s*\"value\": ([0-9.]+)");
   ASSERT_EQ(value.size(), 1u);
   const std::string rounded = value.begin()->substr(0, 4);
-  EXPECT_NE(html.find("<td>" + rounded), std::string::npos) << rounded;
+  EXPECT_NE(html.find("<td class=\"n\">" + rounded), std::string::npos) << rounded;
 }
 
 TEST_F(HtmlReport, RendersAndPrintsInChromium) {

@@ -2,32 +2,11 @@
 #include <cmath>
 #include <regex>
 
-#include "studies/report/purchase/purchase_html.hpp"
-#include "tests/studies/purchase/purchase_fixtures.hpp"
+#include "tests/studies/purchase/report_text.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines::purchase_test {
 namespace {
-
-using report::Language;
-
-PurchaseAnalysis analyse(const std::string& study_yaml, const std::string& topology_yaml,
-                         unsigned threads = 1) {
-  return analyse_purchase(load_inline_study(study_yaml, topology_yaml), {.threads = threads});
-}
-
-/// Returns the HTML report with its tags removed and its non-breaking spaces made ordinary.
-std::string report_as_text(const PurchaseAnalysis& purchase,
-                           report::Language language = report::Language::english) {
-  std::string text;
-  bool in_tag = false;
-  for (const char c : report::purchase_html(purchase, language, "")) {
-    if (c == '<') in_tag = true;
-    if (!in_tag) text += c;
-    if (c == '>') in_tag = false;
-  }
-  return std::regex_replace(text, std::regex("\u00a0"), " ");
-}
 
 /// Allows five standard errors. The confidence interval is taken to be four standard errors wide.
 void expect_near_exact(const Estimate& e, double exact) {
@@ -72,15 +51,16 @@ TEST(Purchase, SecondPowerFeedBreaksEvenAtTheCalculatedDowntimePrice) {
   EXPECT_EQ(purchase.find_tipping_point(feed_mttf)->chosen_index, 0U);
 
   const std::string text = report_as_text(purchase);
-  EXPECT_TRUE(has_text(text, "Buy second feed: new"));
+  EXPECT_TRUE(has_text(text, "Buy: second feed (new)"));
   EXPECT_TRUE(has_text(text, "No second feed: saves 4,000 EUR over two years, but loses 6,"));
-  EXPECT_TRUE(has_text(text, "time to failure, 0.5y. At 1y, the choice is no second feed."));
+  EXPECT_TRUE(has_text(
+      text, "Time to failure of feed-a (cut): 6 months. At 1 year, the choice is no second feed."));
   EXPECT_TRUE(has_text(
       text,
       "4 inputs for failures and repairs: 1 from your records, 1 guessed, 2 without a source."));
   EXPECT_TRUE(has_text(text, "Approved as recommended"));
-  EXPECT_TRUE(
-      has_text(report_as_text(purchase, report::Language::korean), "2년 동안 4,000유로 덜 내지만"));
+  EXPECT_TRUE(has_text(report_as_text(purchase, report::Language::korean),
+                       "2년 동안 지출은 4,000유로 적지만"));
 }
 
 TEST(Purchase, DoesNotPayForAnUnusedPowerFeed) {
@@ -128,7 +108,7 @@ TEST(Purchase, GeneratorAndBackupLinkCostsMatchTheClosedForm) {
     expect_near_exact(purchase.designs[d].costs.total, spending.at(d) + 5 * 1000 * down_h.at(d));
   }
   EXPECT_TRUE(has_text(report_as_text(purchase),
-                       "Second line radio alone: saves 5,000 USD over five years"));
+                       "Second line (radio) alone: saves 5,000 USD over five years"));
 }
 
 TEST(Purchase, SingleDesignReportNamesTheBestImprovements) {
@@ -208,7 +188,8 @@ TEST(Purchase, ReportStatesTheServiceHoursObjective) {
       kSecondFeedFactor + kFewRuns,
       rack_yaml("1", "objectives: {availability: 99.95 %, service_hours: {hours: 09:00-17:00}}\n"));
   const std::string text = report_as_text(purchase);
-  EXPECT_TRUE(has_text(text, "availability in service hours (at least 99.95 %)"));
+  EXPECT_TRUE(has_text(text, "It meets the 99.95 % objective: down "));
+  EXPECT_TRUE(has_text(text, " in service hours, 1 h 28 min allowed."));
   EXPECT_TRUE(has_text(text, "It costs the same outside service hours."));
   EXPECT_FALSE(has_text(report_as_text(purchase, report::Language::korean), "service hours"));
 }
@@ -232,7 +213,7 @@ TEST(Purchase, PricesDowntimeOnlyInServiceHours) {
   EXPECT_LT(rare_downtime_cost.high, 2 * 900 * kTwoFeedsDowntime_h / 2);
   const std::string text = report_as_text(purchase);
   EXPECT_TRUE(
-      has_text(text, "900 EUR an hour in service hours (mon-sun 09:00-17:00), otherwise nothing."));
+      has_text(text, "900 EUR an hour in service hours (daily 09:00–17:00), otherwise nothing."));
   EXPECT_TRUE(has_text(text, "No objective was set."));
 }
 
@@ -282,12 +263,12 @@ TEST(Purchase, YearlyDowntimeUnderGrowthMatchesTheBinomialSum) {
   EXPECT_TRUE(has_text(text, "From month 39 on"));
   // Six hosts carry 60 guests. The load exceeds that in months 32 to 36, about 150 days.
   EXPECT_TRUE(
-      std::regex_search(text, std::regex("6 hosts: .* overloaded for 15. days of year three")));
+      std::regex_search(text, std::regex("6 hosts: .* Overloaded for 15. days of year three")));
   // In month 12 there are 41 guests. Five hosts suffice, and all five are needed for only 2 months.
   EXPECT_TRUE(
       has_text(text, "three years is bought up front. For the first year alone, 5 hosts would do"));
-  EXPECT_TRUE(has_text(text, "failure of any one of the 7 in hosts"));
-  EXPECT_TRUE(has_text(text, "monthly growth, 2 %. At 2.2 %, the choice is 8 hosts."));
+  EXPECT_TRUE(has_text(text, "failure of any one of the 7 hosts"));
+  EXPECT_TRUE(has_text(text, "Monthly growth of guests: 2 %. At 2.2 %, the choice is 8 hosts."));
 }
 
 TEST(Purchase, PaysForScaledHostsWhenTheyAreFirstNeeded) {
@@ -347,7 +328,7 @@ TEST(Purchase, StagedOrdersDeferSpendingAndMatchTheBinomialSum) {
   EXPECT_TRUE(
       has_text(text, "Orders for hosts: 5 now, 1 more after one year, 1 more after two years."));
   EXPECT_TRUE(has_text(text, "capacity is 70 guests"));
-  EXPECT_TRUE(has_text(text, "at once, 7 hosts: costs 300 USD more over three years"));
+  EXPECT_TRUE(has_text(text, "(at once), 7 hosts: costs 300 USD more over three years"));
 }
 
 TEST(Purchase, ReportListsOnlyOrdersThatArePlaced) {
@@ -366,7 +347,7 @@ TEST(Purchase, ReportListsOnlyOrdersThatArePlaced) {
       "  bought: {choices: {late: {}, at once: {groups.hosts.scaling.stages: none, "
       "groups.hosts.scaling.least: 7}}}\n",
       "rest: {at: 30month}");
-  EXPECT_TRUE(has_text(late_order_text, "Buy: 7 hosts, bought at once"));
+  EXPECT_TRUE(has_text(late_order_text, "Buy: 7 hosts, bought (at once)"));
   EXPECT_FALSE(has_text(late_order_text, "was not compared"));
   EXPECT_FALSE(has_text(late_order_text, "The cost of this is not included"));
 }

@@ -1,0 +1,223 @@
+// The sentences on how bad it can get: the length and cost of outages, and the loss of data.
+#include <algorithm>
+#include <cmath>
+
+#include "engine/base/lists.hpp"
+#include "studies/purchase/break_even.hpp"
+#include "studies/report/purchase/sections.hpp"
+
+namespace nines::report::purchase {
+namespace {
+
+/// Formats a yearly rate: "about 4 times a year", "once in about 7 years".
+std::string frequency_text(const PurchaseReportFormatter& p, const Estimate& per_year) {
+  if (per_year.value < 0.67)
+    return p.i18n("once in {}", "{}에 한 번", mean_time_between_events_text(p, per_year));
+  const std::string count =
+      per_year.value < 10 ? format_money(per_year.value) : format_significant(per_year.value, 2);
+  if (count == "2") return p.i18n("about twice a year", "1년에 두 번쯤");
+  return count == "1" ? p.i18n("about once a year", "1년에 한 번쯤")
+                      : p.i18n("about {} times a year", "1년에 {}번쯤", count);
+}
+
+std::string outage_frequency_text(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
+  const Localiser& i18n = p.i18n;
+  if (s.no_downtime_seen || !(s.outages_per_year.value > 0)) {
+    if (s.downtime_per_year_s.value > 0) return {};
+    const double years =
+        static_cast<double>(p.best_design()->assessment.runs) * p.purchase.horizon_s / kYear_s;
+    return i18n("No outage in {} simulated years.", "시뮬레이션한 {}년 동안 중단이 없었습니다.",
+                format_significant(years, 3));
+  }
+  return i18n(
+      "An outage occurs {}{}.", "중단은 {1}{0} 생깁니다.", frequency_text(p, s.outages_per_year),
+      p.counts_service_hours() ? i18n(", in or out of service hours", "서비스 시간 안팎을 합쳐 ")
+                               : "");
+}
+
+/// Gives the part of an outage that falls into service hours, and its cost, where they are known.
+std::string outage_impact_text(const PurchaseReportFormatter& p, const ServiceEstimates& s,
+                               double length_s) {
+  const double share_of_year = length_s / s.downtime_per_year_s.value;
+  const CandidateDesign& best = *p.best_design();
+  const CompiledCosts& prices = best.compiled->system->costs;
+  const std::size_t service = reported_service_index(p.purchase, best.assessment.estimates);
+  double yearly_cost = 0.0;
+  if (prices.has_prices()) {
+    yearly_cost = prices.downtime_cost_per_s[service] * priced_downtime_s(s).value;
+    // Requests that fail while the service is up are not part of the cost of an outage.
+    if (s.failed_requests_per_year && !fails_requests_while_up(s))
+      yearly_cost += prices.failed_request_cost[service] * s.failed_requests_per_year->value;
+  }
+  std::string text;
+  if (p.counts_service_hours()) {
+    text += p.i18n(" On average, {} of that is in service hours.",
+                   " 그중 서비스 시간에 드는 것은 약 {}입니다.",
+                   p.rounded_duration_text(share_of_year * best.downtime_per_year_s.value));
+  }
+  if (yearly_cost > 0) {
+    text += p.i18n(" Each costs about {}.", " 한 번의 손실은 약 {}입니다.",
+                   p.rounded_money_text(share_of_year * yearly_cost));
+  }
+  return text;
+}
+
+/// Describes the outages that cause most of the downtime or, if all are alike, the average outage.
+std::string outage_length_text(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
+  const Localiser& i18n = p.i18n;
+  const std::optional<LongestOutages>& longest = p.best_design()->longest_outages;
+  const double mean_s = s.downtime_per_year_s.value / s.outages_per_year.value;
+  if (!longest || longest->mean_length_s < 1.2 * mean_s) {
+    const std::string length = html_tag("b", p.rounded_duration_text(mean_s));
+    const std::string longest_seen = s.longest_outage_s > 3 * mean_s
+                                         ? i18n(" The longest one simulated lasted {}.",
+                                                " 시뮬레이션에서 가장 긴 중단은 {}입니다.",
+                                                p.rounded_duration_text(s.longest_outage_s))
+                                         : "";
+    return i18n("It lasts {} on average.", "한 번에 평균 {} 이어집니다.", length) +
+           outage_impact_text(p, s, mean_s) + longest_seen;
+  }
+  const std::string share =
+      with_non_breaking_spaces(escape_html(i18n.rounded_percent(longest->downtime_share)));
+  return i18n(
+             "It lasts {0} on average, but {1} of the downtime comes from outages of about {2}, "
+             "which occur {3}.",
+             "평균 {0} 이어지지만, 중단 시간의 {1}는 {3} 생기는 약 {2}짜리 중단에서 나옵니다.",
+             p.rounded_duration_text(mean_s), share,
+             html_tag("b", p.rounded_duration_text(longest->mean_length_s)),
+             frequency_text(p, longest->per_year)) +
+         outage_impact_text(p, s, longest->mean_length_s);
+}
+
+std::string long_outages_text(const PurchaseReportFormatter& p, const LongOutageRisk& risk) {
+  const Localiser& i18n = p.i18n;
+  const std::string limit =
+      risk.threshold_s == 3600 ? i18n("an hour", "1시간") : p.exact_duration(risk.threshold_s);
+  std::vector<std::string> parts;
+  if (risk.probability_per_year) {
+    parts.push_back(i18n("in {} of 100 years", "한 해에 {}",
+                         p.cases_in_100_text(*risk.probability_per_year, "%")));
+  }
+  if (risk.probability_per_lifetime && (p.lifetime_years() > 1 || parts.empty())) {
+    parts.push_back(i18n("in {} of 100 periods of {}", "{1} 동안 {0}",
+                         p.cases_in_100_text(*risk.probability_per_lifetime, "%"),
+                         p.lifetime_text()));
+  }
+  if (parts.empty()) return {};
+  return i18n("An outage of over {} occurs {}.", "{} 넘는 중단이 생길 확률은 {}입니다.", limit,
+              join(parts, i18n(", and ", ", ")));
+}
+
+std::string lost_writes_text(const PurchaseReportFormatter& p, const Estimate& per_year) {
+  const Localiser& i18n = p.i18n;
+  if (!(per_year.value > 0))
+    return i18n("No write was lost in the simulation.", "시뮬레이션에서 유실된 쓰기는 없었습니다.");
+  Estimate incidents{0.0, 0.0, 0.0};
+  for (const GroupEstimates& group : p.best_design()->assessment.estimates.groups) {
+    if (!group.losses || !group.losses->has_write_rate) continue;
+    const Estimate& events = group.losses->write_loss_events_per_year;
+    incidents = {incidents.value + events.value, incidents.low + events.low,
+                 incidents.high + events.high};
+  }
+  std::string text = i18n("Lost writes: {} a year", "쓰기 유실은 연평균 {}",
+                          html_tag("b", p.count_text(per_year)));
+  if (incidents.value > 0) {
+    text +=
+        i18n(" ({} at a time, {})", "({1}, 한 번에 {0}건)",
+             format_significant(per_year.value / incidents.value, 2), frequency_text(p, incidents));
+  }
+  return text + i18n(".", "입니다.");
+}
+
+std::string loss_of_all_replicas_text(const PurchaseReportFormatter& p, const Estimate& per_year) {
+  if (!(per_year.value > 0)) {
+    return p.i18n("No data loss occurred in the simulation.",
+                  "시뮬레이션에서 데이터 유실은 없었습니다.");
+  }
+  return p.i18n("A data loss, which destroys all live copies, occurs {}.",
+                "복제본을 모두 잃는 데이터 유실은 {} 생깁니다.",
+                html_tag("b", frequency_text(p, per_year)));
+}
+
+std::string one_loss_text(const Localiser& i18n, DataLossKind kind) {
+  return kind == DataLossKind::lost_write ? i18n("a lost write", "쓰기 유실 1건")
+                                          : i18n("a data loss", "데이터 유실 1회");
+}
+
+std::string loss_price_text(const PurchaseReportFormatter& p, DataLossKind kind, double price,
+                            const Estimate& per_year) {
+  const Localiser& i18n = p.i18n;
+  const bool is_write = kind == DataLossKind::lost_write;
+  const std::string loss = capitalise(one_loss_text(i18n, kind));
+  if (!(price > 0))
+    return i18n(" {} has no price here.", " {}의 손실은 비용에 넣지 않았습니다.", loss);
+  if (!(per_year.value > 0))
+    return i18n(" {} costs {}.", " {}의 손실은 {}입니다.", loss, p.exact_money(price));
+  const LifetimeCosts& costs = p.best_design()->costs;
+  return i18n(" {} costs {}, so expect to lose {} over {}.",
+              " {0}의 손실은 {1}이고, {3} 동안 예상 손실은 {2}입니다.", loss, p.exact_money(price),
+              p.rounded_money_text(is_write ? costs.lost_writes : costs.data_losses),
+              p.lifetime_text());
+}
+
+}  // namespace
+
+std::string mean_time_between_events_text(const PurchaseReportFormatter& p,
+                                          const Estimate& per_year) {
+  const auto years = [](double rate) { return format_significant(1 / rate, 2); };
+  if (!has_wide_interval(per_year) || std::isinf(per_year.high))
+    return p.i18n("about {} years", "약 {}년", years(per_year.value));
+  if (!(per_year.low > 0)) return p.i18n("{} years or more", "{}년 이상", years(per_year.high));
+  return p.i18n("{} to {} years", "{}~{}년", years(per_year.high), years(per_year.low));
+}
+
+std::vector<std::string> outage_sentences(const PurchaseReportFormatter& p) {
+  const ServiceEstimates& s = p.best_service_estimates();
+  std::vector<std::string> sentences{outage_frequency_text(p, s)};
+  if (s.no_downtime_seen || !(s.outages_per_year.value > 0)) return sentences;
+  sentences.push_back(outage_length_text(p, s));
+  if (p.purchase.long_outage_risk)
+    sentences.push_back(long_outages_text(p, *p.purchase.long_outage_risk));
+  return sentences;
+}
+
+std::vector<std::string> data_loss_paragraphs(const PurchaseReportFormatter& p) {
+  const CompiledCosts& prices = p.best_design()->compiled->system->costs;
+  std::vector<std::string> paragraphs;
+  for (const DataLossKind kind : {DataLossKind::lost_write, DataLossKind::loss_of_all_replicas}) {
+    const bool is_write = kind == DataLossKind::lost_write;
+    const double price = is_write ? prices.lost_write_cost : prices.data_loss_cost;
+    const std::optional<Estimate> per_year = losses_per_year(*p.best_design(), kind);
+    // Where lost writes have a price, it already covers those of a total loss.
+    const bool is_priced_by_writes = !is_write && !(price > 0) && prices.lost_write_cost > 0;
+    if (!per_year || (!is_write && !(per_year->value > 0) && !(price > 0))) continue;
+    std::string text =
+        is_write ? lost_writes_text(p, *per_year) : loss_of_all_replicas_text(p, *per_year);
+    std::string break_evens;
+    for (const DataLossBreakEven& b : find_data_loss_break_evens(p.purchase, kind)) {
+      break_evens += break_even_sentence(p, p.purchase.designs[b.design_index],
+                                         one_loss_text(p.i18n, kind), b.price, b.is_cheapest_above);
+    }
+    if (!is_priced_by_writes && (price > 0 || !break_evens.empty()))
+      text += loss_price_text(p, kind, price, *per_year) + break_evens;
+    paragraphs.push_back(text);
+  }
+  return paragraphs;
+}
+
+std::string break_even_sentence(const PurchaseReportFormatter& p, const CandidateDesign& rival,
+                                const std::string& loss, const Estimate& price,
+                                bool is_cheapest_above) {
+  if (std::isinf(price.high)) return {};
+  const std::string amount =
+      has_wide_interval(price)
+          ? p.i18n("a threshold between {} and {}", "{}~{} 사이의 어느 값",
+                   p.rounded_money_text(price.low), p.rounded_money_text(price.high))
+          : p.rounded_money_text(price);
+  return p.i18n(" If {} costs {} than {}, the cheapest design is {}.",
+                " {0}의 손실이 {2}보다 {1} 가장 저렴한 안: {3}.", loss,
+                is_cheapest_above ? p.i18n("more", "크면") : p.i18n("less", "작으면"), amount,
+                p.name_relative_to_best(rival));
+}
+
+}  // namespace nines::report::purchase

@@ -1,0 +1,42 @@
+// Shared by the tests of purchase and run reports: analyses a study, and reads a report as text.
+#pragma once
+
+#include <string>
+
+#include "studies/report/purchase/purchase_html.hpp"
+#include "tests/studies/purchase/purchase_fixtures.hpp"
+
+namespace nines::purchase_test {
+
+inline PurchaseAnalysis analyse(const std::string& study_yaml, const std::string& topology_yaml,
+                                unsigned threads = 1) {
+  return analyse_purchase(load_inline_study(study_yaml, topology_yaml), {.threads = threads});
+}
+
+/// Removes the tags, ends each table cell with "|", and makes non-breaking spaces ordinary.
+inline std::string html_as_text(const std::string& html) {
+  std::string text;
+  for (std::size_t i = html.find("<body>"); i < html.size(); ++i) {
+    if (html[i] == '<') {
+      if (html.compare(i, 5, "</td>") == 0) text += '|';
+      i = html.find('>', i);
+    } else if (html.compare(i, 2, "\u00a0") == 0) {
+      text += ' ';
+      ++i;
+    } else {
+      text += html[i];
+    }
+  }
+  return text;
+}
+
+inline std::string report_as_text(const PurchaseAnalysis& purchase,
+                                  report::Language language = report::Language::english) {
+  return html_as_text(report::purchase_html(purchase, language, ""));
+}
+
+inline std::string first_page_as_text(const std::string& html) {
+  return html_as_text(html.substr(0, html.find("</section>")));
+}
+
+}  // namespace nines::purchase_test
