@@ -306,7 +306,7 @@ void MainWindow::add_what_if_actions(QMenu& menu, const QString& element) {
           return show_status_message(
               tr("%1: the resulting design is invalid. %2").arg(name(), error));
         }
-        compare_page_->compare_with_what_if_design(name, alternative.topology);
+        compare_page_->compare_with_what_if_design(name, alternative);
         show_page(Page::compare);
       });
 }
@@ -358,6 +358,7 @@ void MainWindow::show_side_tab(SideTab tab) {
 void MainWindow::commit_pending_edits() {
   property_sheet_->commit_pending_edit();
   short_property_form_->commit_pending_edit();
+  plan_page_->commit_pending_edit();
 }
 
 bool MainWindow::is_busy() const {

@@ -83,6 +83,7 @@ void MainWindow::resize_panels() {
   canvas_and_bottom_panel_splitter_->setSizes(
       {canvas_and_bottom_panel_splitter_->height() - panel_height, panel_height});
   lesson_and_pages_splitter_->setSizes({2 * width() / 5, 3 * width() / 5});
+  widen_text_view_if_shown();
 }
 
 void MainWindow::resizeEvent(QResizeEvent* event) {

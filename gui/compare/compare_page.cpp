@@ -11,6 +11,7 @@
 
 #include "engine/base/cores.hpp"
 #include "gui/compare/comparison_summary.hpp"
+#include "gui/editing/alternatives.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
@@ -22,6 +23,13 @@ namespace {
 QString format_measure(ComparedMeasure measure, double value) {
   return measure == ComparedMeasure::unavailability ? format_duration(value * kYear_s)
                                                     : format_number(value);
+}
+
+/// Returns the design's text. If it refers to data files, which another folder may lack, returns
+/// its expanded text, which contains their data.
+std::string portable_design_text(const LoadResult& design) {
+  return design.data_files.contents.empty() ? design.source.text()
+                                            : expanded_text_of_variant(design, design);
 }
 
 }  // namespace
@@ -68,6 +76,9 @@ ComparePage::ComparePage(Document& document, QWidget* parent)
     update_design_list();
   });
   connect(&comparison_task_, &BackgroundTask::failed, this, &ComparePage::status_message);
+  connect(&document_, &Document::changed, this, [this] {
+    if (isVisible()) update_summary();
+  });
 }
 
 QWidget* ComparePage::make_toolbar() {
@@ -166,7 +177,7 @@ void ComparePage::add_files_and_compare(const QStringList& paths) {
 }
 
 void ComparePage::compare_with_what_if_design(const TranslatableText& name,
-                                              PreparedTopologyPtr alternative) {
+                                              const LoadResult& alternative) {
   if (designs_.empty() ||
       designs_.front().topology->input_hash != document_.validated_topology()->input_hash) {
     // The open design has changed: drop the old what-if entries, but keep those the user added.
@@ -176,7 +187,7 @@ void ComparePage::compare_with_what_if_design(const TranslatableText& name,
     std::rotate(designs_.begin(), designs_.end() - 1, designs_.end());
     designs_.front().is_what_if = true;
   }
-  add_design(name(), std::move(alternative));
+  add_design(name(), alternative.topology, alternative.source.text());
   designs_.back().is_what_if = true;
   if (designs_.back().name == name()) designs_.back().translatable_name = name;
   start_comparison();
@@ -192,6 +203,18 @@ void ComparePage::remove_design(std::size_t index) {
   update_charts_and_differences_table();
 }
 
+void ComparePage::keep_design(const DesignEntry& design) {
+  document_.replace_text(tr("Keep %1").arg(design.name), design.yaml);
+  Q_EMIT status_message(
+      tr("The design is now “%1”. Undo brings the previous one back.").arg(design.name));
+}
+
+void ComparePage::set_controls_visible(bool visible) {
+  toolbar_->setVisible(visible);
+  summary_view_->set_shrinks_to_fit(!visible);
+  update_summary();
+}
+
 void ComparePage::stash_designs() {
   stashed_designs_ = designs_;
   clear();
@@ -205,8 +228,14 @@ void ComparePage::restore_designs() {
 
 void ComparePage::update_summary() {
   std::vector<DesignInComparison> designs;
-  for (const DesignEntry& design : designs_)
-    designs.push_back({design.name, {design.topology}, find_result(design)});
+  const PreparedTopologyPtr& open_design = document_.validated_topology();
+  for (const DesignEntry& design : designs_) {
+    DesignInComparison& shown = designs.emplace_back(
+        DesignInComparison{design.name, {design.topology}, find_result(design)});
+    if (toolbar_->isHidden() || design.yaml.empty() || designs_.size() < 2) continue;
+    shown.is_open_design = open_design && open_design->input_hash == design.topology->input_hash;
+    if (!shown.is_open_design) shown.on_keep = [this, design] { keep_design(design); };
+  }
   if (designs.empty() && document_.validated_topology())
     designs.push_back({document_.name(), {document_.validated_topology()}});
   const bool has_all_results =
@@ -221,14 +250,14 @@ void ComparePage::update_summary() {
   });
 }
 
-void ComparePage::add_design(const QString& name, PreparedTopologyPtr topology) {
+void ComparePage::add_design(const QString& name, PreparedTopologyPtr topology, std::string yaml) {
   QString unique_name = name;
   for (int n = 2; std::any_of(designs_.begin(), designs_.end(),
                               [&](const DesignEntry& d) { return d.name == unique_name; });
        ++n) {
     unique_name = QStringLiteral("%1 (%2)").arg(name).arg(n);
   }
-  designs_.push_back({unique_name, std::move(topology), next_design_id_++});
+  designs_.push_back({unique_name, std::move(topology), std::move(yaml), next_design_id_++});
   update_design_list();
 }
 
@@ -239,7 +268,7 @@ void ComparePage::add_current_design() {
   }
   QString name = document_.name();
   if (name.endsWith(".yaml")) name.chop(5);
-  add_design(name, document_.validated_topology());
+  add_design(name, document_.validated_topology(), portable_design_text(document_.load_result()));
 }
 
 void ComparePage::add_design_from_file(const QString& path) {
@@ -250,7 +279,7 @@ void ComparePage::add_design_from_file(const QString& path) {
       return;
     }
     const QString name = to_qstring(loaded.topology->name);
-    add_design(name, loaded.topology);
+    add_design(name, loaded.topology, portable_design_text(loaded));
   } catch (const std::exception& error) {
     Q_EMIT status_message(translate_message(error.what()));
   }
@@ -334,11 +363,6 @@ QString ComparePage::comparability_note() const {
     } else if (!missing.empty()) {
       notes << tr("%1 has no service named %2.").arg(other.name, names.join(", "));
     }
-  }
-  if (notes.isEmpty()) {
-    notes << tr(
-        "All designs used common random numbers: components with the same name fail at the same "
-        "times.");
   }
   return notes.join(" ");
 }
@@ -437,7 +461,9 @@ void ComparePage::update_charts_and_differences_table() {
       differences_table_->setRowCount(row + 1);
       QString verdict;
       const bool is_zero = is_zero_difference(d);
-      if (is_zero) {
+      const bool looks_equal = format_measure(d.measure, d.baseline.value) ==
+                               format_measure(d.measure, d.alternative.value);
+      if (is_zero || (looks_equal && !d.is_significant())) {
         verdict = tr("no difference");
       } else if (!d.is_significant()) {
         verdict = d.uses_separate_intervals ? tr("no clear difference; more runs may show one")

@@ -22,17 +22,18 @@ class ComparePage final : public QWidget {
  public:
   explicit ComparePage(Document& document, QWidget* parent = nullptr);
 
-  /// Adds a design. The first design is the baseline of the comparison.
-  void add_design(const QString& name, PreparedTopologyPtr topology);
+  /// Adds a design. The first design is the baseline of the comparison. The user can keep the
+  /// design, in place of the open one, only if it has a `yaml` text.
+  void add_design(const QString& name, PreparedTopologyPtr topology, std::string yaml = {});
   void add_design_from_file(const QString& path);
   void add_current_design();
   /// Adds `alternative`, with the open design as the baseline, and starts the comparison.
-  void compare_with_what_if_design(const TranslatableText& name, PreparedTopologyPtr alternative);
+  void compare_with_what_if_design(const TranslatableText& name, const LoadResult& alternative);
   void clear();
   /// Saves and clears the list of designs during a lesson; `restore_designs` brings it back.
   void stash_designs();
   void restore_designs();
-  void set_controls_visible(bool visible) { toolbar_->setVisible(visible); }
+  void set_controls_visible(bool visible);
   const PaintedPage& painted_summary() const { return summary_view_->page(); }
   void set_run_count(int runs) { run_count_box_->setValue(runs); }
   void start_comparison();
@@ -52,20 +53,23 @@ class ComparePage final : public QWidget {
   struct DesignEntry {
     QString name;
     PreparedTopologyPtr topology;
+    std::string yaml;                         ///< empty if the design cannot be kept
     int id = 0;                               ///< stays the same when the list is reordered
-    bool is_what_if = false;                  ///< added by `add_what_if`
+    bool is_what_if = false;                  ///< added by `compare_with_what_if_design`
     TranslatableText translatable_name = {};  ///< empty once the user renames the design
   };
   QWidget* make_toolbar();
   /// Adds the files and starts comparing. A lone file is compared with the open design.
   void add_files_and_compare(const QStringList& paths);
   void remove_design(std::size_t index);
+  /// Replaces the open design with `design` in one undo step. The file name stays.
+  void keep_design(const DesignEntry& design);
   void update_summary();
   void update_charts_and_differences_table();
   void update_design_list();
   void rename_design(int row, const QString& name);
   ComparedDesign* find_result(const DesignEntry& design) const;
-  /// Returns a note on the services that a design lacks, or else that all saw the same failures.
+  /// Returns a note on the services that a design lacks; empty if all can be compared.
   QString comparability_note() const;
 
   Document& document_;

@@ -1,10 +1,13 @@
 #include "gui/compare/comparison_summary.hpp"
 
 #include <algorithm>
+#include <array>
 #include <cmath>
+#include <optional>
 
 #include "engine/base/lists.hpp"
 #include "gui/charts/result_charts.hpp"
+#include "gui/compare/design_changes.hpp"
 #include "gui/editing/alternatives.hpp"
 #include "gui/results/summary_sections.hpp"
 #include "gui/style/formatting.hpp"
@@ -12,13 +15,11 @@
 namespace nines::gui {
 namespace {
 
-struct Comparing {
-  Q_DECLARE_TR_FUNCTIONS(Comparing)
-};
-
 constexpr double kColumnGap = 32.0;
-constexpr double kDiagramHeight = 216.0;
+constexpr double kDiagramHeight = 200.0;
 constexpr PaintedPage::TextStyle kRowTitleStyle{FontSize::caption, &Theme::muted_text};
+
+bool is_narrow_comparison(const PaintedPage& page) { return page.width() < 720; }
 
 const ServiceEstimates* find_service(const DesignInComparison& design, const std::string& name) {
   if (design.result == nullptr) return nullptr;
@@ -70,7 +71,11 @@ QString format_measure_per_period(const DesignInComparison& design, ComparedMeas
 QString format_difference_from_baseline(const DesignInComparison& design,
                                         const DesignDifference& d) {
   if (is_zero_difference(d)) return Comparing::tr("no difference");
-  if (!d.is_significant()) return Comparing::tr("not significant");
+  if (!d.is_significant()) {
+    const bool looks_equal = format_measure_per_period(design, d.measure, d.baseline.value) ==
+                             format_measure_per_period(design, d.measure, d.alternative.value);
+    return looks_equal ? Comparing::tr("no difference") : Comparing::tr("not significant");
+  }
   return (d.difference.value > 0 ? Comparing::tr("%1 more", "than in the first design")
                                  : Comparing::tr("%1 less", "than in the first design"))
       .arg(format_measure_per_period(design, d.measure, std::abs(d.difference.value)));
@@ -135,40 +140,39 @@ QString format_headline(const std::vector<DesignInComparison>& designs,
       format_measure_per_period(designs[1], ComparedMeasure::unavailability, std::abs(difference)));
 }
 
-QString format_names(std::vector<std::string> names) {
-  for (std::string& name : names) name = to_utf8(display_name(name));
-  return to_qstring(report::Localiser(ui_language()).join_names(names));
+QString format_lost_writes_of(const DesignInComparison& design, const Estimate& lost) {
+  return format_measure_per_period(design, ComparedMeasure::lost_writes_per_year, lost.value);
+}
+
+/// Compares the lost writes of the designs. Returns an empty text unless they differ significantly.
+QString format_lost_writes_headline(const std::vector<DesignInComparison>& designs) {
+  const DesignInComparison* most_changed = nullptr;
+  const DesignDifference* largest = nullptr;
+  for (const DesignInComparison& design : designs) {
+    const DesignDifference* const d =
+        find_difference_from_baseline(design, ComparedMeasure::lost_writes_per_year, "");
+    if (d == nullptr || !d->is_significant() || is_zero_difference(*d) ||
+        (largest != nullptr &&
+         std::abs(d->difference.value) <= std::abs(largest->difference.value)))
+      continue;
+    most_changed = &design;
+    largest = d;
+  }
+  if (largest == nullptr) return {};
+  const QString before = format_lost_writes_of(*most_changed, largest->baseline);
+  const QString after = format_lost_writes_of(*most_changed, largest->alternative);
+  if (before == after) return {};
+  return (most_changed->result->estimates.rate_basis.is_per_run
+              ? Comparing::tr("%1: lost writes per run go from %2 to %3.")
+              : Comparing::tr("%1: lost writes per year go from %2 to %3."))
+      .arg(most_changed->name, before, after);
 }
 
 QStringList describe_design_changes(const DesignInComparison& baseline,
                                     const DesignInComparison& other, const std::string& service,
                                     std::size_t max_changes) {
-  QStringList lines;
-  const std::vector<DesignChange> changes =
-      diff_designs(*baseline.diagram_content.topology, *other.diagram_content.topology);
-  for (const DesignChange& a : first_n(changes, max_changes)) {
-    const QString names = format_names(a.element_names);
-    lines << (a.kind == DesignChange::Kind::removed ? Comparing::tr("Removed: %1.").arg(names)
-              : a.kind == DesignChange::Kind::added ? Comparing::tr("Added: %1.").arg(names)
-              : a.new_value.empty()
-                  ? Comparing::tr("%1: %2 is not set.").arg(names, to_qstring(a.setting_key))
-              : a.old_value.empty()
-                  ? QStringLiteral("%1: %2 %3.")
-                        .arg(names, to_qstring(a.setting_key), to_qstring(a.new_value))
-                  : Comparing::tr("%1: %2 %3 instead of %4.")
-                        .arg(names, to_qstring(a.setting_key), to_qstring(a.new_value),
-                             to_qstring(a.old_value)));
-  }
-  if (changes.size() > max_changes) {
-    lines << Comparing::tr("Other changed values: %1.").arg(changes.size() - max_changes);
-  }
-  if (changes.empty()) {
-    const bool is_same =
-        baseline.diagram_content.topology->input_hash == other.diagram_content.topology->input_hash;
-    lines << (is_same ? Comparing::tr("The designs are identical.")
-                      : Comparing::tr("The components have the same settings, but are connected or "
-                                      "used differently."));
-  }
+  QStringList lines = describe_setting_changes(*baseline.diagram_content.topology,
+                                               *other.diagram_content.topology, max_changes);
   const ServiceEstimates* const before = find_service(baseline, service);
   const ServiceEstimates* const after = find_service(other, service);
   if (before == nullptr || after == nullptr) return lines;
@@ -180,9 +184,10 @@ QStringList describe_design_changes(const DesignInComparison& baseline,
     return names;
   };
   if (const auto names = only_in(*after, *before); !names.empty())
-    lines << Comparing::tr("Now a single point of failure: %1.").arg(format_names(names));
+    lines << Comparing::tr("Now a single point of failure: %1.").arg(format_element_names(names));
   if (const auto names = only_in(*before, *after); !names.empty())
-    lines << Comparing::tr("No longer a single point of failure: %1.").arg(format_names(names));
+    lines << Comparing::tr("No longer a single point of failure: %1.")
+                 .arg(format_element_names(names));
   if (failed_requests_dominate(*after) && !failed_requests_dominate(*before))
     lines << Comparing::tr("More requests fail than its downtime alone would explain.");
   return lines;
@@ -264,152 +269,247 @@ QString format_largest_downtime_cause(const DesignInComparison& design, const Se
                                        format_whole_percent(headline.causes[0].share.value);
 }
 
-void add_designs_side_by_side(PaintedPage& page, double y,
-                              const std::vector<DesignInComparison>& designs,
-                              const std::string& service) {
-  const double width = (page.width() - 2 * kColumnGap) / 3;
-  const auto column_x = [&](std::size_t i) {
-    return static_cast<double>(i) * (width + kColumnGap);
-  };
-  const auto add_rules = [&] {
-    for (std::size_t i = 0; i < 3; ++i) page.add_horizontal_rule({column_x(i), y}, width);
-  };
-  const QStringList headings{designs[0].name,
-                             designs.size() > 1 ? designs[1].name : Comparing::tr("Add a design"),
-                             Comparing::tr("What changed")};
-  double bottom = y;
-  for (std::size_t i = 0; i <= designs.size(); ++i) {
-    bottom = std::max(bottom, page.add_text(headings[static_cast<qsizetype>(i)],
-                                            {FontSize::heading}, {column_x(i), y}, width)
-                                  .bottom());
+/// Adds the design's "Keep this one" button, or says that the design is the open one.
+QRectF add_keep_button(PaintedPage& page, const DesignInComparison& design, QPointF top_left) {
+  if (design.on_keep) {
+    return page.add_button(
+        {.text = Comparing::tr("Keep this one"),
+         .object_name = "keep " + design.name,
+         .role = ButtonRole::normal,
+         .tooltip = Comparing::tr("Replaces the open design. You can undo this."),
+         .on_click = design.on_keep},
+        top_left);
   }
-  y = bottom + 4;
-  add_rules();
-  y += 12;
-  const double height = std::min(kDiagramHeight, 0.6 * width);
-  for (std::size_t i = 0; i < designs.size(); ++i)
-    add_design_diagram(page, {column_x(i), y, width, height}, designs[0], designs[i]);
-  bottom = y;
-  const QStringList lines =
-      designs.size() > 1
-          ? describe_design_changes(designs[0], designs[1], service, 4)
-          : QStringList{Comparing::tr("Right-click a component in the diagram and choose What if, "
-                                      "or add a file or a library topology.")};
-  for (const QString& line : lines) {
-    bottom =
-        page.add_text(line, {FontSize::large}, {column_x(designs.size()), bottom}, width).bottom() +
-        kSpacing;
+  if (!design.is_open_design) return {top_left, QSizeF(0, 0)};
+  return page.add_text(Comparing::tr("Current design"), {FontSize::body, &Theme::muted_text},
+                       top_left + QPointF(0, 6), page.width());
+}
+
+/// Lays out one or two designs in columns, with their differences in a third.
+class SideBySideLayout {
+ public:
+  SideBySideLayout(PaintedPage& page, double y, const std::vector<DesignInComparison>& designs,
+                   const std::string& service)
+      : page_(page),
+        designs_(designs),
+        service_(service),
+        width_((page.width() - 2 * kColumnGap) / 3),
+        y_(y) {}
+
+  void add_all() {
+    const bool has_figures = designs_.size() == 2 &&
+                             find_service(designs_[0], service_) != nullptr &&
+                             find_service(designs_[1], service_) != nullptr;
+    // On a narrow page the text wraps so much that it would push the figures out of view.
+    const bool figures_first = has_figures && is_narrow_comparison(page_);
+    add_headings();
+    if (figures_first) add_figures();
+    add_diagrams_and_changes();
+    if (has_figures && !figures_first) add_figures();
   }
-  y = std::max(bottom, y + height + 12);
-  const std::array services{find_service(designs[0], service),
-                            find_service(designs.back(), service)};
-  if (designs.size() < 2 || services[0] == nullptr || services[1] == nullptr) return;
-  const auto add_text_row = [&](const QString& title, const auto& text_of, FontSize size) {
+
+ private:
+  double column_x(std::size_t i) const { return static_cast<double>(i) * (width_ + kColumnGap); }
+  void add_rules() {
+    for (std::size_t i = 0; i < 3; ++i) page_.add_horizontal_rule({column_x(i), y_}, width_);
+  }
+
+  void add_headings() {
+    const QStringList headings{
+        designs_[0].name, designs_.size() > 1 ? designs_[1].name : Comparing::tr("Add a design"),
+        Comparing::tr("What changed")};
+    const PaintedPage::TextStyle style{
+        is_narrow_comparison(page_) ? FontSize::body : FontSize::heading, &Theme::text,
+        FontWeight::bold};
+    double bottom = y_;
+    for (std::size_t i = 0; i <= designs_.size(); ++i) {
+      const QString& heading = headings[static_cast<qsizetype>(i)];
+      const QRectF text = page_.add_text(heading, style, {column_x(i), y_}, width_);
+      bottom = std::max(bottom, text.bottom());
+      if (i == designs_.size()) break;
+      const double control_width =
+          designs_[i].on_keep ? PaintedPage::button_width(Comparing::tr("Keep this one"))
+                              : PaintedPage::text_width(Comparing::tr("Current design"), {});
+      const bool fits_beside = text.width() + kSpacing + control_width <= width_;
+      if (!designs_[i].on_keep && !designs_[i].is_open_design) continue;
+      const QPointF at = fits_beside ? QPointF(column_x(i) + width_ - control_width, y_ - 4)
+                                     : QPointF(column_x(i), text.bottom());
+      bottom = std::max(bottom, add_keep_button(page_, designs_[i], at).bottom());
+    }
+    y_ = bottom + 4;
+  }
+
+  void add_diagrams_and_changes() {
     add_rules();
-    bottom = y;
+    y_ += 12;
+    const double height = std::min(kDiagramHeight, 0.6 * width_);
+    for (std::size_t i = 0; i < designs_.size(); ++i)
+      add_design_diagram(page_, {column_x(i), y_, width_, height}, designs_[0], designs_[i]);
+    const QStringList lines =
+        designs_.size() > 1 ? describe_design_changes(designs_[0], designs_[1], service_, 4)
+                            : QStringList{Comparing::tr(
+                                  "Right-click a component in the diagram and choose What if, "
+                                  "or add a file or a library topology.")};
+    double bottom = y_;
+    for (const QString& line : lines) {
+      bottom = kSpacing +
+               page_.add_text(line, {FontSize::large}, {column_x(designs_.size()), bottom}, width_)
+                   .bottom();
+    }
+    y_ = std::max(bottom, y_ + height + 12);
+  }
+
+  void add_text_row(const QString& title, const std::array<QString, 2>& texts, FontSize size) {
+    add_rules();
+    double bottom = y_;
     for (std::size_t i = 0; i < 2; ++i) {
-      page.add_text(title, kRowTitleStyle, {column_x(i), y + 6}, width);
-      bottom = std::max(bottom, page.add_text(text_of(i), {size, &Theme::text, FontWeight::bold},
-                                              {column_x(i), y + 22}, width)
+      page_.add_text(title, kRowTitleStyle, {column_x(i), y_ + 6}, width_);
+      bottom = std::max(bottom, page_
+                                    .add_text(texts.at(i), {size, &Theme::text, FontWeight::bold},
+                                              {column_x(i), y_ + 22}, width_)
                                     .bottom());
     }
-    y = bottom + 4;
-  };
-  const DesignDifference* const downtime_difference =
-      find_difference_from_baseline(designs[1], ComparedMeasure::unavailability, service);
-  const double nines_gained = services[1]->nines.value - services[0]->nines.value;
-  if (downtime_difference != nullptr && downtime_difference->is_significant() &&
-      std::isfinite(nines_gained) && std::abs(nines_gained) >= 0.005 &&
-      std::max(services[0]->nines.value, services[1]->nines.value) <= kMaxNines) {
-    page.add_text((nines_gained > 0 ? Comparing::tr("%1 more", "than in the first design")
-                                    : Comparing::tr("%1 less", "than in the first design"))
-                      .arg(std::abs(nines_gained), 0, 'f', 2),
-                  {FontSize::heading}, {column_x(2), y + 22}, width);
+    y_ = bottom + 4;
   }
-  add_text_row(
-      Comparing::tr("Nines"), [&](std::size_t i) { return format_nines(services[i]->nines); },
-      FontSize::heading);
-  for (const ComparedMeasure measure :
-       {ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
-        ComparedMeasure::failed_requests_per_year, ComparedMeasure::lost_writes_per_year,
-        ComparedMeasure::cost_per_year}) {
-    const DesignDifference* const d = find_difference_from_baseline(designs[1], measure, service);
-    const bool show_failed_requests =
-        failed_requests_dominate(*services[0]) || failed_requests_dominate(*services[1]);
-    if (d == nullptr || d->baseline.value + d->alternative.value <= 0 ||
-        (measure == ComparedMeasure::failed_requests_per_year && !show_failed_requests))
-      continue;
-    add_rules();
-    y = add_measure_row(page, y, width, designs, *d);
+
+  void add_figures() {
+    const ServiceEstimates& before = *find_service(designs_[0], service_);
+    const ServiceEstimates& after = *find_service(designs_[1], service_);
+    const DesignDifference* const downtime_difference =
+        find_difference_from_baseline(designs_[1], ComparedMeasure::unavailability, service_);
+    const double nines_gained = after.nines.value - before.nines.value;
+    if (downtime_difference != nullptr && downtime_difference->is_significant() &&
+        std::isfinite(nines_gained) && std::abs(nines_gained) >= 0.005 &&
+        std::max(before.nines.value, after.nines.value) <= kMaxNines) {
+      page_.add_text((nines_gained > 0 ? Comparing::tr("%1 more", "than in the first design")
+                                       : Comparing::tr("%1 less", "than in the first design"))
+                         .arg(std::abs(nines_gained), 0, 'f', 2),
+                     {FontSize::heading}, {column_x(2), y_ + 22}, width_);
+    }
+    add_text_row(Comparing::tr("Nines"), {format_nines(before.nines), format_nines(after.nines)},
+                 FontSize::heading);
+    const bool shows_failed_requests =
+        failed_requests_dominate(before) || failed_requests_dominate(after);
+    for (const ComparedMeasure measure :
+         {ComparedMeasure::unavailability, ComparedMeasure::lost_writes_per_year,
+          ComparedMeasure::outages_per_year, ComparedMeasure::failed_requests_per_year,
+          ComparedMeasure::cost_per_year}) {
+      const DesignDifference* const d =
+          find_difference_from_baseline(designs_[1], measure, service_);
+      if (d == nullptr || d->baseline.value + d->alternative.value <= 0 ||
+          (measure == ComparedMeasure::failed_requests_per_year && !shows_failed_requests))
+        continue;
+      add_rules();
+      y_ = add_measure_row(page_, y_, width_, designs_, *d);
+    }
+    add_text_row(Comparing::tr("Largest cause"),
+                 {format_largest_downtime_cause(designs_[0], before),
+                  format_largest_downtime_cause(designs_[1], after)},
+                 FontSize::large);
   }
-  add_text_row(
-      Comparing::tr("Largest cause"),
-      [&](std::size_t i) { return format_largest_downtime_cause(designs[i], *services[i]); },
-      FontSize::large);
+
+  PaintedPage& page_;
+  const std::vector<DesignInComparison>& designs_;
+  const std::string& service_;
+  double width_;
+  double y_;
+};
+
+/// Returns the design's value of `measure`; nullopt if it has not been simulated or lacks it.
+std::optional<Estimate> find_compared_estimate(const DesignInComparison& design,
+                                               ComparedMeasure measure,
+                                               const std::string& service) {
+  const ServiceEstimates* const s = find_service(design, service);
+  if (s == nullptr) return std::nullopt;
+  const Estimates& estimates = design.result->estimates;
+  return compared_estimate(estimates, static_cast<std::size_t>(s - estimates.services.data()),
+                           measure);
+}
+
+double largest_compared_value(const std::vector<DesignInComparison>& designs,
+                              ComparedMeasure measure, const std::string& service) {
+  double largest = 0.0;
+  for (const DesignInComparison& design : designs) {
+    largest = std::max(largest,
+                       find_compared_estimate(design, measure, service).value_or(Estimate{}).value);
+  }
+  return largest;
+}
+
+/// Adds the value, its difference from the baseline and a bar. Returns the bottom.
+double add_measure_cell(PaintedPage& page, const QRectF& box, const DesignInComparison& design,
+                        ComparedMeasure measure, const std::string& service, double max_value) {
+  const std::optional<Estimate> estimate = find_compared_estimate(design, measure, service);
+  if (!estimate) return box.top();
+  QString text = format_measure_per_period(design, measure, estimate->value);
+  if (const DesignDifference* const d = find_difference_from_baseline(design, measure, service))
+    text += " (" + format_difference_from_baseline(design, *d) + ")";
+  const double bottom = page.add_text(text, {FontSize::large, &Theme::text, FontWeight::bold},
+                                      box.topLeft() + QPointF(0, 2), box.width())
+                            .bottom();
+  const double share = max_value > 0 ? estimate->value / max_value : 0.0;
+  page.add_filled_rect({box.left(), bottom + 6, std::max(1.0, box.width() * share), 12},
+                       page.theme().border);
+  return bottom + 18;
+}
+
+/// Adds the design's name, nines, cost and button. Returns the bottom.
+double add_design_name_cell(PaintedPage& page, double y, double width,
+                            const DesignInComparison& design, const std::string& service) {
+  y = page.add_text(design.name, {FontSize::heading}, {0, y}, width).bottom();
+  if (const ServiceEstimates* const s = find_service(design, service)) {
+    const Estimates& estimates = design.result->estimates;
+    QString details = Comparing::tr("%1 nines").arg(format_nines(s->nines));
+    if (estimates.costs) {
+      details += ", " +
+                 measure_title(ComparedMeasure::cost_per_year, estimates.rate_basis).toLower() +
+                 " " +
+                 format_measure_per_period(design, ComparedMeasure::cost_per_year,
+                                           estimates.costs->total.value);
+    }
+    y = page.add_text(details, {FontSize::body, &Theme::muted_text}, {0, y}, width).bottom();
+  }
+  return add_keep_button(page, design, {0, design.on_keep ? y + 4 : y}).bottom();
 }
 
 void add_one_row_per_design(PaintedPage& page, double y,
                             const std::vector<DesignInComparison>& designs,
                             const std::string& service) {
-  const double width = (page.width() - 2 * kColumnGap) / 3;
-  double max_unavailability = 0.0;
-  for (const DesignInComparison& design : designs) {
-    if (const ServiceEstimates* const s = find_service(design, service))
-      max_unavailability = std::max(max_unavailability, s->unavailability.value);
-  }
+  std::vector<ComparedMeasure> measures{ComparedMeasure::unavailability};
+  if (largest_compared_value(designs, ComparedMeasure::lost_writes_per_year, service) > 0)
+    measures.push_back(ComparedMeasure::lost_writes_per_year);
+  const double gap = is_narrow_comparison(page) ? kColumnGap / 2 : kColumnGap;
+  const double pitch = (page.width() + gap) / static_cast<double>(measures.size() + 2);
+  const double width = pitch - gap;
+  const auto measure_x = [&](std::size_t i) { return static_cast<double>(i + 1) * pitch; };
+  const double changes_x = measure_x(measures.size());
   if (designs[0].result != nullptr) {
-    const QString heading = Comparing::tr("%1, and the difference from the first design")
-                                .arg(measure_title(ComparedMeasure::unavailability,
-                                                   designs[0].result->estimates.rate_basis));
-    y = std::max(page.add_text(heading, kRowTitleStyle, {width + kColumnGap, y}, width).bottom(),
-                 page.add_text(Comparing::tr("What changed"), kRowTitleStyle,
-                               {2 * (width + kColumnGap), y}, width)
-                     .bottom()) +
-        4;
+    double bottom =
+        page.add_text(Comparing::tr("What changed"), kRowTitleStyle, {changes_x, y}, width)
+            .bottom();
+    for (std::size_t i = 0; i < measures.size(); ++i) {
+      const QString heading =
+          Comparing::tr("%1, and the difference from the first design")
+              .arg(measure_title(measures[i], designs[0].result->estimates.rate_basis));
+      bottom = std::max(bottom,
+                        page.add_text(heading, kRowTitleStyle, {measure_x(i), y}, width).bottom());
+    }
+    y = bottom + 4;
   }
   for (const DesignInComparison& design : designs) {
     page.add_horizontal_rule({0, y}, page.width());
     y += kSpacing;
-    double bottom = page.add_text(design.name, {FontSize::heading}, {0, y}, width).bottom();
-    double differences_bottom = y;
+    double bottom = add_design_name_cell(page, y, width, design, service);
+    for (std::size_t i = 0; i < measures.size(); ++i) {
+      bottom = std::max(
+          bottom, add_measure_cell(page, {measure_x(i), y, width, 0}, design, measures[i], service,
+                                   largest_compared_value(designs, measures[i], service)));
+    }
     if (&design != designs.data()) {
-      for (const QString& line : describe_design_changes(designs[0], design, service, 2)) {
-        differences_bottom =
-            page.add_text(line, {}, {2 * (width + kColumnGap), differences_bottom}, width).bottom();
-      }
+      for (const QString& line : describe_design_changes(designs[0], design, service, 2))
+        y = page.add_text(line, {}, {changes_x, y}, width).bottom();
     }
-    if (const ServiceEstimates* const s = find_service(design, service)) {
-      QString details = Comparing::tr("%1 nines").arg(format_nines(s->nines));
-      if (const auto& costs = design.result->estimates.costs) {
-        details +=
-            ", " +
-            measure_title(ComparedMeasure::cost_per_year, design.result->estimates.rate_basis)
-                .toLower() +
-            " " +
-            format_measure_per_period(design, ComparedMeasure::cost_per_year, costs->total.value);
-      }
-      bottom =
-          page.add_text(details, {FontSize::body, &Theme::muted_text}, {0, bottom}, width).bottom();
-      const DesignDifference* const d =
-          find_difference_from_baseline(design, ComparedMeasure::unavailability, service);
-      const QString downtime = format_measure_per_period(design, ComparedMeasure::unavailability,
-                                                         s->unavailability.value);
-      const double text_bottom =
-          page.add_text(d == nullptr
-                            ? downtime
-                            : downtime + ": " + format_difference_from_baseline(design, *d),
-                        {FontSize::large, &Theme::text, FontWeight::bold},
-                        {width + kColumnGap, y + 2}, width)
-              .bottom();
-      page.add_filled_rect({width + kColumnGap, text_bottom + 6,
-                            max_unavailability > 0 ? std::max(1.0, width * s->unavailability.value /
-                                                                       max_unavailability)
-                                                   : 1.0,
-                            12},
-                           page.theme().border);
-      bottom = std::max(bottom, text_bottom + 18);
-    }
-    y = std::max(bottom, differences_bottom) + kSpacing;
+    y = std::max(bottom, y) + kSpacing;
   }
 }
 
@@ -423,17 +523,30 @@ bool is_zero_difference(const DesignDifference& d) {
 void lay_out_comparison(PaintedPage& page, const std::vector<DesignInComparison>& designs,
                         const QString& note) {
   const std::string service = designs.empty() ? "" : most_affected_service(designs);
-  double y =
-      page.add_text(format_headline(designs, service), {FontSize::headline}, {}, page.width())
+  const bool is_narrow = is_narrow_comparison(page);
+  QStringList headlines{format_headline(designs, service)};
+  if (const QString lost_writes = format_lost_writes_headline(designs); !lost_writes.isEmpty())
+    headlines.prepend(lost_writes);
+  double y = page.add_text(headlines.front(), {is_narrow ? FontSize::heading : FontSize::headline},
+                           {}, page.width())
+                 .bottom();
+  y = page.add_text(
+              headlines.value(1),
+              {is_narrow ? FontSize::body : FontSize::heading, &Theme::text, FontWeight::bold},
+              {0, y}, page.width())
           .bottom();
-  y = page.add_text(note, {FontSize::body, &Theme::muted_text}, {0, y}, page.width()).bottom() + 12;
+  y = page.add_text(note, {FontSize::body, &Theme::muted_text}, {0, y}, page.width()).bottom() + 16;
   if (designs.empty()) {
     page.add_text(Comparing::tr("Draw a design first, or add a file or a library topology."),
                   {FontSize::large, &Theme::muted_text}, {0, y}, page.width());
     return;
   }
   designs.size() > 2 ? add_one_row_per_design(page, y, designs, service)
-                     : add_designs_side_by_side(page, y, designs, service);
+                     : SideBySideLayout(page, y, designs, service).add_all();
+  if (!std::ranges::all_of(designs, &DesignInComparison::result)) return;
+  page.add_text(Comparing::tr("All designs used common random numbers: components with the same "
+                              "name fail at the same times."),
+                kRowTitleStyle, {0, page.height() + kSpacing}, page.width());
 }
 
 }  // namespace nines::gui

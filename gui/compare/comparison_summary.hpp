@@ -1,7 +1,8 @@
 // Lays out the summary of a comparison: a headline, the designs side by side and their differences.
 #pragma once
 
-#include <memory>
+#include <functional>
+#include <vector>
 
 #include "gui/diagram/diagram.hpp"
 #include "gui/style/painted_page.hpp"
@@ -13,6 +14,8 @@ struct DesignInComparison {
   QString name;
   DiagramContent diagram_content;
   const ComparedDesign* result = nullptr;  ///< null until the design has been simulated
+  bool is_open_design = false;
+  std::function<void()> on_keep = {};  ///< if set, the design gets a "Keep this one" button
 };
 
 /// Lays out the comparison on `page`, with `note` below the headline. `designs[0]` is the baseline.

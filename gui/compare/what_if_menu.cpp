@@ -1,6 +1,7 @@
 #include "gui/compare/what_if_menu.hpp"
 
 #include <algorithm>
+#include <optional>
 
 #include <QCoreApplication>
 
@@ -33,6 +34,34 @@ std::vector<std::string> component_or_member_names(const Topology& topology,
   return names;
 }
 
+/// Returns the groups with a replication mode that `element` is, belongs to or streams to. An
+/// empty `element` stands for the whole design.
+std::vector<const TopologyGroup*> replicated_groups_of(const Topology& topology,
+                                                       const std::string& element) {
+  const auto component = std::ranges::find(topology.components, element, &TopologyComponent::name);
+  std::optional<std::size_t> member;
+  if (component != topology.components.end()) {
+    member = component->replication_target.value_or(
+        static_cast<std::size_t>(component - topology.components.begin()));
+  }
+  std::vector<const TopologyGroup*> groups;
+  for (const TopologyGroup& group : topology.groups) {
+    if (replication_modes(topology, group).empty() || (group.shard && group.shard->index > 0))
+      continue;
+    if (element.empty() || group.declared_name() == element ||
+        (member && contains(group.members_across_shards(), ComponentOrGroupRef{false, *member})))
+      groups.push_back(&group);
+  }
+  return groups;
+}
+
+/// Names a design by its replication mode. `group` is empty if the design replicates in one group.
+QString replication_design_name(const std::string& mode, const std::string& group) {
+  const QString name = mode == "synchronous" ? WhatIfs::tr("Synchronous replication")
+                                             : WhatIfs::tr("Asynchronous replication");
+  return group.empty() ? name : QStringLiteral("%1 (%2)").arg(name, to_qstring(group));
+}
+
 }  // namespace
 
 void add_what_if_actions(QMenu& menu, const Document& document, const QString& element,
@@ -42,9 +71,9 @@ void add_what_if_actions(QMenu& menu, const Document& document, const QString& e
   const auto add_action = [&](QMenu& target_menu, const QString& label,
                               const TranslatableText& name,
                               const std::function<LoadResult(const LoadResult&)>& change) {
-    return target_menu.addAction(label, &menu, [&document, name, change, on_chosen] {
-      on_chosen(name, change(document.load_result()));
-    });
+    return target_menu.addAction(
+        QString(label).replace("&", "&&"), &menu,
+        [&document, name, change, on_chosen] { on_chosen(name, change(document.load_result())); });
   };
   const auto add_what_if = [&](const TranslatableText& name,
                                const std::function<LoadResult(const LoadResult&)>& change) {
@@ -74,6 +103,16 @@ void add_what_if_actions(QMenu& menu, const Document& document, const QString& e
             return with_failure_modes_from_catalogue(design, components, name);
           })
           ->setToolTip(translate_message(entry.description));
+    }
+  }
+  const bool has_one_replicated_group = replicated_groups_of(topology, "").size() == 1;
+  for (const TopologyGroup* const group : replicated_groups_of(topology, to_utf8(element))) {
+    for (const std::string mode : {"synchronous", "asynchronous"}) {
+      if (replication_modes(topology, *group) == std::vector{mode}) continue;
+      const std::string name = group->declared_name();
+      add_what_if(
+          [=] { return replication_design_name(mode, has_one_replicated_group ? "" : name); },
+          [=](const LoadResult& design) { return with_replication_mode(design, name, mode); });
     }
   }
   if (std::ranges::any_of(topology.services, &TopologyService::has_workload))

@@ -1,11 +1,17 @@
 #include "gui/editing/alternatives.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <map>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "gui/editing/cited_values.hpp"
 #include "gui/editing/compound_edits.hpp"
+#include "gui/editing/replication_edits.hpp"
+#include "models/declarations/title.hpp"
 #include "topologies/document/write.hpp"
 #include "topologies/loading/what_if.hpp"
 
@@ -18,7 +24,9 @@ void flatten_settings(FlatSettings& values, const std::string& prefix, const Set
   for (const auto& [key, setting] : settings.values) {
     const std::string name = prefix + key;
     // Skip `members`: a change of membership already shows as added or removed components.
-    if (setting.is_default || key == "source" || key == "members" || key == "type") continue;
+    if (setting.is_default || key == "source" || key == "members" || key == "type" ||
+        key == kTitleKey)
+      continue;
     if (const auto* const nested = std::get_if<Settings>(&setting.value)) {
       flatten_settings(values, name + " ", *nested);
     } else if (const auto* const entries = std::get_if<std::vector<TableEntry>>(&setting.value)) {
@@ -52,23 +60,62 @@ LoadResult load_edited_design(const LoadResult& design, const EditableYamlText& 
   return load_topology(design.source.path(), edit.text(), design.data_files);
 }
 
+/// Returns `variant` loaded from a text of its own: the design's text after `edit` if that gives
+/// the same topology, or else the expanded text.
+LoadResult with_own_text(const LoadResult& design, LoadResult variant,
+                         const std::function<bool(EditableYamlText&)>& edit) {
+  if (!variant.topology) return variant;
+  if (EditableYamlText text(design.source.text()); edit(text)) {
+    LoadResult edited = load_edited_design(design, text);
+    if (edited.topology && diff_designs(*variant.topology, *edited.topology).empty()) return edited;
+  }
+  return load_edited_design(design, EditableYamlText(expanded_text_of_variant(design, variant)));
+}
+
+/// Key paths with their new values.
+using SettingAssignments = std::vector<std::pair<KeyPath, std::string>>;
+
+LoadResult with_changes(const LoadResult& design, const SettingAssignments& assignments,
+                        const std::vector<std::string>& removals) {
+  WhatIf what_if{.assignments = {}, .removals = removals};
+  for (const auto& [path, value] : assignments)
+    what_if.assignments.push_back(join(path, ".") + "=" + value);
+  return with_own_text(design, apply_what_if(design, what_if).loaded, [&](EditableYamlText& edit) {
+    return (removals.empty() || remove_elements(edit, removals)) &&
+           std::ranges::all_of(assignments, [&](const auto& assignment) {
+             return edit.set(assignment.first, assignment.second);
+           });
+  });
+}
+
+bool use_catalogue_entry(EditableYamlText& edit, const std::vector<std::string>& components,
+                         const std::string& entry_name) {
+  return std::ranges::all_of(components, [&](const std::string& name) {
+    const auto location =
+        split_from_name_range(edit, name) ? locate_entry(edit.root(), name) : std::nullopt;
+    if (!location) return false;
+    edit.erase({location->section, location->key, "failures"});
+    return edit.set({location->section, location->key, "part"}, entry_name);
+  });
+}
+
 }  // namespace
 
 LoadResult design_without_element(const LoadResult& design, const std::string& name) {
-  LoadResult reduced = apply_what_if(design, {.assignments = {}, .removals = {name}}).loaded;
+  LoadResult reduced = with_changes(design, {}, {name});
   if (reduced.topology || !reduced.partial_topology) return reduced;
-  WhatIf lowered{.assignments = {}, .removals = {name}};
+  SettingAssignments lowered;
   for (const TopologyGroup& group : reduced.partial_topology->groups) {
     if (!group.settings.is_explicit("min_healthy") ||
         group.settings.at("min_healthy").source_text == "all")
       continue;
     const auto remaining = static_cast<double>(group.members_across_shards().size());
     if (std::strtod(group.settings.at("min_healthy").source_text.c_str(), nullptr) > remaining) {
-      lowered.assignments.push_back(
-          fmt::format("groups.{}.min_healthy={}", group.declared_name(), remaining));
+      lowered.emplace_back(KeyPath{"groups", group.declared_name(), "min_healthy"},
+                           fmt::format("{}", remaining));
     }
   }
-  return lowered.assignments.empty() ? reduced : apply_what_if(design, lowered).loaded;
+  return lowered.empty() ? reduced : with_changes(design, lowered, {name});
 }
 
 LoadResult with_cloned_component(const LoadResult& design, const std::string& component) {
@@ -78,30 +125,73 @@ LoadResult with_cloned_component(const LoadResult& design, const std::string& co
 }
 
 LoadResult with_doubled_workload(const LoadResult& design) {
-  WhatIf doubled;
+  SettingAssignments doubled;
   for (const TopologyService& service : design.topology->services) {
     for (const char* const key : {"reads", "writes"}) {
       if (!service.has_workload() || !service.settings.map("workload").is_explicit(key)) continue;
-      doubled.assignments.push_back(fmt::format("services.{}.workload.{}={:.6g}/s", service.name,
-                                                key,
-                                                2 * service.settings.map("workload").number(key)));
+      doubled.emplace_back(
+          KeyPath{"services", service.name, "workload", key},
+          fmt::format("{:.6g}/s", 2 * service.settings.map("workload").number(key)));
     }
   }
-  return apply_what_if(design, doubled).loaded;
+  return with_changes(design, doubled, {});
+}
+
+LoadResult with_replication_mode(const LoadResult& design, const std::string& group,
+                                 const std::string& mode, const std::string& lag) {
+  const Topology& topology = *design.topology;
+  const auto found = std::ranges::find(topology.groups, group, &TopologyGroup::declared_name);
+  EditableYamlText edit(design.source.text());
+  if (found == topology.groups.end() || !set_replication_mode(edit, group, mode))
+    return {design.source};
+  const auto set = [&](const char* key, const std::string& value) {
+    return set_uncited_value(edit, {"groups", group, "replication", key}, yaml_scalar(value, true));
+  };
+  // Waiting for all of several replicas would make each of them a single point of failure.
+  const bool waits_for_one =
+      mode == "synchronous" && found->members.size() > 2 &&
+      replication_modes(topology, *found) == std::vector<std::string>{"asynchronous"};
+  if ((waits_for_one && !set("acknowledged_by", "1")) ||
+      (mode == "asynchronous" && !lag.empty() && !set("lag", lag)))
+    return {design.source};
+  return load_edited_design(design, edit);
 }
 
 LoadResult with_failure_modes_from_catalogue(const LoadResult& design,
                                              const std::vector<std::string>& components,
                                              const std::string& entry_name) {
-  EditableYamlText edit(to_expanded_yaml_text(*design.topology, design.data_files));
-  for (const std::string& name : components) {
-    const auto location =
-        split_from_name_range(edit, name) ? locate_entry(edit.root(), name) : std::nullopt;
-    if (!location) return {design.source};
-    edit.erase({location->section, location->key, "failures"});
-    edit.set({location->section, location->key, "part"}, entry_name);
+  const auto use_entry = [&](EditableYamlText& edit) {
+    return use_catalogue_entry(edit, components, entry_name);
+  };
+  // Only the expanded text is sure to drop the failure modes that the components inherit.
+  EditableYamlText expanded(expanded_text_of_variant(design, design));
+  if (!use_entry(expanded)) return {design.source};
+  LoadResult variant = load_edited_design(design, expanded);
+  EditableYamlText edit(design.source.text());
+  if (!variant.topology || !use_entry(edit)) return variant;
+  LoadResult edited = load_edited_design(design, edit);
+  const bool is_same = edited.topology && diff_designs(*variant.topology, *edited.topology).empty();
+  return is_same ? std::move(edited) : std::move(variant);
+}
+
+std::string expanded_text_of_variant(const LoadResult& design, const LoadResult& variant) {
+  EditableYamlText edit(to_expanded_yaml_text(*variant.topology, variant.data_files));
+  // `apply_what_if` appends its command-line options to the title.
+  const YamlValue* const title = design.root.find("title");
+  title != nullptr ? edit.set({"title"}, yaml_scalar(title->text, false)) : edit.erase({"title"});
+  std::vector<std::pair<std::string, std::string>> positions;
+  for (const TopologyComponent& component : variant.topology->components) {
+    if (const YamlValue* const position = find_node(design.root, {"layout", component.name}))
+      positions.emplace_back(component.name, to_flow_yaml(*position));
   }
-  return load_edited_design(design, edit);
+  if (!positions.empty()) edit.set_map_entries({"layout"}, positions);
+  return edit.text();
+}
+
+std::vector<std::string> replication_modes(const Topology& topology, const TopologyGroup& group) {
+  std::vector<std::string> modes;
+  for (const ReplicaFeed& feed : replica_feeds(topology, group)) add_unique(modes, feed.mode());
+  return modes;
 }
 
 std::vector<DesignChange> diff_designs(const Topology& from, const Topology& to) {

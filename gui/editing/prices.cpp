@@ -5,6 +5,7 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "gui/editing/cited_values.hpp"
 #include "gui/editing/topology_edits.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/language/unit_spelling.hpp"
@@ -69,7 +70,7 @@ bool erase_price(EditableYamlText& edit, const KeyPath& path) {
   const KeyPath entry_path{path[0], path[1]};
   const YamlValue& entry = *edit.find(entry_path);
   const bool is_only_key = entry.entries.size() == 1 && entry.entries[0].value.entries.size() == 1;
-  return is_only_key ? edit.set(entry_path, "{}") : edit.erase(path);
+  return is_only_key ? edit.set(entry_path, "{}") : erase_value_and_citation(edit, path);
 }
 
 /// Groups `components` by the YAML entry that declares them.
@@ -148,13 +149,15 @@ bool set_price(EditableYamlText& edit, const std::vector<std::string>& component
                const std::string& key, const std::string& value) {
   if (components.empty()) return false;
   const KeyPath exclusive = path_of_exclusive_price(edit, parse_topology(edit), components, key);
-  if (!exclusive.empty() && !value.empty() && edit.set(exclusive, yaml_scalar(value, true)))
+  if (!exclusive.empty() && !value.empty() &&
+      set_uncited_value(edit, exclusive, yaml_scalar(value, true)))
     return true;
   const std::optional<std::set<KeyPath>> paths = price_paths_of_entries(edit, components, key);
   if (!paths) return false;
   if (!value.empty()) {
-    return std::ranges::all_of(
-        *paths, [&](const KeyPath& path) { return edit.set(path, yaml_scalar(value, true)); });
+    return std::ranges::all_of(*paths, [&](const KeyPath& path) {
+      return set_uncited_value(edit, path, yaml_scalar(value, true));
+    });
   }
   if (!std::ranges::all_of(*paths, [&](const KeyPath& path) { return erase_price(edit, path); }))
     return false;

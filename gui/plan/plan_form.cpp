@@ -4,178 +4,193 @@
 
 #include <QEvent>
 
+#include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
-#include "gui/style/style.hpp"
 
 namespace nines::gui {
-namespace {
-
-bool is_same_parameter(const SweepParameter& a, const SweepParameter& b) {
-  return a.name == b.name && a.input_key_path == b.input_key_path;
-}
-
-ThemedLabel* add_label(QBoxLayout& layout, FontSize size, FontWeight weight = FontWeight::normal) {
-  auto* label = new ThemedLabel(size, weight);
-  label->setWordWrap(true);
-  layout.addWidget(label);
-  return label;
-}
-
-}  // namespace
 
 PlanForm::PlanForm(Document& document)
     : document_(document),
-      parameter_rows_layout_(new QVBoxLayout),
-      add_parameter_box_(new QComboBox) {
-  auto* column = new QVBoxLayout(this);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(kSpacing / 2);
-  ThemedLabel* const factors_heading = add_label(*column, FontSize::large, FontWeight::bold);
-  column->addLayout(parameter_rows_layout_);
-  add_parameter_box_->setObjectName("add-factor");
-  add_parameter_box_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-  add_parameter_box_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Fixed);
-  column->addWidget(add_parameter_box_);
-  column->addSpacing(2 * kSpacing);
-  ThemedLabel* const objectives_heading = add_label(*column, FontSize::large, FontWeight::bold);
-  add_objective_field(*column, "availability", "99.99 %",
-                      [] { return tr("Minimum availability"); });
-  add_objective_field(*column, "outages_per_year", "2", [] { return tr("Max outages per year"); });
-  add_objective_field(*column, "response_time_s", "200 ms", [] { return tr("Max response time"); });
-  add_objective_field(*column, "lost_writes_per_year", "100",
-                      [] { return tr("Max lost writes per year"); });
-  retranslator_.add_text_setter([=, this] {
-    factors_heading->setText(tr("Parameters to vary"));
-    objectives_heading->setText(tr("Objectives to meet"));
-    add_parameter_box_->setAccessibleName(tr("Add a parameter"));
-    // Recreate the rows, because their labels are translated only when they are created.
-    const PurchaseStudyRequest current = study_request();
-    remove_parameter_rows([](const ParameterRow&) { return true; });
-    for (const auto& [parameter, values] : current.values_by_parameter)
-      add_parameter_row({parameter.kind, parameter.name, parameter.input_key_path, values});
-    update_parameter_choices();
-  });
-  connect(add_parameter_box_, &QComboBox::activated, this, [this] {
-    if (!add_parameter_box_->currentData().isValid()) return;
-    add_parameter_row(available_parameters_[add_parameter_box_->currentData().toUInt()]);
-    parameter_rows_.back().values_edit->setFocus();
-    update_parameter_choices();
-    Q_EMIT edited();
-  });
-  connect(&document_, &Document::about_to_open, this,
-          [this] { needs_reset_for_new_document_ = true; });
-}
-
-void PlanForm::add_objective_field(QVBoxLayout& column, const char* key, const char* example,
-                                   TranslatableText title_text) {
-  ThemedLabel* const label = add_label(column, FontSize::body);
-  auto* edit = new QLineEdit;
-  edit->setObjectName(key);
-  label->setBuddy(edit);
-  column.addWidget(edit);
-  objective_edits_.push_back(edit);
-  retranslator_.add_text_setter([label, edit, example, title = std::move(title_text)] {
-    label->setText(title());
-    edit->setAccessibleName(title());
-    edit->setPlaceholderText(tr("e.g. %1").arg(example));
-  });
-  connect(edit, &QLineEdit::textEdited, this, &PlanForm::edited);
-}
-
-QString PlanForm::parameter_title(const SweepParameter& parameter) {
-  return parameter.kind == SweepParameter::Kind::group_size
-             ? tr("Members of %1").arg(to_qstring(parameter.name))
-             : to_qstring(parameter.name);
-}
-
-void PlanForm::add_parameter_row(const SweepParameter& parameter) {
-  auto* widget = new QWidget;
-  auto* column = new QVBoxLayout(widget);
-  column->setContentsMargins(0, 0, 0, 0);
-  column->setSpacing(0);
-  add_label(*column, FontSize::body)->setText(parameter_title(parameter));
-  auto* values_edit = new QLineEdit(to_qstring(parameter.default_values_text));
-  values_edit->setObjectName("values of " + to_qstring(parameter.name));
-  values_edit->setAccessibleName(parameter_title(parameter));
-  values_edit->setToolTip(tr("Comma-separated values"));
-  QPushButton* const remove_button =
-      make_button(ButtonRole::link, "remove " + to_qstring(parameter.name));
-  remove_button->setText(tr("Remove"));
-  auto* row = new QHBoxLayout;
-  row->addWidget(values_edit, 1);
-  row->addWidget(remove_button);
-  column->addLayout(row);
-  parameter_rows_layout_->addWidget(widget);
-  // Qt puts new widgets last in the tab order; move this row's before `add_parameter_box_`.
-  setTabOrder(add_parameter_box_, values_edit);
-  setTabOrder(values_edit, remove_button);
-  setTabOrder(remove_button, add_parameter_box_);
-  parameter_rows_.push_back({parameter, widget, values_edit});
-  connect(values_edit, &QLineEdit::textEdited, this, &PlanForm::edited);
-  connect(remove_button, &QPushButton::clicked, this, [this, widget] {
-    remove_parameter_rows([widget](const ParameterRow& other) { return other.widget == widget; });
-    update_parameter_choices();
-    Q_EMIT edited();
-  });
-}
-
-void PlanForm::remove_parameter_rows(
-    const std::function<bool(const ParameterRow&)>& should_remove) {
-  for (const ParameterRow& row : parameter_rows_) {
-    if (!should_remove(row)) continue;
-    row.widget->hide();
-    row.widget->deleteLater();
+      no_design_label_(new ThemedLabel(FontSize::large, FontWeight::normal, &Theme::muted_text)),
+      prices_(new PriceSection(document, currency_)),
+      options_(new OptionSection(document, currency_)),
+      objectives_(new ObjectiveSection(document, currency_)),
+      outer_layout_(new QBoxLayout(QBoxLayout::TopToBottom)),
+      inner_layout_(new QBoxLayout(QBoxLayout::TopToBottom)) {
+  setObjectName("plan-form");
+  setFrameShape(QFrame::NoFrame);
+  setWidgetResizable(true);
+  setFocusPolicy(Qt::ClickFocus);
+  no_design_label_->setWordWrap(true);
+  inner_layout_->addWidget(options_, 1);
+  inner_layout_->addWidget(objectives_, 1);
+  outer_layout_->addWidget(prices_, 9);
+  outer_layout_->addLayout(inner_layout_, 11);
+  auto* content = new QWidget;
+  auto* column = new QVBoxLayout(content);
+  column->setContentsMargins(4 * kSpacing, kSpacing, 4 * kSpacing, 2 * kSpacing);
+  column->addWidget(no_design_label_);
+  column->addLayout(outer_layout_);
+  column->addStretch(1);
+  setWidget(content);
+  for (PlanSection* const section : sections()) {
+    connect(section, &PlanSection::edited, this, &PlanForm::edited);
+    connect(section, &PlanSection::rebuilt, this, &PlanForm::update_tab_order);
   }
-  std::erase_if(parameter_rows_, should_remove);
+  connect(prices_, &PriceSection::currency_chosen, this, [this](const std::string& currency) {
+    currency_ = currency;
+    sync_with_design();
+  });
+  rebuild_timer_.setSingleShot(true);
+  connect(&rebuild_timer_, &QTimer::timeout, this, [this] {
+    commit_pending_edit();
+    for (PlanSection* const section : sections()) section->remove_rows();
+    if (isVisible()) sync_with_design();
+  });
+  connect(&document_, &Document::about_to_open, this, [this] {
+    for (PlanSection* const section : sections()) section->reset();
+  });
+  connect(&document_, &Document::changed, this, [this] {
+    if (isVisible() || !document_.validated_topology()) sync_with_design();
+  });
 }
 
-void PlanForm::update_parameter_choices() {
-  add_parameter_box_->clear();
-  add_parameter_box_->addItem(tr("Add a parameter"));
-  for (unsigned i = 0; i < available_parameters_.size(); ++i) {
-    const auto matches = [&](const ParameterRow& row) {
-      return is_same_parameter(row.parameter, available_parameters_[i]);
-    };
-    if (std::ranges::none_of(parameter_rows_, matches))
-      add_parameter_box_->addItem(parameter_title(available_parameters_[i]), i);
-  }
+QList<PlanField*> PlanForm::fields() const {
+  return prices_->fields() + options_->fields() + objectives_->fields();
+}
+
+void PlanForm::update_no_design_label() {
+  no_design_label_->setVisible(!document_.validated_topology());
+  no_design_label_->setText(
+      document_.displayed_topology().components.empty()
+          ? Planning::tr("Draw a design first. Then enter its prices here, and nines finds the "
+                         "cheapest variant that meets your objectives.")
+          : Planning::tr("The design has errors. Fix them on the Design page first."));
 }
 
 void PlanForm::sync_with_design() {
-  if (!document_.validated_topology()) return;
-  available_parameters_ = list_sweep_parameters(document_.load_result());
-  remove_parameter_rows([this](const ParameterRow& row) {
-    const auto matches = [&](const SweepParameter& parameter) {
-      return is_same_parameter(row.parameter, parameter);
-    };
-    return needs_reset_for_new_document_ || std::ranges::none_of(available_parameters_, matches);
-  });
-  if (std::exchange(needs_reset_for_new_document_, false)) {
-    constexpr std::size_t kMaxDefaultFactors = 3;
-    for (const SweepParameter& parameter : available_parameters_) {
-      if (parameter.kind == SweepParameter::Kind::group_size &&
-          parameter_rows_.size() < kMaxDefaultFactors)
-        add_parameter_row(parameter);
-    }
-    for (QLineEdit* const objective : objective_edits_) objective->clear();
+  const PreparedTopologyPtr topology = document_.validated_topology();
+  update_no_design_label();
+  if (!topology) {
+    for (PlanSection* const section : sections()) section->remove_rows();
+    return;
   }
-  update_parameter_choices();
+  if (!topology->costs.currency.empty()) currency_ = topology->costs.currency;
+  for (PlanSection* const section : sections()) section->sync_with_design();
+  clear_errors();
+}
+
+/// Removes the marks of `check_input` and `show_error`. Rejected text keeps its mark.
+void PlanForm::clear_errors() {
+  options_->clear_errors();
+  for (PlanField* const field : fields()) {
+    if (!field->is_rejected()) field->set_error({});
+  }
+}
+
+void PlanForm::commit_pending_edit() {
+  for (PlanField* const field : fields()) {
+    if (field->isModified()) field->commit();
+  }
+}
+
+bool PlanForm::check_input() {
+  commit_pending_edit();
+  sync_with_design();
+  if (!document_.validated_topology()) return false;
+  // Text that was rejected because another field was empty may be valid by now.
+  for (PlanField* const field : fields()) field->commit();
+  mark_missing_input();
+  const QList<PlanField*> all = fields();
+  const auto first = std::ranges::find_if(all, &PlanField::has_error);
+  if (first != all.end()) focus_and_reveal(*first);
+  return first == all.end();
+}
+
+void PlanForm::mark_missing_input() {
+  const auto mark = [](PlanField* field, const QString& message) {
+    if (field != nullptr && !field->has_error()) field->set_error(message);
+  };
+  const Topology& topology = *document_.validated_topology();
+  const CompiledCosts& costs = document_.validated_topology()->system().costs;
+  const bool has_extra_price =
+      std::ranges::any_of(options_->chosen_options(), [](const DesignOption& option) {
+        return !option.extra_purchase_price.empty() || !option.extra_running_cost.empty();
+      });
+  if (costs.capital_cost_per_s + costs.running_cost_per_s <= 0 && !has_extra_price &&
+      costs.amortised_purchase_costs.empty() && costs.scaled_member_running_costs.empty()) {
+    mark(prices_->first_price_field(),
+         Planning::tr("Enter a purchase price or a running cost for at least one part."));
+  }
+  const auto is_price = [](double price) { return price > 0; };
+  const bool prices_losses = costs.prices_lost_data() ||
+                             std::ranges::any_of(costs.downtime_cost_per_s, is_price) ||
+                             std::ranges::any_of(costs.failed_request_cost, is_price);
+  if (!topology.has_objectives() && objectives_->search_limits().empty() && !prices_losses) {
+    mark(objectives_->fields().front(),
+         Planning::tr("Enter an objective, or the cost of an hour of downtime."));
+  }
+  if (objectives_->search_limits().contains("lost_writes_per_year") && !has_write_rate(topology)) {
+    mark(objectives_->find_field("lost_writes_per_year"),
+         Planning::tr("Enter the writes per second first."));
+  }
+}
+
+void PlanForm::show_error(const DesignOptionError& error) {
+  if (QWidget* const control = options_->show_error(error)) focus_and_reveal(control);
+}
+
+void PlanForm::focus_and_reveal(QWidget* control) {
+  control->setFocus(Qt::TabFocusReason);
+  // The message below the control moves the layout, so scroll after that has happened.
+  QTimer::singleShot(0, control,
+                     [this, control] { ensureWidgetVisible(control, 0, scaled_px(80)); });
 }
 
 PurchaseStudyRequest PlanForm::study_request() const {
-  PurchaseStudyRequest result;
-  for (const ParameterRow& row : parameter_rows_)
-    result.values_by_parameter.emplace_back(row.parameter, to_utf8(row.values_edit->text()));
-  for (const QLineEdit* const objective : objective_edits_) {
-    if (const QString value = objective->text().trimmed(); !value.isEmpty())
-      result.objectives.emplace_back(to_utf8(objective->objectName()), to_utf8(value));
+  const auto& limits = objectives_->search_limits();
+  return {options_->chosen_options(), {limits.begin(), limits.end()}};
+}
+
+void PlanForm::update_tab_order() {
+  QWidget* previous = this;
+  for (const PlanSection* const section : sections()) {
+    for (QWidget* const control : section->controls()) {
+      setTabOrder(previous, control);
+      previous = control;
+    }
   }
-  return result;
+}
+
+void PlanForm::arrange_sections() {
+  constexpr int kMinWidthForThreeColumns = 1200;
+  constexpr int kMinWidthForTwoColumns = 720;
+  const auto arrange = [](QBoxLayout& layout, bool is_row) {
+    layout.setDirection(is_row ? QBoxLayout::LeftToRight : QBoxLayout::TopToBottom);
+    layout.setSpacing(scaled_px(is_row ? 6 * kSpacing : 3 * kSpacing));
+  };
+  arrange(*outer_layout_, width() >= scaled_px(kMinWidthForThreeColumns));
+  arrange(*inner_layout_, width() >= scaled_px(kMinWidthForTwoColumns));
 }
 
 void PlanForm::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
-  QWidget::changeEvent(event);
+  if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange) {
+    arrange_sections();
+    update_no_design_label();
+    // Qt is still sending this event to the form's widgets, so replace them afterwards.
+    rebuild_timer_.start(0);
+  }
+  QScrollArea::changeEvent(event);
+}
+
+void PlanForm::showEvent(QShowEvent* event) {
+  sync_with_design();
+  QScrollArea::showEvent(event);
+}
+
+void PlanForm::resizeEvent(QResizeEvent* event) {
+  arrange_sections();
+  QScrollArea::resizeEvent(event);
 }
 
 }  // namespace nines::gui

@@ -1,52 +1,61 @@
-// The form on the Plan page: the parameters to sweep, and the objectives that a design must meet.
+// The form on the Plan page: prices, options and objectives, side by side if there is room.
 #pragma once
 
-#include <QComboBox>
-#include <QLineEdit>
-#include <QVBoxLayout>
+#include <array>
+#include <string>
 
-#include "gui/document/document.hpp"
-#include "gui/editing/purchase_study_request.hpp"
-#include "gui/style/retranslator.hpp"
+#include <QBoxLayout>
+#include <QScrollArea>
+#include <QTimer>
+
+#include "gui/plan/objective_section.hpp"
+#include "gui/plan/option_section.hpp"
+#include "gui/plan/price_section.hpp"
 
 namespace nines::gui {
 
-class PlanForm final : public QWidget {
+class PlanForm final : public QScrollArea {
   Q_OBJECT
  public:
   explicit PlanForm(Document& document);
 
+  /// Stores the text that the user is typing.
+  void commit_pending_edit();
+  /// Marks all missing or wrong input, and focuses the first. Returns true if there is none.
+  /// Mistakes in options show only when the study is built; pass those to `show_error`.
+  bool check_input();
+  void show_error(const DesignOptionError& error);
+  /// Returns the request as of the last `check_input`, which must have succeeded.
   PurchaseStudyRequest study_request() const;
-  /// Offers the current design's parameters to sweep, and removes rows for any it no longer has.
-  void sync_with_design();
 
  Q_SIGNALS:
   void edited();
 
  protected:
   void changeEvent(QEvent* event) override;
+  void showEvent(QShowEvent* event) override;
+  void resizeEvent(QResizeEvent* event) override;
 
  private:
-  struct ParameterRow {
-    SweepParameter parameter;
-    QWidget* widget;
-    QLineEdit* values_edit;
-  };
-  void add_objective_field(QVBoxLayout& column, const char* key, const char* example,
-                           TranslatableText title_text);
-  void add_parameter_row(const SweepParameter& parameter);
-  void remove_parameter_rows(const std::function<bool(const ParameterRow&)>& should_remove);
-  void update_parameter_choices();
-  static QString parameter_title(const SweepParameter& parameter);
+  std::array<PlanSection*, 3> sections() const { return {prices_, options_, objectives_}; }
+  QList<PlanField*> fields() const;
+  void sync_with_design();
+  void update_no_design_label();
+  void clear_errors();
+  void mark_missing_input();
+  void focus_and_reveal(QWidget* control);
+  void update_tab_order();
+  void arrange_sections();
 
   Document& document_;
-  Retranslator retranslator_;
-  std::vector<SweepParameter> available_parameters_;
-  std::vector<ParameterRow> parameter_rows_;
-  std::vector<QLineEdit*> objective_edits_;  ///< each has the objective's key as its object name
-  bool needs_reset_for_new_document_ = true;
-  QVBoxLayout* parameter_rows_layout_;
-  QComboBox* add_parameter_box_;
+  std::string currency_ = "USD";  ///< the design's, or else the user's choice for the first price
+  QTimer rebuild_timer_;          ///< started when the language or the text size changes
+  ThemedLabel* no_design_label_;
+  PriceSection* prices_;
+  OptionSection* options_;
+  ObjectiveSection* objectives_;
+  QBoxLayout* outer_layout_;  ///< the prices, then `inner_layout_`
+  QBoxLayout* inner_layout_;  ///< the options, then the objectives
 };
 
 }  // namespace nines::gui

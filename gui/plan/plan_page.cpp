@@ -1,54 +1,41 @@
 #include "gui/plan/plan_page.hpp"
 
+#include <stdexcept>
+
 #include <QDir>
 #include <QElapsedTimer>
 #include <QEvent>
 #include <QFileDialog>
 #include <QMessageBox>
-#include <QScrollArea>
 
-#include "gui/plan/purchase_summary.hpp"
-#include "gui/results/result_snapshot.hpp"
+#include "gui/editing/alternatives.hpp"
+#include "gui/plan/plan_form.hpp"
+#include "gui/plan/purchase_view.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "studies/report/output.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
-#include "topologies/document/write.hpp"
 
 namespace nines::gui {
-namespace {
-
-/// Returns the study's errors. For a study generated from the form, returns only the first error,
-/// without its location, because the user never sees that file.
-std::string format_load_error(const LoadedStudy& loaded, bool uses_form) {
-  if (!uses_form || loaded.diagnostics.empty()) return format_study_errors(loaded);
-  const Diagnostic& first = loaded.diagnostics.front();
-  return first.hint.empty() ? first.message : first.message + "\n" + first.hint;
-}
-
-}  // namespace
 
 PlanPage::PlanPage(Document& document)
     : document_(document),
       form_(new PlanForm(document)),
-      summary_view_(new PaintedPageView("plan")) {
-  auto* main_column = new QVBoxLayout;
-  main_column->addLayout(make_toolbar());
-  main_column->addWidget(summary_view_, 1);
-  auto* row = new QHBoxLayout(this);
-  row->setContentsMargins(0, 0, 0, 0);
-  row->setSpacing(0);
-  row->addWidget(make_sidebar(), 100);  // a high stretch gives the sidebar its maximum width
-  row->addLayout(main_column, 1);
+      result_view_(new PurchaseView),
+      view_stack_(new QStackedWidget) {
+  view_stack_->addWidget(form_);
+  view_stack_->addWidget(result_view_);
+  auto* column = new QVBoxLayout(this);
+  column->setContentsMargins(0, 0, 0, 0);
+  column->addLayout(make_toolbar());
+  column->addWidget(view_stack_, 1);
   retranslator_.add_text_setter([this] {
-    summary_view_->setAccessibleName(tr("Plan"));
-    design_selector_->setAccessibleName(tr("Design to display"));
-    design_selector_->setMaximumWidth(scaled_px(280));
+    view_buttons_.button(static_cast<int>(View::inputs))->setText(tr("Inputs"));
+    view_buttons_.button(static_cast<int>(View::result))->setText(tr("Result"));
     save_study_button_->setText(tr("Save as a study…"));
-    open_design_button_->setText(tr("Open design"));
     report_button_->setText(tr("Report…"));
-    populate_design_selector();
+    update_view();
   });
   const auto mark_stale = [this] {
     if (!study_path_.isEmpty()) return;
@@ -57,88 +44,100 @@ PlanPage::PlanPage(Document& document)
     if (isVisible()) update_view();
   };
   connect(form_, &PlanForm::edited, this, mark_stale);
-  connect(&document_, &Document::changed, this, [this, mark_stale] {
-    if (isVisible()) form_->sync_with_design();
-    mark_stale();
+  connect(&document_, &Document::changed, this, mark_stale);
+  connect(&document_, &Document::opened, this, [this] {
+    if (study_path_.isEmpty()) show_view(View::inputs);
   });
+  connect(result_view_, &PurchaseView::open_design_requested, this, &PlanPage::open_design);
   connect(&analysis_task_, &BackgroundTask::running_changed, this, &PlanPage::update_view);
-  connect(&analysis_task_, &BackgroundTask::failed, this,
-          [this](const QString& message) { error_text_ = message; });
+  connect(&analysis_task_, &BackgroundTask::failed, this, [this](const QString& message) {
+    // The user never sees the study behind the form, so its hints would not help.
+    error_text_ =
+        study_path_.isEmpty() ? translate_message(to_utf8(message.section('\n', 0, 0))) : message;
+    update_view();
+  });
 }
 
 PlanPage::~PlanPage() { *stop_requested_ = true; }
 
-QWidget* PlanPage::make_sidebar() {
-  auto* sidebar = new QWidget;
-  auto* column = new QVBoxLayout(sidebar);
-  column->setContentsMargins(4 * kSpacing, 2 * kSpacing, kSpacing, 2 * kSpacing);
-  study_file_label_ = new ThemedLabel(FontSize::large, FontWeight::bold);
-  study_file_label_->setWordWrap(true);
+QLayout* PlanPage::make_toolbar() {
+  auto* row = new FlowLayout(kSpacing / 2);
+  auto* toolbar = new QWidget;
+  toolbar->setLayout(row);
+  for (const auto& [view, name] :
+       {std::pair(View::inputs, "plan-inputs"), std::pair(View::result, "plan-result")}) {
+    QPushButton* const button = make_button(ButtonRole::toggle, name);
+    view_buttons_.addButton(button, static_cast<int>(view));
+    button->setChecked(view == View::inputs);
+    row->addWidget(button);
+  }
+  status_label_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
+  status_label_->setObjectName("plan-progress");
+  status_label_->setIndent(kSpacing);
+  row->addWidget(status_label_);
+  row->add_stretch();
   open_study_button_ = make_button(ButtonRole::link, "open-study");
   save_study_button_ = make_button(ButtonRole::link, "save-study");
-  column->addWidget(study_file_label_);
-  column->addWidget(form_);
-  column->addWidget(open_study_button_, 0, Qt::AlignLeft);
-  column->addWidget(save_study_button_, 0, Qt::AlignLeft);
-  column->addStretch();
+  report_button_ = make_button(ButtonRole::normal, "plan-report");
+  start_button_ = make_button(ButtonRole::outline, "start-plan");
+  for (QWidget* const button :
+       {open_study_button_, save_study_button_, report_button_, start_button_})
+    row->addWidget(button);
+  connect(&view_buttons_, &QButtonGroup::idClicked, this,
+          [this](int view) { show_view(static_cast<View>(view)); });
   connect(open_study_button_, &QPushButton::clicked, this, [this] {
     use_study_file(study_path_.isEmpty()
                        ? QFileDialog::getOpenFileName(this, tr("Open a study"), {},
                                                       tr("Studies (*.yaml *.yml)"))
                        : QString());
   });
-  connect(save_study_button_, &QPushButton::clicked, this,
-          [this] { save_with_dialog(tr("Save as a study"), "plan.yaml", &PlanPage::save_study); });
-  auto* scroll = new QScrollArea;
-  scroll->setFrameShape(QFrame::NoFrame);
-  scroll->setWidgetResizable(true);
-  scroll->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
-  scroll->setWidget(sidebar);
-  retranslator_.add_text_setter([scroll] { scroll->setMaximumWidth(scaled_px(288)); });
-  return scroll;
-}
-
-QLayout* PlanPage::make_toolbar() {
-  auto* row = new FlowLayout(kSpacing / 2);
-  start_button_ = make_button(ButtonRole::outline, "start-plan");
-  design_selector_ = new QComboBox;
-  design_selector_->setObjectName("planned-designs");
-  design_selector_->setSizeAdjustPolicy(QComboBox::AdjustToContents);
-  open_design_button_ = make_button(ButtonRole::normal, "draw-design");
-  report_button_ = make_button(ButtonRole::normal, "plan-report");
-  row->addWidget(start_button_);
-  row->add_stretch();
-  for (QWidget* widget :
-       std::initializer_list<QWidget*>{design_selector_, open_design_button_, report_button_})
-    row->addWidget(widget);
+  connect(save_study_button_, &QPushButton::clicked, this, [this] {
+    show_view(View::inputs);
+    if (!form_->check_input()) return;
+    save_with_dialog(tr("Save as a study"), "plan.yaml", tr("Studies (*.yaml *.yml)"),
+                     &PlanPage::save_study);
+  });
+  connect(report_button_, &QPushButton::clicked, this, [this] {
+    save_with_dialog(tr("Save the report"), "purchase.html", tr("Web pages (*.html)"),
+                     &PlanPage::save_report);
+  });
   connect(start_button_, &QPushButton::clicked, this, [this] {
     if (!is_running()) return start_cheapest_design_search();
     *stop_requested_ = true;
   });
-  connect(design_selector_, &QComboBox::currentIndexChanged, this, &PlanPage::update_view);
-  connect(open_design_button_, &QPushButton::clicked, this, &PlanPage::open_selected_design);
-  connect(report_button_, &QPushButton::clicked, this, [this] {
-    save_with_dialog(tr("Save the report"), "purchase.html", &PlanPage::save_report);
-  });
-  auto* toolbar = new QWidget;
-  toolbar->setLayout(row);
   auto* header = new QVBoxLayout;
   header->setContentsMargins(4 * kSpacing, 2 * kSpacing, 4 * kSpacing, 0);
   header->addWidget(toolbar);
   return header;
 }
 
+void PlanPage::show_view(View view) {
+  view_buttons_.button(static_cast<int>(view))->setChecked(true);
+  view_stack_->setCurrentIndex(static_cast<int>(view));
+}
+
+void PlanPage::commit_pending_edit() { form_->commit_pending_edit(); }
+
+const PaintedPage& PlanPage::painted_summary() const { return result_view_->painted_summary(); }
+
 void PlanPage::use_study_file(const QString& path) {
   if (path == study_path_) return;
   study_path_ = path;
   is_result_stale_ = true;
   error_text_.clear();
-  path.isEmpty() ? update_view() : start_cheapest_design_search();
+  if (!path.isEmpty()) return start_cheapest_design_search();
+  update_view();
+  show_view(View::inputs);
 }
 
-std::function<LoadedStudy()> PlanPage::make_study_loader() const {
-  if (!study_path_.isEmpty())
-    return [path = to_utf8(study_path_)] { return load_study_file(path); };
+PlanPage::StudyLoader PlanPage::make_study_loader() const {
+  if (!study_path_.isEmpty()) {
+    return [path = to_utf8(study_path_)] {
+      LoadedStudy loaded = load_study_file(path);
+      if (!loaded.study) throw std::runtime_error(format_study_errors(loaded));
+      return loaded;
+    };
+  }
   return [design = document_.load_result(), request = form_->study_request()] {
     StudySourceTexts texts;
     texts.study_path = "plan.yaml";
@@ -146,45 +145,69 @@ std::function<LoadedStudy()> PlanPage::make_study_loader() const {
     texts.topology_text = design.source.text();
     texts.data_files = design.data_files;
     texts.study_text = make_study_yaml(design, request, texts.topology_path);
-    return load_study(std::move(texts));
+    LoadedStudy loaded = load_study(std::move(texts));
+    if (loaded.study) return loaded;
+    throw std::runtime_error(loaded.diagnostics.empty() ? format_study_errors(loaded)
+                                                        : loaded.diagnostics.front().message);
   };
 }
 
 void PlanPage::start_cheapest_design_search() {
-  const bool uses_form = study_path_.isEmpty();
-  if (uses_form && !document_.validated_topology()) {
-    Q_EMIT status_message(tr("The topology has errors. See the Problems panel."));
-    return;
+  if (study_path_.isEmpty()) {
+    show_view(View::inputs);
+    if (!form_->check_input()) return;
   }
-  if (uses_form) form_->sync_with_design();
   *stop_requested_ = true;
   stop_requested_ = std::make_shared<std::atomic<bool>>(false);
   purchase_analysis_.reset();
   is_result_stale_ = false;
   error_text_.clear();
   progress_text_ = tr("running…");
-  populate_design_selector();
-  analysis_task_.start([this, loader = make_study_loader(), stopped = stop_requested_,
-                        uses_form](const std::atomic<bool>&) -> BackgroundTask::Completion {
-    const auto study = std::make_shared<const LoadedStudy>(loader());
-    if (!study->study) throw std::runtime_error(format_load_error(*study, uses_form));
-    QElapsedTimer stopwatch;
-    stopwatch.start();
-    const auto progress = [&](PurchaseAnalysisOptions::Stage stage, double fraction_done) {
-      if (stopwatch.elapsed() < 100) return;
-      stopwatch.restart();
-      QMetaObject::invokeMethod(
-          this, [this, stage, fraction_done] { show_progress(stage, fraction_done); },
-          Qt::QueuedConnection);
+  analysis_task_.start([this, load = make_study_loader(), stop = stop_requested_](
+                           const std::atomic<bool>&) { return search(load, stop); });
+  update_view();
+  show_view(View::result);
+}
+
+BackgroundTask::Completion PlanPage::search(
+    const StudyLoader& load, const std::shared_ptr<std::atomic<bool>>& stop_requested) {
+  std::shared_ptr<const LoadedStudy> study;
+  try {
+    study = std::make_shared<const LoadedStudy>(load());
+  } catch (const DesignOptionError& error) {
+    return [this, error] {
+      show_view(View::inputs);
+      form_->show_error(error);
     };
-    const auto analysis = std::make_shared<const PurchaseAnalysis>(
-        analyse_purchase(*study, {0, stopped.get(), progress}));
-    return [this, study, analysis] {
+  }
+  const auto post = [&](const std::function<void()>& update) {
+    QMetaObject::invokeMethod(
+        this,
+        [this, stop_requested, update] {
+          if (stop_requested == stop_requested_ && is_running()) update();
+        },
+        Qt::QueuedConnection);
+  };
+  const auto make_result_update = [&](const PurchaseAnalysis& analysis) {
+    return [this, study, result = std::make_shared<const PurchaseAnalysis>(analysis)] {
+      if (!purchase_analysis_) show_progress(PurchaseAnalysisOptions::Stage::comparison, 0.0);
       study_ = study;
-      purchase_analysis_ = analysis;
-      populate_design_selector();
+      purchase_analysis_ = result;
+      update_view();
     };
-  });
+  };
+  QElapsedTimer stopwatch;
+  stopwatch.start();
+  return make_result_update(analyse_purchase(
+      *study, {.interrupted = stop_requested.get(),
+               .progress =
+                   [&](PurchaseAnalysisOptions::Stage stage, double fraction_done) {
+                     if (stopwatch.elapsed() < 100) return;
+                     stopwatch.restart();
+                     post([this, stage, fraction_done] { show_progress(stage, fraction_done); });
+                   },
+               .on_preliminary_result =
+                   [&](const PurchaseAnalysis& analysis) { post(make_result_update(analysis)); }}));
 }
 
 void PlanPage::show_progress(PurchaseAnalysisOptions::Stage stage, double fraction_done) {
@@ -193,93 +216,74 @@ void PlanPage::show_progress(PurchaseAnalysisOptions::Stage stage, double fracti
                                 tr("Step 3 of 4, simulating year by year: %1"),
                                 tr("Step 4 of 4, sensitivity analysis: %1")};
   progress_text_ = stage_texts[static_cast<int>(stage)].arg(format_whole_percent(fraction_done));
-  update_view();
+  purchase_analysis_ ? update_toolbar() : update_view();
 }
 
-void PlanPage::populate_design_selector() {
-  {
-    const QSignalBlocker blocker(design_selector_);
-    const int selected = design_selector_->currentIndex();
-    design_selector_->clear();
-    for (std::size_t i = 0; purchase_analysis_ && i < purchase_analysis_->designs.size(); ++i)
-      design_selector_->addItem(design_name(*purchase_analysis_, i));
-    if (purchase_analysis_) {
-      design_selector_->setCurrentIndex(
-          selected >= 0
-              ? selected
-              : static_cast<int>(purchase_analysis_->chosen_or_closest_design_index.value_or(0)));
-    }
-  }
-  update_view();
+void PlanPage::update_toolbar() {
+  const bool uses_form = study_path_.isEmpty();
+  view_buttons_.button(static_cast<int>(View::inputs))->setEnabled(uses_form);
+  status_label_->setText(is_running() && purchase_analysis_ ? progress_text_
+                                                            : QFileInfo(study_path_).fileName());
+  save_study_button_->setVisible(uses_form);
+  open_study_button_->setText(uses_form ? tr("Open a study…") : tr("Back to the form"));
+  report_button_->setVisible(purchase_analysis_ != nullptr);
+  start_button_->setText(is_running() ? tr("Stop") : tr("Find the cheapest"));
 }
 
 void PlanPage::update_view() {
-  const bool uses_form = study_path_.isEmpty();
-  form_->setVisible(uses_form);
-  save_study_button_->setVisible(uses_form);
-  study_file_label_->setVisible(!uses_form);
-  study_file_label_->setText(QFileInfo(study_path_).fileName());
-  open_study_button_->setText(uses_form ? tr("Open a study…") : tr("Back to the form"));
-  start_button_->setText(is_running() ? tr("Stop") : tr("Find the cheapest"));
-  for (QWidget* widget :
-       std::initializer_list<QWidget*>{design_selector_, open_design_button_, report_button_})
-    widget->setVisible(purchase_analysis_ != nullptr);
+  update_toolbar();
   if (purchase_analysis_) {
-    const QString note = is_result_stale_
-                             ? tr("Out of date: the design, parameters or objectives have changed.")
-                             : QString();
-    const auto on_select = [this](std::size_t i) {
-      design_selector_->setCurrentIndex(static_cast<int>(i));
-    };
-    const auto selected = static_cast<std::size_t>(design_selector_->currentIndex());
-    summary_view_->set_layout_callback(
-        [analysis = purchase_analysis_, selected, note, on_select](PaintedPage& page) {
-          lay_out_purchase_summary(page, *analysis, selected, note, on_select);
-        });
-    return;
+    const SearchState state = is_running()       ? SearchState::running
+                              : *stop_requested_ ? SearchState::stopped
+                                                 : SearchState::finished;
+    result_view_->show_analysis(
+        purchase_analysis_, state,
+        is_result_stale_ ? tr("Out of date: the design, options or objectives have changed.")
+                         : error_text_);
+  } else if (!error_text_.isEmpty()) {
+    result_view_->show_message(error_text_, &Theme::bad);
+  } else {
+    result_view_->show_message(
+        is_running() ? progress_text_
+                     : tr("Enter prices, options and objectives under Inputs, then press Find the "
+                          "cheapest."),
+        &Theme::muted_text);
   }
-  const bool has_error = !is_running() && !error_text_.isEmpty();
-  const QString text = is_running() ? progress_text_
-                       : has_error
-                           ? error_text_
-                           : tr("Enter component costs under All properties, set the parameters "
-                                "and objectives on the left, then press Find the cheapest.");
-  summary_view_->set_layout_callback([text, has_error](PaintedPage& page) {
-    page.add_text(tr("What should we buy?"), {FontSize::headline}, {}, page.width());
-    for (const QString& line : text.split('\n', Qt::SkipEmptyParts)) {
-      page.add_text(line, {FontSize::large, has_error ? &Theme::bad : &Theme::muted_text},
-                    {0, page.height() + kSpacing / 2.0}, page.width());
-    }
-  });
 }
 
-void PlanPage::open_selected_design() {
-  if (!study_->study || !study_->base_topology) return;
-  const auto selected = static_cast<std::size_t>(design_selector_->currentIndex());
-  const LoadResult design = load_design_topology(*study_->study, *study_->base_topology, selected);
+void PlanPage::open_design(std::size_t index) {
+  const LoadResult& base = *study_->base_topology;
+  const LoadResult design = load_design_topology(*study_->study, base, index);
   if (!design.topology) {
     Q_EMIT status_message(
-        translate_message(purchase_analysis_->designs[selected].assessment.invalid_reason));
+        translate_message(purchase_analysis_->designs[index].assessment.invalid_reason));
     return;
   }
   Q_EMIT open_design_requested(
-      to_qstring(to_expanded_yaml_text(*design.topology, design.data_files)),
-      to_qstring(design.topology->name) + QStringLiteral("-%1.yaml").arg(selected + 1));
+      to_qstring(expanded_text_of_variant(base, design)),
+      to_qstring(design.topology->name) + QStringLiteral("-%1.yaml").arg(index + 1));
 }
 
 void PlanPage::save_with_dialog(const QString& title, const QString& default_name,
+                                const QString& filter,
                                 void (PlanPage::*write)(const QString&) const) {
-  const QString path = QFileDialog::getSaveFileName(this, title, default_name);
+  const QString folder = QFileInfo(document_.path()).path();
+  const QString path = QFileDialog::getSaveFileName(
+      this, title, document_.path().isEmpty() ? default_name : QDir(folder).filePath(default_name),
+      filter);
   if (path.isEmpty()) return;
   try {
     (this->*write)(path);
     Q_EMIT status_message(tr("Saved %1.").arg(path));
+  } catch (const DesignOptionError& error) {
+    form_->show_error(error);
   } catch (const std::exception& error) {
     QMessageBox::warning(this, title, translate_message(error.what()));
   }
 }
 
 void PlanPage::save_report(const QString& path) const {
+  if (!purchase_analysis_) throw std::runtime_error(to_utf8(tr("There is no result yet.")));
   report::write_output(to_utf8(path),
                        report::purchase_html(*purchase_analysis_, ui_language(), ""));
 }
@@ -299,14 +303,12 @@ void PlanPage::save_study(const QString& path) const {
 }
 
 void PlanPage::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange || event->type() == QEvent::FontChange)
-    retranslator_.retranslate();
+  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
   QWidget::changeEvent(event);
 }
 
 void PlanPage::showEvent(QShowEvent* event) {
   QWidget::showEvent(event);
-  form_->sync_with_design();
   update_view();
 }
 

@@ -1,17 +1,27 @@
 // The Plan page: finds the cheapest design that meets the objectives, and shows the evidence.
 //
-// plan_form.hpp is the page's input form; purchase_summary.hpp lays out its result.
+// Start here. plan_form.hpp is the page's input form, and purchase_view.hpp shows its result.
 #pragma once
 
+#include <atomic>
+#include <functional>
+#include <memory>
+
+#include <QButtonGroup>
 #include <QLabel>
 #include <QPushButton>
+#include <QStackedWidget>
 
-#include "gui/plan/plan_form.hpp"
+#include "gui/document/document.hpp"
 #include "gui/style/painted_page.hpp"
+#include "gui/style/retranslator.hpp"
 #include "gui/work/task.hpp"
 #include "studies/purchase/purchase.hpp"
 
 namespace nines::gui {
+
+class PlanForm;
+class PurchaseView;
 
 class PlanPage final : public QWidget {
   Q_OBJECT
@@ -19,12 +29,17 @@ class PlanPage final : public QWidget {
   explicit PlanPage(Document& document);
   ~PlanPage() override;
 
+  enum class View : unsigned char { inputs, result };
+  void show_view(View view);
   /// Runs the study file at `path` instead of the form. An empty `path` switches back to the form.
   void use_study_file(const QString& path);
+  /// Stores the text that the user is typing in the form.
+  void commit_pending_edit();
   void start_cheapest_design_search();
   bool is_running() const { return analysis_task_.is_running(); }
+  /// Returns the latest result, which is preliminary while the search runs; null if there is none.
   const PurchaseAnalysis* purchase_analysis() const { return purchase_analysis_.get(); }
-  const PaintedPage& painted_summary() const { return summary_view_->page(); }
+  const PaintedPage& painted_summary() const;
 
   // Both functions throw std::runtime_error on failure.
   void save_report(const QString& path) const;
@@ -40,15 +55,18 @@ class PlanPage final : public QWidget {
   void showEvent(QShowEvent* event) override;
 
  private:
-  QWidget* make_sidebar();
+  using StudyLoader = std::function<LoadedStudy()>;
   QLayout* make_toolbar();
   /// Returns a function that loads the study from the file or the form; any thread may call it.
-  std::function<LoadedStudy()> make_study_loader() const;
+  StudyLoader make_study_loader() const;
+  /// Runs on the worker thread, and posts progress and preliminary results to the page.
+  BackgroundTask::Completion search(const StudyLoader& load,
+                                    const std::shared_ptr<std::atomic<bool>>& stop_requested);
   void show_progress(PurchaseAnalysisOptions::Stage stage, double fraction_done);
+  void update_toolbar();
   void update_view();
-  void populate_design_selector();
-  void open_selected_design();
-  void save_with_dialog(const QString& title, const QString& default_name,
+  void open_design(std::size_t index);
+  void save_with_dialog(const QString& title, const QString& default_name, const QString& filter,
                         void (PlanPage::*write)(const QString&) const);
 
   Document& document_;
@@ -56,19 +74,20 @@ class PlanPage final : public QWidget {
   QString study_path_;
   std::shared_ptr<const LoadedStudy> study_;  ///< the source of `purchase_analysis_`
   std::shared_ptr<const PurchaseAnalysis> purchase_analysis_;
+  /// Each search has its own flag, which also identifies the search in messages from its thread.
   std::shared_ptr<std::atomic<bool>> stop_requested_ = std::make_shared<std::atomic<bool>>();
   bool is_result_stale_ = false;  ///< the design or the form has changed since the search started
   QString progress_text_;
   QString error_text_;
 
   PlanForm* form_;
-  PaintedPageView* summary_view_;
-  QLabel* study_file_label_ = nullptr;
-  QComboBox* design_selector_ = nullptr;
+  PurchaseView* result_view_;
+  QStackedWidget* view_stack_;
+  QButtonGroup view_buttons_;
+  QLabel* status_label_ = nullptr;
   QPushButton* start_button_ = nullptr;
   QPushButton* open_study_button_ = nullptr;
   QPushButton* save_study_button_ = nullptr;
-  QPushButton* open_design_button_ = nullptr;
   QPushButton* report_button_ = nullptr;
   BackgroundTask analysis_task_;  ///< declared last, so that its thread is joined first
 };

@@ -1,17 +1,32 @@
-// Lays out the Plan page's result: the design to buy, a cost-downtime plot, one design's details.
+// Lays out the texts of the Plan page's result: the recommendation, and the details of one design.
 #pragma once
 
+#include <cstddef>
+#include <vector>
+
 #include "gui/style/painted_page.hpp"
-#include "studies/purchase/purchase.hpp"
+#include "studies/report/purchase/purchase_formatter.hpp"
 
 namespace nines::gui {
 
-/// `selected` is the design shown in detail. `on_select` receives the index of a clicked design.
-void lay_out_purchase_summary(PaintedPage& page, const PurchaseAnalysis& purchase,
-                              std::size_t selected, const QString& note,
-                              const std::function<void(std::size_t)>& on_select);
+enum class SearchState : unsigned char { running, stopped, finished };
 
-/// Returns a design's name, such as "29 hosts", in the current UI language.
-QString design_name(const PurchaseAnalysis& purchase, std::size_t design_index);
+/// Lays out the recommendation, and what the sensitivity analysis found. `note` is a warning.
+void lay_out_recommendation(PaintedPage& page, const PurchaseAnalysis& purchase, SearchState state,
+                            const QString& note);
+void lay_out_design_details(PaintedPage& page, const PurchaseAnalysis& purchase,
+                            std::size_t design_index);
+
+/// Returns the indices of the designs, best first: the recommended design, those that meet the
+/// objectives, the inconclusive ones, those that miss, and invalid ones; each by total cost.
+std::vector<std::size_t> rank_designs(const PurchaseAnalysis& purchase);
+
+struct DesignVerdictText {
+  QString text;
+  QColor Theme::*color = &Theme::text;
+};
+/// Returns a verdict of one or two words, such as "Recommended".
+DesignVerdictText short_design_verdict(const report::purchase::PurchaseReportFormatter& formatter,
+                                       const CandidateDesign& design);
 
 }  // namespace nines::gui

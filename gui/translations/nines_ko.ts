@@ -251,6 +251,126 @@
 <context>
     <name>Comparing</name>
     <message>
+        <source>write rate</source>
+        <translation>쓰기 부하</translation>
+    </message>
+    <message>
+        <source>time to repair</source>
+        <translation>수리 시간</translation>
+    </message>
+    <message>
+        <source>time to failure</source>
+        <translation>고장까지의 시간</translation>
+    </message>
+    <message>
+        <source>synchronous</source>
+        <translation>동기</translation>
+    </message>
+    <message>
+        <source>snapshot</source>
+        <translation>스냅샷</translation>
+    </message>
+    <message>
+        <source>semi-synchronous</source>
+        <translation>반동기</translation>
+    </message>
+    <message>
+        <source>running cost</source>
+        <translation>운영비</translation>
+    </message>
+    <message>
+        <source>required members</source>
+        <translation>필요한 구성원 수</translation>
+    </message>
+    <message>
+        <source>request path</source>
+        <translation>요청 경로</translation>
+    </message>
+    <message>
+        <source>replication lag</source>
+        <translation>복제 지연</translation>
+    </message>
+    <message>
+        <source>replicas that must acknowledge</source>
+        <translation>승인에 필요한 복제본 수</translation>
+    </message>
+    <message>
+        <source>read rate</source>
+        <translation>읽기 부하</translation>
+    </message>
+    <message>
+        <source>purchase price</source>
+        <translation>구매 가격</translation>
+    </message>
+    <message>
+        <source>health check timeout</source>
+        <translation>헬스 체크 타임아웃</translation>
+    </message>
+    <message>
+        <source>health check interval</source>
+        <translation>헬스 체크 간격</translation>
+    </message>
+    <message>
+        <source>failure domain</source>
+        <translation>장애 도메인</translation>
+    </message>
+    <message>
+        <source>failover time</source>
+        <translation>장애 조치 시간</translation>
+    </message>
+    <message>
+        <source>failed checks until removal</source>
+        <translation>제외까지의 헬스 체크 실패 횟수</translation>
+    </message>
+    <message>
+        <source>cost of downtime</source>
+        <translation>중단 손실</translation>
+    </message>
+    <message>
+        <source>catalogue part</source>
+        <translation>카탈로그 부품</translation>
+    </message>
+    <message>
+        <source>capacity</source>
+        <translation>처리 용량</translation>
+    </message>
+    <message>
+        <source>asynchronous</source>
+        <translation>비동기</translation>
+    </message>
+    <message>
+        <source>annual failure rate</source>
+        <translation>연간 고장률</translation>
+    </message>
+    <message>
+        <source>Replaces the open design. You can undo this.</source>
+        <translation>열린 설계를 이 설계로 바꿉니다. 실행 취소할 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Keep this one</source>
+        <translation>이 설계 채택</translation>
+    </message>
+    <message>
+        <source>Current design</source>
+        <translation>현재 설계</translation>
+    </message>
+    <message>
+        <source>All designs used common random numbers: components with the same name fail at the same times.</source>
+        <translation>모든 설계에 같은 난수를 썼습니다. 이름이 같은 구성 요소는 같은 시각에 고장 났습니다.</translation>
+    </message>
+    <message>
+        <source>%1: lost writes per year go from %2 to %3.</source>
+        <translation>%1: 유실된 쓰기가 연간 %2건에서 %3건이 됩니다.</translation>
+    </message>
+    <message>
+        <source>%1: lost writes per run go from %2 to %3.</source>
+        <translation>%1: 유실된 쓰기가 실행당 %2건에서 %3건이 됩니다.</translation>
+    </message>
+    <message>
+        <source>%1: %2 replication instead of %3.</source>
+        <translation>%1: %3 복제 대신 %2 복제.</translation>
+    </message>
+    <message>
         <source>no difference</source>
         <translation>차이 없음</translation>
     </message>
@@ -772,6 +892,414 @@
 <context>
     <name>Planning</name>
     <message>
+        <source>“%1” is not an availability. Enter a percentage below 100, such as 99.9.</source>
+        <translation>‘%1’ 값은 가용성이 아닙니다. 99.9처럼 100보다 작은 백분율을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an amount in %2. Enter a number, such as 400.</source>
+        <translation>‘%1’ 값은 %2 금액이 아닙니다. 400처럼 숫자를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a whole number from 1 to %2.</source>
+        <translation>‘%1’ 값은 1~%2 사이의 정수가 아닙니다.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a rate. Enter a number, such as 20.</source>
+        <translation>‘%1’ 값은 초당 건수가 아닙니다. 20처럼 숫자를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a number of years. Enter a number, such as 5.</source>
+        <translation>‘%1’ 값은 연수가 아닙니다. 5처럼 숫자를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a number above 0.</source>
+        <translation>‘%1’ 값은 0보다 큰 숫자가 아닙니다.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a duration. Enter a number with a unit, such as 30s or 15min.</source>
+        <translation>‘%1’ 값은 시간이 아닙니다. 30초, 15분처럼 단위와 함께 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” cannot be used here. Expected: %2.</source>
+        <translation>‘%1’ 값은 여기에 쓸 수 없습니다. 필요한 값: %2.</translation>
+    </message>
+    <message>
+        <source>price</source>
+        <translation>가격</translation>
+    </message>
+    <message>
+        <source>e.g. %1</source>
+        <translation>예: %1</translation>
+    </message>
+    <message>
+        <source>Writes per second of %1</source>
+        <translation>%1 초당 쓰기 수</translation>
+    </message>
+    <message>
+        <source>Writes per second</source>
+        <translation>초당 쓰기 수</translation>
+    </message>
+    <message>
+        <source>Writes lost at once (RPO)</source>
+        <translation>장애당 쓰기 유실(RPO)</translation>
+    </message>
+    <message>
+        <source>With or without %1</source>
+        <translation>%1 포함 여부</translation>
+    </message>
+    <message>
+        <source>With losses</source>
+        <translation>손실 포함</translation>
+    </message>
+    <message>
+        <source>What should we buy?</source>
+        <translation>무엇을 구매할까요?</translation>
+    </message>
+    <message>
+        <source>What a design must meet. Saved with the design.</source>
+        <translation>반드시 충족해야 할 조건이며 설계와 함께 저장됩니다.</translation>
+    </message>
+    <message>
+        <source>Verdict</source>
+        <translation>판정</translation>
+    </message>
+    <message>
+        <source>This group cannot have %1 members.</source>
+        <translation>이 그룹은 구성원을 %1개로 할 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The service cannot run without this part.</source>
+        <translation>이 구성 요소가 없으면 서비스가 동작하지 않습니다.</translation>
+    </message>
+    <message>
+        <source>The search was stopped before all inputs were tested.</source>
+        <translation>모든 입력값을 확인하기 전에 탐색을 정지했습니다.</translation>
+    </message>
+    <message>
+        <source>The salvage value cannot be higher than the purchase price.</source>
+        <translation>잔존 가치는 구매 가격보다 높을 수 없습니다.</translation>
+    </message>
+    <message>
+        <source>The report lists all inputs.</source>
+        <translation>모든 입력값은 보고서에 있습니다.</translation>
+    </message>
+    <message>
+        <source>The options make more than %1 designs. Turn some off, or list fewer values.</source>
+        <translation>조합이 %1개를 넘습니다. 선택지를 일부 해제하거나 값을 줄이세요.</translation>
+    </message>
+    <message>
+        <source>The group's other settings do not allow both modes.</source>
+        <translation>그룹의 다른 설정 때문에 두 복제 방식을 모두 쓸 수는 없습니다.</translation>
+    </message>
+    <message>
+        <source>The file shares this value with others, so it can be changed only in the YAML tab.</source>
+        <translation>파일에서 다른 항목과 공유하는 값이므로 YAML 탭에서만 바꿀 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>The design has errors. Fix them on the Design page first.</source>
+        <translation>설계에 오류가 있습니다. ‘설계’ 탭에서 먼저 고치세요.</translation>
+    </message>
+    <message>
+        <source>The cost of a lost write and the RPO need this rate.</source>
+        <translation>쓰기 유실 비용과 RPO를 계산하려면 이 값이 필요합니다.</translation>
+    </message>
+    <message>
+        <source>Set %1</source>
+        <translation>%1 설정</translation>
+    </message>
+    <message>
+        <source>Selected design</source>
+        <translation>선택한 안</translation>
+    </message>
+    <message>
+        <source>Salvage value of %1</source>
+        <translation>%1 잔존 가치</translation>
+    </message>
+    <message>
+        <source>Salvage value (%1)</source>
+        <translation>잔존 가치(%1)</translation>
+    </message>
+    <message>
+        <source>Running (%1/month)</source>
+        <translation>월 운영비(%1)</translation>
+    </message>
+    <message>
+        <source>Recommendation</source>
+        <translation>권고안</translation>
+    </message>
+    <message>
+        <source>Purchase price of %1</source>
+        <translation>%1 구매 가격</translation>
+    </message>
+    <message>
+        <source>Purchase (%1)</source>
+        <translation>구매 가격(%1)</translation>
+    </message>
+    <message>
+        <source>Price the members one by one</source>
+        <translation>구성원별로 가격 입력</translation>
+    </message>
+    <message>
+        <source>Planning period (years)</source>
+        <translation>계획 기간(년)</translation>
+    </message>
+    <message>
+        <source>Per unit, and saved with the design. An empty field costs nothing.</source>
+        <translation>한 대당 가격이며 설계와 함께 저장됩니다. 빈칸은 비용 0으로 계산합니다.</translation>
+    </message>
+    <message>
+        <source>Other values of</source>
+        <translation>다른 값으로 비교</translation>
+    </message>
+    <message>
+        <source>Optional. The cheapest design is chosen with these costs included.</source>
+        <translation>선택 사항입니다. 이 비용까지 합쳐서 가장 저렴한 안을 고릅니다.</translation>
+    </message>
+    <message>
+        <source>Optional, and for this search only.</source>
+        <translation>선택 사항이며 이번 탐색에만 적용됩니다.</translation>
+    </message>
+    <message>
+        <source>Open design</source>
+        <translation>구성도로 열기</translation>
+    </message>
+    <message>
+        <source>One lost write (%1)</source>
+        <translation>유실된 쓰기 1건(%1)</translation>
+    </message>
+    <message>
+        <source>One hour of downtime of %1 (%2)</source>
+        <translation>%1 중단 1시간(%2)</translation>
+    </message>
+    <message>
+        <source>One hour of downtime (%1)</source>
+        <translation>중단 1시간(%1)</translation>
+    </message>
+    <message>
+        <source>Number of %1</source>
+        <translation>%1 대수</translation>
+    </message>
+    <message>
+        <source>Not simulated</source>
+        <translation>미실행</translation>
+    </message>
+    <message>
+        <source>No part is optional</source>
+        <translation>뺄 수 있는 구성 요소 없음</translation>
+    </message>
+    <message>
+        <source>No input was tested.</source>
+        <translation>확인한 입력값이 없습니다.</translation>
+    </message>
+    <message>
+        <source>Monthly running cost of %1</source>
+        <translation>%1 월 운영비</translation>
+    </message>
+    <message>
+        <source>Misses</source>
+        <translation>미달</translation>
+    </message>
+    <message>
+        <source>Minimum availability</source>
+        <translation>가용성 하한</translation>
+    </message>
+    <message>
+        <source>Meets</source>
+        <translation>충족</translation>
+    </message>
+    <message>
+        <source>Max response time</source>
+        <translation>응답 시간 상한</translation>
+    </message>
+    <message>
+        <source>Max outages per year</source>
+        <translation>연간 중단 횟수 상한</translation>
+    </message>
+    <message>
+        <source>Max lost writes per year</source>
+        <translation>연간 유실 쓰기 수 상한</translation>
+    </message>
+    <message>
+        <source>Lost writes</source>
+        <translation>쓰기 유실</translation>
+    </message>
+    <message>
+        <source>Loss of all data (%1)</source>
+        <translation>전체 데이터 유실 1회(%1)</translation>
+    </message>
+    <message>
+        <source>Longest outage (RTO)</source>
+        <translation>최장 중단 시간(RTO)</translation>
+    </message>
+    <message>
+        <source>Lifetime of %1</source>
+        <translation>%1 수명</translation>
+    </message>
+    <message>
+        <source>Lifetime (years)</source>
+        <translation>수명(년)</translation>
+    </message>
+    <message>
+        <source>Lag if asynchronous</source>
+        <translation>비동기일 때 복제 지연</translation>
+    </message>
+    <message>
+        <source>Inconclusive</source>
+        <translation>판정 불가</translation>
+    </message>
+    <message>
+        <source>If the assumptions are wrong</source>
+        <translation>가정이 틀린 경우</translation>
+    </message>
+    <message>
+        <source>Further limits</source>
+        <translation>추가 조건</translation>
+    </message>
+    <message>
+        <source>Extra cost of synchronous replication</source>
+        <translation>동기 복제의 추가 비용</translation>
+    </message>
+    <message>
+        <source>Extra cost of a value other than the design's</source>
+        <translation>설계와 다른 값을 고를 때의 추가 비용</translation>
+    </message>
+    <message>
+        <source>Every combination of the ticked options is simulated.</source>
+        <translation>체크한 선택지의 모든 조합을 시뮬레이션합니다.</translation>
+    </message>
+    <message>
+        <source>Enter the writes per second first.</source>
+        <translation>초당 쓰기 수를 먼저 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Enter the values to compare, separated by commas.</source>
+        <translation>비교할 값을 쉼표로 구분해 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Enter an objective, or the cost of an hour of downtime.</source>
+        <translation>목표나 중단 1시간의 비용을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Enter a purchase price or a running cost for at least one part.</source>
+        <translation>구성 요소 하나 이상에 구매 가격이나 운영비를 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Enter a purchase price first.</source>
+        <translation>구매 가격을 먼저 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Enter a number of writes, such as 0, or a time, such as 5min.</source>
+        <translation>0처럼 쓰기 건수를 입력하거나 5분처럼 시간을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>Draw a design first. Then enter its prices here, and nines finds the cheapest variant that meets your objectives.</source>
+        <translation>먼저 설계를 그리세요. 그런 다음 여기에 가격을 입력하면 목표를 충족하는 가장 저렴한 구성을 찾아 줍니다.</translation>
+    </message>
+    <message>
+        <source>Downtime</source>
+        <translation>중단 시간</translation>
+    </message>
+    <message>
+        <source>Dot: meets the objectives. Cross: misses them. Ring: inconclusive.</source>
+        <translation>점은 목표 충족, 가위표는 목표 미달, 빈 원은 판정 불가입니다.</translation>
+    </message>
+    <message>
+        <source>Does not work: %1</source>
+        <translation>동작 불가: %1</translation>
+    </message>
+    <message>
+        <source>Does not work</source>
+        <translation>동작 불가</translation>
+    </message>
+    <message>
+        <source>Design</source>
+        <translation>안</translation>
+    </message>
+    <message>
+        <source>Data loss window (RPO)</source>
+        <translation>최대 유실 시간(RPO)</translation>
+    </message>
+    <message>
+        <source>Currency</source>
+        <translation>통화</translation>
+    </message>
+    <message>
+        <source>Costs more, so it was not tested against the objectives in full</source>
+        <translation>비용이 더 들어 목표 충족 여부는 끝까지 확인하지 않음</translation>
+    </message>
+    <message>
+        <source>Costs more</source>
+        <translation>비용 높음</translation>
+    </message>
+    <message>
+        <source>Costs are over %1; other figures are per year. Downtime counts service hours only.</source>
+        <translation>비용은 %1 합계, 나머지는 연간 수치입니다. 중단 시간은 서비스 시간만 계산합니다.</translation>
+    </message>
+    <message>
+        <source>Costs are over %1; other figures are per year.</source>
+        <translation>비용은 %1 합계, 나머지는 연간 수치입니다.</translation>
+    </message>
+    <message>
+        <source>Cost of losses</source>
+        <translation>손실 비용</translation>
+    </message>
+    <message>
+        <source>Cost</source>
+        <translation>지출</translation>
+    </message>
+    <message>
+        <source>Comma-separated values</source>
+        <translation>값을 쉼표로 구분해 입력하세요</translation>
+    </message>
+    <message>
+        <source>Checking whether other failure rates or loads would change the choice.</source>
+        <translation>고장률이나 부하가 달라지면 선택이 바뀌는지 확인하는 중입니다.</translation>
+    </message>
+    <message>
+        <source>Chart of cost and downtime</source>
+        <translation>비용과 중단 시간 차트</translation>
+    </message>
+    <message>
+        <source>Changing the currency does not convert the amounts.</source>
+        <translation>통화를 바꿔도 금액은 환산되지 않습니다.</translation>
+    </message>
+    <message>
+        <source>An option above changes the same part. Turn one of the two off.</source>
+        <translation>위의 다른 선택지도 같은 부분을 바꿉니다. 둘 중 하나를 해제하세요.</translation>
+    </message>
+    <message>
+        <source>All designs. Space sorts by the current column; Enter opens a design.</source>
+        <translation>모든 안. 스페이스 키는 현재 열로 정렬하고 Enter 키는 안을 엽니다.</translation>
+    </message>
+    <message>
+        <source>Add an option…</source>
+        <translation>선택지 추가…</translation>
+    </message>
+    <message>
+        <source>3. Objectives</source>
+        <translation>3. 목표</translation>
+    </message>
+    <message>
+        <source>2. Options</source>
+        <translation>2. 선택지</translation>
+    </message>
+    <message>
+        <source>1. Prices</source>
+        <translation>1. 가격</translation>
+    </message>
+    <message>
+        <source>0 or 5min</source>
+        <translation>0 또는 5분</translation>
+    </message>
+    <message>
+        <source>%1: synchronous or asynchronous replication</source>
+        <translation>%1: 동기 또는 비동기 복제</translation>
+    </message>
+    <message>
+        <source>%1: %2 upfront</source>
+        <translation>%1: 초기 비용 %2</translation>
+    </message>
+    <message>
         <source>Recommended</source>
         <translation>권고안</translation>
     </message>
@@ -798,22 +1326,6 @@
     <message>
         <source>%1 spent over %2</source>
         <translation>%2 동안의 지출(%1)</translation>
-    </message>
-    <message>
-        <source>Dot: meets the objectives. Cross: misses them. Ring: inconclusive. Click a design for details.</source>
-        <translation>점은 목표 충족, 가위표는 목표 미달, 빈 원은 판정 불가입니다. 클릭하면 수치가 나옵니다.</translation>
-    </message>
-    <message>
-        <source>Upfront cost</source>
-        <translation>초기 비용</translation>
-    </message>
-    <message>
-        <source>Cost over %1</source>
-        <translation>%1 동안의 지출</translation>
-    </message>
-    <message>
-        <source>Including losses</source>
-        <translation>손실 포함 합계</translation>
     </message>
 </context>
 <context>
@@ -1350,6 +1862,14 @@
 <context>
     <name>WhatIfs</name>
     <message>
+        <source>Synchronous replication</source>
+        <translation>동기 복제</translation>
+    </message>
+    <message>
+        <source>Asynchronous replication</source>
+        <translation>비동기 복제</translation>
+    </message>
+    <message>
         <source>What if: %1</source>
         <translation>가정 분석: %1</translation>
     </message>
@@ -1814,6 +2334,14 @@
 <context>
     <name>nines::gui::ComparePage</name>
     <message>
+        <source>The design is now “%1”. Undo brings the previous one back.</source>
+        <translation>‘%1’ 설계를 채택했습니다. 실행 취소로 되돌릴 수 있습니다.</translation>
+    </message>
+    <message>
+        <source>Keep %1</source>
+        <translation>%1 채택</translation>
+    </message>
+    <message>
         <source>Add current design</source>
         <translation>열린 설계 추가</translation>
     </message>
@@ -1916,10 +2444,6 @@
     <message>
         <source>%1 % done</source>
         <translation>%1% 완료</translation>
-    </message>
-    <message>
-        <source>All designs used common random numbers: components with the same name fail at the same times.</source>
-        <translation>모든 설계에 같은 난수를 썼습니다. 이름이 같은 구성 요소는 같은 시각에 고장 났습니다.</translation>
     </message>
     <message>
         <source>no difference</source>
@@ -3150,68 +3674,36 @@
 </context>
 <context>
     <name>nines::gui::PlanForm</name>
-    <message>
-        <source>Minimum availability</source>
-        <translation>가용성 하한</translation>
-    </message>
-    <message>
-        <source>Max outages per year</source>
-        <translation>연간 중단 횟수 상한</translation>
-    </message>
-    <message>
-        <source>Max response time</source>
-        <translation>응답 시간 상한</translation>
-    </message>
-    <message>
-        <source>Max lost writes per year</source>
-        <translation>연간 유실 쓰기 수 상한</translation>
-    </message>
-    <message>
-        <source>Parameters to vary</source>
-        <translation>바꿔 볼 항목</translation>
-    </message>
-    <message>
-        <source>Objectives to meet</source>
-        <translation>충족해야 할 목표</translation>
-    </message>
-    <message>
-        <source>Add a parameter</source>
-        <translation>다른 항목 추가</translation>
-    </message>
-    <message>
-        <source>e.g. %1</source>
-        <translation>예: %1</translation>
-    </message>
-    <message>
-        <source>Members of %1</source>
-        <translation>%1 구성원 수</translation>
-    </message>
-    <message>
-        <source>Comma-separated values</source>
-        <translation>값을 쉼표로 구분해 입력하세요</translation>
-    </message>
-    <message>
-        <source>Remove</source>
-        <translation>제거</translation>
-    </message>
 </context>
 <context>
     <name>nines::gui::PlanPage</name>
     <message>
-        <source>Plan</source>
-        <translation>구매 계획</translation>
+        <source>Web pages (*.html)</source>
+        <translation>웹 페이지 (*.html)</translation>
     </message>
     <message>
-        <source>Design to display</source>
-        <translation>수치를 표시할 안</translation>
+        <source>There is no result yet.</source>
+        <translation>아직 결과가 없습니다.</translation>
+    </message>
+    <message>
+        <source>Result</source>
+        <translation>결과</translation>
+    </message>
+    <message>
+        <source>Out of date: the design, options or objectives have changed.</source>
+        <translation>계산한 뒤에 설계나 조건이 바뀌었습니다.</translation>
+    </message>
+    <message>
+        <source>Inputs</source>
+        <translation>입력</translation>
+    </message>
+    <message>
+        <source>Enter prices, options and objectives under Inputs, then press Find the cheapest.</source>
+        <translation>‘입력’에서 가격, 선택지, 목표를 정한 다음 ‘최저 비용 구성 찾기’를 클릭하세요.</translation>
     </message>
     <message>
         <source>Save as a study…</source>
         <translation>스터디로 저장…</translation>
-    </message>
-    <message>
-        <source>Open design</source>
-        <translation>구성도로 열기</translation>
     </message>
     <message>
         <source>Report…</source>
@@ -3232,10 +3724,6 @@
     <message>
         <source>Save the report</source>
         <translation>보고서 저장</translation>
-    </message>
-    <message>
-        <source>The topology has errors. See the Problems panel.</source>
-        <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
     </message>
     <message>
         <source>running…</source>
@@ -3272,18 +3760,6 @@
     <message>
         <source>Find the cheapest</source>
         <translation>최저 비용 구성 찾기</translation>
-    </message>
-    <message>
-        <source>Out of date: the design, parameters or objectives have changed.</source>
-        <translation>계산한 뒤에 설계나 조건이 바뀌었습니다.</translation>
-    </message>
-    <message>
-        <source>Enter component costs under All properties, set the parameters and objectives on the left, then press Find the cheapest.</source>
-        <translation>‘모든 속성’에서 구성 요소의 비용을 입력하고, 왼쪽에서 바꿔 볼 항목과 목표를 정한 다음 ‘최저 비용 구성 찾기’를 클릭하세요.</translation>
-    </message>
-    <message>
-        <source>What should we buy?</source>
-        <translation>무엇을 구매할까요?</translation>
     </message>
     <message>
         <source>Saved %1.</source>

@@ -3,6 +3,7 @@
 #include <QLineEdit>
 #include <QSpinBox>
 
+#include "gui/plan/plan_form.hpp"
 #include "gui/style/formatting.hpp"
 #include "tests/gui/window.hpp"
 
@@ -227,19 +228,22 @@ TEST_F(Keyboard, TypesIntoTheYamlEditor) {
 
 TEST_F(Keyboard, FillsInThePurchasePlanningForm) {
   press(Qt::Key_F7, Qt::ShiftModifier);
-  tab_to("values of web");
+  tab_to("buy web");
+  fill_fields({"4000", "60"});
+  EXPECT_EQ(price_of(*document().validated_topology(), "web-1", "run"), "60 USD/month");
+  tab_to("writes shop");
+  fill_fields({"20"});
+  tab_to("values size groups.web");
   fill_fields({"2, 3, 5"});
-  EXPECT_EQ(focused()->objectName(), "remove web");
-  for (int i = 0; i < 3 && focused()->objectName() != "add-factor"; ++i) press(Qt::Key_Tab);
-  EXPECT_EQ(focused()->objectName(), "add-factor");
-  press(Qt::Key_Tab);
-  fill_fields({"99.95 %", "3", "150 ms", "40"});
+  tab_to("availability");
+  fill_fields({"99.95 %"});
+  tab_to("outages_per_year");
+  fill_fields({"3", "40", "150ms"});
+  EXPECT_EQ(yaml_value_at({"objectives", "availability"}), "99.95 %");
   const PurchaseStudyRequest request = window().findChild<PlanForm*>()->study_request();
-  EXPECT_EQ(request.values_by_parameter.at(0).second, "2, 3, 5");
-  const decltype(request.objectives) objectives{{"availability", "99.95 %"},
-                                                {"outages_per_year", "3"},
-                                                {"response_time_s", "150 ms"},
-                                                {"lost_writes_per_year", "40"}};
+  EXPECT_EQ(std::ranges::find(request.options, "web", &DesignOption::name)->values_text, "2, 3, 5");
+  const decltype(request.objectives) objectives{
+      {"lost_writes_per_year", "40"}, {"outages_per_year", "3"}, {"response_time_s", "150ms"}};
   EXPECT_EQ(request.objectives, objectives);
 }
 

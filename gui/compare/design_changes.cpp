@@ -1,0 +1,118 @@
+#include "gui/compare/design_changes.hpp"
+
+#include <algorithm>
+#include <map>
+
+#include "gui/editing/alternatives.hpp"
+#include "gui/style/formatting.hpp"
+#include "studies/report/summary/localiser.hpp"
+
+namespace nines::gui {
+namespace {
+
+/// Converts a `DesignChange::setting_key` to words: "disk mttf" becomes "disk time to failure".
+QString changed_setting_label(const std::string& setting_key) {
+  static const std::map<QString, const char*> labels{
+      {"mttf", QT_TRANSLATE_NOOP("Comparing", "time to failure")},
+      {"time_to_failure", QT_TRANSLATE_NOOP("Comparing", "time to failure")},
+      {"mttr", QT_TRANSLATE_NOOP("Comparing", "time to repair")},
+      {"time_to_repair", QT_TRANSLATE_NOOP("Comparing", "time to repair")},
+      {"afr", QT_TRANSLATE_NOOP("Comparing", "annual failure rate")},
+      {"min_healthy", QT_TRANSLATE_NOOP("Comparing", "required members")},
+      {"failover", QT_TRANSLATE_NOOP("Comparing", "failover time")},
+      {"capacity", QT_TRANSLATE_NOOP("Comparing", "capacity")},
+      {"domain", QT_TRANSLATE_NOOP("Comparing", "failure domain")},
+      {"part", QT_TRANSLATE_NOOP("Comparing", "catalogue part")},
+      {"lag", QT_TRANSLATE_NOOP("Comparing", "replication lag")},
+      {"replication lag", QT_TRANSLATE_NOOP("Comparing", "replication lag")},
+      {"replication acknowledged_by",
+       QT_TRANSLATE_NOOP("Comparing", "replicas that must acknowledge")},
+      {"through", QT_TRANSLATE_NOOP("Comparing", "request path")},
+      {"detection health_check interval", QT_TRANSLATE_NOOP("Comparing", "health check interval")},
+      {"detection health_check timeout", QT_TRANSLATE_NOOP("Comparing", "health check timeout")},
+      {"detection health_check fall",
+       QT_TRANSLATE_NOOP("Comparing", "failed checks until removal")},
+      {"workload reads", QT_TRANSLATE_NOOP("Comparing", "read rate")},
+      {"workload writes", QT_TRANSLATE_NOOP("Comparing", "write rate")},
+      {"cost buy", QT_TRANSLATE_NOOP("Comparing", "purchase price")},
+      {"cost run", QT_TRANSLATE_NOOP("Comparing", "running cost")},
+      {"downtime_cost", QT_TRANSLATE_NOOP("Comparing", "cost of downtime")}};
+  QString key = to_qstring(setting_key);
+  if (labels.contains(key)) return Comparing::tr(labels.at(key));
+  const QString last = key.section(' ', -1);
+  if (labels.contains(last)) key = key.chopped(last.size()) + Comparing::tr(labels.at(last));
+  return key.replace('_', ' ');
+}
+
+QString replication_modes_label(const std::vector<std::string>& modes) {
+  QStringList labels;
+  for (const std::string& mode : modes) {
+    labels << (mode == "synchronous"        ? Comparing::tr("synchronous")
+               : mode == "asynchronous"     ? Comparing::tr("asynchronous")
+               : mode == "semi_synchronous" ? Comparing::tr("semi-synchronous")
+                                            : Comparing::tr("snapshot"));
+  }
+  return labels.join('/');
+}
+
+QStringList describe_replication_mode_changes(const Topology& baseline, const Topology& other) {
+  QStringList lines;
+  for (const TopologyGroup& group : other.groups) {
+    const auto before = std::ranges::find(baseline.groups, group.name, &TopologyGroup::name);
+    if (before == baseline.groups.end()) continue;
+    const QString old_modes = replication_modes_label(replication_modes(baseline, *before));
+    const QString new_modes = replication_modes_label(replication_modes(other, group));
+    if (old_modes == new_modes || old_modes.isEmpty() || new_modes.isEmpty()) continue;
+    lines << Comparing::tr("%1: %2 replication instead of %3.")
+                 .arg(to_qstring(group.declared_name()), new_modes, old_modes);
+  }
+  lines.removeDuplicates();  // each shard is a group
+  return lines;
+}
+
+/// True for the replication mode, and for a setting that was dropped with the old mode.
+bool follows_from_replication_mode(const DesignChange& change) {
+  const std::string& key = change.setting_key;
+  return key == "mode" || key == "replication mode" ||
+         (change.new_value.empty() &&
+          (key.starts_with("replication ") || key == "lag" || key == "delay"));
+}
+
+QString describe_one_change(const DesignChange& change) {
+  const QString names = format_element_names(change.element_names);
+  if (change.kind == DesignChange::Kind::removed) return Comparing::tr("Removed: %1.").arg(names);
+  if (change.kind == DesignChange::Kind::added) return Comparing::tr("Added: %1.").arg(names);
+  const QString setting = changed_setting_label(change.setting_key);
+  const QString new_value = to_qstring(change.new_value);
+  if (new_value.isEmpty()) return Comparing::tr("%1: %2 is not set.").arg(names, setting);
+  if (change.old_value.empty()) return QStringLiteral("%1: %2 %3.").arg(names, setting, new_value);
+  return Comparing::tr("%1: %2 %3 instead of %4.")
+      .arg(names, setting, new_value, to_qstring(change.old_value));
+}
+
+}  // namespace
+
+QString format_element_names(std::vector<std::string> names) {
+  for (std::string& name : names) name = to_utf8(display_name(name));
+  return to_qstring(report::Localiser(ui_language()).join_names(names));
+}
+
+QStringList describe_setting_changes(const Topology& baseline, const Topology& other,
+                                     std::size_t max_changes) {
+  QStringList lines = describe_replication_mode_changes(baseline, other);
+  std::vector<DesignChange> changes = diff_designs(baseline, other);
+  if (!lines.isEmpty()) std::erase_if(changes, follows_from_replication_mode);
+  for (const DesignChange& change : changes) lines << describe_one_change(change);
+  if (lines.isEmpty()) {
+    return {baseline.input_hash == other.input_hash
+                ? Comparing::tr("The designs are identical.")
+                : Comparing::tr("The components have the same settings, but are connected or "
+                                "used differently.")};
+  }
+  const qsizetype others = lines.size() - static_cast<qsizetype>(max_changes);
+  if (others <= 0) return lines;
+  lines.resize(static_cast<qsizetype>(max_changes));
+  return lines << Comparing::tr("Other changed values: %1.").arg(others);
+}
+
+}  // namespace nines::gui

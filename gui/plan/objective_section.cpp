@@ -1,0 +1,142 @@
+#include "gui/plan/objective_section.hpp"
+
+#include <algorithm>
+
+#include "engine/base/lists.hpp"
+#include "gui/plan/planning_text.hpp"
+#include "gui/plan/price_section.hpp"
+#include "gui/style/formatting.hpp"
+#include "topologies/language/quantity.hpp"
+
+namespace nines::gui {
+namespace {
+
+// Each `parse_…` function stores the typed value in `value`, or returns an error message.
+
+QString parse_availability_objective(const QString& typed, std::string& value) {
+  value = parse_typed_quantity(typed, Dimension::fraction, " %").value_or("");
+  const double share = parse_quantity(value, Dimension::fraction).value.value_or(0.0);
+  // Reject 0.999, which is meant as a fraction but would be read as 0.999 %.
+  if (share > 0.01 && share < 1.0) return {};
+  return Planning::tr("“%1” is not an availability. Enter a percentage below 100, such as 99.9.")
+      .arg(typed);
+}
+
+QString parse_duration_objective(const QString& typed, std::string& value) {
+  value = parse_typed_quantity(typed, Dimension::duration).value_or("");
+  if (parse_quantity(value, Dimension::duration).value.value_or(0.0) > 0) return {};
+  return invalid_duration_message(typed);
+}
+
+QString parse_yearly_count_limit(const QString& typed, std::string& value) {
+  value = to_utf8(QString(typed).remove(','));
+  if (parse_number(value).value.value_or(0.0) > 0) return {};
+  return Planning::tr("“%1” is not a number above 0.").arg(typed);
+}
+
+}  // namespace
+
+void ObjectiveSection::reset() {
+  search_limits_.clear();
+  PlanSection::reset();
+}
+
+bool ObjectiveSection::has_request_rate() const {
+  return std::ranges::any_of(topology().services, &TopologyService::has_workload);
+}
+
+std::vector<KeyPath> ObjectiveSection::objective_paths(const std::string& key) const {
+  std::vector<KeyPath> paths;
+  for (const TopologyService& service : topology().services) {
+    const KeyPath path{"services", service.name, "objectives", key};
+    if (!design_value(path).isEmpty()) paths.push_back(path);
+  }
+  if (paths.size() < topology().services.size()) paths.insert(paths.begin(), {"objectives", key});
+  return paths;
+}
+
+QStringList ObjectiveSection::row_keys() {
+  if (!has_request_rate()) search_limits_.erase("response_time_s");
+  if (!may_lose_writes(topology())) search_limits_.erase("lost_writes_per_year");
+  QStringList keys{QString::number(may_lose_writes(topology())),
+                   QString::number(has_request_rate()),
+                   QString::number(design_value({"objectives", "rpo_time"}).isEmpty())};
+  for (const char* key : {"availability", "rto"}) {
+    for (const KeyPath& path : objective_paths(key)) keys << to_qstring(join(path, "."));
+  }
+  return keys;
+}
+
+void ObjectiveSection::add_rows() {
+  grid().setColumnStretch(0, 3);
+  grid().setColumnStretch(1, 2);
+  add_heading(Planning::tr("3. Objectives"),
+              Planning::tr("What a design must meet. Saved with the design."));
+  add_objective_rows("availability", Planning::tr("Minimum availability"), "99.99 %",
+                     parse_availability_objective);
+  add_objective_rows("rto", Planning::tr("Longest outage (RTO)"), "15min",
+                     parse_duration_objective);
+  if (may_lose_writes(topology())) {
+    add_objective_rows(
+        "rpo", Planning::tr("Writes lost at once (RPO)"), Planning::tr("0 or 5min"),
+        [this](const QString& typed, std::string& value) {
+          if (parse_duration_objective(typed, value).isEmpty()) return QString();
+          value = parse_typed_quantity(typed, Dimension::writes, " writes").value_or("");
+          if (value.empty())
+            return Planning::tr("Enter a number of writes, such as 0, or a time, such as 5min.");
+          return has_write_rate(topology()) ? QString()
+                                            : Planning::tr("Enter the writes per second first.");
+        });
+  }
+  if (!design_value({"objectives", "rpo_time"}).isEmpty()) {
+    add_objective_rows("rpo_time", Planning::tr("Data loss window (RPO)"), "5min",
+                       parse_duration_objective);
+  }
+  add_heading(Planning::tr("Further limits"), Planning::tr("Optional, and for this search only."));
+  add_search_limit_row("outages_per_year", Planning::tr("Max outages per year"), "2");
+  if (may_lose_writes(topology()))
+    add_search_limit_row("lost_writes_per_year", Planning::tr("Max lost writes per year"), "100");
+  if (has_request_rate())
+    add_search_limit_row("response_time_s", Planning::tr("Max response time"), "200ms");
+}
+
+void ObjectiveSection::add_objective_rows(
+    const std::string& key, const QString& label, const QString& example,
+    const std::function<QString(const QString&, std::string&)>& parse) {
+  const std::vector<KeyPath> paths = objective_paths(key);
+  for (const KeyPath& path : paths) {
+    const bool names_service = path.front() == "services" && topology().services.size() > 1;
+    const QString service = names_service ? to_qstring(path[1]) : QString();
+    const QString row_label = names_service ? service + ": " + label : label;
+    add_labelled_field({(to_qstring(key) + " " + service).trimmed(), row_label,
+                        Planning::tr("e.g. %1").arg(example),
+                        [this, path] { return design_value(path).remove(" writes"); },
+                        [this, path, row_label, parse](const QString& typed) {
+                          std::string value;
+                          const QString error = typed.isEmpty() ? QString() : parse(typed, value);
+                          return error.isEmpty() ? set_design_value(row_label, path, value) : error;
+                        }});
+  }
+}
+
+void ObjectiveSection::add_search_limit_row(const std::string& key, const QString& label,
+                                            const QString& example) {
+  const auto parse = key == "response_time_s" ? parse_duration_objective : parse_yearly_count_limit;
+  add_labelled_field({to_qstring(key), label, Planning::tr("e.g. %1").arg(example),
+                      [this, key] {
+                        return search_limits_.contains(key) ? to_qstring(search_limits_.at(key))
+                                                            : QString();
+                      },
+                      [this, key, parse](const QString& typed) {
+                        search_limits_.erase(key);
+                        if (typed.isEmpty()) return QString();
+                        if (key == "lost_writes_per_year" && !has_write_rate(topology()))
+                          return Planning::tr("Enter the writes per second first.");
+                        std::string value;
+                        QString error = parse(typed, value);
+                        if (error.isEmpty()) search_limits_[key] = value;
+                        return error;
+                      }});
+}
+
+}  // namespace nines::gui

@@ -1,0 +1,105 @@
+// Follows a planner from an empty window to a saved purchase report, by mouse and keyboard only.
+#include <QFileDialog>
+#include <QListWidget>
+#include <QTextDocumentFragment>
+#include <QTimer>
+
+#include "tests/gui/plan/user_input.hpp"
+
+namespace nines::gui::test::purchase_walkthrough_test {
+namespace {
+
+constexpr double kWritesPerSecond = 20.0;
+constexpr double kLag_s = 2.0;
+/// The ready-made database server crashes every 120 days, and its hardware fails every 4 years.
+constexpr double kFailoversPerYear = 365.0 / 120.0 + 1.0 / 4.0;
+constexpr double kLostWritesPerYear = kWritesPerSecond * kLag_s * kFailoversPerYear;  // 132
+
+class PurchaseWalkthrough : public UserInputTest {
+ protected:
+  void draw_database_pair() {
+    auto& palette = visible<QListWidget>("palette");
+    const QListWidgetItem* const pair = palette.findItems("Database pair", Qt::MatchExactly).at(0);
+    QTest::mouseClick(palette.viewport(), Qt::LeftButton, {},
+                      palette.visualItemRect(pair).center());
+    QTest::keyClick(&palette, Qt::Key_Return);
+    type("Writes", "20/s");
+    type("Lag", "2s");
+  }
+
+  void save_report_as(const QString& path) {
+    QTimer typist;
+    QObject::connect(&typist, &QTimer::timeout, [&] {
+      auto* const dialog = qobject_cast<QFileDialog*>(QApplication::activeModalWidget());
+      if (dialog == nullptr) return;
+      typist.stop();
+      type("fileNameEdit", path);
+    });
+    typist.start(10);
+    click("plan-report");
+  }
+};
+
+TEST_F(PurchaseWalkthrough, FromADrawnDatabasePairToTheReportOfTheCheapestDesign) {
+  draw_database_pair();
+  click_tab("Compare");
+  QWidget& years = visible("Number of runs");
+  QTest::keyClick(&years, Qt::Key_A, Qt::ControlModifier);
+  QTest::keyClicks(&years, "3200");
+  QTest::keyClick(&years, Qt::Key_Return);
+  click_tab("Design");
+  click("what-if");
+  click_menu_item("What if: synchronous replication");
+  wait_until_idle();
+
+  ASSERT_TRUE(window().compare_page().isVisible());
+  const std::vector<ComparedDesign>& compared = window().compare_page().comparison()->designs;
+  const double lost_asynchronously = total_lost_writes(compared.at(0).estimates)->value;
+  const double lost_synchronously = total_lost_writes(compared.at(1).estimates)->value;
+  EXPECT_NEAR(lost_asynchronously, kLostWritesPerYear, 0.05 * kLostWritesPerYear);
+  EXPECT_LT(lost_synchronously, 0.01 * kLostWritesPerYear);
+  const QStringList& comparison = window().compare_page().painted_summary().screen_reader_texts();
+  EXPECT_EQ(to_utf8(comparison.front()),
+            "Synchronous replication: lost writes per year go from 130 to 0.");
+  EXPECT_TRUE(comparison.contains("db: synchronous replication instead of asynchronous."));
+
+  // A server is down over 2 h a year. One alone misses the objective, and so does a synchronous
+  // pair, which needs both. An asynchronous pair loses 5 years × 132 writes × 50 USD = 33,000 USD,
+  // which is more than a third server and synchronous replication cost.
+  click_tab("Plan");
+  type("buy db", "4,000");
+  type("run db", "50");
+  type("lost write", "50");
+  type("availability", "99.99");
+  click("replication groups.db");
+  type("buy replication groups.db", "3000");
+  find_cheapest();
+
+  ASSERT_EQ(chosen_design_labels(), "3 synchronous;");
+  const PurchaseAnalysis& purchase = *window().plan_page().purchase_analysis();
+  EXPECT_TRUE(purchase.is_conclusive);
+  EXPECT_EQ(visible<QTableWidget>("planned-designs").rowCount(), 5);
+  const double server_cost = 4000 + 60 * 50;
+  EXPECT_NEAR(purchase.designs.at(*purchase.chosen_index).costs.total.value, 3 * server_cost + 3000,
+              330);
+  const CandidateDesign& runner_up = purchase.designs.at(purchase.runner_up_index.value());
+  EXPECT_EQ(runner_up.factor_settings.at(0).level_label, "2 asynchronous");
+  EXPECT_NEAR(runner_up.costs.total.value, 2 * server_cost + 5 * 50 * kLostWritesPerYear, 1650);
+
+  save_report_as(path_in_home("purchase.html"));
+  const QString report =
+      QTextDocumentFragment::fromHtml(read_file_bytes(path_in_home("purchase.html")))
+          .toPlainText()
+          .replace(QChar(0xA0), ' ');
+  const QString headline = window().plan_page().painted_summary().screen_reader_texts().front();
+  EXPECT_TRUE(
+      QString(headline).replace(QChar(0xA0), ' ').contains("3 db with synchronous replication"))
+      << to_utf8(headline);
+  for (const QString& text :
+       {QString("3 db with synchronous replication"), QString("asynchronous replication"),
+        QString("99.99 %"), QString("15,000 USD"), QString("24,000 USD"), QString("Signature")})
+    EXPECT_TRUE(report.contains(text)) << to_utf8(text);
+}
+
+}  // namespace
+}  // namespace nines::gui::test::purchase_walkthrough_test
