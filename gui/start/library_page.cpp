@@ -64,19 +64,22 @@ LibraryPage::LibraryPage() {
   gallery_->installEventFilter(this);
   thumbnails_ =
       new ThumbnailCache(*gallery_->viewport(), kGalleryThumbnailSize, load_library_topology);
-  auto* column = new QVBoxLayout;
-  column->setSpacing(kSpacing);
-  column->addLayout(make_search_row());
-  gallery_or_no_match_ = new QStackedWidget;
-  gallery_or_no_match_->addWidget(gallery_);
-  gallery_or_no_match_->addWidget(make_no_match_view());
-  column->addWidget(gallery_or_no_match_, 1);
-  details_pane_ = make_details_pane();
-  auto* layout = new QHBoxLayout(this);
+  auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(3 * kSpacing, 2 * kSpacing, 2 * kSpacing, 0);
-  layout->setSpacing(2 * kSpacing);
-  layout->addLayout(column, 1);
-  layout->addWidget(details_pane_);
+  layout->setSpacing(kSpacing);
+  layout->addLayout(make_search_row());
+  auto* matches_view = new QWidget;
+  auto* row = new QHBoxLayout(matches_view);
+  row->setContentsMargins(0, 0, 0, 0);
+  row->setSpacing(2 * kSpacing);
+  row->addWidget(gallery_, 1);
+  details_pane_ = make_details_pane();
+  row->addWidget(details_pane_);
+  gallery_or_no_match_ = new QStackedWidget;
+  gallery_or_no_match_->addWidget(matches_view);
+  gallery_or_no_match_->addWidget(make_no_match_view());
+  layout->addWidget(gallery_or_no_match_, 1);
+  setTabOrder(topic_box_, gallery_);
   setFocusProxy(search_edit_);
   connect(gallery_, &QListWidget::currentItemChanged, this, &LibraryPage::update_details);
   connect(gallery_, &QListWidget::itemActivated, this, &LibraryPage::open_selected_topology);
@@ -103,10 +106,10 @@ QLayout* LibraryPage::make_search_row() {
   match_count_label_ = new ThemedLabel(FontSize::body, FontWeight::normal, &Theme::muted_text);
   match_count_label_->setObjectName("library-count");
   auto* row = new QHBoxLayout;
-  row->setSpacing(kSpacing);
+  row->setSpacing(2 * kSpacing);
   row->addWidget(search_edit_, 1);
-  row->addWidget(topic_box_);
   row->addWidget(match_count_label_);
+  row->addWidget(topic_box_);
   retranslator_.add_text_setter([this] {
     search_edit_->setAccessibleName(tr("Search the library"));
     search_edit_->setPlaceholderText(tr("Search, e.g. PostgreSQL, quorum, backup"));
@@ -161,10 +164,6 @@ QWidget* LibraryPage::make_details_pane() {
   layout->addWidget(preview_);
   layout->addWidget(description_view_, 1);
   layout->addLayout(buttons);
-  // Keep the search field at its width while nothing matches.
-  QSizePolicy policy = pane->sizePolicy();
-  policy.setRetainSizeWhenHidden(true);
-  pane->setSizePolicy(policy);
   retranslator_.add_text_setter([this, open_button, compare_button] {
     description_view_->setAccessibleName(tr("What it teaches"));
     open_button->setText(tr("Open"));
@@ -220,7 +219,6 @@ void LibraryPage::update_gallery(const QString& name) {
   gallery_->scrollToTop();
   gallery_->setCurrentItem(selected);
   gallery_or_no_match_->setCurrentIndex(card_count > 0 ? 0 : 1);
-  details_pane_->setVisible(card_count > 0);
   match_count_label_->setText(tr("%1 of %2").arg(card_count).arg(index_->search({}).size()));
   no_match_label_->setText(tr("Nothing found for “%1”").arg(search_edit_->text().simplified()));
   no_match_advice_label_->setText(

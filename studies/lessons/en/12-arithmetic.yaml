@@ -5,8 +5,8 @@ steps:
   - title: One server
     topology: ../designs/one-part
     text: |
-      This server runs for **990 hours** on average (MTBF). Then it fails, and the repair takes **10 hours**
-      on average (MTTR).
+      This server runs for **990 hours** on average: its mean time between failures (MTBF). Then it
+      fails, and the repair takes **10 hours** on average: its mean time to repair (MTTR).
     calculate: availability
     hints:
       - One cycle is a period of uptime plus a repair. For what fraction of it is the server up?

@@ -42,7 +42,8 @@ steps:
     hints:
       - Cover each component in turn, then each rack. Does every row still have a member?
     explanation: |
-      There is only one storage device. There are two databases, but both are in the same rack.
+      There is only one storage device, *files-1*. There are two databases, but both are in
+      *rack-2*.
   - title: Five nines for free
     topology: ../designs/rack-for-each-tier
     text: Each tier has its own rack. Without buying anything, **drag** servers from one rack to the other.

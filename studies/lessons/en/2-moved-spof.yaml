@@ -13,12 +13,14 @@ steps:
     points: true
     judged_by: points
     explanation: |
-      The load balancer is highlighted. The single point of failure has only moved: every request
-      still passes through one machine.
+      The load balancer, *lb*, is highlighted. The single point of failure has only moved: every
+      request still passes through one machine.
   - title: Was it worth it?
     topology: one-server
-    text: The load balancer is an appliance that fails every five years. Replacing it takes about six hours.
-    question: Compared with one server, the downtime is now…
+    text: |
+      This is the single *server* again. The load balancer of the previous step is an appliance
+      that fails every five years. Replacing it takes about six hours.
+    question: With two servers and the load balancer, the downtime is…
     answers:
       - {text: higher, from: 1.1}
       - {text: about the same, from: 0.75, below: 1.1}
@@ -26,6 +28,6 @@ steps:
     compare_with: spof-moved
     judged_by: downtime_ratio
     explanation: |
-      Downtime: **{downtime_change}** per year. Outages are rarer, because the appliance fails less
-      often than software, but each lasts longer, because it must be replaced. The remedy is a
-      second load balancer.
+      Downtime: **{downtime_change}** per year. *Outages per year* falls, because the appliance
+      fails less often than software, but each outage lasts longer. The remedy is a second load
+      balancer.

@@ -15,11 +15,12 @@ steps:
     points: true
     judged_by: points
     explanation: |
-      Both racks depend on one power feed, so they go down together. Architecture diagrams often
+      Both racks depend on one power *feed*, so they go down together. Architecture diagrams often
       leave out such common causes of failure.
   - title: Watch the power fail
     topology: two-racks-shared-power
-    text: In this playback the power feed fails. Violet components are not broken, but they are down because they have no power.
+    text: |
+      In this playback the power *feed* fails. Nothing else breaks.
     question: Does the shop stay up?
     answers:
       - {text: "yes, on the other rack", below: 1s}
@@ -27,12 +28,13 @@ steps:
     fail: "domain:feed"
     judged_by: outage
     explanation: |
-      The shop is down until the feed is repaired; click the feed to repair it. Even then the
-      servers need a few minutes to restart.
+      The components marked *no power* are not broken, but the shop is down until the feed is
+      repaired. Click the *feed* to repair it. Even then the servers need a few minutes to restart.
   - title: A second feed
     topology: two-racks-shared-power
     text: |
-      Now there are two power feeds, and each rack stays up as long as either of them works.
+      Suppose that we add a second power feed, and that each rack stays up as long as either feed
+      works.
     question: How many nines does the second feed add?
     answers:
       - {text: less than one, below: 1}

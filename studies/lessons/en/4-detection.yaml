@@ -30,6 +30,6 @@ steps:
     compare_with: checks-patient
     judged_by: downtime_ratio
     explanation: |
-      Waiting for three checks gives **{downtime_change}** downtime per year. Acting on the first
-      saves two seconds on each of about six real failures per year, but costs ten seconds for each
-      of about 90 false alarms.
+      Waiting gives **{downtime_change}** downtime per year. Compare *Outages per year*: acting at
+      once saves two seconds on each of about six real failures, but costs ten for each of about 90
+      false alarms.

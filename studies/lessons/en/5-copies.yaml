@@ -26,6 +26,6 @@ steps:
     compare_with: two-sites-synchronous
     judged_by: downtime_ratio
     explanation: |
-      Downtime: **{downtime_change}** per year, because writes stop whenever either server is down.
-      Lost writes: {lost_change} per year. Most products also offer a middle ground,
+      *Downtime per year*: **{downtime_change}**, because writes stop whenever either server is
+      down. *Lost writes per year*: {lost_change}. Most products also offer a middle ground,
       semi-synchronous replication.

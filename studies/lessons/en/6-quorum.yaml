@@ -5,7 +5,7 @@ steps:
   - title: The trunk link is cut
     topology: split-brain
     text: |
-      Two servers in separate rooms exchange heartbeats over one trunk link. Each takes over if the
+      Two servers in separate rooms exchange heartbeats over one *trunk* link. Each takes over if the
       other's heartbeats stop.
     question: Both servers are healthy, but the trunk link is cut. Which one serves requests?
     answers:
@@ -35,7 +35,8 @@ steps:
       second member fails, writes stop until one recovers. Click a member to make it fail.
   - title: Would five be better?
     topology: etcd-three
-    text: A cluster of five members tolerates two failures.
+    text: |
+      This cluster tolerates one failure. A cluster of five members tolerates two.
     question: Are there fewer outages with five members?
     answers:
       - {text: "yes, far fewer", below: 0.8}
@@ -44,5 +45,5 @@ steps:
     judged_by: outages_ratio
     explanation: |
       Downtime: **{downtime_change}** per year, because double failures no longer matter. But
-      outages are about as frequent, because every leader failure still causes one. Each write also
-      waits for one more acknowledgement.
+      *Outages per year* hardly changes, because every leader failure still causes one. Each write
+      also waits for one more acknowledgement.

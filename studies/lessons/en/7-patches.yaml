@@ -6,7 +6,7 @@ steps:
     topology: patched-in-turn
     text: |
       Every four weeks, early on Sunday, the servers are patched one at a time. Each is out of
-      service for 15 minutes. The load balancer drains it first, so it receives no requests.
+      service for 15 minutes. It is drained first, so it receives no requests.
     question: How much downtime does the site have per year?
     answers:
       - {text: more than six hours, from: 1h}

@@ -5,7 +5,8 @@ steps:
   - title: 서버 1대
     topology: ../designs/one-part
     text: |
-      이 서버는 평균 **990시간** 동작한 뒤(MTBF) 고장 나고, 수리에는 평균 **10시간** 걸립니다(MTTR).
+      이 서버는 평균 **990시간** 동작한 뒤 고장 나고(평균 고장 간격, MTBF), 수리에는 평균 **10시간**
+      걸립니다(평균 수리 시간, MTTR).
     calculate: availability
     hints:
       - 한 주기는 가동 시간과 수리 시간의 합입니다. 그중 가동 시간의 비율을 구하세요.

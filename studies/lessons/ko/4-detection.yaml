@@ -30,5 +30,6 @@ steps:
     compare_with: checks-patient
     judged_by: downtime_ratio
     explanation: |
-      느긋한 헬스 체크로 바꾸면 중단 시간이 연간 **{downtime_change}**. 성급한 헬스 체크는 한 해 대여섯 번의 진짜
-      고장에서 2초씩 벌고, 아흔 번쯤의 오탐마다 10초씩 잃습니다.
+      느긋한 헬스 체크로 바꾸면 중단 시간이 연간 **{downtime_change}**. *연간
+      장애 횟수*를 비교해 보세요. 성급한 헬스 체크는 대여섯 번의 진짜 고장에서 2초씩 벌고,
+      아흔 번쯤의 오탐마다 10초씩 잃습니다.

@@ -25,6 +25,6 @@ steps:
     compare_with: two-sites-synchronous
     judged_by: downtime_ratio
     explanation: |
-      중단 시간이 연간 **{downtime_change}**. 둘 중 하나라도 고장 나면 쓰기가
-      중단되기 때문입니다. 유실되는 쓰기는 연간 {lost_change}. 대부분의 제품에는 그
-      중간인 반동기 복제도 있습니다.
+      *연간 중단 시간*이 **{downtime_change}**. 둘 중 하나라도 고장 나면
+      쓰기가 중단되기 때문입니다. *연간 쓰기 유실*은 {lost_change}. 대부분의
+      제품에는 그 중간인 반동기 복제도 있습니다.
