@@ -112,6 +112,7 @@ LessonStepResult make_playback_result(const Playback& playback) {
 
 LessonStepResult to_step_result(const Estimates& estimates) {
   LessonStepResult result = make_service_result(estimates.services.front());
+  result.simulated_downtime_s = estimates.services.front().downtime_per_year_s;
   result.metrics["lost_a_year"] =
       total_lost_writes(estimates).value_or(Estimate{0.0, 0.0, 0.0}).value;
   return result;

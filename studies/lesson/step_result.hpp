@@ -22,6 +22,8 @@ struct LessonStepResult {
   /// Set if an exercise had no exact solution and was simulated instead.
   std::optional<Estimate> simulated_availability = {};
   bool no_failure_injected = false;  ///< no target could be made to fail, so no answer is correct
+  /// Downtime per year with its confidence interval, if the step shows the results of a run.
+  std::optional<Estimate> simulated_downtime_s = {};
 };
 
 LessonStepResult to_step_result(const Estimates& estimates);

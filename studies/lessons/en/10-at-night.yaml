@@ -29,6 +29,7 @@ steps:
       - {text: a few minutes, from: 30s, below: 15min}
       - {text: none, below: 30s}
     run: true
+    show: outage_duration
     judged_by: downtime
     explanation: |
       **{downtime}**. Automation does not have to be perfect: it handles 19 of 20 failures without

@@ -14,6 +14,7 @@ steps:
       - {text: one day's writes per incident, from: 100, below: 2000000}
       - {text: far more, from: 2000000}
     run: true
+    show: causes
     judged_by: lost_a_year
     explanation: |
       **{lost_a_year}** writes per year. The latest usable backup dates from before the backups
@@ -29,6 +30,7 @@ steps:
       - {text: less than a quarter, below: 3000000}
       - {text: about half, from: 3000000, below: 6000000}
     run: true
+    show: causes
     judged_by: lost_a_year
     explanation: |
       **{lost_a_year}** per year. The test changes nothing in the database. It shortens the time for

@@ -13,6 +13,7 @@ steps:
       - {text: a few seconds, below: 1min}
       - {text: about half an hour, from: 1min, below: 1h}
     run: true
+    show: causes
     judged_by: downtime
     explanation: |
       **{downtime}** per year. Maintenance on one server causes no downtime as long as the other one

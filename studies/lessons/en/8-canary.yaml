@@ -27,6 +27,7 @@ steps:
       - {text: about one, from: 0.5, below: 2}
       - {text: as many as before, from: 2}
     run: true
+    show: [causes, outage_duration]
     judged_by: outages
     explanation: Only the canary is affected. A tenth of the requests fail for a few minutes, and the deployment is rolled back.
   - title: A delayed failure
@@ -38,6 +39,7 @@ steps:
       - {text: a few minutes, from: 1min, below: 30min}
       - {text: half an hour or more, from: 30min}
     run: true
+    show: [causes, outage_duration]
     judged_by: downtime
     explanation: |
       **{downtime}**. The canary looks healthy during its 15 minutes, and two hours later all ten

@@ -30,6 +30,7 @@ steps:
       - {text: a few, from: 0.5, below: 6}
       - {text: none, below: 0.5}
     run: true
+    show: causes
     judged_by: outages
     explanation: |
       The servers still cannot handle every request during the sale. But they answer the accepted

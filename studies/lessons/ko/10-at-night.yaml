@@ -29,6 +29,7 @@ steps:
       - {text: 몇 분, from: 30s, below: 15min}
       - {text: 전혀 없음, below: 30s}
     run: true
+    show: outage_duration
     judged_by: downtime
     explanation: |
       **{downtime}**입니다. 자동화는 완벽하지 않아도 됩니다. 20번 중 19번은 당직자가 잠을 잘 수 있습니다.

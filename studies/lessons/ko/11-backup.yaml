@@ -13,6 +13,7 @@ steps:
       - {text: "일이 생길 때마다 하루치", from: 100, below: 2000000}
       - {text: 훨씬 많음, from: 2000000}
     run: true
+    show: causes
     judged_by: lost_a_year
     explanation: |
       한 해에 **{lost_a_year}**건입니다. 쓸 수 있는 최신 백업은 백업이 비기 시작하기 전의 것입니다.
@@ -26,6 +27,7 @@ steps:
       - {text: 4분의 1 미만, below: 3000000}
       - {text: 절반쯤, from: 3000000, below: 6000000}
     run: true
+    show: causes
     judged_by: lost_a_year
     explanation: |
       한 해에 **{lost_a_year}**건입니다. 복원 훈련을 해도 데이터베이스는 그대로입니다. 고장을 모르고 지내는 기간을 줄입니다.

@@ -13,6 +13,7 @@ steps:
       - {text: 몇 초, below: 1min}
       - {text: 30분쯤, from: 1min, below: 1h}
     run: true
+    show: causes
     judged_by: downtime
     explanation: |
       연간 **{downtime}**입니다. 다른 서버가 요청을 처리하는 동안에는 한 대를 작업해도 중단이 없습니다.

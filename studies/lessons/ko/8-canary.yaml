@@ -27,6 +27,7 @@ steps:
       - {text: 1회쯤, from: 0.5, below: 2}
       - {text: 전과 같음, from: 2}
     run: true
+    show: [causes, outage_duration]
     judged_by: outages
     explanation: 카나리 서버 한 대만 피해를 봅니다. 몇 분 동안 요청의 10분의 1이 실패하고 배포를 되돌립니다.
   - title: 늦게 나타나는 문제
@@ -38,6 +39,7 @@ steps:
       - {text: 몇 분, from: 1min, below: 30min}
       - {text: 30분 이상, from: 30min}
     run: true
+    show: [causes, outage_duration]
     judged_by: downtime
     explanation: |
       **{downtime}**입니다. 카나리는 15분 동안 아무 문제도 감지하지 못했고, 두 시간 뒤에 열 대가 함께 고장 납니다. 배포한

@@ -30,6 +30,7 @@ steps:
       - {text: 몇 회, from: 0.5, below: 6}
       - {text: 한 번도 없음, below: 0.5}
     run: true
+    show: causes
     judged_by: outages
     explanation: |
       그 5분 동안 오는 요청을 모두 처리하지는 못합니다. 그래도 처리하는 요청에는 제때 응답하므로 과부하는 행사와 함께 끝납니다.

@@ -6,6 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/lesson/schema.hpp"
+#include "studies/report/summary/summary_context.hpp"
 #include "studies/report/text.hpp"
 
 namespace nines::report {
@@ -81,11 +82,19 @@ std::string LessonStepFormatter::metric_text(const std::string& metric,
 }
 
 std::string LessonStepFormatter::explanation_markdown(const LessonStepResult& result) const {
+  // Round the figures of a run as the results beside the explanation do.
+  const auto value_text = [&](const std::string& metric) {
+    if (metric == "downtime" && result.simulated_downtime_s && result.metrics.at(metric) > 0)
+      return mean_downtime_text(i18n_, *result.simulated_downtime_s);
+    if (metric == "lost_a_year" && result.metrics.contains(metric) && result.metrics.at(metric) > 0)
+      return format_two_significant_digits(result.metrics.at(metric));
+    return metric_text(metric, result);
+  };
   std::string text = result.no_failure_injected ? "" : step_.explanation;
   for (const LessonMetric& definition : lesson_metrics()) {
     const std::string placeholder = fmt::format("{{{}}}", definition.name);
     for (std::size_t at = 0; (at = text.find(placeholder, at)) != std::string::npos;) {
-      const std::string value = metric_text(definition.name, result);
+      const std::string value = value_text(definition.name);
       text.replace(at, placeholder.size(), value);
       at += value.size();
     }

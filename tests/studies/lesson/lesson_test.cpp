@@ -163,6 +163,15 @@ TEST_F(Lessons, ExplanationIncludesTheStepResult) {
   EXPECT_TRUE(is_correct_answer(spof_step, 2, result));
 }
 
+TEST_F(Lessons, ExplanationRoundsTheFiguresOfARunAsTheResultsDo) {
+  const LessonStep step = parse_step("run: true, explanation: '{downtime}; {lost_a_year}'");
+  LessonStepResult result{{{"downtime", 10'200.0}, {"lost_a_year", 12'636'160.0}}};
+  result.simulated_downtime_s = Estimate{.value = 10'200.0, .low = 9'780.0, .high = 10'560.0};
+  EXPECT_EQ(
+      report::LessonStepFormatter(step, report::Language::english).explanation_markdown(result),
+      "2.8 h; 13,000,000");
+}
+
 TEST_F(Lessons, AnswerRangesAreHalfOpen) {
   LessonStep step;
   step.grading_metric = "outages";
@@ -412,6 +421,10 @@ TEST_F(Lessons, BundledLessonsDifferBetweenLanguagesOnlyInText) {
     ASSERT_EQ(english.steps.size(), korean.steps.size());
     for (std::size_t s = 0; s < english.steps.size(); ++s) {
       EXPECT_EQ(fields_without_text(english.steps[s]), fields_without_text(korean.steps[s]))
+          << path;
+      // Without `show`, some of the key figures are below the fold.
+      EXPECT_EQ(english.steps[s].shown_result_blocks.empty(),
+                english.steps[s].action != StepAction::simulate)
           << path;
     }
   }
