@@ -24,14 +24,18 @@ double half_width_of_other_costs(const LifetimeCosts& costs, Estimate LifetimeCo
 
 std::optional<Estimate> break_even_price(const LifetimeCosts& best, const LifetimeCosts& other,
                                          Estimate LifetimeCosts::*loss_cost,
-                                         const Estimate& extra_amount, double paired_half_width) {
+                                         const Estimate& extra_amount,
+                                         const std::optional<Estimate>& paired_extra_cost) {
   if (!(extra_amount.low > 0 || extra_amount.high < 0)) return std::nullopt;
-  const double saving =
-      (best.total.value - (best.*loss_cost).value) - (other.total.value - (other.*loss_cost).value);
+  double extra_cost = other.total.value - best.total.value;
+  double uncertainty = std::hypot(half_width_of_other_costs(best, loss_cost),
+                                  half_width_of_other_costs(other, loss_cost));
+  if (paired_extra_cost && paired_extra_cost->high - paired_extra_cost->low < 2 * uncertainty) {
+    extra_cost = paired_extra_cost->value;
+    uncertainty = 0.5 * (paired_extra_cost->high - paired_extra_cost->low);
+  }
+  const double saving = (other.*loss_cost).value - (best.*loss_cost).value - extra_cost;
   if (!(saving * extra_amount.value > 0)) return std::nullopt;
-  const double uncertainty =
-      std::fmin(paired_half_width, std::hypot(half_width_of_other_costs(best, loss_cost),
-                                              half_width_of_other_costs(other, loss_cost)));
   const double min_amount = std::min(std::fabs(extra_amount.low), std::fabs(extra_amount.high));
   const double max_amount = std::max(std::fabs(extra_amount.low), std::fabs(extra_amount.high));
   return Estimate{saving / extra_amount.value,
@@ -68,8 +72,7 @@ std::vector<DataLossBreakEven> find_data_loss_break_evens(const PurchaseAnalysis
     const Estimate extra{years * (losses.value - base.value), years * (losses.low - base.high),
                          years * (losses.high - base.low)};
     const std::optional<Estimate> price =
-        break_even_price(chosen.costs, other.costs, loss_cost, extra,
-                         0.5 * (other.cost_vs_best.high - other.cost_vs_best.low));
+        break_even_price(chosen.costs, other.costs, loss_cost, extra, other.cost_vs_best);
     if (!price) continue;
     if (extra.value > 0 && (!below || price->value > below->price.value))
       below = DataLossBreakEven{d, *price, false};

@@ -1,7 +1,6 @@
 // Break-even prices: the price of downtime or of lost data at which two designs cost the same.
 #pragma once
 
-#include <cmath>
 #include <optional>
 #include <vector>
 
@@ -12,11 +11,10 @@ namespace nines {
 /// Returns the unit price of a loss at which `other` costs as much as `best` over the lifetime.
 /// `loss_cost` is the cost item of that loss, and `extra_amount` is how many more units `other`
 /// loses. Returns nullopt if there is no such price, or if `extra_amount` may be 0.
-/// `paired_half_width` is that of the difference in total cost, if a paired comparison gave one.
-std::optional<Estimate> break_even_price(const LifetimeCosts& best, const LifetimeCosts& other,
-                                         Estimate LifetimeCosts::*loss_cost,
-                                         const Estimate& extra_amount,
-                                         double paired_half_width = HUGE_VAL);
+/// `paired_extra_cost` is how much more `other` costs in total, if a paired comparison gave that.
+std::optional<Estimate> break_even_price(
+    const LifetimeCosts& best, const LifetimeCosts& other, Estimate LifetimeCosts::*loss_cost,
+    const Estimate& extra_amount, const std::optional<Estimate>& paired_extra_cost = std::nullopt);
 
 enum class DataLossKind : unsigned char { lost_write, loss_of_all_replicas };
 

@@ -64,8 +64,9 @@ class SpendingVsDowntimePlot {
     const double spread = std::max({highest - lowest, 0.05 * highest, 4.0});
     spending_tick_step_ = round_up_tick_step(
         1.2 * spread * (chart_text_width(format_money(highest)) + 12) / kPlotArea.width);
-    min_spending_ = std::max(0.0, lowest - 0.1 * spread);
-    max_spending_ = highest + 0.1 * spread;
+    const double margin = 0.5 * (1.2 * spread - (highest - lowest));
+    min_spending_ = std::max(0.0, lowest - margin);
+    max_spending_ = highest + margin;
   }
 
   std::string draw_axes() {

@@ -48,7 +48,7 @@ std::string service_hours_sentence(const PurchaseReportFormatter& p) {
 
 std::string key_figure_html(const std::string& caption, const std::string& value,
                             const std::string& note) {
-  constexpr std::size_t kMaxWidth = 15;
+  constexpr std::size_t kMaxWidth = 14;
   return html_tag("div",
                   html_tag("span", caption) +
                       html_tag("b", value, character_count(value) > kMaxWidth ? "long" : "") +

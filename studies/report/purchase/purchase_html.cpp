@@ -100,9 +100,9 @@ struct TextSize {
   double heading_mm;
   double characters_per_line;  ///< beside the charts
 };
-constexpr TextSize kRoomyText{"roomy", 5.3, 9.8, 50};
-constexpr TextSize kDenseText{"dense", 4.45, 7.6, 58};
-constexpr TextSize kDensestText{"densest", 3.95, 7.6, 63};
+constexpr TextSize kRoomyText{"roomy", 5.3, 9.8, 52};
+constexpr TextSize kDenseText{"dense", 4.45, 7.6, 61};
+constexpr TextSize kDensestText{"densest", 3.95, 7.6, 66};
 
 std::vector<ReportSection> first_page_sections(const PurchaseReportFormatter& p, Detail detail) {
   std::vector<ReportSection> sections;
@@ -136,8 +136,8 @@ PageBlock lay_out_sections(const std::vector<ReportSection>& sections, const Tex
 }
 
 /// Returns the text column in the largest type and with the most detail that fit the height.
-std::string text_column_html(const PurchaseReportFormatter& p, ChartInclusion charts,
-                             double max_height_mm) {
+PageBlock lay_out_text_column(const PurchaseReportFormatter& p, ChartInclusion charts,
+                              double max_height_mm) {
   PageBlock column;
   for (const auto& [detail, sizes] :
        {std::pair(Detail::full, std::vector{kRoomyText, kDenseText}),
@@ -146,28 +146,32 @@ std::string text_column_html(const PurchaseReportFormatter& p, ChartInclusion ch
     const std::vector<ReportSection> sections = first_page_sections(p, detail);
     for (const TextSize& size : sizes) {
       column = lay_out_sections(sections, size, charts);
-      if (column.height_mm <= max_height_mm) return column.html;
+      if (column.height_mm <= max_height_mm) return column;
     }
   }
-  return column.html;
+  return column;
 }
 
 /// Returns the text beside as many charts as fit the height.
 FirstPage justify_conclusion(const PurchaseReportFormatter& p, ChartInclusion charts,
                              double max_height_mm) {
   if (p.best_design() == nullptr) return {};
-  const std::string text = text_column_html(p, charts, max_height_mm);
-  if (charts == ChartInclusion::without_charts) return {text};
+  const PageBlock text = lay_out_text_column(p, charts, max_height_mm);
+  if (charts == ChartInclusion::without_charts) return {text.html};
   std::vector<PageBlock> figures{p.is_single_design() ? downtime_by_cause_chart(p)
                                                       : cost_vs_downtime_chart(p)};
   if (p.purchase.is_conclusive || p.is_single_design())
     append(figures, std::vector{yearly_downtime_odds_chart(p), cost_by_year_chart(p)});
+  if (text.height_mm > max_height_mm) {  // the text needs the full width of the page
+    return {lay_out_text_column(p, ChartInclusion::without_charts, max_height_mm).html,
+            join(figures, "", [](const PageBlock& figure) { return figure.html; })};
+  }
   FirstPage page;
   for (const PageBlock& figure : figures) {
     max_height_mm -= figure.height_mm;
     (max_height_mm >= 0 ? page.html : page.remaining_charts_html) += figure.html;
   }
-  page.html = html_tag("div", text + html_tag("div", page.html), "two");
+  page.html = html_tag("div", text.html + html_tag("div", page.html), "two");
   return page;
 }
 
