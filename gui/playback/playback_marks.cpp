@@ -114,7 +114,9 @@ StatusMark replication_mark(const Playback& playback, const Playback::SystemView
   const std::optional<std::size_t> declared = replicated.feeds[stream.to].declared_stream;
   const bool is_cut = declared && view.components[*declared] > ComponentStatus::degraded;
   if (stream.is_idle && !is_cut) return {};
-  const bool is_running = !is_cut && is_member_running(view, group, stream.from) &&
+  const bool is_rival_primary = replicated.has_primary() && replica.is_active;
+  const bool is_running = !is_cut && !is_rival_primary &&
+                          is_member_running(view, group, stream.from) &&
                           is_member_running(view, group, stream.to);
   // Without a workload the backlog counts seconds, not writes.
   const auto& measures = playback.system().groups[stream.group].replication_measures;

@@ -70,7 +70,7 @@ QString cluster_yaml() {
     components += QStringLiteral("  db%1-[1..3]: {kind: node, type: server}\n").arg(d);
     groups += QStringLiteral(
                   "  db%1: {policy: primary_replica, members: db%1-*, failover: 30s, "
-                  "replication: {lag: 1s}}\n")
+                  "detection: perfect, replication: {lag: 1s}}\n")
                   .arg(d);
     if (d > 0) services += QStringLiteral("  store%1: {from: users, through: db%1}\n").arg(d);
   }

@@ -18,7 +18,9 @@ components:
   db-1: {kind: node, domain: rack, failures: {crash: {mttf: 100y, mttr: 1h}}}
   db-2: {kind: node, failures: {crash: {mttf: 100y, mttr: 1h}}}
 domains: {rack: {failures: {power: {mttf: 100y, mttr: 1h}}}}
-groups: {db: {policy: primary_replica, members: db-*, failover: 10s, replication: {lag: 2s}}}
+groups:
+  db: {policy: primary_replica, members: db-*, detection: perfect, failover: 10s,
+       replication: {lag: 2s}}
 services: {shop: {from: users, through: db, workload: {writes: 10/s}}}
 )";
 
