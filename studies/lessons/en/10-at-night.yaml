@@ -17,7 +17,7 @@ steps:
     judged_by: downtime
     explanation: |
       **{downtime}** per year. The replica is ready from the start. *Downtime by incident phase*
-      shows where the time goes: into alerting, paging and the engineer's response.
+      shows that most of the time goes into waiting for the on-call engineer.
   - title: Automatic failover
     topology: on-call-automatic
     text: |

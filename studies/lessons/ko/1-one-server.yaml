@@ -18,9 +18,9 @@ steps:
     points: true
     judged_by: points
     explanation: |
-      빨갛게 표시된 *server*가 단일 장애점입니다. 서버는 평균 고장 시간(MTTF)만큼
-      동작하고 평균 수리 시간(MTTR)만큼 멈춥니다. 동작하는 시간의 비율인 **가용성**은
-      MTTF / (MTTF + MTTR)입니다.
+      서버가 빨갛게 표시됩니다. *server*는 평균 고장 시간(MTTF)만큼 동작하고 평균
+      수리 시간(MTTR)만큼 멈춥니다. 동작하는 시간의 비율인 **가용성**은 MTTF /
+      (MTTF + MTTR)입니다.
   - title: 나인으로 본 가용성
     topology: one-server
     text: 가용성 99%는 투 나인, 99.9%는 쓰리 나인입니다. 쓰리 나인은 한 해에 8시간 46분의 중단을 허용합니다.

@@ -17,7 +17,7 @@ steps:
     judged_by: downtime
     explanation: |
       한 해에 **{downtime}**입니다. 복제본은 처음부터 준비되어 있습니다. *대응
-      단계별 중단 시간*을 보면 시간이 걸리는 것은 경보와 전화, 그리고 사람입니다.
+      단계별 중단 시간*을 보면 당직자를 기다리는 시간이 가장 깁니다.
   - title: 자동 장애 조치
     topology: on-call-automatic
     text: |
