@@ -27,7 +27,7 @@ steps:
       - {text: about one, from: 0.5, below: 2}
       - {text: as many as before, from: 2}
     run: true
-    show: [causes, outage_duration]
+    show: causes
     judged_by: outages
     explanation: Only the canary is affected. A tenth of the requests fail for a few minutes, and the deployment is rolled back.
   - title: A delayed failure

@@ -27,7 +27,7 @@ steps:
       - {text: 1회쯤, from: 0.5, below: 2}
       - {text: 전과 같음, from: 2}
     run: true
-    show: [causes, outage_duration]
+    show: causes
     judged_by: outages
     explanation: 카나리 서버 한 대만 피해를 봅니다. 몇 분 동안 요청의 10분의 1이 실패하고 배포를 되돌립니다.
   - title: 늦게 나타나는 문제
