@@ -235,7 +235,8 @@ if(NINES_GUI)
   # One process for each file of tests: a window takes longer to start than most of them to run.
   foreach(name CanvasEditing SimulationRun InteractivePlayback LessonUi Robustness Formatting
       ChartOutput GuiCommandLine Korean ClassroomDisplay WindowSnapshot Rendering
-      DesignReview PurchasePlanning Keyboard FileOnDisk)
+      DesignReview PurchasePlanning Keyboard FileOnDisk DesignPage FindingRemedies KeyFigures
+      LessonCitations LibraryUi PurchaseWalkthrough ReplicationDrawing ResultCharts)
     add_test(NAME gui.${name} COMMAND gui_tests --gtest_filter=${name}.*)
     set_tests_properties(gui.${name} PROPERTIES LABELS gui TIMEOUT 900 COST 50
       ENVIRONMENT "QT_QPA_PLATFORM=offscreen" FAIL_REGULAR_EXPRESSION "Running 0 tests")
@@ -246,7 +247,8 @@ if(NINES_GUI)
   set_tests_properties(gui.UnderX PROPERTIES LABELS "gui;clock" TIMEOUT 900 COST 200)
   # These play in true time or simulate much, so not with sanitizers.
   set_tests_properties(gui.SimulationRun gui.Rendering gui.DesignReview gui.PurchasePlanning
-    gui.LessonUi PROPERTIES LABELS "gui;clock" COST 100)
+    gui.LessonUi gui.LessonCitations gui.PurchaseWalkthrough gui.KeyFigures gui.FindingRemedies
+    PROPERTIES LABELS "gui;clock" COST 100)
 
   nines_test(report_tests LABEL reports SOURCES gui/charts/report_test.cpp)
   add_dependencies(report_tests nines nines-figures)

@@ -23,8 +23,8 @@ std::string configured_duration(double seconds, const Localiser& i18n) {
 std::string explain_replication_mode(ReplicationMode mode, const Localiser& i18n) {
   switch (mode) {
     case ReplicationMode::synchronous:
-      return i18n("sync: a write is acknowledged only after it has been replicated",
-                  "동기: 복제를 마친 뒤에 쓰기를 승인합니다");
+      return i18n("sync: a write waits for every such replica, unless the label gives a number",
+                  "동기: 라벨에 개수가 없으면 모든 동기 복제본이 받은 뒤에 쓰기를 승인합니다");
     case ReplicationMode::semi_synchronous:
       return i18n("semi-sync: a write waits for replication, but only until a timeout",
                   "반동기: 타임아웃까지만 복제를 기다린 뒤 쓰기를 승인합니다");
@@ -64,7 +64,7 @@ std::vector<std::string> explain_guests(const Topology& topology, const Topology
     return {where, i18n("If that host fails, it moves to another host",
                         "호스트가 고장 나면 다른 호스트로 옮겨집니다")};
   }
-  return {where, i18n("If that host fails, the group {} moves it to another host",
+  return {where, i18n("If that host fails, the '{}' group moves it to another host",
                       "호스트가 고장 나면 {} 그룹이 다른 호스트로 옮깁니다",
                       truncate_text(topology.groups[*guest.scheduler_group].declared_name(),
                                     kMaxNameWidthInKey))};
@@ -92,9 +92,9 @@ std::vector<std::string> explain_copies(const TopologyGroup& group, const KeyEnt
     lines.push_back(i18n("Every copy takes writes", "모든 복제본이 쓰기를 받습니다"));
   }
   if (entry.stream) {
-    lines.push_back(group.shard ? i18n("Writes go to all copies with the same number",
+    lines.push_back(group.shard ? i18n("Writes replicate to copies with the same number",
                                        "쓰기는 번호가 같은 모든 칸으로 복제됩니다")
-                                : i18n("Writes go to all copies with the same name",
+                                : i18n("Writes replicate to copies with the same name",
                                        "쓰기는 이름이 같은 모든 칸으로 복제됩니다"));
   }
   return lines;
