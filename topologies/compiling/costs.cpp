@@ -106,8 +106,8 @@ void compile_end_of_life_renewals(const Topology& topology, System& system, Mode
     is_bought_by_component[member.component_index] = member.is_bought;
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const CompiledComponent& component = system.components[c];
-    if (cash_flow(component.asset, topology.costs.asset_lifetime_s).replacement_count == 0)
-      continue;
+    // A run may be longer than the planning horizon, so every part with a lifetime is renewed.
+    if (!component.asset.may_be_bought() || !component.asset.lifetime_s) continue;
     std::vector<FailureModeId> modes = ageing_modes(topology.components[c], component);
     if (modes.empty()) continue;
     const auto on_demand = is_bought_by_component.find(c);

@@ -127,27 +127,30 @@ class WhatIfEditor {
                              fmt::format("'{}' is not a valid name: {}", name.name, problem));
   }
 
+  /// True if the value at `keys` means something different for each position in a name range.
+  static bool depends_on_range_position(const KeyPath& keys) {
+    if (keys.size() < 3 || keys[0] != "components") return false;
+    return keys[2] == "domain" ||
+           (keys.size() == 3 && (keys[2] == "runs_on" || keys[2] == "cost")) ||
+           keys.back() == "hosts" || keys.back() == "owned";
+  }
+
   /// True if the glob sets a key that depends on the position in a name range, and matches all or
   /// none of each range. Such a key must be set before expansion, which loses the positions.
   bool must_set_before_range_expansion(const std::string& text,
                                        const std::vector<DocumentPath>& paths) {
-    const KeyPath& keys = paths.front().keys;
-    if (keys.size() < 3 || keys[0] != "components") return false;
-    const bool is_positional = keys[2] == "domain" ||
-                               (keys.size() == 3 && (keys[2] == "runs_on" || keys[2] == "cost")) ||
-                               keys.back() == "hosts" || keys.back() == "owned";
+    if (!depends_on_range_position(paths.front().keys)) return false;
     const std::string rest =
         text.starts_with("components.") ? text.substr(text.find('.') + 1) : text;
     const std::string pattern = rest.substr(0, rest.find('.'));
-    return is_positional &&
-           std::ranges::all_of(
-               current_load_result().root.find("components")->entries, [&](const MapEntry& entry) {
-                 std::string error;
-                 return std::ranges::all_of(
-                     expand_name_range(entry.key.text, error), [&](const std::string& name) {
-                       return matches_glob(pattern, name) == matches_glob(pattern, entry.key.text);
-                     });
-               });
+    return std::ranges::all_of(
+        current_load_result().root.find("components")->entries, [&](const MapEntry& entry) {
+          std::string error;
+          return std::ranges::all_of(
+              expand_name_range(entry.key.text, error), [&](const std::string& name) {
+                return matches_glob(pattern, name) == matches_glob(pattern, entry.key.text);
+              });
+        });
   }
 
   /// True if the expanded form of an invalid topology has the same errors. The errors then concern
@@ -194,7 +197,8 @@ class WhatIfEditor {
     const bool is_key_of_range_member =
         keys.size() > 2 && allows_name_ranges(keys[0]) &&
         current_load_result().root.find(keys[0])->find(keys[1]) == nullptr;
-    if (is_key_of_range_member && !names_inherited_keys) return false;
+    const bool needs_positions = depends_on_range_position(keys) && text.find('[') != text.npos;
+    if (is_key_of_range_member && !names_inherited_keys && !needs_positions) return false;
     assign(paths, assignment.value);
     return true;
   }

@@ -513,9 +513,10 @@ KeyPathMatches find_document_paths(const YamlValue& root, const std::string& pat
 void apply_changes(const std::vector<DocumentChange>& changes, YamlValue& root) {
   std::vector<DocumentChange> others = changes;
   const std::vector<DocumentChange> range_edits = take_range_edits(others, root);
+  const YamlValue unchanged = range_edits.empty() ? YamlValue() : root;
   apply_to_written_entries(others, root);
   for (const DocumentChange& edit : range_edits)
-    apply_to_written_entries(prepare_range_edit(edit, root), root);
+    apply_to_written_entries(prepare_range_edit(edit, unchanged, root), root);
 }
 
 }  // namespace nines

@@ -32,6 +32,12 @@ void check_depreciation_keys(const Settings& cost, const std::string& price_key,
         fmt::format("'salvage' is {}; expected at most the purchase price, {}",
                     cost.at("salvage").source_text, cost.at(price_key).source_text));
   }
+  // Each replacement is an event, so a mistyped unit would make a run endless.
+  if (cost.has("lifetime") && cost.number("lifetime") < 24 * kHour_s) {
+    diagnostics.add_error(
+        cost.at("lifetime").value_span,
+        fmt::format("'lifetime' is {}; expected at least 1d", cost.at("lifetime").source_text));
+  }
 }
 
 void check_depreciation(const Topology& topology, Diagnostics& diagnostics) {

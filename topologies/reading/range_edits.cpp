@@ -330,7 +330,8 @@ std::optional<Diagnostic> find_range_edit_error(const DocumentChange& change,
           : ""};
 }
 
-std::vector<DocumentChange> prepare_range_edit(const DocumentChange& change, YamlValue& root) {
+std::vector<DocumentChange> prepare_range_edit(const DocumentChange& change,
+                                               const YamlValue& unchanged, YamlValue& root) {
   const std::string& key = change.path[1];
   YamlValue& section = section_to_edit(root, change.path[0]);
   const bool needs_valid_value = resizes_range(change) || change.value.find("like") != nullptr;
@@ -341,7 +342,10 @@ std::vector<DocumentChange> prepare_range_edit(const DocumentChange& change, Yam
   }
   const std::vector<std::string> names = members_of(key);
   std::vector<std::string> keys = split_ranges(section, to_member_set(names));
-  const MemberSelection selection = select_members(section, names);
+  std::vector<std::string> added = select_members(section, names).undeclared;
+  // Overriding keys of a member must not bring it back if another change has dropped it.
+  if (lists_only_differences(change))
+    added = select_members(section_or_empty(unchanged, change.path[0]), added).undeclared;
   const bool is_whole_entry = change.path.size() == 2;
   const MapEntry* const original =
       lists_only_differences(change) ? find_entry_to_copy(section, change, names[0]) : nullptr;
@@ -351,12 +355,12 @@ std::vector<DocumentChange> prepare_range_edit(const DocumentChange& change, Yam
     }
   }
   // A key of a member that another change has dropped is skipped: only a whole entry adds members.
-  if (is_whole_entry && !selection.undeclared.empty()) {
+  if (is_whole_entry && !added.empty()) {
     std::vector<std::string> new_keys;
-    for (const RangePiece& piece : cut_range(key, to_member_set(selection.undeclared))) {
+    for (const RangePiece& piece : cut_range(key, to_member_set(added))) {
       if (piece.is_selected) new_keys.push_back(piece.key);
     }
-    extend_selections_of_series(root, section, selection.undeclared);
+    extend_selections_of_series(root, section, added);
     if (original != nullptr) insert_copies(section, *original, new_keys);
     append(keys, new_keys);
   }

@@ -42,8 +42,10 @@ std::optional<Diagnostic> find_range_edit_error(const DocumentChange& change,
                                                 const YamlValue& root);
 
 /// Resizes, splits or copies entries of `root`, so that the names that `change` selects are whole
-/// entries. Returns the changes that remain to be made to those entries.
-std::vector<DocumentChange> prepare_range_edit(const DocumentChange& change, YamlValue& root);
+/// entries. Returns the changes that remain to be made to those entries. `unchanged` is the
+/// document before any of the changes that belong together with `change`.
+std::vector<DocumentChange> prepare_range_edit(const DocumentChange& change,
+                                               const YamlValue& unchanged, YamlValue& root);
 
 /// Replaces the range `from` with `to` wherever it appears in `root`.
 void resize_range(YamlValue& root, const std::string& from, const std::string& to);

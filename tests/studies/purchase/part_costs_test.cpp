@@ -104,6 +104,8 @@ TEST(Depreciation, KeysWithoutAPriceAndSalvageAboveThePriceAreErrors) {
                "same currency"));
   EXPECT_TRUE(has_text(errors_in(one_server_yaml("age: 1y, cost: {buy: 10 EUR, lifetime: 3y}")),
                        "'age' has no effect"));
+  EXPECT_TRUE(has_text(errors_in(one_server_yaml("cost: {buy: 10 EUR, lifetime: 1s}")),
+                       "'lifetime' is 1s; expected at least 1d"));
 }
 
 TEST(Depreciation, ComponentThatIsBoughtAgainIsNewAgain) {
@@ -121,6 +123,8 @@ TEST(Depreciation, ComponentThatIsBoughtAgainIsNewAgain) {
   };
   EXPECT_NEAR(outages_in_8_years(""), 3.0, 1e-9);
   EXPECT_EQ(outages_in_8_years(", lifetime: 2.5y"), 0.0);
+  // It fails at 1.5 and 4.5 years, and is replaced at 6 years, after the planning horizon.
+  EXPECT_NEAR(outages_in_8_years(", lifetime: 7.5y"), 2.0, 1e-9);
 }
 
 const std::string kMixedPartsYaml = R"(components:

@@ -7,6 +7,7 @@
 
 #include "topologies/document/write.hpp"
 #include "topologies/loading/what_if.hpp"
+#include "topologies/reading/document_paths.hpp"
 
 namespace nines::test::range_edits_test {
 namespace {
@@ -67,6 +68,23 @@ TEST(RangeEdits, AllWaysToShrinkARangeAgree) {
   expect_same(with_settings({"components.disk-[7..8]=none"}), six);
   expect_same(with_settings({"disk-7=none", "disk-8=none"}), six);
   expect_same(apply_what_if(load_archive(), {{}, {"disk-[7..8]"}}).loaded, six);
+}
+
+TEST(RangeEdits, OverridingKeysDoesNotBringBackADroppedMember) {
+  const LoadResult base = load_archive();
+  YamlValue root = base.root;
+  YamlValue overrides{.kind = YamlValue::Kind::map};
+  overrides.entries.push_back(
+      {{YamlValue::Kind::scalar, "type"}, {YamlValue::Kind::scalar, "big"}});
+  apply_changes({{{"components", "disk-[1..8]"}, {YamlValue::Kind::scalar, "6"}, {}},
+                 {{"components", "disk-8"}, overrides, {}}},
+                root);
+  expect_same(load_topology(base.source, root, base.data_files), load_archive({{"1..8", "1..6"}}));
+}
+
+TEST(RangeEdits, OwnedCountsFromTheStartOfTheSelectedMembers) {
+  expect_same(with_settings({"disk-[1..6].cost.owned=2"}),
+              load_archive({{"owned: 6", "owned: 2"}}));
 }
 
 TEST(RangeEdits, NewMembersMayHaveTheirOwnDefinition) {
