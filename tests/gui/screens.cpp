@@ -28,6 +28,9 @@ void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   w.scene().select({"db-2"});
   w.canvas().remove_selected();
   on_screen("problem");
+  w.open_library_topology("two-data-centres");
+  w.scene().select({"db"});
+  on_screen("replication");
   w.open_library_topology("two-regions");
   on_screen("regions");
   w.open_library_topology("kubernetes-autoscaling");
