@@ -211,7 +211,10 @@ bool Document::apply_edit(const QString& description,
 }
 
 void Document::replace_text(const QString& description, const std::string& yaml) {
-  if (yaml != text()) undo_stack_.push(new TextEditCommand(*this, description, text(), yaml, {}));
+  std::string new_text = yaml;
+  remove_carriage_returns(new_text);
+  if (new_text != text())
+    undo_stack_.push(new TextEditCommand(*this, description, text(), new_text, {}));
 }
 
 QString Document::make_redundant(const QString& name) {

@@ -148,6 +148,12 @@ std::string format_price_for_editing(const std::string& price, const std::string
 bool set_price(EditableYamlText& edit, const std::vector<std::string>& components,
                const std::string& key, const std::string& value) {
   if (components.empty()) return false;
+  if (key == "buy" && value.empty()) {
+    // These keys are errors without a purchase price.
+    for (const char* dependent : {"lifetime", "salvage", "owned"}) {
+      if (!set_price(edit, components, dependent, "")) return false;
+    }
+  }
   const KeyPath exclusive = path_of_exclusive_price(edit, parse_topology(edit), components, key);
   if (!exclusive.empty() && !value.empty() &&
       set_uncited_value(edit, exclusive, yaml_scalar(value, true)))

@@ -8,8 +8,10 @@
 #include "gui/editing/compound_edits.hpp"
 #include "gui/editing/default_settings.hpp"
 #include "gui/editing/topology_edits.hpp"
+#include "models/catalogue/catalogue.hpp"
 #include "topologies/layout/connections.hpp"
 #include "topologies/layout/rows.hpp"
+#include "topologies/loading/load.hpp"
 
 namespace nines {
 namespace {
@@ -51,7 +53,7 @@ std::vector<ReplicaFeed> feeds_of_all_members(const Topology& topology, const st
 /// Removes `key` from a stream, also if the stream inherits it from its type.
 bool unset_stream_key(EditableYamlText& edit, const TopologyComponent& stream,
                       const std::string& key) {
-  if (!stream.settings->has(key)) return true;
+  if (!stream.settings->has_or_invalid(key)) return true;
   const KeyPath path{"streams", stream.name, key};
   if (!split_from_name_range(edit, stream.name)) return false;
   const bool is_inherited = edit.find(path) == nullptr;
@@ -154,14 +156,45 @@ const TopologyGroup* first_group_with_member(const Topology& topology, const std
   return group == topology.groups.end() ? nullptr : &*group;
 }
 
-/// Replaces the policy of `group`, and erases the settings that belonged to the old one.
-bool convert_to_primary_replica(EditableYamlText& edit, const std::string& group) {
-  if (!split_from_name_range(edit, group)) return false;
-  for (const char* key : {"min_healthy", "detection", "failover"}) {
-    if (!erase_value_and_citation(edit, {"groups", group, key})) return false;
+/// Returns true if the design has an error at `key` of `group`, or within its value.
+bool has_error_at_group_key(const EditableYamlText& edit, const std::string& group,
+                            const std::string& key) {
+  const std::vector<MapEntry>& entries = edit.find({"groups", group})->entries;
+  const auto entry =
+      std::ranges::find_if(entries, [&](const MapEntry& e) { return e.key.text == key; });
+  if (entry == entries.end()) return false;
+  const LoadResult loaded = load_topology({}, edit.text(), {});
+  return std::ranges::any_of(loaded.errors, [&](const Diagnostic& error) {
+    return error.span.begin >= entry->key.span.begin && error.span.begin < entry->value.span.end;
+  });
+}
+
+/// Replaces the policy of `group`. Keeps the settings that the new policy accepts.
+bool convert_to_primary_replica(EditableYamlText& edit, const TopologyGroup& group) {
+  const std::string& name = group.name;
+  const auto path = [&](const std::string& key) { return KeyPath{"groups", name, key}; };
+  if (!split_from_name_range(edit, name)) return false;
+  const MapSchema& schema = find_policy("primary_replica")->schema;
+  for (const Parameter& old : group.policy->schema.parameters) {
+    if (find_parameter(schema, old.key) == nullptr &&
+        !erase_value_and_citation(edit, path(old.key)))
+      return false;
   }
-  return edit.set({"groups", group, "policy"}, "primary_replica") &&
-         add_default_failover_settings(edit, group);
+  if (!edit.set(path("policy"), "primary_replica") ||
+      !set_group_default_mode(edit, name, "asynchronous") || !adapt_keys_to_modes(edit, name))
+    return false;
+  // Some methods work only behind a load balancer, such as detection by failed requests.
+  if (has_error_at_group_key(edit, name, "detection") &&
+      !erase_value_and_citation(edit, path("detection")))
+    return false;
+  if (!add_default_failover_settings(edit, name)) return false;
+  if (edit.find(path("failover")) != nullptr) return true;
+  // The group kept its own detection, but promoting a replica takes time too.
+  EditableYamlText typical = edit;
+  if (!typical.erase(path("detection")) || !add_default_failover_settings(typical, name))
+    return true;
+  const YamlValue* const failover = typical.find(path("failover"));
+  return failover == nullptr || set_round_estimate(edit, path("failover"), failover->text);
 }
 
 }  // namespace
@@ -275,7 +308,7 @@ bool connect_replica(EditableYamlText& edit, const std::string& from, const std:
     return add_replication_stream(edit, from, to);
   if (group_of_replica != group && !move_to_group(edit, to, group->name)) return false;
   if (!group->policy->stores_data)
-    return convert_to_primary_replica(edit, group->name) && make_primary(edit, group->name, from);
+    return convert_to_primary_replica(edit, *group) && make_primary(edit, group->name, from);
   // The primary replicates to every member anyway; only a cascade needs a stream of its own.
   const bool is_from_primary =
       has_replica_feeds(*group) && topology.name_of(group->members.front()) == from;

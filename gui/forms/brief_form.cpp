@@ -16,6 +16,7 @@
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
+#include "gui/style/typed_values.hpp"
 #include "topologies/document/names.hpp"
 
 namespace nines::gui {
@@ -279,9 +280,13 @@ void BriefForm::add_choice_row(const QString& label, const QString& object_name,
     if (choice.value == current) box->setCurrentIndex(box->count() - 1);
   }
   connect(box, &QComboBox::currentIndexChanged, this, [this, label, choices, write](int row) {
+    const std::string old_text = document_.text();
     apply_form_edit(tr("Set %1").arg(label), [&](EditableYamlText& edit) {
       return write(edit, choices[static_cast<std::size_t>(row)].value);
     });
+    // The choice was refused: show the design's value again, once this signal has returned.
+    if (document_.text() == old_text)
+      QMetaObject::invokeMethod(this, &BriefForm::rebuild, Qt::QueuedConnection);
   });
   add_labelled_row(label, box);
 }
@@ -304,10 +309,17 @@ void BriefForm::add_service_rows() {
   add_title(to_qstring(service.name), tr("service"));
   add_workload_row(service, "reads", tr("e.g. 400/s"));
   add_workload_row(service, "writes", tr("e.g. 20/s"));
-  add_value_row(service.objectives().availability
-                    ? KeyPath{"services", service.name, "objectives", "availability"}
-                    : KeyPath{"objectives", "availability"},
-                nullptr, tr("e.g. 99.9 %"), tr("Objective"));
+  const KeyPath path = service.objectives().availability
+                           ? KeyPath{"services", service.name, "objectives", "availability"}
+                           : KeyPath{"objectives", "availability"};
+  add_value_row(path, nullptr, tr("e.g. 99.9 %"), tr("Objective"),
+                [this, path](EditableYamlText& edit, const std::string& typed) {
+                  const TypedValue value =
+                      typed.empty() ? TypedValue{} : read_typed_availability(to_qstring(typed));
+                  if (value.error.isEmpty()) return write_typed_value(edit, path, value.text);
+                  Q_EMIT status_message(value.error);
+                  return true;
+                });
 }
 
 void BriefForm::add_failure_rows(const TopologyComponent& component, const KeyPath& path) {

@@ -13,6 +13,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "models/mechanisms/detection.hpp"
+#include "topologies/document/inputs.hpp"
 
 namespace nines::gui {
 namespace {
@@ -76,7 +77,31 @@ BriefForm::Choices detection_choices(const TopologyGroup& group, const std::stri
     return (choice.value == "passive" || choice.value == "dns") &&
            find_parameter(group.policy->schema, "balance") == nullptr;
   });
+  if (std::ranges::count(choices, current, &BriefForm::Choice::value) == 0)
+    choices.push_back({to_qstring(current), current});  // a misspelt method
   return choices;
+}
+
+/// Returns the method that an invalid `detection` names, such as one with a mistyped timer.
+std::string detection_method_as_written(const YamlValue* detection) {
+  if (detection == nullptr) return {};
+  const auto method = std::ranges::find_if(
+      detection->entries, [](const MapEntry& entry) { return entry.key.text != kCitationKey; });
+  return method == detection->entries.end() ? detection->text : method->key.text;
+}
+
+/// Returns the feed's value of `key` as written, also if it is invalid; "" if it is not set.
+std::string feed_value_as_written(const YamlValue& root, const ReplicaFeed& feed,
+                                  const std::string& key) {
+  const bool is_own = feed.stream != nullptr && feed.stream->settings->has_or_invalid(key);
+  const Settings& settings = is_own ? *feed.stream->settings : feed.settings_defining(key);
+  if (settings.is_explicit(key)) return settings.at(key).source_text;
+  const auto entry = locate_entry(root, is_own ? feed.stream->name : feed.group->declared_name());
+  if (!entry || !settings.is_invalid(key)) return {};
+  const YamlValue* const node =
+      find_node(root, is_own ? KeyPath{entry->section, entry->key, key}
+                             : KeyPath{entry->section, entry->key, "replication", key});
+  return node == nullptr ? std::string() : node->text;
 }
 
 /// Returns the keys that decide how long a method of detection takes.
@@ -131,7 +156,7 @@ void BriefForm::add_group_rows(const TopologyGroup& group, const KeyPath& path) 
                    });
   }
   if (has_replica_feeds(group)) add_replication_rows(group, path);
-  if (group.settings.has("detection")) add_failover_rows(group, path);
+  if (group.settings.has_or_invalid("detection")) add_failover_rows(group, path);
 }
 
 void BriefForm::add_replication_rows(const TopologyGroup& group, const KeyPath& path) {
@@ -148,7 +173,7 @@ void BriefForm::add_replication_rows(const TopologyGroup& group, const KeyPath& 
                  });
   const std::string key = lag_key_of(feeds.front());
   const bool shares_lag = std::ranges::none_of(feeds, [&](const ReplicaFeed& feed) {
-    return feed.stream != nullptr && feed.stream->settings->has(key);
+    return feed.stream != nullptr && feed.stream->settings->has_or_invalid(key);
   });
   if (!is_mixed && !key.empty() && shares_lag) {
     const KeyPath lag_path{path[0], path[1], "replication", key};
@@ -175,10 +200,9 @@ void BriefForm::add_replication_rows(const TopologyGroup& group, const KeyPath& 
 void BriefForm::add_lag_row(const ReplicaFeed& feed, const ValueWriter& write) {
   const std::string key = lag_key_of(feed);
   const QString label = key == "lag" ? field_label(key) : tr("Snapshot every");
-  const Settings& settings = feed.settings_defining(key);
   QLineEdit* const field = make_line_edit(
       {"groups", feed.group->declared_name(), "replication", key}, label,
-      settings.is_explicit(key) ? to_qstring(settings.at(key).source_text) : QString(), {}, write);
+      to_qstring(feed_value_as_written(document_.load_result().root, feed, key)), {}, write);
   field->setPlaceholderText(key == "lag" ? "0s" : "");
   add_labelled_row(label, field);
 }
@@ -194,16 +218,21 @@ void BriefForm::add_write_rate_row(const TopologyGroup& group) {
 
 void BriefForm::add_failover_rows(const TopologyGroup& group, const KeyPath& path) {
   add_section_title(tr("When a member fails"));
-  const std::string& method = group.settings.chosen_alternative("detection");
+  const bool is_valid = group.settings.has("detection");
+  const std::string method =
+      is_valid ? group.settings.chosen_alternative("detection")
+               : detection_method_as_written(
+                     find_node(document_.load_result().root, {path[0], path[1], "detection"}));
   add_choice_row(field_label("detection"), "detection", detection_choices(group, method), method,
                  [name = group.declared_name()](EditableYamlText& edit, const std::string& chosen) {
                    return set_detection_method(edit, name, chosen);
                  });
-  const Settings& timers = group.settings.map("detection").map(method);
   for (const std::string& key : main_timer_keys(method)) {
     const KeyPath timer_path{path[0], path[1], "detection", method, key};
-    add_value_row(timer_path, &timers,
-                  timers.has(key) ? to_qstring(timers.at(key).source_text) : "", {},
+    const Settings* const timers =
+        is_valid ? &group.settings.map("detection").map(method) : nullptr;
+    add_value_row(timer_path, timers,
+                  is_valid && timers->has(key) ? to_qstring(timers->at(key).source_text) : "", {},
                   [timer_path](EditableYamlText& edit, const std::string& value) {
                     return set_detection_timer(edit, timer_path, value);
                   });

@@ -49,6 +49,11 @@ PaintedPage::Button describe_remedy_button(const report::Remedy& remedy) {
   return {Results::tr("Run again"), "run-again"};
 }
 
+/// Passes on text that is not a plain rate, for the loader to accept or reject.
+TypedValue read_write_rate_answer(const QString& typed) {
+  return {.text = read_typed_quantity(typed, Dimension::rate, "/s").value_or(to_utf8(typed))};
+}
+
 /// Returns the question that a remedy asks before it edits the design, if it asks one.
 std::optional<ValueQuestion> question_for(const report::Remedy& remedy) {
   switch (remedy.kind) {
@@ -56,25 +61,25 @@ std::optional<ValueQuestion> question_for(const report::Remedy& remedy) {
       return ValueQuestion{Results::tr("Set an SLO"),
                            Results::tr("Share of the time that the service must be up:"),
                            "99.9 %",
-                           " %",
+                           read_typed_availability,
                            {"objectives", "availability"}};
     case RemedyKind::set_rto:
       return ValueQuestion{Results::tr("Set an RTO"),
                            Results::tr("Longest outage that you can accept:"),
                            "15min",
-                           "min",
+                           [](const QString& typed) { return read_typed_duration(typed, "min"); },
                            {"objectives", "rto"}};
     case RemedyKind::set_rpo:
       return ValueQuestion{Results::tr("Set an RPO"),
                            Results::tr("Most that one incident may lose, in writes or as a time:"),
                            "0 writes",
-                           " writes",
+                           read_typed_rpo,
                            {"objectives", "rpo"}};
     case RemedyKind::set_write_rate:
       return ValueQuestion{Results::tr("Enter a write rate"),
                            Results::tr("Writes that %1 receives:").arg(to_qstring(remedy.subject)),
                            "20/s",
-                           "/s",
+                           read_write_rate_answer,
                            {"services", remedy.subject, "workload", "writes"}};
     default:
       return std::nullopt;

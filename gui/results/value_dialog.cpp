@@ -7,8 +7,8 @@
 #include <QDialogButtonBox>
 #include <QVBoxLayout>
 
+#include "gui/editing/cited_values.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/language/quantity.hpp"
 
 namespace nines::gui {
 
@@ -43,16 +43,16 @@ ValueDialog::ValueDialog(Document& document, ValueQuestion question, QWidget& pa
 }
 
 void ValueDialog::accept() {
-  std::string value = to_utf8(field_->text().trimmed());
-  if (parse_number(value).value) value += to_utf8(question_.default_unit);
+  const TypedValue value = question_.read(field_->text().trimmed());
   const auto set_value = [&](EditableYamlText& edit) {
-    return edit.set(question_.path, yaml_scalar(value, true));
+    return set_uncited_value(edit, question_.path, yaml_scalar(value.text, true));
   };
   const auto show_error = [this](const QString& text) {
     error_label_->setText(text);
     error_label_->show();
     field_->selectAll();
   };
+  if (!value.error.isEmpty()) return show_error(value.error);
   EditableYamlText trial(document_.text());
   if (!set_value(trial))
     return show_error(tr("This value cannot be set here. Set it on the Design page."));

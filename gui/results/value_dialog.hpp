@@ -1,19 +1,22 @@
 // A dialog that asks for one value of the design, such as an objective, and sets it.
 #pragma once
 
+#include <functional>
+
 #include <QDialog>
 #include <QLineEdit>
 
 #include "gui/document/document.hpp"
 #include "gui/style/style.hpp"
+#include "gui/style/typed_values.hpp"
 
 namespace nines::gui {
 
 struct ValueQuestion {
   QString title;
   QString prompt;
-  QString example;       ///< the value that the field starts with
-  QString default_unit;  ///< appended to a bare number
+  QString example;  ///< the value that the field starts with
+  std::function<TypedValue(const QString& typed)> read;
   KeyPath path;
 };
 

@@ -4618,4 +4618,19 @@
         <translation>토폴로지 라이브러리</translation>
     </message>
 </context>
+<context>
+    <name>TypedValues</name>
+    <message>
+        <source>Enter a number of writes, such as 0, or a time, such as 5min.</source>
+        <translation>0처럼 쓰기 건수를 입력하거나 5분처럼 시간을 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not a duration. Enter a number with a unit, such as 30s or 15min.</source>
+        <translation>‘%1’ 값은 시간이 아닙니다. 30초, 15분처럼 단위와 함께 입력하세요.</translation>
+    </message>
+    <message>
+        <source>“%1” is not an availability. Enter a percentage below 100, such as 99.9.</source>
+        <translation>‘%1’ 값은 가용성이 아닙니다. 99.9처럼 100보다 작은 백분율을 입력하세요.</translation>
+    </message>
+</context>
 </TS>

@@ -3,13 +3,16 @@
 #include <stdexcept>
 
 #include <QComboBox>
+#include <QDialog>
 #include <QDir>
 #include <QLineEdit>
 #include <QRegularExpression>
 #include <QTextBlock>
 
 #include "gui/document/problem_text.hpp"
+#include "gui/results/remedies.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/typed_values.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/paths.hpp"
 #include "topologies/structure/structural_analysis.hpp"
@@ -251,6 +254,86 @@ TEST_F(DesignPage, FileWithAMissingBraceOpensAtTheErrorInAWideTextView) {
   EXPECT_TRUE(document().validated_topology()) << "the button adds the brace";
   window().show_side_tab(MainWindow::SideTab::brief);
   EXPECT_LT(window().findChild<BriefForm*>()->width(), 400);
+}
+
+constexpr const char* kReplicatedDatabase = R"(nines: 1
+components: {users: {kind: client}, "db-[1..3]": {kind: node}}
+groups:
+  db:
+    policy: primary_replica
+    members: db-*
+    replication: {mode: asynchronous, lag: 1s}
+    detection: {health_check: {interval: 2s}}
+streams: {far: {to: db-3, lag: 9s}}
+services: {shop: {from: users, through: db}}
+)";
+
+TEST_F(DesignPage, AMistypedTimerOrLagStaysInTheFormAndCanBeCorrected) {
+  document().open_text_as_unmodified(kReplicatedDatabase, "db");
+  const auto mistype_and_correct = [&](const QString& element, const QString& field) {
+    window().findChild<BriefForm*>()->set_selection({element});
+    type(field, "abc");
+    EXPECT_FALSE(document().validated_topology());
+    EXPECT_EQ(to_utf8(control<QLineEdit>(field).text()), "abc") << document().text();
+    type(field, "3s");
+    EXPECT_TRUE(document().validated_topology()) << document().text();
+  };
+  mistype_and_correct("db", field_label("interval"));
+  mistype_and_correct("far", field_label("lag"));
+  document().apply_edit("", [](EditableYamlText& edit) { return edit.erase({"streams"}); });
+  mistype_and_correct("db", field_label("lag"));
+}
+
+TEST_F(DesignPage, ARefusedChoiceDoesNotStaySelected) {
+  const QString text =
+      QString(kReplicatedDatabase)
+          .replace("detection: {", "detection: &checks {")
+          .replace("streams:",
+                   "  other: {policy: active_active, members: db-1, detection: *checks}\nstreams:");
+  document().open_text_as_unmodified(text, "db");
+  window().findChild<BriefForm*>()->set_selection({"db"});
+  control<QComboBox>("detection").setCurrentText("Timeout");
+  QTest::qWait(1);
+  ASSERT_EQ(document().text(), to_utf8(text));
+  EXPECT_EQ(to_utf8(control<QComboBox>("detection").currentText()), "Health checks");
+}
+
+TEST_F(DesignPage, TheObjectiveIsAPercentageAndAFractionIsNotMistakenForOne) {
+  document().open_text_as_unmodified(kReplicatedDatabase, "db");
+  type("Objective", "0.9999");
+  EXPECT_EQ(document().text(), kReplicatedDatabase);
+  type("Objective", "99.95");
+  EXPECT_NE(document().text().find("availability: 99.95 %"), std::string::npos);
+}
+
+TEST_F(DesignPage, TheObjectiveDialogReadsWordsAndRejectsAFraction) {
+  document().open_text_as_unmodified(kReplicatedDatabase, "db");
+  Remedies remedies(document(), window());
+  const auto answer = [&](report::Remedy::Kind kind, const char* typed, const char* key) {
+    remedies.button_for({.kind = kind})->on_click();
+    auto* const dialog = window().findChild<QDialog*>("value-dialog");
+    dialog->findChild<QLineEdit*>()->setText(typed);
+    dialog->accept();
+    delete dialog;
+    const YamlValue* const value = find_node(document().load_result().root, {"objectives", key});
+    return value == nullptr ? std::string() : value->text;
+  };
+  using enum report::Remedy::Kind;
+  EXPECT_EQ(answer(set_slo, "0.9999", "availability"), "");
+  EXPECT_EQ(answer(set_slo, "99.99", "availability"), "99.99 %");
+  EXPECT_EQ(answer(set_rto, "5 minutes", "rto"), "5min");
+  EXPECT_EQ(answer(set_rto, "7", "rto"), "7min");
+  EXPECT_EQ(answer(set_rpo, "10초", "rpo"), "10s");
+  EXPECT_EQ(read_typed_rpo("0").text, "0 writes");
+}
+
+TEST_F(DesignPage, ReplacingTheTextOfACrlfFileSavesOneCarriageReturnPerLine) {
+  const QString path = path_in_home("windows.yaml");
+  write_file_bytes(path, "nines: 1\r\n");
+  document().open(path);
+  document().replace_text("Keep", "nines: 1\r\ntitle: kept\r\n");
+  document().save(path);
+  EXPECT_EQ(read_file_bytes(path).toStdString(), "nines: 1\r\ntitle: kept\r\n");
 }
 
 }  // namespace

@@ -67,6 +67,16 @@ TEST(Prices, AnEmptyValueRemovesOwnAndInheritedPrices) {
   EXPECT_EQ(purchase_prices(edit), "1000 USD|1000 USD||9000 USD|");
 }
 
+TEST(Prices, RemovingAPurchasePriceRemovesTheKeysThatDependOnIt) {
+  EditableYamlText edit(kShop);
+  ASSERT_TRUE(edit.set({"types", "server", "cost", "lifetime"}, "4y"));
+  ASSERT_TRUE(set_price(edit, {"cache", "domain:rack"}, "salvage", "100 USD"));
+  ASSERT_TRUE(set_price(edit, {"cache"}, "owned", "1"));
+  ASSERT_TRUE(set_price(edit, {"cache", "domain:rack"}, "buy", ""));
+  EXPECT_EQ(purchase_prices(edit), "1000 USD|1000 USD||9000 USD|");
+  EXPECT_EQ(price_of(parse_topology(edit), "web-1", "lifetime"), "4y");
+}
+
 TEST(Prices, ChangingTheCurrencyRelabelsAllPricesAndNothingElse) {
   EditableYamlText edit(kShop);
   ASSERT_TRUE(set_currency(edit, "KRW"));

@@ -210,6 +210,33 @@ services: {s: {from: users, through: a}}
   EXPECT_EQ(modes_of_first_group(edit), "a-1 asynchronous");
 }
 
+TEST(ReplicationEdits, DrawingAStreamKeepsTheSettingsThatTheNewPolicyAccepts) {
+  const auto converted = [](const std::string& settings) {
+    EditableYamlText edit(R"(nines: 1
+components: {users: {kind: client}, a-1: {kind: node}, a-2: {kind: node}}
+services: {s: {from: users, through: a}}
+groups: {a: {members: [a-1, a-2], )" +
+                          settings + "}}\n");
+    EXPECT_TRUE(connect_replica(edit, "a-1", "a-2"));
+    EXPECT_EQ(modes_of_first_group(edit), "a-2 asynchronous") << edit.text();
+    return edit.text();
+  };
+  const std::string timers =
+      "detection: {heartbeat: {interval: 7s}}, failover: 42s, source: {failover: our drill}";
+  const std::string pair =
+      converted("policy: active_standby, active: 1, min_healthy: 1, " + timers);
+  for (const char* kept : {"interval: 7s", "failover: 42s", "our drill", "lag: 300ms"})
+    EXPECT_NE(pair.find(kept), std::string::npos) << pair;
+  const std::string pool =
+      converted("policy: active_active, weights: [2, 1], retries: 2, detection: health_check");
+  for (const char* kept : {"health_check", "failover: 5s"})
+    EXPECT_NE(pool.find(kept), std::string::npos) << pool;
+  EXPECT_EQ(converted("policy: active_active, detection: passive").find("passive"),
+            std::string::npos);
+  EXPECT_NE(converted("policy: active_standby, detection: vrrp").find("detection"),
+            std::string::npos);
+}
+
 TEST(NextSteps, OfferASpareForAGroupThatNeedsAllOfItsMembers) {
   EditableYamlText edit = library_design("etcd-three");
   EXPECT_EQ(find_group_without_spare(*load_cleanly(edit)), nullptr);
