@@ -92,8 +92,8 @@ std::string downtime_comparison_text(const PurchaseReportFormatter& p,
   if (!(extra_s.low > 0) && !(extra_s.high < 0))
     return p.i18n("No clear difference in downtime.", "중단 시간에는 뚜렷한 차이가 없습니다.");
   if (downtime != best_downtime) {
-    return p.i18n("Down {} a year instead of {}.", "연간 중단은 {1} 대신 {0}입니다.", downtime,
-                  best_downtime);
+    return p.i18n("Its yearly downtime is {}, against {}.", "연간 중단은 {1} 대신 {0}입니다.",
+                  downtime, best_downtime);
   }
   return extra_s.low > 0
              ? p.i18n("Yearly downtime rises by {}.", "연간 중단은 {} 늘어납니다.",
@@ -111,11 +111,13 @@ std::string data_loss_comparison_text(const PurchaseReportFormatter& p,
     const std::optional<Estimate> best = losses_per_year(*p.best_design(), kind);
     if (!own || !best || !(own->low > best->high || own->high < best->low)) continue;
     if (kind == DataLossKind::lost_write) {
-      const auto writes = [&](const Estimate& e) {
-        return e.value > 0 ? p.count_text(e) : p.i18n("none seen", "0건");
-      };
-      text += p.i18n(" Lost writes a year: {} instead of {}.",
-                     " 연간 쓰기 유실은 {1} 대신 {0}입니다.", writes(*own), writes(*best));
+      text +=
+          own->value > 0
+              ? p.i18n(" It loses {} writes a year, against {}.",
+                       " 연간 쓰기 유실은 {}입니다(권고안: {}).", p.count_text(*own),
+                       best->value > 0 ? p.count_text(*best) : p.i18n("none seen", "관측되지 않음"))
+              : p.i18n(" No lost writes were seen, against {} a year.",
+                       " 쓰기 유실은 관측되지 않았습니다(권고안은 연간 {}).", p.count_text(*best));
     } else if (own->value > 0 && best->value > 0) {
       text += p.i18n(
           " A data loss once in {} instead of {}.", " 데이터 유실은 {1} 대신 {0}에 한 번입니다.",
@@ -152,15 +154,19 @@ bool cheaper_design_breaks_even_first(const PurchaseReportFormatter& p,
          winner->costs.spending_excluding_losses() < design.costs.spending_excluding_losses();
 }
 
-/// Compares a design with the best one. For the runner-up, also gives the difference in total cost.
+/// Compares a design with the best one. For the runner-up, also gives its own costs and parts.
 std::string alternative_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
   const Localiser& i18n = p.i18n;
   std::string text = design_name_html(p, design) + ": " + money_comparison_text(p, design);
   const Estimate extra_cost = observed_cost_vs_best(p, design);
-  if (&design == p.design_at(p.purchase.runner_up_index) && p.has_priced_losses() &&
-      extra_cost.low > 0) {
-    text += i18n(" In total it costs {} more.", " 합계는 {} 더 듭니다.",
-                 p.rounded_money_text(extra_cost));
+  if (&design == p.design_at(p.purchase.runner_up_index)) {
+    const bool shows_difference = p.has_priced_losses() && extra_cost.low > 0;
+    text +=
+        i18n(" It costs {} upfront and {} in total{}.", " 초기 비용은 {}, 합계는 {}{}입니다.",
+             p.exact_money(design.costs.upfront), total_cost_text(p, design.costs),
+             shows_difference ? i18n(" ({} more)", "({} 더 듦)", p.rounded_money_text(extra_cost))
+                              : "") +
+        parts_difference_text(p, design);
   }
   text += " " + downtime_comparison_text(p, design) + data_loss_comparison_text(p, design);
   if (design.compliance == ObjectiveCompliance::misses) {
@@ -286,9 +292,10 @@ std::vector<ReportSection> alternatives_sections(const PurchaseReportFormatter& 
                          "지출이 더 적은 안은 비교 대상에 없었습니다."));
   }
   if (designs_that_spend(p, 1.0).empty()) {
-    notes.push_back(i18n("No costlier design was compared.", "더 비싼 안은 비교하지 않았습니다."));
+    notes.push_back(i18n("No design compared needs more spending.",
+                         "지출이 더 많은 안은 비교 대상에 없었습니다."));
   } else if (better.empty() && (runner_up == nullptr || spending_vs_best(p, *runner_up) <= 0)) {
-    notes.push_back(i18n("No costlier design has clearly less downtime.",
+    notes.push_back(i18n("More spending buys no clear drop in downtime.",
                          "더 비싼 안에서 중단이 줄어드는 것은 확인되지 않았습니다."));
   }
   if (runner_up != nullptr) notes.insert(notes.begin(), alternative_text(p, *runner_up));

@@ -239,7 +239,8 @@ std::string assumptions_html(const PurchaseReportFormatter& p) {
                                " {} 내내 오늘 가격입니다. 물가 상승, 이자, 세금은 넣지 않았습니다.",
                                p.lifetime_text()));
   }
-  if (!omissions.empty()) omissions.insert(0, html_tag("h2", i18n("Not modelled", "넣지 않은 것")));
+  if (!omissions.empty())
+    omissions.insert(0, html_tag("h2", i18n("Not modelled", "반영하지 않은 항목")));
   return all_parts_html(p) + assumptions_table_html(p) + omissions;
 }
 

@@ -39,9 +39,9 @@ std::string tipping_point_text(const PurchaseReportFormatter& p, const InputAssu
                         p.sensitivity_outcome_text(trial));
 }
 
-/// Describes up to `max_count` inputs that change the choice, by how little they need to change.
-std::vector<std::string> tipping_point_texts(const PurchaseReportFormatter& p,
-                                             std::size_t max_count) {
+/// Returns the inputs that change the choice, by how little they need to change.
+std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> sorted_tipping_points(
+    const PurchaseReportFormatter& p) {
   std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> tipping_points;
   for (const InputAssumption& a : p.purchase.assumptions) {
     if (const SensitivityTrial* const trial = p.purchase.find_tipping_point(a))
@@ -50,6 +50,12 @@ std::vector<std::string> tipping_point_texts(const PurchaseReportFormatter& p,
   std::ranges::stable_sort(tipping_points, {}, [](const auto& tipping_point) {
     return std::fabs(std::log(tipping_point.second->input_multiplier));
   });
+  return tipping_points;
+}
+
+std::vector<std::string> tipping_point_texts(const PurchaseReportFormatter& p,
+                                             std::size_t max_count) {
+  const auto tipping_points = sorted_tipping_points(p);
   std::vector<std::string> texts;
   for (const auto& [assumption, trial] : first_n(tipping_points, max_count))
     texts.push_back(tipping_point_text(p, *assumption, *trial));
@@ -85,7 +91,7 @@ std::string input_citation_counts_text(const PurchaseReportFormatter& p) {
               format_count(total, "input"), join(parts, ", "), total);
 }
 
-/// Describes inputs that do not change the choice; counts those that do, less `already_listed`.
+/// Describes inputs that do not change the choice; names those that do, less `already_listed`.
 std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_t already_listed) {
   const Localiser& i18n = p.i18n;
   std::size_t uncertain = 0;
@@ -107,16 +113,17 @@ std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_
   if (p.purchase.plan_run_count == 0) return {};
   std::vector<std::string> sentences;
   if (decisive > already_listed) {
-    sentences.push_back(i18n("The result depends on {} more: see the next page.",
-                             "답을 바꾸는 수치가 {}개 더 있습니다(다음 쪽).",
-                             p.spell_number(decisive - already_listed)));
+    const auto tipping_points = sorted_tipping_points(p);
+    std::vector<std::string> names;
+    for (std::size_t i = already_listed; i < decisive; ++i)
+      names.push_back(p.assumption_name(*tipping_points[i].first));
+    sentences.push_back(i18n("The result also changes with the {}.",
+                             "그 밖에 결론을 바꾸는 입력값: {}.", i18n.join_names(names, 2)));
   }
   if (tried > decisive) {
-    const std::string subject =
-        tried < uncertain ? (decisive > 0 ? i18n("other tested input", "그 밖에 시험한 수치는")
-                                          : i18n("tested input", "시험한 수치는"))
-        : decisive > 0 ? i18n("other input", "그 밖의 수치는")
-                       : i18n("one input", "어느 하나를");
+    const std::string subject = i18n("{}{}failure or repair input", "{}{}고장·수리 수치를",
+                                     decisive > 0 ? i18n("other ", "그 밖의 ") : "",
+                                     tried < uncertain ? i18n("tested ", "시험한 ") : "");
     sentences.push_back(i18n(
         "With any {} halved or doubled{}{}, the {} is the same{}.",
         "{0} 절반이나 두 배로{1} 바꾸어도{2} {3} {4}.", subject,
@@ -303,7 +310,7 @@ std::vector<std::string> describe_sensitivity(const PurchaseReportFormatter& p) 
 }
 
 ReportSection assumptions_section(const PurchaseReportFormatter& p, Detail detail) {
-  ReportSection section{p.i18n("Key assumptions", "근거"),
+  ReportSection section{p.i18n("Key assumptions", "주요 가정"),
                         tipping_point_texts(p, detail == Detail::full ? 2 : 1)};
   std::vector<std::string> input_notes{input_citation_counts_text(p),
                                        insensitive_inputs_text(p, section.paragraphs.size())};
@@ -314,7 +321,7 @@ ReportSection assumptions_section(const PurchaseReportFormatter& p, Detail detai
                      time_horizon_caveat_text(p)});
   if (const auto omissions = list_unmodelled_risks(p); !omissions.empty()) {
     section.paragraphs.push_back(
-        p.i18n("Not modelled: {}.", "넣지 않은 것: {}.",
+        p.i18n("Not modelled: {}.", "반영하지 않은 항목: {}.",
                join(omissions, ", ", [](const auto& omission) { return omission.first; })));
   }
   std::erase(section.paragraphs, "");

@@ -55,6 +55,7 @@ class SpendingVsDowntimePlot {
     double lowest = HUGE_VAL;
     double highest = 0.0;
     for (const CandidateDesign* const d : designs) {
+      has_residual_value_ = has_residual_value_ || d->costs.residual_value >= 0.5;
       lowest = std::min(lowest, d->costs.spending_excluding_losses());
       highest = std::max(highest, d->costs.spending_excluding_losses());
       max_downtime_s_ = std::max(max_downtime_s_, 1.15 * d->downtime_per_year_s.value);
@@ -106,7 +107,8 @@ class SpendingVsDowntimePlot {
            chart_label_svg(
                {kPlotArea.x + kPlotArea.width, bottom + 27},
                i18n("{} spent over {}", "{1} 동안의 지출({0})",
-                    escape_html(formatter_.purchase.currency), formatter_.lifetime_text()),
+                    escape_html(formatter_.purchase.currency), formatter_.lifetime_text()) +
+                   (has_residual_value_ ? i18n(", less residual value", ", 잔존 가치 차감") : ""),
                "end", "soft");
   }
 
@@ -134,7 +136,8 @@ class SpendingVsDowntimePlot {
     const bool is_runner_up = &design == formatter_.design_at(formatter_.purchase.runner_up_index);
     std::string text = design_label_html(formatter_, design, 170);
     const std::string role = formatter_.i18n("runner-up", "차선책");
-    if (is_runner_up && text != role) text = role + ": " + text;
+    if (is_runner_up && formatter_.has_conclusive_choice() && text != role)
+      text = role + ": " + text;
     if (design.downtime_per_year_s.value > max_downtime_s_)
       text += ": " + formatter_.rounded_duration_text(design.downtime_per_year_s.value);
     const double width = chart_text_width(text) * (is_best ? 1.06 : 1.0);
@@ -187,12 +190,15 @@ class SpendingVsDowntimePlot {
   }
 
   const PurchaseReportFormatter& formatter_;
+  bool has_residual_value_ = false;
   double max_downtime_s_ = 1.0;
   double min_spending_ = 0.0;
   double max_spending_ = 1.0;
   double spending_tick_step_ = 1.0;
   std::vector<Box> occupied_boxes_;
 };
+
+double year_cost(const YearForecast& year) { return year.spending + year.monetary_losses; }
 
 /// Splits 100 dots among the shares by largest remainder. A share below half a dot gets none.
 std::array<int, 3> split_100_dots_by_share(const std::array<Estimate, 3>& shares) {
@@ -223,6 +229,7 @@ std::string draw_waffle_chart(const PurchaseReportFormatter& p,
                : i18n("longer", "그 이상"),
       i18n("over the limit", "허용치 초과")};
   std::string out;
+  const double count_end_x = x + (p.language == Language::korean ? 37 : 28);
   int drawn = 0;
   double y = 61;
   for (std::size_t outcome = 0; outcome < dots.size(); ++outcome) {
@@ -236,11 +243,13 @@ std::string draw_waffle_chart(const PurchaseReportFormatter& p,
       continue;
     const std::string upper_limit =
         fmt::format("&lt;{}", std::max(1.0, std::ceil(100 * shares.at(outcome).high)));
-    out += svg_circle({x + 3, y - 3.5}, 2.8, svg_fill_attribute(kYearOutcomeColours.at(outcome))) +
-           chart_label_svg({x + 28, y},
-                           dots.at(outcome) > 0 ? std::to_string(dots.at(outcome)) : upper_limit,
-                           "end", "bold") +
-           chart_label_svg({x + 32, y}, legend.at(outcome));
+    out +=
+        svg_circle({x + 3, y - 3.5}, 2.8, svg_fill_attribute(kYearOutcomeColours.at(outcome))) +
+        chart_label_svg({count_end_x, y},
+                        i18n("{}", "{}년",
+                             dots.at(outcome) > 0 ? std::to_string(dots.at(outcome)) : upper_limit),
+                        "end", "bold") +
+        chart_label_svg({count_end_x + 4, y}, legend.at(outcome));
     y += 12;
   }
   return out;
@@ -307,7 +316,7 @@ PageBlock cost_by_year_chart(const PurchaseReportFormatter& p) {
   double max_cost = 0.0;
   for (const CandidateDesign* const design : designs) {
     for (const YearForecast& year : design->year_forecasts)
-      max_cost = std::max(max_cost, year.spending + year.monetary_losses);
+      max_cost = std::max(max_cost, year_cost(year));
   }
   if (!(max_cost > 0) || std::ranges::any_of(designs, [](const CandidateDesign* d) {
         return d->year_forecasts.size() < 2;
@@ -320,6 +329,11 @@ PageBlock cost_by_year_chart(const PurchaseReportFormatter& p) {
   double x = 0.0;
   for (const CandidateDesign* const design : designs) {
     const std::vector<YearForecast>& years = design->year_forecasts;
+    std::size_t costliest_later_year = years.size() - 1;
+    for (std::size_t y = years.size() - 1; y > 0; --y) {
+      if (year_cost(years[y]) > 1.1 * year_cost(years[costliest_later_year]))
+        costliest_later_year = y;
+    }
     const double slot_width = 132.0 / static_cast<double>(years.size());
     const auto bar_height = [&](double amount) { return 82.0 * std::max(0.0, amount) / max_cost; };
     for (std::size_t y = 0; y < years.size(); ++y) {
@@ -331,17 +345,16 @@ PageBlock cost_by_year_chart(const PurchaseReportFormatter& p) {
                    svg_fill_attribute(design == p.best_design() ? kChosenColour : kOtherColour)) +
           svg_rect({left, top, 0.78 * slot_width, bar_height(years[y].monetary_losses)},
                    svg_fill_attribute("url(#expected)"));
-      if (y > 0 && y + 1 < years.size()) continue;
-      // The label is wider than its bar, so it must also clear the neighbouring bar.
-      const YearForecast& neighbour = years[y == 0 ? 1 : y - 1];
-      const double label_y =
-          std::min(top, kBaselineY - bar_height(neighbour.spending + neighbour.monetary_losses)) -
-          3;
-      shapes += chart_label_svg({y == 0 ? left : left + 0.78 * slot_width, label_y},
-                                format_significant(years[y].spending + years[y].monetary_losses, 3),
-                                y == 0 ? "start" : "end") +
-                chart_label_svg({left + 0.39 * slot_width, kBaselineY + 11}, std::to_string(y + 1),
-                                "middle", "soft");
+      if (y == 0 || y == costliest_later_year || y + 1 == years.size()) {
+        shapes += chart_label_svg({left + 0.39 * slot_width, kBaselineY + 11},
+                                  std::to_string(y + 1), "middle", "soft");
+      }
+      if (y > 0 && y != costliest_later_year) continue;
+      // A label is wider than its bar, so it extends away from a taller neighbour.
+      const bool extends_right = y < 2 && y + 1 < years.size();
+      shapes += chart_label_svg({extends_right ? left : left + 0.78 * slot_width, top - 3},
+                                format_significant(year_cost(years[y]), 3),
+                                extends_right ? "start" : "end");
     }
     shapes += panel_title_svg(p, *design, x) +
               svg_rect({x, kBaselineY, 132, 0.8}, svg_fill_attribute("#1b2228"));
@@ -355,7 +368,7 @@ PageBlock cost_by_year_chart(const PurchaseReportFormatter& p) {
   return chart_block(
       p.i18n("Cost by year, {}", "연도별 비용({})", escape_html(p.purchase.currency)),
       (p.has_priced_losses()
-           ? p.i18n("Solid: spending. Hatched: expected losses", "채움: 지출, 빗금: 예상 손실")
+           ? p.i18n("Solid: spending. Hatched: expected losses", "단색: 지출, 빗금: 예상 손실")
            : p.i18n("Purchase, running and repair costs", "구매비, 운영비, 수리비")) +
           residual_note,
       122, shapes);

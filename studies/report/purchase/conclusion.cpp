@@ -41,7 +41,7 @@ bool is_missed(const CandidateDesign& design, const ObjectiveResult& o) {
 /// Says which hours count, and how long the service is down if all hours count.
 std::string service_hours_sentence(const PurchaseReportFormatter& p) {
   return p.i18n("Downtime here counts service hours only ({}); around the clock it is {} a year.",
-                "중단 시간은 서비스 시간({}) 기준이며, 모든 시간을 세면 연간 {}입니다.",
+                "중단 시간은 서비스 시간({}) 기준이며, 24시간 기준으로는 연간 {}입니다.",
                 p.service_hours_text(),
                 p.rounded_duration_text(p.best_service_estimates().downtime_per_year_s));
 }
@@ -113,7 +113,7 @@ std::string key_figures_row_html(const PurchaseReportFormatter& p, const Candida
           key_figure_html(capitalise(i18n("total over {}", "{} 합계", p.lifetime_text())),
                           total_cost_text(p, c),
                           p.has_priced_losses()
-                              ? i18n("including {} from {}", "그중 {1} 손실 {0}",
+                              ? i18n("including {} from {}", "{1}에 따른 손실 {0} 포함",
                                      p.rounded_money_text(losses), p.priced_loss_kinds_text())
                               : i18n("excludes downtime costs", "중단 손실은 넣지 않음")) +
           downtime,
@@ -132,7 +132,7 @@ std::vector<std::string> met_objective_sentences(const PurchaseReportFormatter& 
                                "중단 시간은 허용치인 연평균 {}에 가깝습니다.", allowed));
     } else if (p.counts_service_hours()) {
       sentences.push_back(i18n(
-          "It meets the {} objective: down {} a year in service hours, {} allowed.",
+          "It meets the {} objective: an average year is down {} in service hours, {} allowed.",
           "목표 {} 충족: 서비스 시간 중 연간 중단 {}, 허용치 {}.", p.availability_target_text(),
           p.rounded_duration_text(design.downtime_per_year_s), allowed));
     } else if (p.availability_target_text().empty()) {
@@ -281,6 +281,11 @@ PurchaseConclusion recommend_design(const PurchaseReportFormatter& p,
   add_scaling_sentences(p, chosen, conclusion.sentences);
   append(conclusion.sentences, met_objective_sentences(p, chosen));
   add_over_budget_year_sentence(p, chosen, conclusion.sentences);
+  if (const std::optional<Estimate> lost = chosen.lost_writes_per_year(); lost && lost->value > 0) {
+    conclusion.sentences.push_back(p.i18n("It loses {} acknowledged writes a year.",
+                                          "승인된 쓰기 유실은 연평균 {}입니다.",
+                                          p.count_text(*lost)));
+  }
   return conclusion;
 }
 

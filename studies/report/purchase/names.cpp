@@ -179,6 +179,22 @@ std::string take_uncertainty_range(const Localiser& i18n, std::string& text) {
   return range;
 }
 
+/// True if the entry that `input` belongs to has no other failure mode, whose name would matter.
+bool is_only_failure_mode(const NumericModelInput& input,
+                          const std::vector<const Topology*>& topologies) {
+  constexpr std::string_view kFailures = ".failures.";
+  const std::size_t mode_begin = input.key_path.find(kFailures) + kFailures.size();
+  const std::string entry = input.key_path.substr(0, mode_begin);
+  const std::string mode = input.key_path.substr(0, input.key_path.find('.', mode_begin) + 1);
+  const auto is_of_other_mode = [&](const NumericModelInput& other) {
+    return path_with_range_wildcard(other.key_path).starts_with(path_with_range_wildcard(entry)) &&
+           !path_with_range_wildcard(other.key_path).starts_with(path_with_range_wildcard(mode));
+  };
+  return std::ranges::none_of(topologies, [&](const Topology* topology) {
+    return std::ranges::any_of(topology->resolved_document->inputs, is_of_other_mode);
+  });
+}
+
 bool has_type(const TopologyComponent& component, const std::string& type) {
   return component.settings->has("type") &&
          std::ranges::count(component.settings->names("type"), type, &LocatedName::name) > 0;
@@ -262,6 +278,7 @@ std::string input_name(const Localiser& i18n, const NumericModelInput& input,
       return std::ranges::count(kTables, key) > 0;
     };
     const bool is_filler = path[i] == "cost" || path[i] == "workload" || path[i] == "profile";
+    if (path[i - 1] == "failures" && is_only_failure_mode(input, topologies)) continue;
     if (i > 2 && is_table(path[i - 1])) {
       details.push_back(failure_mode_word(i18n, path[i]));  // a name that the user chose
     } else if (!is_filler && !is_table(path[i])) {

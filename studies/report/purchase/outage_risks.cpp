@@ -20,46 +20,63 @@ std::string frequency_text(const PurchaseReportFormatter& p, const Estimate& per
                       : p.i18n("about {} times a year", "1년에 {}번쯤", count);
 }
 
+std::string simulated_years_text(const PurchaseReportFormatter& p) {
+  const auto runs = static_cast<double>(p.best_design()->assessment.runs);
+  return format_significant(runs * p.purchase.horizon_s / kYear_s, 3);
+}
+
 std::string outage_frequency_text(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
   const Localiser& i18n = p.i18n;
   if (s.no_downtime_seen || !(s.outages_per_year.value > 0)) {
     if (s.downtime_per_year_s.value > 0) return {};
-    const double years =
-        static_cast<double>(p.best_design()->assessment.runs) * p.purchase.horizon_s / kYear_s;
     return i18n("No outage in {} simulated years.", "시뮬레이션한 {}년 동안 중단이 없었습니다.",
-                format_significant(years, 3));
+                simulated_years_text(p));
   }
   return i18n(
       "An outage occurs {}{}.", "중단은 {1}{0} 생깁니다.", frequency_text(p, s.outages_per_year),
-      p.counts_service_hours() ? i18n(", in or out of service hours", "서비스 시간 안팎을 합쳐 ")
+      p.counts_service_hours() ? i18n(", in or out of service hours", "서비스 시간 외까지 포함해 ")
                                : "");
+}
+
+/// Returns the mean cost of an outage that lasts `length_s`; 0 if downtime has no price.
+double outage_cost(const PurchaseReportFormatter& p, const ServiceEstimates& s, double length_s) {
+  const CandidateDesign& best = *p.best_design();
+  const CompiledCosts& prices = best.compiled->system->costs;
+  if (!prices.has_prices()) return 0.0;
+  const std::size_t service = reported_service_index(p.purchase, best.assessment.estimates);
+  double yearly_cost = prices.downtime_cost_per_s[service] * priced_downtime_s(s).value;
+  // Requests that fail while the service is up are not part of the cost of an outage.
+  if (s.failed_requests_per_year && !fails_requests_while_up(s))
+    yearly_cost += prices.failed_request_cost[service] * s.failed_requests_per_year->value;
+  return yearly_cost * length_s / s.downtime_per_year_s.value;
 }
 
 /// Gives the part of an outage that falls into service hours, and its cost, where they are known.
 std::string outage_impact_text(const PurchaseReportFormatter& p, const ServiceEstimates& s,
                                double length_s) {
-  const double share_of_year = length_s / s.downtime_per_year_s.value;
-  const CandidateDesign& best = *p.best_design();
-  const CompiledCosts& prices = best.compiled->system->costs;
-  const std::size_t service = reported_service_index(p.purchase, best.assessment.estimates);
-  double yearly_cost = 0.0;
-  if (prices.has_prices()) {
-    yearly_cost = prices.downtime_cost_per_s[service] * priced_downtime_s(s).value;
-    // Requests that fail while the service is up are not part of the cost of an outage.
-    if (s.failed_requests_per_year && !fails_requests_while_up(s))
-      yearly_cost += prices.failed_request_cost[service] * s.failed_requests_per_year->value;
-  }
   std::string text;
   if (p.counts_service_hours()) {
+    const double share = p.best_design()->downtime_per_year_s.value / s.downtime_per_year_s.value;
     text += p.i18n(" On average, {} of that is in service hours.",
                    " 그중 서비스 시간에 드는 것은 약 {}입니다.",
-                   p.rounded_duration_text(share_of_year * best.downtime_per_year_s.value));
+                   p.rounded_duration_text(share * length_s));
   }
-  if (yearly_cost > 0) {
-    text += p.i18n(" Each costs about {}.", " 한 번의 손실은 약 {}입니다.",
-                   p.rounded_money_text(share_of_year * yearly_cost));
+  if (const double cost = outage_cost(p, s, length_s); cost > 0) {
+    text += p.i18n(" An outage of that length costs about {}.",
+                   " 이런 중단의 1회당 손실은 약 {}입니다.", p.rounded_money_text(cost));
   }
   return text;
+}
+
+/// Gives the longest outage of the plain runs, unless these missed the outages that matter.
+std::string worst_outage_text(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
+  if (!(s.longest_outage_s > 0.9 * s.downtime_per_year_s.value / s.outages_per_year.value))
+    return {};
+  const double cost = outage_cost(p, s, s.longest_outage_s);
+  return p.i18n("The worst outage in {} simulated years lasted {}{}.",
+                "시뮬레이션한 {}년 중 최악의 중단은 {}{}입니다.", simulated_years_text(p),
+                html_tag("b", p.rounded_duration_text(s.longest_outage_s)),
+                cost > 0 ? p.i18n(" (about {})", "(손실 약 {})", p.rounded_money_text(cost)) : "");
 }
 
 /// Describes the outages that cause most of the downtime or, if all are alike, the average outage.
@@ -69,13 +86,8 @@ std::string outage_length_text(const PurchaseReportFormatter& p, const ServiceEs
   const double mean_s = s.downtime_per_year_s.value / s.outages_per_year.value;
   if (!longest || longest->mean_length_s < 1.2 * mean_s) {
     const std::string length = html_tag("b", p.rounded_duration_text(mean_s));
-    const std::string longest_seen = s.longest_outage_s > 3 * mean_s
-                                         ? i18n(" The longest one simulated lasted {}.",
-                                                " 시뮬레이션에서 가장 긴 중단은 {}입니다.",
-                                                p.rounded_duration_text(s.longest_outage_s))
-                                         : "";
     return i18n("It lasts {} on average.", "한 번에 평균 {} 이어집니다.", length) +
-           outage_impact_text(p, s, mean_s) + longest_seen;
+           outage_impact_text(p, s, mean_s);
   }
   const std::string share =
       with_non_breaking_spaces(escape_html(i18n.rounded_percent(longest->downtime_share)));
@@ -139,6 +151,15 @@ std::string loss_of_all_replicas_text(const PurchaseReportFormatter& p, const Es
                 html_tag("b", frequency_text(p, per_year)));
 }
 
+/// True if an objective limits this kind of loss. The lead paragraph then states the limit.
+bool has_data_loss_objective(const PurchaseReportFormatter& p, DataLossKind kind) {
+  const char* const rate =
+      kind == DataLossKind::lost_write ? "lost_writes_per_year" : "data_losses_per_year";
+  return std::ranges::any_of(p.best_design()->assessment.objectives, [&](const ObjectiveResult& o) {
+    return o.measure == rate || o.measure.starts_with("rpo");
+  });
+}
+
 std::string one_loss_text(const Localiser& i18n, DataLossKind kind) {
   return kind == DataLossKind::lost_write ? i18n("a lost write", "쓰기 유실 1건")
                                           : i18n("a data loss", "데이터 유실 1회");
@@ -176,6 +197,7 @@ std::vector<std::string> outage_sentences(const PurchaseReportFormatter& p) {
   std::vector<std::string> sentences{outage_frequency_text(p, s)};
   if (s.no_downtime_seen || !(s.outages_per_year.value > 0)) return sentences;
   sentences.push_back(outage_length_text(p, s));
+  sentences.push_back(worst_outage_text(p, s));
   if (p.purchase.long_outage_risk)
     sentences.push_back(long_outages_text(p, *p.purchase.long_outage_risk));
   return sentences;
@@ -193,6 +215,8 @@ std::vector<std::string> data_loss_paragraphs(const PurchaseReportFormatter& p) 
     if (!per_year || (!is_write && !(per_year->value > 0) && !(price > 0))) continue;
     std::string text =
         is_write ? lost_writes_text(p, *per_year) : loss_of_all_replicas_text(p, *per_year);
+    if (!has_data_loss_objective(p, kind))
+      text += p.i18n(" No limit was set for this.", " 허용치는 정하지 않았습니다.");
     std::string break_evens;
     for (const DataLossBreakEven& b : find_data_loss_break_evens(p.purchase, kind)) {
       break_evens += break_even_sentence(p, p.purchase.designs[b.design_index],
@@ -211,11 +235,12 @@ std::string break_even_sentence(const PurchaseReportFormatter& p, const Candidat
   if (std::isinf(price.high)) return {};
   const std::string amount =
       has_wide_interval(price)
-          ? p.i18n("a threshold between {} and {}", "{}~{} 사이의 어느 값",
-                   p.rounded_money_text(price.low), p.rounded_money_text(price.high))
+          ? p.i18n("roughly {} (uncertain: {} to {})", "약 {}(오차 범위 {}~{})",
+                   p.rounded_money_text(price.value), p.rounded_money_text(price.low),
+                   p.rounded_money_text(price.high))
           : p.rounded_money_text(price);
   return p.i18n(" If {} costs {} than {}, the cheapest design is {}.",
-                " {0}의 손실이 {2}보다 {1} 가장 저렴한 안: {3}.", loss,
+                " {0}의 손실이 {2}보다 {1} 가장 저렴한 안은 {3}입니다.", loss,
                 is_cheapest_above ? p.i18n("more", "크면") : p.i18n("less", "작으면"), amount,
                 p.name_relative_to_best(rival));
 }

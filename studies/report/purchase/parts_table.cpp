@@ -74,12 +74,21 @@ class PartsTable {
              costs_.running_costs / p_.lifetime_years() + repairs});
     const std::vector<std::string> heads = headers();
     const std::string sum = sum_text();
+    const std::string residual_note =
+        has_residual_value_
+            ? html_tag("p",
+                       p_.i18n("Residual value: the salvage value of all parts, plus the share of "
+                               "their price that is not yet written off",
+                               "잔존 가치: 모든 부품의 처분 가격과 아직 상각되지 않은 금액의 합"),
+                       "note")
+            : "";
     const bool has_two_header_lines = heads.size() > 6;
-    return {
-        html_tag("div", table_html(heads, rows.html, 1, heads.size()) + html_tag("p", sum, "note"),
-                 "parts"),
-        (has_two_header_lines ? 11.2 : 7.3) + rows.height_mm +
-            4.3 * std::ceil(displayed_width(sum) / 115)};
+    return {html_tag("div",
+                     table_html(heads, rows.html, 1, heads.size()) + html_tag("p", sum, "note") +
+                         residual_note,
+                     "parts"),
+            (has_two_header_lines ? 11.2 : 7.3) + rows.height_mm +
+                (has_residual_value_ ? 4.3 : 0.0) + 4.3 * std::ceil(displayed_width(sum) / 115)};
   }
 
  private:
@@ -158,6 +167,30 @@ class PartsTable {
   bool has_own_lifetimes_;
 };
 
+/// Describes the units in `parts` that `others` do not have: "1 × disk at 420 EUR".
+std::vector<std::string> parts_not_in(const PurchaseReportFormatter& p,
+                                      const std::vector<PartCosts>& parts,
+                                      const std::vector<PartCosts>& others) {
+  std::vector<std::string> texts;
+  for (const PartCosts& part : parts) {
+    std::size_t shared = 0;
+    for (const PartCosts& other : others) {
+      const bool is_same = part_name(p, other) == part_name(p, part) &&
+                           other.unit_price == part.unit_price &&
+                           other.unit_running_cost_per_year == part.unit_running_cost_per_year;
+      if (is_same) shared += other.quantity;
+    }
+    if (part.quantity <= shared) continue;
+    const std::string price =
+        part.unit_price > 0
+            ? p.exact_money(part.unit_price)
+            : p.i18n("{} a year", "연 {}", p.exact_money(part.unit_running_cost_per_year));
+    texts.push_back(p.i18n("{0}\u00a0×\u00a0{1} at {2}", "{1}\u00a0×\u00a0{0}(단가 {2})",
+                           part.quantity - shared, part_name(p, part), price));
+  }
+  return texts;
+}
+
 bool has_parts_to_list(const PurchaseReportFormatter& p) {
   return p.best_design() != nullptr && !p.best_design()->costs.parts.empty() &&
          (p.purchase.is_conclusive || p.is_single_design());
@@ -167,6 +200,18 @@ bool has_parts_to_list(const PurchaseReportFormatter& p) {
 
 PageBlock parts_block(const PurchaseReportFormatter& p) {
   return has_parts_to_list(p) ? PartsTable(p).lay_out(kMaxPartsOnFirstPage) : PageBlock{};
+}
+
+std::string parts_difference_text(const PurchaseReportFormatter& p, const CandidateDesign& design) {
+  const std::vector<PartCosts>& chosen = p.best_design()->costs.parts;
+  const std::vector<std::string> added = parts_not_in(p, design.costs.parts, chosen);
+  const std::vector<std::string> dropped = parts_not_in(p, chosen, design.costs.parts);
+  std::string text;
+  if (!added.empty())
+    text += p.i18n(" It adds {}.", " 추가 품목: {}.", p.i18n.join_names(added, 2));
+  if (!dropped.empty())
+    text += p.i18n(" It drops {}.", " 빠지는 품목: {}.", p.i18n.join_names(dropped, 2));
+  return text;
 }
 
 std::string all_parts_html(const PurchaseReportFormatter& p) {

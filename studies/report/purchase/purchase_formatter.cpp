@@ -77,7 +77,7 @@ std::string PurchaseReportFormatter::priced_loss_kinds_text() const {
   if (has_any_price(prices.failed_request_cost))
     kinds.push_back(i18n("failed requests", "요청 실패"));
   if (prices.prices_lost_data()) kinds.push_back(i18n("lost data", "데이터 유실"));
-  return i18n.join_names(kinds);
+  return language == Language::korean ? join(kinds, "·") : i18n.join_names(kinds);
 }
 
 template <class Format>

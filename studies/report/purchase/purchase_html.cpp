@@ -56,7 +56,9 @@ border-top:.6mm solid var(--ink);border-bottom:.25mm solid var(--rule)}
 color:var(--ink)}
 .sheet small{display:block;font-weight:400;font-size:7.7pt;line-height:10pt;color:var(--soft)}
 .sheet svg{display:block;width:100%;height:auto;overflow:visible}
-.chart text{font-size:10.4px;fill:var(--ink)}.chart text.soft{fill:var(--soft)}
+.chart text{font-size:10.4px;fill:var(--ink);
+paint-order:stroke;stroke:#fff;stroke-width:2.5px;stroke-linejoin:round}
+.chart text.soft{fill:var(--soft)}
 .chart text.pick{fill:var(--pick);font-weight:700}.chart text.bold{font-weight:700}
 .chart text.miss{fill:var(--miss);font-weight:400;
 paint-order:stroke;stroke:#f7e6de;stroke-width:3px}

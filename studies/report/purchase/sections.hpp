@@ -57,6 +57,8 @@ inline bool has_unseen_priced_write_losses(const LifetimeCosts& costs) {
 /// A long list is cut short, and then `all_parts_html` has all of it.
 PageBlock parts_block(const PurchaseReportFormatter& p);
 std::string all_parts_html(const PurchaseReportFormatter& p);
+/// Names the parts that `design` has more or fewer of than the best design, with their prices.
+std::string parts_difference_text(const PurchaseReportFormatter& p, const CandidateDesign& design);
 
 // Defined in alternatives.cpp.
 /// Returns the sections on the runner-up, on cheaper designs and on costlier designs.

@@ -96,12 +96,13 @@ TEST(PurchaseFirstPage, GivesTheLengthAndCostOfTheOutagesThatCauseMostDowntime) 
   const PurchaseAnalysis purchase = analyse_without_sensitivity("", kFirewallYaml, 12800);
   const LongestOutages longest = purchase.designs.at(0).longest_outages.value_or(LongestOutages{});
   EXPECT_NEAR(longest.mean_length_s, 30 * 3600, 600);
+  EXPECT_TRUE(has_text(first_page(purchase), "The worst outage in "));
   EXPECT_NEAR(longest.per_year.value, 1.0 / 7, 0.017);
   EXPECT_NEAR(longest.downtime_share, (30.0 / 7) / (30.0 / 7 + 4.0 / 3), 0.025);
-  EXPECT_TRUE(
-      std::regex_search(first_page(purchase),
-                        std::regex("7. % of the downtime comes from outages of about 30 h, which "
-                                   "occur once in about [67].* Each costs about 30,.00 EUR")))
+  EXPECT_TRUE(std::regex_search(
+      first_page(purchase),
+      std::regex("7. % of the downtime comes from outages of about 30 h, which "
+                 "occur once in about [67].* that length costs about 30,.00 EUR")))
       << first_page(purchase);
 }
 
@@ -159,9 +160,12 @@ costs: {lifetime: 4y, lost_write: 20 USD}
   EXPECT_NEAR(break_evens[0].price.value, 3000.0 / 100, 3);
   const std::string page = first_page(purchase);
   EXPECT_TRUE(has_text(page, "Buy: Shared link"));
-  EXPECT_TRUE(has_text(page, "Lost writes a year: none seen instead of "));
+  EXPECT_TRUE(has_text(page, "No lost writes were seen, against "));
+  EXPECT_TRUE(has_text(page, "It adds 1 × link at 3,000 USD a year."));
   EXPECT_FALSE(has_text(page, "or more"));
-  EXPECT_TRUE(has_text(page, "(100 at a time, about once a year). A lost write costs 20 USD"));
+  EXPECT_TRUE(has_text(
+      page,
+      "(100 at a time, about once a year). No limit was set for this. A lost write costs 20 USD"));
   EXPECT_TRUE(has_text(page, " USD, the cheapest design is Dedicated link."));
 }
 
@@ -184,9 +188,9 @@ costs: {lifetime: 6y, data_loss: 50000 EUR}
   EXPECT_TRUE(has_text(page, "7,600 upfront + 1,600 later + "));
   EXPECT_TRUE(has_text(page, " − 3,800 residual value ≈ "));
   // A second disk fails within a rebuild 4 x 3 x 2 / 365 times a year.
-  EXPECT_TRUE(std::regex_search(
-      page,
-      std::regex("live copies, occurs once in about 1[2-9] years. A data loss costs 50,000 EUR")))
+  EXPECT_TRUE(
+      std::regex_search(page, std::regex("live copies, occurs once in about 1[2-9] years. No limit "
+                                         "was set for this. A data loss costs 50,000 EUR")))
       << page;
 }
 

@@ -54,7 +54,7 @@ TEST(Purchase, SecondPowerFeedBreaksEvenAtTheCalculatedDowntimePrice) {
   EXPECT_TRUE(has_text(text, "Buy: second feed (new)"));
   EXPECT_TRUE(has_text(text, "No second feed: saves 4,000 EUR over two years, but loses 6,"));
   EXPECT_TRUE(has_text(
-      text, "Time to failure of feed-a (cut): 6 months. At 1 year, the choice is no second feed."));
+      text, "Time to failure of feed-a: 6 months. At 1 year, the choice is no second feed."));
   EXPECT_TRUE(has_text(
       text,
       "4 inputs for failures and repairs: 1 from your records, 1 guessed, 2 without a source."));
@@ -188,7 +188,7 @@ TEST(Purchase, ReportStatesTheServiceHoursObjective) {
       kSecondFeedFactor + kFewRuns,
       rack_yaml("1", "objectives: {availability: 99.95 %, service_hours: {hours: 09:00-17:00}}\n"));
   const std::string text = report_as_text(purchase);
-  EXPECT_TRUE(has_text(text, "It meets the 99.95 % objective: down "));
+  EXPECT_TRUE(has_text(text, "It meets the 99.95 % objective: an average year is down "));
   EXPECT_TRUE(has_text(text, " in service hours, 1 h 28 min allowed."));
   EXPECT_TRUE(has_text(text, "It costs the same outside service hours."));
   EXPECT_FALSE(has_text(report_as_text(purchase, report::Language::korean), "service hours"));

@@ -109,7 +109,7 @@ TEST(RunReport, HasTheFirstPageAndAssumptionsOfAPurchaseReportAndAllCharts) {
   EXPECT_TRUE(has_text(first_page_as_text(html), "web|2|3,000|6,000|3 years|"));
   EXPECT_TRUE(has_text(first_page_as_text(html), "longest outage (RTO) (at most 1 h; violated in"));
   const std::string text = html_as_text(html);
-  EXPECT_TRUE(has_text(text, "Time to failure of web (crash)|30 days on average90 % between "));
+  EXPECT_TRUE(has_text(text, "Time to failure of web|30 days on average90 % between "));
   for (const char* const part :
        {"Summary", "Lost writes a year", "Where the downtime comes from",
         "Distribution of downtime", "Share of longer outages", "Convergence of the estimate",
@@ -131,7 +131,7 @@ TEST(RunReport, HasNoEnglishWordsInKorean) {
 TEST(RunReport, WithoutChartsKeepsTheTables) {
   const std::string html = report_of_run(kShopYaml, {.has_charts = false});
   EXPECT_FALSE(has_text(html, "<svg"));
-  EXPECT_TRUE(has_text(html_as_text(html), "Time to repair of db (disk)|4 h|"));
+  EXPECT_TRUE(has_text(html_as_text(html), "Time to repair of db|4 h|"));
 }
 
 TEST(RunReport, HasNoPageForApprovalIfRunsAreShorterThanAYear) {
