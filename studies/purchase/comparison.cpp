@@ -62,6 +62,7 @@ void update_design_from_resimulation(const PurchaseAnalysis& purchase, ComparedD
         d.service == purchase.reported_service_name) {
       design.downtime_vs_best_s = map_increasing(widen_for_unobserved_outages(d),
                                                  [](double share) { return share * kYear_s; });
+      design.priced_downtime_vs_best_s = design.downtime_vs_best_s;
     } else if (d.measure == ComparedMeasure::cost_per_year) {
       design.cost_vs_best = map_increasing(widen_for_unobserved_outages(d), [&](double x) {
         return x * purchase.asset_lifetime_s / kYear_s;

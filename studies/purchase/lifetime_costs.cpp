@@ -209,9 +209,8 @@ void compare_designs_with_best(PurchaseAnalysis& purchase) {
       return priced_downtime_s(
           reported_service_estimates(purchase, candidate.assessment.estimates));
     };
-    design.priced_downtime_vs_best_s = purchase.prices_service_hours_only || counts_service_hours
-                                           ? subtract_estimates(priced_s(design), priced_s(best))
-                                           : design.downtime_vs_best_s;
+    if (!design.was_resimulated || purchase.prices_service_hours_only)
+      design.priced_downtime_vs_best_s = subtract_estimates(priced_s(design), priced_s(best));
     design.break_even_downtime_price = compute_break_even_downtime_price(purchase, best, design);
   }
   best.downtime_vs_best_s = best.priced_downtime_vs_best_s = best.cost_vs_best = {0.0, 0.0, 0.0};

@@ -118,7 +118,7 @@ std::string insensitive_inputs_text(const PurchaseReportFormatter& p, std::size_
     for (std::size_t i = already_listed; i < decisive; ++i)
       names.push_back(p.assumption_name(*tipping_points[i].first));
     sentences.push_back(i18n("The result also changes with the {}.",
-                             "그 밖에 결론을 바꾸는 입력값: {}.", i18n.join_names(names, 2)));
+                             "그 밖에 결론을 바꾸는 입력값: {}.", i18n.join_names(names, 1)));
   }
   if (tried > decisive) {
     const std::string subject = i18n("{}{}failure or repair input", "{}{}고장·수리 수치를",
@@ -312,8 +312,9 @@ std::vector<std::string> describe_sensitivity(const PurchaseReportFormatter& p) 
 ReportSection assumptions_section(const PurchaseReportFormatter& p, Detail detail) {
   ReportSection section{p.i18n("Key assumptions", "주요 가정"),
                         tipping_point_texts(p, detail == Detail::full ? 2 : 1)};
-  std::vector<std::string> input_notes{input_citation_counts_text(p),
-                                       insensitive_inputs_text(p, section.paragraphs.size())};
+  std::vector<std::string> input_notes{
+      detail == Detail::minimal ? "" : input_citation_counts_text(p),
+      insensitive_inputs_text(p, section.paragraphs.size())};
   std::erase(input_notes, "");
   append(section.paragraphs,
          std::vector{join(input_notes, " "), downtime_price_text(p),

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
+#include "models/measures/service_hours.hpp"
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/sections.hpp"
 
@@ -68,15 +69,36 @@ std::string outage_impact_text(const PurchaseReportFormatter& p, const ServiceEs
   return text;
 }
 
+/// Returns the cost of an outage that lasts `length_s` and starts at the worst time of the week.
+double highest_outage_cost(const PurchaseReportFormatter& p, const ServiceEstimates& s,
+                           double length_s) {
+  const System& system = *p.best_design()->compiled->system;
+  const std::size_t service =
+      reported_service_index(p.purchase, p.best_design()->assessment.estimates);
+  const auto& hours = system.services[service].downtime_cost_hours;
+  const double mean_cost = outage_cost(p, s, length_s);
+  if (!hours || !(mean_cost > 0)) return mean_cost;
+  double max_priced_s = 0.0;
+  for (int minute = 0; minute < 7 * 24 * 60; ++minute) {
+    const double start_s = 60.0 * minute;
+    max_priced_s =
+        std::max(max_priced_s, hours->time_in_service_hours_s(start_s, start_s + length_s));
+  }
+  const double mean_priced_s = length_s * priced_downtime_s(s).value / s.downtime_per_year_s.value;
+  return mean_cost + system.costs.downtime_cost_per_s[service] * (max_priced_s - mean_priced_s);
+}
+
 /// Gives the longest outage of the plain runs, unless these missed the outages that matter.
 std::string worst_outage_text(const PurchaseReportFormatter& p, const ServiceEstimates& s) {
   if (!(s.longest_outage_s > 0.9 * s.downtime_per_year_s.value / s.outages_per_year.value))
     return {};
-  const double cost = outage_cost(p, s, s.longest_outage_s);
+  const double cost = highest_outage_cost(p, s, s.longest_outage_s);
   return p.i18n("The worst outage in {} simulated years lasted {}{}.",
                 "시뮬레이션한 {}년 중 최악의 중단은 {}{}입니다.", simulated_years_text(p),
                 html_tag("b", p.rounded_duration_text(s.longest_outage_s)),
-                cost > 0 ? p.i18n(" (about {})", "(손실 약 {})", p.rounded_money_text(cost)) : "");
+                cost > 0
+                    ? p.i18n(", which costs up to {}", "(손실 최대 {})", p.rounded_money_text(cost))
+                    : "");
 }
 
 /// Describes the outages that cause most of the downtime or, if all are alike, the average outage.
@@ -165,6 +187,25 @@ std::string one_loss_text(const Localiser& i18n, DataLossKind kind) {
                                           : i18n("a data loss", "데이터 유실 1회");
 }
 
+std::string data_loss_break_evens_text(const PurchaseReportFormatter& p, DataLossKind kind) {
+  const auto lost_no_write = [&](const CandidateDesign& design) {
+    const std::optional<Estimate> lost = design.lost_writes_per_year();
+    return kind == DataLossKind::lost_write && lost && !(lost->value > 0);
+  };
+  std::string text;
+  bool assumes_no_losses = false;
+  for (const DataLossBreakEven& b : find_data_loss_break_evens(p.purchase, kind)) {
+    const CandidateDesign& rival = p.purchase.designs[b.design_index];
+    text +=
+        break_even_sentence(p, rival, one_loss_text(p.i18n, kind), b.price, b.is_cheapest_above);
+    assumes_no_losses =
+        assumes_no_losses || lost_no_write(rival) || lost_no_write(*p.best_design());
+  }
+  if (text.empty() || !assumes_no_losses) return text;
+  return text + p.i18n(" This assumes no losses where none were seen.",
+                       " 유실이 관측되지 않은 안은 유실이 없다고 가정했습니다.");
+}
+
 std::string loss_price_text(const PurchaseReportFormatter& p, DataLossKind kind, double price,
                             const Estimate& per_year) {
   const Localiser& i18n = p.i18n;
@@ -217,11 +258,7 @@ std::vector<std::string> data_loss_paragraphs(const PurchaseReportFormatter& p) 
         is_write ? lost_writes_text(p, *per_year) : loss_of_all_replicas_text(p, *per_year);
     if (!has_data_loss_objective(p, kind))
       text += p.i18n(" No limit was set for this.", " 허용치는 정하지 않았습니다.");
-    std::string break_evens;
-    for (const DataLossBreakEven& b : find_data_loss_break_evens(p.purchase, kind)) {
-      break_evens += break_even_sentence(p, p.purchase.designs[b.design_index],
-                                         one_loss_text(p.i18n, kind), b.price, b.is_cheapest_above);
-    }
+    const std::string break_evens = data_loss_break_evens_text(p, kind);
     if (!is_priced_by_writes && (price > 0 || !break_evens.empty()))
       text += loss_price_text(p, kind, price, *per_year) + break_evens;
     paragraphs.push_back(text);

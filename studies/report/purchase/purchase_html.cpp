@@ -93,7 +93,7 @@ vertical-align:bottom}
 )";
 
 constexpr double kPageHeight_mm = 272.0;   // A4 within its margins
-constexpr double kHeightReserve_mm = 4.0;  // for fonts that are wider than the estimates assume
+constexpr double kHeightReserve_mm = 2.0;  // for fonts that are wider than the estimates assume
 
 /// A type size of the text column, as the style sheet defines it.
 struct TextSize {

@@ -35,18 +35,18 @@ std::string lifetime_costs_text(const PurchaseAnalysis& purchase, const Candidat
   add("total", c.total);
   const std::vector<YearForecast>& years = chosen.year_forecasts;
   if (years.size() < 2) return out;
-  if (!purchase.varies_by_year && c.upfront == 0) {
+  const bool is_uneven = purchase.varies_by_year || c.purchases() - c.upfront >= 0.5;
+  if (!is_uneven && c.upfront == 0) {
     return out + labelled_line("yearly spend", format_money(years[0].spending) + " " +
                                                    purchase.currency + " every year");
   }
-  return out +
-         labelled_line("yearly spend",
-                       purchase.varies_by_year
-                           ? join(years, " · ",
-                                  [](const YearForecast& y) { return format_money(y.spending); })
-                           : fmt::format("{0} {2} in the first year, then {1} {2} a year",
-                                         format_money(years[0].spending),
-                                         format_money(years[1].spending), purchase.currency));
+  return out + labelled_line(
+                   "yearly spend",
+                   is_uneven ? join(years, " · ",
+                                    [](const YearForecast& y) { return format_money(y.spending); })
+                             : fmt::format("{0} {2} in the first year, then {1} {2} a year",
+                                           format_money(years[0].spending),
+                                           format_money(years[1].spending), purchase.currency));
 }
 
 std::string break_even_text(const Study& study, const PurchaseAnalysis& purchase,

@@ -4,6 +4,7 @@
 
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/names.hpp"
+#include "studies/report/purchase/purchase_text.hpp"
 #include "studies/study/runner.hpp"
 #include "tests/studies/purchase/report_text.hpp"
 
@@ -166,7 +167,8 @@ costs: {lifetime: 4y, lost_write: 20 USD}
   EXPECT_TRUE(has_text(
       page,
       "(100 at a time, about once a year). No limit was set for this. A lost write costs 20 USD"));
-  EXPECT_TRUE(has_text(page, " USD, the cheapest design is Dedicated link."));
+  EXPECT_TRUE(
+      has_text(page, " USD, the cheapest design is Dedicated link. This assumes no losses"));
 }
 
 /// Over six years, 4 disks are bought twice. Half of the second set and of the server is left.
@@ -187,6 +189,10 @@ costs: {lifetime: 6y, data_loss: 50000 EUR}
   EXPECT_TRUE(has_text(page, "disk|4|400|1,600|4 years|1,600|800|"));
   EXPECT_TRUE(has_text(page, "7,600 upfront + 1,600 later + "));
   EXPECT_TRUE(has_text(page, " − 3,800 residual value ≈ "));
+  PurchaseAnalysis chosen = purchase;
+  chosen.chosen_index = 0;
+  EXPECT_TRUE(has_text(report::purchase_text(Study{}, chosen, report::AnsiStyle(false)),
+                       "7,600 · 0 · 0 · 0 · 1,600 · 0"));
   // A second disk fails within a rebuild 4 x 3 x 2 / 365 times a year.
   EXPECT_TRUE(
       std::regex_search(page, std::regex("live copies, occurs once in about 1[2-9] years. No limit "
