@@ -13,6 +13,8 @@
 namespace nines {
 namespace {
 
+constexpr double kMinPartLifetime_s = 86400.0;
+
 bool is_price_key(const std::string& key) {
   static const std::set<std::string> prices{
       "buy",           "run",          "repair", "repair_cost", "lost_write",
@@ -33,7 +35,7 @@ void check_depreciation_keys(const Settings& cost, const std::string& price_key,
                     cost.at("salvage").source_text, cost.at(price_key).source_text));
   }
   // Each replacement is an event, so a mistyped unit would make a run endless.
-  if (cost.has("lifetime") && cost.number("lifetime") < 24 * kHour_s) {
+  if (cost.has("lifetime") && cost.number("lifetime") < kMinPartLifetime_s) {
     diagnostics.add_error(
         cost.at("lifetime").value_span,
         fmt::format("'lifetime' is {}; expected at least 1d", cost.at("lifetime").source_text));
