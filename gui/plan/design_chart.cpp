@@ -111,10 +111,15 @@ class MarkLabelPlacer {
 
   void reserve(const QRectF& box) { occupied_.push_back(box); }
 
+  void add_mark(QPointF center) {
+    marks_.push_back(center);
+    reserve({center - QPointF(5, 5), QSizeF(10, 10)});
+  }
+
   /// Returns false, and adds nothing, if there is no room.
   bool add_label(const QString& text, const PaintedPage::TextStyle& style, QPointF mark) {
     constexpr double kMaxWidth = 190.0;
-    constexpr double kGap = 12.0;
+    constexpr double kGap = 14.0;
     const QSizeF size =
         PaintedPage(page_.theme(), kMaxWidth).add_text(text, style, {}, kMaxWidth).size();
     const double w = size.width();
@@ -126,6 +131,12 @@ class MarkLabelPlacer {
       const QRectF box(mark + offset, size);
       const auto is_covered = [&](const QRectF& other) { return other.intersects(box); };
       if (!area_.contains(box) || std::ranges::any_of(occupied_, is_covered)) continue;
+      // A label that is as close to another mark would seem to name that one.
+      const QRectF nearby = box.adjusted(-kGap, -kGap, kGap, kGap);
+      const auto is_rival = [&](QPointF other) {
+        return QLineF(other, mark).length() > kGap / 2 && nearby.contains(other);
+      };
+      if (std::ranges::any_of(marks_, is_rival)) continue;
       reserve(box.adjusted(-2, 0, 2, 0));
       page_.add_custom_drawing(box,
                                [box, color = page_.theme().panel_background](QPainter& painter) {
@@ -141,6 +152,7 @@ class MarkLabelPlacer {
   PaintedPage& page_;
   QRectF area_;
   std::vector<QRectF> occupied_;
+  std::vector<QPointF> marks_;
 };
 
 /// Labels the leading designs, or all of a few, with their names. A design for whose name there is
@@ -214,7 +226,7 @@ void lay_out_design_chart(PaintedPage& page, double height, const PurchaseAnalys
   for (const CandidateDesign& design : purchase.designs) {
     centers.emplace_back(axes.cost_to_x(design.costs.spending_excluding_losses()),
                          axes.downtime_to_y(design.downtime_per_year_s.value));
-    if (design.has_estimates()) placer.reserve({centers.back() - QPointF(5, 5), QSizeF(10, 10)});
+    if (design.has_estimates()) placer.add_mark(centers.back());
   }
   add_design_labels(placer, formatter, selected, centers);
   for (std::size_t i = 0; i < purchase.designs.size(); ++i) {

@@ -147,7 +147,7 @@ void DesignTable::fit_columns_and_rows() {
                                   scaled_px(2 * kSpacing));
     }
     setColumnWidth(column, width);
-    name_width -= width;
+    name_width -= columnWidth(column);  // the header has a minimum
   }
   setColumnWidth(kDesignNameColumn, std::max(name_width, scaled_px(kMinNameWidth)));
   for (int row = 0; row < rowCount(); ++row)
