@@ -24,7 +24,6 @@ constexpr double kMinPresentationTextScale = 1.5;
 }  // namespace
 
 void MainWindow::connect_lesson_signals() {
-  add_library_page();
   connect(lessons_page_, &LessonsPage::lesson_requested, this, &MainWindow::begin_lesson);
   connect(lessons_page_, &LessonsPage::open_file_requested, this,
           [this] { actions_.at("open")->trigger(); });

@@ -183,6 +183,7 @@ void MainWindow::make_pages() {
   for (QWidget* page : std::initializer_list<QWidget*>{make_design_page(), results_page_,
                                                        compare_page_, plan_page_, lessons_page_})
     page_tabs_->addTab(page, {});
+  add_library_page();
   lesson_and_pages_splitter_ = new QSplitter(Qt::Horizontal);
   lesson_and_pages_splitter_->addWidget(lesson_panel_);
   lesson_and_pages_splitter_->addWidget(page_tabs_);

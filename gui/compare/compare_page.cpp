@@ -7,6 +7,7 @@
 #include <QFileDialog>
 #include <QInputDialog>
 #include <QMenu>
+#include <QMessageBox>
 #include <QVBoxLayout>
 
 #include "engine/base/cores.hpp"
@@ -30,6 +31,12 @@ QString format_measure(ComparedMeasure measure, double value) {
 std::string portable_design_text(const LoadResult& design) {
   return design.data_files.contents.empty() ? design.source.text()
                                             : expanded_text_of_variant(design, design);
+}
+
+bool drops_comments_or_types(const LoadResult& design, const std::string& new_text) {
+  return std::ranges::count(new_text, '#') < std::ranges::count(design.source.text(), '#') ||
+         (design.root.find("types") != nullptr &&
+          EditableYamlText(new_text).find({"types"}) == nullptr);
 }
 
 }  // namespace
@@ -76,6 +83,11 @@ ComparePage::ComparePage(Document& document, QWidget* parent)
     update_design_list();
   });
   connect(&comparison_task_, &BackgroundTask::failed, this, &ComparePage::status_message);
+  connect(&document_, &Document::opened, this, [this] {
+    for (std::size_t i = designs_.size(); i-- > 0;) {
+      if (designs_[i].is_what_if) remove_design(i);  // it is a variant of the previous document
+    }
+  });
   connect(&document_, &Document::changed, this, [this] {
     if (isVisible()) update_summary();
   });
@@ -204,6 +216,18 @@ void ComparePage::remove_design(std::size_t index) {
 }
 
 void ComparePage::keep_design(const DesignEntry& design) {
+  const bool is_listed = std::ranges::count(designs_, document_.text(), &DesignEntry::yaml) > 0;
+  QString warning;
+  if (!is_listed && !document_.text().empty()) {
+    warning =
+        tr("The open design is not among the compared ones, or was edited since. Replace it all "
+           "the same?");
+  } else if (design.is_what_if && drops_comments_or_types(document_.load_result(), design.yaml)) {
+    warning = tr("This rewrites the file without some of its comments or types. Continue?");
+  }
+  if (!warning.isEmpty() &&
+      QMessageBox::question(this, tr("Keep %1").arg(design.name), warning) != QMessageBox::Yes)
+    return;
   document_.replace_text(tr("Keep %1").arg(design.name), design.yaml);
   Q_EMIT status_message(
       tr("The design is now “%1”. Undo brings the previous one back.").arg(design.name));
@@ -268,7 +292,7 @@ void ComparePage::add_current_design() {
   }
   QString name = document_.name();
   if (name.endsWith(".yaml")) name.chop(5);
-  add_design(name, document_.validated_topology(), portable_design_text(document_.load_result()));
+  add_design(name, document_.validated_topology(), document_.text());
 }
 
 void ComparePage::add_design_from_file(const QString& path) {

@@ -27,7 +27,6 @@ QString changed_setting_label(const std::string& setting_key) {
       {"replication lag", QT_TRANSLATE_NOOP("Comparing", "replication lag")},
       {"replication acknowledged_by",
        QT_TRANSLATE_NOOP("Comparing", "replicas that must acknowledge")},
-      {"through", QT_TRANSLATE_NOOP("Comparing", "request path")},
       {"detection health_check interval", QT_TRANSLATE_NOOP("Comparing", "health check interval")},
       {"detection health_check timeout", QT_TRANSLATE_NOOP("Comparing", "health check timeout")},
       {"detection health_check fall",

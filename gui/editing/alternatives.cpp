@@ -10,6 +10,7 @@
 #include "engine/base/lists.hpp"
 #include "gui/editing/cited_values.hpp"
 #include "gui/editing/compound_edits.hpp"
+#include "gui/editing/redundancy.hpp"
 #include "gui/editing/replication_edits.hpp"
 #include "models/declarations/title.hpp"
 #include "topologies/document/write.hpp"
@@ -27,6 +28,8 @@ void flatten_settings(FlatSettings& values, const std::string& prefix, const Set
     if (setting.is_default || key == "source" || key == "members" || key == "type" ||
         key == kTitleKey)
       continue;
+    // Skip request paths and dependencies, whose text differs between `db` and `[db]`.
+    if (std::holds_alternative<std::vector<TaggedNames>>(setting.value)) continue;
     if (const auto* const nested = std::get_if<Settings>(&setting.value)) {
       flatten_settings(values, name + " ", *nested);
     } else if (const auto* const entries = std::get_if<std::vector<TableEntry>>(&setting.value)) {
@@ -120,8 +123,10 @@ LoadResult design_without_element(const LoadResult& design, const std::string& n
 
 LoadResult with_cloned_component(const LoadResult& design, const std::string& component) {
   EditableYamlText edit(design.source.text());
-  return clone_element(edit, component).empty() ? LoadResult{design.source}
-                                                : load_edited_design(design, edit);
+  // A plain clone serves where the usual settings do not fit, or else shows what is wrong.
+  const bool is_added = !add_one_more(edit, component, design.data_files).empty() ||
+                        !clone_element(edit, component).empty();
+  return is_added ? load_edited_design(design, edit) : LoadResult{design.source};
 }
 
 LoadResult with_doubled_workload(const LoadResult& design) {

@@ -75,7 +75,10 @@ void add_differing_values(OptionLevel& level, const KeyPath& path, const YamlVal
   if (from != nullptr && to_flow_yaml(*from) == to_flow_yaml(to)) return;
   constexpr std::size_t kMaxPathLength = 3;  // section, entry and key
   const auto is_kept = [&](const MapEntry& entry) {
-    return entry.key.text == kCitationKey || to.find(entry.key.text) != nullptr;
+    const YamlValue* const kept = to.find(entry.key.text);
+    // The keys of a new policy are not valid paths into the old group.
+    return entry.key.text == kCitationKey ||
+           (kept != nullptr && (entry.key.text != "policy" || kept->text == entry.value.text));
   };
   const bool can_descend =
       path.empty() ||
@@ -90,6 +93,15 @@ void add_differing_values(OptionLevel& level, const KeyPath& path, const YamlVal
     KeyPath child = path;
     child.push_back(key.text);
     add_differing_values(level, child, from == nullptr ? nullptr : from->find(key.text), value);
+  }
+  if (!path.empty()) return;
+  // A section disappears with its last entry, such as a stream that only set another mode.
+  for (const auto& [section, entries] : from->entries) {
+    if (section.text == "layout" || section.text == kCitationKey ||
+        to.find(section.text) != nullptr)
+      continue;
+    for (const MapEntry& entry : entries.entries)
+      level.values_by_path[section.text + "." + entry.key.text] = "none";
   }
 }
 
@@ -186,7 +198,11 @@ class GroupFactorBuilder {
     const std::vector<std::size_t> sizes = parse_sizes();
     const std::string range = find_name_range_key_for_members(design_, members_);
     const auto is_valid_size = [&](std::size_t size) {
-      return can_resize_range(design_, range, size);
+      // A second member needs failover settings, and a synchronous replica should add a spare.
+      const bool needs_settings = size > members_.size() &&
+                                  (members_.size() == 1 || (has_replica_feeds(group_) &&
+                                                            group_.cut_set_model.min_healthy > 1));
+      return !needs_settings && can_resize_range(design_, range, size);
     };
     if (!range.empty() && replication_ == nullptr && optional_ == nullptr &&
         std::ranges::all_of(sizes, is_valid_size)) {

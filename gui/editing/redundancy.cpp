@@ -205,4 +205,20 @@ std::string make_redundant(EditableYamlText& edit, const std::string& name,
   return {};
 }
 
+std::string add_one_more(EditableYamlText& edit, const std::string& name,
+                         const ReferencedDataFiles& data_files) {
+  const auto count_errors = [&](const EditableYamlText& design) {
+    return load_topology({}, design.text(), data_files, ComputeHash::no).errors.size();
+  };
+  const std::size_t errors_before = count_errors(edit);
+  for (const PairPolicy pair_policy : {PairPolicy::by_role, PairPolicy::unchanged}) {
+    EditableYamlText trial = edit;
+    std::string clone = add_working_clone(trial, name, pair_policy);
+    if (clone.empty() || count_errors(trial) > errors_before) continue;
+    edit = trial;
+    return clone;
+  }
+  return {};
+}
+
 }  // namespace nines

@@ -15,5 +15,9 @@ namespace nines {
 /// have new errors, or if `name` or a new element would be a single point of failure.
 std::string make_redundant(EditableYamlText& edit, const std::string& name,
                            const ReferencedDataFiles& data_files);
+/// Adds exactly one such element, whether or not a single point of failure remains. Returns its
+/// name, or "" and changes nothing if the result would have new errors.
+std::string add_one_more(EditableYamlText& edit, const std::string& name,
+                         const ReferencedDataFiles& data_files);
 
 }  // namespace nines

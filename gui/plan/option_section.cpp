@@ -9,7 +9,7 @@
 #include "gui/editing/prices.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/purchase/purchase_formatter.hpp"
+#include "studies/report/purchase/names.hpp"
 #include "topologies/document/readable_name.hpp"
 
 namespace nines::gui {
@@ -102,7 +102,7 @@ OptionSection::Row* OptionSection::find_row(const QString& id) {
 QWidget* OptionSection::show_error(const DesignOptionError& error) {
   const QString id = option_id(error.option);
   const Row* const row = find_row(id);
-  if (row == nullptr) return nullptr;
+  if (row == nullptr || controls().isEmpty()) return nullptr;  // the labels go with the controls
   if (PlanField* const field = find_field("values " + id)) {
     field->set_error(describe_option_error(error));
     return field;
@@ -113,6 +113,7 @@ QWidget* OptionSection::show_error(const DesignOptionError& error) {
 }
 
 void OptionSection::clear_errors() {
+  if (controls().isEmpty()) return;
   for (const Row& row : rows_) row.error_label->hide();
 }
 
@@ -168,11 +169,9 @@ QString OptionSection::option_label(const DesignOption& option) const {
       break;
   }
   const std::vector<NumericModelInput>& inputs = topology().resolved_document->inputs;
-  const PurchaseAnalysis no_analysis;
-  return strip_html(
-      report::purchase::PurchaseReportFormatter(no_analysis, ui_language())
-          .assumption_name({.input = *std::ranges::find(inputs, option.key_path,
-                                                        &NumericModelInput::key_path)}));
+  return to_qstring(report::purchase::input_name(
+      report::Localiser(ui_language()),
+      *std::ranges::find(inputs, option.key_path, &NumericModelInput::key_path), {&topology()}));
 }
 
 void OptionSection::add_rows() {

@@ -177,7 +177,7 @@ BackgroundTask::Completion PlanPage::search(
   } catch (const DesignOptionError& error) {
     return [this, error] {
       show_view(View::inputs);
-      form_->show_error(error);
+      if (!is_result_stale_) form_->show_error(error);
     };
   }
   const auto post = [&](const std::function<void()>& update) {

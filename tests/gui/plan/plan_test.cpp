@@ -95,8 +95,14 @@ TEST_F(PurchasePlanning, ComparesDesignsWithDifferentRepairTimes) {
   open_design_with(kServersAsRange);
   click("size groups.web");
   click("add-option");
-  click_menu_item("Other values of");
-  click_menu_item("server hardware: time to repair");
+  QWidget* const menu = QApplication::activePopupWidget();
+  ASSERT_NE(menu, nullptr);
+  const QList<QAction*> inputs = menu->findChild<QMenu*>()->actions();
+  const auto repair_time = std::ranges::find_if(
+      inputs, [](const QAction* action) { return action->text().contains("time to repair"); });
+  ASSERT_NE(repair_time, inputs.end());
+  (*repair_time)->trigger();
+  menu->close();
   const QString option = "input types.server.failures.hardware.mttr";
   type("values " + option, "100h, soon");
   run_planning_for("99.9 %");
