@@ -1,6 +1,7 @@
 #include "gui/plan/objective_section.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "engine/base/lists.hpp"
 #include "gui/plan/planning_text.hpp"
@@ -11,27 +12,12 @@
 namespace nines::gui {
 namespace {
 
-// Each `parse_…` function stores the typed value in `value`, or returns an error message.
+TypedValue read_duration_objective(const QString& typed) { return read_typed_duration(typed); }
 
-QString parse_availability_objective(const QString& typed, std::string& value) {
-  value = parse_typed_quantity(typed, Dimension::fraction, " %").value_or("");
-  const double share = parse_quantity(value, Dimension::fraction).value.value_or(0.0);
-  // Reject 0.999, which is meant as a fraction but would be read as 0.999 %.
-  if (share > 0.01 && share < 1.0) return {};
-  return Planning::tr("“%1” is not an availability. Enter a percentage below 100, such as 99.9.")
-      .arg(typed);
-}
-
-QString parse_duration_objective(const QString& typed, std::string& value) {
-  value = parse_typed_quantity(typed, Dimension::duration).value_or("");
-  if (parse_quantity(value, Dimension::duration).value.value_or(0.0) > 0) return {};
-  return invalid_duration_message(typed);
-}
-
-QString parse_yearly_count_limit(const QString& typed, std::string& value) {
-  value = to_utf8(QString(typed).remove(','));
-  if (parse_number(value).value.value_or(0.0) > 0) return {};
-  return Planning::tr("“%1” is not a number above 0.").arg(typed);
+TypedValue read_yearly_count_limit(const QString& typed) {
+  std::string number = to_utf8(QString(typed).remove(','));
+  if (parse_number(number).value.value_or(0.0) > 0) return {.text = std::move(number)};
+  return {.error = Planning::tr("“%1” is not a number above 0.").arg(typed)};
 }
 
 }  // namespace
@@ -73,24 +59,22 @@ void ObjectiveSection::add_rows() {
   add_heading(Planning::tr("3. Objectives"),
               Planning::tr("What a design must meet. Saved with the design."));
   add_objective_rows("availability", Planning::tr("Minimum availability"), "99.99 %",
-                     parse_availability_objective);
-  add_objective_rows("rto", Planning::tr("Longest outage (RTO)"), "15min",
-                     parse_duration_objective);
+                     read_typed_availability);
+  add_objective_rows("rto", Planning::tr("Longest outage (RTO)"), "15min", read_duration_objective);
   if (may_lose_writes(topology())) {
-    add_objective_rows(
-        "rpo", Planning::tr("Writes lost at once (RPO)"), Planning::tr("0 or 5min"),
-        [this](const QString& typed, std::string& value) {
-          if (parse_duration_objective(typed, value).isEmpty()) return QString();
-          value = parse_typed_quantity(typed, Dimension::writes, " writes").value_or("");
-          if (value.empty())
-            return Planning::tr("Enter a number of writes, such as 0, or a time, such as 5min.");
-          return has_write_rate(topology()) ? QString()
-                                            : Planning::tr("Enter the writes per second first.");
-        });
+    add_objective_rows("rpo", Planning::tr("Writes lost at once (RPO)"), Planning::tr("0 or 5min"),
+                       [this](const QString& typed) {
+                         TypedValue rpo = read_typed_rpo(typed);
+                         const bool counts_writes =
+                             parse_quantity(rpo.text, Dimension::writes).value.has_value();
+                         if (counts_writes && !has_write_rate(topology()))
+                           rpo.error = Planning::tr("Enter the writes per second first.");
+                         return rpo;
+                       });
   }
   if (!design_value({"objectives", "rpo_time"}).isEmpty()) {
     add_objective_rows("rpo_time", Planning::tr("Data loss window (RPO)"), "5min",
-                       parse_duration_objective);
+                       read_duration_objective);
   }
   add_heading(Planning::tr("Further limits"), Planning::tr("Optional, and for this search only."));
   add_search_limit_row("outages_per_year", Planning::tr("Max outages per year"), "2");
@@ -100,9 +84,9 @@ void ObjectiveSection::add_rows() {
     add_search_limit_row("response_time_s", Planning::tr("Max response time"), "200ms");
 }
 
-void ObjectiveSection::add_objective_rows(
-    const std::string& key, const QString& label, const QString& example,
-    const std::function<QString(const QString&, std::string&)>& parse) {
+void ObjectiveSection::add_objective_rows(const std::string& key, const QString& label,
+                                          const QString& example,
+                                          const std::function<TypedValue(const QString&)>& parse) {
   const std::vector<KeyPath> paths = objective_paths(key);
   for (const KeyPath& path : paths) {
     const bool names_service = path.front() == "services" && topology().services.size() > 1;
@@ -112,16 +96,17 @@ void ObjectiveSection::add_objective_rows(
                         Planning::tr("e.g. %1").arg(example),
                         [this, path] { return design_value(path).remove(" writes"); },
                         [this, path, row_label, parse](const QString& typed) {
-                          std::string value;
-                          const QString error = typed.isEmpty() ? QString() : parse(typed, value);
-                          return error.isEmpty() ? set_design_value(row_label, path, value) : error;
+                          const TypedValue value = typed.isEmpty() ? TypedValue{} : parse(typed);
+                          return value.error.isEmpty()
+                                     ? set_design_value(row_label, path, value.text)
+                                     : value.error;
                         }});
   }
 }
 
 void ObjectiveSection::add_search_limit_row(const std::string& key, const QString& label,
                                             const QString& example) {
-  const auto parse = key == "response_time_s" ? parse_duration_objective : parse_yearly_count_limit;
+  const auto parse = key == "response_time_s" ? read_duration_objective : read_yearly_count_limit;
   add_labelled_field({to_qstring(key), label, Planning::tr("e.g. %1").arg(example),
                       [this, key] {
                         return search_limits_.contains(key) ? to_qstring(search_limits_.at(key))
@@ -132,10 +117,9 @@ void ObjectiveSection::add_search_limit_row(const std::string& key, const QStrin
                         if (typed.isEmpty()) return QString();
                         if (key == "lost_writes_per_year" && !has_write_rate(topology()))
                           return Planning::tr("Enter the writes per second first.");
-                        std::string value;
-                        QString error = parse(typed, value);
-                        if (error.isEmpty()) search_limits_[key] = value;
-                        return error;
+                        TypedValue value = parse(typed);
+                        if (value.error.isEmpty()) search_limits_[key] = value.text;
+                        return value.error;
                       }});
 }
 

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "gui/plan/plan_section.hpp"
+#include "gui/style/typed_values.hpp"
 
 namespace nines::gui {
 
@@ -26,7 +27,7 @@ class ObjectiveSection final : public PlanSection {
   /// service that has its own.
   std::vector<KeyPath> objective_paths(const std::string& key) const;
   void add_objective_rows(const std::string& key, const QString& label, const QString& example,
-                          const std::function<QString(const QString&, std::string&)>& parse);
+                          const std::function<TypedValue(const QString&)>& parse);
   void add_search_limit_row(const std::string& key, const QString& label, const QString& example);
   bool has_request_rate() const;
 

@@ -9,6 +9,7 @@
 #include "gui/editing/prices.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/typed_values.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "topologies/document/readable_name.hpp"
 
@@ -237,9 +238,8 @@ void OptionSection::add_option_rows(Row& row) {
   if (!row.option.values_text.empty()) {
     add_indented_field({"lag " + id, Planning::tr("Lag if asynchronous"), QString(), read_values,
                         [store_values](const QString& typed) {
-                          const std::optional<std::string> lag =
-                              parse_typed_quantity(typed, Dimension::duration);
-                          return lag ? store_values(*lag) : invalid_duration_message(typed);
+                          const TypedValue lag = read_typed_duration(typed);
+                          return lag.error.isEmpty() ? store_values(lag.text) : lag.error;
                         }});
   }
   add_extra_price_rows(id, Planning::tr("Extra cost of synchronous replication"));

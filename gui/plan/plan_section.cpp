@@ -10,8 +10,6 @@
 #include "gui/editing/prices.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/language/quantity.hpp"
-#include "topologies/language/unit_spelling.hpp"
 
 namespace nines::gui {
 
@@ -214,30 +212,6 @@ PlanField* PlanSection::add_labelled_field(PlanField::Spec spec, int label_colum
   const int row = next_row();
   add_label(spec.label, row, 0, label_columns);
   return add_field(std::move(spec), row, label_columns);
-}
-
-std::optional<std::string> parse_typed_quantity(const QString& typed, Dimension dimension,
-                                                const std::string& default_unit) {
-  QString spelled = typed;
-  for (const auto& [korean, unit] : {std::pair("년", "y"),
-                                     {"개월", "month"},
-                                     {"일", "d"},
-                                     {"시간", "h"},
-                                     {"분", "min"},
-                                     {"초", "s"},
-                                     {"건", ""}})
-    spelled.replace(korean, unit);
-  if (spelled.startsWith('-')) return std::nullopt;
-  for (std::string text : {to_utf8(spelled), to_utf8(spelled) + default_unit}) {
-    if (!parse_quantity(text, dimension).value) text = respell_quantity(text, dimension);
-    if (!text.empty()) return text;
-  }
-  return std::nullopt;
-}
-
-QString invalid_duration_message(const QString& typed) {
-  return Planning::tr("“%1” is not a duration. Enter a number with a unit, such as 30s or 15min.")
-      .arg(typed);
 }
 
 }  // namespace nines::gui

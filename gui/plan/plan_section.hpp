@@ -2,7 +2,6 @@
 #pragma once
 
 #include <functional>
-#include <optional>
 #include <string>
 
 #include <QGridLayout>
@@ -10,7 +9,6 @@
 
 #include "gui/document/document.hpp"
 #include "gui/style/style.hpp"
-#include "models/declarations/units.hpp"
 
 namespace nines::gui {
 
@@ -116,11 +114,5 @@ class PlanSection : public QWidget {
   QList<QWidget*> controls_;
   QStringList row_keys_;
 };
-
-/// Converts typed text such as "5 minutes" or "5분" to the language's notation. A bare number gets
-/// `default_unit`. Returns nullopt unless the text is a non-negative quantity of `dimension`.
-std::optional<std::string> parse_typed_quantity(const QString& typed, Dimension dimension,
-                                                const std::string& default_unit = {});
-QString invalid_duration_message(const QString& typed);
 
 }  // namespace nines::gui

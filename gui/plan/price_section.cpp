@@ -10,6 +10,7 @@
 
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/style/typed_values.hpp"
 #include "topologies/document/readable_name.hpp"
 #include "topologies/language/quantity.hpp"
 
@@ -27,7 +28,7 @@ class CurrencyBox final : public QComboBox {
 /// Converts typed years or another duration to the language's notation; nullopt unless positive.
 std::optional<std::string> parse_typed_lifetime(const QString& typed) {
   if (typed.isEmpty()) return std::string();
-  std::optional<std::string> text = parse_typed_quantity(typed, Dimension::duration, "y");
+  std::optional<std::string> text = read_typed_quantity(typed, Dimension::duration, "y");
   return text && *parse_quantity(*text, Dimension::duration).value > 0 ? text : std::nullopt;
 }
 
@@ -222,11 +223,7 @@ QString PriceSection::write_price(const PricedItem& item, const std::string& key
       return Planning::tr("The salvage value cannot be higher than the purchase price.");
   }
   return edit_design(Planning::tr("Set %1").arg(Planning::tr("price")), [&](EditableYamlText& e) {
-    // A lifetime and a salvage value mean nothing without a purchase price.
-    return set_price(e, item.components, key, value) &&
-           (key != "buy" || !value.empty() ||
-            (set_price(e, item.components, "lifetime", "") &&
-             set_price(e, item.components, "salvage", "")));
+    return set_price(e, item.components, key, value);
   });
 }
 
@@ -279,7 +276,7 @@ void PriceSection::add_write_rate_row(const TopologyService& service) {
                       ? Planning::tr("The cost of a lost write and the RPO need this rate.")
                       : set_design_value(label, path, "");
          }
-         const auto rate = parse_typed_quantity(typed, Dimension::rate, "/s");
+         const auto rate = read_typed_quantity(typed, Dimension::rate, "/s");
          return rate ? set_design_value(label, path, *rate)
                      : Planning::tr("“%1” is not a rate. Enter a number, such as 20.").arg(typed);
        }},

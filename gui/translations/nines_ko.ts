@@ -283,10 +283,6 @@
         <translation>필요한 구성원 수</translation>
     </message>
     <message>
-        <source>request path</source>
-        <translation>요청 경로</translation>
-    </message>
-    <message>
         <source>replication lag</source>
         <translation>복제 지연</translation>
     </message>
@@ -892,10 +888,6 @@
 <context>
     <name>Planning</name>
     <message>
-        <source>“%1” is not an availability. Enter a percentage below 100, such as 99.9.</source>
-        <translation>‘%1’ 값은 가용성이 아닙니다. 99.9처럼 100보다 작은 백분율을 입력하세요.</translation>
-    </message>
-    <message>
         <source>“%1” is not an amount in %2. Enter a number, such as 400.</source>
         <translation>‘%1’ 값은 %2 금액이 아닙니다. 400처럼 숫자를 입력하세요.</translation>
     </message>
@@ -914,10 +906,6 @@
     <message>
         <source>“%1” is not a number above 0.</source>
         <translation>‘%1’ 값은 0보다 큰 숫자가 아닙니다.</translation>
-    </message>
-    <message>
-        <source>“%1” is not a duration. Enter a number with a unit, such as 30s or 15min.</source>
-        <translation>‘%1’ 값은 시간이 아닙니다. 30초, 15분처럼 단위와 함께 입력하세요.</translation>
     </message>
     <message>
         <source>“%1” cannot be used here. Expected: %2.</source>
@@ -1186,10 +1174,6 @@
     <message>
         <source>Enter a purchase price first.</source>
         <translation>구매 가격을 먼저 입력하세요.</translation>
-    </message>
-    <message>
-        <source>Enter a number of writes, such as 0, or a time, such as 5min.</source>
-        <translation>0처럼 쓰기 건수를 입력하거나 5분처럼 시간을 입력하세요.</translation>
     </message>
     <message>
         <source>Draw a design first. Then enter its prices here, and nines finds the cheapest variant that meets your objectives.</source>
@@ -2333,6 +2317,14 @@
 </context>
 <context>
     <name>nines::gui::ComparePage</name>
+    <message>
+        <source>This rewrites the file without some of its comments or types. Continue?</source>
+        <translation>파일을 다시 쓰면서 주석이나 유형 정의가 일부 사라집니다. 계속할까요?</translation>
+    </message>
+    <message>
+        <source>The open design is not among the compared ones, or was edited since. Replace it all the same?</source>
+        <translation>열린 설계가 비교 목록에 없거나 비교한 뒤에 수정되었습니다. 그래도 바꿀까요?</translation>
+    </message>
     <message>
         <source>The design is now “%1”. Undo brings the previous one back.</source>
         <translation>‘%1’ 설계를 채택했습니다. 실행 취소로 되돌릴 수 있습니다.</translation>
