@@ -126,7 +126,8 @@ class MarkLabelPlacer {
     const double h = size.height();
     for (const QPointF offset :
          {QPointF(kGap, -h / 2), QPointF(-kGap - w, -h / 2), QPointF(-w / 2, -kGap - h),
-          QPointF(-w / 2, kGap), QPointF(kGap / 2, -h - kGap / 2), QPointF(kGap / 2, kGap / 2),
+          QPointF(-w / 2, kGap), QPointF(kGap - w, -kGap - h), QPointF(-kGap, -kGap - h),
+          QPointF(kGap / 2, -h - kGap / 2), QPointF(kGap / 2, kGap / 2),
           QPointF(-w - kGap / 2, kGap / 2), QPointF(-w - kGap / 2, -h - kGap / 2)}) {
       const QRectF box(mark + offset, size);
       const auto is_covered = [&](const QRectF& other) { return other.intersects(box); };
