@@ -86,11 +86,14 @@ DesignTable::DesignTable() : QTableWidget(0, kDesignColumnCount) {
           [this](int row) { Q_EMIT design_activated(design_in_row(row)); });
 }
 
+QString DesignTable::accessible_name() {
+  return Planning::tr("All designs. Space sorts by the current column; Enter opens a design.");
+}
+
 void DesignTable::show_designs(const PurchaseAnalysis& purchase, std::size_t selected) {
   const QSignalBlocker blocker(this);
   const report::purchase::PurchaseReportFormatter formatter(purchase, ui_language());
-  setAccessibleName(
-      Planning::tr("All designs. Space sorts by the current column; Enter opens a design."));
+  setAccessibleName(accessible_name());
   setHorizontalHeaderLabels({"#", Planning::tr("Design"), Planning::tr("Cost"),
                              Planning::tr("With losses"), Planning::tr("Downtime"),
                              Planning::tr("Lost writes"), Planning::tr("Verdict")});

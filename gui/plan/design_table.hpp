@@ -23,6 +23,8 @@ class DesignTable final : public QTableWidget {
   };
 
   DesignTable();
+  /// Returns the text that a screen reader announces, in the current language.
+  static QString accessible_name();
   /// Fills the table. Keeps the sort order, and selects the design with the index `selected`.
   void show_designs(const PurchaseAnalysis& purchase, std::size_t selected);
   void select_design(std::size_t design_index);

@@ -63,6 +63,8 @@ void PurchaseView::show_message(const QString& text, QColor Theme::*color) {
   analysis_.reset();
   design_selected_by_user_.reset();
   designs_area_->hide();
+  table_->setAccessibleName(DesignTable::accessible_name());
+  open_button_->setText(Planning::tr("Open design"));
   summary_view_->setAccessibleName(Planning::tr("Recommendation"));
   summary_view_->set_layout_callback([text, color](PaintedPage& page) {
     page.add_text(Planning::tr("What should we buy?"), {FontSize::headline}, {}, page.width());

@@ -199,7 +199,6 @@ void ResultsPage::start_simulation_of_at_least(std::uint64_t min_runs) {
     const LoadResult& design = document_.load_result();
     simulated_design_ = std::make_shared<const LoadResult>(
         LoadResult{.source = design.source, .data_files = design.data_files, .topology = topology});
-    trim_options_ = controls_->trim_options();
     snapshot_ = {{topology, document_.component_positions()}};
     summaries_ = std::make_shared<BilingualRunSummary>();
     job_.start(topology, campaign,

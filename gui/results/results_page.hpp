@@ -93,7 +93,6 @@ class ResultsPage final : public QWidget {
   std::string simulated_topology_hash_;
   QString simulated_settings_fingerprint_;
   std::shared_ptr<const LoadResult> simulated_design_;
-  SimulatedEventFilter trim_options_;
   View current_view_ = View::summary;
   std::vector<std::string> only_blocks_;
   QTimer refresh_timer_;

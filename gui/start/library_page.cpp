@@ -113,6 +113,7 @@ QLayout* LibraryPage::make_search_row() {
   retranslator_.add_text_setter([this] {
     search_edit_->setAccessibleName(tr("Search the library"));
     search_edit_->setPlaceholderText(tr("Search, e.g. PostgreSQL, quorum, backup"));
+    search_edit_->findChild<QAbstractButton*>()->setAccessibleName(tr("Show all topologies"));
     topic_box_->setAccessibleName(tr("Topic"));
   });
   connect(search_edit_, &QLineEdit::textChanged, this,
@@ -138,6 +139,7 @@ QWidget* LibraryPage::make_no_match_view() {
   }
   layout->addWidget(widen_search_button_, 0, Qt::AlignHCenter);
   layout->addStretch(2);
+  widen_search_button_->setText(tr("Show all topologies"));
   connect(widen_search_button_, &QPushButton::clicked, this, [this] {
     search_edit_->setFocus();
     if (index_ && index_->search(search_edit_->text()).empty()) search_edit_->clear();

@@ -173,6 +173,8 @@ TEST(ReplicationEdits, EveryChangeOfModeLeavesAValidDesign) {
 
 TEST(ReplicationEdits, OneReplicaCanDifferFromTheOthers) {
   EditableYamlText edit = library_design("postgresql-patroni");
+  // Without this key, the loader warns that the asynchronous replica is never promoted.
+  ASSERT_TRUE(edit.set({"groups", "pg", "stale_promotion"}, "{after: 30min}"));
   ASSERT_TRUE(set_replica_mode(edit, "pg-3", "asynchronous") &&
               set_replica_value(edit, "pg-3", "lag", "2s"));
   EXPECT_EQ(modes_of_first_group(edit), "pg-2 synchronous, pg-3 asynchronous");

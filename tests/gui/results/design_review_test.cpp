@@ -167,7 +167,18 @@ TEST_F(DesignReview, ShortPropertyFormEditsOneServerOrAllIdenticalServers) {
 
 TEST_F(DesignReview, ClickingAGroupTitleExpandsItsStackedMembers) {
   MainWindow& w = window();
-  w.open_library_topology("kubernetes-autoscaling");
+  w.document().open_text_as_unmodified(R"(nines: 1
+components:
+  users: {kind: client}
+  app-[1..30]: {kind: node}
+  worker-[1..8]: {kind: node}
+groups:
+  app: {policy: active_active, members: app-*}
+  workers: {policy: active_active, members: worker-*}
+services:
+  shop: {from: users, through: [app, workers]}
+)",
+                                       "stacks.yaml");
   const auto visible_count = [&] {
     return std::ranges::count_if(w.scene().component_items(),
                                  [](const auto& c) { return c.second->isVisible(); });

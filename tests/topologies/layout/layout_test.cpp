@@ -104,7 +104,9 @@ TEST(TableLayout, OrdersRowsAlongTheRequestPath) {
   EXPECT_EQ(card_names_by_row("two-racks-dual-feeds"),
             "users / isp-1 isp-2 / router-1 router-2 / fw-1 fw-2 / switch-1 switch-2 / web-1 web-3 "
             "web-2 web-4 / db-1 db-2");
-  EXPECT_EQ(card_names_by_row("kubernetes-autoscaling"), "users / worker");
+  // Pods are drawn inside their hosts, so they have no row.
+  EXPECT_EQ(card_names_by_row("kubernetes-autoscaling"),
+            "users / worker-1 worker-2 worker-3 worker-4 worker-5 worker-6 worker-7 worker-8");
 }
 
 TEST(TableLayout, HidesLinksWithinARack) {
