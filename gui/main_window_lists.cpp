@@ -6,7 +6,7 @@
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 #include <QHeaderView>
 

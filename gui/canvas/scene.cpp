@@ -4,7 +4,7 @@
 #include "gui/canvas/canvas.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/style/formatting.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines::gui {
 

@@ -111,10 +111,12 @@ void CanvasView::remove_selected() {
   if (read_only_) return;
   const std::vector<std::string> names = selected_names();
   if (names.empty()) return;
-  if (std::ranges::all_of(
-          names, [](const std::string& name) { return to_qstring(name).contains(QChar(0x2192)); }))
+  if (std::ranges::all_of(names, [](const std::string& name) {
+        return to_qstring(name).contains(QChar(0x2192));
+      })) {
     return Q_EMIT status_message(
         tr("Every replica has a replication stream. Delete the replica instead."));
+  }
   const QString description = names.size() == 1 ? tr("Delete %1").arg(display_name(names[0]))
                                                 : tr("Delete %1 items").arg(names.size());
   document_.apply_edit(description,

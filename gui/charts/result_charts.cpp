@@ -189,7 +189,7 @@ Chart make_outage_duration_chart(const CampaignResult& result, std::size_t servi
   chart.title = to_utf8(Charts::tr("Share of outages that last longer"));
   chart.x = titled_axis(Charts::tr("outage duration"), DisplayUnit::duration);
   chart.x.is_logarithmic = true;
-  chart.y = titled_axis(Charts::tr("share of longer outages"), DisplayUnit::percent);
+  chart.y = titled_axis(Charts::tr("outages"), DisplayUnit::percent);
   chart.y.min = 0.0;
   chart.y.max = 1.0;
   if (summary.outage_durations_s.count() == 0 || !s.outage_duration_quantiles_s) {

@@ -185,9 +185,10 @@ QStringList describe_design_changes(const DesignInComparison& baseline,
   };
   if (const auto names = only_in(*after, *before); !names.empty())
     lines << Comparing::tr("Now a single point of failure: %1.").arg(format_element_names(names));
-  if (const auto names = only_in(*before, *after); !names.empty())
+  if (const auto names = only_in(*before, *after); !names.empty()) {
     lines << Comparing::tr("No longer a single point of failure: %1.")
                  .arg(format_element_names(names));
+  }
   if (failed_requests_dominate(*after) && !failed_requests_dominate(*before))
     lines << Comparing::tr("More requests fail than its downtime alone would explain.");
   return lines;

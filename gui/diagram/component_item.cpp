@@ -201,9 +201,10 @@ void ComponentItem::paint_badges(QPainter& painter) const {
   if (!has_loss) return;
   RoleBadge badge{describe_lost_writes(lost_writes), true, theme_->bad};
   const double room = boundingRect().right() - left.x();
-  if (role_badge_width(badge) > room)
+  if (role_badge_width(badge) > room) {
     badge.text =
         QCoreApplication::translate("Diagram", "%1 lost").arg(format_rounded_integer(lost_writes));
+  }
   // The light outline sets the badge off against the card of a failed component.
   left.setX(std::min(left.x(), boundingRect().right() - role_badge_width(badge) - 2));
   painter.setPen(QPen(theme_->panel_background, 2));

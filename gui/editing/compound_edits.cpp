@@ -61,9 +61,11 @@ bool set_group_members(EditableYamlText& edit, const std::string& group, const N
           static_cast<std::size_t>(std::ranges::find(old_members, member) - old_members.begin());
       numbers.push_back(old_numbers[std::min(old_index, old_numbers.size() - 1)].text);
       // VRRP priorities must decrease along the list.
-      if (list_path.back() == "priorities" && old_index == old_members.size() && numbers.size() > 1)
+      if (list_path.back() == "priorities" && old_index == old_members.size() &&
+          numbers.size() > 1) {
         numbers.back() =
             std::to_string(std::lround(std::strtod(numbers.end()[-2].c_str(), nullptr)) - 1);
+      }
     }
     if (!edit.set(list_path, "[" + join(numbers, ", ") + "]")) return false;
   }
@@ -284,9 +286,10 @@ std::map<std::string, std::string> clone_domain(EditableYamlText& edit, const To
     return {};
   edit = trial;
   std::map<std::string, std::string> clones;
-  for (const auto& [c, name] : clone_names)
+  for (const auto& [c, name] : clone_names) {
     clones[components[c].name] =
         (components[c].has_network_role(NetworkRole::domain) ? "domain:" : "") + name;
+  }
   return clones;
 }
 

@@ -8,7 +8,7 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/editing/topology_edits.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

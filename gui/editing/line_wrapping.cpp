@@ -54,9 +54,10 @@ class BlockFormatter {
 
  private:
   std::string one_line(const YamlValue& node) const {
-    if (node.kind == YamlValue::Kind::sequence)
+    if (node.kind == YamlValue::Kind::sequence) {
       return "[" + join(node.items, ", ", [&](const YamlValue& item) { return one_line(item); }) +
              "]";
+    }
     if (node.kind != YamlValue::Kind::map) return std::string(source_.text_at(node.span));
     const auto format_entry = [&](const MapEntry& e) {
       return one_line(e.key) + ": " + one_line(e.value);

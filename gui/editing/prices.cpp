@@ -129,7 +129,8 @@ std::optional<std::string> parse_price(const std::string& typed, const std::stri
                              : default_period.empty() ? ""
                                                       : "/" + default_period;
   if (default_period.empty() && !period.empty()) return std::nullopt;
-  for (std::string text : {amount + " " + currency + period, typed, amount + period}) {
+  const std::string with_currency = amount + " " + currency + period;
+  for (std::string text : {with_currency, typed, amount + period}) {
     if (!parse_quantity(text, dimension).value) text = respell_quantity(text, dimension);
     if (text.find(currency) != std::string::npos) return text;
   }

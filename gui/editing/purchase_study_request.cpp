@@ -15,10 +15,10 @@
 #include "gui/editing/prices.hpp"
 #include "gui/editing/replication_edits.hpp"
 #include "gui/editing/topology_edits.hpp"
-#include "topologies/document/names.hpp"
 #include "topologies/document/readable_name.hpp"
 #include "topologies/document/resolved.hpp"
 #include "topologies/language/check.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/loading/what_if.hpp"
 #include "topologies/reading/document_paths.hpp"
 
@@ -218,9 +218,10 @@ class GroupFactorBuilder {
       }
       for (const char* const mode : {"asynchronous", "synchronous"})
         factor.levels.push_back(make_level(count.empty() ? mode : count + " " + mode, size, mode));
-      if (has_other_modes())
+      if (has_other_modes()) {
         factor.levels.push_back(
             make_level(count.empty() ? "as drawn" : count + " as drawn", size, ""));
+      }
     }
     if (optional_ != nullptr) {
       if (!can_run_without(design_, optional_->key_path))
@@ -436,9 +437,10 @@ std::vector<DesignOption> list_input_options(const LoadResult& design) {
   std::vector<DesignOption> options;
   if (!design.topology) return options;
   for (const NumericModelInput& input : design.topology->resolved_document->inputs_in_use()) {
-    if (!input.key_path.starts_with("parts"))
+    if (!input.key_path.starts_with("parts")) {
       options.push_back(
           {OptionKind::input, input.display_name(), input.key_path, input.text_as_written});
+    }
   }
   return options;
 }

@@ -6,7 +6,7 @@
 #include "gui/editing/topology_edits.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

@@ -9,7 +9,7 @@
 #include "gui/editing/references.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {

@@ -17,7 +17,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "gui/style/typed_values.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines::gui {
 namespace {
@@ -464,9 +464,10 @@ void BriefForm::add_name_range_scope_row(const YamlEntryLocation& location) {
 
 void BriefForm::add_component_buttons(std::size_t c) {
   const Topology& topology = document_.displayed_topology();
-  if (can_be_cloned(topology.components[c]))
+  if (can_be_cloned(topology.components[c])) {
     connect(add_button(tr("Make redundant"), "double"), &QPushButton::clicked, this,
             &BriefForm::clone_requested);
+  }
   const ComponentOrGroupRef member{false, c};
   const auto group = std::ranges::find_if(topology.groups, [&](const TopologyGroup& g) {
     return can_choose_primary(g) && g.members.front() != member && contains(g.members, member);
@@ -493,9 +494,10 @@ void BriefForm::add_component_rows(std::size_t c, const YamlEntryLocation& locat
   if (component.has_network_role(NetworkRole::client) || !component.settings) return;
   if (is_single && (component.is_network_node() || is_rack(component))) add_location_row(component);
   if (is_single && component.is_network_node()) add_membership_row(c);
-  if (component.has_network_role(NetworkRole::end_point))
+  if (component.has_network_role(NetworkRole::end_point)) {
     add_value_row({location.section, location.key, "capacity"}, component.settings.get(),
                   tr("e.g. 250/s"));
+  }
   add_failure_rows(component, {location.section, location.key});
   add_price_rows(component, location);
   if (!is_single) return;

@@ -112,9 +112,10 @@ void lay_out_design_details(PaintedPage& page, const PurchaseAnalysis& purchase,
   const PurchaseReportFormatter formatter(purchase, ui_language());
   const CandidateDesign& design = purchase.designs[design_index];
   QString title = strip_html(formatter.design_name(design));
-  if (design.has_estimates())
+  if (design.has_estimates()) {
     title = Planning::tr("%1: %2 upfront")
                 .arg(title, strip_html(formatter.exact_money(design.costs.upfront)));
+  }
   const double y =
       page.add_text(title, {FontSize::body, &Theme::text, FontWeight::bold}, {}, page.width())
           .bottom();

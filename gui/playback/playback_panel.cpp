@@ -259,7 +259,8 @@ void PlaybackPanel::end_scenario() {
 }
 
 void PlaybackPanel::update_speed_label(double speed) {
-  speed_label_->setText(tr("%1 per second").arg(format_duration(speed)));
+  speed_label_->setText(speed == 1.0 ? tr("real time")
+                                     : tr("%1 per second").arg(format_duration(speed)));
 }
 
 void PlaybackPanel::on_frame() {

@@ -268,9 +268,10 @@ void ResultDrawing::show_context_menu(QPoint viewport_position) {
   auto* const menu = new QMenu(this);
   menu->setAttribute(Qt::WA_DeleteOnClose);
   if (const auto button =
-          remedies_.button_for({report::Remedy::Kind::double_element, to_utf8(name)}))
+          remedies_.button_for({report::Remedy::Kind::double_element, to_utf8(name)})) {
     menu->addAction(QString(button->text).replace('&', QLatin1String("&&")), this,
                     button->on_click);
+  }
   menu->addAction(tr("Edit in Design"), this,
                   [this, name] { Q_EMIT edit_element_requested(name); });
   menu->popup(view_->viewport()->mapToGlobal(viewport_position));

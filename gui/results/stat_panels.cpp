@@ -121,9 +121,10 @@ double add_panel_contents(PaintedPage& page, double y, std::span<const report::K
   }
   const double objectives_top = figures_bottom + kSpacing;
   double bottom = objectives_top;
-  for (std::size_t i = 0; i < figures.size(); ++i)
+  for (std::size_t i = 0; i < figures.size(); ++i) {
     bottom =
         std::max(bottom, add_objectives(page, column_at(i, objectives_top), figures[i], remedies));
+  }
   return bottom + (bottom > objectives_top ? 10 : 4);
 }
 

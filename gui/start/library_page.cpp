@@ -139,7 +139,8 @@ QWidget* LibraryPage::make_no_match_view() {
   }
   layout->addWidget(widen_search_button_, 0, Qt::AlignHCenter);
   layout->addStretch(2);
-  widen_search_button_->setText(tr("Show all topologies"));
+  retranslator_.add_text_setter(
+      [this] { widen_search_button_->setText(tr("Show all topologies")); });
   connect(widen_search_button_, &QPushButton::clicked, this, [this] {
     search_edit_->setFocus();
     if (index_ && index_->search(search_edit_->text()).empty()) search_edit_->clear();

@@ -116,8 +116,8 @@
         <translation>장애 지속 시간</translation>
     </message>
     <message>
-        <source>share of longer outages</source>
-        <translation>이보다 긴 장애의 비율</translation>
+        <source>outages</source>
+        <translation>장애 비율</translation>
     </message>
     <message>
         <source>No outage was observed.</source>
@@ -3768,6 +3768,10 @@
 </context>
 <context>
     <name>nines::gui::PlaybackPanel</name>
+    <message>
+        <source>real time</source>
+        <translation>실시간</translation>
+    </message>
     <message>
         <source>End playback</source>
         <translation>재생 끝내기</translation>

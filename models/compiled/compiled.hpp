@@ -13,9 +13,9 @@
 
 #include "engine/contract/builder.hpp"
 #include "models/compiled/replica_placement.hpp"
+#include "models/declarations/depreciation.hpp"
 #include "models/declarations/measure.hpp"
 #include "models/declarations/settings.hpp"
-#include "models/measures/depreciation.hpp"
 
 namespace nines {
 

@@ -8,7 +8,7 @@
 #include "engine/contract/model.hpp"
 #include "engine/contract/state.hpp"
 #include "engine/statistics/confidence_interval.hpp"
-#include "models/measures/depreciation.hpp"
+#include "models/declarations/depreciation.hpp"
 
 namespace nines {
 

@@ -6,7 +6,7 @@
 #include <memory>
 #include <unordered_map>
 
-#include "models/measures/depreciation.hpp"
+#include "models/declarations/depreciation.hpp"
 #include "models/mechanisms/queueing_crew.hpp"
 
 namespace nines {

@@ -1,6 +1,6 @@
 #include "models/mechanisms/failure_modes.hpp"
 
-#include "models/measures/depreciation.hpp"
+#include "models/declarations/depreciation.hpp"
 #include "models/mechanisms/delayed_repair.hpp"
 #include "models/mechanisms/hosts.hpp"
 #include "models/mechanisms/replacement.hpp"

@@ -6,7 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/lesson/lesson.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

@@ -4,6 +4,8 @@
 #include <map>
 #include <tuple>
 
+#include <fmt/format.h>
+
 #include "models/declarations/title.hpp"
 #include "studies/run/run_campaign.hpp"
 
@@ -150,7 +152,7 @@ std::vector<PartCosts> merge_similar_parts(const std::vector<PartCosts>& parts) 
     const std::string stem = name_without_numbers(name);
     const bool is_whole_family = line_count_by_family[family_of(lines[i])] == 1 &&
                                  stem == name_without_numbers(last_names[i]);
-    name = is_whole_family ? stem : name + " … " + last_names[i];
+    name = is_whole_family ? stem : fmt::format("{} … {}", name, last_names[i]);
   }
   return lines;
 }

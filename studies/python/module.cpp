@@ -148,7 +148,7 @@ class PyTopology {
     YamlValue root = loaded_.root;
     for (const auto& [key, value] : values) {
       const auto text = key.cast<std::string>();
-      const auto [paths, error] = find_document_paths(root, text);
+      const auto [paths, error, is_outside_range] = find_document_paths(root, text);
       if (paths.empty()) {
         throw std::invalid_argument(error.message +
                                     (error.hint.empty() ? "" : "\nhint: " + error.hint));

@@ -152,9 +152,10 @@ std::string run_method_html(const PurchaseReportFormatter& p, const RunReportCon
   std::string runs =
       i18n("{1} runs of {0}", "한 번에 {0}: {1}회", p.period_text(p.purchase.horizon_s),
            format_integer(report.outcome.summary.runs));
-  if (const std::uint64_t rare = p.best_service_estimates().rare_event_runs; rare > 0)
+  if (const std::uint64_t rare = p.best_service_estimates().rare_event_runs; rare > 0) {
     runs += i18n(", and {} with rare-event sampling", ", 희귀 사건 표본 추출 {}회",
                  format_integer(rare));
+  }
   const purchase::MethodRows rows{
       {i18n("Method", "방법"),
        report.campaign.steady_state

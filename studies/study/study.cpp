@@ -45,9 +45,10 @@ std::string read_title(const YamlValue& owner, Diagnostics& diagnostics) {
   const YamlValue* const title = owner.find(kTitleKey);
   if (title == nullptr) return {};
   const auto is_control = [](unsigned char c) { return c < 0x20 || c == 0x7F; };
-  if (title->kind != YamlValue::Kind::scalar || std::ranges::any_of(title->text, is_control))
+  if (title->kind != YamlValue::Kind::scalar || std::ranges::any_of(title->text, is_control)) {
     diagnostics.add_error(title->span,
                           "the title must be a single line without control characters");
+  }
   return title->text;
 }
 

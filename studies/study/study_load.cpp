@@ -6,7 +6,7 @@
 
 #include "engine/base/text.hpp"
 #include "studies/study/read_study.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/language/standard_spellings.hpp"
 

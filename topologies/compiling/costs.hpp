@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "models/measures/depreciation.hpp"
+#include "models/declarations/depreciation.hpp"
 #include "topologies/compiling/compile.hpp"
 #include "topologies/document/topology.hpp"
 

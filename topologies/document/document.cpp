@@ -1,8 +1,8 @@
 #include "topologies/document/document.hpp"
 
 #include "models/catalogue/catalogue.hpp"
+#include "models/declarations/depreciation.hpp"
 #include "models/declarations/title.hpp"
-#include "models/measures/depreciation.hpp"
 #include "models/measures/service_hours.hpp"
 #include "models/mechanisms/alerts.hpp"
 #include "models/mechanisms/crew.hpp"

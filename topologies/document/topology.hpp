@@ -15,6 +15,7 @@
 #include "models/measures/objectives.hpp"
 #include "models/policies/policy.hpp"
 #include "topologies/document/resolved.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 
@@ -265,8 +266,5 @@ struct ReferencedDataFiles {
   /// Cache of file contents by name. It is searched before the disk, and filled on each read.
   std::map<std::string, std::shared_ptr<const std::string>> contents;
 };
-
-/// Limit that protects against malicious or runaway input.
-inline constexpr std::size_t kMaxComponents = 200'000;
 
 }  // namespace nines

@@ -4,7 +4,7 @@
 
 #include <fmt/format.h>
 
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

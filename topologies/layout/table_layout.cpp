@@ -300,9 +300,10 @@ class TableLayoutBuilder {
       const double header_width = 32.0 + estimate_text_width(column_name(column), 8.4) +
                                   (column.collapse_key.empty() ? 0 : kCountLabelWidth);
       const auto strip_count = static_cast<double>(column.end_strip - column.first_strip);
-      for (std::size_t strip = column.first_strip; strip < column.end_strip; ++strip)
+      for (std::size_t strip = column.first_strip; strip < column.end_strip; ++strip) {
         strip_widths_[strip] =
             std::max(strip_widths_[strip], std::ceil(header_width / strip_count));
+      }
     }
     double x = layout_.row_title_width;
     std::vector<double> channels;

@@ -9,7 +9,7 @@
 
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 namespace {

@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "topologies/document/names.hpp"
 #include "topologies/document/write.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/loading/removal.hpp"
 #include "topologies/reading/document_paths.hpp"
@@ -40,9 +40,10 @@ class WhatIfEditor {
       const YamlValue original =
           std::exchange(current_load_result().root, to_expanded_document(*topology));
       for (const SetOption& assignment : deferred) set_in_expanded_document(assignment, original);
-      if (!removals_.empty())
+      if (!removals_.empty()) {
         result_.removed_labels =
             remove_entries(current_load_result().root, removals_, option_errors_);
+      }
     }
     append_changes_to_title(what_if);
     if (option_errors_.empty()) reload();

@@ -9,7 +9,7 @@
 #include "models/catalogue/catalogue.hpp"
 #include "models/declarations/spellings.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/language/standard_spellings.hpp"
 #include "topologies/reading/range_edits.hpp"
 #include "topologies/reading/types.hpp"

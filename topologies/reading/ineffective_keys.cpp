@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "models/measures/depreciation.hpp"
+#include "models/declarations/depreciation.hpp"
 #include "topologies/reading/validate.hpp"
 
 namespace nines {

@@ -7,7 +7,7 @@
 
 #include "models/mechanisms/profile.hpp"
 #include "models/mechanisms/scripted_faults.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/reading/loader.hpp"
 
 namespace nines {

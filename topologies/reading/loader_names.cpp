@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 namespace nines {
 

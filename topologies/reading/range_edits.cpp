@@ -11,8 +11,8 @@
 
 #include "engine/base/lists.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/document/names.hpp"
 #include "topologies/document/topology.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines {

@@ -11,7 +11,7 @@
 #include "models/catalogue/catalogue.hpp"
 #include "models/declarations/title.hpp"
 #include "topologies/document/document.hpp"
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/language/typos.hpp"
 #include "topologies/reading/types.hpp"
 

@@ -10,7 +10,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
-#include "models/measures/depreciation.hpp"
+#include "models/declarations/depreciation.hpp"
 #include "models/mechanisms/crew.hpp"
 #include "models/mechanisms/profile.hpp"
 #include "models/policies/policy_keys.hpp"

@@ -140,7 +140,7 @@ std::string quantity_text(const Localiser& i18n, const std::string& text) {
     value *= 12;
     unit = "month";
   }
-  const std::string digits =
+  std::string digits =
       value >= 1000 && value == std::round(value) ? format_money(value) : format_decimal(value, 8);
   if (const std::optional<std::string> phrase = look_up_phrase(i18n, kUnits, unit, digits))
     return value == 1 && unit != "s" ? singular(*phrase) : *phrase;
@@ -267,7 +267,7 @@ std::string input_name(const Localiser& i18n, const NumericModelInput& input,
   std::istringstream keys(path_with_range_wildcard(input.key_path));
   for (std::string key; std::getline(keys, key, '.');) path.push_back(key);
   const bool is_repair_price = input.key_path.ends_with(".cost.repair");
-  const std::string label = key_label(i18n, is_repair_price ? "repair_cost" : input.parameter->key);
+  std::string label = key_label(i18n, is_repair_price ? "repair_cost" : input.parameter->key);
   if (path.size() < 3) return label;
   if (path[0] == "costs") path.erase(path.begin());  // an entry of `costs.extras`
   std::vector<std::string> details;

@@ -24,9 +24,10 @@ std::string lifetime_costs_text(const PurchaseAnalysis& purchase, const Candidat
   };
   add("purchase", {c.purchases(), c.purchases(), c.purchases()},
       c.purchases() - c.upfront >= 0.5 ? ", " + format_money(c.upfront) + " of it up front" : "");
-  if (c.residual_value >= 0.5)
+  if (c.residual_value >= 0.5) {
     out += labelled_line("residual value",
                          "-" + format_money(c.residual_value) + " " + purchase.currency);
+  }
   add("running costs", {c.running_costs, c.running_costs, c.running_costs});
   add("repairs", c.repairs);
   add("downtime", c.downtime);

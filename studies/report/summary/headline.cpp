@@ -154,9 +154,10 @@ ServiceHeadline make_headline(const RunReportData& report, Language language, st
   for (const ObjectiveEstimate* const objective : objectives_of_service(context, whole))
     headline.verdicts.push_back(objective_verdict(context, *objective));
   std::ranges::stable_sort(headline.verdicts, std::greater<>(), &ObjectiveVerdict::tone);
-  if (!headline.causes.empty())
+  if (!headline.causes.empty()) {
     headline.main_cause_remedy =
         find_main_cause_remedy(context, s, whole, headline.causes[0].label);
+  }
   headline.instant_failover_caveat = find_instant_failover_caveat(context, whole);
   return headline;
 }

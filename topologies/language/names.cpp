@@ -1,10 +1,8 @@
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 
 #include <algorithm>
 
 #include <fmt/format.h>
-
-#include "topologies/document/topology.hpp"
 
 namespace nines {
 

@@ -1,12 +1,16 @@
 // Expands name ranges such as web-[1..4], and matches name patterns such as web-*.
 #pragma once
 
+#include <cstddef>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
 namespace nines {
+
+/// Limit that protects against malicious or runaway input.
+inline constexpr std::size_t kMaxComponents = 200'000;
 
 /// Returns the names that a range such as web-[1..4] stands for, or `text` itself if it has no
 /// range. Returns an empty list and sets `error` if the range is malformed or too large.

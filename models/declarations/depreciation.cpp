@@ -1,4 +1,4 @@
-#include "models/measures/depreciation.hpp"
+#include "models/declarations/depreciation.hpp"
 
 #include <algorithm>
 #include <cmath>
