@@ -5,7 +5,7 @@
 #include <regex>
 #include <set>
 
-#include "topologies/document/names.hpp"
+#include "topologies/language/names.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines::test {

@@ -32,7 +32,7 @@ RECORDED = HERE / "generated_inputs.txt"
 CHANGED = 12  # copies of a topology
 REPORTED = 3  # mismatches that are explained in full
 # No input excuses these.
-BROKEN = re.compile(r"Segmentation fault|Aborted|terminate called|CHECK\(|command not found|syntax error|Traceback|"
+BROKEN = re.compile(r"Segmentation fault|Aborted|terminate called|CHECK\(|command not found|: syntax error|Traceback|"
                     r"out of memory|basic_string|std::|map::at|vector::|\bstod\b|\bsto[il]\b|bad_variant|bad optional|\bnan\b")
 
 

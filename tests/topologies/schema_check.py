@@ -25,6 +25,7 @@ Loader.add_implicit_resolver("tag:yaml.org,2002:bool", __import__("re").compile(
 Loader.add_implicit_resolver("tag:yaml.org,2002:null", __import__("re").compile(r"^(~|null|Null|NULL|)$"), ["~", "n", "N", ""])
 
 BEYOND_A_SCHEMA = {
+    "two-ranges-in-a-distribution",
     # Shards: who votes, and where copies lie; what a budget of retries goes with.
     "alert-seldom-sampled", "empty-primary-never", "overload-with-extra-tries-of-no-budget",
     "placement-and-votes", "placement-of-a-leader", "placement-without-shards", "voters-and-a-witness",
@@ -157,6 +158,7 @@ NOT_YAML_FOR_PYTHON = {
     "quote-swallows-a-key", "quote-closed-by-another", "quote-inside-a-text", "colon-without-space",
     "colon-in-a-title", "indent-one-off", "comment-of-json", "comma-missing-in-json",
     "brace-not-closed", "brace-too-many", "markdown-fence", "merge-of-a-word",
+    "unclosed-brace-before-a-range",
 }
 
 wrong = []

@@ -123,7 +123,9 @@ TEST_F(DesignPage, SelectedArrowEditsOneReplicaAndStaysSelected) {
   QTest::mouseClick(
       window().canvas().viewport(), Qt::LeftButton, {},
       window().canvas().mapFromScene(to_qrect(arrow->second->stream_arrow().label).center()));
-  choose("Mode", "Asynchronous");
+  control<QComboBox>("Mode").setCurrentText("Asynchronous");
+  wait_until_idle();
+  EXPECT_EQ(window().problems_table().rowCount(), 1);  // pg-3 is never promoted, until set below
   EXPECT_EQ(window().scene().selected_names(), QStringList{"to-pg-3"});
   type("Lag", "2s");
   choose("Promote", "At once");

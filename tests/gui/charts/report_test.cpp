@@ -131,7 +131,7 @@ TEST_F(HtmlReport, RendersAndPrintsInChromium) {
   const std::string page = "file://" + temp_path("x.html");
   const CommandResult dom = run_shell(browser + "--dump-dom " + page + " 2>/dev/null");
   EXPECT_NE(dom.output.find("Which &lt;of&gt; these &amp; those?"), std::string::npos);
-  EXPECT_EQ(regex_captures(dom.output, "<figure data-key=\"([^\"]+)\"").size(), 20u)
+  EXPECT_EQ(regex_captures(dom.output, "<figure data-key=\"([^\"]+)\"").size(), 24u)
       << dom.output.size();
   EXPECT_NE(dom.output.find("Effect of each factor on downtime"), std::string::npos);
   run_shell(browser + "--window-size=1100,1600 --screenshot=" + temp_path("light.png") + " " +

@@ -305,7 +305,8 @@ TEST_F(PurchasePlanning, TheRecommendationAppearsBeforeTheSensitivityStepEnds) {
   wait_until_idle();
   // With twice the repair time, two servers are down 0.04 % of the time, so a third is needed.
   const QString findings = page().painted_summary().screen_reader_texts().back();
-  EXPECT_TRUE(findings.contains("time to repair") && findings.contains("3")) << to_utf8(findings);
+  EXPECT_TRUE(findings.contains("Time to repair of server: 10 h. At 20 h, the choice is 3 web."))
+      << to_utf8(findings);
 }
 
 TEST_F(PurchasePlanning, StoppingKeepsThePartialResult) {

@@ -6,7 +6,7 @@
 
 #include <gtest/gtest.h>
 
-#include "models/measures/depreciation.hpp"
+#include "models/declarations/depreciation.hpp"
 #include "studies/purchase/purchase.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "studies/study/runner.hpp"

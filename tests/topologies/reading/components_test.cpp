@@ -1,6 +1,7 @@
 // Tests titles, and network devices in a topology without links.
 #include <string>
 
+#include <fmt/format.h>
 #include <gtest/gtest.h>
 
 #include "topologies/compiling/symmetry.hpp"
@@ -59,16 +60,16 @@ TEST(Titles, ChangeNeitherTheHashNorTheSymmetry) {
 
 TEST(NetworkDevices, ActAsNodesInATopologyWithoutLinks) {
   for (const std::string kind : {"firewall", "router", "switch", "wan", "internet"}) {
-    const LoadResult loaded =
-        load_topology("edge.yaml",
-                      "nines: 1\ncomponents:\n  staff: {kind: client}\n  line: {kind: " + kind +
-                          "}\n"
-                          "  fw-[1..2]: {kind: " +
-                          kind +
-                          ", depends_on: line, failures: {f: {mttf: 1y, mttr: 1h}}}\n"
-                          "groups: {edge: {policy: active_standby, members: fw-*}}\n"
-                          "services: {internet: {from: staff, through: edge}}\n",
-                      {});
+    const std::string yaml = fmt::format(R"(nines: 1
+components:
+  staff: {{kind: client}}
+  line: {{kind: {0}}}
+  fw-[1..2]: {{kind: {0}, depends_on: line, failures: {{f: {{mttf: 1y, mttr: 1h}}}}}}
+groups: {{edge: {{policy: active_standby, members: fw-*}}}}
+services: {{internet: {{from: staff, through: edge}}}}
+)",
+                                         kind);
+    const LoadResult loaded = load_topology("edge.yaml", yaml, {});
     ASSERT_TRUE(loaded.topology) << format_diagnostics(loaded.errors, loaded.source);
     for (const TopologyComponent& component : loaded.topology->components)
       EXPECT_FALSE(component.forwards_traffic) << component.name;
