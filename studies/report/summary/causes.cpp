@@ -290,6 +290,7 @@ std::vector<LabelledDowntimeCause> downtime_by_category(const SummaryContext& co
 
 std::string causes_text(const SummaryContext& context, const ServiceEstimates& service) {
   constexpr std::size_t kMaxLineWidth = 72;  // exceeded if the named causes explain too little
+  constexpr std::size_t kMaxColumns = 84;    // a Korean character takes two columns
   constexpr std::size_t kMaxCausesNamed = 10;
   const std::vector<LabelledDowntimeCause> sorted = leading_causes(context, service);
   const Localiser& i18n = context.i18n;
@@ -305,7 +306,8 @@ std::string causes_text(const SummaryContext& context, const ServiceEstimates& s
   for (const LabelledDowntimeCause& cause : first_n(sorted, kMaxCausesNamed).subspan(1)) {
     const std::string item = cause.label + " " + i18n.rounded_percent(cause.share.value);
     const bool fits = !is_brief && cause.share.value >= 0.01 &&
-                      character_count(text) + character_count(item) <= kMaxLineWidth;
+                      character_count(text) + character_count(item) <= kMaxLineWidth &&
+                      display_width(text) + display_width(item) <= kMaxColumns;
     if (!fits && unexplained < kMaxUnexplainedShare) break;
     text += ", " + item;
     unexplained -= cause.share.value;
