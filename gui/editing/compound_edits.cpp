@@ -77,7 +77,7 @@ bool is_in_rack(const Topology& topology, const TopologyComponent& component) {
          is_rack(topology.components[component.failure_domains[0]]);
 }
 
-/// Returns true for equipment that stands in a rack, unlike a client, a pod or a carrier's network.
+/// Returns true for rack-mounted equipment; false for clients, pods and carrier networks.
 bool is_rackable(const TopologyComponent& c) {
   return c.is_network_node() && !c.has_network_role(NetworkRole::client) &&
          c.candidate_hosts.empty() && c.kind != nullptr && c.kind->schema.name != "internet" &&
@@ -395,7 +395,7 @@ std::vector<std::string> choose_components_for_new_rack(const Topology& topology
   if (!unracked.empty()) return component_names(topology, unracked);
   std::vector<std::size_t> chosen = equal_share_of_each_row(topology, racks.size());
   if (chosen.empty()) return {};
-  // A rack stands in one place, so it takes components of one site only.
+  // A rack belongs to one site, so leave out the components of other sites.
   const Names site = domains_other_than_rack(topology, components[chosen.front()]);
   std::erase_if(chosen, [&](std::size_t c) {
     return domains_other_than_rack(topology, components[c]) != site;

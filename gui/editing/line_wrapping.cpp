@@ -73,7 +73,7 @@ struct WrappedValue {
   std::string text;
 };
 
-/// Returns true if formatting `text` anew would lose a comment, an anchor or an alias.
+/// Returns true if reformatting `text` would lose a comment, an anchor or an alias.
 bool has_comment_anchor_or_alias(std::string_view text) {
   static const std::regex kPattern(R"([\s,\[{][#&*])");
   return std::regex_search(text.begin(), text.end(), kPattern);

@@ -34,7 +34,7 @@ bool looks_like_database(const TopologyComponent& member, const std::string& gro
          });
 }
 
-/// Returns the policy for a group of one that gets its second member.
+/// Returns the policy to use when a single-member group gains a second member.
 std::string policy_for_pair(const Topology& topology, const TopologyGroup& group) {
   const std::string& policy = group.policy->schema.name;
   if (policy != "active_active" || group.members.front().is_group) return policy;

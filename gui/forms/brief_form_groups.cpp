@@ -241,7 +241,7 @@ void BriefForm::add_failover_rows(const TopologyGroup& group, const KeyPath& pat
   const KeyPath failover_path{path[0], path[1], "failover"};
   add_value_row(failover_path, &group.settings, "0s", {},
                 [failover_path](EditableYamlText& edit, const std::string& value) {
-                  // A failover time needs an explicit `detection`; write the one that is shown.
+                  // `failover` requires an explicit `detection`, so store the displayed method.
                   const KeyPath detection{failover_path[0], failover_path[1], "detection"};
                   return (value.empty() || edit.find(detection) != nullptr ||
                           edit.set(detection, "perfect")) &&
@@ -281,7 +281,7 @@ void BriefForm::add_stream_rows(const ReplicaFeed& feed) {
   }
   add_note(consequence_of_mode(feed));
   const std::string& group = feed.group->declared_name();
-  // Beside a synchronous replica, one that lags is promoted only if `stale_promotion` allows it.
+  // In a group with synchronous replicas, `stale_promotion` controls asynchronous promotion.
   if (!waits_for_replica(feed) && feed.group->settings.has("stale_promotion") &&
       std::ranges::any_of(replica_feeds(topology, *feed.group), waits_for_replica)) {
     Choices choices{{tr("Never"), "never"}, {tr("At once"), "at_once"}};

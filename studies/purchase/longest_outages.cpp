@@ -8,7 +8,7 @@ namespace {
 constexpr double kMinLongOutagesSeen = 10.0;
 constexpr double kMinShareOfEstimatedDowntime = 0.7;
 
-/// Returns the lengths of all outages. One that outlasts its run counts until the end of the run.
+/// Returns the lengths of all outages. An unfinished outage is cut off at the end of its run.
 QuantileSketch::Bins outage_length_bins(const ServiceSummary& service) {
   QuantileSketch lengths;
   for (const DurationsWithCensoring::RunGroup& group : service.outage_durations_s.run_groups()) {

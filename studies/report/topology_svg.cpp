@@ -212,7 +212,7 @@ class TopologySvgWriter {
   std::string roles() const {
     const std::map<ComponentOrGroupRef, MemberRole> role_by_member =
         member_roles(topology_, layout_.replicated_groups, layout_.state);
-    // `x_share` is 0 for a badge that starts at `at`, and 1 for one that ends there.
+    // `x_share` aligns the badge: 0 puts its left edge at `at`, and 1 its right edge.
     const auto badge = [&](ComponentOrGroupRef member, Point at, double x_share) {
       const auto role = role_by_member.find(member);
       if (role == role_by_member.end()) return std::string();

@@ -8,7 +8,7 @@
 namespace nines::report {
 namespace {
 
-/// Sums the causes after the last one that deserves a row of its own. `causes` is sorted.
+/// Merges the smallest causes into a single row. `causes` must be sorted, largest first.
 std::vector<LabelledDowntimeCause> merge_minor_causes(const Localiser& i18n,
                                                       std::vector<LabelledDowntimeCause> causes,
                                                       std::size_t max_rows) {

@@ -158,7 +158,7 @@ std::string describe_quick_fix_after(const std::function<bool(EditableYamlText&)
   const LoadResult loaded = load_yaml(edit.text());
   if (loaded.errors_or_warnings().empty()) return "no problem";
   const std::optional<QuickFix> fix = find_quick_fix(loaded, loaded.errors_or_warnings().front());
-  if (!fix) return "no mend: " + diagnostic_messages(loaded);
+  if (!fix) return "no fix: " + diagnostic_messages(loaded);
   constexpr std::array kKindLabels{"write ", "link", "single ", "take out "};
   return kKindLabels.at(static_cast<std::size_t>(fix->kind)) + fix->written_or_removed_text +
          diagnostic_messages(load_yaml(fix->fixed_document_text));
@@ -194,7 +194,7 @@ TEST(QuickFixes, OfferTheMemberCountOnlyForKeysThatCountMembers) {
   EXPECT_EQ(describe_quick_fix_after([](auto& edit) {
               return edit.set({"groups", "web", "weights"}, "[1, 2]");
             }).substr(0, 7),
-            "no mend");
+            "no fix:");
   EXPECT_EQ(describe_quick_fix_after([](auto& edit) {
               return edit.set({"groups", "web", "backup"}, "db-1");
             }),
@@ -223,7 +223,7 @@ TEST(QuickFixes, ReduceTheErrorCountOfInvalidFiles) {
     EXPECT_LT(after.errors.size(), std::max<std::size_t>(1, loaded.errors.size())) << files[i];
   }
   EXPECT_GT(2 * fixable_count, file_count);
-  std::printf("%d of %d wrong files have a mend\n", fixable_count, file_count);
+  std::printf("%d of %d invalid files have a quick fix\n", fixable_count, file_count);
 }
 
 TEST(CloneElement, ClonesADomainWithAllItsContents) {
