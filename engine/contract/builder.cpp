@@ -181,7 +181,8 @@ std::vector<SignalId> ModelBuilder::add_signal_function(SignalFunctionSpec spec)
                           std::move(spec.inputs),
                           {},
                           spec.numeric_output_count,
-                          std::move(spec.compute)};
+                          std::move(spec.compute),
+                          std::move(spec.make_incremental_evaluator)};
   for (std::string& output : spec.output_names) {
     function.outputs.push_back(add_signal(Signal::Kind::signal_function, source_index,
                                           std::move(output), function.outputs.size()));

@@ -45,6 +45,7 @@ struct SignalFunctionSpec {
   std::vector<std::string> output_names;
   std::uint32_t numeric_output_count = 0;
   SignalFunction::ComputeFn compute;
+  SignalFunction::EvaluatorFactory make_incremental_evaluator = {};
 };
 
 /// The inputs whose changes wake a reaction (event handler). Its own timers also wake it.

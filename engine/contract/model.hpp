@@ -26,6 +26,7 @@
 #include <vector>
 
 #include "engine/base/ids.hpp"
+#include "engine/contract/incremental_evaluator.hpp"
 #include "engine/contract/random_sources.hpp"
 #include "engine/contract/state.hpp"
 #include "engine/random/distribution.hpp"
@@ -282,11 +283,15 @@ struct SignalFunction {
   /// sets each of `numeric_outputs`.
   using ComputeFn = std::function<void(const std::uint64_t* input_bits, std::uint8_t* outputs,
                                        double* numeric_outputs)>;
+  using EvaluatorFactory = std::function<std::unique_ptr<IncrementalEvaluator>()>;
   std::string name;
   std::vector<SignalId> inputs;
   std::vector<SignalId> outputs;
   std::uint32_t numeric_output_count = 0;
   ComputeFn compute;
+  /// Optional, for a function with too many combinations of inputs to cache: used in place of
+  /// `compute` wherever the function is evaluated repeatedly.
+  EvaluatorFactory make_incremental_evaluator = {};
 
   std::size_t input_word_count() const { return (inputs.size() + 63) / 64; }
 };

@@ -17,6 +17,8 @@ struct DeclaredRandomness {
   struct RandomDuration {
     std::string name;
     DistributionId distribution{};
+    /// The harm comes from short values instead, as with the runtime of a battery.
+    bool is_harmful_if_short = false;
   };
   /// The bad outcome of a two-way random choice, such as a failover that fails.
   struct AdverseOutcome {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <numeric>
 #include <utility>
 
 namespace nines {
@@ -17,14 +18,43 @@ SignalFunctionCache::SignalFunctionCache(const SignalFunction& function)
       input_word_count_(function.input_word_count()),
       output_word_count_(function.outputs.size() / 64 + 1),
       words_per_entry_(input_word_count_ + output_word_count_),
-      entry_count_(kMinEntries),
+      entry_count_(function.make_incremental_evaluator ? 0 : kMinEntries),
       max_entries_(
           std::max(kMinEntries,
                    std::bit_floor(kMaxWords / (words_per_entry_ + function.numeric_output_count)))),
       input_bits_(input_word_count_),
       table_(entry_count_ * words_per_entry_),
       numeric_outputs_(entry_count_ * function.numeric_output_count),
-      output_scratch_(function.outputs.size()) {}
+      output_scratch_(function.outputs.size()) {
+  if (!function.make_incremental_evaluator) return;
+  incremental_ = std::make_unique<Incremental>(
+      Incremental{function.make_incremental_evaluator(),
+                  FunctionOutputs(function.outputs.size(), function.numeric_output_count)});
+}
+
+SignalFunctionCache::Result SignalFunctionCache::evaluate_incrementally() {
+  std::vector<std::uint64_t>& evaluated = incremental_->evaluated_bits;
+  std::vector<std::uint32_t>& changed = incremental_->changed_inputs;
+  changed.clear();
+  const bool is_first_call = evaluated.empty();
+  if (is_first_call) {
+    evaluated = input_bits_;
+    changed.resize(function_.inputs.size());
+    std::iota(changed.begin(), changed.end(), 0U);
+  }
+  for (std::uint32_t w = 0; w < input_word_count_; ++w) {
+    if (evaluated[w] == input_bits_[w]) continue;
+    for (std::uint64_t flipped = evaluated[w] ^ input_bits_[w]; flipped != 0;
+         flipped &= flipped - 1) {
+      changed.push_back(64 * w + static_cast<std::uint32_t>(std::countr_zero(flipped)));
+    }
+    evaluated[w] = input_bits_[w];
+  }
+  FunctionOutputs& outputs = incremental_->outputs;
+  if (is_first_call || !changed.empty())
+    incremental_->evaluator->update(input_bits_.data(), changed, outputs);
+  return {outputs.bits(), outputs.numbers()};
+}
 
 /// Evaluates the function after a cache miss, and returns the entry that now holds the result.
 std::size_t SignalFunctionCache::compute_and_store(std::size_t entry) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "engine/contract/model.hpp"
@@ -9,7 +10,7 @@
 namespace nines {
 
 /// A two-way set-associative cache that grows while misses keep coming. Entries store all input
-/// bits, so a hit is exact.
+/// bits, so a hit is exact. A function with an `IncrementalEvaluator` is evaluated by that instead.
 class SignalFunctionCache {
  public:
   /// The boolean outputs, one bit each in order, and the numeric outputs.
@@ -24,8 +25,18 @@ class SignalFunctionCache {
   void set_input_bits(const std::vector<std::uint64_t>& bits) { input_bits_ = bits; }
   /// Returns the function's outputs for the current `input_bits()`. Valid until the next call.
   Result look_up();
+  /// Returns the outputs of the function's incremental evaluator, or null if it has none.
+  FunctionOutputs* incremental_outputs() { return incremental_ ? &incremental_->outputs : nullptr; }
 
  private:
+  struct Incremental {
+    std::unique_ptr<IncrementalEvaluator> evaluator;
+    FunctionOutputs outputs;
+    std::vector<std::uint64_t> evaluated_bits = {};  ///< empty before the first evaluation
+    std::vector<std::uint32_t> changed_inputs = {};
+  };
+
+  Result evaluate_incrementally();
   std::size_t hash_to_entry(const std::uint64_t* bits) const;
   bool is_occupied(std::size_t entry) const;
   bool matches_input_bits(std::size_t entry) const;
@@ -43,6 +54,7 @@ class SignalFunctionCache {
   std::vector<std::uint64_t> table_;  ///< per entry: the input bits, then the output bits
   std::vector<double> numeric_outputs_;
   std::vector<std::uint8_t> output_scratch_;
+  std::unique_ptr<Incremental> incremental_;
 };
 
 inline std::size_t SignalFunctionCache::hash_to_entry(const std::uint64_t* bits) const {
@@ -71,6 +83,7 @@ inline bool SignalFunctionCache::matches_input_bits(std::size_t entry) const {
 
 /// A result is stored at the entry i to which its inputs hash, or at the neighbour i ^ 1.
 inline SignalFunctionCache::Result SignalFunctionCache::look_up() {
+  if (incremental_) return evaluate_incrementally();
   std::size_t i = hash_to_entry(input_bits_.data());
   if (!matches_input_bits(i)) [[unlikely]]
     i = matches_input_bits(i ^ 1U) ? i ^ 1U : compute_and_store(i);

@@ -52,6 +52,9 @@ struct ObserverRunView {
   /// All modes that failed at this instant. May be empty after the failure of an unwatched mode
   /// with a continuous lifetime distribution, since no other failure can coincide with that one.
   std::span<const ModeFailure> simultaneous_failures = {};
+  /// In `on_numeric_outputs_change`: the indices of the numbers that changed, in ascending order.
+  /// Empty if any of them may have changed.
+  std::span<const std::uint32_t> changed_numeric_outputs = {};
 };
 
 /// Receives the net changes of each instant: a signal that falls and rises again is not reported.
