@@ -16,14 +16,14 @@ add_library(nines_engine STATIC
   statistics/censored_times.cpp
   run/draw_addresses.cpp
   run/blocks.cpp
+  run/duration_buffers.cpp
   run/fluids.cpp
   run/signal_function_cache.cpp
+  run/signal_function_state.cpp
   run/simulator.cpp
   run/simulator_actions.cpp
-  run/simulator_draws.cpp
+  run/simulator_fast_path.cpp
   run/simulator_setup.cpp)
-# The loop of all events: else up to 3 % of speed hang on how long the functions before it are.
-set_source_files_properties(run/simulator.cpp PROPERTIES COMPILE_OPTIONS "-falign-functions=64")
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   target_sources(nines_engine PRIVATE random/simd_avx2.cpp random/simd_avx512.cpp)
   set_source_files_properties(random/simd_avx2.cpp PROPERTIES COMPILE_OPTIONS "-mavx2")

@@ -257,6 +257,33 @@ void ModelBuilder::allow_reaction_control(ComponentId id) {
   model_.components[index(id)].allows_reaction_control = true;
 }
 
+void ModelBuilder::link_numeric_output_watchers() {
+  using Links = std::vector<std::pair<std::size_t, ReactionId>>;
+  const std::vector<SignalFunction>& functions = model_.signal_functions;
+  Links by_function;
+  std::vector<Links> by_output(functions.size());
+  for (std::uint32_t r = 0; r < reaction_watches_.size(); ++r) {
+    const auto link = [&](std::size_t function, std::size_t output) {
+      Links& links = by_output[function];
+      if (links.empty() || links.back().second != ReactionId(r))
+        by_function.push_back({function, ReactionId(r)});
+      links.push_back({output, ReactionId(r)});
+    };
+    for (const SignalFunctionId e : reaction_watches_[r].signal_functions)
+      link(index(e), functions[index(e)].numeric_output_count);
+    for (const NumericOutput& output : reaction_watches_[r].numeric_outputs) {
+      CHECK(output.index < functions[index(output.function)].numeric_output_count,
+            "{} watches a dangling number", model_.reactions[r].name);
+      link(index(output.function), output.index);
+    }
+  }
+  model_.numeric_output_watchers = group_by_key(functions.size(), by_function);
+  for (std::size_t e = 0; e < functions.size(); ++e) {
+    model_.watchers_by_numeric_output.push_back(
+        group_by_key(functions[e].numeric_output_count + 1, by_output[e]));
+  }
+}
+
 std::shared_ptr<const Model> ModelBuilder::build() {
   Model& m = model_;
   if (owned_timer_count_ != m.timers.size()) {
@@ -310,7 +337,6 @@ std::shared_ptr<const Model> ModelBuilder::build() {
   std::vector<std::pair<std::size_t, ReactionId>> by_signal;
   std::vector<std::pair<std::size_t, ReactionId>> by_mode;
   std::vector<std::pair<std::size_t, ReactionId>> by_variable;
-  std::vector<std::pair<std::size_t, ReactionId>> by_function;
   for (std::size_t r = 0; r < m.reactions.size(); ++r) {
     const auto id = ReactionId(static_cast<std::uint32_t>(r));
     for (const SignalId signal : reaction_watches_[r].signals) {
@@ -324,13 +350,11 @@ std::shared_ptr<const Model> ModelBuilder::build() {
     }
     for (const VariableId variable : reaction_watches_[r].variables)
       by_variable.push_back({index(variable), id});
-    for (const SignalFunctionId e : reaction_watches_[r].signal_functions)
-      by_function.push_back({index(e), id});
   }
   m.signal_watchers = group_by_key(m.signals.size(), by_signal);
   m.mode_watchers = group_by_key(m.failure_modes.size(), by_mode);
   m.variable_watchers = group_by_key(m.variables.size(), by_variable);
-  m.numeric_output_watchers = group_by_key(m.signal_functions.size(), by_function);
+  link_numeric_output_watchers();
 
   std::vector<std::pair<std::size_t, Signal::FunctionLink>> function_links;
   for (std::size_t e = 0; e < m.signal_functions.size(); ++e) {

@@ -48,6 +48,11 @@ struct SignalFunctionSpec {
   SignalFunction::EvaluatorFactory make_incremental_evaluator = {};
 };
 
+struct NumericOutput {
+  SignalFunctionId function{};
+  std::size_t index = 0;
+};
+
 /// The inputs whose changes wake a reaction (event handler). Its own timers also wake it.
 struct WatchList {
   std::vector<SignalId> signals;
@@ -57,6 +62,9 @@ struct WatchList {
   /// Wakes the reaction only once for simultaneous changes. Set it only if the reaction ignores
   /// which input changed, and a second call without a further change would do nothing.
   bool coalesce_wakes = false;
+  /// Like `signal_functions`, for single numbers. The exact solver wakes the reaction for any
+  /// number of their functions, so a call without a change must do nothing.
+  std::vector<NumericOutput> numeric_outputs = {};
 
   /// Adds `signal` unless it is kNone or already listed.
   void add_signal(SignalId signal);
@@ -126,6 +134,7 @@ class ModelBuilder {
   SignalId add_signal(Signal::Kind kind, std::size_t source_index, std::string name,
                       std::size_t sub_index = 0);
   SignalId find_or_add_flag_signal(VariableId, std::optional<int> required_value, std::string name);
+  void link_numeric_output_watchers();
   Model model_;
   std::function<DistributionPtr(DistributionPtr)> distribution_transform_;
   std::vector<WatchList> reaction_watches_;

@@ -88,6 +88,7 @@ class StateView {
   /// If not null, `inline_read_state` must always be up to date: the getters then read it inline,
   /// since a virtual call would cost more than most reactions do. Otherwise they call `read_*`.
   explicit StateView(const Model& model, const State* inline_read_state = nullptr);
+  bool reads_inline() const { return inline_read_state_ != nullptr; }
   virtual const State& state() const = 0;
   virtual bool read_signal(SignalId id) const { return state().signal_values[index(id)] != 0; }
   virtual bool read_is_up(ComponentId id) const {
@@ -131,7 +132,10 @@ class ReactionContext : public StateView {
                                       TimerId /*cycle_timer*/, double /*cycle_s*/) {
     start(timer, distribution);
   }
-  virtual void cancel(TimerId) = 0;  ///< does nothing if the timer is not pending
+  /// Does nothing if the timer is not pending.
+  void cancel(TimerId timer) {
+    if (!reads_inline() || is_pending(timer)) cancel_timer(timer);
+  }
   /// Sets the rate at which a timer runs: 1 is real time, 0 pauses it.
   virtual void set_speed(TimerId, double speed) = 0;
 
@@ -152,7 +156,9 @@ class ReactionContext : public StateView {
   virtual void restart(ComponentId) = 0;
 
   // State variables, random choices and rewards.
-  virtual void set(VariableId, int value) = 0;
+  void set(VariableId id, int value) {
+    if (!reads_inline() || variable(id) != value) set_variable(id, value);
+  }
   /// Returns a random index into `weights`, with probability proportional to its weight.
   virtual std::size_t choose(std::span<const double> weights) = 0;
   virtual void add_reward(MeasureId, RewardAmount) = 0;
@@ -174,6 +180,9 @@ class ReactionContext : public StateView {
 
  protected:
   using StateView::StateView;
+  // Most calls of `cancel` and `set` change nothing, so those check first if that is cheap.
+  virtual void cancel_timer(TimerId) = 0;
+  virtual void set_variable(VariableId, int value) = 0;
 };
 
 /// Why a reaction is called; `source_index` is the signal, mode, timer, variable or function.
@@ -389,7 +398,9 @@ struct Model {
   JaggedArray<ReactionId> signal_watchers;
   JaggedArray<ReactionId> mode_watchers;
   JaggedArray<ReactionId> variable_watchers;
-  JaggedArray<ReactionId> numeric_output_watchers;  ///< by signal function
+  JaggedArray<ReactionId> numeric_output_watchers;  ///< by signal function, for any of its numbers
+  /// By signal function, then by number. An extra last list has the watchers of all its numbers.
+  std::vector<JaggedArray<ReactionId>> watchers_by_numeric_output;
   JaggedArray<Signal::FunctionLink>
       reader_functions_by_signal;  ///< by signal: the functions that read it
   State initial_state;             ///< all components up and new, no event pending

@@ -19,9 +19,9 @@ struct SimdKernels {
                             std::uint32_t first_index, std::size_t count, double* uniforms0,
                             double* uniforms1);
 
-  /// Computes `draw_uniforms` at one index of `count` random streams (a multiple of 8).
+  /// Computes `draw_uniforms` for `count` pairs (a multiple of 8) of a stream and an index.
   void (*uniforms_by_stream)(std::uint64_t seed, const std::uint64_t* streams, std::uint32_t run,
-                             std::uint32_t index, std::size_t count, double* uniforms0,
+                             const std::uint64_t* indices, std::size_t count, double* uniforms0,
                              double* uniforms1);
 
   /// `log` and `exp` work in place, for any `count`.

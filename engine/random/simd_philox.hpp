@@ -63,13 +63,13 @@ void philox_over_indices(std::uint64_t seed, std::uint64_t stream, std::uint32_t
 
 template <class Vector>
 void philox_over_streams(std::uint64_t seed, const std::uint64_t* streams, std::uint32_t run,
-                         std::uint32_t index, std::size_t count, double* uniforms0,
+                         const std::uint64_t* indices, std::size_t count, double* uniforms0,
                          double* uniforms1) {
   for (std::size_t i = 0; i < count; i += Vector::kWidth) {
     const Vector stream = Vector::load(streams + i);
     store_uniforms(
         philox_rounds<Vector>(
-            {Vector::broadcast(index), Vector::broadcast(run), stream, stream.high32()}, seed),
+            {Vector::load(indices + i), Vector::broadcast(run), stream, stream.high32()}, seed),
         uniforms0 + i, uniforms1 + i);
   }
 }

@@ -17,6 +17,7 @@ SignalFunctionCache::SignalFunctionCache(const SignalFunction& function)
     : function_(function),
       input_word_count_(function.input_word_count()),
       output_word_count_(function.outputs.size() / 64 + 1),
+      numeric_output_count_(function.numeric_output_count),
       words_per_entry_(input_word_count_ + output_word_count_),
       entry_count_(function.make_incremental_evaluator ? 0 : kMinEntries),
       max_entries_(
@@ -54,6 +55,34 @@ SignalFunctionCache::Result SignalFunctionCache::evaluate_incrementally() {
   if (is_first_call || !changed.empty())
     incremental_->evaluator->update(input_bits_.data(), changed, outputs);
   return {outputs.bits(), outputs.numbers()};
+}
+
+std::size_t SignalFunctionCache::hash_to_entry(const std::uint64_t* bits) const {
+  std::uint64_t hash = 0;
+  for (std::size_t w = 0; w < input_word_count_; ++w)
+    hash = (hash ^ (hash >> 29) ^ bits[w]) * kGoldenRatio;
+  return entry_of_hash(hash);
+}
+
+bool SignalFunctionCache::is_occupied(std::size_t entry) const {
+  return table_[(entry + 1) * words_per_entry_ - 1] >> 63 != 0;
+}
+
+bool SignalFunctionCache::matches_input_bits(std::size_t entry) const {
+  const std::uint64_t* const stored = table_.data() + entry * words_per_entry_;
+  for (std::size_t w = 0; w < input_word_count_; ++w) {
+    if (stored[w] != input_bits_[w]) return false;
+  }
+  return is_occupied(entry);
+}
+
+/// A result is stored at the entry i to which its inputs hash, or at the neighbour i ^ 1.
+SignalFunctionCache::Result SignalFunctionCache::look_up_in_table() {
+  std::size_t i = hash_to_entry(input_bits_.data());
+  if (!matches_input_bits(i)) [[unlikely]]
+    i = matches_input_bits(i ^ 1U) ? i ^ 1U : compute_and_store(i);
+  return {table_.data() + i * words_per_entry_ + input_word_count_,
+          numeric_outputs_.data() + i * numeric_output_count_};
 }
 
 /// Evaluates the function after a cache miss, and returns the entry that now holds the result.

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <limits>
 #include <utility>
 
@@ -18,19 +19,19 @@ namespace nines {
 
 double Simulator::draw_repair_s(std::uint32_t mode) {
   const DistributionId id = failure_modes_[mode].distributions[1];
-  const Distribution& distribution = *distributions_[index(id)];
+  const Distribution& distribution = model_.distribution(id);
   const double drawn_s =
       distribution.depends_on_start_time()
           ? distribution.draw_at(
                 state_.now_s, uniform_for_event(model_, options_.seed, state_, EventSourceId(mode)))
-          : lifetime_or_repair_s(mode, 2 * state_.scheduled_events[mode].draw_index + 1);
+          : durations_.duration_s(mode, 2 * state_.scheduled_events[mode].draw_index + 1);
   return apply_draw_hook(EventSourceId(mode), id, drawn_s);
 }
 
 double Simulator::draw_lifetime_s(std::uint32_t mode) {
   if (!model_.failure_modes[mode].keeps_age_after_repair)
-    return lifetime_or_repair_s(mode, 2 * state_.scheduled_events[mode].draw_index);
-  return distributions_[index(failure_modes_[mode].distributions[0])]->draw_residual(
+    return durations_.duration_s(mode, 2 * state_.scheduled_events[mode].draw_index);
+  return model_.distribution(failure_modes_[mode].distributions[0]).draw_residual(
              state_.retained_ages_s[mode],
              uniform_for_event(model_, options_.seed, state_, EventSourceId(mode))) /
          options_.failure_acceleration;
@@ -38,9 +39,19 @@ double Simulator::draw_lifetime_s(std::uint32_t mode) {
 
 double Simulator::draw_timer_s(EventSourceId source) {
   const DistributionId distribution = state_.scheduled_events[index(source)].distribution;
-  const double uniform = uniform_for_event(model_, options_.seed, state_, source);
-  return apply_draw_hook(source, distribution,
-                         distributions_[index(distribution)]->draw_at(state_.now_s, uniform));
+  DistributionInfo& info = distributions_[index(distribution)];
+  if (info.kind == DistributionInfo::Kind::unknown) [[unlikely]] {
+    const bool is_constant =
+        !info.distribution->depends_on_start_time() && info.distribution->cv() == 0;
+    info.kind = is_constant ? DistributionInfo::Kind::constant : DistributionInfo::Kind::random;
+    if (is_constant) info.constant_s = info.distribution->draw(0.5);
+  }
+  const double drawn_s =
+      info.kind == DistributionInfo::Kind::constant
+          ? info.constant_s
+          : info.distribution->draw_at(state_.now_s,
+                                       uniform_for_event(model_, options_.seed, state_, source));
+  return apply_draw_hook(source, distribution, drawn_s);
 }
 
 // ---- Scheduled events ----
@@ -76,12 +87,12 @@ void Simulator::apply_aging_speed(std::uint32_t component) {
 
 // ---- Events and their propagation ----
 
-inline void Simulator::flip_signal(std::uint32_t signal, bool value) {
+void Simulator::flip_signal(std::uint32_t signal, bool value) {
   state_.signal_values[signal] = value ? 1 : 0;
   const SignalInfo& info = signals_[signal];
   for (std::uint32_t p = info.gate_links_begin; p < info.gate_links_end; ++p) {
     const Signal::GateLink link = gate_links_[p];
-    const GateInfo gate = gates_[link.gate];
+    const GateInfo& gate = gates_[link.gate];
     const std::int32_t before = state_.gate_input_sums[link.gate];
     const std::int32_t after = value ? before + link.weight : before - link.weight;
     state_.gate_input_sums[link.gate] = after;
@@ -90,47 +101,56 @@ inline void Simulator::flip_signal(std::uint32_t signal, bool value) {
   }
   for (std::uint32_t b = info.function_links_begin; b < info.function_links_end; ++b) {
     const Signal::FunctionLink bit = function_links_[b];
-    function_caches_[bit.function].input_bits()[bit.bit / 64] ^= std::uint64_t{1} << (bit.bit % 64);
-    if (is_function_stale_[bit.function] != 0) continue;
-    is_function_stale_[bit.function] = 1;
-    stale_functions_.push_back(bit.function);
+    functions_[bit.function].flip_input(bit.bit);
+    mark_stale(bit.function);
   }
   if (info.has_listeners) flipped_signals_with_listeners_.push_back(signal);
 }
 
-/// Evaluates signal function `e` through its cache, and flips the output signals that changed.
-void Simulator::evaluate_function(std::uint32_t e) {
-  const SignalFunction& function = model_.signal_functions[e];
-  const SignalFunctionCache::Result result = function_caches_[e].look_up();
-  first_64_outputs_by_function_[e] = result.output_bits[0];
-  for (std::size_t i = 0; i < function.outputs.size(); ++i) {
-    const auto signal = static_cast<std::uint32_t>(function.outputs[i]);
-    const auto value = static_cast<std::uint8_t>((result.output_bits[i / 64] >> (i % 64)) & 1U);
-    if (state_.signal_values[signal] != value) flip_signal(signal, value != 0);
-  }
-  if (function.numeric_output_count > 0) {
-    must_notify_observers_ = true;
-    unreported_functions_.push_back(e);
-    if (!numeric_outputs_seen_by_watchers_[e].empty()) recomputed_watched_functions_.push_back(e);
-  }
+void Simulator::mark_stale(std::uint32_t function) {
+  if (std::exchange(functions_[function].is_stale, true)) return;
+  stale_functions_.push_back(function);
+  if (stale_functions_.size() > 1) std::ranges::push_heap(stale_functions_, std::greater<>());
 }
 
-/// Saves the numeric outputs of function `e`. Watching reactions wake when these next change.
-void Simulator::save_outputs_seen_by_watchers(std::uint32_t e) {
-  const double* const numbers = function_caches_[e].look_up().numeric_outputs;
-  numeric_outputs_seen_by_watchers_[e].assign(
-      numbers, numbers + numeric_outputs_seen_by_watchers_[e].size());
+/// Evaluates signal function `e`, and flips the output signals that changed.
+void Simulator::evaluate_function(std::uint32_t e) {
+  SignalFunctionState& function = functions_[e];
+  function.is_stale = false;
+  function.evaluate([this](SignalId signal, bool value) {
+    flip_signal(static_cast<std::uint32_t>(signal), value);
+  });
+  if (function.number_count() == 0) return;
+  must_notify_observers_ = true;
+  if (!std::exchange(function.is_unreported, true)) unreported_functions_.push_back(e);
+  if (function.is_watched_by_reactions()) recomputed_watched_functions_.push_back(e);
+}
+
+/// Queues, in their order, the reactions that watch a number of function `e` that has changed.
+void Simulator::wake_numeric_output_watchers(std::uint32_t e) {
+  const auto changed = functions_[e].take_changed_numbers(SignalFunctionState::Audience::reactions);
+  if (changed.empty()) return;
+  const JaggedArray<ReactionId>& watchers = model_.watchers_by_numeric_output[e];
+  watchers_to_wake_.clear();
+  for (const ReactionId reaction : watchers[functions_[e].number_count()])
+    watchers_to_wake_.push_back(reaction);
+  for (const std::uint32_t i : changed) {
+    for (const ReactionId reaction : watchers[i]) watchers_to_wake_.push_back(reaction);
+  }
+  if (!std::ranges::is_sorted(watchers_to_wake_)) std::ranges::sort(watchers_to_wake_);
+  for (std::size_t i = 0; i < watchers_to_wake_.size(); ++i) {
+    if (i == 0 || watchers_to_wake_[i] != watchers_to_wake_[i - 1])
+      queue_wake(watchers_to_wake_[i], {WakeReason::Kind::signal_function, e});
+  }
 }
 
 /// Re-evaluates signal functions whose inputs flipped, in dependency order, then queues the
 /// watching reactions in signal order. A signal that flipped twice counts as unchanged.
-void Simulator::finish_signal_propagation() {
+void Simulator::propagate_changes() {
   while (!stale_functions_.empty()) {
-    const auto first = std::min_element(stale_functions_.begin(), stale_functions_.end());
-    const std::uint32_t e = *first;
-    *first = stale_functions_.back();
+    if (stale_functions_.size() > 1) std::ranges::pop_heap(stale_functions_, std::greater<>());
+    const std::uint32_t e = stale_functions_.back();
     stale_functions_.pop_back();
-    is_function_stale_[e] = 0;
     evaluate_function(e);
   }
   if (flipped_signals_with_listeners_.size() > 1)
@@ -146,24 +166,13 @@ void Simulator::finish_signal_propagation() {
       queue_wake(reaction, {WakeReason::Kind::signal, signal});
     }
     last_flip_cause_by_signal_[signal] = causal_chain_.root_cause;
-    if (model_.signals[signal].is_observed) {
+    if (signals_[signal].is_observed) {
       must_notify_observers_ = true;
       unreported_signals_.push_back(signal);
     }
   }
   flipped_signals_with_listeners_.clear();
-  if (recomputed_watched_functions_.empty()) return;
-  std::sort(recomputed_watched_functions_.begin(), recomputed_watched_functions_.end());
-  for (const std::uint32_t e : recomputed_watched_functions_) {
-    if (std::equal(numeric_outputs_seen_by_watchers_[e].begin(),
-                   numeric_outputs_seen_by_watchers_[e].end(),
-                   function_caches_[e].look_up().numeric_outputs))
-      continue;
-    save_outputs_seen_by_watchers(e);
-    for (const ReactionId reaction : model_.numeric_output_watchers[e]) {
-      queue_wake(reaction, {WakeReason::Kind::signal_function, e});
-    }
-  }
+  for (const std::uint32_t e : recomputed_watched_functions_) wake_numeric_output_watchers(e);
   recomputed_watched_functions_.clear();
 }
 
@@ -302,10 +311,12 @@ void Simulator::queue_wake(ReactionId reaction, WakeReason why) {
 }
 
 void Simulator::clear_wakes() {
+  for (const QueuedWake& queued : wake_queue_) {
+    WakeCoalescing& coalescing = wake_coalescing_by_reaction_[index(queued.reaction)];
+    if (coalescing == WakeCoalescing::queued) coalescing = WakeCoalescing::idle;
+  }
   wake_queue_.clear();
   next_wake_index_ = 0;
-  for (WakeCoalescing& coalescing : wake_coalescing_by_reaction_)
-    coalescing = coalescing == WakeCoalescing::off ? WakeCoalescing::off : WakeCoalescing::idle;
 }
 
 void Simulator::run_reactions() {
@@ -328,7 +339,7 @@ void Simulator::run_reactions() {
 
 void Simulator::notify_observers() {
   must_notify_observers_ = run_control_.instant_end_subscriber_count > 0;
-  std::sort(unreported_signals_.begin(), unreported_signals_.end());
+  if (unreported_signals_.size() > 1) std::ranges::sort(unreported_signals_);
   for (const std::uint32_t signal : unreported_signals_) {
     if (reported_signal_values_[signal] == state_.signal_values[signal]) continue;
     reported_signal_values_[signal] = state_.signal_values[signal];
@@ -338,24 +349,26 @@ void Simulator::notify_observers() {
     }
   }
   unreported_signals_.clear();
-  std::sort(unreported_functions_.begin(), unreported_functions_.end());
-  for (std::size_t i = 0; i < unreported_functions_.size(); ++i) {
-    const std::uint32_t e = unreported_functions_[i];
-    if (i > 0 && unreported_functions_[i - 1] == e) continue;
-    const double* const numbers = function_caches_[e].look_up().numeric_outputs;
-    if (std::equal(reported_numeric_outputs_[e].begin(), reported_numeric_outputs_[e].end(),
-                   numbers))
-      continue;
-    reported_numeric_outputs_[e].assign(numbers, numbers + reported_numeric_outputs_[e].size());
-    for (Observer* observer : observers_) {
-      observer->on_numeric_outputs_change(snapshot(), SignalFunctionId(e),
-                                          reported_numeric_outputs_[e]);
-    }
+  if (unreported_functions_.size() > 1) std::ranges::sort(unreported_functions_);
+  for (const std::uint32_t e : unreported_functions_) {
+    SignalFunctionState& function = functions_[e];
+    function.is_unreported = false;
+    const auto changed = function.take_changed_numbers(SignalFunctionState::Audience::observers);
+    if (!changed.empty()) report_numeric_outputs(e, changed);
   }
   unreported_functions_.clear();
   if (run_control_.instant_end_subscriber_count > 0) {
     for (Observer* observer : observers_) observer->on_instant_end(snapshot());
     must_notify_observers_ = true;
+  }
+}
+
+void Simulator::report_numeric_outputs(std::uint32_t e, std::span<const std::uint32_t> changed) {
+  ObserverRunView view = snapshot();
+  view.changed_numeric_outputs = changed;
+  for (Observer* observer : observers_) {
+    observer->on_numeric_outputs_change(view, SignalFunctionId(e),
+                                        {functions_[e].numbers(), functions_[e].number_count()});
   }
 }
 
@@ -400,18 +413,14 @@ void Simulator::initialize_run() {
   must_notify_observers_ = false;
   causal_chain_ = {};
   ++current_event_serial_;
-  predraw_durations();
-  event_queue_.clear();
-  for (std::size_t e = 0; e < function_caches_.size(); ++e) {
-    function_caches_[e].set_input_bits(initial_function_inputs_[e]);
-    first_64_outputs_by_function_[e] = function_caches_[e].look_up().output_bits[0];
-    save_outputs_seen_by_watchers(static_cast<std::uint32_t>(e));
-  }
+  durations_.begin_run(state_.run_index, state_.branch_id);
+  for (std::size_t e = 0; e < functions_.size(); ++e)
+    functions_[e].reset(initial_function_inputs_[e].data());
 
   const bool equilibrium = options_.start_condition == StartCondition::equilibrium;
   for (std::uint32_t m = 0; m < failure_modes_.size(); ++m) {
     ScheduledEvent& event = state_.scheduled_events[m];
-    event = {0.0, 0.0, *predrawn_durations(m), failure_modes_[m].distributions[0], 0};
+    event = {0.0, 0.0, durations_.duration_s(m, 0), failure_modes_[m].distributions[0], 0};
     if (equilibrium || failure_modes_[m].has_initial_age) {
       const InitialModeState initial =
           draw_initial_mode_state(model_, options_.seed, state_, FailureModeId(m), equilibrium);
@@ -429,8 +438,10 @@ void Simulator::initialize_run() {
           flip_signal(static_cast<std::uint32_t>(mode_signal), false);
       }
     }
-    event_queue_.schedule_first_event_of(EventSourceId(m), event.remaining_s);
   }
+  event_queue_.schedule_all([this](std::size_t source) {
+    return source < failure_modes_.size() ? state_.scheduled_events[source].remaining_s : kNever;
+  });
   finish_signal_propagation();
   clear_wakes();
   unreported_signals_.clear();
@@ -446,15 +457,19 @@ void Simulator::load(State state) {
   state_ = std::move(state);
   for (auto& timers : level_timers_by_fluid_) timers.clear();
   clear_wakes();
-  predraw_durations();
+  durations_.begin_run(state_.run_index, state_.branch_id);
   failures_this_instant_.clear();
   causal_chain_ = {};
-  event_queue_.clear();
-  rebuild_function_inputs();
+  for (std::size_t e = 0; e < functions_.size(); ++e) {
+    functions_[e].reset(
+        pack_input_bits(model_.signal_functions[e], [this](SignalId id) { return value(id); }).data());
+  }
+  event_queue_.schedule_all([this](std::size_t source) {
+    return fire_time_s(state_.scheduled_events[source], state_.clock_speeds[source]);
+  });
   for (std::size_t i = 0; i < model_.event_source_count(); ++i) {
     const auto source = EventSourceId(static_cast<std::uint32_t>(i));
     const ScheduledEvent& s = state_.scheduled_events[i];
-    event_queue_.schedule(source, fire_time_s(s, state_.clock_speeds[i]));
     if (s.distribution == kLevelCrossing) {
       level_timers_by_fluid_[index(timer_state(source).watched_fluid)].push_back(
           TimerId(static_cast<std::uint32_t>(i - failure_modes_.size() -
@@ -470,31 +485,16 @@ void Simulator::notify_run_begin() {
   for (Observer* observer : observers_) observer->on_run_begin(snapshot());
 }
 
-/// Rebuilds the input bits of every signal function from the current signals.
-void Simulator::rebuild_function_inputs() {
-  for (std::size_t e = 0; e < function_caches_.size(); ++e) {
-    const auto input_bits =
-        pack_input_bits(model_.signal_functions[e], [this](SignalId id) { return value(id); });
-    function_caches_[e].set_input_bits(input_bits);
-    first_64_outputs_by_function_[e] = function_caches_[e].look_up().output_bits[0];
-    save_outputs_seen_by_watchers(static_cast<std::uint32_t>(e));
-  }
-}
-
 /// Reports all numeric outputs to observers, and treats the current signal values as reported.
 void Simulator::resync_observers_with_state() {
   reported_signal_values_ = state_.signal_values;
   unreported_signals_.clear();
   unreported_functions_.clear();
-  for (std::size_t e = 0; e < function_caches_.size(); ++e) {
-    if (reported_numeric_outputs_[e].empty()) continue;
-    const double* const numbers = function_caches_[e].look_up().numeric_outputs;
-    reported_numeric_outputs_[e].assign(numbers, numbers + reported_numeric_outputs_[e].size());
-    for (Observer* observer : observers_) {
-      observer->on_numeric_outputs_change(snapshot(),
-                                          SignalFunctionId(static_cast<std::uint32_t>(e)),
-                                          reported_numeric_outputs_[e]);
-    }
+  for (std::uint32_t e = 0; e < functions_.size(); ++e) {
+    if (functions_[e].number_count() == 0) continue;
+    functions_[e].is_unreported = false;
+    functions_[e].take_changed_numbers(SignalFunctionState::Audience::observers);
+    report_numeric_outputs(e, {});
   }
   must_notify_observers_ = run_control_.instant_end_subscriber_count > 0;
 }
@@ -523,153 +523,13 @@ void Simulator::throw_endless_loop(const std::string& culprit) const {
                   state_.now_s, culprit));
 }
 
-inline void Simulator::begin_causal_chain(std::uint32_t mode, std::uint32_t draw_index,
-                                          bool is_repair) {
-  ++current_event_serial_;
-  causal_chain_ = causal_chain_of_mode(model_, FailureModeId(mode), draw_index, is_repair);
-}
-
-/// Sets a signal whose sole reader is not a gate. Returns true if the change certainly has no
-/// further effect; otherwise the caller must run `finish_signal_propagation`.
-[[gnu::always_inline]] inline bool Simulator::try_flip_without_propagation(std::uint32_t signal,
-                                                                           bool value) {
-  const SoleSignalReader reader = sole_reader_by_signal_[signal];
-  if (reader.kind == SoleSignalReader::Kind::other) {
-    flip_signal(signal, value);
-    return false;
-  }
-  state_.signal_values[signal] = value ? 1 : 0;
-  if (reader.kind == SoleSignalReader::Kind::none) return true;
-  SignalFunctionCache& cache = function_caches_[reader.reader_index];
-  cache.input_bits()[reader.bit / 64] ^= std::uint64_t{1} << (reader.bit % 64);
-  if (cache.look_up().output_bits[0] == first_64_outputs_by_function_[reader.reader_index])
-    return true;
-  is_function_stale_[reader.reader_index] = 1;
-  stale_functions_.push_back(reader.reader_index);
-  return false;
-}
-
-/// The hot loop: equivalent to repeated `step` calls while the next event is of a `FastPathMode`.
-/// Returns false once `until_s` is reached or an observer requests a stop, and true if the caller
-/// must continue. Members are cached in locals, because stores through byte pointers may alias them
-/// and would force reloads.
-bool Simulator::run_fast_path(double until_s) {
-  const std::byte* const hot_base = reinterpret_cast<const std::byte*>(fast_path_data_.data());
-  const std::size_t stride = fast_path_bytes_per_mode_;
-  const auto fast_mode_of = [=](std::size_t mode) {
-    return reinterpret_cast<const FastPathMode*>(hot_base + stride * mode);
-  };
-  const std::uint32_t initial_draws = predrawn_durations_per_mode_;
-  ScheduledEvent* const scheduled_events = state_.scheduled_events.data();
-  std::uint8_t* const failed = state_.mode_failed.data();
-  std::uint16_t* const down = state_.down_reason_counts.data();
-  std::uint8_t* const signal = state_.signal_values.data();
-  std::int32_t* const gate_sums = state_.gate_input_sums.data();
-  const SoleSignalReader* const sole_readers = sole_reader_by_signal_.data();
-  const GateInfo* const gates = gates_.data();
-  BufferedDurations* const buffered = buffered_durations_.data();
-  const std::size_t mode_count = failure_modes_.size();
-  double now_s = state_.now_s;
-  std::uint64_t fired_count = 0;
-  double t = event_queue_.next_time_s();
-
-  while (t < until_s) {
-    const EventSourceId source = event_queue_.next_source();
-    const std::size_t m = index(source);
-    if (m >= mode_count || fast_mode_of(m)->component == FastPathMode::kNotOnFastPath) break;
-    if (const std::size_t prefetch_source = index(event_queue_.likely_upcoming_source());
-        prefetch_source < mode_count) {
-      __builtin_prefetch(&scheduled_events[prefetch_source], 1);
-      __builtin_prefetch(hot_base + stride * prefetch_source);
-      if (stride > 64) __builtin_prefetch(hot_base + stride * prefetch_source + 64);
-    }
-    events_and_wakes_this_instant_ = t > now_s ? 0 : events_and_wakes_this_instant_ + 1;
-    if (events_and_wakes_this_instant_ > kMaxEventsPerInstant) [[unlikely]]
-      throw_endless_loop(model_.event_source_name(source));
-    now_s = t;
-    ++fired_count;
-
-    const FastPathMode& info = *fast_mode_of(m);
-    ScheduledEvent& event = scheduled_events[m];
-    const std::uint32_t is_failure = failed[m] ^ 1U;
-    failed[m] = static_cast<std::uint8_t>(is_failure);
-    down[info.component] = static_cast<std::uint16_t>(is_failure);
-    const std::uint32_t draw_index = event.draw_index;
-    event.draw_index = draw_index + 1U - is_failure;
-    const std::uint32_t phase = 2 * event.draw_index + is_failure;
-    double duration_s = 0.0;
-    if (phase < initial_draws) {
-      duration_s =
-          reinterpret_cast<const double*>(hot_base + stride * m + sizeof(FastPathMode))[phase];
-    } else {
-      if (phase - buffered[m].first_period >= buffered[m].count) [[unlikely]] {
-        refill_duration_buffer(static_cast<std::uint32_t>(m), phase);
-      }
-      duration_s = buffered[m].durations_s[phase - buffered[m].first_period];
-    }
-    event.distribution =
-        DistributionId(static_cast<std::uint32_t>(event.distribution) ^ info.distribution_xor);
-    event.updated_at_s = t;
-    event.age_s = 0.0;
-    event.remaining_s = duration_s;
-    event_queue_.reschedule_earliest(t + duration_s);
-
-    // Follow the chain of gates for as long as each is the sole reader of the previous signal.
-    std::uint32_t changed = info.signal;
-    bool value = is_failure == 0;
-    bool is_absorbed = false;
-    std::uint32_t gate_index = info.sole_gate;
-    while (gate_index != FastPathMode::kNoGate) {
-      signal[changed] = value ? 1 : 0;
-      const GateInfo& gate = gates[gate_index];
-      const std::int32_t before = gate_sums[gate_index];
-      const std::int32_t after = value ? before + 1 : before - 1;
-      gate_sums[gate_index] = after;
-      if ((before >= gate.threshold) == (after >= gate.threshold)) {
-        is_absorbed = true;
-        break;
-      }
-      changed = gate.signal;
-      value = after >= gate.threshold;
-      const SoleSignalReader& next = sole_readers[changed];
-      if (next.kind != SoleSignalReader::Kind::gate) break;
-      gate_index = next.reader_index;
-    }
-    if (is_absorbed || try_flip_without_propagation(changed, value)) {
-      t = event_queue_.next_time_s();
-      if (must_notify_observers_ && t != now_s) [[unlikely]] {
-        state_.now_s = now_s;
-        notify_observers();
-        if (run_control_.stop_requested) break;
-      }
-      continue;
-    }
-    begin_causal_chain(static_cast<std::uint32_t>(m), draw_index, is_failure == 0);
-    state_.now_s = now_s;
-    finish_signal_propagation();
-    if (!wake_queue_.empty()) run_reactions();
-    t = event_queue_.next_time_s();
-    if (must_notify_observers_ && t != now_s) {
-      notify_observers();
-      if (run_control_.stop_requested) break;
-    }
-    if (is_cancelled()) break;
-  }
-  state_.now_s = now_s;
-  event_count_ += fired_count;
-  return t < until_s && !run_control_.stop_requested;
-}
-
 bool Simulator::advance(double until_s, const std::atomic<bool>* cancelled) {
-  const bool needs_slow_path = event_observer_ != nullptr || is_draw_batching_off_;
+  const bool needs_slow_path = event_observer_ != nullptr || !durations_.is_buffering();
   must_notify_observers_ = must_notify_observers_ || run_control_.instant_end_subscriber_count > 0;
   cancelled_ = cancelled;
   while (!run_control_.stop_requested && !is_cancelled()) {
-    if (!needs_slow_path && !run_fast_path(until_s)) {
-      if (run_control_.stop_requested) break;
-      state_.now_s = until_s;
-      return true;
-    }
+    if (!needs_slow_path && is_on_fast_path(event_queue_.next_source()) && !run_fast_path(until_s))
+      break;
     if (!process_next_instant(until_s)) {
       state_.now_s = until_s;
       return true;

@@ -8,7 +8,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
-#include <new>
 #include <optional>
 #include <stdexcept>
 #include <vector>
@@ -17,8 +16,9 @@
 #include "engine/random/simd_kernels.hpp"
 #include "engine/run/draw_addresses.hpp"
 #include "engine/run/draw_hook.hpp"
+#include "engine/run/duration_buffers.hpp"
 #include "engine/run/event_queue.hpp"
-#include "engine/run/signal_function_cache.hpp"
+#include "engine/run/signal_function_state.hpp"
 #include "engine/statistics/observer.hpp"
 
 namespace nines {
@@ -63,8 +63,11 @@ class Simulator final : public ReactionContext {
   /// keep their times, and later draws use the random streams of `branch`. Cheap enough for many
   /// short branches.
   void fork_from(const Simulator& other, std::uint64_t branch);
-  /// Switches later draws to the random streams of `branch`. Valid only after `copy_from`.
-  void set_branch(std::uint64_t branch) { state_.branch_id = branch; }
+  /// Switches later draws to the random streams of `branch`. Valid only after `fork_from`.
+  void set_branch(std::uint64_t branch) {
+    state_.branch_id = branch;
+    durations_.begin_unbuffered_run(state_.run_index, branch);
+  }
   /// Makes a pending lifetime, repair or timer end after `remaining_s`, measured at speed 1.
   void set_remaining_time(EventSourceId source, double remaining_s);
   /// Installs a hook for random draws; null removes it.
@@ -81,7 +84,7 @@ class Simulator final : public ReactionContext {
   /// Completes a mode's repair now. Does nothing unless a repair is in progress.
   void finish_repair(FailureModeId mode);
   /// Returns the time of the next scheduled event; infinity if there is none.
-  double next_event_time_s() { return event_queue_.next_time_s(); }
+  double next_event_time_s() const { return event_queue_.next_time_s(); }
 
   const State& current_state() const { return state_; }
   ObserverRunView snapshot() {
@@ -94,12 +97,12 @@ class Simulator final : public ReactionContext {
 
   // Overrides of StateView and Context.
   double numeric_output(SignalFunctionId id, std::size_t i) const override {
-    return function_caches_[index(id)].look_up().numeric_outputs[i];
+    return functions_[index(id)].numbers()[i];
   }
   void start(TimerId, DistributionId) override;
   void start_aligned_to_cycle(TimerId, DistributionId, TimerId cycle_timer,
                               double cycle_s) override;
-  void cancel(TimerId) override;
+  void cancel_timer(TimerId) override;
   void set_speed(TimerId, double speed) override;
   void start_repair(FailureModeId) override;
   void set_repair_speed(FailureModeId, double speed) override;
@@ -107,7 +110,7 @@ class Simulator final : public ReactionContext {
   void reset_age(FailureModeId) override;
   void set_aging_speed(ComponentId, double speed) override;
   void restart(ComponentId) override;
-  void set(VariableId, int value) override;
+  void set_variable(VariableId, int value) override;
   std::size_t choose(std::span<const double> weights) override;
   void add_reward(MeasureId, RewardAmount) override;
   void set_flow_rate(FluidId, double slope_per_s) override;
@@ -124,29 +127,24 @@ class Simulator final : public ReactionContext {
     std::uint32_t signal = 0;
     DistributionId distributions[2]{};  ///< [0] lifetime, [1] repair time
     bool has_listeners = false;         ///< a reaction watches the mode, or it has a signal
-    bool draws_in_batches = false;
     bool has_initial_age = false;
   };
   /// A shortcut for the common case of a signal with at most one reader: a gate (with weight 1) or
   /// a signal function. `other` means that the general path is needed.
   struct SoleSignalReader {
     enum class Kind : std::uint8_t { none, gate, signal_function, other };
-    Kind kind = Kind::other;
     std::uint32_t reader_index = 0;  ///< index of the gate or signal function
-    std::uint32_t bit = 0;           ///< position among the function's inputs
+    std::uint16_t bit = 0;           ///< position among the function's inputs
+    Kind kind = Kind::other;
   };
-  /// What `run_fast_path` reads at every event of a failure mode that is independent of the rest of
-  /// the model and has no listeners. Kept small, and stored next to its predrawn durations.
-  struct alignas(8) FastPathMode {
-    static constexpr std::uint32_t kNotOnFastPath = 0xFFFFFFFFU;
-    static constexpr std::uint32_t kNoGate = 0xFFFFFFFFU;
-    std::uint32_t component = kNotOnFastPath;
+  /// What `run_fast_path` reads at every event of a failure mode.
+  struct FastPathMode {
+    std::uint32_t component = 0;
     std::uint32_t signal = 0;
-    std::uint32_t sole_gate = kNoGate;   ///< the gate that is the only reader of `signal`
+    SoleSignalReader reader = {};        ///< of `signal`
     std::uint32_t distribution_xor = 0;  ///< lifetime id XOR repair id, to toggle between them
-  };
-  struct alignas(64) CacheLine {
-    std::byte bytes[64];
+    bool is_eligible = false;  ///< independent of the rest of the model, and without listeners
+    bool is_often_repaired_first = false;  ///< its repair is usually the event after its failure
   };
   struct SignalInfo {
     std::uint32_t gate_links_begin = 0;
@@ -154,23 +152,19 @@ class Simulator final : public ReactionContext {
     std::uint32_t function_links_begin = 0;
     std::uint32_t function_links_end = 0;
     bool has_listeners = false;  ///< watched by a reaction, or observed
+    bool is_observed = false;
   };
   struct GateInfo {
     std::int32_t threshold = 0;
     std::uint32_t signal = 0;
+    SoleSignalReader reader = {};  ///< of `signal`
   };
-  /// A failure mode's random durations for `count` periods from `first_period`. Period 2i is
-  /// lifetime i, and period 2i + 1 is the repair that follows it.
-  struct BufferedDurations {
-    const double* durations_s = nullptr;
-    std::uint32_t first_period = 0;
-    std::uint32_t count = 0;
-  };
-  static constexpr std::uint32_t kMinPredrawnDurations = 4;
-  static constexpr std::uint32_t kMaxPredrawnDurations = 32;
-  static constexpr std::uint32_t kLifetimesPerDrawBatch = 8;  ///< a batch has as many repairs
-  struct DrawBatch {
-    double durations_s[2 * kLifetimesPerDrawBatch];
+  struct DistributionInfo {
+    const Distribution* distribution = nullptr;
+    ReactionId dispatcher = kNone<ReactionId>;
+    /// Found out at first use, because `Distribution::cv` can be slow.
+    enum class Kind : std::uint8_t { unknown, constant, random } kind = Kind::unknown;
+    double constant_s = 0.0;
   };
 
   const State& state() const override { return state_; }
@@ -186,14 +180,11 @@ class Simulator final : public ReactionContext {
   }
 
   void build_failure_mode_table();
-  void allocate_draw_buffers();
   void build_signal_tables();
   void select_fast_path_modes();
+  SoleSignalReader sole_reader_of(std::size_t signal) const;
 
   // Random draws.
-  double lifetime_or_repair_s(std::uint32_t mode, std::uint32_t period);
-  void refill_duration_buffer(std::uint32_t mode, std::uint32_t period);
-  void predraw_durations();
   double next_reaction_uniform();
   double draw_timer_s(EventSourceId source);
   double draw_reward_or_window_value(DistributionId distribution);
@@ -203,19 +194,24 @@ class Simulator final : public ReactionContext {
     return draw_hook_->override_duration_s({state_.now_s, causal_chain_.root_cause, source},
                                            distribution, drawn_s);
   }
-  void draw_period_duration_unbatched(std::uint32_t mode, std::uint32_t period);
   void start_timer(TimerId timer, DistributionId distribution, std::optional<double> uniform);
   double draw_repair_s(std::uint32_t mode);    ///< for a repair that begins now
   double draw_lifetime_s(std::uint32_t mode);  ///< for the lifetime that follows a repair
 
-  // The event loop.
+  // The fast path.
+  bool is_on_fast_path(EventSourceId source) const {
+    return index(source) < fast_path_modes_.size() && fast_path_modes_[index(source)].is_eligible;
+  }
   bool run_fast_path(double until_s);
+  bool is_failure_absorbed(const FastPathMode& mode);
+  bool try_skip_failure_and_repair(std::uint32_t mode, double failed_s, double until_s);
+  bool try_flip_without_propagation(const FastPathMode& mode, bool value);
+
+  // The event loop.
   void reset(std::uint32_t run);
   void initialize_run();
   void notify_run_begin();
   void resync_observers_with_state();
-  void rebuild_function_inputs();
-  void begin_causal_chain(std::uint32_t mode, std::uint32_t draw_index, bool is_repair);
   void fire_event(EventSourceId source);
   [[noreturn]] void throw_endless_loop(const std::string& culprit) const;
   void fail_or_repair(std::uint32_t mode);
@@ -228,28 +224,33 @@ class Simulator final : public ReactionContext {
   /// Wakes the reaction that paces timers of this distribution. Returns false if there is none.
   bool wake_timer_dispatcher(DistributionId distribution, WakeReason::Kind why, TimerId timer);
   void set_clock_speed(EventSourceId source, double speed);
-  bool try_flip_without_propagation(std::uint32_t signal, bool value);
   void flip_signal(std::uint32_t signal, bool value);
   void flip_and_propagate(std::uint32_t signal, bool value);
-  void finish_signal_propagation();
+  void finish_signal_propagation() {
+    if (!stale_functions_.empty() || !flipped_signals_with_listeners_.empty()) propagate_changes();
+  }
+  void propagate_changes();
+  void mark_stale(std::uint32_t function);
+  void wake_numeric_output_watchers(std::uint32_t function);
   void evaluate_function(std::uint32_t function);
   void wake_mode_watchers(std::uint32_t mode);
   void run_reactions();
   void queue_wake(ReactionId reaction, WakeReason why);
   void clear_wakes();
   void notify_observers();
+  void report_numeric_outputs(std::uint32_t function, std::span<const std::uint32_t> changed);
   void reschedule_level_crossings(FluidId fluid);
   void advance_fluid_to_now(FluidId fluid);
   double read_level_or_windowed_inflow(FluidId fluid);
 
   const Model& model_;
   SimulatorOptions options_;
-  const SimdKernels& simd_kernels_;
   std::vector<Observer*> observers_;
   EventObserver* event_observer_;
 
   State state_;
   EventQueue event_queue_;
+  DurationBuffers durations_;
   ObserverRequests run_control_;
   const std::atomic<bool>* cancelled_ = nullptr;  ///< null: cannot be cancelled
   bool is_cancelled() const {
@@ -262,41 +263,12 @@ class Simulator final : public ReactionContext {
 
   // Lookup tables for the event loop, derived from the model.
   std::vector<ModeInfo> failure_modes_;
-  /// For each failure mode, its `FastPathMode` followed by its predrawn durations. Stored together
-  /// so that an event reads only one cache line, if the mode has at most six durations.
-  std::vector<CacheLine> fast_path_data_;
-  std::size_t fast_path_bytes_per_mode_ = 0;
-  std::byte* fast_path_data(std::size_t mode) {
-    return reinterpret_cast<std::byte*>(fast_path_data_.data()) + fast_path_bytes_per_mode_ * mode;
-  }
-  double* predrawn_durations(std::size_t mode) {
-    return reinterpret_cast<double*>(fast_path_data(mode) + sizeof(FastPathMode));
-  }
+  std::vector<FastPathMode> fast_path_modes_;
   std::vector<SignalInfo> signals_;
   std::vector<Signal::GateLink> gate_links_;
   std::vector<Signal::FunctionLink> function_links_;
   std::vector<GateInfo> gates_;
-  std::vector<SoleSignalReader> sole_reader_by_signal_;
-  std::vector<const Distribution*> distributions_;
-  std::vector<std::uint64_t> random_stream_by_mode_;  ///< padded to a multiple of 8
-  std::uint64_t branch_id_of_cached_streams_ = 0;
-
-  // Buffers of random draws.
-  bool is_draw_batching_off_ = false;                  ///< set for forked runs, which are short
-  std::vector<BufferedDurations> buffered_durations_;  ///< by mode
-  /// Number of lifetimes and repair times drawn per failure mode at the start of a run, about what
-  /// a typical run needs. A SIMD draw across modes costs little more than one draw, and most modes
-  /// of a large model need only a lifetime, a repair and another lifetime.
-  std::uint32_t predrawn_durations_per_mode_ = 0;
-  struct ModeRange {
-    std::size_t begin;
-    std::size_t end;
-    const Distribution* distribution;
-  };
-  /// Ranges of adjacent modes that share a distribution: [0] of lifetimes, [1] of repair times.
-  std::vector<ModeRange> same_distribution_ranges_[2];
-  std::vector<DrawBatch> draw_batch_by_mode_;
-  std::vector<double> uniform_scratch_;  ///< two uniform numbers per mode
+  std::vector<DistributionInfo> distributions_;
 
   // State of the current event.
   CausalChain causal_chain_;
@@ -319,20 +291,13 @@ class Simulator final : public ReactionContext {
   std::vector<WakeCoalescing> wake_coalescing_by_reaction_;
 
   // State for propagating signal changes.
-  mutable std::vector<SignalFunctionCache> function_caches_;         ///< by signal function
+  std::vector<SignalFunctionState> functions_;
   std::vector<std::vector<std::uint64_t>> initial_function_inputs_;  ///< by signal function
-  std::vector<std::uint64_t> first_64_outputs_by_function_;
-  std::vector<std::uint32_t> stale_functions_;  ///< signal functions whose inputs have changed
-  std::vector<std::uint8_t> is_function_stale_;
-  std::vector<std::uint32_t>
-      flipped_signals_with_listeners_;  ///< signals with listeners, once per flip
-  /// By signal function: its numeric outputs as last reported to observers.
-  std::vector<std::vector<double>> reported_numeric_outputs_;
-  /// By signal function: the numeric outputs that watching reactions last saw; empty if unwatched.
-  std::vector<std::vector<double>> numeric_outputs_seen_by_watchers_;
+  std::vector<std::uint32_t> stale_functions_;  ///< a heap with the lowest index first
+  std::vector<std::uint32_t> flipped_signals_with_listeners_;  ///< once per flip
   /// Signal functions, watched by a reaction, that were re-evaluated during the current change.
   std::vector<std::uint32_t> recomputed_watched_functions_;
-  void save_outputs_seen_by_watchers(std::uint32_t function);
+  std::vector<ReactionId> watchers_to_wake_;
 
   // State of the current instant, for observers.
   SimultaneousFailures failures_this_instant_;
@@ -344,12 +309,5 @@ class Simulator final : public ReactionContext {
 
   std::vector<std::vector<TimerId>> level_timers_by_fluid_;  ///< timers waiting for a level
 };
-
-inline double Simulator::lifetime_or_repair_s(std::uint32_t mode, std::uint32_t period) {
-  const BufferedDurations& buffered = buffered_durations_[mode];
-  if (period - buffered.first_period >= buffered.count) [[unlikely]]
-    refill_duration_buffer(mode, period);
-  return buffered.durations_s[period - buffered.first_period];
-}
 
 }  // namespace nines

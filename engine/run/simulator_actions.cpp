@@ -64,22 +64,22 @@ void Simulator::start_timer(TimerId timer, DistributionId distribution,
   const bool has_dispatcher =
       wake_timer_dispatcher(distribution, WakeReason::Kind::timer_started, timer);
   const double duration_s =
-      uniform ? distributions_[index(distribution)]->draw(*uniform) : draw_timer_s(source);
+      uniform ? model_.distribution(distribution).draw(*uniform) : draw_timer_s(source);
   schedule_event(source, distribution, duration_s, has_dispatcher ? 0.0 : 1.0);
 }
 
 bool Simulator::wake_timer_dispatcher(DistributionId distribution, WakeReason::Kind why,
                                       TimerId timer) {
-  const ReactionId dispatcher = model_.timer_dispatcher_of(distribution);
+  const ReactionId dispatcher = 
+      distribution == kLevelCrossing ? kNone<ReactionId> : distributions_[index(distribution)].dispatcher;
   if (dispatcher == kNone<ReactionId>) return false;
   wake_queue_.push_back({dispatcher, {why, static_cast<std::uint32_t>(timer)}});
   return true;
 }
 
-void Simulator::cancel(TimerId timer) {
+void Simulator::cancel_timer(TimerId timer) {
   const EventSourceId source = model_.event_source(timer);
   ScheduledEvent& s = state_.scheduled_events[index(source)];
-  if (!s.is_pending()) return;
   wake_timer_dispatcher(s.distribution, WakeReason::Kind::timer_ended, timer);
   if (s.distribution == kLevelCrossing)
     std::erase(level_timers_by_fluid_[index(timer_state(source).watched_fluid)], timer);
@@ -130,7 +130,7 @@ void Simulator::reset_age(FailureModeId mode) {
   ++state_.age_reset_counts[m];
   if (!state_.retained_ages_s.empty()) state_.retained_ages_s[m] = 0.0;
   schedule_event(EventSourceId(m), failure_modes_[m].distributions[0],
-                 lifetime_or_repair_s(m, 2 * event.draw_index),
+                 durations_.duration_s(m, 2 * event.draw_index),
                  state_.down_reason_counts[c] == 0 ? state_.aging_speeds[c] : 0.0);
 }
 
@@ -159,12 +159,11 @@ void Simulator::restart(ComponentId id) {
   flip_and_propagate(static_cast<std::uint32_t>(component.up_signal), false);
 }
 
-void Simulator::set(VariableId id, int value) {
+void Simulator::set_variable(VariableId id, int value) {
   const StateVariable& definition = model_.variables[index(id)];
   CHECK(definition.min <= value && value <= definition.max, "cell {}: {} outside {}..{}",
         definition.name, value, definition.min, definition.max);
   std::int32_t& stored = state_.variables[index(id)];
-  if (stored == value) return;
   const int old_value = stored;
   stored = value;
   for (const ReactionId reaction : model_.variable_watchers[index(id)]) {
@@ -188,7 +187,7 @@ std::size_t Simulator::choose(std::span<const double> weights) {
 /// Draws a random value that schedules no event: a reward amount, or a fluid's inflow window.
 double Simulator::draw_reward_or_window_value(DistributionId distribution) {
   return apply_draw_hook(kNone<EventSourceId>, distribution,
-                         distributions_[index(distribution)]->draw(next_reaction_uniform()));
+                         model_.distribution(distribution).draw(next_reaction_uniform()));
 }
 
 void Simulator::add_reward(MeasureId measure, RewardAmount amount) {
@@ -311,16 +310,11 @@ State make_branch(const Model& model, const State& state, std::uint64_t seed,
 
 void Simulator::fork_from(const Simulator& other, std::uint64_t branch) {
   state_ = other.state_;
-  state_.branch_id = branch;
+  set_branch(branch);
   event_queue_ = other.event_queue_;
   level_timers_by_fluid_ = other.level_timers_by_fluid_;
-  for (std::size_t e = 0; e < function_caches_.size(); ++e) {
-    std::copy_n(other.function_caches_[e].input_bits(),
-                model_.signal_functions[e].input_word_count(), function_caches_[e].input_bits());
-  }
-  first_64_outputs_by_function_ = other.first_64_outputs_by_function_;
-  numeric_outputs_seen_by_watchers_ = other.numeric_outputs_seen_by_watchers_;
-  reported_numeric_outputs_ = other.reported_numeric_outputs_;
+  for (std::size_t e = 0; e < functions_.size(); ++e) functions_[e].copy_from(other.functions_[e]);
+  unreported_functions_.clear();
   reported_signal_values_ = other.reported_signal_values_;
   last_flip_cause_by_signal_ = other.last_flip_cause_by_signal_;
   run_control_ = {};
@@ -328,9 +322,6 @@ void Simulator::fork_from(const Simulator& other, std::uint64_t branch) {
   failures_this_instant_.clear();
   events_and_wakes_this_instant_ = 0;
   must_notify_observers_ = false;
-  if (is_draw_batching_off_) return;
-  is_draw_batching_off_ = true;
-  std::fill(buffered_durations_.begin(), buffered_durations_.end(), BufferedDurations{});
 }
 
 void Simulator::set_remaining_time(EventSourceId source, double remaining_s) {

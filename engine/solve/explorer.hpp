@@ -108,7 +108,7 @@ class StateSpaceExplorer final : public ReactionContext {
   // Overrides of `StateView` and `ReactionContext`.
   double numeric_output(SignalFunctionId, std::size_t i) const override;
   void start(TimerId, DistributionId) override;
-  void cancel(TimerId) override;
+  void cancel_timer(TimerId) override;
   void set_speed(TimerId, double speed) override;
   void start_repair(FailureModeId) override;
   void set_repair_speed(FailureModeId, double speed) override;
@@ -116,7 +116,7 @@ class StateSpaceExplorer final : public ReactionContext {
   void reset_age(FailureModeId) override;
   void set_aging_speed(ComponentId, double speed) override;
   void restart(ComponentId) override;
-  void set(VariableId, int value) override;
+  void set_variable(VariableId, int value) override;
   std::size_t choose(std::span<const double> weights) override;
   void add_reward(MeasureId, RewardAmount) override;
   void set_flow_rate(FluidId, double slope_per_s) override;

@@ -246,7 +246,7 @@ bool StateSpaceExplorer::wake_timer_dispatcher(DistributionId distribution, Wake
   return true;
 }
 
-void StateSpaceExplorer::cancel(TimerId timer) {
+void StateSpaceExplorer::cancel_timer(TimerId timer) {
   require_in_module(modules_.element_of(timer));
   const std::size_t source = index(model_.event_source(timer));
   wake_timer_dispatcher(state_.scheduled_events[source].distribution, WakeReason::Kind::timer_ended,
@@ -317,7 +317,7 @@ void StateSpaceExplorer::restart(ComponentId id) {
   finish_signal_propagation(true);
 }
 
-void StateSpaceExplorer::set(VariableId id, int value) {
+void StateSpaceExplorer::set_variable(VariableId id, int value) {
   require_in_module(modules_.element_of(id));
   const StateVariable& definition = model_.variables[index(id)];
   CHECK(definition.min <= value && value <= definition.max, "cell {}: {} outside {}..{}",

@@ -52,9 +52,13 @@ TEST_P(SimdWidths, MatchTheScalarKernelsBitForBit) {
     EXPECT_EQ(simd_second, scalar_second) << simd.name << " from index " << first;
   }
   std::vector<std::uint64_t> streams;
-  for (std::uint64_t i = 0; i < 64; ++i) streams.push_back(hash_mix(i));
-  simd.uniforms_by_stream(9, streams.data(), 3, 11, 64, simd_first.data(), simd_second.data());
-  scalar.uniforms_by_stream(9, streams.data(), 3, 11, 64, scalar_first.data(),
+  std::vector<std::uint64_t> indices;
+  for (std::uint64_t i = 0; i < 64; ++i) {
+    streams.push_back(hash_mix(i));
+    indices.push_back(i / 5);
+  }
+  simd.uniforms_by_stream(9, streams.data(), 3, indices.data(), 64, simd_first.data(), simd_second.data());
+  scalar.uniforms_by_stream(9, streams.data(), 3, indices.data(), 64, scalar_first.data(),
                             scalar_second.data());
   EXPECT_EQ(simd_first, scalar_first);
   EXPECT_EQ(simd_second, scalar_second);

@@ -1,4 +1,4 @@
-// Compares `EventQueue` with a `std::set` for various sizes, bucket widths and event times.
+// Compares `EventQueue` with a `std::set` for various sizes and event times.
 #include <limits>
 #include <set>
 
@@ -16,13 +16,13 @@ struct HashRng {
   double uniform() { return static_cast<double>(next() >> 11) * 0x1p-53; }
 };
 
-class EventQueueOrder : public testing::TestWithParam<std::tuple<std::size_t, double, double>> {};
+class EventQueueOrder : public testing::TestWithParam<std::tuple<std::size_t, double>> {};
 
 TEST_P(EventQueueOrder, MatchesASortedSet) {
-  const auto [source_count, gap_s, spread] = GetParam();
+  const auto [source_count, spread] = GetParam();
   const double event_time_spread_s = spread;  // a lambda cannot capture a structured binding
   constexpr double kNever = std::numeric_limits<double>::infinity();
-  EventQueue queue(source_count, gap_s, 1e4);
+  EventQueue queue(source_count);
   std::set<std::pair<double, std::uint32_t>> reference_queue;
   std::vector<double> time_by_source(source_count, kNever);
   HashRng rng{source_count};
@@ -41,15 +41,13 @@ TEST_P(EventQueueOrder, MatchesASortedSet) {
     return now + event_time_spread_s * rng.uniform();
   };
   for (int round = 0; round < 3; ++round) {
-    queue.clear();
     reference_queue.clear();
     now = 0.0;
     for (std::uint32_t s = 0; s < source_count; ++s) {
       time_by_source[s] = kNever;
-      const double time = random_time();
-      queue.schedule_first_event_of(EventSourceId(s), time);
-      update_reference(s, time);
+      update_reference(s, random_time());
     }
+    queue.schedule_all([&](std::size_t source) { return time_by_source[source]; });
     for (int step = 0; step < 20'000; ++step) {
       const double expected = reference_queue.empty() ? kNever : reference_queue.begin()->first;
       ASSERT_EQ(queue.next_time_s(), expected) << "step " << step;
@@ -61,15 +59,14 @@ TEST_P(EventQueueOrder, MatchesASortedSet) {
       const bool move_earliest = rng.uniform() < 0.7 && expected < kNever;
       const auto source = move_earliest ? reference_queue.begin()->second
                                         : static_cast<std::uint32_t>(rng.next() % source_count);
-      move_earliest ? queue.reschedule_earliest(time) : queue.schedule(EventSourceId(source), time);
+      queue.schedule(EventSourceId(source), time);
       update_reference(source, time);
     }
   }
 }
 
 INSTANTIATE_TEST_SUITE_P(Grid, EventQueueOrder,
-                         testing::Combine(testing::Values(1, 3, 48, 49, 200, 3000),
-                                          testing::Values(1e-9, 1.0, 1e9),
+                         testing::Combine(testing::Values(1, 3, 64, 65, 200, 3000),
                                           testing::Values(1e-3, 100.0, 1e8)));
 
 }  // namespace

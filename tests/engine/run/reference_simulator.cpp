@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <limits>
+#include <set>
 
 #include "engine/base/check.hpp"
 #include "engine/contract/signal_value.hpp"
@@ -104,8 +105,14 @@ void ReferenceSimulator::wake_watchers_of_changes() {
     if (model_.numeric_output_watchers[e].empty()) continue;
     std::vector<double> numbers = compute_numeric_outputs(e);
     if (numbers == last_numeric_outputs_[e]) continue;
+    std::set<ReactionId> watchers;
+    for (std::size_t i = 0; i <= numbers.size(); ++i) {
+      if (i < numbers.size() && numbers[i] == last_numeric_outputs_[e][i]) continue;
+      for (const ReactionId reaction : model_.watchers_by_numeric_output[e][i])
+        watchers.insert(reaction);
+    }
     last_numeric_outputs_[e] = std::move(numbers);
-    for (const ReactionId reaction : model_.numeric_output_watchers[e]) {
+    for (const ReactionId reaction : watchers) {
       wake_queue_.push_back(
           {reaction, {WakeReason::Kind::signal_function, static_cast<std::uint32_t>(e)}});
     }
@@ -361,7 +368,7 @@ void ReferenceSimulator::start_timer(TimerId timer, DistributionId distribution,
       {dispatcher, {WakeReason::Kind::timer_started, static_cast<std::uint32_t>(timer)}});
 }
 
-void ReferenceSimulator::cancel(TimerId timer) {
+void ReferenceSimulator::cancel_timer(TimerId timer) {
   ScheduledEvent& event = state_.scheduled_events[index(model_.event_source(timer))];
   if (const ReactionId dispatcher = model_.timer_dispatcher_of(event.distribution);
       dispatcher != kNone<ReactionId>) {
@@ -417,7 +424,7 @@ void ReferenceSimulator::set_aging_speed(ComponentId component, double speed) {
   apply_aging_speed(component);
 }
 
-void ReferenceSimulator::set(VariableId variable_id, int value) {
+void ReferenceSimulator::set_variable(VariableId variable_id, int value) {
   if (state_.variables[index(variable_id)] == value) return;
   state_.variables[index(variable_id)] = value;
   for (const ReactionId reaction : model_.variable_watchers[index(variable_id)]) {

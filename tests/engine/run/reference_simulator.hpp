@@ -35,7 +35,7 @@ class ReferenceSimulator final : public ReactionContext {
   void start(TimerId, DistributionId) override;
   void start_aligned_to_cycle(TimerId, DistributionId, TimerId cycle_timer,
                               double cycle_s) override;
-  void cancel(TimerId) override;
+  void cancel_timer(TimerId) override;
   void set_speed(TimerId, double speed) override;
   void start_repair(FailureModeId) override;
   void set_repair_speed(FailureModeId, double speed) override;
@@ -43,7 +43,7 @@ class ReferenceSimulator final : public ReactionContext {
   void reset_age(FailureModeId) override;
   void set_aging_speed(ComponentId, double speed) override;
   void restart(ComponentId) override;
-  void set(VariableId, int value) override;
+  void set_variable(VariableId, int value) override;
   std::size_t choose(std::span<const double> weights) override;
   void add_reward(MeasureId, RewardAmount) override;
   void set_flow_rate(FluidId, double slope_per_s) override;

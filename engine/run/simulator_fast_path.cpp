@@ -1,0 +1,114 @@
+// The Simulator's loop for failure modes that are independent of the rest of the model.
+#include "engine/run/simulator.hpp"
+
+namespace nines {
+
+/// Returns true if the loss of `mode`'s component would certainly change no signal that has
+/// listeners. Changes nothing.
+[[gnu::always_inline]] inline bool Simulator::is_failure_absorbed(const FastPathMode& mode) {
+  SoleSignalReader reader = mode.reader;
+  while (reader.kind == SoleSignalReader::Kind::gate) {
+    const GateInfo& gate = gates_[reader.reader_index];
+    if (state_.gate_input_sums[reader.reader_index] != gate.threshold) return true;
+    reader = gate.reader;
+  }
+  if (reader.kind != SoleSignalReader::Kind::signal_function)
+    return reader.kind == SoleSignalReader::Kind::none;
+  SignalFunctionState& function = functions_[reader.reader_index];
+  function.flip_input(reader.bit);
+  const bool is_absorbed = function.has_same_signals();
+  function.flip_input(reader.bit);
+  return is_absorbed;
+}
+
+/// Processes the failure of mode `m` at `failed_s` and its repair in one step, if the failure is
+/// absorbed and no other event comes between the two. Returns false if that is not the case.
+[[gnu::always_inline]] inline bool Simulator::try_skip_failure_and_repair(std::uint32_t m,
+                                                                          double failed_s,
+                                                                          double until_s) {
+  ScheduledEvent& event = state_.scheduled_events[m];
+  const std::uint32_t draw_index = event.draw_index;
+  const double repaired_s = failed_s + durations_.duration_s(m, 2 * draw_index + 1);
+  if (!(repaired_s < until_s) || !is_failure_absorbed(fast_path_modes_[m])) return false;
+  const double lifetime_s = durations_.duration_s(m, 2 * draw_index + 2);
+  event_queue_.schedule(EventSourceId(m), repaired_s + lifetime_s);
+  if (!(event_queue_.next_time_s() > repaired_s)) return false;
+  event = {repaired_s, 0.0, lifetime_s, event.distribution, draw_index + 1};
+  state_.now_s = repaired_s;
+  event_count_ += 2;
+  return true;
+}
+
+/// Sets the signal of `mode`'s component. Returns true if the change certainly has no further
+/// effect; otherwise the caller must run `finish_signal_propagation`.
+[[gnu::always_inline]] inline bool Simulator::try_flip_without_propagation(const FastPathMode& mode,
+                                                                           bool value) {
+  std::uint32_t signal = mode.signal;
+  SoleSignalReader reader = mode.reader;
+  while (reader.kind == SoleSignalReader::Kind::gate) {
+    const GateInfo& gate = gates_[reader.reader_index];
+    std::int32_t& sum = state_.gate_input_sums[reader.reader_index];
+    const std::int32_t sum_while_true = sum + (value ? 1 : 0);
+    sum += value ? 1 : -1;
+    state_.signal_values[signal] = value ? 1 : 0;
+    if (sum_while_true != gate.threshold) return true;
+    signal = gate.signal;
+    reader = gate.reader;
+  }
+  if (reader.kind == SoleSignalReader::Kind::other) {
+    flip_signal(signal, value);
+    return false;
+  }
+  state_.signal_values[signal] = value ? 1 : 0;
+  if (reader.kind == SoleSignalReader::Kind::none) return true;
+  SignalFunctionState& function = functions_[reader.reader_index];
+  function.flip_input(reader.bit);
+  if (function.has_same_signals()) return true;
+  mark_stale(reader.reader_index);
+  return false;
+}
+
+/// Equivalent to repeated calls of `process_next_instant` while the next event is of a
+/// `FastPathMode`. Returns false if an observer requests a stop.
+bool Simulator::run_fast_path(double until_s) {
+  while (event_queue_.next_time_s() < until_s && is_on_fast_path(event_queue_.next_source())) {
+    const double t = event_queue_.next_time_s();
+    const auto m = static_cast<std::uint32_t>(event_queue_.next_source());
+    const FastPathMode& mode = fast_path_modes_[m];
+    const std::uint32_t is_failure = state_.mode_failed[m] ^ 1U;
+    events_and_wakes_this_instant_ = t > state_.now_s ? 0 : events_and_wakes_this_instant_ + 1;
+    if (mode.is_often_repaired_first && is_failure != 0 && !must_notify_observers_ &&
+        try_skip_failure_and_repair(m, t, until_s))
+      continue;
+    if (events_and_wakes_this_instant_ > kMaxEventsPerInstant) [[unlikely]]
+      throw_endless_loop(model_.failure_modes[m].name);
+    state_.now_s = t;
+    ++event_count_;
+
+    ScheduledEvent& event = state_.scheduled_events[m];
+    const std::uint32_t draw_index = event.draw_index;
+    const double duration_s = durations_.duration_s(m, 2 * draw_index + 2 - is_failure);
+    event_queue_.schedule(EventSourceId(m), t + duration_s);
+    event = {t, 0.0, duration_s,
+             DistributionId(static_cast<std::uint32_t>(event.distribution) ^ mode.distribution_xor),
+             draw_index + 1U - is_failure};
+    state_.down_reason_counts[mode.component] = static_cast<std::uint16_t>(is_failure);
+    state_.mode_failed[m] = static_cast<std::uint8_t>(is_failure);
+
+    const bool is_absorbed = try_flip_without_propagation(mode, is_failure == 0);
+    if (!is_absorbed) {
+      ++current_event_serial_;
+      causal_chain_ = causal_chain_of_mode(model_, FailureModeId(m), draw_index, is_failure == 0);
+      finish_signal_propagation();
+      if (!wake_queue_.empty()) run_reactions();
+    }
+    if (must_notify_observers_ && event_queue_.next_time_s() != t) {
+      notify_observers();
+      if (run_control_.stop_requested) return false;
+    }
+    if (!is_absorbed && is_cancelled()) return false;
+  }
+  return true;
+}
+
+}  // namespace nines
