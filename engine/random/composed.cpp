@@ -47,9 +47,9 @@ class ByTimeOfWeek final : public ApproximatedDistribution {
   double draw_at(double now_s, double u) const override {
     return distribution_at(now_s).draw_at(now_s, u);
   }
-  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
-                                          SamplingDensity source) const override {
-    return distribution_at(now_s).draw_importance_sample(now_s, key, source);
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key, SamplingDensity source,
+                                          Tail tail) const override {
+    return distribution_at(now_s).draw_importance_sample(now_s, key, source, tail);
   }
   std::string to_string() const override {
     std::string text = "hours(";
@@ -97,8 +97,8 @@ class UntilNextWindow final : public ApproximatedDistribution {
     const double since_s = std::fmod(now_s - first_window_start_s_ + interval_s_, interval_s_);
     return since_s < window_length_s_ ? 0.0 : interval_s_ - since_s;
   }
-  ImportanceSample draw_importance_sample(double now_s, std::uint64_t,
-                                          SamplingDensity) const override {
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t, SamplingDensity,
+                                          Tail) const override {
     return {draw_at(now_s, 0.5), 1.0};
   }
   bool depends_on_start_time() const override { return true; }
@@ -146,14 +146,14 @@ class SumOfTimes final : public ApproximatedDistribution {
                        [](const DistributionPtr& term) { return term->depends_on_start_time(); });
   }
   /// Draws one randomly picked term of the sum from `source`, and the others without bias.
-  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
-                                          SamplingDensity source) const override {
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key, SamplingDensity source,
+                                          Tail tail) const override {
     const std::size_t chosen = hash_mix(key, terms_.size() + 1) % terms_.size();
     ImportanceSample sum{0.0, 0.0};
     for (std::size_t i = 0; i < terms_.size(); ++i) {
       const ImportanceSample term =
           terms_[i]->draw_importance_sample(now_s + sum.value_s, hash_mix(key, i + 1),
-                                            i == chosen ? source : SamplingDensity::original);
+                                            i == chosen ? source : SamplingDensity::original, tail);
       sum.value_s += term.value_s;
       sum.proposal_density_ratio +=
           term.proposal_density_ratio / static_cast<double>(terms_.size());

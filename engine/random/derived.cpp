@@ -36,9 +36,10 @@ class Shifted final : public Distribution {
     return offset_s_ + base_->draw_at(now + offset_s_, u);
   }
   bool depends_on_start_time() const override { return base_->depends_on_start_time(); }
-  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
-                                          SamplingDensity source) const override {
-    const ImportanceSample inner = base_->draw_importance_sample(now_s + offset_s_, key, source);
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key, SamplingDensity source,
+                                          Tail tail) const override {
+    const ImportanceSample inner =
+        base_->draw_importance_sample(now_s + offset_s_, key, source, tail);
     return {offset_s_ + inner.value_s, inner.proposal_density_ratio};
   }
   double practical_max_s() const override { return offset_s_ + base_->practical_max_s(); }
@@ -215,8 +216,8 @@ class Mixture final : public Distribution {
       return term.distribution->depends_on_start_time();
     });
   }
-  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
-                                          SamplingDensity source) const override {
+  ImportanceSample draw_importance_sample(double now_s, std::uint64_t key, SamplingDensity source,
+                                          Tail tail) const override {
     double remaining = to_uniform(hash_mix(key, 1));
     std::size_t i = 0;
     for (; i + 1 < terms_.size(); ++i) {
@@ -225,7 +226,7 @@ class Mixture final : public Distribution {
       if (remaining < 0) break;
     }
     const ImportanceSample inner =
-        terms_[i].distribution->draw_importance_sample(now_s, hash_mix(key, 2), source);
+        terms_[i].distribution->draw_importance_sample(now_s, hash_mix(key, 2), source, tail);
     return {inner.value_s,
             inner.proposal_density_ratio * tail_proposal_weights_[i] / terms_[i].weight};
   }

@@ -186,7 +186,8 @@ class Deterministic final : public Distribution {
   }
   double draw_residual(double age, double) const override { return std::max(0.0, value_s_ - age); }
   double draw_stationary_residual(double u) const override { return u * value_s_; }
-  ImportanceSample draw_importance_sample(double, std::uint64_t, SamplingDensity) const override {
+  ImportanceSample draw_importance_sample(double, std::uint64_t, SamplingDensity,
+                                          Tail) const override {
     return {mean(), 1.0};
   }
   std::string to_string() const override { return fmt::format("deterministic({}s)", value_s_); }
@@ -345,10 +346,11 @@ double draw_tail_probability(std::uint64_t key) {
 }
 
 ImportanceSample Distribution::draw_importance_sample(double now_s, std::uint64_t key,
-                                                      SamplingDensity source) const {
+                                                      SamplingDensity source, Tail tail) const {
   const double u = source == SamplingDensity::original ? to_uniform(hash_mix(key, 1))
                                                        : draw_tail_probability(key);
-  return {draw_at(now_s, u), tail_proposal_density(u)};
+  const double survival = tail == Tail::long_times ? u : 1.0 - std::max(u, 0x1p-53);
+  return {draw_at(now_s, survival), tail_proposal_density(u)};
 }
 
 void Distribution::draw_many(double* values, std::size_t count, const SimdKernels&) const {

@@ -18,6 +18,9 @@ namespace nines {
 /// Whether `draw_importance_sample` uses the distribution itself or a heavier-tailed proposal.
 enum class SamplingDensity : std::uint8_t { original, tail_proposal };
 
+/// The end of a distribution that the tail proposal favours.
+enum class Tail : std::uint8_t { long_times, short_times };
+
 struct ImportanceSample {
   double value_s = 0.0;
   double proposal_density_ratio =
@@ -76,9 +79,9 @@ class Distribution {
   virtual double draw_stationary_residual(double u) const;
 
   /// Draws a time for importance sampling, with random numbers derived from `key`. The tail
-  /// proposal favours long times and the rare terms of a mixture.
+  /// proposal favours the times in `tail` and the rare terms of a mixture.
   virtual ImportanceSample draw_importance_sample(double now_s, std::uint64_t key,
-                                                  SamplingDensity source) const;
+                                                  SamplingDensity source, Tail tail) const;
   /// Returns a time that almost no draw exceeds, even from the rarest term of a mixture.
   virtual double practical_max_s() const { return inverse_survival(1e-9); }
   /// False if some single value has a positive probability, as in a constant or a table of samples.

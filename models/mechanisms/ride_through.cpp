@@ -38,7 +38,10 @@ class RideThroughReserve final : public Reaction {
   void declare_randomness(DeclaredRandomness& sources) const override {
     sources.is_deterministic =
         config_.duration == kNone<DistributionId> && config_.refill_timers.empty();
-    sources.add_duration("ride-through", config_.duration);
+    if (config_.duration != kNone<DistributionId>) {
+      sources.random_durations.push_back(
+          {.name = "ride-through", .distribution = config_.duration, .is_harmful_if_short = true});
+    }
     if (config_.refill_timers.empty()) return;
     // The charge is like a stock of one spare: a second outage before the refill finds too little.
     sources.spare_stocks.push_back({"outages in a row", 1, config_.refill_timers,

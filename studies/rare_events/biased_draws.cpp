@@ -163,12 +163,13 @@ bool ImportanceSamplingDrawHook::should_lengthen_repair(EventSourceId event) {
 }
 
 double ImportanceSamplingDrawHook::draw_tail_mixture_s(const Distribution& distribution,
-                                                       double proposal_probability) {
+                                                       double proposal_probability, Tail tail) {
   const SamplingDensity draw_source = next_uniform() < proposal_probability
                                           ? SamplingDensity::tail_proposal
                                           : SamplingDensity::original;
-  const ImportanceSample draw = distribution.draw_importance_sample(
-      branch_simulator_.current_state().now_s, rng_state_ = hash_mix(rng_state_), draw_source);
+  const ImportanceSample draw =
+      distribution.draw_importance_sample(branch_simulator_.current_state().now_s,
+                                          rng_state_ = hash_mix(rng_state_), draw_source, tail);
   inverse_likelihood_ratio_ *=
       1.0 - proposal_probability + proposal_probability * draw.proposal_density_ratio;
   return draw.value_s;
@@ -183,7 +184,7 @@ double ImportanceSamplingDrawHook::draw_long_repair_s(FailureModeId mode) {
   --biased_repairs_left_;
   repairs_left_in_worst_set_ -= repairs_left_in_worst_set_ > 1 ? 1 : 0;
   if (repair_tail_by_mode_[index(mode)] == RepairTimeTail::heavy_tail)
-    return draw_tail_mixture_s(distribution, kLongRepairProbability);
+    return draw_tail_mixture_s(distribution, kLongRepairProbability, Tail::long_times);
   // Extremely long repairs matter only if the outage starts after a delay, as when a queue fills.
   const bool has_far_tail =
       random_sources_.long_tail_source(model_.failure_modes[index(mode)].repair_time) != kNoSource;
@@ -230,7 +231,8 @@ double ImportanceSamplingDrawHook::override_duration_s(const DrawContext& site,
                   ? draw_long_resupply_s(model_.distribution(distribution))
                   : draw_tail_mixture_s(
                         model_.distribution(distribution),
-                        is_heavy ? kHeavyTailProposalProbability : kLightTailProposalProbability);
+                        is_heavy ? kHeavyTailProposalProbability : kLightTailProposalProbability,
+                        random_sources_[tail].tail);
   }
   return attribution_.episodes().override_duration_s(site, distribution, drawn_s);
 }

@@ -60,7 +60,8 @@ class ImportanceSamplingDrawHook final : public DrawHook {
   bool should_lengthen_repair(EventSourceId event);
   double draw_long_repair_s(FailureModeId mode);
   double draw_long_resupply_s(const Distribution& distribution);
-  double draw_tail_mixture_s(const Distribution& distribution, double proposal_probability);
+  double draw_tail_mixture_s(const Distribution& distribution, double proposal_probability,
+                             Tail tail);
   double next_uniform() { return to_uniform(rng_state_ = hash_mix(rng_state_)); }
 
   const Model& model_;

@@ -82,6 +82,12 @@ RarityAndBlameRules::SourceRule make_source_rule(const Model& model,
       const double share =
           std::min(source.is_heavy_tailed ? kMaxHeavyTailProbability : kMaxLightTailProbability,
                    rare_threshold_per_run / draws);
+      if (source.tail == Tail::short_times) {
+        rule.tail_threshold_s = (1.0 - 1e-6) * distribution.quantile(share);
+        rule.is_rare = rule.tail_threshold_s > 0;
+        active_s = draws * share * source.impact_duration_s;
+        break;
+      }
       // Slightly above the quantile, which may coincide with a constant in a mixture.
       rule.tail_threshold_s = (1.0 + 1e-6) * distribution.inverse_survival(share);
       rule.is_rare = distribution.practical_max_s() > rule.tail_threshold_s;

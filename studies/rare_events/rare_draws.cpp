@@ -194,10 +194,13 @@ double RareDrawSampler::override_duration_s(const DrawContext& site, Distributio
   if (source == kNoSource || !episode_rules_.by_random_source[source].is_rare) return drawn_s;
   const std::uint64_t source_seed = seed_of_draw(source, site);
   for (std::uint64_t i = randomly_rounded_branch_count(source, source_seed); i > 0; --i) {
-    const ImportanceSample draw = model_.distribution(distribution)
-                                      .draw_importance_sample(site.now_s, hash_mix(source_seed, i),
-                                                              SamplingDensity::tail_proposal);
-    if (!(draw.value_s > episode_rules_.by_random_source[source].tail_threshold_s)) continue;
+    const ImportanceSample draw =
+        model_.distribution(distribution)
+            .draw_importance_sample(site.now_s, hash_mix(source_seed, i),
+                                    SamplingDensity::tail_proposal, random_sources_[source].tail);
+    if (!random_sources_[source].is_beyond(
+            draw.value_s, episode_rules_.by_random_source[source].tail_threshold_s))
+      continue;
     due_draws_.push_back(
         {.random_source = source,
          .t_s = site.now_s,

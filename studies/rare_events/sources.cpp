@@ -13,6 +13,7 @@ namespace {
 constexpr double kMaxMeanDuration_s = 1e9;  // substitutes for the mean of a repair that never ends
 // An outcome more probable than this is not forced: plain Monte Carlo samples it well enough.
 constexpr double kMaxUnlikelyProbability = 0.05;
+constexpr double kSmallestTailProbability = 1e-9;
 // A surge that is active for a larger share of the time overlaps failures without being forced.
 constexpr double kMaxRareSurgeTimeShare = 0.05;
 // A tail is heavy if its practical maximum exceeds this many means (an exponential has 20.7).
@@ -150,6 +151,23 @@ class RareEventSourceList::Builder {
          .is_repair_redrawn_in_branches = repaired != kNone<EventSourceId> && shape.can_redraw});
   }
 
+  /// Adds a source for the short values of a time, unless its minimum is common. Short values do
+  /// their harm together with a long repair, so they are forced as often as a heavy tail is.
+  void add_short_tail_source(std::string name, DistributionId id) {
+    const Distribution& distribution = model_.distribution(id);
+    if (!(distribution.quantile(kSmallestTailProbability) <
+          distribution.quantile(kMaxUnlikelyProbability)))
+      return;
+    list_.tail_source_by_distribution_[index(id)] =
+        add_source({.kind = RareEventSource::Kind::long_tail,
+                    .name = std::move(name),
+                    .distribution = id,
+                    .rate_per_s = total_arrival_rate_per_s_,
+                    .impact_duration_s = capped_mean_s(distribution),
+                    .is_heavy_tailed = true,
+                    .tail = Tail::short_times});
+  }
+
   double failure_rate_per_s(FailureModeId mode) const {
     const std::uint32_t arrival = list_.arrival_source(model_.event_source(mode));
     return arrival == kNoSource ? total_arrival_rate_per_s_ : list_[arrival].rate_per_s;
@@ -173,8 +191,12 @@ class RareEventSourceList::Builder {
     const std::string subject =
         group_or_component_of_reaction(model_.reactions[reaction].name) + ": ";
     for (const DeclaredRandomness::RandomDuration& duration : declared.random_durations) {
-      add_long_tail_source(subject + "long " + duration.name, duration.distribution,
-                           total_arrival_rate_per_s_);
+      if (duration.is_harmful_if_short) {
+        add_short_tail_source(subject + "short " + duration.name, duration.distribution);
+      } else {
+        add_long_tail_source(subject + "long " + duration.name, duration.distribution,
+                             total_arrival_rate_per_s_);
+      }
     }
     for (const DeclaredRandomness::AdverseOutcome& outcome : declared.adverse_outcomes) {
       const double impact_s =

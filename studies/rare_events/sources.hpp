@@ -20,7 +20,7 @@ struct RareEventSource {
     pre_disruption_failure,
     /// The low-probability outcome of a random choice, such as a failed failover.
     unlikely_outcome,
-    long_tail,  ///< an unusually long repair, failover or other duration
+    long_tail,  ///< an unusually long repair or other duration, or an unusually short reserve
     spare_stockout,
   };
   Kind kind = Kind::arrival;
@@ -37,10 +37,16 @@ struct RareEventSource {
   /// For `Kind::arrival`: a hazard rate exists, so the event can be forced.
   bool has_density = false;
   bool is_heavy_tailed = false;  ///< for `Kind::long_tail`: heavier than an exponential tail
+  Tail tail = Tail::long_times;  ///< for `Kind::long_tail`: the harmful end of the distribution
   /// For `Kind::long_tail`: the branches split off at a failure draw this repair time again.
   bool is_repair_redrawn_in_branches = false;
   /// Shared by sources that differ only by a number: web-1, web-2.
   std::uint32_t similarity_class = 0;
+
+  /// For `Kind::long_tail`: returns whether `time_s` lies further in the tail than `threshold_s`.
+  bool is_beyond(double time_s, double threshold_s) const {
+    return tail == Tail::long_times ? time_s > threshold_s : time_s < threshold_s;
+  }
 };
 
 /// Holds the random sources, and numbers two things. *Elements* can be impaired: first components,

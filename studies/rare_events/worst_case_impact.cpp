@@ -25,8 +25,9 @@ UnsampledSourceWorstCase worst_case_impact_of(const Model& model, const RareEven
     impact.events_per_run = missed_per_run;
     impact.outage_per_event_s =
         tail_start_s + distribution.tail_integral(tail_start_s) / tail_share;
-    // The far tail of a light-tailed distribution adds little to what the runs have seen.
-    if (!source.is_heavy_tailed) impact.outage_per_event_s = source.impact_duration_s;
+    // Only a heavy tail of long times adds much to what the runs have seen.
+    if (!source.is_heavy_tailed || source.tail == Tail::short_times)
+      impact.outage_per_event_s = source.impact_duration_s;
   }
   impact.outage_per_event_s = std::min(impact.outage_per_event_s, campaign.horizon_s);
   return impact;

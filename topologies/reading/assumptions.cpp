@@ -1,8 +1,6 @@
 #include "topologies/reading/assumptions.hpp"
 
 #include <algorithm>
-#include <cmath>
-#include <cstdint>
 #include <set>
 
 #include <fmt/format.h>
@@ -113,30 +111,6 @@ void warn_about_uncounted_probes(const TopologyGroup& group, Diagnostics& diagno
                           "write retries: 1; without retries, each probe fails one request");
 }
 
-/// Rare-event sampling forces long outages but not short reserves, so it can miss the outages that
-/// an unusually short random `ride_through` causes.
-void warn_about_rarely_short_reserves(const Topology& topology, Diagnostics& diagnostics) {
-  constexpr double kRareProbability = 0.05;
-  std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
-  const auto check = [&](const Settings& s) {
-    if (!s.has("ride_through")) return;
-    const DistributionPtr time = s.distribution("ride_through");
-    if (!std::isfinite(time->mean()) || !(time->mean() > 0)) return;
-    const double short_probability = 1.0 - time->survival(time->mean() / 4);
-    const SourceSpan span = s.at("ride_through").key_span;
-    if (!(short_probability > 0) || short_probability >= kRareProbability ||
-        !reported.insert(span.begin).second)
-      return;
-    diagnostics.add_warning(span,
-                            "rare-event sampling can miss the rare, very short values of this "
-                            "'ride_through', so the downtime may be too low",
-                            "use a fixed time, or check the result with `nines solve`");
-  };
-  for (const TopologyComponent& component : topology.components) check(*component.settings);
-  for (const TopologyGroup& group : topology.groups) check(group.settings);
-  for (const TopologyService& service : topology.services) check(service.settings);
-}
-
 /// The witness of a fixed quorum stores no writes, so two members and a witness need both members.
 void warn_about_scheduler_with_witness(const Topology& topology, Diagnostics& diagnostics) {
   std::set<std::size_t> schedulers;
@@ -168,7 +142,6 @@ void warn_about_stateful_group_pitfalls(const Topology& topology, Diagnostics& d
     warn_about_uncounted_probes(group, diagnostics);
   }
   warn_about_scheduler_with_witness(topology, diagnostics);
-  warn_about_rarely_short_reserves(topology, diagnostics);
   warn_about_unpromoted_replicas(topology, diagnostics);
   for (const PlannedWork& work : topology.planned_work)
     warn_about_max_surge_on_stateful_group(topology, work, diagnostics);

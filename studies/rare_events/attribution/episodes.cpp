@@ -142,13 +142,18 @@ double RareDrawAftermathTracker::override_duration_s(const DrawContext& site,
   const bool has_event = site.event_source != kNone<EventSourceId>;
   if (has_event && random_sources_.is_disruption_timer(site.event_source)) return drawn_s;
   const std::uint32_t source = random_sources_.long_tail_source(distribution);
-  const bool opens_episode = can_open_episode(source) &&
-                             drawn_s > episode_rules_->by_random_source[source].tail_threshold_s &&
-                             !(random_sources_.is_failure_mode(site.event_source) &&
-                               find_episode_with(site.event_source) != nullptr);
+  const bool opens_episode =
+      can_open_episode(source) &&
+      random_sources_[source].is_beyond(
+          drawn_s, episode_rules_->by_random_source[source].tail_threshold_s) &&
+      !(random_sources_.is_failure_mode(site.event_source) &&
+        find_episode_with(site.event_source) != nullptr);
   if (opens_episode) {
-    const double frequency_per_run = episode_rules_->by_random_source[source].draws_per_run *
-                                     model_.distribution(distribution).survival(drawn_s);
+    const Distribution& time = model_.distribution(distribution);
+    const double frequency_per_run =
+        episode_rules_->by_random_source[source].draws_per_run *
+        (random_sources_[source].tail == Tail::long_times ? time.survival(drawn_s)
+                                                          : time.cdf(drawn_s));
     open_episode({source, current_instant_.draw_count}, frequency_per_run, site.root_cause);
   }
   if (!has_event) return drawn_s;

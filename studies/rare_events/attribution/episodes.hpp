@@ -1,4 +1,4 @@
-// An episode lasts from a rare random draw (a rare failure, an unlikely outcome or a very long
+// An episode lasts from a rare random draw (a rare failure, an unlikely outcome or an extreme
 // time) until the repairs and timers that it started have ended. The unbiased run does not count
 // its downtime or losses; branches that force the draw do, weighted by the draw's probability.
 #pragma once
@@ -19,7 +19,7 @@ namespace nines {
 struct RarityAndBlameRules {
   struct SourceRule {
     bool is_rare = false;
-    double tail_threshold_s = 0.0;  ///< a duration above this value counts as a rare draw
+    double tail_threshold_s = 0.0;  ///< a duration beyond this value counts as a rare draw
     double draws_per_run = 0.0;     ///< mean number of failures, disruptions or draws
     /// Mean number of failures shortly before one scheduled disruption.
     double failures_before_each_disruption = 0.0;

@@ -57,7 +57,8 @@ TEST_P(SimdWidths, MatchTheScalarKernelsBitForBit) {
     streams.push_back(hash_mix(i));
     indices.push_back(i / 5);
   }
-  simd.uniforms_by_stream(9, streams.data(), 3, indices.data(), 64, simd_first.data(), simd_second.data());
+  simd.uniforms_by_stream(9, streams.data(), 3, indices.data(), 64, simd_first.data(),
+                          simd_second.data());
   scalar.uniforms_by_stream(9, streams.data(), 3, indices.data(), 64, scalar_first.data(),
                             scalar_second.data());
   EXPECT_EQ(simd_first, scalar_first);
@@ -317,7 +318,8 @@ TEST(TailProposal, EstimatesProbabilitiesOfOneInAMillion) {
     for (std::uint64_t i = 0; i < kTailDraws; ++i) {
       const SamplingDensity source =
           i % 2 == 0 ? SamplingDensity::original : SamplingDensity::tail_proposal;
-      const ImportanceSample draw = distribution->draw_importance_sample(0.0, hash_mix(i), source);
+      const ImportanceSample draw =
+          distribution->draw_importance_sample(0.0, hash_mix(i), source, Tail::long_times);
       const double weight = 1.0 / (0.5 + 0.5 * draw.proposal_density_ratio) / kTailDraws;
       total_weight += weight;
       if (draw.value_s > threshold_s) tail_weight += weight;

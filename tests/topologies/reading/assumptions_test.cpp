@@ -29,16 +29,6 @@ TEST(Assumptions, PassiveDetectionWithoutRetriesGetsAWarning) {
   EXPECT_EQ(warnings_for(group + "1").find("always retried"), std::string::npos);
 }
 
-TEST(Assumptions, RideThroughThatIsRarelyVeryShortGetsAWarning) {
-  const auto warns = [](const std::string& time) {
-    return warnings_for("policy: active_active, depends_on: disk, ride_through: " + time)
-               .find("very short") != std::string::npos;
-  };
-  EXPECT_TRUE(warns("erlang(k=4 mean=4d)"));
-  for (const char* time : {"10min", "uniform(5min 12min)", "uniform(0s 5min)"})
-    EXPECT_FALSE(warns(time)) << time;
-}
-
 TEST(Assumptions, SchedulerThatItsWitnessCannotKeepUpGetsAWarning) {
   const std::string group = "policy: quorum, witness: disk";
   EXPECT_NE(warnings_for(group, ", scheduler: g").find("nothing moves"), std::string::npos);
