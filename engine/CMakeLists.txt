@@ -23,6 +23,7 @@ add_library(nines_engine STATIC
   run/simulator.cpp
   run/simulator_actions.cpp
   run/simulator_fast_path.cpp
+  run/simulator_periodic.cpp
   run/simulator_setup.cpp)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   target_sources(nines_engine PRIVATE random/simd_avx2.cpp random/simd_avx512.cpp)

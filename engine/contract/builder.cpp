@@ -136,25 +136,31 @@ SignalId ModelBuilder::any_of(std::string name, const std::vector<SignalId>& inp
 VariableId ModelBuilder::add_variable(VariableSpec spec) {
   CHECK(spec.min <= spec.initial_value && spec.initial_value <= spec.max,
         "cell {}: {} outside {}..{}", spec.name, spec.initial_value, spec.min, spec.max);
-  model_.variables.push_back({std::move(spec.name),
-                              spec.min,
-                              spec.max,
-                              spec.initial_value,
-                              {},
-                              std::move(spec.failure_mode_by_value)});
+  model_.variables.push_back({.name = std::move(spec.name),
+                              .min = spec.min,
+                              .max = spec.max,
+                              .initial_value = spec.initial_value,
+                              .flag_signals = {},
+                              .failure_mode_by_value = std::move(spec.failure_mode_by_value)});
   return VariableId(static_cast<std::uint32_t>(model_.variables.size() - 1));
 }
 
 SignalId ModelBuilder::find_or_add_flag_signal(VariableId id, std::optional<int> required_value,
                                                std::string name) {
   StateVariable& variable = model_.variables[index(id)];
-  for (const StateVariable::FlagSignal& existing : variable.flag_signals) {
-    if (existing.required_value == required_value) return existing.signal;
+  SignalId* flag = &variable.nonzero_flag;
+  if (required_value) {
+    CHECK(*required_value >= variable.min, "{} is never {}", variable.name, *required_value);
+    const auto i = static_cast<std::size_t>(*required_value - variable.min);
+    if (i >= variable.flag_by_value.size()) variable.flag_by_value.resize(i + 1, kNone<SignalId>);
+    flag = &variable.flag_by_value[i];
   }
-  variable.flag_signals.push_back(
-      {add_signal(Signal::Kind::flag, index(id), std::move(name), variable.flag_signals.size()),
-       required_value});
-  return variable.flag_signals.back().signal;
+  if (*flag == kNone<SignalId>) {
+    *flag =
+        add_signal(Signal::Kind::flag, index(id), std::move(name), variable.flag_signals.size());
+    variable.flag_signals.push_back({*flag, required_value});
+  }
+  return *flag;
 }
 
 SignalId ModelBuilder::nonzero_signal(VariableId id) {

@@ -33,6 +33,8 @@
 
 namespace nines {
 
+class SignalFlipLog;
+
 /// Read access to the discrete state, for reactions and observers. Time, ages, drawn values and
 /// fluid levels are hidden because the states of the Markov chain do not include them.
 class StateView {
@@ -45,6 +47,10 @@ class StateView {
     return inline_read_state_ != nullptr ? inline_read_state_->signal_values[index(id)] != 0
                                          : read_signal(id);
   }
+  /// Returns the total weight of the true inputs of the gate whose output is `gate`.
+  int gate_sum(SignalId gate) const;
+  /// Returns the latest signal flips, for observers; null if they are not logged.
+  virtual const SignalFlipLog* signal_flip_log() const { return nullptr; }
   /// Returns the i-th numeric output of a signal function, such as the served load.
   virtual double numeric_output(SignalFunctionId, std::size_t i) const = 0;
   /// Returns the rate last set for a fluid. Unlike the level, it is part of the discrete state.
@@ -58,13 +64,6 @@ class StateView {
   bool is_up(ComponentId id) const {
     return inline_read_state_ != nullptr ? inline_read_state_->down_reason_counts[index(id)] == 0
                                          : read_is_up(id);
-  }
-  /// Appends to `down` the index of each of the `candidates` that is down.
-  virtual void append_indices_of_down(const std::vector<ComponentId>& candidates,
-                                      std::vector<std::uint32_t>& down) const {
-    for (const ComponentId id : candidates) {
-      if (!is_up(id)) down.push_back(static_cast<std::uint32_t>(id));
-    }
   }
   bool has_failed(FailureModeId id) const {
     return inline_read_state_ != nullptr ? inline_read_state_->mode_failed[index(id)] != 0
@@ -106,6 +105,7 @@ class StateView {
   }
 
  private:
+  const Model& viewed_model_;
   const State* inline_read_state_;
   std::size_t first_timer_source_;
 };
@@ -157,7 +157,16 @@ class ReactionContext : public StateView {
 
   // State variables, random choices and rewards.
   void set(VariableId id, int value) {
-    if (!reads_inline() || variable(id) != value) set_variable(id, value);
+    if (!reads_inline() || variable(id) != value) write_variable(id, value);
+  }
+  struct Assignment {
+    VariableId variable{};
+    int value = 0;
+  };
+  /// Sets several variables, without evaluating signal functions for the states in between. The
+  /// exact solver does evaluate them, so no watcher may depend on seeing those states.
+  virtual void set_together(std::span<const Assignment> assignments) {
+    for (const Assignment& assignment : assignments) set(assignment.variable, assignment.value);
   }
   /// Returns a random index into `weights`, with probability proportional to its weight.
   virtual std::size_t choose(std::span<const double> weights) = 0;
@@ -178,11 +187,21 @@ class ReactionContext : public StateView {
   /// never if it does not get there. The time is recomputed whenever the flow changes.
   virtual void fire_timer_at_level(FluidId, double level, TimerId) = 0;
 
+  // Periodic events that are computed instead of simulated. The exact solver needs every event.
+  /// Empties a linear fluid at every multiple of `period_s` from now on, after the events of that
+  /// instant, without an event of its own; 0 stops that. Returns false if the caller must use a
+  /// timer instead. No timer may wait for a level of the fluid.
+  virtual bool try_reset_periodically(FluidId, double /*period_s*/) { return false; }
+  /// Returns the time, or nullopt if every event must happen.
+  virtual std::optional<double> time_for_skipping_s() const { return std::nullopt; }
+  /// Moves a pending timer closer to its end. Valid only if `time_for_skipping_s` has a value.
+  virtual void skip_ahead(TimerId, double /*elapsed_s*/) {}
+
  protected:
   using StateView::StateView;
   // Most calls of `cancel` and `set` change nothing, so those check first if that is cheap.
   virtual void cancel_timer(TimerId) = 0;
-  virtual void set_variable(VariableId, int value) = 0;
+  virtual void write_variable(VariableId, int value) = 0;
 };
 
 /// Why a reaction is called; `source_index` is the signal, mode, timer, variable or function.
@@ -281,6 +300,13 @@ struct StateVariable {
     }
   };
   std::vector<FlagSignal> flag_signals;
+  // The same flags, for direct access; kNone: there is no such flag.
+  SignalId nonzero_flag = kNone<SignalId>;
+  std::vector<SignalId> flag_by_value = {};  ///< from `min` up to the last value that has a flag
+  SignalId flag_for(int value) const {
+    const auto i = static_cast<std::size_t>(value - min);
+    return i < flag_by_value.size() ? flag_by_value[i] : kNone<SignalId>;
+  }
   /// For a variable whose value identifies a failure mode: value i is entry i - 1 here; 0 is none.
   std::vector<FailureModeId> failure_mode_by_value;
 };
@@ -432,7 +458,17 @@ struct Model {
 };
 
 inline StateView::StateView(const Model& model, const State* inline_read_state)
-    : inline_read_state_(inline_read_state),
+    : viewed_model_(model),
+      inline_read_state_(inline_read_state),
       first_timer_source_(model.failure_modes.size() + model.restartable_components.size()) {}
+
+inline int StateView::gate_sum(SignalId gate) const {
+  const std::uint32_t g = viewed_model_.signals[index(gate)].producer_index;
+  if (inline_read_state_ != nullptr) return inline_read_state_->gate_input_sums[g];
+  int sum = 0;
+  for (const Gate::Input& input : viewed_model_.gates[g].inputs)
+    sum += value(input.signal) ? input.weight : 0;
+  return sum;
+}
 
 }  // namespace nines

@@ -49,6 +49,7 @@ struct FluidState {
   double slope_per_s = 0.0;   ///< for Flow::linear
   double target_level = 0.0;  ///< Flow::relaxing: d level / dt = rate * (target - level)
   double relaxation_rate_per_s = 0.0;
+  double reset_period_s = 0.0;  ///< the level returns to 0 at each multiple of this; 0: never
   Flow flow = Flow::linear;
   bool operator==(const FluidState&) const = default;
 };

@@ -22,7 +22,8 @@ void scalar_uniforms_by_stream(std::uint64_t seed, const std::uint64_t* streams,
                                const std::uint64_t* indices, std::size_t count, double* uniforms0,
                                double* uniforms1) {
   for (std::size_t i = 0; i < count; ++i) {
-    const UniformPair pair = draw_uniforms(seed, {streams[i], run, static_cast<std::uint32_t>(indices[i])});
+    const UniformPair pair =
+        draw_uniforms(seed, {streams[i], run, static_cast<std::uint32_t>(indices[i])});
     uniforms0[i] = pair.first;
     uniforms1[i] = pair.second;
   }

@@ -57,7 +57,8 @@ class EventQueue {
     while (node > 1) {
       const std::uint64_t sibling_time = times[node ^ 1U];
       // All ones if the sibling wins. A left sibling has the lower source, so it also wins a tie.
-      const auto mask = static_cast<std::uint32_t>((sibling_time - (node & 1U) - time) >> 63U) * ~0U;
+      const auto mask =
+          static_cast<std::uint32_t>((sibling_time - (node & 1U) - time) >> 63U) * ~0U;
       source ^= (source ^ sources[node ^ 1U]) & mask;
       time = std::min(time, sibling_time);
       node /= 2;

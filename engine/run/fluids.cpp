@@ -1,6 +1,7 @@
 #include "engine/run/fluids.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <limits>
 
 #include "engine/random/arithmetic.hpp"
@@ -8,6 +9,13 @@
 namespace nines {
 
 double level_at(const FluidState& fluid, const FluidDefinition& definition, double time_s) {
+  if (fluid.reset_period_s > 0) {
+    const double reset_s = (std::ceil(time_s / fluid.reset_period_s) - 1.0) * fluid.reset_period_s;
+    if (reset_s >= fluid.updated_at_s) {
+      return std::clamp(fluid.slope_per_s * (time_s - reset_s), definition.min_level,
+                        definition.max_level);
+    }
+  }
   const double elapsed_s = time_s - fluid.updated_at_s;
   const double unclamped =
       fluid.flow == FluidState::Flow::linear

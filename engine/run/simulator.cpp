@@ -31,9 +31,9 @@ double Simulator::draw_repair_s(std::uint32_t mode) {
 double Simulator::draw_lifetime_s(std::uint32_t mode) {
   if (!model_.failure_modes[mode].keeps_age_after_repair)
     return durations_.duration_s(mode, 2 * state_.scheduled_events[mode].draw_index);
-  return model_.distribution(failure_modes_[mode].distributions[0]).draw_residual(
-             state_.retained_ages_s[mode],
-             uniform_for_event(model_, options_.seed, state_, EventSourceId(mode))) /
+  return model_.distribution(failure_modes_[mode].distributions[0])
+             .draw_residual(state_.retained_ages_s[mode],
+                            uniform_for_event(model_, options_.seed, state_, EventSourceId(mode))) /
          options_.failure_acceleration;
 }
 
@@ -89,6 +89,7 @@ void Simulator::apply_aging_speed(std::uint32_t component) {
 
 void Simulator::flip_signal(std::uint32_t signal, bool value) {
   state_.signal_values[signal] = value ? 1 : 0;
+  flip_log_.record(signal);
   const SignalInfo& info = signals_[signal];
   for (std::uint32_t p = info.gate_links_begin; p < info.gate_links_end; ++p) {
     const Signal::GateLink link = gate_links_[p];
@@ -401,6 +402,7 @@ void Simulator::reset(std::uint32_t run) {
   state_.timers = initial.timers;
   state_.signal_values = initial.signal_values;
   state_.gate_input_sums = initial.gate_input_sums;
+  flip_log_.invalidate();
 }
 
 void Simulator::initialize_run() {
@@ -455,14 +457,16 @@ void Simulator::initialize_run() {
 
 void Simulator::load(State state) {
   state_ = std::move(state);
+  flip_log_.invalidate();
   for (auto& timers : level_timers_by_fluid_) timers.clear();
   clear_wakes();
   durations_.begin_run(state_.run_index, state_.branch_id);
   failures_this_instant_.clear();
   causal_chain_ = {};
   for (std::size_t e = 0; e < functions_.size(); ++e) {
-    functions_[e].reset(
-        pack_input_bits(model_.signal_functions[e], [this](SignalId id) { return value(id); }).data());
+    functions_[e].reset(pack_input_bits(model_.signal_functions[e], [this](SignalId id) {
+                          return value(id);
+                        }).data());
   }
   event_queue_.schedule_all([this](std::size_t source) {
     return fire_time_s(state_.scheduled_events[source], state_.clock_speeds[source]);

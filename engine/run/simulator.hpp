@@ -20,6 +20,7 @@
 #include "engine/run/event_queue.hpp"
 #include "engine/run/signal_function_state.hpp"
 #include "engine/statistics/observer.hpp"
+#include "engine/statistics/signal_flip_log.hpp"
 
 namespace nines {
 
@@ -99,6 +100,7 @@ class Simulator final : public ReactionContext {
   double numeric_output(SignalFunctionId id, std::size_t i) const override {
     return functions_[index(id)].numbers()[i];
   }
+  const SignalFlipLog* signal_flip_log() const override { return &flip_log_; }
   void start(TimerId, DistributionId) override;
   void start_aligned_to_cycle(TimerId, DistributionId, TimerId cycle_timer,
                               double cycle_s) override;
@@ -110,7 +112,8 @@ class Simulator final : public ReactionContext {
   void reset_age(FailureModeId) override;
   void set_aging_speed(ComponentId, double speed) override;
   void restart(ComponentId) override;
-  void set_variable(VariableId, int value) override;
+  void write_variable(VariableId, int value) override;
+  void set_together(std::span<const Assignment>) override;
   std::size_t choose(std::span<const double> weights) override;
   void add_reward(MeasureId, RewardAmount) override;
   void set_flow_rate(FluidId, double slope_per_s) override;
@@ -120,6 +123,9 @@ class Simulator final : public ReactionContext {
   void raise_level(FluidId, FluidId amount_source, FluidId cap) override;
   void lower_level(FluidId, FluidId amount_source, bool never_goes_negative) override;
   void fire_timer_at_level(FluidId, double level, TimerId) override;
+  bool try_reset_periodically(FluidId, double period_s) override;
+  std::optional<double> time_for_skipping_s() const override;
+  void skip_ahead(TimerId, double elapsed_s) override;
 
  private:
   struct ModeInfo {
@@ -168,12 +174,6 @@ class Simulator final : public ReactionContext {
   };
 
   const State& state() const override { return state_; }
-  void append_indices_of_down(const std::vector<ComponentId>& candidates,
-                              std::vector<std::uint32_t>& down) const override {
-    for (const ComponentId id : candidates) {
-      if (state_.down_reason_counts[index(id)] != 0) down.push_back(static_cast<std::uint32_t>(id));
-    }
-  }
 
   TimerProvenance& timer_state(EventSourceId source) {
     return state_.timers[index(source) - failure_modes_.size()];
@@ -225,6 +225,7 @@ class Simulator final : public ReactionContext {
   bool wake_timer_dispatcher(DistributionId distribution, WakeReason::Kind why, TimerId timer);
   void set_clock_speed(EventSourceId source, double speed);
   void flip_signal(std::uint32_t signal, bool value);
+  void change_variable(VariableId id, int value);
   void flip_and_propagate(std::uint32_t signal, bool value);
   void finish_signal_propagation() {
     if (!stale_functions_.empty() || !flipped_signals_with_listeners_.empty()) propagate_changes();
@@ -251,6 +252,7 @@ class Simulator final : public ReactionContext {
   State state_;
   EventQueue event_queue_;
   DurationBuffers durations_;
+  SignalFlipLog flip_log_;
   ObserverRequests run_control_;
   const std::atomic<bool>* cancelled_ = nullptr;  ///< null: cannot be cancelled
   bool is_cancelled() const {

@@ -70,8 +70,9 @@ void Simulator::start_timer(TimerId timer, DistributionId distribution,
 
 bool Simulator::wake_timer_dispatcher(DistributionId distribution, WakeReason::Kind why,
                                       TimerId timer) {
-  const ReactionId dispatcher = 
-      distribution == kLevelCrossing ? kNone<ReactionId> : distributions_[index(distribution)].dispatcher;
+  const ReactionId dispatcher = distribution == kLevelCrossing
+                                    ? kNone<ReactionId>
+                                    : distributions_[index(distribution)].dispatcher;
   if (dispatcher == kNone<ReactionId>) return false;
   wake_queue_.push_back({dispatcher, {why, static_cast<std::uint32_t>(timer)}});
   return true;
@@ -159,7 +160,19 @@ void Simulator::restart(ComponentId id) {
   flip_and_propagate(static_cast<std::uint32_t>(component.up_signal), false);
 }
 
-void Simulator::set_variable(VariableId id, int value) {
+void Simulator::write_variable(VariableId id, int value) {
+  change_variable(id, value);
+  finish_signal_propagation();
+}
+
+void Simulator::set_together(std::span<const Assignment> assignments) {
+  for (const auto& [id, value] : assignments) {
+    if (variable(id) != value) change_variable(id, value);
+  }
+  finish_signal_propagation();
+}
+
+void Simulator::change_variable(VariableId id, int value) {
   const StateVariable& definition = model_.variables[index(id)];
   CHECK(definition.min <= value && value <= definition.max, "cell {}: {} outside {}..{}",
         definition.name, value, definition.min, definition.max);
@@ -169,12 +182,12 @@ void Simulator::set_variable(VariableId id, int value) {
   for (const ReactionId reaction : model_.variable_watchers[index(id)]) {
     queue_wake(reaction, {WakeReason::Kind::variable, static_cast<std::uint32_t>(id)});
   }
-  for (const StateVariable::FlagSignal& flag : definition.flag_signals) {
-    if (flag.is_true_for(old_value) != flag.is_true_for(value)) {
-      flip_signal(static_cast<std::uint32_t>(flag.signal), flag.is_true_for(value));
-    }
-  }
-  finish_signal_propagation();
+  const auto flip = [this](SignalId flag, bool is_true) {
+    if (flag != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(flag), is_true);
+  };
+  if (old_value == 0 || value == 0) flip(definition.nonzero_flag, value != 0);
+  flip(definition.flag_for(old_value), false);
+  flip(definition.flag_for(value), true);
 }
 
 std::size_t Simulator::choose(std::span<const double> weights) {
@@ -310,6 +323,7 @@ State make_branch(const Model& model, const State& state, std::uint64_t seed,
 
 void Simulator::fork_from(const Simulator& other, std::uint64_t branch) {
   state_ = other.state_;
+  flip_log_.invalidate();
   set_branch(branch);
   event_queue_ = other.event_queue_;
   level_timers_by_fluid_ = other.level_timers_by_fluid_;

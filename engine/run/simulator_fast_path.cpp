@@ -51,6 +51,7 @@ namespace nines {
     const std::int32_t sum_while_true = sum + (value ? 1 : 0);
     sum += value ? 1 : -1;
     state_.signal_values[signal] = value ? 1 : 0;
+    flip_log_.record(signal);
     if (sum_while_true != gate.threshold) return true;
     signal = gate.signal;
     reader = gate.reader;
@@ -60,6 +61,7 @@ namespace nines {
     return false;
   }
   state_.signal_values[signal] = value ? 1 : 0;
+  flip_log_.record(signal);
   if (reader.kind == SoleSignalReader::Kind::none) return true;
   SignalFunctionState& function = functions_[reader.reader_index];
   function.flip_input(reader.bit);

@@ -17,6 +17,7 @@ Simulator::Simulator(const Model& model, SimulatorOptions options, std::vector<O
       event_queue_(model.event_source_count()),
       durations_(model, simd_kernels(options.simd_width), options.seed, options.typical_horizon_s,
                  options.failure_acceleration),
+      flip_log_(model.signals.size()),
       draws_in_event_by_reaction_(model.reactions.size()),
       reported_signal_values_(model.signals.size()),
       last_flip_cause_by_signal_(model.signals.size(), kNone<EventSourceId>),

@@ -317,7 +317,7 @@ void StateSpaceExplorer::restart(ComponentId id) {
   finish_signal_propagation(true);
 }
 
-void StateSpaceExplorer::set_variable(VariableId id, int value) {
+void StateSpaceExplorer::write_variable(VariableId id, int value) {
   require_in_module(modules_.element_of(id));
   const StateVariable& definition = model_.variables[index(id)];
   CHECK(definition.min <= value && value <= definition.max, "cell {}: {} outside {}..{}",

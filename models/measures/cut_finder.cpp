@@ -250,7 +250,9 @@ bool CutFinder::is_down(const CompiledComponent& component, const StateView& sta
 
 void CutFinder::append_down_components(std::size_t service, const StateView& state, CutSet& down) {
   const ServiceSignalInputs& inputs = service_inputs(service);
-  state.append_indices_of_down(inputs.two_state_ids, down);
+  for (const ComponentId id : inputs.two_state_ids) {
+    if (!state.is_up(id)) down.push_back(static_cast<std::uint32_t>(id));
+  }
   if (!inputs.two_state_ids.empty()) return;
   for (const CompiledComponent* component : inputs.components) {
     if (is_down(*component, state)) down.push_back(static_cast<std::uint32_t>(component->id));

@@ -4,6 +4,7 @@
 #include <cmath>
 #include <limits>
 #include <set>
+#include <utility>
 
 #include "engine/base/check.hpp"
 #include "engine/contract/signal_value.hpp"
@@ -424,12 +425,18 @@ void ReferenceSimulator::set_aging_speed(ComponentId component, double speed) {
   apply_aging_speed(component);
 }
 
-void ReferenceSimulator::set_variable(VariableId variable_id, int value) {
-  if (state_.variables[index(variable_id)] == value) return;
-  state_.variables[index(variable_id)] = value;
-  for (const ReactionId reaction : model_.variable_watchers[index(variable_id)]) {
-    wake_queue_.push_back(
-        {reaction, {WakeReason::Kind::variable, static_cast<std::uint32_t>(variable_id)}});
+void ReferenceSimulator::write_variable(VariableId variable_id, int value) {
+  const Assignment assignment{variable_id, value};
+  if (state_.variables[index(variable_id)] != value) set_together({&assignment, 1});
+}
+
+void ReferenceSimulator::set_together(std::span<const Assignment> assignments) {
+  for (const auto& [id, value] : assignments) {
+    if (std::exchange(state_.variables[index(id)], value) == value) continue;
+    for (const ReactionId reaction : model_.variable_watchers[index(id)]) {
+      wake_queue_.push_back(
+          {reaction, {WakeReason::Kind::variable, static_cast<std::uint32_t>(id)}});
+    }
   }
   wake_watchers_of_changes();
 }

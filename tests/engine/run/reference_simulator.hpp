@@ -43,7 +43,8 @@ class ReferenceSimulator final : public ReactionContext {
   void reset_age(FailureModeId) override;
   void set_aging_speed(ComponentId, double speed) override;
   void restart(ComponentId) override;
-  void set_variable(VariableId, int value) override;
+  void write_variable(VariableId, int value) override;
+  void set_together(std::span<const Assignment>) override;
   std::size_t choose(std::span<const double> weights) override;
   void add_reward(MeasureId, RewardAmount) override;
   void set_flow_rate(FluidId, double slope_per_s) override;
