@@ -96,5 +96,113 @@ TEST(SignalFunction, FastPathReachesTheSameStates) {
   }
 }
 
+/// Outputs each input as a number and as a signal, and counts the inputs that it was given.
+class CopyingEvaluator final : public IncrementalEvaluator {
+ public:
+  explicit CopyingEvaluator(std::size_t& work) : work_(work) {}
+  void update(const std::uint64_t* input_bits, std::span<const std::uint32_t> changed_inputs,
+              FunctionOutputs& outputs) override {
+    work_ += changed_inputs.size();
+    for (const std::uint32_t i : changed_inputs) {
+      const bool value = ((input_bits[i / 64] >> (i % 64)) & 1U) != 0;
+      outputs.set_signal(i, value);
+      outputs.set_number(i, value ? 1.0 : 0.0);
+    }
+  }
+
+ private:
+  std::size_t& work_;
+};
+
+TEST(SignalFunction, IncrementalEvaluationWakesOnlyTheWatchersOfChangedNumbers) {
+  constexpr std::size_t kCount = 70;
+  std::size_t work = 0;
+  ModelBuilder b;
+  SignalFunctionSpec spec{"copy", {}, {}, kCount, {}};
+  for (std::size_t i = 0; i < kCount; ++i) {
+    const std::string name = "c" + std::to_string(i);
+    spec.inputs.push_back(
+        b.up_signal(b.add_component(name, {{"f", exponential(50), exponential(20)}})));
+    spec.output_names.push_back(name + "/copy");
+  }
+  spec.compute = [](const std::uint64_t* input_bits, std::uint8_t* out, double* numbers) {
+    for (std::size_t i = 0; i < kCount; ++i)
+      numbers[i] = out[i] = (input_bits[i / 64] >> (i % 64)) & 1U;
+  };
+  spec.make_incremental_evaluator = [&work] { return std::make_unique<CopyingEvaluator>(work); };
+  b.mark_observed(b.add_signal_function(std::move(spec))[66]);
+  const NumericOutput watched{b.last_added_signal_function(), 66};
+  const MeasureId wakes = b.add_measure("wakes");
+  WatchList watches;
+  watches.numeric_outputs = {watched};
+  b.add_reaction("watcher", make_reaction([=](ReactionContext& context, WakeReason why) {
+                   if (why.kind == WakeReason::Kind::run_start) return;
+                   context.add_reward(wakes, {context.numeric_output(watched.function, 66)});
+                 }),
+                 std::move(watches));
+  const RunLog log = run_both_simulators(*b.build(), 300);
+  ASSERT_GT(log.outputs.signal_changes.size(), 2u);
+  ASSERT_EQ(log.outputs.rewards.size(), log.outputs.signal_changes.size());
+  for (std::size_t i = 0; i < log.outputs.rewards.size(); ++i)
+    EXPECT_EQ(log.outputs.rewards[i].amount, log.outputs.signal_changes[i].value ? 1.0 : 0.0);
+  EXPECT_EQ(work, kCount + log.trace.events.size());
+}
+
+TEST(SignalFunction, IsNotEvaluatedBetweenVariablesThatAreSetTogether) {
+  ModelBuilder b;
+  const VariableId first = b.add_variable({"first"});
+  const VariableId second = b.add_variable({"second"});
+  std::vector<std::uint64_t> evaluated;
+  const std::vector<SignalId> flags{b.nonzero_signal(first), b.equals_signal(second, 1)};
+  const SignalId count = b.add_gate("count", 1, flags);
+  b.add_signal_function(
+      {"log", flags, {}, 0, [&](const std::uint64_t* bits, std::uint8_t*, double*) {
+         evaluated.push_back(bits[0]);
+       }});
+  b.add_reaction("setter", make_reaction([=](ReactionContext& context, WakeReason) {
+                   const ReactionContext::Assignment both[] = {{first, 1}, {second, 1}};
+                   context.set_together(both);
+                 }),
+                 {});
+  const auto model = b.build();
+  Simulator simulator(*model, {1});
+  simulator.begin_run(0);
+  EXPECT_EQ(evaluated, (std::vector<std::uint64_t>{0, 3}));
+  EXPECT_EQ(simulator.gate_sum(count), 2);
+}
+
+/// Failures and repairs that the fast path processes in one step leave the same state and count.
+TEST(FastPath, SkipsAbsorbedFailuresWithoutChangingTheRun) {
+  ModelBuilder b;
+  std::vector<SignalId> up;
+  for (int i = 0; i < 6; ++i) {
+    up.push_back(b.up_signal(
+        b.add_component("c" + std::to_string(i), {{"f", exponential(100), exponential(4)}})));
+  }
+  const SignalId pair = b.any_of("pair", {up[0], up[1]});
+  b.mark_observed(b.add_gate("most", 2, {pair, up[2], up[3]}));
+  b.mark_observed(b.add_signal_function(
+      {"either",
+       {up[4], up[5]},
+       {"any"},
+       0,
+       [](const std::uint64_t* bits, std::uint8_t* out, double*) { out[0] = bits[0] != 0; }})[0]);
+  const auto model = b.build();
+  EventLog trace;
+  ObserverCallLog fast_log, slow_log;
+  Simulator fast(*model, {1}, {&fast_log});
+  Simulator slow(*model, {1}, {&slow_log}, &trace);
+  fast.begin_run(0);
+  slow.begin_run(0);
+  for (int t = 100; t <= 100'000; t += 100) {
+    fast.advance(t);
+    slow.advance(t);
+    ASSERT_EQ(fast.current_state(), slow.current_state()) << t;
+  }
+  EXPECT_EQ(fast.event_count(), slow.event_count());
+  EXPECT_GT(slow_log.signal_changes.size(), 100u);
+  EXPECT_EQ(fast_log.signal_changes, slow_log.signal_changes);
+}
+
 }  // namespace
 }  // namespace nines::contract_test

@@ -89,6 +89,25 @@ TEST(RideThrough, MatchesTheClosedFormForRandomPowerCuts) {
   EXPECT_EQ(causes.front().names, std::vector<std::string>{"domain:mains/cut"});
 }
 
+TEST(RideThrough, HasItsRareShortValuesSampledAmongFrequentShortOutages) {
+  // A cut of mean 5 h outlasts a reserve R with probability E[exp(-R / 5 h)], and then by 5 h.
+  const std::pair<const char*, double> cases[] = {
+      {"erlang(k=4 mean=4d)", std::pow(1.0 + 24.0 / 5.0, -4.0)},
+      {"erlang(k=8 mean=16d)", std::pow(1.0 + 48.0 / 5.0, -8.0)},
+      {"mixture(0.001%=0s 99.999%=30d)", 1e-5}};
+  for (const auto& [reserve, outlasted_share] : cases) {
+    const LazilyCompiledTopology topology(topology_from_yaml(ups_yaml(
+        "failures: {cut: {mttf: 4y, mttr: 5h}}", fmt::format("ride_through: '{}'", reserve),
+        "failures: {crash: {mttf: 0.1y, mttr: 0.001ms}}")));
+    Campaign campaign = default_campaign(topology);
+    campaign.sampling = Sampling::as_needed;
+    const Estimate found = simulate(topology, campaign).estimates.services[0].unavailability;
+    const double exact = (0.25 * outlasted_share * 5 * kHour_s + 1e-5) / kYear_s;
+    EXPECT_NEAR(found.value, exact, 4.0 * standard_error(found)) << reserve;
+    EXPECT_LT(standard_error(found), 0.15 * exact) << reserve;
+  }
+}
+
 TEST(RideThrough, GivesTheRareTailOfPowerCutsByDefault) {
   for (const int battery_h : {6, 12, 18}) {
     const LazilyCompiledTopology topology(topology_from_yaml(ups_yaml(
