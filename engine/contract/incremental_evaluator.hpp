@@ -5,39 +5,47 @@
 #include <span>
 #include <vector>
 
+#include "engine/base/index_set.hpp"
+
 namespace nines {
 
-/// The outputs of a signal function, and which of its numbers have changed. All start at 0.
+/// The outputs of a signal function, and which of them have changed. All start at 0.
 class FunctionOutputs {
  public:
   FunctionOutputs(std::size_t signal_count, std::size_t number_count)
-      : bits_(signal_count / 64 + 1), numbers_(number_count), is_listed_(number_count) {}
+      : bits_(signal_count / 64 + 1),
+        numbers_(number_count),
+        changed_words_(bits_.size()),
+        changed_numbers_(number_count) {}
 
   void set_signal(std::size_t i, bool value) {
     const std::uint64_t mask = std::uint64_t{1} << (i % 64);
-    bits_[i / 64] = value ? bits_[i / 64] | mask : bits_[i / 64] & ~mask;
+    if (((bits_[i / 64] & mask) != 0) == value) return;
+    bits_[i / 64] ^= mask;
+    changed_words_.add(i / 64);
   }
   void set_number(std::size_t i, double value) {
     if (numbers_[i] == value) return;
     numbers_[i] = value;
-    if (is_listed_[i] == 0) changed_numbers_.push_back(static_cast<std::uint32_t>(i));
-    is_listed_[i] = 1;
+    changed_numbers_.add(i);
   }
 
   const std::uint64_t* bits() const { return bits_.data(); }
   const double* numbers() const { return numbers_.data(); }
   /// Returns the index of each number that was given a new value since `forget_changes`.
-  std::span<const std::uint32_t> changed_numbers() const { return changed_numbers_; }
+  std::span<const std::uint32_t> changed_numbers() const { return changed_numbers_.indices(); }
+  /// The same for the words of `bits`.
+  std::span<const std::uint32_t> changed_words() const { return changed_words_.indices(); }
   void forget_changes() {
-    for (const std::uint32_t i : changed_numbers_) is_listed_[i] = 0;
+    changed_words_.clear();
     changed_numbers_.clear();
   }
 
  private:
   std::vector<std::uint64_t> bits_;
   std::vector<double> numbers_;
-  std::vector<std::uint8_t> is_listed_;  ///< by number: whether it is in `changed_numbers_`
-  std::vector<std::uint32_t> changed_numbers_;
+  IndexSet changed_words_;
+  IndexSet changed_numbers_;
 };
 
 /// Keeps intermediate results between calls, so each thread needs its own. The outputs must equal

@@ -29,7 +29,6 @@ DurationBuffers::DurationBuffers(const Model& model, const SimdKernels& kernels,
       kernels_(kernels),
       seed_(seed),
       failure_acceleration_(failure_acceleration),
-      class_by_mode_(model.failure_modes.size()),
       buffers_(model.failure_modes.size()) {
   std::vector<ModeClass> classes;
   std::map<std::pair<const Distribution*, const Distribution*>, std::size_t> latest_class;
@@ -53,15 +52,15 @@ DurationBuffers::DurationBuffers(const Model& model, const SimdKernels& kernels,
 void DurationBuffers::add_class(ModeClass modes, double typical_horizon_s) {
   const double cycle_s = modes.lifetime->mean() / failure_acceleration_ + modes.repair_time->mean();
   const double failures = cycle_s > 0 && std::isfinite(cycle_s) ? typical_horizon_s / cycle_s : 0.0;
-  // A draw in a batch costs about 0.4 of a single draw, so it pays if it is needed that often.
+  // A draw in a batch costs a fraction of a single draw, so it pays to draw some too many.
   modes.initial_lifetimes = static_cast<std::uint32_t>(
-      std::min<double>(failures + 0.5 * std::sqrt(failures) + 1.2, kMaxLifetimesPerBatch));
+      std::min<double>(failures + 0.7 * std::sqrt(failures) + 1.5, kMaxLifetimesPerBatch));
   if (failures >= kMinFailuresForRefills)
     modes.lifetimes_per_refill = failures > 100.0 ? kMaxLifetimesPerBatch : kSimdBatch;
   modes.durations_per_mode =
       std::max(2 * modes.initial_lifetimes - 1, 2 * modes.lifetimes_per_refill);
   for (const std::uint32_t m : modes.modes) {
-    class_by_mode_[m] = static_cast<std::uint32_t>(classes_.size());
+    buffers_[m].mode_class = static_cast<std::uint32_t>(classes_.size());
     buffers_[m].offset = static_cast<std::uint32_t>(durations_s_.size());
     durations_s_.resize(durations_s_.size() + modes.durations_per_mode);
   }
@@ -133,7 +132,7 @@ void DurationBuffers::begin_unbuffered_run(std::uint32_t run, std::uint64_t bran
 }
 
 double DurationBuffers::draw_missing(std::uint32_t mode, std::uint32_t period) {
-  const ModeClass& modes = classes_[class_by_mode_[mode]];
+  const ModeClass& modes = classes_[buffers_[mode].mode_class];
   const std::uint64_t stream = stream_in_branch(model_.failure_modes[mode].random_stream, branch_);
   const std::uint32_t draw_index = period / 2;
   const double scale = 1.0 / failure_acceleration_;

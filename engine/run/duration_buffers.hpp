@@ -30,6 +30,11 @@ class DurationBuffers {
       return draw_missing(mode, period);
     return durations_s_[buffer.offset + (period - buffer.first_period)];
   }
+  /// Call the first well before the second, which reads what the first fetches.
+  void prefetch_position(std::uint32_t mode) const { __builtin_prefetch(&buffers_[mode]); }
+  void prefetch_durations(std::uint32_t mode) const {
+    __builtin_prefetch(&durations_s_[buffers_[mode].offset + 1]);
+  }
 
  private:
   /// The durations of `count` periods from `first_period` on, at `offset` in `durations_s_`.
@@ -37,6 +42,7 @@ class DurationBuffers {
     std::uint32_t offset = 0;
     std::uint32_t first_period = 0;
     std::uint32_t count = 0;
+    std::uint32_t mode_class = 0;
   };
   /// Modes with the same distributions, whose first durations are drawn in the same calls.
   struct ModeClass {
@@ -58,7 +64,6 @@ class DurationBuffers {
   std::uint64_t seed_;
   double failure_acceleration_;
   std::vector<ModeClass> classes_;
-  std::vector<std::uint32_t> class_by_mode_;
   std::vector<Buffer> buffers_;  ///< by mode
   std::vector<double> durations_s_;
 

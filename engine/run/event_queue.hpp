@@ -71,6 +71,17 @@ class EventQueue {
   double next_time_s() const { return std::bit_cast<double>(times_[1]); }
   /// Returns the source of the earliest event, whose time must be finite.
   EventSourceId next_source() const { return EventSourceId(sources_[1]); }
+  /// Returns the earliest source among the 1 / 2^`depth` of all sources around `id`. Its event is
+  /// about 2^`depth` events away, which is the time to prefetch its data.
+  std::uint32_t earliest_near(EventSourceId id, int depth) const {
+    return sources_[(leaf_count_ + index(id)) >> (std::countr_zero(leaf_count_) - depth)];
+  }
+  void prefetch(std::uint32_t source) const {
+    for (const int level : {0, 1, 2, 3}) {
+      __builtin_prefetch(&times_[(leaf_count_ + source) >> level]);
+      __builtin_prefetch(&sources_[(leaf_count_ + source) >> level]);
+    }
+  }
 
  private:
   /// Times are not negative, so they sort like their bits. Adding 0 turns -0 into +0.

@@ -30,7 +30,8 @@ SignalFunctionCache::SignalFunctionCache(const SignalFunction& function)
   if (!function.make_incremental_evaluator) return;
   incremental_ = std::make_unique<Incremental>(
       Incremental{function.make_incremental_evaluator(),
-                  FunctionOutputs(function.outputs.size(), function.numeric_output_count)});
+                  FunctionOutputs(function.outputs.size(), function.numeric_output_count),
+                  IndexSet(input_word_count_)});
 }
 
 SignalFunctionCache::Result SignalFunctionCache::evaluate_incrementally() {
@@ -43,14 +44,21 @@ SignalFunctionCache::Result SignalFunctionCache::evaluate_incrementally() {
     changed.resize(function_.inputs.size());
     std::iota(changed.begin(), changed.end(), 0U);
   }
-  for (std::uint32_t w = 0; w < input_word_count_; ++w) {
-    if (evaluated[w] == input_bits_[w]) continue;
+  IndexSet& touched = incremental_->touched_words;
+  if (std::exchange(incremental_->are_all_words_touched, false)) {
+    for (std::size_t w = 0; w < input_word_count_; ++w) {
+      if (evaluated[w] != input_bits_[w]) touched.add(w);
+    }
+  }
+  for (const std::uint32_t w : touched.indices()) {
     for (std::uint64_t flipped = evaluated[w] ^ input_bits_[w]; flipped != 0;
          flipped &= flipped - 1) {
       changed.push_back(64 * w + static_cast<std::uint32_t>(std::countr_zero(flipped)));
     }
     evaluated[w] = input_bits_[w];
   }
+  if (touched.indices().size() > 1) std::ranges::sort(changed);
+  touched.clear();
   FunctionOutputs& outputs = incremental_->outputs;
   if (is_first_call || !changed.empty())
     incremental_->evaluator->update(input_bits_.data(), changed, outputs);

@@ -1,6 +1,7 @@
 // SignalFunctionCache: memoises a `SignalFunction` by its inputs. It affects speed, never results.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <memory>
 #include <vector>
@@ -21,9 +22,19 @@ class SignalFunctionCache {
 
   explicit SignalFunctionCache(const SignalFunction& function);
 
-  std::uint64_t* input_bits() { return input_bits_.data(); }
+  void flip_input(std::uint32_t i) {
+    input_bits_[i / 64] ^= std::uint64_t{1} << (i % 64);
+    if (incremental_) incremental_->touched_words.add(i / 64);
+  }
+  /// For changes of many inputs: an incremental evaluation then compares all of them.
+  std::uint64_t* input_bits() {
+    if (incremental_) incremental_->are_all_words_touched = true;
+    return input_bits_.data();
+  }
   const std::uint64_t* input_bits() const { return input_bits_.data(); }
-  void set_input_bits(const std::vector<std::uint64_t>& bits) { input_bits_ = bits; }
+  void set_input_bits(const std::vector<std::uint64_t>& bits) {
+    std::copy(bits.begin(), bits.end(), input_bits());
+  }
   /// Returns the function's outputs for the current `input_bits()`. Valid until the next call.
   Result look_up();
   /// Returns the outputs of the function's incremental evaluator, or null if it has none.
@@ -33,6 +44,8 @@ class SignalFunctionCache {
   struct Incremental {
     std::unique_ptr<IncrementalEvaluator> evaluator;
     FunctionOutputs outputs;
+    IndexSet touched_words;  ///< of the input bits, since the last evaluation
+    bool are_all_words_touched = false;
     std::vector<std::uint64_t> evaluated_bits = {};  ///< empty before the first evaluation
     std::vector<std::uint32_t> changed_inputs = {};
   };

@@ -22,7 +22,7 @@ class SignalFunctionState {
   /// Takes the inputs of `other`, whose changes must all have been reported.
   void copy_from(const SignalFunctionState& other) { reset(other.cache_.input_bits()); }
 
-  void flip_input(std::uint32_t i) { cache_.input_bits()[i / 64] ^= std::uint64_t{1} << (i % 64); }
+  void flip_input(std::uint32_t i) { cache_.flip_input(i); }
   /// Returns whether the current inputs give the signals of the last `evaluate`. Only for a
   /// function with fewer than 64 signals and no numeric outputs.
   bool has_same_signals() { return cache_.look_up().output_bits[0] == output_bits_[0]; }
@@ -60,14 +60,19 @@ template <class OnFlip>
 void SignalFunctionState::evaluate(OnFlip on_flip) {
   const SignalFunctionCache::Result result = cache_.look_up();
   numbers_ = result.numeric_outputs;
-  if (FunctionOutputs* const outputs = cache_.incremental_outputs()) collect_candidates(*outputs);
-  for (std::size_t w = 0; w < output_bits_.size(); ++w) {
+  const auto compare_word = [&](std::size_t w) {
     const std::uint64_t bits = result.output_bits[w];
     for (std::uint64_t flipped = bits ^ output_bits_[w]; flipped != 0; flipped &= flipped - 1) {
       const auto bit = static_cast<std::size_t>(std::countr_zero(flipped));
       on_flip(function_.outputs[64 * w + bit], ((bits >> bit) & 1U) != 0);
     }
     output_bits_[w] = bits;
+  };
+  if (FunctionOutputs* const outputs = cache_.incremental_outputs()) {
+    for (const std::uint32_t w : outputs->changed_words()) compare_word(w);
+    collect_candidates(*outputs);
+  } else {
+    for (std::size_t w = 0; w < output_bits_.size(); ++w) compare_word(w);
   }
 }
 

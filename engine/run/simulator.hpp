@@ -203,6 +203,7 @@ class Simulator final : public ReactionContext {
     return index(source) < fast_path_modes_.size() && fast_path_modes_[index(source)].is_eligible;
   }
   bool run_fast_path(double until_s);
+  void prefetch_upcoming_events(EventSourceId rescheduled) const;
   bool is_failure_absorbed(const FastPathMode& mode);
   bool try_skip_failure_and_repair(std::uint32_t mode, double failed_s, double until_s);
   bool try_flip_without_propagation(const FastPathMode& mode, bool value);

@@ -2,6 +2,32 @@
 #include "engine/run/simulator.hpp"
 
 namespace nines {
+namespace {
+
+// With fewer failure modes, their data stays in the processor's caches.
+constexpr std::size_t kMinModesToPrefetch = 1000;
+
+}  // namespace
+
+/// Fetches in two stages: the records of a mode some events ahead, then what those point to.
+[[gnu::always_inline]] inline void Simulator::prefetch_upcoming_events(
+    EventSourceId rescheduled) const {
+  if (const std::uint32_t m = event_queue_.earliest_near(rescheduled, 4);
+      m < fast_path_modes_.size()) {
+    __builtin_prefetch(&fast_path_modes_[m]);
+    __builtin_prefetch(&state_.scheduled_events[m]);
+    __builtin_prefetch(&state_.mode_failed[m]);
+    durations_.prefetch_position(m);
+    event_queue_.prefetch(m);
+  }
+  if (const std::uint32_t m = event_queue_.earliest_near(rescheduled, 1);
+      m < fast_path_modes_.size()) {
+    const FastPathMode& mode = fast_path_modes_[m];
+    durations_.prefetch_durations(m);
+    __builtin_prefetch(gates_.data() + mode.reader.reader_index);
+    __builtin_prefetch(state_.gate_input_sums.data() + mode.reader.reader_index);
+  }
+}
 
 /// Returns true if the loss of `mode`'s component would certainly change no signal that has
 /// listeners. Changes nothing.
@@ -91,6 +117,7 @@ bool Simulator::run_fast_path(double until_s) {
     const std::uint32_t draw_index = event.draw_index;
     const double duration_s = durations_.duration_s(m, 2 * draw_index + 2 - is_failure);
     event_queue_.schedule(EventSourceId(m), t + duration_s);
+    if (fast_path_modes_.size() >= kMinModesToPrefetch) prefetch_upcoming_events(EventSourceId(m));
     event = {t, 0.0, duration_s,
              DistributionId(static_cast<std::uint32_t>(event.distribution) ^ mode.distribution_xor),
              draw_index + 1U - is_failure};

@@ -21,7 +21,7 @@ void StateSpaceExplorer::propagate_signal(std::size_t signal, bool value) {
       propagate_signal(index(gate.output_signal), !was_true);
   }
   for (const Signal::FunctionLink bit : model_.reader_functions_by_signal[signal]) {
-    function_caches_[bit.function].input_bits()[bit.bit / 64] ^= std::uint64_t{1} << (bit.bit % 64);
+    function_caches_[bit.function].flip_input(bit.bit);
     if (is_function_stale_[bit.function] != 0) continue;
     is_function_stale_[bit.function] = 1;
     stale_functions_.push_back(bit.function);
