@@ -17,28 +17,63 @@ namespace {
 
 constexpr double kRoundingTolerance = 1e-9;
 
+struct ScaledMember {
+  SignalId up{};
+  SignalId domains_up = kNone<SignalId>;  ///< all its domains are up; kNone: it has no domain
+  SignalId in_service = kNone<SignalId>;  ///< false during maintenance; kNone: no maintenance
+  SignalId usable{};
+  VariableId is_present{};
+  ComponentId component{};
+  TimerId start_timer{};
+  TimerId replace_timer = kNone<TimerId>;  ///< kNone: a failed member waits for its repair
+  bool is_hosted = false;  ///< runs on a host, so `HostedComponentScheduler` times its start-up
+
+  bool is_healthy(const StateView& state) const {
+    return state.value(up) && (domains_up == kNone<SignalId> || state.value(domains_up));
+  }
+  /// Runs `replace_timer` while the member is present and has failed.
+  void update_replace_timer(ReactionContext& context, DistributionId delay) const {
+    if (replace_timer == kNone<TimerId>) return;
+    if (context.variable(is_present) == 0 || is_healthy(context)) {
+      context.cancel(replace_timer);
+    } else if (!context.is_pending(replace_timer)) {
+      context.start(replace_timer, delay);
+    }
+  }
+};
+
+/// Watches the health of one member. When its replace timer fires, the `Autoscaler` replaces it.
+class ScaledMemberHealthWatcher final : public Reaction {
+ public:
+  ScaledMemberHealthWatcher(const ScaledMember& member, DistributionId replace_delay)
+      : member_(member), replace_delay_(replace_delay) {}
+
+  void wake(ReactionContext& context, WakeReason) const override {
+    member_.update_replace_timer(context, replace_delay_);
+  }
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.is_deterministic = true;  // the `Autoscaler` declares the delay once for all members
+  }
+
+ private:
+  ScaledMember member_;
+  DistributionId replace_delay_;
+};
+
 /// Compares the group's utilisation with its target whenever the utilisation changes. The wait for
 /// the next periodic check is drawn from a distribution, so an idle autoscaler causes no events.
 class Autoscaler final : public Reaction {
  public:
-  struct Member {
-    SignalId up{};
-    SignalId domains_up = kNone<SignalId>;  ///< all its domains are up; kNone: it has no domain
-    SignalId in_service = kNone<SignalId>;  ///< false during maintenance; kNone: no maintenance
-    SignalId usable{};
-    VariableId is_present{};
-    ComponentId component{};
-    TimerId start_timer{};
-    TimerId replace_timer = kNone<TimerId>;
-    bool is_hosted = false;  ///< runs on a host, so `HostedComponentScheduler` times its start-up
-  };
+  using Member = ScaledMember;
   struct MinSizeStageTimer {
     int min_members = 0;
     TimerId start_timer{};
     DistributionId start_delay{};
   };
   struct Config {
+    /// Their timers are the reaction's last ones, and are numbered in the order of the members.
     std::vector<Member> members;
+    SignalId any_usable{};
     std::vector<MinSizeStageTimer> stages;  ///< sorted by time
     bool by_schedule = false;
     SignalFunctionId usage_source{};
@@ -62,6 +97,7 @@ class Autoscaler final : public Reaction {
     DistributionId scale_in_period = kNone<DistributionId>;
     VariableId min_size_in_period = kNone<VariableId>;
     VariableId desired_size{};     ///< target number of members, including those that are starting
+    VariableId actual_size{};      ///< number of members that are present or starting
     VariableId scale_in_target{};  ///< highest recommended size since `scale_in_timer` started
     TimerId scale_out_timer{};
     TimerId scale_in_timer{};
@@ -77,35 +113,25 @@ class Autoscaler final : public Reaction {
   explicit Autoscaler(Config config) : config_(std::move(config)) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
-    if (why.kind == WakeReason::Kind::run_start) set_initial_size(context);
-    for (const Member& member : config_.members) {
-      if (why.is(member.start_timer) && (member.is_hosted || draw_start_success(context)))
-        mark_member_present(context, member);
-      if (config_.replace_delay != kNone<DistributionId> && why.is(member.replace_timer))
-        mark_member_absent(context, member);
+    bool has_resized = why.kind == WakeReason::Kind::run_start;
+    if (has_resized) set_initial_size(context);
+    if (why.kind == WakeReason::Kind::timer) {
+      const int size = context.variable(config_.actual_size);
+      on_timer(context, why);
+      has_resized = context.variable(config_.actual_size) != size;
     }
-    if (why.is(config_.scale_out_timer)) {
-      const int current = context.variable(config_.desired_size);
-      const int recommended =
-          std::min(recommended_size(context), max_size_after_scale_out(current));
-      context.set(config_.desired_size, std::max(current, recommended));
-      if (recommended_size(context) > recommended)
-        context.start(config_.scale_out_timer, config_.sync_period);
-    }
-    if (config_.scale_in_period_timer != kNone<TimerId> && why.is(config_.scale_in_period_timer)) {
-      context.set(config_.min_size_in_period, 0);
-      if (is_scale_in_held_back(context)) scale_in(context);
-    }
-    if (why.is(config_.scale_in_timer)) scale_in(context);
     // Scheduled sizes apply at once, with no stabilisation window.
     const int current = config_.by_schedule ? 0 : context.variable(config_.desired_size);
-    context.set(
-        config_.desired_size,
-        std::clamp(current, std::min(min_size(context), config_.max_members), config_.max_members));
-    update_replace_timers(context);
-    reconcile_group_size(context);
-    if (!config_.by_schedule) update_scaling_timers(context);
-    config_.billing.update_charges(context);
+    const int min_members = min_size(context);
+    const int desired =
+        std::clamp(current, std::min(min_members, config_.max_members), config_.max_members);
+    context.set(config_.desired_size, desired);
+    if (const int shortfall = desired - context.variable(config_.actual_size); shortfall != 0) {
+      shortfall > 0 ? start_members(context, shortfall) : remove_members(context, -shortfall);
+      has_resized = true;
+    }
+    if (!config_.by_schedule) update_scaling_timers(context, min_members);
+    if (has_resized) config_.billing.update_charges(context, context.variable(config_.actual_size));
   }
 
   void declare_randomness(DeclaredRandomness& sources) const override {
@@ -125,12 +151,42 @@ class Autoscaler final : public Reaction {
     return state.variable(member.is_present) != 0;
   }
 
-  static bool is_healthy(const StateView& state, const Member& member) {
-    return state.value(member.up) &&
-           (member.domains_up == kNone<SignalId> || state.value(member.domains_up));
-  }
   static bool is_outside_maintenance(const StateView& state, const Member& member) {
     return member.in_service == kNone<SignalId> || state.value(member.in_service);
+  }
+
+  void on_timer(ReactionContext& context, WakeReason why) const {
+    const std::size_t first_member_timer = index(config_.members.front().start_timer);
+    if (why.source_index >= first_member_timer) {
+      const std::size_t offset = why.source_index - first_member_timer;
+      const bool has_two_timers = config_.replace_delay != kNone<DistributionId>;
+      on_member_timer(context, config_.members[has_two_timers ? offset / 2 : offset], why);
+    } else if (why.is(config_.scale_out_timer)) {
+      const int current = context.variable(config_.desired_size);
+      const int min_members = min_size(context);
+      const int recommended =
+          std::min(recommended_size(context, min_members), max_size_after_scale_out(current));
+      context.set(config_.desired_size, std::max(current, recommended));
+      if (recommended_size(context, min_members) > recommended)
+        context.start(config_.scale_out_timer, config_.sync_period);
+    } else if (why.is(config_.scale_in_period_timer)) {
+      context.set(config_.min_size_in_period, 0);
+      if (is_scale_in_held_back(context)) scale_in(context);
+    } else if (why.is(config_.scale_in_timer)) {
+      scale_in(context);
+    }
+  }
+
+  void on_member_timer(ReactionContext& context, const Member& member, WakeReason why) const {
+    if (why.is(member.start_timer) && (member.is_hosted || draw_start_success(context))) {
+      mark_member_present(context, member);
+      return;
+    }
+    if (why.is(member.replace_timer)) mark_member_absent(context, member);
+    add_to_actual_size(context, -1);
+  }
+  void add_to_actual_size(ReactionContext& context, int count) const {
+    context.set(config_.actual_size, context.variable(config_.actual_size) + count);
   }
 
   int min_size(const StateView& state) const {
@@ -196,12 +252,9 @@ class Autoscaler final : public Reaction {
 
   /// Follows the algorithm details of "Horizontal Pod Autoscaling" (Kubernetes documentation 1.36):
   /// starting members count as idle, and utilisation is rounded down to a whole percentage.
-  int recommended_size(const StateView& state) const {
+  int recommended_size(const StateView& state, int min_members) const {
     const int current = state.variable(config_.desired_size);
-    const bool any_usable =
-        std::any_of(config_.members.begin(), config_.members.end(),
-                    [&](const Member& member) { return state.value(member.usable); });
-    if (!any_usable) return current;  // no metrics without a usable member
+    if (!state.value(config_.any_usable)) return current;  // no metrics without a usable member
     const GroupUsage usage =
         GroupUsage::read_from_state(state, config_.usage_source, config_.usage_offset);
     // Zero requests are taken to mean a downstream outage, not a fall in demand: keep the size.
@@ -212,15 +265,15 @@ class Autoscaler final : public Reaction {
                          config_.target_utilisation;
     if (ratio >= 1.0 - config_.tolerance_down - kRoundingTolerance &&
         ratio <= 1.0 + config_.tolerance_up + kRoundingTolerance) {
-      return std::clamp(current, min_size(state), config_.max_members);
+      return std::clamp(current, min_members, config_.max_members);
     }
     return std::clamp(static_cast<int>(std::ceil(ratio * current - kRoundingTolerance)),
-                      min_size(state), config_.max_members);
+                      min_members, config_.max_members);
   }
 
-  void update_scaling_timers(ReactionContext& context) const {
+  void update_scaling_timers(ReactionContext& context, int min_members) const {
     const int current = context.variable(config_.desired_size);
-    const int recommended = recommended_size(context);
+    const int recommended = recommended_size(context, min_members);
     if (recommended > current && !context.is_pending(config_.scale_out_timer))
       context.start(config_.scale_out_timer, config_.scale_out_delay);
     if (recommended <= current) context.cancel(config_.scale_out_timer);
@@ -236,7 +289,7 @@ class Autoscaler final : public Reaction {
       context.start(config_.scale_in_timer, config_.scale_in_delay);
   }
 
-  /// Draws whether a start succeeds. After a failed start, `reconcile_group_size` tries again.
+  /// Draws whether a start succeeds. After a failed start, `start_members` tries again.
   bool draw_start_success(ReactionContext& context) const {
     const std::array<double, 2> weights{1.0 - config_.start_failure_probability,
                                         config_.start_failure_probability};
@@ -245,23 +298,12 @@ class Autoscaler final : public Reaction {
   void mark_member_present(ReactionContext& context, const Member& member) const {
     context.set(member.is_present, 1);
     context.set_aging_speed(member.component, 1.0);
+    member.update_replace_timer(context, config_.replace_delay);
   }
   void mark_member_absent(ReactionContext& context, const Member& member) const {
     context.set(member.is_present, 0);
     context.set_aging_speed(member.component, 0.0);
-    if (config_.replace_delay != kNone<DistributionId>) context.cancel(member.replace_timer);
-  }
-
-  /// Runs `replace_timer` for each failed member. When the timer fires, the member is replaced.
-  void update_replace_timers(ReactionContext& context) const {
-    if (config_.replace_delay == kNone<DistributionId>) return;
-    for (const Member& member : config_.members) {
-      if (!is_present(context, member) || is_healthy(context, member)) {
-        context.cancel(member.replace_timer);
-      } else if (!context.is_pending(member.replace_timer)) {
-        context.start(member.replace_timer, config_.replace_delay);
-      }
-    }
+    member.update_replace_timer(context, config_.replace_delay);
   }
 
   /// Returns how many of the declared members may be started. When scaling by schedule, members of
@@ -275,28 +317,29 @@ class Autoscaler final : public Reaction {
     return static_cast<std::size_t>(max_size);
   }
 
-  void reconcile_group_size(ReactionContext& context) const {
-    int shortfall = context.variable(config_.desired_size);
-    for (const Member& member : config_.members) {
-      if (is_present(context, member) || context.is_pending(member.start_timer)) --shortfall;
-    }
+  /// Starts the first `count` absent members that can start, or as many as there are.
+  void start_members(ReactionContext& context, int count) const {
+    int started = 0;
     for (const Member& member : first_n(config_.members, startable_member_count(context))) {
-      if (shortfall <= 0) break;
-      const bool is_absent =
-          !is_present(context, member) && !context.is_pending(member.start_timer);
-      if (!is_absent || !is_healthy(context, member) || !is_outside_maintenance(context, member))
+      if (is_present(context, member) || context.is_pending(member.start_timer) ||
+          !member.is_healthy(context) || !is_outside_maintenance(context, member))
         continue;
       context.start(member.start_timer, member.is_hosted ? config_.zero_delay : config_.start_time);
-      --shortfall;
+      if (++started == count) break;
     }
-    // Remove starting members first, then unusable ones, then the rest; highest index first.
+    add_to_actual_size(context, started);
+  }
+
+  /// Removes starting members first, then unusable ones, then the rest; highest index first.
+  void remove_members(ReactionContext& context, int count) const {
+    add_to_actual_size(context, -count);
     const auto remove_surplus = [&](auto can_remove) {
       for (auto member = config_.members.rbegin(); member != config_.members.rend(); ++member) {
-        if (shortfall >= 0) return;
+        if (count == 0) return;
         if (!can_remove(*member)) continue;
         context.is_pending(member->start_timer) ? context.cancel(member->start_timer)
                                                 : mark_member_absent(context, *member);
-        ++shortfall;
+        --count;
       }
     };
     remove_surplus([&](const Member& member) { return context.is_pending(member.start_timer); });
@@ -534,6 +577,51 @@ void add_scaling_stages(const CompiledGroup& group, const Settings& settings,
   }
 }
 
+void add_scaled_members(const CompiledGroup& group, Autoscaler::Config& config, WatchList& watches,
+                        ModelBuilder& model) {
+  const std::string prefix = group.name + "/scaling";
+  std::vector<SignalId> usable;
+  for (const CompiledGroup::Member& entry : group.members) {
+    const CompiledComponent& component = *entry.component;
+    ScaledMember member{.up = component.up,
+                        .domains_up = component.domains_up,
+                        .in_service = component.in_service,
+                        .usable = component.usable,
+                        .is_present = model.variable_tested_by(component.is_provisioned),
+                        .component = component.id,
+                        .is_hosted = component.host_usable != kNone<SignalId>};
+    if (member.is_hosted && config.zero_delay == kNone<DistributionId>)
+      config.zero_delay = model.add_distribution(deterministic(0.0));
+    member.start_timer = model.add_timer(prefix + "/starts/" + component.name,
+                                         config.start_failure_probability > 0 && !member.is_hosted
+                                             ? component.name + " finishes a start attempt"
+                                             : group.name + " adds member " + component.name);
+    if (config.replace_delay != kNone<DistributionId>) {
+      member.replace_timer =
+          model.add_timer(prefix + "/replaces/" + component.name,
+                          component.name + " is terminated and will be replaced");
+    }
+    for (const SignalId signal : {member.in_service, member.up, member.domains_up, member.usable})
+      watches.add_signal(signal);
+    usable.push_back(member.usable);
+    config.billing.add_member(component, member.is_present, member.start_timer);
+    config.members.push_back(member);
+  }
+  config.any_usable = model.any_of(prefix + "/any usable", usable);
+}
+
+void add_health_watchers(const CompiledGroup& group, const std::vector<ScaledMember>& members,
+                         DistributionId replace_delay, ModelBuilder& model) {
+  for (std::size_t m = 0; replace_delay != kNone<DistributionId> && m < members.size(); ++m) {
+    WatchList watches;
+    watches.add_signal(members[m].up);
+    watches.add_signal(members[m].domains_up);
+    model.add_reaction(group.name + "/" + group.members[m].name() + "#replacement",
+                       std::make_unique<ScaledMemberHealthWatcher>(members[m], replace_delay),
+                       std::move(watches));
+  }
+}
+
 }  // namespace
 
 void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Settings& settings,
@@ -553,6 +641,8 @@ void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Set
   add_scale_in_limit(group, settings, config, model);
   config.desired_size = model.add_variable({prefix + "/wanted", 0, static_cast<int>(members),
                                             config.scheduled_min_sizes.front().second});
+  config.actual_size = model.add_variable(
+      {prefix + "/size", 0, static_cast<int>(members), static_cast<int>(members)});
   config.scale_in_target = model.add_variable({prefix + "/asked", 0, static_cast<int>(members), 0});
   config.scale_out_timer = model.add_timer(prefix + "/up", group.name + " needs more members");
   config.scale_in_timer = model.add_timer(prefix + "/down", group.name + " needs fewer members");
@@ -567,34 +657,7 @@ void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Set
   config.start_failure_probability = settings.number_or("fails_to_start", 0.0);
   if (settings.has("replaces_after"))
     config.replace_delay = model.add_distribution(settings.distribution("replaces_after"));
-  for (const CompiledGroup::Member& entry : group.members) {
-    const CompiledComponent& component = *entry.component;
-    Autoscaler::Member member;
-    member.up = component.up;
-    member.domains_up = component.domains_up;
-    member.in_service = component.in_service;
-    watches.add_signal(member.in_service);
-    member.usable = component.usable;
-    member.is_present = model.variable_tested_by(component.is_provisioned);
-    member.component = component.id;
-    member.is_hosted = component.host_usable != kNone<SignalId>;
-    if (member.is_hosted && config.zero_delay == kNone<DistributionId>)
-      config.zero_delay = model.add_distribution(deterministic(0.0));
-    member.start_timer = model.add_timer(prefix + "/starts/" + component.name,
-                                         config.start_failure_probability > 0 && !member.is_hosted
-                                             ? component.name + " finishes a start attempt"
-                                             : group.name + " adds member " + component.name);
-    if (config.replace_delay != kNone<DistributionId>) {
-      member.replace_timer =
-          model.add_timer(prefix + "/replaces/" + component.name,
-                          component.name + " is terminated and will be replaced");
-    }
-    watches.add_signal(member.up);
-    watches.add_signal(member.domains_up);
-    watches.add_signal(member.usable);
-    config.billing.add_member(component, member.is_present, member.start_timer);
-    config.members.push_back(member);
-  }
+  add_scaled_members(group, config, watches, model);
   config.billing.add_to_model(group, prefix + "/rent", model);
   if (!config.by_schedule) {
     group.autoscaling = {
@@ -603,8 +666,9 @@ void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Set
     watches.signal_functions.push_back(inputs.group_usage_function);
   }
   watches.coalesce_wakes = true;
-  model.add_reaction(group.name + "#scaling", std::make_unique<Autoscaler>(std::move(config)),
+  model.add_reaction(group.name + "#scaling", std::make_unique<Autoscaler>(config),
                      std::move(watches));
+  add_health_watchers(group, config.members, config.replace_delay, model);
 }
 
 }  // namespace nines

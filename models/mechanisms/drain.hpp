@@ -76,9 +76,7 @@ inline bool handover_in_progress(const StateView& state, const RollingUpdateConf
 /// Returns true if the member's workloads and roles have moved.
 inline bool is_complete(const StateView& state, const RollingUpdateConfig& config,
                         const Member& member) {
-  const bool is_evacuated = std::ranges::none_of(
-      member.hosted_workloads, [&](SignalId is_hosted) { return state.value(is_hosted); });
-  if (!is_evacuated) return false;
+  if (member.has_workloads != kNone<SignalId> && state.value(member.has_workloads)) return false;
   const bool needs_handover = std::ranges::any_of(member.roles, [](const LeaderRole& role) {
     return role.failover_state != kNone<VariableId>;
   });

@@ -32,10 +32,7 @@ class HostedComponentScheduler final : public Reaction {
         guest_(cluster_.guests[config_.guest]),
         is_present_(guest_.component->is_provisioned),
         can_move_(cluster_.problem.guests[config_.guest].can_move),
-        migrates_live_(cluster_.problem.guests[config_.guest].migrates_live) {
-    for (const CompiledComponent* const host : guest_.candidate_hosts)
-      hosts_.push_back({host->usable, host->not_leaving, host->in_service});
-  }
+        migrates_live_(cluster_.problem.guests[config_.guest].migrates_live) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
     if (!is_true_or_none(context, is_present_)) {
@@ -86,11 +83,7 @@ class HostedComponentScheduler final : public Reaction {
 
  private:
   using enum HostedComponent::PlacementState;
-  struct Host {
-    SignalId usable{};
-    SignalId not_leaving{};  ///< false while the host is drained; kNone: never
-    SignalId in_service{};   ///< false while the host is stopped for maintenance; kNone: never
-  };
+  using Host = CompiledComponent;
 
   bool is_placed(const StateView& state) const {
     const int placement_state = state.variable(guest_.placement_state);
@@ -98,24 +91,28 @@ class HostedComponentScheduler final : public Reaction {
   }
   /// Returns null while the component is not placed.
   const Host* current_host(const StateView& state) const {
-    const auto number = static_cast<std::size_t>(state.variable(guest_.current_host_number));
-    return number == 0 ? nullptr : &hosts_[number - 1];
+    const std::size_t host = cluster_.host_of(state, config_.guest);
+    return host == Placement::kUnplaced ? nullptr : cluster_.hosts[host];
   }
   bool has_usable_host(const StateView& state) const {
-    const Host* const host = current_host(state);
-    return host != nullptr && state.value(host->usable);
+    return state.value(guest_.component->host_usable);
   }
   /// In a queue, replicas with higher numbers give way, because scaling in removes them first.
   bool is_allowed_on_its_host(const StateView& state) const {
+    const std::size_t host = cluster_.host_of(state, config_.guest);
+    if (host == Placement::kUnplaced) return true;
+    if (!cluster_.has_queue) {
+      return fits_on_host({}, cluster_.requested_resources(state)[host],
+                          cluster_.problem.capacities[host]);
+    }
     Placement placement = cluster_.current_placement(state);
     const std::vector<PlacementProblem::Guest>& guests = cluster_.problem.guests;
-    for (std::size_t g = config_.guest + 1; cluster_.has_queue && g < guests.size(); ++g) {
+    for (std::size_t g = config_.guest + 1; g < guests.size(); ++g) {
       if (guests[g].replica_class == guests[config_.guest].replica_class)
         placement.move(g, Placement::kUnplaced);
     }
-    const std::size_t host = placement.host_of(config_.guest);
     placement.move(config_.guest, Placement::kUnplaced);
-    return host == Placement::kUnplaced || placement.allows(config_.guest, host);
+    return placement.allows(config_.guest, host);
   }
 
   /// Returns false if the start failed. It is then retried, and takes the full start-up time again.
@@ -163,27 +160,21 @@ class HostedComponentScheduler final : public Reaction {
     context.set(guest_.blocks_host_drain, 0);
     return false;
   }
-  /// Returns true if every budget still holds without this component, as for API-initiated eviction
-  /// in Kubernetes 1.36. Evicting an unhealthy component does not lower the healthy count.
   bool disruption_budgets_allow_eviction(const StateView& state) const {
     return std::ranges::all_of(guest_.disruption_budgets, [&](const auto& budget) {
-      const auto healthy = std::ranges::count_if(
-          budget.healthy, [&](SignalId member) { return state.value(member); });
-      const auto present = std::ranges::count_if(
-          budget.is_present, [&](SignalId member) { return state.value(member); });
-      const auto member_count =
-          budget.is_present.empty() ? budget.healthy.size() : static_cast<std::size_t>(present);
-      return healthy - (state.value(budget.self_healthy) ? 1 : 0) >=
-             budget.min_healthy(member_count);
+      return budget.first->allows_eviction(state, budget.second);
     });
   }
 
-  /// Removes the component from its host, and notifies the components that wait for capacity.
+  /// Removes the component from its host, and wakes the components that wait for capacity.
   void leave_host(ReactionContext& context) const {
     if (context.variable(guest_.current_host_number) == 0) return;
-    context.set(guest_.current_host_number, 0);
-    if (const VariableId toggle = cluster_.capacity_freed_toggle; toggle != kNone<VariableId>)
-      context.set(toggle, 1 - context.variable(toggle));
+    const bool others_wait_for_room = !cluster_.has_queue && cluster_.has_capacity_limits() &&
+                                      context.value(cluster_.any_guest_waits());
+    cluster_.set_host_number(context, config_.guest, 0);
+    for (std::size_t g = 0; others_wait_for_room && g < cluster_.guests.size(); ++g) {
+      if (cluster_.waits_for_host(context, g)) cluster_.wake_guest(context, g);
+    }
   }
   void on_scaled_in(ReactionContext& context) const {
     leave_host(context);
@@ -229,38 +220,50 @@ class HostedComponentScheduler final : public Reaction {
   /// such host or the scheduler is down.
   void reschedule(ReactionContext& context) const {
     if (!is_true_or_none(context, guest_.scheduler_up)) return;
-    const Placement::Indices best = cluster_.current_placement(context).best_hosts(config_.guest);
+    const Placement::Indices best = least_used_hosts(context);
     if (best.empty()) return;
-    context.set(guest_.current_host_number, static_cast<int>(pick_at_random(context, best)) + 1);
+    cluster_.set_host_number(context, config_.guest,
+                             static_cast<int>(pick_at_random(context, best)) + 1);
     start_on_new_host(context);
+  }
+  /// Returns what `Placement::best_hosts` does in a cluster without a queue, which has no rules.
+  Placement::Indices least_used_hosts(const StateView& state) const {
+    const PlacementProblem::Guest& guest = cluster_.problem.guests[config_.guest];
+    HostCluster::ResourcesByHost used;
+    if (cluster_.has_capacity_limits()) used = cluster_.requested_resources(state);
+    Placement::Indices best;
+    int fewest = std::numeric_limits<int>::max();
+    for (std::size_t position = 0; position < guest.hosts.size(); ++position) {
+      const std::size_t host = guest.hosts[position];
+      const int count = cluster_.guest_count(state, host);
+      if (count > fewest || !accepts_guests(state, *cluster_.hosts[host])) continue;
+      if (!used.empty() &&
+          !fits_on_host(guest.requests, used[host], cluster_.problem.capacities[host]))
+        continue;
+      if (count < fewest) best.clear();
+      best.push_back(position);
+      fewest = count;
+    }
+    return best;
   }
 
   Config config_;
   const HostCluster& cluster_;
   const HostedComponent& guest_;
-  std::vector<Host> hosts_;
   SignalId is_present_;  ///< false while scaled in; kNone: no autoscaling
   bool can_move_;
   bool migrates_live_;
 };
 
-WatchList rescheduling_watches(const HostCluster& cluster, const HostedComponent& guest) {
+WatchList rescheduling_watches(const HostCluster& cluster, std::size_t g) {
+  const HostedComponent& guest = cluster.guests[g];
   WatchList watches;
-  for (const CompiledComponent* const host : guest.candidate_hosts) {
-    watches.add_signal(host->not_leaving);
-    if (!cluster.has_queue) watches.signals.push_back(host->usable);
-  }
+  watches.variables.push_back(cluster.wake_trigger(g));
   if (cluster.has_queue) {
     watches.add_signal(guest.component->host_usable);
     watches.variables.push_back(guest.current_host_number);
   }
-  if (cluster.capacity_freed_toggle != kNone<VariableId>)
-    watches.variables.push_back(cluster.capacity_freed_toggle);
   watches.add_signal(guest.component->is_provisioned);
-  for (const HostedComponent::DisruptionBudget& budget : guest.disruption_budgets) {
-    for (const SignalId member : budget.healthy) watches.add_signal(member);
-    for (const SignalId member : budget.is_present) watches.add_signal(member);
-  }
   if (guest.eviction_stage != kNone<VariableId>) watches.variables.push_back(guest.eviction_stage);
   watches.add_signal(guest.scheduler_up);
   watches.coalesce_wakes = true;
@@ -367,6 +370,88 @@ HostedComponent place_on_host(CompiledComponent& component,
   return hosted;
 }
 
+DisruptionBudget::DisruptionBudget(const std::string& group, MinHealthy min_healthy,
+                                   std::vector<SignalId> healthy, std::vector<SignalId> is_present,
+                                   ModelBuilder& model)
+    : group_(group),
+      min_healthy_(std::move(min_healthy)),
+      healthy_(std::move(healthy)),
+      is_present_(std::move(is_present)) {
+  if (!is_present_.empty()) return;
+  const int minimum = min_healthy_(healthy_.size());
+  is_met_ = model.add_gate(group + "/budget met", minimum, healthy_);
+  is_exceeded_ = model.add_gate(group + "/budget exceeded", minimum + 1, healthy_);
+}
+
+bool DisruptionBudget::allows_eviction(const StateView& state, std::size_t member) const {
+  const bool is_healthy = state.value(healthy_[member]);
+  if (is_present_.empty()) return state.value(is_healthy ? is_exceeded_ : is_met_);
+  const auto is_true = [&](SignalId signal) { return state.value(signal); };
+  return std::ranges::count_if(healthy_, is_true) - (is_healthy ? 1 : 0) >=
+         min_healthy_(static_cast<std::size_t>(std::ranges::count_if(is_present_, is_true)));
+}
+
+WatchList DisruptionBudget::watches() const {
+  WatchList watches;
+  watches.signals = is_present_.empty() ? std::vector{is_met_, is_exceeded_} : healthy_;
+  append(watches.signals, is_present_);
+  return watches;
+}
+
+void HostCluster::add_counters(const std::vector<std::size_t>& first_hosts, ModelBuilder& model) {
+  std::vector<int> initial_counts(hosts.size(), 0);
+  std::vector<SignalId> waits;
+  for (std::size_t g = 0; g < guests.size(); ++g) {
+    const CompiledComponent& component = *guests[g].component;
+    const std::vector<std::size_t>& candidates = problem.guests[g].hosts;
+    ++initial_counts[candidates[first_hosts[g]]];
+    waits.push_back(model.equals_signal(guests[g].current_host_number, 0));
+    if (component.is_provisioned != kNone<SignalId>)
+      waits[g] = model.all_of(component.name + "/waits", {waits[g], component.is_provisioned});
+    const bool shares_hosts = g > 0 && candidates == problem.guests[g - 1].hosts;
+    slots_.push_back({shares_hosts ? slots_.back().hosts : candidates.data(),
+                      guests[g].current_host_number, waits[g],
+                      model.add_variable({component.name + "/wake", 0, 1, 0})});
+  }
+  for (std::size_t h = 0; h < hosts.size(); ++h) {
+    guest_counts_.push_back(model.add_variable(
+        {hosts[h]->name + "/guests", 0, static_cast<int>(guests.size()), initial_counts[h]}));
+  }
+  any_guest_waits_ = model.any_of(hosts.front()->name + "/any guest waits", waits);
+  has_capacity_limits_ = problem.has_capacity_limits();
+  counts_give_resources_ =
+      !has_capacity_limits_ || std::ranges::all_of(problem.guests, [&](const auto& guest) {
+        return guest.requests == problem.guests.front().requests;
+      });
+}
+
+void HostCluster::set_host_number(ReactionContext& context, std::size_t guest, int number) const {
+  if (const std::size_t old_host = host_of(context, guest); old_host != Placement::kUnplaced)
+    context.set(guest_counts_[old_host], guest_count(context, old_host) - 1);
+  if (number > 0) {
+    const std::size_t host = slots_[guest].hosts[number - 1];
+    context.set(guest_counts_[host], guest_count(context, host) + 1);
+  }
+  context.set(slots_[guest].host_number, number);
+}
+
+HostCluster::ResourcesByHost HostCluster::requested_resources(const StateView& state) const {
+  ResourcesByHost used(hosts.size(), HostResources{});
+  if (counts_give_resources_ && !guests.empty()) {
+    const HostResources& requests = problem.guests.front().requests;
+    for (std::size_t h = 0; h < hosts.size(); ++h) {
+      for (std::size_t k = 0; k < requests.size(); ++k)
+        used[h][k] = guest_count(state, h) * requests[k];
+    }
+    return used;
+  }
+  for (std::size_t g = 0; g < guests.size(); ++g) {
+    if (const std::size_t host = host_of(state, g); host != Placement::kUnplaced)
+      add_requests(used[host], problem.guests[g].requests);
+  }
+  return used;
+}
+
 Placement HostCluster::current_placement(const StateView& state) const {
   Placement placement(problem);
   for (std::size_t h = 0; h < hosts.size(); ++h) {
@@ -376,8 +461,8 @@ Placement HostCluster::current_placement(const StateView& state) const {
                                 : Placement::HostStatus::absent);
   }
   for (std::size_t g = 0; g < guests.size(); ++g) {
-    const auto number = static_cast<std::size_t>(state.variable(guests[g].current_host_number));
-    if (number > 0) placement.move(g, problem.guests[g].hosts[number - 1]);
+    if (const std::size_t host = host_of(state, g); host != Placement::kUnplaced)
+      placement.move(g, host);
   }
   return placement;
 }
@@ -388,8 +473,9 @@ std::size_t pick_at_random(ReactionContext& context, const Placement::Indices& o
   return options[context.choose({equal_weights.data(), equal_weights.size()})];
 }
 
-void compile_rescheduling(const std::shared_ptr<const HostCluster>& cluster, std::size_t guest,
-                          const Settings& settings, ModelBuilder& model) {
+const Reaction* compile_rescheduling(const std::shared_ptr<const HostCluster>& cluster,
+                                     std::size_t guest, const Settings& settings,
+                                     ModelBuilder& model) {
   const HostedComponent& hosted = cluster->guests[guest];
   const std::string& name = hosted.component->name;
   HostedComponentScheduler::Config config{cluster, guest};
@@ -399,7 +485,7 @@ void compile_rescheduling(const std::shared_ptr<const HostCluster>& cluster, std
       model.add_timer(name + "/eviction", name + " is evicted from its failed host");
   config.start_timer = model.add_timer(name + "/start", name + " has started");
   if (hosted.component->is_provisioned != kNone<SignalId> &&
-      (cluster->has_queue || cluster->capacity_freed_toggle != kNone<VariableId>)) {
+      (cluster->has_queue || cluster->has_capacity_limits())) {
     config.initial_host_check_timer = model.add_timer(name + "/settles");
     config.zero_delay = model.add_distribution(deterministic(0.0));
   }
@@ -409,8 +495,10 @@ void compile_rescheduling(const std::shared_ptr<const HostCluster>& cluster, std
   config.move_time =
       reattach_s > 0 ? model.add_distribution(shifted(reattach_s, settings.distribution("start")))
                      : config.start_time;
-  model.add_reaction(name + "#host", std::make_unique<HostedComponentScheduler>(std::move(config)),
-                     rescheduling_watches(*cluster, hosted));
+  auto scheduler = std::make_unique<HostedComponentScheduler>(std::move(config));
+  const Reaction* const added = scheduler.get();
+  model.add_reaction(name + "#host", std::move(scheduler), rescheduling_watches(*cluster, guest));
+  return added;
 }
 
 }  // namespace nines

@@ -4,6 +4,8 @@
 
 #include <functional>
 #include <memory>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "models/compiled/compiled.hpp"
@@ -27,6 +29,33 @@ inline bool is_true_or_none(const StateView& state, SignalId signal) {
 inline bool accepts_guests(const StateView& state, const CompiledComponent& host) {
   return state.value(host.usable) && is_true_or_none(state, host.not_leaving);
 }
+
+/// A PodDisruptionBudget: a drain evicts a member only if enough members of its group stay healthy.
+class DisruptionBudget {
+ public:
+  /// Returns the number of healthy members that a group of `member_count` must keep.
+  using MinHealthy = std::function<int(std::size_t member_count)>;
+  /// By member, `healthy` is true while it serves and has all its data. `is_present` is by member
+  /// too, and empty without autoscaling.
+  DisruptionBudget(const std::string& group, MinHealthy min_healthy, std::vector<SignalId> healthy,
+                   std::vector<SignalId> is_present, ModelBuilder& model);
+
+  /// Returns true if the budget still holds without `member`, as for API-initiated eviction in
+  /// Kubernetes 1.36. Evicting an unhealthy member does not lower the healthy count.
+  bool allows_eviction(const StateView& state, std::size_t member) const;
+  /// Returns the signals whose changes can allow an eviction that was refused.
+  WatchList watches() const;
+  const std::string& group() const { return group_; }
+
+ private:
+  std::string group_;
+  MinHealthy min_healthy_;
+  std::vector<SignalId> healthy_;
+  std::vector<SignalId> is_present_;
+  // Both are kNone with autoscaling, where the minimum depends on the group's current size.
+  SignalId is_met_ = kNone<SignalId>;
+  SignalId is_exceeded_ = kNone<SignalId>;
+};
 
 /// A component that runs on one of several hosts.
 struct HostedComponent {
@@ -61,36 +90,72 @@ struct HostedComponent {
   DistributionPtr scale_out_startup_time = nullptr;
   /// Probability that one attempt to start a member added by autoscaling fails.
   double start_failure_probability = 0.0;
-  /// A PodDisruptionBudget: a drain evicts the component only if enough members stay healthy.
-  struct DisruptionBudget {
-    std::function<int(std::size_t member_count)> min_healthy;
-    std::vector<SignalId> healthy;            ///< by member: it is serving and has all its data
-    SignalId self_healthy = kNone<SignalId>;  ///< this component's entry of `healthy`
-    std::vector<SignalId> is_present = {};    ///< by member; empty: no autoscaling
-  };
-  std::vector<DisruptionBudget> disruption_budgets = {};
+  /// The budgets of the component's groups, each with the component's position in that group.
+  std::vector<std::pair<std::shared_ptr<const DisruptionBudget>, std::size_t>> disruption_budgets =
+      {};
 
-  /// Returns null while the component is not placed.
-  const CompiledComponent* current_host(const StateView& state) const {
-    const auto number = static_cast<std::size_t>(state.variable(current_host_number));
-    return number == 0 ? nullptr : candidate_hosts[number - 1];
-  }
   bool is_host_connected(const StateView& state, std::size_t position) const {
     return host_connected.empty() || is_true_or_none(state, host_connected[position]);
   }
 };
 
 /// Hosts, and the components that compete for them. Both are numbered as in `problem`.
-struct HostCluster {
+class HostCluster {
+ public:
+  using ResourcesByHost = boost::container::small_vector<HostResources, 32>;
+
   PlacementProblem problem = {};
   std::vector<const CompiledComponent*> hosts = {};
   std::vector<HostedComponent> guests = {};
   /// True if a placement queue chooses the hosts. Otherwise each guest chooses when it is evicted.
   bool has_queue = false;
-  /// Flips when a guest leaves a host. kNone if there is a queue, or no host has a capacity limit.
-  VariableId capacity_freed_toggle = kNone<VariableId>;
 
+  /// Adds the variables and gates that spare the functions below a scan of all guests. Call it once
+  /// the fields above are set. `first_hosts` has each guest's initial position in its `hosts`.
+  void add_counters(const std::vector<std::size_t>& first_hosts, ModelBuilder& model);
+
+  /// Returns an index into `hosts`, or Placement::kUnplaced.
+  std::size_t host_of(const StateView& state, std::size_t guest) const {
+    const int number = state.variable(slots_[guest].host_number);
+    return number == 0 ? Placement::kUnplaced : slots_[guest].hosts[number - 1];
+  }
+  /// Sets the `current_host_number` of `guest`, and updates the hosts' counts of guests.
+  void set_host_number(ReactionContext& context, std::size_t guest, int number) const;
+  int guest_count(const StateView& state, std::size_t host) const {
+    return state.variable(guest_counts_[host]);
+  }
+  /// Returns a signal that is true while any guest that is not scaled in has no host.
+  SignalId any_guest_waits() const { return any_guest_waits_; }
+  bool waits_for_host(const StateView& state, std::size_t guest) const {
+    return state.value(slots_[guest].waits);
+  }
+  bool has_capacity_limits() const { return has_capacity_limits_; }
+  /// Returns the sum of the requests on each host. Without capacity limits, only the number of
+  /// components is valid.
+  ResourcesByHost requested_resources(const StateView& state) const;
   Placement current_placement(const StateView& state) const;
+
+  /// Returns the variable that the guest's scheduler watches, so that `wake_guest` can wake it.
+  VariableId wake_trigger(std::size_t guest) const { return slots_[guest].wake_trigger; }
+  /// Queues a call of the guest's scheduler. Leaves the state unchanged.
+  void wake_guest(ReactionContext& context, std::size_t guest) const {
+    context.set(wake_trigger(guest), 1);
+    context.set(wake_trigger(guest), 0);
+  }
+
+ private:
+  /// What scans of all guests read, kept small.
+  struct GuestSlot {
+    const std::size_t* hosts = nullptr;  ///< the guest's `hosts`; neighbours share an equal list
+    VariableId host_number{};
+    SignalId waits{};
+    VariableId wake_trigger{};
+  };
+  std::vector<GuestSlot> slots_;
+  std::vector<VariableId> guest_counts_;  ///< by host
+  SignalId any_guest_waits_ = kNone<SignalId>;
+  bool has_capacity_limits_ = false;
+  bool counts_give_resources_ = false;  ///< all requests are equal, or no host has a limit
 };
 
 /// Returns one of `options`, each with the same probability. Draws only if there are several.
@@ -101,8 +166,10 @@ HostedComponent place_on_host(CompiledComponent& component,
                               std::vector<const CompiledComponent*> hosts, std::size_t first_host,
                               ModelBuilder& model);
 
-/// Adds the reaction that evicts `guest` when its host is lost or drained, and starts it again.
-void compile_rescheduling(const std::shared_ptr<const HostCluster>& cluster, std::size_t guest,
-                          const Settings& settings, ModelBuilder& model);
+/// Adds the guest's scheduler: the reaction that evicts `guest` when its host is lost or drained,
+/// and starts it again. The scheduler does not watch the hosts; see host_watchers.hpp.
+const Reaction* compile_rescheduling(const std::shared_ptr<const HostCluster>& cluster,
+                                     std::size_t guest, const Settings& settings,
+                                     ModelBuilder& model);
 
 }  // namespace nines

@@ -97,7 +97,7 @@ class Interruption final : public Reaction {
 
   /// Hosts and members with roles drain at once. Other members serve for as long as they can.
   void start_drain_if_due(ReactionContext& context, const Member& member) const {
-    const bool drains_at_once = !member.hosted_workloads.empty() || !member.roles.empty();
+    const bool drains_at_once = member.has_workloads != kNone<SignalId> || !member.roles.empty();
     const bool is_ready = is_replacement_ready(context, member);
     const bool is_in_grace_period =
         time_to_grace_period_ != kNone<DistributionId> && !context.is_pending(member.grace_timer);

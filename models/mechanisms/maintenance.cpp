@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/mechanisms/in_flight.hpp"
 #include "models/mechanisms/interruption.hpp"
 #include "models/mechanisms/rolling_update.hpp"
@@ -306,8 +307,6 @@ SignalId add_member_component(RollingUpdateConfig::Member& member, const std::st
   }
   if (failed_first || !member.roles.empty()) watches.signals.push_back(component.usable);
   if (member.components.empty()) member.in_rotation = in_rotation;
-  member.hosted_workloads.insert(member.hosted_workloads.end(), component.hosted_workloads.begin(),
-                                 component.hosted_workloads.end());
   // A scaled-in component of a domain does not make the domain count as unavailable.
   const bool may_be_scaled_in =
       !member.components.empty() && component.is_provisioned != kNone<SignalId>;
@@ -335,13 +334,17 @@ RollingUpdateConfig::Member make_rolling_update_member(
   RollingUpdateConfig::Member member;
   member.usable = component.usable;
   std::vector<SignalId> components_available;
+  std::vector<SignalId> workloads;
   for (const MaintainedComponent& maintained : components) {
+    append(workloads, maintained.component->hosted_workloads);
     components_available.push_back(
         add_member_component(member, prefix, maintained, settings, watches, model));
   }
   member.available = model.all_of(prefix + "/whole/" + component.name, components_available);
   watches.signals.push_back(member.available);
-  for (const SignalId is_hosted : member.hosted_workloads) watches.add_signal(is_hosted);
+  if (!workloads.empty())
+    member.has_workloads = model.any_of(prefix + "/occupied/" + component.name, workloads);
+  watches.add_signal(member.has_workloads);
   member.is_present = component.is_provisioned;
   watches.add_signal(member.is_present);
   for (const CompiledComponent::CapacityChange& size : component.capacity_changes) {
@@ -490,6 +493,8 @@ std::optional<NoticeAndRollbackTimers> compile_maintenance(
         make_rolling_update_member(name, components, settings, watches, model));
   }
   add_rollout_phase_counters(config, prefix, model);
+  // A handover also advances in variables that are not watched, so each repeated call can matter.
+  watches.coalesce_wakes = std::ranges::none_of(components_by_member, any_has_leader_role);
   const std::optional<NoticeAndRollbackTimers> rollback =
       config.release ? std::optional(config.release->rollback_timers()) : std::nullopt;
   model.add_reaction(prefix + "#work", make_rolling_update(std::move(config)), std::move(watches));

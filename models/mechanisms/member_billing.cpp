@@ -1,5 +1,6 @@
 #include "models/mechanisms/member_billing.hpp"
 
+#include <algorithm>
 #include <limits>
 
 namespace nines {
@@ -9,6 +10,8 @@ void MemberBilling::add_member(const CompiledComponent& component, VariableId is
   if (component.running_cost_per_s > 0 || component.asset.may_be_bought()) {
     members_.push_back(
         {is_present, start_timer, component.running_cost_per_s, component.asset, {component.id}});
+  } else {
+    ++free_member_count_;
   }
 }
 
@@ -27,10 +30,26 @@ void MemberBilling::add_to_model(CompiledGroup& group, const std::string& name,
     }
     group.billed_members.push_back(member.bill);
   }
+  const double cost_per_s = members_.front().cost_per_s;
+  const auto costs_the_same = [&](const Member& member) { return member.cost_per_s == cost_per_s; };
+  if (free_member_count_ > 0 || purchase_count > 0 ||
+      !std::ranges::all_of(members_, costs_the_same))
+    return;
+  cost_per_s_by_count_.push_back(0.0);
+  for (std::size_t m = 0; m < members_.size(); ++m)
+    cost_per_s_by_count_.push_back(cost_per_s_by_count_.back() + cost_per_s);
 }
 
-void MemberBilling::update_charges(ReactionContext& context) const {
+void MemberBilling::update_charges(ReactionContext& context, int charged_count) const {
   if (total_cost_ == kNone<FluidId>) return;
+  const double cost_per_s = cost_per_s_by_count_.empty()
+                                ? charge_each_member(context)
+                                : cost_per_s_by_count_[static_cast<std::size_t>(charged_count)];
+  if (context.inflow_per_s(total_cost_) != cost_per_s)
+    context.set_flow_rate(total_cost_, cost_per_s);
+}
+
+double MemberBilling::charge_each_member(ReactionContext& context) const {
   double cost_per_s = 0.0;
   for (const Member& member : members_) {
     const bool is_charged =
@@ -43,8 +62,7 @@ void MemberBilling::update_charges(ReactionContext& context) const {
     context.set(bill.is_bought, 1);
     if (bill.time_owned_s != kNone<FluidId>) context.set_flow_rate(bill.time_owned_s, 1.0);
   }
-  if (context.inflow_per_s(total_cost_) != cost_per_s)
-    context.set_flow_rate(total_cost_, cost_per_s);
+  return cost_per_s;
 }
 
 }  // namespace nines

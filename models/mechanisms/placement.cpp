@@ -29,18 +29,11 @@ void Placement::move(std::size_t guest, std::size_t host) {
 }
 
 void Placement::hold_room(std::size_t guest, std::size_t host) {
-  const HostResources& requests = problem_->guests[guest].requests;
-  for (std::size_t k = 0; k < requests.size(); ++k) used_[host][k] += requests[k];
+  add_requests(used_[host], problem_->guests[guest].requests);
 }
 
 bool Placement::has_room(std::size_t guest, std::size_t host) const {
-  constexpr double kRelativeTolerance = 1e-9;
-  const HostResources& requests = problem_->guests[guest].requests;
-  for (std::size_t k = 0; k < requests.size(); ++k) {
-    if (used_[host][k] + requests[k] > problem_->capacities[host][k] * (1.0 + kRelativeTolerance))
-      return false;
-  }
-  return true;
+  return fits_on_host(problem_->guests[guest].requests, used_[host], problem_->capacities[host]);
 }
 
 Placement::PeerCountsByRule Placement::count_peers(std::size_t guest) const {

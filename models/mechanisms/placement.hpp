@@ -17,6 +17,19 @@ namespace nines {
 /// A host's capacity, or a component's request for it: {components, CPUs, bytes of memory}.
 using HostResources = std::array<double, 3>;
 
+/// Returns true if `requests` fit on a host with `capacity`, of which `used` is taken.
+inline bool fits_on_host(const HostResources& requests, const HostResources& used,
+                         const HostResources& capacity) {
+  constexpr double kRelativeTolerance = 1e-9;
+  for (std::size_t k = 0; k < requests.size(); ++k) {
+    if (used[k] + requests[k] > capacity[k] * (1.0 + kRelativeTolerance)) return false;
+  }
+  return true;
+}
+inline void add_requests(HostResources& used, const HostResources& requests) {
+  for (std::size_t k = 0; k < requests.size(); ++k) used[k] += requests[k];
+}
+
 struct PlacementRule {
   enum class Kind : std::uint8_t { anti_affinity, affinity, spread };
   Kind kind = Kind::anti_affinity;

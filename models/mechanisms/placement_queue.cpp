@@ -52,6 +52,9 @@ class PlacementQueue final : public Reaction {
     std::vector<VariableId> failback_due = {};
     /// By guest: the movable guests whose required affinity names it, each with that rule's zoning.
     std::vector<std::vector<std::pair<std::size_t, std::size_t>>> followers = {};
+    /// False only while no guest needs to move, except by live migration from a draining host.
+    SignalId any_waits_or_is_due{};
+    bool any_migrates_live = false;
     bool holds_room = false;  ///< room is limited, and priorities differ
     TimerId timer{};
     DistributionId zero_delay{};
@@ -62,8 +65,7 @@ class PlacementQueue final : public Reaction {
   /// The queue's own changes wake it again, so it repeats until no further guest can be placed.
   void wake(ReactionContext& context, WakeReason why) const override {
     if (!why.is(config_.timer)) {
-      const auto wants_move = [&](std::size_t g) { return need_of(context, g) > Need::room_held; };
-      if (!context.is_pending(config_.timer) && std::ranges::any_of(config_.order, wants_move))
+      if (!context.is_pending(config_.timer) && any_guest_wants_move(context))
         context.start(config_.timer, config_.zero_delay);
       return;
     }
@@ -108,6 +110,17 @@ class PlacementQueue final : public Reaction {
   /// `room_held`: the guest's host has failed, and room is kept for it until it is evicted.
   enum class Need : unsigned char { none, room_held, host, escape, drain, failback };
 
+  bool any_guest_wants_move(const StateView& state) const {
+    bool is_possible = state.value(config_.any_waits_or_is_due);
+    for (std::size_t h = 0; config_.any_migrates_live && h < cluster_.hosts.size(); ++h) {
+      is_possible = is_possible || (cluster_.guest_count(state, h) > 0 &&
+                                    !is_true_or_none(state, cluster_.hosts[h]->not_leaving));
+    }
+    return is_possible && std::ranges::any_of(config_.order, [&](std::size_t g) {
+             return need_of(state, g) > Need::room_held;
+           });
+  }
+
   Need need_of(const StateView& state, std::size_t g) const {
     const HostedComponent& guest = cluster_.guests[g];
     const auto is_due = [&](VariableId due) {
@@ -116,8 +129,9 @@ class PlacementQueue final : public Reaction {
     if (!is_true_or_none(state, guest.scheduler_up) ||
         !is_true_or_none(state, guest.component->is_provisioned))
       return Need::none;
-    const CompiledComponent* const host = guest.current_host(state);
-    if (host == nullptr) return Need::host;
+    const std::size_t host_index = cluster_.host_of(state, g);
+    if (host_index == Placement::kUnplaced) return Need::host;
+    const CompiledComponent* const host = cluster_.hosts[host_index];
     if (!guests_[g].can_move) return Need::none;
     if (!state.value(host->usable))
       return config_.holds_room && !guests_[g].preempts ? Need::room_held : Need::none;
@@ -125,9 +139,7 @@ class PlacementQueue final : public Reaction {
     if (guests_[g].migrates_live && !is_true_or_none(state, host->not_leaving)) return Need::drain;
     if (!is_due(config_.failback_due[g])) return Need::none;
     // A companion may just have been taken to a preferred host.
-    const auto is_current = [&](std::size_t h) { return cluster_.hosts[h] == host; };
-    return std::ranges::any_of(guests_[g].preferred_hosts, is_current) ? Need::none
-                                                                       : Need::failback;
+    return contains(guests_[g].preferred_hosts, host_index) ? Need::none : Need::failback;
   }
 
   bool is_room_held(const StateView& state, std::size_t g) const {
@@ -281,7 +293,7 @@ class PlacementQueue final : public Reaction {
       if (context.variable(guest.placement_state) != HostedComponent::kNewUnplaced)
         context.set(guest.placement_state, HostedComponent::kAssigned);
     }
-    context.set(guest.current_host_number, number);
+    cluster_.set_host_number(context, g, number);
   }
 
   /// Evicts guests of lower priority from `host` until it allows `g`. Spares the highest first.
@@ -294,7 +306,7 @@ class PlacementQueue final : public Reaction {
       placement.move(other, host);
       if (placement.allows(g, host)) continue;
       placement.move(other, Placement::kUnplaced);
-      context.set(cluster_.guests[other].current_host_number, 0);
+      cluster_.set_host_number(context, other, 0);
     }
   }
 
@@ -373,6 +385,7 @@ void compile_placement_queue(const std::shared_ptr<const HostCluster>& cluster,
                              ModelBuilder& model) {
   const std::vector<PlacementProblem::Guest>& guests = cluster->problem.guests;
   PlacementQueue::Config config{cluster};
+  std::vector<SignalId> waits_or_is_due{cluster->any_guest_waits()};
   WatchList watches;
   for (const CompiledComponent* const host : cluster->hosts) {
     for (const SignalId signal : {host->usable, host->not_leaving, host->is_provisioned})
@@ -383,10 +396,13 @@ void compile_placement_queue(const std::shared_ptr<const HostCluster>& cluster,
     config.order.push_back(g);
     config.cut_off_due.push_back(add_cut_off_timer(cluster, g, model));
     config.failback_due.push_back(add_failback_timer(cluster, g, model));
-    for (const VariableId variable :
-         {guest.current_host_number, config.cut_off_due.back(), config.failback_due.back()}) {
-      if (variable != kNone<VariableId>) watches.variables.push_back(variable);
+    watches.variables.push_back(guest.current_host_number);
+    for (const VariableId is_due : {config.cut_off_due.back(), config.failback_due.back()}) {
+      if (is_due == kNone<VariableId>) continue;
+      watches.variables.push_back(is_due);
+      waits_or_is_due.push_back(model.nonzero_signal(is_due));
     }
+    config.any_migrates_live = config.any_migrates_live || guests[g].migrates_live;
     watches.add_signal(guest.scheduler_up);
     watches.add_signal(guest.component->is_provisioned);
     for (const SignalId signal : guest.host_connected) watches.add_signal(signal);
@@ -406,6 +422,7 @@ void compile_placement_queue(const std::shared_ptr<const HostCluster>& cluster,
   config.holds_room = cluster->problem.has_capacity_limits() &&
                       guests[config.order.front()].priority > guests[config.order.back()].priority;
   const std::string name = "placement:" + cluster->guests.front().component->name;
+  config.any_waits_or_is_due = model.any_of(name + "/needed", waits_or_is_due);
   config.timer = model.add_timer(name);
   config.zero_delay = model.add_distribution(deterministic(0.0));
   watches.coalesce_wakes = true;

@@ -14,12 +14,7 @@ namespace {
 class HostAutoscaler final : public Reaction {
  public:
   struct PlaceableComponent {
-    SignalId is_present = kNone<SignalId>;  ///< kNone: always present
-    VariableId host_number{};
-    /// By group host: its 1-based number among this workload's candidate hosts; 0: no candidate.
-    std::vector<int> host_number_by_index;
-    /// By host number: an index into `Config::hosts`; hosts.size() for a host outside the group.
-    std::vector<std::size_t> host_index_by_number;
+    std::vector<bool> can_run_on_host;  ///< by index into `Config::hosts`
     HostResources resource_requests{};
     bool can_move = true;
     std::size_t index_in_cluster = 0;
@@ -38,7 +33,7 @@ class HostAutoscaler final : public Reaction {
     std::shared_ptr<const HostCluster> cluster;
     std::vector<Host> hosts;
     std::vector<PlaceableComponent> workloads;
-    std::size_t min_hosts = 1;
+    int min_hosts = 1;
     double scale_in_threshold = 0.0;
     TimerId scale_out_timer{};
     TimerId scale_in_timer{};
@@ -50,6 +45,40 @@ class HostAutoscaler final : public Reaction {
   explicit HostAutoscaler(Config config) : config_(std::move(config)) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
+    const bool is_own_event =
+        why.kind == WakeReason::Kind::run_start || why.kind == WakeReason::Kind::timer;
+    if (is_own_event) on_run_start_or_timer(context, why);
+    HostCounts counts = count_hosts(context);
+    const bool has_removed = counts.draining > 0 && remove_drained_hosts(context);
+    if (has_removed) counts = count_hosts(context);
+    const bool needs_more = !hosts_to_add(context).empty();
+    if (!needs_more) context.cancel(config_.scale_out_timer);
+    if (needs_more && !context.is_pending(config_.scale_out_timer))
+      context.start(config_.scale_out_timer, config_.scan_delay);
+    if (needs_more) cancel_drains(context);
+    // The timer also runs during a drain: a drain that is still blocked when it fires is cancelled.
+    const bool can_shrink =
+        !needs_more && (counts.draining > 0 || host_to_remove(context, counts) != nullptr);
+    if (!can_shrink) context.cancel(config_.scale_in_timer);
+    if (can_shrink && !context.is_pending(config_.scale_in_timer))
+      context.start(config_.scale_in_timer, config_.scale_in_delay);
+    if (is_own_event || has_removed)
+      config_.billing.update_charges(context, counts.present + counts.starting);
+  }
+
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.add_durations(
+        "provisioning", std::array{config_.scan_delay, config_.start_time, config_.scale_in_delay});
+  }
+
+ private:
+  struct HostCounts {
+    int present = 0;
+    int starting = 0;
+    int draining = 0;  ///< present, and drained for removal
+  };
+
+  void on_run_start_or_timer(ReactionContext& context, WakeReason why) const {
     for (const Host& host : config_.hosts) {
       const bool starts_absent =
           why.kind == WakeReason::Kind::run_start && !is_present(context, host);
@@ -64,32 +93,13 @@ class HostAutoscaler final : public Reaction {
         context.start(config_.hosts[h].start_timer, config_.start_time);
     }
     if (why.is(config_.scale_in_timer) && !cancel_drains(context)) {
-      if (const Host* const host = host_to_remove(context)) context.set(host->keep_running, 0);
+      if (const Host* const host = host_to_remove(context, count_hosts(context)))
+        context.set(host->keep_running, 0);
     }
-    remove_drained_hosts(context);
-    const bool needs_more = !hosts_to_add(context).empty();
-    if (!needs_more) context.cancel(config_.scale_out_timer);
-    if (needs_more && !context.is_pending(config_.scale_out_timer))
-      context.start(config_.scale_out_timer, config_.scan_delay);
-    if (needs_more) cancel_drains(context);
-    // The timer also runs during a drain: a drain that is still blocked when it fires is cancelled.
-    const bool can_shrink =
-        !needs_more && (any_host_draining(context) || host_to_remove(context) != nullptr);
-    if (!can_shrink) context.cancel(config_.scale_in_timer);
-    if (can_shrink && !context.is_pending(config_.scale_in_timer))
-      context.start(config_.scale_in_timer, config_.scale_in_delay);
-    config_.billing.update_charges(context);
   }
 
-  void declare_randomness(DeclaredRandomness& sources) const override {
-    sources.add_durations(
-        "provisioning", std::array{config_.scan_delay, config_.start_time, config_.scale_in_delay});
-  }
-
- private:
-  static bool is_unplaced(const StateView& state, const PlaceableComponent& workload) {
-    return state.variable(workload.host_number) == 0 &&
-           (workload.is_present == kNone<SignalId> || state.value(workload.is_present));
+  bool is_unplaced(const StateView& state, const PlaceableComponent& workload) const {
+    return config_.cluster->waits_for_host(state, workload.index_in_cluster);
   }
   static bool is_present(const StateView& state, const Host& host) {
     return state.variable(host.is_present) != 0;
@@ -98,10 +108,17 @@ class HostAutoscaler final : public Reaction {
     return state.value(host.up) &&
            (host.in_service == kNone<SignalId> || state.value(host.in_service));
   }
-  bool any_host_draining(const StateView& state) const {
-    return std::any_of(config_.hosts.begin(), config_.hosts.end(), [&](const Host& host) {
-      return is_present(state, host) && state.variable(host.keep_running) == 0;
-    });
+  HostCounts count_hosts(const StateView& state) const {
+    HostCounts counts;
+    for (const Host& host : config_.hosts) {
+      if (is_present(state, host)) {
+        ++counts.present;
+        if (state.variable(host.keep_running) == 0) ++counts.draining;
+      } else if (state.is_pending(host.start_timer)) {
+        ++counts.starting;
+      }
+    }
+    return counts;
   }
   /// Cancels all drains for removal. Returns true if there was one.
   bool cancel_drains(ReactionContext& context) const {
@@ -114,46 +131,24 @@ class HostAutoscaler final : public Reaction {
     return cancelled;
   }
 
-  /// Returns the sum of the resource requests on each host.
-  std::vector<HostResources> requested_resources_by_host(const StateView& state) const {
-    std::vector<HostResources> usage(config_.hosts.size(), HostResources{});
-    for (const PlaceableComponent& workload : config_.workloads) {
-      const std::size_t host =
-          workload
-              .host_index_by_number[static_cast<std::size_t>(state.variable(workload.host_number))];
-      if (host < usage.size()) add_resource_requests(usage[host], workload);
-    }
-    return usage;
-  }
-  static void add_resource_requests(HostResources& used, const PlaceableComponent& workload) {
-    for (std::size_t k = 0; k < used.size(); ++k) used[k] += workload.resource_requests[k];
-  }
-  static bool fits(HostResources used, const PlaceableComponent& workload,
-                   const HostResources& capacity) {
-    add_resource_requests(used, workload);
-    return std::equal(used.begin(), used.end(), capacity.begin(), std::less_equal<>());
-  }
-
   /// Returns the number of hosts needed for the unplaced workloads, packed first-fit, less the
   /// hosts that are already starting.
   int extra_hosts_needed(const StateView& state) const {
     const HostResources& capacity = config_.hosts.front().capacity;
-    std::vector<HostResources> new_hosts;
+    HostCluster::ResourcesByHost new_hosts;
     for (const PlaceableComponent& workload : config_.workloads) {
       if (!is_unplaced(state, workload)) continue;
-      const auto it =
-          std::find_if(new_hosts.begin(), new_hosts.end(),
-                       [&](const HostResources& used) { return fits(used, workload, capacity); });
-      if (it != new_hosts.end()) {
-        add_resource_requests(*it, workload);
-      } else if (fits({}, workload, capacity)) {
-        add_resource_requests(new_hosts.emplace_back(), workload);
+      const auto fits = [&](const HostResources& used) {
+        return fits_on_host(workload.resource_requests, used, capacity);
+      };
+      if (const auto it = std::find_if(new_hosts.begin(), new_hosts.end(), fits);
+          it != new_hosts.end()) {
+        add_requests(*it, workload.resource_requests);
+      } else if (fits({})) {
+        new_hosts.push_back(workload.resource_requests);
       }
     }
-    return static_cast<int>(new_hosts.size()) -
-           static_cast<int>(
-               std::count_if(config_.hosts.begin(), config_.hosts.end(),
-                             [&](const Host& host) { return state.is_pending(host.start_timer); }));
+    return static_cast<int>(new_hosts.size()) - count_hosts(state).starting;
   }
 
   static bool can_be_added(const StateView& state, const Host& host) {
@@ -162,6 +157,7 @@ class HostAutoscaler final : public Reaction {
   }
   /// Returns the hosts to start for the unplaced workloads, as indices into `Config::hosts`.
   Placement::Indices hosts_to_add(const StateView& state) const {
+    if (!state.value(config_.cluster->any_guest_waits())) return {};
     if (config_.cluster->has_queue) return hosts_to_add_under_rules(state);
     Placement::Indices hosts;
     const int needed = extra_hosts_needed(state);
@@ -183,8 +179,6 @@ class HostAutoscaler final : public Reaction {
   }
   /// Tries each unplaced workload on the present and starting hosts, and then on an added host.
   Placement::Indices hosts_to_add_under_rules(const StateView& state) const {
-    const auto waits = [&](const PlaceableComponent& other) { return is_unplaced(state, other); };
-    if (std::ranges::none_of(config_.workloads, waits)) return {};
     const HostCluster& cluster = *config_.cluster;
     Placement placement = cluster.current_placement(state);
     for (const Host& host : config_.hosts) {
@@ -193,11 +187,12 @@ class HostAutoscaler final : public Reaction {
     }
     Placement::Indices added;
     for (const PlaceableComponent& workload : config_.workloads) {
-      if (!waits(workload) || try_to_place(state, placement, workload.index_in_cluster)) continue;
+      if (!is_unplaced(state, workload) ||
+          try_to_place(state, placement, workload.index_in_cluster))
+        continue;
       for (std::size_t h = 0; h < config_.hosts.size(); ++h) {
         const Host& host = config_.hosts[h];
-        if (workload.host_number_by_index[h] == 0 || !can_be_added(state, host) ||
-            contains(added, h) ||
+        if (!workload.can_run_on_host[h] || !can_be_added(state, host) || contains(added, h) ||
             !is_true_or_none(state, cluster.hosts[host.index_in_cluster]->domains_up))
           continue;
         placement.set_status(host.index_in_cluster, Placement::HostStatus::available);
@@ -227,46 +222,45 @@ class HostAutoscaler final : public Reaction {
   }
 
   /// Returns true if every workload on `host` can move to another host with enough capacity.
+  /// `usage` is by index in the cluster.
   bool can_evacuate(const StateView& state, std::size_t host,
-                    std::vector<HostResources> usage) const {
-    if (config_.cluster->has_queue) return can_evacuate_under_rules(state, config_.hosts[host]);
-    for (const PlaceableComponent& workload : config_.workloads) {
-      if (workload.host_index_by_number[static_cast<std::size_t>(
-              state.variable(workload.host_number))] != host)
-        continue;
-      std::size_t other = 0;
-      for (; workload.can_move && other < config_.hosts.size(); ++other) {
+                    HostCluster::ResourcesByHost usage) const {
+    const HostCluster& cluster = *config_.cluster;
+    const std::size_t source = config_.hosts[host].index_in_cluster;
+    int left = cluster.guest_count(state, source);
+    if (left > 0 && cluster.has_queue) return can_evacuate_under_rules(state, config_.hosts[host]);
+    for (auto workload = config_.workloads.begin(); left > 0; ++workload) {
+      if (cluster.host_of(state, workload->index_in_cluster) != source) continue;
+      --left;
+      const auto accepts = [&](std::size_t other) {
         const Host& target = config_.hosts[other];
-        const bool fits_target = other != host && workload.host_number_by_index[other] != 0 &&
-                                 is_present(state, target) && is_healthy(state, target) &&
-                                 fits(usage[other], workload, target.capacity);
-        if (fits_target) break;
-      }
-      if (!workload.can_move || other == config_.hosts.size()) return false;
-      add_resource_requests(usage[other], workload);
+        return other != host && workload->can_run_on_host[other] && is_present(state, target) &&
+               is_healthy(state, target) &&
+               fits_on_host(workload->resource_requests, usage[target.index_in_cluster],
+                            target.capacity);
+      };
+      std::size_t other = 0;
+      while (other < config_.hosts.size() && !accepts(other)) ++other;
+      if (!workload->can_move || other == config_.hosts.size()) return false;
+      add_requests(usage[config_.hosts[other].index_in_cluster], workload->resource_requests);
     }
     return true;
   }
 
   /// Returns the least used host below `scale_in_threshold` that can be evacuated, or null.
-  const Host* host_to_remove(const StateView& state) const {
-    std::size_t present_count = 0;
-    for (const Host& host : config_.hosts) {
-      if (state.is_pending(host.start_timer)) return nullptr;
-      // Drain only one host at a time.
-      if (is_present(state, host) && state.variable(host.keep_running) == 0) return nullptr;
-      present_count += is_present(state, host) ? 1 : 0;
-    }
-    if (present_count <= config_.min_hosts) return nullptr;
-    const std::vector<HostResources> usage = requested_resources_by_host(state);
-    std::vector<std::pair<double, std::size_t>> candidates;
-    for (std::size_t h = 0; h < usage.size(); ++h) {
+  const Host* host_to_remove(const StateView& state, const HostCounts& counts) const {
+    // Drain only one host at a time.
+    if (counts.starting > 0 || counts.draining > 0 || counts.present <= config_.min_hosts)
+      return nullptr;
+    const HostCluster::ResourcesByHost usage = config_.cluster->requested_resources(state);
+    boost::container::small_vector<std::pair<double, std::size_t>, 32> candidates;
+    for (std::size_t h = 0; h < config_.hosts.size(); ++h) {
+      const Host& host = config_.hosts[h];
+      if (!is_present(state, host)) continue;
       double utilisation = 0.0;
-      for (std::size_t k = 0; k < usage[h].size(); ++k) {
-        utilisation = std::max(utilisation, usage[h][k] / config_.hosts[h].capacity[k]);
-      }
-      if (is_present(state, config_.hosts[h]) && utilisation < config_.scale_in_threshold)
-        candidates.emplace_back(utilisation, h);
+      for (std::size_t k = 0; k < host.capacity.size(); ++k)
+        utilisation = std::max(utilisation, usage[host.index_in_cluster][k] / host.capacity[k]);
+      if (utilisation < config_.scale_in_threshold) candidates.emplace_back(utilisation, h);
     }
     std::sort(candidates.begin(), candidates.end());
     const auto it = std::find_if(candidates.begin(), candidates.end(), [&](const auto& host) {
@@ -275,16 +269,18 @@ class HostAutoscaler final : public Reaction {
     return it == candidates.end() ? nullptr : &config_.hosts[it->second];
   }
 
-  void remove_drained_hosts(ReactionContext& context) const {
-    if (!any_host_draining(context)) return;
-    const std::vector<HostResources> usage = requested_resources_by_host(context);
-    for (std::size_t h = 0; h < config_.hosts.size(); ++h) {
-      const Host& host = config_.hosts[h];
-      if (!is_present(context, host) || context.variable(host.keep_running) != 0 || usage[h][0] > 0)
+  /// Returns true if any host was removed.
+  bool remove_drained_hosts(ReactionContext& context) const {
+    bool has_removed = false;
+    for (const Host& host : config_.hosts) {
+      if (!is_present(context, host) || context.variable(host.keep_running) != 0 ||
+          config_.cluster->guest_count(context, host.index_in_cluster) > 0)
         continue;
       context.set(host.is_present, 0);
       context.set_aging_speed(host.component, 0.0);
+      has_removed = true;
     }
+    return has_removed;
   }
 
   Config config_;
@@ -294,20 +290,11 @@ class HostAutoscaler final : public Reaction {
 HostAutoscaler::PlaceableComponent describe_workload(
     const HostCluster& cluster, std::size_t g, const std::vector<HostAutoscaler::Host>& hosts) {
   const PlacementProblem::Guest& guest = cluster.problem.guests[g];
-  HostAutoscaler::PlaceableComponent workload{cluster.guests[g].component->is_provisioned,
-                                              cluster.guests[g].current_host_number,
-                                              std::vector<int>(hosts.size(), 0),
-                                              std::vector(guest.hosts.size() + 1, hosts.size()),
-                                              guest.requests,
-                                              guest.can_move,
-                                              g};
-  for (std::size_t h = 0; h < hosts.size(); ++h) {
-    const auto found = std::ranges::find(guest.hosts, hosts[h].index_in_cluster);
-    if (found == guest.hosts.end()) continue;
-    const auto number = static_cast<std::size_t>(found - guest.hosts.begin()) + 1;
-    workload.host_number_by_index[h] = static_cast<int>(number);
-    workload.host_index_by_number[number] = h;
-  }
+  std::vector<bool> is_candidate(cluster.hosts.size(), false);
+  for (const std::size_t host : guest.hosts) is_candidate[host] = true;
+  HostAutoscaler::PlaceableComponent workload{{}, guest.requests, guest.can_move, g};
+  for (const HostAutoscaler::Host& host : hosts)
+    workload.can_run_on_host.push_back(is_candidate[host.index_in_cluster]);
   return workload;
 }
 
@@ -353,7 +340,7 @@ void compile_provisioning(CompiledGroup& group, const Settings& settings,
   WatchList watches;
   const std::string prefix = group.name + "/provisioning";
   const double period_s = settings.number("every");
-  config.min_hosts = static_cast<std::size_t>(settings.number("min"));
+  config.min_hosts = static_cast<int>(settings.number("min"));
   config.scale_in_threshold = settings.number("removes_below");
   config.scale_out_timer = model.add_timer(prefix + "/up", group.name + " needs more hosts");
   config.scale_in_timer = model.add_timer(prefix + "/down", group.name + " needs fewer hosts");
@@ -380,9 +367,9 @@ void compile_provisioning(CompiledGroup& group, const Settings& settings,
   }
   for (std::size_t g = 0; g < cluster->guests.size(); ++g) {
     HostAutoscaler::PlaceableComponent workload = describe_workload(*cluster, g, config.hosts);
-    if (std::ranges::max(workload.host_number_by_index) == 0) continue;
-    watches.add_signal(workload.is_present);
-    watches.variables.push_back(workload.host_number);
+    if (!contains(workload.can_run_on_host, true)) continue;
+    watches.add_signal(cluster->guests[g].component->is_provisioned);
+    watches.variables.push_back(cluster->guests[g].current_host_number);
     for (const SignalId signal : cluster->guests[g].host_connected) watches.add_signal(signal);
     config.workloads.push_back(std::move(workload));
   }

@@ -51,9 +51,10 @@ void BadReleaseModel::start_bad_release_detection(ReactionContext& context) cons
 
 BadReleaseModel::ReleaseEvent BadReleaseModel::wake(ReactionContext& context, WakeReason why,
                                                     bool in_progress) const {
-  for (const Member& member : config_.members) {
-    if (!why.is(member.failure_timer)) continue;
-    context.set(member.version_ok, 0);
+  // The members' timers are numbered consecutively.
+  if (const std::size_t m = why.source_index - index(config_.members.front().failure_timer);
+      m < config_.members.size()) {
+    context.set(config_.members[m].version_ok, 0);
     if (context.variable(config_.stage) == kBad) start_bad_release_detection(context);
   }
   if (why.is(config_.rollback_timers.bad_release_notice_timer)) return abort_rollout(context);

@@ -1,7 +1,6 @@
 #include "models/mechanisms/rolling_update.hpp"
 
 #include <algorithm>
-#include <unordered_map>
 #include <utility>
 
 #include "models/mechanisms/drain.hpp"
@@ -18,9 +17,17 @@ class RollingUpdate final : public Reaction {
 
   explicit RollingUpdate(RollingUpdateConfig config) : config_(std::move(config)) {
     for (std::size_t m = 0; m < config_.members.size(); ++m) {
-      member_by_update_timer_.emplace(index(config_.members[m].update_timer), m);
-      if (config_.members[m].propagation_timer == kNone<TimerId>) continue;
-      member_by_propagation_timer_.emplace(index(config_.members[m].propagation_timer), m);
+      const Member& member = config_.members[m];
+      for (const TimerId timer : {member.propagation_timer, member.grace_timer, member.update_timer,
+                                  member.deadline_timer}) {
+        if (timer == kNone<TimerId>) continue;
+        member_by_timer_.resize(std::max(member_by_timer_.size(), own_index(index(timer)) + 1));
+        member_by_timer_[own_index(index(timer))] = &member;
+      }
+    }
+    for (std::size_t size = 0; size <= config_.members.size(); ++size) {
+      limits_by_size_.push_back(
+          {config_.limits.max_unavailable_of(size), config_.limits.max_surge_of(size)});
     }
   }
 
@@ -29,8 +36,12 @@ class RollingUpdate final : public Reaction {
       context.start(config_.rollout_start_timer, config_.time_to_first_rollout);
       return;
     }
-    if (why.kind == WakeReason::Kind::timer) on_timer(context, why);
-    if (in_progress(context)) advance_rollout(context);
+    if (why.kind == WakeReason::Kind::timer) {
+      on_timer(context, why);
+    } else if (!in_progress(context)) {
+      return;
+    }
+    if (in_progress(context)) advance_rollout(context, why);
     if (config_.release &&
         config_.release->rollback_timers().rollout_settled != kNone<VariableId>) {
       config_.release->update_rollout_settled(context, is_waiting_on_timed_step(context));
@@ -110,12 +121,12 @@ class RollingUpdate final : public Reaction {
   }
   bool is_within_max_unavailable(const StateView& state) const {
     return autoscales()
-               ? unavailable_count(state) <= config_.limits.max_unavailable_of(group_size(state))
+               ? unavailable_count(state) <= limits_by_size_[group_size(state)].max_unavailable
                : state.value(config_.within_max_unavailable);
   }
   bool can_drain_another(const StateView& state) const {
     return autoscales()
-               ? unavailable_count(state) < config_.limits.max_unavailable_of(group_size(state))
+               ? unavailable_count(state) < limits_by_size_[group_size(state)].max_unavailable
                : state.value(config_.below_max_unavailable);
   }
 
@@ -160,13 +171,21 @@ class RollingUpdate final : public Reaction {
 
   // ---- Timer events ----
 
+  /// Returns the position of a timer among those of this reaction.
+  std::size_t own_index(std::size_t timer) const {
+    return timer - index(config_.rollout_start_timer);
+  }
+  bool is_surge_startup(WakeReason why) const {
+    const std::vector<TimerId>& timers = config_.surge_startup_timers;
+    return why.kind == WakeReason::Kind::timer && !timers.empty() &&
+           why.source_index >= index(timers.front()) && why.source_index <= index(timers.back());
+  }
+
   void on_timer(ReactionContext& context, WakeReason why) const {
-    if (const auto updated = member_by_update_timer_.find(why.source_index);
-        updated != member_by_update_timer_.end()) {
-      finish_update(context, updated->second);
-    } else if (const auto propagated = member_by_propagation_timer_.find(why.source_index);
-               propagated != member_by_propagation_timer_.end()) {
-      drain::finish_endpoint_propagation(context, config_.members[propagated->second]);
+    if (const Member* const member = member_by_timer_[own_index(why.source_index)]) {
+      if (why.is(member->update_timer))
+        finish_update(context, static_cast<std::size_t>(member - config_.members.data()));
+      if (why.is(member->propagation_timer)) drain::finish_endpoint_propagation(context, *member);
     } else if (why.is(config_.rollout_start_timer)) {
       start_rollout(context);
     } else if (config_.window_end_timer != kNone<TimerId> && why.is(config_.window_end_timer)) {
@@ -175,9 +194,7 @@ class RollingUpdate final : public Reaction {
         context.add_reward(config_.unfinished_rollouts, {});
     } else if (config_.canary_pause_timer != kNone<TimerId> && why.is(config_.canary_pause_timer)) {
       context.set(config_.current_canary_step, context.variable(config_.current_canary_step) + 1);
-    } else if (!config_.surge_startup_timers.empty() &&
-               why.source_index >= index(config_.surge_startup_timers.front()) &&
-               why.source_index <= index(config_.surge_startup_timers.back())) {
+    } else if (is_surge_startup(why)) {
       context.set(config_.starting_surge_count, context.variable(config_.starting_surge_count) - 1);
       on_surge_instance_ready(context);
     } else if (config_.release) {
@@ -257,7 +274,7 @@ class RollingUpdate final : public Reaction {
 
   // ---- Advancing the rollout ----
 
-  void advance_rollout(ReactionContext& context) const {
+  void advance_rollout(ReactionContext& context, WakeReason why) const {
     for (const Member& member : config_.members) {
       if (!autoscales()) break;
       const int phase = context.variable(member.phase);
@@ -275,7 +292,7 @@ class RollingUpdate final : public Reaction {
       }
       return false;
     });
-    start_surge_instances(context);
+    start_surge_instances(context, why);
     update_canary_pause(context);
   }
 
@@ -387,19 +404,25 @@ class RollingUpdate final : public Reaction {
   }
 
   /// Starts new instances for the members that are out of service, plus up to max_surge more.
-  void start_surge_instances(ReactionContext& context) const {
+  void start_surge_instances(ReactionContext& context, WakeReason why) const {
     if (config_.surge_startup_timers.empty() || is_stuck_on_unready_version(context)) return;
     int needed = count_in_phase(context, kDraining) + count_in_phase(context, kUpdating);
     // Surge only while the group is within its limit and no failed canary check pauses it.
     if (is_within_max_unavailable(context) && !is_paused_by_canary(context)) {
-      needed += std::min(config_.limits.max_surge_of(group_size(context)),
+      needed += std::min(limits_by_size_[group_size(context)].max_surge,
                          updates_left_in_canary_step(context));
     }
     int to_start = std::min(needed, static_cast<int>(config_.surge_startup_timers.size())) -
                    context.variable(config_.starting_surge_count);
     if (to_start <= 0) return;
-    context.set(config_.starting_surge_count,
-                context.variable(config_.starting_surge_count) + to_start);
+    const int starting = context.variable(config_.starting_surge_count) + to_start;
+    context.set(config_.starting_surge_count, starting);
+    // Spare a large group the search: the only free timer is the one that has just fired.
+    if (to_start == 1 && starting == std::ssize(config_.surge_startup_timers) &&
+        is_surge_startup(why)) {
+      context.start(TimerId(why.source_index), config_.member_update_time);
+      return;
+    }
     for (const TimerId timer : config_.surge_startup_timers) {
       if (context.is_pending(timer)) continue;
       context.start(timer, config_.member_update_time);
@@ -423,8 +446,13 @@ class RollingUpdate final : public Reaction {
   }
 
   RollingUpdateConfig config_;
-  std::unordered_map<std::uint32_t, std::size_t> member_by_update_timer_;
-  std::unordered_map<std::uint32_t, std::size_t> member_by_propagation_timer_;
+  /// By `own_index`; null for a timer of no member. The members' timers are the last ones.
+  std::vector<const Member*> member_by_timer_;
+  struct Limits {
+    int max_unavailable = 0;
+    int max_surge = 0;
+  };
+  std::vector<Limits> limits_by_size_;  ///< by number of present members
 };
 
 }  // namespace

@@ -55,7 +55,8 @@ struct RollingUpdateConfig {
     std::vector<FailureModeId> renewed_modes;     ///< failure modes whose age the update resets
     VariableId phase{};
     std::vector<LeaderRole> roles;
-    std::vector<SignalId> hosted_workloads;  ///< on a host: true for each workload not yet evicted
+    /// True while any workload has yet to be evicted; kNone: the member is not a host.
+    SignalId has_workloads = kNone<SignalId>;
     TimerId grace_timer{};
     TimerId update_timer{};
     TimerId deadline_timer = kNone<TimerId>;      ///< kNone: the drain has no deadline

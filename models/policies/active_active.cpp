@@ -205,6 +205,7 @@ WatchList rotation_watches(const LoadBalancerRotationConfig& config) {
   watches.add_signal(config.answers_checks);
   watches.add_signal(config.check_dependencies_up);
   if (config.is_routed_to != config.in_rotation) watches.variables.push_back(config.is_routed_to);
+  watches.coalesce_wakes = true;
   return watches;
 }
 

@@ -6,6 +6,7 @@
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/autoscaling.hpp"
+#include "models/mechanisms/host_watchers.hpp"
 #include "models/mechanisms/placement_queue.hpp"
 #include "models/mechanisms/provisioning.hpp"
 #include "topologies/compiling/hosted_reachability.hpp"
@@ -15,7 +16,7 @@ namespace nines {
 namespace {
 
 /// Returns a function from group size to the healthy members that a disruption budget requires.
-std::function<int(std::size_t)> min_healthy_function(const Settings& budget) {
+DisruptionBudget::MinHealthy min_healthy_function(const Settings& budget) {
   const bool is_min_available = budget.has("min_available");
   const CountOrShare limit =
       budget.count_or_share(is_min_available ? "min_available" : "max_unavailable");
@@ -25,16 +26,11 @@ std::function<int(std::size_t)> min_healthy_function(const Settings& budget) {
   };
 }
 
-/// Returns a signal that is true while `member` is usable and has all its data.
-SignalId usable_with_complete_data_signal(const CompiledGroup::Member& member,
-                                          ModelBuilder& model) {
-  if (member.component == nullptr || member.component->data_complete_signals.empty())
-    return member.usable;
-  std::vector<SignalId> required{member.component->usable};
-  required.insert(required.end(), member.component->data_complete_signals.begin(),
-                  member.component->data_complete_signals.end());
-  return model.add_gate(member.component->name + "/healthy", static_cast<int>(required.size()),
-                        required);
+/// Returns a signal that is true while `component` is usable and has all its data.
+SignalId usable_with_complete_data_signal(const CompiledComponent& component, ModelBuilder& model) {
+  std::vector<SignalId> required{component.usable};
+  append(required, component.data_complete_signals);
+  return model.all_of(component.name + "/healthy", required);
 }
 
 /// Sets the start-up time and start failure probability of hosted members of autoscaled groups.
@@ -55,31 +51,33 @@ void set_scale_out_start_times(const Topology& topology,
 }
 
 void add_disruption_budgets(const Topology& topology, const System& system,
+                            const std::function<SignalId(std::size_t group)>& group_available,
                             std::map<std::size_t, HostedComponent>& hosted, ModelBuilder& model) {
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const TopologyGroup& group = topology.groups[g];
     if (!group.settings.has("budget")) continue;
-    HostedComponent::DisruptionBudget budget{min_healthy_function(group.settings.map("budget")),
-                                             {}};
+    std::vector<SignalId> healthy;
+    std::vector<SignalId> is_present;
     for (const auto& member : system.groups[g].members) {
-      const ComponentOrGroupRef ref = group.members[budget.healthy.size()];
-      budget.healthy.push_back(usable_with_complete_data_signal(member, model));
-      if (!ref.is_group && hosted.contains(ref.index) &&
-          hosted.at(ref.index).eviction_stage != kNone<VariableId>) {
+      const ComponentOrGroupRef ref = group.members[healthy.size()];
+      healthy.push_back(ref.is_group ? group_available(ref.index)
+                                     : usable_with_complete_data_signal(*member.component, model));
+      if (ref.is_group) continue;
+      if (hosted.contains(ref.index) && hosted.at(ref.index).eviction_stage != kNone<VariableId>) {
         // Like a terminating pod, a member that is handing over its role is not healthy.
-        budget.healthy.back() =
-            model.all_of(member.name() + "/healthy and staying",
-                         {budget.healthy.back(), member.component->not_leaving});
+        healthy.back() = model.all_of(member.name() + "/healthy and staying",
+                                      {healthy.back(), member.component->not_leaving});
       }
-      const bool autoscales =
-          member.component != nullptr && member.component->is_provisioned != kNone<SignalId>;
-      if (autoscales) budget.is_present.push_back(member.component->is_provisioned);
+      if (member.component->is_provisioned != kNone<SignalId>)
+        is_present.push_back(member.component->is_provisioned);
     }
+    const auto budget = std::make_shared<const DisruptionBudget>(
+        group.name, min_healthy_function(group.settings.map("budget")), std::move(healthy),
+        std::move(is_present), model);
     for (std::size_t m = 0; m < group.members.size(); ++m) {
       const auto entry = hosted.find(group.members[m].index);
       if (group.members[m].is_group || entry == hosted.end()) continue;
-      budget.self_healthy = budget.healthy[m];
-      entry->second.disruption_budgets.push_back(budget);
+      entry->second.disruption_budgets.emplace_back(budget, m);
     }
   }
 }
@@ -100,10 +98,12 @@ void block_drains_of_hosts(const TopologyComponent& config, HostedComponent& gue
 void compile_cluster_reactions(const Topology& topology, const TopologyHostCluster& config,
                                const std::shared_ptr<const HostCluster>& cluster, System& system,
                                ModelBuilder& model) {
+  std::vector<const Reaction*> schedulers;
   for (std::size_t g = 0; g < config.guests.size(); ++g) {
-    compile_rescheduling(cluster, g, topology.components[config.guests[g]].settings->map("runs_on"),
-                         model);
+    const Settings& runs_on = topology.components[config.guests[g]].settings->map("runs_on");
+    schedulers.push_back(compile_rescheduling(cluster, g, runs_on, model));
   }
+  compile_host_watchers(cluster, std::move(schedulers), model);
   if (cluster->has_queue) compile_placement_queue(cluster, model);
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     const TopologyGroup& group = topology.groups[g];
@@ -119,22 +119,20 @@ void compile_hosts(const Topology& topology, std::map<std::size_t, HostedCompone
                    const NetworkGraph& graph, System& system, ModelBuilder& model) {
   const std::vector<TopologyHostCluster> clusters = find_host_clusters(topology);
   if (clusters.empty()) return;
-  add_disruption_budgets(topology, system, hosted, model);
+  add_disruption_budgets(topology, system, group_available, hosted, model);
   set_scale_out_start_times(topology, hosted);
   HostConnectivity connectivity(topology, system, graph, model);
   for (const TopologyHostCluster& config : clusters) {
     const auto cluster = std::make_shared<HostCluster>();
     cluster->problem = config.problem;
     cluster->has_queue = config.needs_queue;
-    if (!config.needs_queue && !config.guests.empty() && config.problem.has_capacity_limits()) {
-      cluster->capacity_freed_toggle =
-          model.add_variable({"freed:" + topology.components[config.hosts.front()].name, 0, 1, 0});
-    }
+    std::vector<std::size_t> first_hosts;
     for (const std::size_t h : config.hosts) cluster->hosts.push_back(&system.components[h]);
     for (const std::size_t c : config.guests) {
       const TopologyComponent& component = topology.components[c];
       const Settings& runs_on = component.settings->map("runs_on");
       HostedComponent& guest = cluster->guests.emplace_back(std::move(hosted.at(c)));
+      first_hosts.push_back(component.initial_host_index);
       block_drains_of_hosts(component, guest, system, model);
       if (component.scheduler_group)
         guest.scheduler_up = group_available(*component.scheduler_group);
@@ -147,6 +145,7 @@ void compile_hosts(const Topology& topology, std::map<std::size_t, HostedCompone
                                                             : HostedComponent::kEvictionDue;
       guest.placement_state = model.add_variable({component.name + "/lost", 0, last_state, 0});
     }
+    cluster->add_counters(first_hosts, model);
     compile_cluster_reactions(topology, config, cluster, system, model);
   }
 }

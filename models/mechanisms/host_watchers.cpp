@@ -1,0 +1,161 @@
+#include "models/mechanisms/host_watchers.hpp"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <string>
+#include <utility>
+
+namespace nines {
+namespace {
+
+bool is_host_draining(const StateView& state, const HostCluster& cluster, std::size_t host) {
+  return host != Placement::kUnplaced && !is_true_or_none(state, cluster.hosts[host]->not_leaving);
+}
+
+/// Tells the guests of one host that it has failed or returned, or that its drain is over.
+class GuestsOfHostNotifier final : public Reaction {
+ public:
+  using Schedulers = std::shared_ptr<const std::vector<const Reaction*>>;
+  GuestsOfHostNotifier(std::shared_ptr<const HostCluster> cluster, Schedulers schedulers,
+                       std::size_t host)
+      : cluster_(std::move(cluster)), schedulers_(std::move(schedulers)), host_(host) {}
+
+  /// Calls the schedulers directly. If they were queued, other reactions would run first and take
+  /// the guests of a returning host for usable, although these have yet to start.
+  void wake(ReactionContext& context, WakeReason why) const override {
+    const SignalId not_leaving = cluster_->hosts[host_]->not_leaving;
+    if (why.kind == WakeReason::Kind::run_start ||
+        (why.is(not_leaving) && !context.value(not_leaving)))
+      return;
+    int left = cluster_->guest_count(context, host_);
+    for (std::size_t g = 0; left > 0; ++g) {
+      if (cluster_->host_of(context, g) != host_) continue;
+      --left;
+      (*schedulers_)[g]->wake(context, why);
+    }
+  }
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.picks_random_targets = true;  // the schedulers declare their durations
+  }
+
+ private:
+  std::shared_ptr<const HostCluster> cluster_;
+  Schedulers schedulers_;
+  std::size_t host_;
+};
+
+/// Wakes the guests on draining hosts and, without a queue, the guests that wait for a host.
+class DrainAndVacancyWatcher final : public Reaction {
+ public:
+  explicit DrainAndVacancyWatcher(std::shared_ptr<const HostCluster> cluster)
+      : cluster_(std::move(cluster)) {}
+
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.kind == WakeReason::Kind::run_start) return;
+    const HostCluster& cluster = *cluster_;
+    const bool wakes_waiting = !cluster.has_queue && context.value(cluster.any_guest_waits());
+    int left_to_drain = 0;
+    for (std::size_t h = 0; h < cluster.hosts.size(); ++h) {
+      if (is_host_draining(context, cluster, h)) left_to_drain += cluster.guest_count(context, h);
+    }
+    for (std::size_t g = 0; g < cluster.guests.size(); ++g) {
+      if (!wakes_waiting && left_to_drain == 0) return;
+      if (is_host_draining(context, cluster, cluster.host_of(context, g))) {
+        --left_to_drain;
+        cluster.wake_guest(context, g);
+      } else if (wakes_waiting && cluster.waits_for_host(context, g)) {
+        cluster.wake_guest(context, g);
+      }
+    }
+  }
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.is_deterministic = true;
+  }
+
+ private:
+  std::shared_ptr<const HostCluster> cluster_;
+};
+
+/// Wakes the members of one group on draining hosts, when its budget may let them go.
+class DisruptionBudgetWatcher final : public Reaction {
+ public:
+  DisruptionBudgetWatcher(std::shared_ptr<const HostCluster> cluster,
+                          std::vector<std::size_t> guests, SignalId no_host_drains)
+      : cluster_(std::move(cluster)), guests_(std::move(guests)), no_host_drains_(no_host_drains) {}
+
+  void wake(ReactionContext& context, WakeReason why) const override {
+    if (why.kind == WakeReason::Kind::run_start || context.value(no_host_drains_)) return;
+    for (const std::size_t g : guests_) {
+      if (is_host_draining(context, *cluster_, cluster_->host_of(context, g)))
+        cluster_->wake_guest(context, g);
+    }
+  }
+  void declare_randomness(DeclaredRandomness& sources) const override {
+    sources.is_deterministic = true;
+  }
+
+ private:
+  std::shared_ptr<const HostCluster> cluster_;
+  std::vector<std::size_t> guests_;
+  SignalId no_host_drains_;
+};
+
+void add_budget_watchers(const std::shared_ptr<const HostCluster>& cluster, ModelBuilder& model) {
+  std::vector<SignalId> not_leaving;
+  for (const CompiledComponent* const host : cluster->hosts) {
+    if (host->not_leaving != kNone<SignalId>) not_leaving.push_back(host->not_leaving);
+  }
+  std::map<std::string, std::pair<const DisruptionBudget*, std::vector<std::size_t>>> by_group;
+  for (std::size_t g = 0; g < cluster->guests.size(); ++g) {
+    for (const auto& [budget, member] : cluster->guests[g].disruption_budgets) {
+      by_group[budget->group()].first = budget.get();
+      by_group[budget->group()].second.push_back(g);
+    }
+  }
+  if (not_leaving.empty() || by_group.empty()) return;
+  const std::string& name = cluster->hosts.front()->name;
+  const SignalId no_host_drains = model.all_of(name + "/no host drains", not_leaving);
+  for (auto& [group, entry] : by_group) {
+    WatchList watches = entry.first->watches();
+    watches.coalesce_wakes = true;
+    model.add_reaction(
+        group + "#budget on " + cluster->guests.front().component->name,
+        std::make_unique<DisruptionBudgetWatcher>(cluster, std::move(entry.second), no_host_drains),
+        std::move(watches));
+  }
+}
+
+}  // namespace
+
+void compile_host_watchers(const std::shared_ptr<const HostCluster>& cluster,
+                           std::vector<const Reaction*> schedulers, ModelBuilder& model) {
+  if (cluster->guests.empty()) return;
+  const auto shared = std::make_shared<const std::vector<const Reaction*>>(std::move(schedulers));
+  const bool any_stops_for_drain = std::ranges::any_of(cluster->guests, [](const auto& guest) {
+    return guest.blocks_host_drain != kNone<VariableId>;
+  });
+  WatchList cluster_watches;
+  for (std::size_t h = 0; h < cluster->hosts.size(); ++h) {
+    const CompiledComponent& host = *cluster->hosts[h];
+    WatchList watches;
+    if (!cluster->has_queue) {
+      watches.add_signal(host.usable);
+      cluster_watches.add_signal(host.usable);
+    }
+    if (any_stops_for_drain) watches.add_signal(host.not_leaving);
+    cluster_watches.add_signal(host.not_leaving);
+    cluster_watches.add_signal(host.in_service);
+    if (watches.signals.empty()) continue;
+    model.add_reaction(host.name + "#guests",
+                       std::make_unique<GuestsOfHostNotifier>(cluster, shared, h),
+                       std::move(watches));
+  }
+  if (cluster_watches.signals.empty()) return;
+  cluster_watches.coalesce_wakes = true;
+  model.add_reaction(cluster->guests.front().component->name + "#cluster",
+                     std::make_unique<DrainAndVacancyWatcher>(cluster), std::move(cluster_watches));
+  add_budget_watchers(cluster, model);
+}
+
+}  // namespace nines
