@@ -1,6 +1,8 @@
 // Entry point of `nines`: registers the commands, runs one, and maps exceptions to exit codes.
 #include <cstdio>
 #include <exception>
+#include <string_view>
+#include <utility>
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -26,6 +28,26 @@ void reserve_standard_descriptors() {
   }
 }
 
+/// Adds only the command that `first_word` names, because adding all takes as long as loading a
+/// small topology. Help, errors, `schema --manual` and `completion` need all commands.
+void add_commands(Command& program, std::string_view first_word) {
+  constexpr std::pair<std::string_view, void (*)(Command&)> kCommands[] = {
+      {"list", add_list_command},         {"init", add_init_command},
+      {"run", add_run_command},           {"solve", add_solve_command},
+      {"spof", add_spof_command},         {"sources", add_sources_command},
+      {"validate", add_validate_command}, {"import", add_import_command},
+      {"fit", add_fit_command},           {"trace", add_trace_command},
+      {"compare", add_compare_command},   {"study", add_study_command},
+      {"plan", add_plan_command},         {"lesson", add_lesson_command},
+  };
+  for (const auto& [name, add_command] : kCommands) {
+    if (name == first_word) return add_command(program);
+  }
+  for (const auto& [name, add_command] : kCommands) add_command(program);
+  add_schema_command(program);
+  add_completion_command(program);
+}
+
 int run_program(int argc, char** argv) {
   reserve_standard_descriptors();
   install_signal_handlers();
@@ -47,22 +69,7 @@ int run_program(int argc, char** argv) {
       "  nines solve web-shop --memoryless   solve exactly, as a Markov chain\n"
       "  nines trace web-shop --run 3        print the events of one run\n"
       "  nines run --help                    show all options of a command\n");
-  add_list_command(program);
-  add_init_command(program);
-  add_run_command(program);
-  add_solve_command(program);
-  add_spof_command(program);
-  add_sources_command(program);
-  add_validate_command(program);
-  add_import_command(program);
-  add_fit_command(program);
-  add_trace_command(program);
-  add_compare_command(program);
-  add_study_command(program);
-  add_plan_command(program);
-  add_lesson_command(program);
-  add_schema_command(program);
-  add_completion_command(program);
+  add_commands(program, argc > 1 ? argv[1] : "");
   try {
     const int exit_code = command_line.run(argc, argv);
     // Fail if the output is incomplete, so that a calling script does not rely on it.

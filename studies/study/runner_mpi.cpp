@@ -10,6 +10,9 @@
 
 #ifdef NINES_WITH_MPI
 #include <mpi.h>
+
+#include "engine/base/shared_library.hpp"
+#include "nines_libraries.hpp"
 #endif
 
 namespace nines {
@@ -43,27 +46,59 @@ void MpiSession::abort(int exit_code) const { std::exit(exit_code); }
 
 namespace {
 
+/// The functions and handles of MPI that nines uses.
+struct MpiApi {
+  SharedLibrary library{
+      kMpiLibraryPath, "MPI",
+      "install the MPI that nines was built with, or add its folder to LD_LIBRARY_PATH"};
+  decltype(&MPI_Init_thread) init = library.find("MPI_Init_thread");
+  decltype(&MPI_Finalize) finalize = library.find("MPI_Finalize");
+  decltype(&MPI_Abort) abort = library.find("MPI_Abort");
+  decltype(&MPI_Comm_rank) get_rank = library.find("MPI_Comm_rank");
+  decltype(&MPI_Comm_size) get_size = library.find("MPI_Comm_size");
+  decltype(&MPI_Send) send = library.find("MPI_Send");
+  decltype(&MPI_Iprobe) probe = library.find("MPI_Iprobe");
+  decltype(&MPI_Get_count) get_count = library.find("MPI_Get_count");
+  decltype(&MPI_Recv) receive = library.find("MPI_Recv");
+  decltype(&MPI_Bcast) broadcast = library.find("MPI_Bcast");
+  decltype(&MPI_Allgather) all_gather = library.find("MPI_Allgather");
+#ifdef OPEN_MPI  // its handles are addresses of variables; those of the MPICH family are constants
+  MPI_Comm world = library.find("ompi_mpi_comm_world");
+  MPI_Datatype char_type = library.find("ompi_mpi_char");
+  MPI_Datatype uint64_type = library.find("ompi_mpi_uint64_t");
+#else
+  MPI_Comm world = MPI_COMM_WORLD;
+  MPI_Datatype char_type = MPI_CHAR;
+  MPI_Datatype uint64_type = MPI_UINT64_T;
+#endif
+};
+
+const MpiApi& mpi_api() {
+  static const MpiApi api;
+  return api;
+}
+
 enum MessageTag : int { kReportTag = 1, kAssignmentTag = 2 };
 
 /// Polls for a message. A blocking receive would spin, and there may be more ranks than cores.
 bool probe_message(int source_rank, int tag, MPI_Status& status) {
   int has_message = 0;
-  MPI_Iprobe(source_rank, tag, MPI_COMM_WORLD, &has_message, &status);
+  mpi_api().probe(source_rank, tag, mpi_api().world, &has_message, &status);
   return has_message != 0;
 }
 
 std::string receive_message(const MPI_Status& status) {
   int size = 0;
-  MPI_Get_count(&status, MPI_CHAR, &size);
+  mpi_api().get_count(&status, mpi_api().char_type, &size);
   std::string bytes(static_cast<std::size_t>(size), '\0');
-  MPI_Recv(bytes.data(), size, MPI_CHAR, status.MPI_SOURCE, status.MPI_TAG, MPI_COMM_WORLD,
-           MPI_STATUS_IGNORE);
+  mpi_api().receive(bytes.data(), size, mpi_api().char_type, status.MPI_SOURCE, status.MPI_TAG,
+                    mpi_api().world, MPI_STATUS_IGNORE);
   return bytes;
 }
 
 void send_message(const std::string& bytes, int destination_rank, int tag) {
-  MPI_Send(bytes.data(), static_cast<int>(bytes.size()), MPI_CHAR, destination_rank, tag,
-           MPI_COMM_WORLD);
+  mpi_api().send(bytes.data(), static_cast<int>(bytes.size()), mpi_api().char_type,
+                 destination_rank, tag, mpi_api().world);
 }
 
 /// A worker's message to rank 0: the results of its last assignment, and a request for the next.
@@ -125,30 +160,31 @@ bool has_mpi_support() { return true; }
 
 MpiSession::MpiSession() {
   int provided = 0;  // a lone rank may use threads, but only this thread calls MPI
-  MPI_Init_thread(nullptr, nullptr, MPI_THREAD_FUNNELED, &provided);
-  MPI_Comm_rank(MPI_COMM_WORLD, &rank_);
-  MPI_Comm_size(MPI_COMM_WORLD, &size_);
+  mpi_api().init(nullptr, nullptr, MPI_THREAD_FUNNELED, &provided);
+  mpi_api().get_rank(mpi_api().world, &rank_);
+  mpi_api().get_size(mpi_api().world, &size_);
 }
 
-MpiSession::~MpiSession() { MPI_Finalize(); }
+MpiSession::~MpiSession() { mpi_api().finalize(); }
 
 void MpiSession::abort(int exit_code) const {
-  MPI_Abort(MPI_COMM_WORLD, exit_code);
+  mpi_api().abort(mpi_api().world, exit_code);
   std::_Exit(exit_code);
 }
 
 std::string MpiSession::broadcast(const std::string& message) const {
   std::string text = message;
   std::uint64_t size = text.size();
-  MPI_Bcast(&size, 1, MPI_UINT64_T, 0, MPI_COMM_WORLD);
+  mpi_api().broadcast(&size, 1, mpi_api().uint64_type, 0, mpi_api().world);
   text.resize(size);
-  MPI_Bcast(text.data(), static_cast<int>(size), MPI_CHAR, 0, MPI_COMM_WORLD);
+  mpi_api().broadcast(text.data(), static_cast<int>(size), mpi_api().char_type, 0, mpi_api().world);
   return text;
 }
 
 std::vector<std::uint64_t> MpiSession::all_gather(std::uint64_t value) const {
   std::vector<std::uint64_t> values(static_cast<std::size_t>(size_));
-  MPI_Allgather(&value, 1, MPI_UINT64_T, values.data(), 1, MPI_UINT64_T, MPI_COMM_WORLD);
+  mpi_api().all_gather(&value, 1, mpi_api().uint64_type, values.data(), 1, mpi_api().uint64_type,
+                       mpi_api().world);
   return values;
 }
 

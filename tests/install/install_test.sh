@@ -36,6 +36,10 @@ runs() {
     rm -f study.db
     says '5 designs of web-shop' hidden nines study run how-many-web-servers --store study.db
     says 'nines run web-shop' hidden man nines
+    # Graphviz and MPI are loaded on demand.
+    ! ldd "$prefix/bin/nines" | grep -E 'libgvc|libmpi' || fail "nines links to Graphviz or MPI"
+    hidden nines spof web-shop --svg spof.svg >/dev/null
+    says '^<svg ' cat spof.svg
   )
 }
 
@@ -68,7 +72,11 @@ echo "== a Debian package"
 for package in "$work"/packages/*.deb; do
   depends=$(dpkg-deb -f "$package" Depends)
   case $package in
-    */nines_*) grep -q libyaml-cpp <<<"$depends" || fail "nines depends on $depends" ;;
+    */nines_*)
+      for library in libyaml-cpp libgvc; do
+        grep -q $library <<<"$depends" || fail "nines depends on $depends"
+      done
+      ;;
     */nines-gui_*) grep -q 'nines (=' <<<"$depends" || fail "nines-gui depends on $depends" ;;
   esac
 done

@@ -9,7 +9,9 @@
 #include <fmt/format.h>
 #include <graphviz/gvc.h>
 
+#include "engine/base/shared_library.hpp"
 #include "engine/base/text.hpp"
+#include "nines_libraries.hpp"
 
 namespace nines {
 namespace {
@@ -214,6 +216,30 @@ std::string format_dot(const Topology& topology, const std::vector<std::size_t>&
 
 namespace {
 
+/// The functions and variables of Graphviz that nines uses.
+struct GraphvizApi {
+  SharedLibrary library{
+      kGraphvizLibraryPath, "Graphviz",
+      "install Graphviz (Debian: libgvc6), or use --dot to print the diagram as text"};
+  decltype(&gvContext) create_context = library.find("gvContext");
+  decltype(&gvFreeContext) free_context = library.find("gvFreeContext");
+  decltype(&gvLayout) lay_out = library.find("gvLayout");
+  decltype(&gvFreeLayout) free_layout = library.find("gvFreeLayout");
+  decltype(&gvRenderData) render = library.find("gvRenderData");
+  decltype(&gvFreeRenderData) free_rendered = library.find("gvFreeRenderData");
+  decltype(&agread) read_graph = library.find("agread");
+  decltype(&agclose) close_graph = library.find("agclose");
+  decltype(&agstrdup) copy_name = library.find("agstrdup");
+  decltype(&AgIdDisc) default_id_discipline = library.find("AgIdDisc");
+  decltype(&AgIoDisc) default_io_discipline = library.find("AgIoDisc");
+  decltype(&AgDefaultDisc) default_disciplines = library.find("AgDefaultDisc");
+};
+
+const GraphvizApi& graphviz() {
+  static const GraphvizApi api;
+  return api;
+}
+
 /// Assigns ids to the names of a graph in order of appearance. By default Graphviz uses a name's
 /// address as its id and orders boxes by id, which makes the layout non-deterministic.
 struct GraphvizIdTable {
@@ -234,7 +260,8 @@ long map_name_to_id(void* state, int, char* name, IDTYPE* id, int create) {
     id_table.id_by_name[name] = id_table.name_by_id.size();
   }
   *id = id_table.name_by_id.size();
-  id_table.name_by_id.push_back(name == nullptr ? nullptr : agstrdup(id_table.graph, name));
+  id_table.name_by_id.push_back(name == nullptr ? nullptr
+                                                : graphviz().copy_name(id_table.graph, name));
   return 1;
 }
 
@@ -247,9 +274,9 @@ int read_chunk(void* remaining, char* buffer, int buffer_size) {
 
 /// Parses a DOT graph with deterministic ids. Returns null on a syntax error.
 graph_t* parse_dot(std::string_view dot) {
-  static Agiddisc_t id_discipline = AgIdDisc;
-  static Agiodisc_t io_discipline = AgIoDisc;
-  static Agdisc_t disciplines = AgDefaultDisc;
+  static Agiddisc_t id_discipline = *graphviz().default_id_discipline;
+  static Agiodisc_t io_discipline = *graphviz().default_io_discipline;
+  static Agdisc_t disciplines = *graphviz().default_disciplines;
   id_discipline.open = [](graph_t* graph, Agdisc_t*) -> void* {
     return new GraphvizIdTable{graph};
   };
@@ -262,26 +289,26 @@ graph_t* parse_dot(std::string_view dot) {
   io_discipline.afread = read_chunk;
   disciplines.id = &id_discipline;
   disciplines.io = &io_discipline;
-  return agread(&dot, &disciplines);
+  return graphviz().read_graph(&dot, &disciplines);
 }
 
 /// Owns a Graphviz context, a graph and its layout.
 class GraphvizGraph {
  public:
-  explicit GraphvizGraph(const std::string& dot) : context_(gvContext()) {
+  explicit GraphvizGraph(const std::string& dot) : context_(graphviz().create_context()) {
     graph_ = parse_dot(dot);
     if (graph_ == nullptr) throw std::runtime_error("Graphviz could not parse the diagram");
   }
   ~GraphvizGraph() {
-    if (has_layout_) gvFreeLayout(context_, graph_);
-    if (graph_ != nullptr) agclose(graph_);
-    gvFreeContext(context_);
+    if (has_layout_) graphviz().free_layout(context_, graph_);
+    if (graph_ != nullptr) graphviz().close_graph(graph_);
+    graphviz().free_context(context_);
   }
   GraphvizGraph(const GraphvizGraph&) = delete;
   GraphvizGraph& operator=(const GraphvizGraph&) = delete;
 
   void lay_out() {
-    if (gvLayout(context_, graph_, "dot") != 0) {
+    if (graphviz().lay_out(context_, graph_, "dot") != 0) {
       throw std::runtime_error("Graphviz could not lay out the diagram");
     }
     has_layout_ = true;
@@ -306,9 +333,9 @@ std::string render_svg(const std::string& dot) {
                                                         const char*, char**, unsigned*>,
                                     unsigned, std::size_t>;
   Length length = 0;
-  const int status = gvRenderData(drawing.context(), drawing.graph(), "svg", &data, &length);
+  const int status = graphviz().render(drawing.context(), drawing.graph(), "svg", &data, &length);
   std::string svg = status == 0 ? std::string(data, length) : "";
-  if (data != nullptr) gvFreeRenderData(data);
+  if (data != nullptr) graphviz().free_rendered(data);
   if (status != 0) throw std::runtime_error("Graphviz could not render the diagram as SVG");
   return svg;
 }

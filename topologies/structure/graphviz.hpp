@@ -13,7 +13,7 @@ namespace nines {
 std::string format_dot(const Topology& topology, const std::vector<std::size_t>& spofs);
 
 /// Lays out a DOT graph with Graphviz's "dot" and returns SVG. Not thread-safe, because Graphviz
-/// has global state. Throws std::runtime_error if Graphviz fails.
+/// has global state. Throws std::runtime_error if Graphviz cannot be loaded or fails.
 std::string render_svg(const std::string& dot);
 
 }  // namespace nines

@@ -1,0 +1,52 @@
+// Loads a shared library on first use. Linking to a library that few commands need would slow the
+// start of every command.
+#pragma once
+
+#include <stdexcept>
+#include <string>
+#include <utility>
+
+#include <dlfcn.h>
+
+namespace nines {
+
+/// A shared library that stays loaded until the process ends.
+class SharedLibrary {
+ public:
+  /// The address of a function or variable. It converts to any pointer type, unchecked.
+  struct Symbol {
+    void* address = nullptr;
+    template <class T>
+    operator T*() const {
+      return reinterpret_cast<T*>(address);
+    }
+  };
+
+  /// Looks for the file name of `path` where the dynamic linker would, and then at `path` itself.
+  /// Throws std::runtime_error with `product`, the cause and `remedy` if neither can be loaded.
+  SharedLibrary(const std::string& path, std::string product, std::string remedy)
+      : product_(std::move(product)), remedy_(std::move(remedy)) {
+    constexpr int kFlags = RTLD_LAZY | RTLD_GLOBAL;  // plug-ins use the library's symbols
+    if (dlopen(path.substr(path.rfind('/') + 1).c_str(), kFlags) != nullptr) return;
+    const std::string cause = dlerror();
+    if (dlopen(path.c_str(), kFlags) == nullptr) throw_load_error(cause);
+  }
+
+  /// Returns a symbol of the library or of its dependencies, or throws as the constructor does. As
+  /// with linking, LD_PRELOAD can replace the symbol, which MPI profilers rely on.
+  Symbol find(const char* name) const {
+    void* const address = dlsym(RTLD_DEFAULT, name);
+    if (address == nullptr) throw_load_error(std::string("its library has no symbol ") + name);
+    return {address};
+  }
+
+ private:
+  [[noreturn]] void throw_load_error(const std::string& cause) const {
+    throw std::runtime_error("cannot load " + product_ + ": " + cause + "\nhint: " + remedy_);
+  }
+
+  std::string product_;
+  std::string remedy_;
+};
+
+}  // namespace nines

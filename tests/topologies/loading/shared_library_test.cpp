@@ -1,0 +1,42 @@
+// Tests the loading of libraries on demand.
+#include "engine/base/shared_library.hpp"
+
+#include <stdexcept>
+#include <string>
+
+#include <gtest/gtest.h>
+
+namespace nines {
+namespace {
+
+template <class Action>
+std::string load_error_of(Action action) {
+  try {
+    action();
+  } catch (const std::runtime_error& error) {
+    return error.what();
+  }
+  return "no error";
+}
+
+TEST(SharedLibrary, IsFoundByItsFileNameIfItsFolderHasChanged) {
+  const SharedLibrary library("/no/such/folder/libm.so.6", "libm", "install it");
+  double (*const cube_root)(double) = library.find("cbrt");
+  EXPECT_DOUBLE_EQ(cube_root(8.0), 2.0);
+}
+
+TEST(SharedLibrary, ReportsTheCauseAndTheRemedyIfItIsMissing) {
+  const std::string error = load_error_of(
+      [] { const SharedLibrary library("/no/such/libabsent.so.1", "Absent", "install it"); });
+  EXPECT_TRUE(error.starts_with("cannot load Absent: libabsent.so.1: ")) << error;
+  EXPECT_TRUE(error.ends_with("\nhint: install it")) << error;
+}
+
+TEST(SharedLibrary, ReportsAMissingSymbol) {
+  const SharedLibrary library("libm.so.6", "libm", "install it");
+  EXPECT_EQ(load_error_of([&] { library.find("no_such_function"); }),
+            "cannot load libm: its library has no symbol no_such_function\nhint: install it");
+}
+
+}  // namespace
+}  // namespace nines
