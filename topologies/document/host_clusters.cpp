@@ -216,11 +216,15 @@ class HostClusterFinder {
     boost::disjoint_sets_with_storage<> sets(position_.size());
     std::set<std::size_t> hosts;
     std::map<std::size_t, std::size_t> first_guest_by_peer_list;
+    const ComponentIndices* previous_hosts = nullptr;
     for (const std::size_t c : guests_) {
-      for (const std::size_t host : topology_.components[c].candidate_hosts) {
-        sets.union_set(guest_node(c), host_node(host));
-        hosts.insert(host);
+      const ComponentIndices& candidates = topology_.components[c].candidate_hosts;
+      sets.union_set(guest_node(c), host_node(candidates.front()));
+      if (previous_hosts == nullptr || *previous_hosts != candidates) {  // most guests share a list
+        for (const std::size_t host : candidates) sets.union_set(guest_node(c), host_node(host));
+        hosts.insert(candidates.begin(), candidates.end());
       }
+      previous_hosts = &candidates;
       for (const NamedRule& named : rules_by_guest_[c]) {
         const auto [first, is_new] = first_guest_by_peer_list.emplace(named.peers, c);
         sets.union_set(guest_node(c), guest_node(first->second));
@@ -266,6 +270,7 @@ class HostClusterFinder {
   }
 
   void add_guests(TopologyHostCluster& cluster) {
+    const ComponentIndices* previous_hosts = nullptr;
     for (const std::size_t c : cluster.guests) {
       const Settings& s = runs_on(c);
       PlacementProblem::Guest guest{.preferred_hosts = preferred_hosts_of(c),
@@ -274,8 +279,13 @@ class HostClusterFinder {
                                     .preempts = s.boolean("preempt"),
                                     .can_move = s.boolean("moves"),
                                     .migrates_live = s.boolean("live_migration")};
-      for (const std::size_t host : topology_.components[c].candidate_hosts)
-        guest.hosts.push_back(position_[host_node(host)]);
+      const ComponentIndices& candidates = topology_.components[c].candidate_hosts;
+      if (previous_hosts != nullptr && *previous_hosts == candidates) {
+        guest.hosts = cluster.problem.guests.back().hosts;
+      } else {
+        for (const std::size_t host : candidates) guest.hosts.push_back(position_[host_node(host)]);
+      }
+      previous_hosts = &candidates;
       cluster.has_rules = cluster.has_rules || has_placement_rules(s);
       cluster.needs_queue = cluster.needs_queue || cluster.has_rules || has_links_ ||
                             s.has("priority") || guest.migrates_live;

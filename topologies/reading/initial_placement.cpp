@@ -290,7 +290,12 @@ void check_placement_rules(const Topology& topology, Diagnostics& diagnostics) {
 }
 
 void warn_about_blocked_live_migration(const Topology& topology, Diagnostics& diagnostics) {
-  if (topology.planned_work.empty()) return;
+  const auto migrates_live = [](const TopologyComponent& component) {
+    return !component.candidate_hosts.empty() &&
+           component.settings->map("runs_on").boolean("live_migration");
+  };
+  if (topology.planned_work.empty() || std::ranges::none_of(topology.components, migrates_live))
+    return;
   const auto maintained = topology.planned_work_by_component();
   const auto scaled = topology.autoscaled_components();
   for (const TopologyHostCluster& cluster : find_host_clusters(topology)) {

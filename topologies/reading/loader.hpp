@@ -1,7 +1,7 @@
 // `TopologyBuilder` turns a `ResolvedDocument` (see resolve.hpp) into a `Topology`, which
 // validate.hpp then checks. Start reading this folder at `TopologyBuilder::load` in
-// loader_read.cpp. The other loader_*.cpp files resolve names, request paths, faults, maintenance
-// and repairs; on_call.cpp reads alerts.
+// loader_read.cpp. The other loader_*.cpp files resolve names, hosts, request paths, faults,
+// maintenance and repairs; on_call.cpp reads alerts.
 #pragma once
 
 #include <functional>
@@ -125,6 +125,8 @@ class TopologyBuilder {
   /// Resolves the names in the settings of components and groups: dependencies, hosts, witnesses.
   void resolve_references();
 
+  /// Returns the components that `names` match, once each, and in name order within a pattern.
+  std::vector<std::size_t> find_hosts(const std::vector<LocatedName>& names);
   void resolve_hosts(TopologyComponent& component);
 
   void resolve_failover_rules();
@@ -181,6 +183,7 @@ class TopologyBuilder {
   std::map<std::string, std::size_t> component_by_name_;
   std::map<std::size_t, std::vector<std::size_t>> members_by_domain_;
   std::map<std::string, std::size_t> group_by_name_;
+  std::map<std::string, std::vector<std::size_t>> hosts_by_names_;  ///< cache of `find_hosts`
   ShardPlacement shard_placement_;  ///< for the sharded group that is being resolved
   /// Offset and message of each unknown name reported, so that a name range reports it once.
   std::set<std::pair<std::uint32_t, std::string>> reported_unknown_names_;

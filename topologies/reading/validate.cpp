@@ -193,7 +193,11 @@ class DependencyCycleChecker {
       visit_all(topology_.groups[ref.index].dependencies);
     } else {
       for (const std::size_t d : topology_.components[ref.index].failure_domains) visit({false, d});
-      for (const std::size_t h : topology_.components[ref.index].candidate_hosts) visit({false, h});
+      const std::vector<std::size_t>& hosts = topology_.components[ref.index].candidate_hosts;
+      if (hosts != last_visited_hosts_) {
+        for (const std::size_t h : hosts) visit({false, h});
+        if (!hosts.empty() && !has_error_) last_visited_hosts_ = hosts;
+      }
       visit_all(topology_.components[ref.index].dependencies);
     }
     stack_.pop_back();
@@ -205,6 +209,7 @@ class DependencyCycleChecker {
   Diagnostics& diagnostics_;
   std::vector<ComponentOrGroupRef> stack_;
   std::set<ComponentOrGroupRef> visited_;
+  std::vector<std::size_t> last_visited_hosts_;  ///< most hosted components share a list of hosts
   bool has_error_ = false;
 };
 
