@@ -12,6 +12,8 @@
 
 namespace nines::bench {
 
+inline constexpr double kHour_s = 3600.0;
+
 /// Samples exponential variates of mean 1 from a single Philox stream, in SIMD batches.
 class ExponentialSampler {
  public:
@@ -35,7 +37,7 @@ class ExponentialSampler {
   const SimdKernels& kernels_;
   std::uint32_t rng_counter_ = 0;
   std::size_t next_draw_index_ = kDrawsPerRefill;
-  double buffered_draws_[kDrawsPerRefill];
+  double buffered_draws_[kDrawsPerRefill] = {};
 };
 
 /// A 4-ary min-heap with the next event time of each component. Only the top can be replaced.
@@ -145,45 +147,49 @@ class CalendarQueue {
   std::uint32_t earliest_component_ = 0;
 };
 
-struct BaselineRunTotals {
-  std::uint64_t events = 0;
-  std::uint64_t outages = 0;
+/// Sums over runs. A baseline leaves those that its model does not need at 0.
+struct RunTotals {
   double downtime_s = 0.0;
+  double outages = 0.0;
+  double lost_writes = 0.0;
+  double failed_requests = 0.0;
 };
 
-/// Simulates one run of k-out-of-n groups, starting all up. Component i is in group i % groups.
-template <class Queue>
-void simulate_k_of_n_groups(Queue& queue, ExponentialSampler& sampler, std::size_t components,
-                            std::size_t groups, int max_down, double mttf_s, double mttr_s,
-                            double horizon_s, std::vector<std::uint8_t>& failed,
-                            std::vector<int>& down_count, std::vector<double>& outage_start_s,
-                            BaselineRunTotals& totals) {
-  failed.assign(components, 0);
-  down_count.assign(groups, 0);
-  for (std::size_t i = 0; i < components; ++i)
-    queue.set_initial_time(i, mttf_s * sampler.exponential());
-  queue.heapify();
-  while (queue.top_time() < horizon_s) {
-    const double now_s = queue.top_time();
-    const std::uint32_t component = queue.top_component();
-    const std::size_t group = groups == 1 ? 0 : component % groups;
-    const std::uint8_t fails = failed[component] ^ 1U;
-    failed[component] = fails;
-    if (fails != 0) {
-      if (down_count[group]++ == max_down) {
-        outage_start_s[group] = now_s;
-        ++totals.outages;
+/// Baseline for small.yaml: 3 out of 5 nodes. Each run starts with all nodes up.
+class SmallModelBaselineSimulator {
+ public:
+  void run(double horizon_s, RunTotals& totals) {
+    bool failed[kNodes] = {};
+    int down_count = 0;
+    double outage_start_s = 0.0;
+    for (std::size_t i = 0; i < kNodes; ++i)
+      queue_.set_initial_time(i, kMttf_s * sampler_.exponential());
+    queue_.heapify();
+    while (queue_.top_time() < horizon_s) {
+      const double now_s = queue_.top_time();
+      const bool fails = !failed[queue_.top_component()];
+      failed[queue_.top_component()] = fails;
+      if (fails) {
+        if (down_count++ == kMaxDown) {
+          outage_start_s = now_s;
+          ++totals.outages;
+        }
+      } else if (--down_count == kMaxDown) {
+        totals.downtime_s += now_s - outage_start_s;
       }
-    } else if (--down_count[group] == max_down) {
-      totals.downtime_s += now_s - outage_start_s[group];
+      queue_.replace_top(now_s + (fails ? kMttr_s : kMttf_s) * sampler_.exponential());
     }
-    queue.replace_top(now_s + (fails != 0 ? mttr_s : mttf_s) * sampler.exponential());
-    ++totals.events;
+    if (down_count > kMaxDown) totals.downtime_s += horizon_s - outage_start_s;
   }
-  for (std::size_t g = 0; g < groups; ++g) {
-    if (down_count[g] > max_down) totals.downtime_s += horizon_s - outage_start_s[g];
-  }
-}
+
+ private:
+  static constexpr std::size_t kNodes = 5;
+  static constexpr int kMaxDown = 2;
+  static constexpr double kMttf_s = 1000 * kHour_s;
+  static constexpr double kMttr_s = 10 * kHour_s;
+  QuaternaryHeap queue_{kNodes};
+  ExponentialSampler sampler_{1};
+};
 
 /// Baseline for the large model: k-out-of-n groups of nodes, in racks whose failure takes down all
 /// their nodes. Each run starts with all components up. Rack r has the index kNodes + r.
@@ -198,12 +204,12 @@ class LargeModelBaselineSimulator {
 
   explicit LargeModelBaselineSimulator(Queue queue) : queue_(std::move(queue)) {}
 
-  void run(ExponentialSampler& sampler, double horizon_s, BaselineRunTotals& totals) {
+  void run(double horizon_s, RunTotals& totals) {
     failed_.assign(kNodes + kRacks, 0);
     down_count_by_group_.assign(kGroups, 0);
     if constexpr (requires { queue_.clear(); }) queue_.clear();
     for (std::size_t i = 0; i < kNodes + kRacks; ++i) {
-      queue_.set_initial_time(i, mttf_or_mttr_s(i, false) * sampler.exponential());
+      queue_.set_initial_time(i, mttf_or_mttr_s(i, false) * sampler_.exponential());
     }
     queue_.heapify();
     while (queue_.top_time() < horizon_s) {
@@ -219,8 +225,7 @@ class LargeModelBaselineSimulator {
       } else if (failed_[kNodes + component / kNodesPerRack] == 0) {
         update_group_downtime(component, fails, totals);
       }
-      queue_.replace_top(now_s_ + mttf_or_mttr_s(component, fails) * sampler.exponential());
-      ++totals.events;
+      queue_.replace_top(now_s_ + mttf_or_mttr_s(component, fails) * sampler_.exponential());
     }
     for (std::size_t g = 0; g < kGroups; ++g) {
       if (down_count_by_group_[g] > kMaxDownPerGroup)
@@ -230,11 +235,10 @@ class LargeModelBaselineSimulator {
 
  private:
   static double mttf_or_mttr_s(std::size_t component, bool is_repair) {
-    constexpr double kHour_s = 3600.0;
     if (component >= kNodes) return is_repair ? 4 * kHour_s : 50'000 * kHour_s;
     return is_repair ? 8 * kHour_s : 10'000 * kHour_s;
   }
-  void update_group_downtime(std::size_t component, bool fails, BaselineRunTotals& totals) {
+  void update_group_downtime(std::size_t component, bool fails, RunTotals& totals) {
     const std::size_t group = component % kGroups;
     if (fails) {
       if (down_count_by_group_[group]++ == kMaxDownPerGroup) {
@@ -247,6 +251,7 @@ class LargeModelBaselineSimulator {
   }
 
   Queue queue_;
+  ExponentialSampler sampler_{1};
   double now_s_ = 0.0;
   std::vector<std::uint8_t> failed_;
   std::vector<int> down_count_by_group_;
@@ -258,20 +263,16 @@ class DistributionSampler {
  public:
   DistributionSampler(DistributionPtr distribution, std::uint64_t stream)
       : distribution_(std::move(distribution)), rng_stream_(stream), kernels_(simd_kernels()) {}
-  void reseed(std::uint64_t seed) {
-    seed_ = seed;
-    rng_counter_ = 0;
-    next_draw_index_ = kDrawsPerRefill;
-  }
   double draw() {
     if (next_draw_index_ == kDrawsPerRefill) refill();
     return buffered_draws_[next_draw_index_++];
   }
 
  private:
+  static constexpr std::uint64_t kSeed = 1;
   static constexpr std::size_t kDrawsPerRefill = 512;
   void refill() {
-    kernels_.uniforms_by_index(seed_, rng_stream_, 0, rng_counter_, kDrawsPerRefill / 2,
+    kernels_.uniforms_by_index(kSeed, rng_stream_, 0, rng_counter_, kDrawsPerRefill / 2,
                                buffered_draws_, buffered_draws_ + kDrawsPerRefill / 2);
     rng_counter_ += static_cast<std::uint32_t>(kDrawsPerRefill / 2);
     distribution_->draw_many(buffered_draws_, kDrawsPerRefill, kernels_);
@@ -280,10 +281,9 @@ class DistributionSampler {
   DistributionPtr distribution_;
   std::uint64_t rng_stream_;
   const SimdKernels& kernels_;
-  std::uint64_t seed_ = 0;
   std::uint32_t rng_counter_ = 0;
   std::size_t next_draw_index_ = kDrawsPerRefill;
-  double buffered_draws_[kDrawsPerRefill];
+  double buffered_draws_[kDrawsPerRefill] = {};
 };
 
 /// Baseline for medium.yaml, with its 13 nodes and then its 24 cables as components. Computes
@@ -306,12 +306,7 @@ class MediumModelBaselineSimulator {
     repair_samplers_.emplace_back(lognormal(2 * 3600.0, 1.0), 6);
   }
 
-  void reseed(std::uint64_t seed) {
-    for (DistributionSampler& sampler : lifetime_samplers_) sampler.reseed(seed);
-    for (DistributionSampler& sampler : repair_samplers_) sampler.reseed(seed);
-  }
-
-  void run(double horizon_s, BaselineRunTotals& totals) {
+  void run(double horizon_s, RunTotals& totals) {
     std::uint64_t failed = 0;
     bool up = true;
     double outage_start_s = 0.0;
@@ -339,7 +334,6 @@ class MediumModelBaselineSimulator {
         }
         up = is_up_now;
       }
-      ++totals.events;
     }
     if (!up) totals.downtime_s += horizon_s - outage_start_s;
   }

@@ -1,14 +1,10 @@
-// Benchmarks nines, through its public API with all default measures, against a minimal baseline
-// loop for the same model in the same process. Compare the ratios, not the absolute times.
+// Benchmarks the simulation of each kind of topology, the use of two cores, and the exact solver.
 #include <chrono>
-#include <fstream>
-#include <iterator>
 #include <string>
 
 #include <sys/resource.h>
 
 #include <benchmark/benchmark.h>
-#include <fmt/format.h>
 
 #include "engine/solve/explore.hpp"
 #include "engine/solve/steady_state.hpp"
@@ -16,166 +12,52 @@
 #include "studies/estimate/estimates.hpp"
 #include "studies/rare_events/combine.hpp"
 #include "studies/run/run_campaign.hpp"
-#include "tests/bench/baselines.hpp"
+#include "tests/bench/harness.hpp"
 #include "tests/bench/large_model.hpp"
-#include "tests/paths.hpp"
-#include "topologies/compiling/compile.hpp"
-#include "topologies/loading/load.hpp"
 
 namespace nines::bench {
 namespace {
 
-constexpr double kHour_s = 3600.0;
-
-std::string read_bench_file(const char* name) {
-  std::ifstream file(nines::test::source_path("tests/bench/") + name);
-  return {std::istreambuf_iterator<char>(file), {}};
+std::string read_library_file(const char* name) {
+  return read_bench_file(std::string("../../topologies/library/") + name + ".yaml");
 }
 
-std::unique_ptr<System> compile_yaml(const std::string& yaml) {
-  const LoadResult loaded = load_topology("bench.yaml", yaml, "");
-  return compile(*loaded.topology);
+void kind(benchmark::State& state, const char* library_name) {
+  measure_warm_runs(state, read_library_file(library_name), kRunsPerBlock);
+  state.SetLabel(library_name);
 }
+BENCHMARK_CAPTURE(kind, failover, "postgresql-patroni");
+BENCHMARK_CAPTURE(kind, quorum, "etcd-three");
+BENCHMARK_CAPTURE(kind, shards, "kafka-topic");
+BENCHMARK_CAPTURE(kind, deployments, "weekly-releases");
+BENCHMARK_CAPTURE(kind, autoscaling, "kubernetes-autoscaling");
+BENCHMARK_CAPTURE(kind, network, "web-shop-two-racks");
 
-void through_nines(benchmark::State& state, const std::string& yaml, double horizon_s,
-                   std::uint64_t runs, unsigned threads) {
-  const auto system = compile_yaml(yaml);
+/// Measures the speed-up from a second thread, in wall-clock time, with one and two in turn.
+void two_threads(benchmark::State& state, const std::string& yaml, std::uint64_t runs) {
+  const PreparedTopologyPtr topology = load_yaml(yaml);
+  const System& system = topology->system();
   Campaign campaign;
-  campaign.horizon_s = horizon_s;
   campaign.runs = runs;
-  campaign.threads = threads;
-  std::uint64_t events = 0;
+  std::chrono::duration<double> elapsed[2] = {};
   for (auto _ : state) {
     ++campaign.seed;
-    const CampaignOutcome outcome = run_campaign(*system, campaign);
-    benchmark::DoNotOptimize(estimate(*system, campaign, outcome));
-    events += outcome.summary.event_count;
-  }
-  state.counters["events/s"] =
-      benchmark::Counter(static_cast<double>(events), benchmark::Counter::kIsRate);
-  state.counters["ns/event"] =
-      benchmark::Counter(static_cast<double>(events) * 1e-9,
-                         benchmark::Counter::kIsRate | benchmark::Counter::kInvert);
-}
-
-void report_event_rate(benchmark::State& state, const BaselineRunTotals& totals) {
-  benchmark::DoNotOptimize(totals.downtime_s);
-  state.counters["events/s"] =
-      benchmark::Counter(static_cast<double>(totals.events), benchmark::Counter::kIsRate);
-  state.counters["ns/event"] =
-      benchmark::Counter(static_cast<double>(totals.events) * 1e-9,
-                         benchmark::Counter::kIsRate | benchmark::Counter::kInvert);
-}
-
-template <class Queue>
-void run_k_of_n_baseline(benchmark::State& state, Queue queue, std::size_t components,
-                         std::size_t groups, int max_down, double mttf_s, double mttr_s,
-                         double horizon_s, std::uint64_t runs) {
-  std::vector<std::uint8_t> failed;
-  std::vector<int> down_count;
-  std::vector<double> outage_start_s(groups);
-  BaselineRunTotals totals;
-  std::uint64_t seed = 1;
-  for (auto _ : state) {
-    ExponentialSampler sampler(++seed);
-    for (std::uint64_t r = 0; r < runs; ++r) {
-      if constexpr (requires { queue.clear(); }) queue.clear();
-      simulate_k_of_n_groups(queue, sampler, components, groups, max_down, mttf_s, mttr_s,
-                             horizon_s, failed, down_count, outage_start_s, totals);
+    for (const unsigned threads : {1U, 2U}) {
+      campaign.threads = threads;
+      const auto start_time = std::chrono::steady_clock::now();
+      benchmark::DoNotOptimize(estimate(system, campaign, run_campaign(system, campaign)));
+      elapsed[threads - 1] += std::chrono::steady_clock::now() - start_time;
     }
   }
-  report_event_rate(state, totals);
+  state.counters["speed_up"] = elapsed[0] / elapsed[1];
 }
-
-void small_by_hand(benchmark::State& state, double horizon_s, std::uint64_t runs) {
-  run_k_of_n_baseline(state, QuaternaryHeap(5), 5, 1, 2, 1000 * kHour_s, 10 * kHour_s, horizon_s,
-                      runs);
-}
-
-constexpr std::uint64_t kLargeRuns = 640;
-
-BENCHMARK_CAPTURE(small_by_hand, 1_year, kYear_s, 20'000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, small_1_year, read_bench_file("small.yaml"), kYear_s, 20'000, 1)
-    ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(small_by_hand, 100_years, 100 * kYear_s, 200)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, small_100_years, read_bench_file("small.yaml"), 100 * kYear_s, 200,
-                  1)
-    ->Unit(benchmark::kMillisecond);
-
-void medium_by_hand(benchmark::State& state, double horizon_s, std::uint64_t runs) {
-  MediumModelBaselineSimulator model;
-  BaselineRunTotals totals;
-  std::uint64_t seed = 1;
-  for (auto _ : state) {
-    model.reseed(++seed);
-    for (std::uint64_t r = 0; r < runs; ++r) model.run(horizon_s, totals);
-  }
-  report_event_rate(state, totals);
-  state.counters["unavailability"] = totals.downtime_s / (horizon_s * static_cast<double>(runs) *
-                                                          static_cast<double>(state.iterations()));
-}
-BENCHMARK_CAPTURE(medium_by_hand, 10_years, 10 * kYear_s, 2000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, medium_10_years, read_bench_file("medium.yaml"), 10 * kYear_s,
-                  2000, 1)
-    ->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(medium_by_hand, 1_year, kYear_s, 10'000)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, medium_1_year, read_bench_file("medium.yaml"), kYear_s, 10'000, 1)
-    ->Unit(benchmark::kMillisecond);
-
-template <class Queue>
-void run_large_baseline(benchmark::State& state, Queue queue) {
-  LargeModelBaselineSimulator<Queue> model(std::move(queue));
-  BaselineRunTotals totals;
-  std::uint64_t seed = 1;
-  for (auto _ : state) {
-    ExponentialSampler sampler(++seed);
-    for (std::uint64_t r = 0; r < kLargeRuns; ++r) model.run(sampler, kYear_s, totals);
-  }
-  report_event_rate(state, totals);
-}
-void large_by_hand_heap(benchmark::State& state) {
-  run_large_baseline(state, QuaternaryHeap(10'500));
-}
-void large_by_hand_calendar(benchmark::State& state) {
-  // About one event per bucket: nearly all 10,500 components are waiting for a failure.
-  run_large_baseline(state, CalendarQueue(10'500, kHour_s));
-}
-BENCHMARK(large_by_hand_heap)->Unit(benchmark::kMillisecond);
-BENCHMARK(large_by_hand_calendar)->Unit(benchmark::kMillisecond);
-BENCHMARK_CAPTURE(through_nines, large_1_year, large_model_yaml(), kYear_s, kLargeRuns, 1)
-    ->Unit(benchmark::kMillisecond);
-
-/// Measures simulated years per second for the two-rack web shop (failover, sessions, a replica)
-/// on one core and on two. The ratio of the rates per core is the parallel efficiency.
-void web_shop(benchmark::State& state) {
-  const auto system =
-      compile(*load_topology_file(library_topology_path("web-shop-two-racks")).topology);
-  Campaign campaign;
-  campaign.horizon_s = kYear_s;
-  campaign.runs = 2'000;
-  campaign.threads = static_cast<unsigned>(state.range(0));
-  for (auto _ : state) {
-    ++campaign.seed;
-    const CampaignOutcome outcome = run_campaign(*system, campaign);
-    benchmark::DoNotOptimize(estimate(*system, campaign, outcome));
-  }
-  const double years = static_cast<double>(state.iterations()) * 2'000.0;
-  state.counters["years/s"] = benchmark::Counter(years, benchmark::Counter::kIsRate);
-  state.counters["years/s a core"] =
-      benchmark::Counter(years / static_cast<double>(state.range(0)), benchmark::Counter::kIsRate);
-}
-BENCHMARK(web_shop)->Arg(1)->Arg(2)->Unit(benchmark::kMillisecond)->UseRealTime();
-
-BENCHMARK_CAPTURE(through_nines, small_1_core, read_bench_file("small.yaml"), kYear_s, 200'000, 1)
-    ->Unit(benchmark::kMillisecond)
-    ->UseRealTime();
-BENCHMARK_CAPTURE(through_nines, small_2_cores, read_bench_file("small.yaml"), kYear_s, 200'000, 2)
-    ->Unit(benchmark::kMillisecond)
+BENCHMARK_CAPTURE(two_threads, small, read_bench_file("small.yaml"), 200'000)->UseRealTime();
+BENCHMARK_CAPTURE(two_threads, web_shop, read_library_file("web-shop-two-racks"), 6400)
     ->UseRealTime();
 
 void load_and_compile_10000(benchmark::State& state) {
   const std::string yaml = large_model_yaml();
-  for (auto _ : state) benchmark::DoNotOptimize(compile_yaml(yaml));
+  for (auto _ : state) benchmark::DoNotOptimize(load_yaml(yaml)->system().model.get());
 }
 BENCHMARK(load_and_compile_10000)->Unit(benchmark::kMillisecond);
 
@@ -203,7 +85,7 @@ class DownStateCollector final : public StateVisitor {
 
 /// Measures building one Markov chain for the whole group and solving it for the steady state.
 void explore_and_solve(benchmark::State& state) {
-  const auto system = compile_yaml(delayed_detection_yaml(state.range(0)));
+  const auto system = compile(*load_yaml(delayed_detection_yaml(state.range(0))));
   double explore_s = 0.0;
   double solve_s = 0.0;
   std::size_t states = 0;
@@ -238,5 +120,3 @@ BENCHMARK(explore_and_solve)->Arg(7)->Arg(8)->Arg(10)->Unit(benchmark::kMillisec
 
 }  // namespace
 }  // namespace nines::bench
-
-BENCHMARK_MAIN();

@@ -1,17 +1,13 @@
 // Benchmarks rare-event sampling: the time to estimate the unavailability to a relative standard
 // error of 1 %, including the preceding analysis of the topology.
-#include <fstream>
-#include <iterator>
 #include <regex>
 #include <string>
 
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
 
-#include "tests/paths.hpp"
+#include "tests/bench/harness.hpp"
 #include "tests/studies/rare_events/branches_only.hpp"
-#include "topologies/compiling/compile.hpp"
-#include "topologies/loading/load.hpp"
 
 namespace nines::bench {
 namespace {
@@ -35,23 +31,20 @@ std::string k_of_n_groups_yaml(int groups, int nodes, int min_healthy,
 
 /// Returns medium.yaml with `zeros` appended to each time to failure: "00" multiplies it by 100.
 std::string medium_yaml_with_longer_mttf(const std::string& zeros) {
-  std::ifstream file(nines::test::source_path("tests/bench/medium.yaml"));
-  const std::string text{std::istreambuf_iterator<char>(file), {}};
+  const std::string text = read_bench_file("medium.yaml");
   return std::regex_replace(text, std::regex("(mttf: |scale=)([0-9]+)h"), "$1$02" + zeros + "h");
 }
 
 void time_until_known_to_one_percent(benchmark::State& state, const std::string& text) {
-  const LoadResult loaded = load_topology("bench.yaml", text, "");
-  const auto system = compile(*loaded.topology);
+  const PreparedTopologyPtr topology = load_yaml(text);
+  const System& system = topology->system();
   Campaign campaign;
   campaign.threads = 1;
   campaign.precision = 0.0196;
   for (auto _ : state) {
     ++campaign.seed;
     const Estimate unavailability =
-        test::estimate_from_branches_only(*loaded.topology, *system, campaign)
-            .services[0]
-            .unavailability;
+        test::estimate_from_branches_only(*topology, system, campaign).services[0].unavailability;
     state.counters["unavailable"] = unavailability.value;
     state.counters["half_width"] =
         0.5 * (unavailability.high - unavailability.low) / unavailability.value;
