@@ -1,7 +1,7 @@
 # nines loads Graphviz and MPI when it first needs them (engine/base/shared_library.hpp). This file
 # finds their libraries and writes the paths to nines_libraries.hpp.
 
-# Sets `result` to the file that a program linked to `library` would load: libgvc.so.6 for libgvc.so.
+# Sets `result` to the file that a linked program would load: libgvc.so.6 for libgvc.so.
 function(nines_runtime_path result library)
   file(REAL_PATH "${library}" path)
   execute_process(COMMAND ${CMAKE_OBJDUMP} -p ${path} OUTPUT_VARIABLE headers ERROR_QUIET)

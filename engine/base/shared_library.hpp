@@ -22,14 +22,14 @@ class SharedLibrary {
     }
   };
 
-  /// Looks for the file name of `path` where the dynamic linker would, and then at `path` itself.
+  /// Looks for the base name of `file` where the dynamic linker would, and then at `file` itself.
   /// Throws std::runtime_error with `product`, the cause and `remedy` if neither can be loaded.
-  SharedLibrary(const std::string& path, std::string product, std::string remedy)
+  SharedLibrary(const std::string& file, std::string product, std::string remedy)
       : product_(std::move(product)), remedy_(std::move(remedy)) {
     constexpr int kFlags = RTLD_LAZY | RTLD_GLOBAL;  // plug-ins use the library's symbols
-    if (dlopen(path.substr(path.rfind('/') + 1).c_str(), kFlags) != nullptr) return;
+    if (dlopen(file.substr(file.rfind('/') + 1).c_str(), kFlags) != nullptr) return;
     const std::string cause = dlerror();
-    if (dlopen(path.c_str(), kFlags) == nullptr) throw_load_error(cause);
+    if (dlopen(file.c_str(), kFlags) == nullptr) throw_load_error(cause);
   }
 
   /// Returns a symbol of the library or of its dependencies, or throws as the constructor does. As

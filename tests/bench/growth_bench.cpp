@@ -154,7 +154,9 @@ components:
   users: {{kind: client}}
   server-[1..12]:
     kind: node
-    failures: {{crash: {{mttf: 120d, mttr: 5min}}, hardware: {{effect: silent, mttf: 4y, mttr: 8h}}}}
+    failures:
+      crash: {{mttf: 120d, mttr: 5min}}
+      hardware: {{effect: silent, mttf: 4y, mttr: 8h}}
 groups:
   store: {{members: server-*, shards: {}, replicas: 3, {}}}
 services:
