@@ -61,7 +61,7 @@ target_compile_options(nines_quick INTERFACE $<$<CONFIG:Release>:-O1> $<$<CONFIG
 # Dependencies: all from Debian 12; scripts/packages.txt lists them.
 find_package(Threads REQUIRED)
 find_package(PkgConfig REQUIRED)
-pkg_check_modules(gvc REQUIRED IMPORTED_TARGET libgvc)
+pkg_check_modules(gvc REQUIRED libgvc)
 pkg_check_modules(utf8proc REQUIRED IMPORTED_TARGET libutf8proc)
 find_package(fmt REQUIRED)
 find_package(Boost 1.74 REQUIRED)
@@ -96,6 +96,7 @@ if(NINES_MPI)
     message(STATUS "MPI is not installed: studies will use threads only")
   endif()
 endif()
+include(scripts/libraries_on_demand.cmake)
 
 add_subdirectory(engine)
 add_subdirectory(models)

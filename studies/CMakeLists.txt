@@ -22,7 +22,6 @@ if(MPI_CXX_FOUND)
   target_compile_definitions(nines_studies PRIVATE NINES_WITH_MPI OMPI_SKIP_MPICXX)
   get_target_property(mpi_includes MPI::MPI_CXX INTERFACE_INCLUDE_DIRECTORIES)
   target_include_directories(nines_studies SYSTEM PRIVATE ${mpi_includes})
-  target_link_libraries(nines_studies PRIVATE MPI::MPI_CXX)
 endif()
 
 # For programs of others: one header, and nothing that it needs besides.

@@ -75,13 +75,14 @@ target_link_libraries(nines_measured PRIVATE nines_studies nines_test_paths nine
 
 if(NINES_BENCHMARKS)
   find_package(benchmark REQUIRED)
-  add_executable(nines_bench bench/bench.cpp bench/growth_bench.cpp bench/rare_bench.cpp)
+  add_executable(nines_bench bench/bench.cpp bench/growth_bench.cpp bench/harness.cpp
+    bench/peers_bench.cpp bench/rare_bench.cpp)
   target_link_libraries(nines_bench PRIVATE nines_studies nines_test_paths benchmark::benchmark)
   add_executable(nines_study_bench bench/study_bench.cpp)
   target_link_libraries(nines_study_bench PRIVATE nines_studies nines_test_paths)
   # Short, so that it cannot rot.
   add_test(NAME bench_runs COMMAND nines_bench --benchmark_min_time=0.001
-    --benchmark_filter=small)
+    "--benchmark_filter=small_1_year|simpy|pair_loop|kind/quorum|/12$|/30$")
   set_tests_properties(bench_runs PROPERTIES LABELS bench)
 endif()
 

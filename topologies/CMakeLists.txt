@@ -7,8 +7,9 @@ configure_file(nines_parts.hpp.in ${PROJECT_BINARY_DIR}/generated/nines_parts.hp
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
 list(FILTER sources EXCLUDE REGEX "/layout/")
 add_library(nines_topologies STATIC ${sources})
-target_link_libraries(nines_topologies PUBLIC nines_models nines_solver PRIVATE yaml-cpp PkgConfig::gvc
+target_link_libraries(nines_topologies PUBLIC nines_models nines_solver PRIVATE yaml-cpp ${CMAKE_DL_LIBS}
   nines_quick)
+target_include_directories(nines_topologies SYSTEM PRIVATE ${gvc_INCLUDE_DIRS})
 # The one file that knows where the source and the installed data lie, so that the compiler cache
 # serves other clones.
 set_source_files_properties(document/library.cpp PROPERTIES COMPILE_DEFINITIONS

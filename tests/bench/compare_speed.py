@@ -7,29 +7,41 @@ must be able to read the files, so pass the library of the older one.
 """
 import argparse
 import json
+import os
 import pathlib
 import resource
 import statistics
 import subprocess
 
 
-def simulate(program: str, topology: pathlib.Path, *limits: str) -> tuple[float, int]:
-    """Returns the CPU seconds and the number of one-year runs of `nines run`."""
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    output = subprocess.run([program, "run", str(topology), "--horizon", "1y", "--threads", "1",
-                             "--plain", "--json", *limits], check=True, capture_output=True).stdout
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    cpu_s = after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
-    return cpu_s, json.loads(output)["runs"]
+def children_cpu_s() -> float:
+    usage = resource.getrusage(resource.RUSAGE_CHILDREN)
+    return usage.ru_utime + usage.ru_stime
 
 
-def cpu_per_year_s(program: str, topology: pathlib.Path, seconds: float) -> float:
+def simulate(programs: list[str], topology: pathlib.Path, *limits: str) -> list[tuple[float, int]]:
+    """Runs the programs at once, and returns the CPU seconds and the one-year runs of each."""
+    arguments = ["run", str(topology), "--horizon", "1y", "--threads", "1", "--plain", "--json"]
+    processes = [subprocess.Popen([program, *arguments, *limits], stdout=subprocess.PIPE,
+                                  stderr=subprocess.DEVNULL) for program in programs]
+    results = []
+    for process in processes:
+        before_s = children_cpu_s()
+        results.append((process.communicate()[0], children_cpu_s() - before_s))
+    for program, process in zip(programs, processes):
+        if process.returncode != 0:
+            raise subprocess.CalledProcessError(process.returncode, program)
+    return [(cpu_s, json.loads(output)["runs"]) for output, cpu_s in results]
+
+
+def cpu_per_year_s(programs: list[str], topology: pathlib.Path, seconds: float) -> list[float]:
     # A time limit also turns off the check for rare causes, which would follow the runs.
-    start_up_s, _ = simulate(program, topology, "--runs", "1", "--time-limit", "1h")
-    cpu_s, runs = simulate(program, topology, "--time-limit", f"{seconds}s")
-    if runs < 2 or cpu_s <= start_up_s:
-        return cpu_per_year_s(program, topology, 4 * seconds)
-    return (cpu_s - start_up_s) / (runs - 1)
+    single = simulate(programs, topology, "--runs", "1", "--time-limit", "1h")
+    many = simulate(programs, topology, "--time-limit", f"{seconds}s")
+    added = [(cpu_s - start_up_s, runs - 1) for (start_up_s, _), (cpu_s, runs) in zip(single, many)]
+    if any(cpu_s <= 0 or runs == 0 for cpu_s, runs in added):
+        return cpu_per_year_s(programs, topology, 4 * seconds)
+    return [cpu_s / runs for cpu_s, runs in added]
 
 
 def main() -> None:
@@ -38,17 +50,18 @@ def main() -> None:
     parser.add_argument("new", help="path of the newer program")
     parser.add_argument("folder", type=pathlib.Path, help="folder of topologies")
     parser.add_argument("--only", default="*", help="pattern of the names to compare")
-    parser.add_argument("--seconds", type=float, default=1.0,
-                        help="length of each measurement (default: %(default)s)")
+    parser.add_argument("--seconds", type=float, default=2.0,
+                        help="time for each topology (default: %(default)s)")
     options = parser.parse_args()
+    # Sharing one core exposes both programs to the same changes in the machine's speed.
+    os.sched_setaffinity(0, [max(os.sched_getaffinity(0))])
     print(f"{'topology':32} {'old µs/year':>12} {'new µs/year':>12} {'speed-up':>9}")
     speedups = {}
     for topology in sorted(options.folder.glob(options.only + ".yaml")):
         try:
-            old_s, new_s = (cpu_per_year_s(program, topology, options.seconds)
-                            for program in (options.old, options.new))
+            old_s, new_s = cpu_per_year_s([options.old, options.new], topology, options.seconds)
         except subprocess.CalledProcessError as error:
-            print(f"{topology.stem:32} skipped: {error.cmd[0]} exited with {error.returncode}")
+            print(f"{topology.stem:32} skipped: {error.cmd} exited with {error.returncode}")
             continue
         speedups[topology.stem] = old_s / new_s
         print(f"{topology.stem:32} {1e6 * old_s:12.1f} {1e6 * new_s:12.1f} {old_s / new_s:9.2f}",
