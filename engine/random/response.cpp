@@ -10,12 +10,6 @@
 #include <boost/math/special_functions/gamma.hpp>
 
 namespace nines {
-namespace {
-
-/// Starts a retry delay in a serialised distribution, where a stage starts with its member count.
-constexpr double kRetryDelayMarker = -1.0;
-
-}  // namespace
 
 MmcQueue::MmcQueue(double arrivals, double capacity, int server_count)
     : arrivals_per_s(arrivals),
@@ -108,17 +102,20 @@ double ResponseTimeDistribution::queueing_survival(double t) const {
 }
 
 std::vector<double> ResponseTimeDistribution::to_vector() const {
-  std::vector<double> values{network_latency_s};
+  SerialisedResponseTimes out;
+  out.start(network_latency_s);
   for (const QueueStage& stage : stages) {
-    values.push_back(static_cast<double>(stage.members.size()));
+    out.add_stage(stage.members.size());
     for (const QueueStage::WeightedQueue& m : stage.members) {
-      values.insert(values.end(), {m.weight, m.has_queue ? 1.0 : 0.0, m.queue.arrivals_per_s,
-                                   m.queue.capacity_per_s, static_cast<double>(m.queue.servers)});
+      if (m.has_queue) {
+        out.add_queue(m.weight, m.queue.arrivals_per_s, m.queue.capacity_per_s, m.queue.servers);
+      } else {
+        out.add_instant_member(m.weight);
+      }
     }
   }
-  for (const RetryDelay& retry : retry_delays)
-    values.insert(values.end(), {kRetryDelayMarker, retry.probability, retry.delay_s});
-  return values;
+  for (const RetryDelay& retry : retry_delays) out.add_retry_delay(retry);
+  return out.values();
 }
 
 ResponseTimeDistribution ResponseTimeDistribution::from_vector(const std::vector<double>& values) {
@@ -131,7 +128,7 @@ ResponseTimeDistribution ResponseTimeDistribution::from_vector(const std::vector
   ResponseTimeDistribution distribution;
   distribution.network_latency_s = next();
   while (position < values.size()) {
-    if (values[position] == kRetryDelayMarker) {
+    if (values[position] == SerialisedResponseTimes::kRetryDelayMarker) {
       ++position;
       RetryDelay& retry = distribution.retry_delays.emplace_back();
       retry.probability = next();

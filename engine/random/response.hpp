@@ -2,7 +2,8 @@
 #pragma once
 
 #include <complex>
-#include <cstdint>
+#include <cstddef>
+#include <initializer_list>
 #include <vector>
 
 namespace nines {
@@ -67,6 +68,33 @@ struct ResponseTimeDistribution {
  private:
   /// Returns P(time in the queues > t).
   double queueing_survival(double t) const;
+};
+
+/// Writes the `to_vector()` of a `ResponseTimeDistribution` without solving its queues.
+class SerialisedResponseTimes {
+ public:
+  /// Starts a retry delay, where a stage starts with its member count.
+  static constexpr double kRetryDelayMarker = -1.0;
+
+  /// Discards the previous distribution. Add the stages next, then the retry delays.
+  void start(double network_latency_s) { values_.assign(1, network_latency_s); }
+  /// Starts a stage, whose members must follow.
+  void add_stage(std::size_t member_count) { values_.push_back(static_cast<double>(member_count)); }
+  void add_instant_member(double weight) { append({weight, 0.0, 0.0, 0.0, 1.0}); }
+  void add_queue(double weight, double arrivals_per_s, double capacity_per_s, int servers) {
+    append({weight, 1.0, arrivals_per_s, capacity_per_s, static_cast<double>(servers)});
+  }
+  void add_retry_delay(RetryDelay retry) {
+    append({kRetryDelayMarker, retry.probability, retry.delay_s});
+  }
+  const std::vector<double>& values() const { return values_; }
+
+ private:
+  void append(std::initializer_list<double> values) {
+    for (const double value : values) values_.push_back(value);
+  }
+
+  std::vector<double> values_;
 };
 
 }  // namespace nines

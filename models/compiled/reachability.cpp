@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "models/compiled/reachability_incremental.hpp"
 #include "models/compiled/serving.hpp"
 
 namespace nines {
@@ -63,6 +64,10 @@ std::vector<SignalId> add_pair_reachability_signals(
   spec.compute = [shared, pairs](const std::uint64_t* pattern, std::uint8_t* outputs, double*) {
     shared->evaluate_reachability(pattern, pairs, outputs);
   };
+  // With more inputs, so many combinations occur that few are found in a cache.
+  constexpr std::size_t kMaxCachedInputs = 64;
+  if (spec.inputs.size() > kMaxCachedInputs)
+    spec.make_incremental_evaluator = reachability_evaluator_factory(shared, pairs);
   const std::vector<SignalId> outputs = model.add_signal_function(std::move(spec));
   std::vector<SignalId> signals;
   for (const auto& [a, b] : queried) {

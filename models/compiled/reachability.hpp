@@ -12,9 +12,11 @@ namespace nines {
 /// Network sizes above which the compiler switches to methods that scale better.
 struct LargeNetworkThresholds {
   /// In a larger network, end points with a single link get AND gates instead of a path search.
-  std::size_t max_vertices_without_uplink_gates = 2'000;
+  std::size_t max_vertices_without_uplink_gates = 100;
   /// If services times vertices exceeds this, all services share one reachability computation.
   std::size_t max_services_times_vertices = 5'000'000;
+  /// Services with more inputs or sub-services are evaluated by parts. 0: wherever that is exact.
+  std::size_t max_size_without_parts = 40;
 };
 
 /// The components and links of a topology.

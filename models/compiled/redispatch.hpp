@@ -9,6 +9,7 @@ struct RedispatchLimits {
   double silent_wait_s = 0.0;   ///< time lost at a member that sends no packets
   double client_timeout_s = 0.0;
   bool reaches_backups = false;  ///< a backup gets the retry if all members before it have failed
+  bool operator==(const RedispatchLimits&) const = default;
 };
 
 }  // namespace nines

@@ -2,8 +2,8 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <utility>
-#include <vector>
+
+#include <boost/container/small_vector.hpp>
 
 namespace nines {
 namespace {
@@ -19,11 +19,11 @@ double share_lost_despite_retries(const FirstAttemptShares& shares, const Redisp
                                   SharesByDelay* successes) {
   double lost = 0.0;
   // Shares of the requests that make their next attempt, by the number of silent members tried.
-  std::vector<double> pending{1.0};
+  boost::container::small_vector<double, 8> pending(1, 1.0);
+  boost::container::small_vector<double, 8> next;
   const int max_failures = shares.refused.count + shares.silent.count;
   for (int failures = 0; failures <= max_failures; ++failures) {
-    std::vector<double> next(static_cast<std::size_t>(std::min(failures, shares.silent.count)) + 2,
-                             0.0);
+    next.assign(static_cast<std::size_t>(std::min(failures, shares.silent.count)) + 2, 0.0);
     for (std::size_t i = 0; i < pending.size(); ++i) {
       if (pending[i] == 0.0) continue;
       const auto timeouts = static_cast<int>(i);
@@ -42,7 +42,7 @@ double share_lost_despite_retries(const FirstAttemptShares& shares, const Redisp
       next[i + 1] += scale * silent;
     }
     if (failures > limits.max_redispatches) break;
-    pending = std::move(next);
+    pending.assign(next.begin(), next.end());
   }
   return lost;
 }

@@ -17,6 +17,7 @@ struct ReplicaPlacement {
   /// racks than replicas, those that cover all racks (Cassandra's NetworkTopologyStrategy). The
   /// result is 1 only if every valid set has a quorum.
   double served_key_share(const std::vector<int>& available_by_rack) const;
+  bool operator==(const ReplicaPlacement&) const = default;
 };
 
 }  // namespace nines

@@ -1,6 +1,7 @@
 #include "models/compiled/service_gates.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -97,14 +98,24 @@ const CompiledGroup* sole_group_of_simple_service(const ServiceSpec& spec) {
 }
 
 bool needs_few_reachability_pairs(const ServiceSpec& spec) {
-  constexpr std::size_t kMaxMembers = 100;
+  constexpr std::size_t kMaxPairs = 2'500;
+  constexpr std::size_t kMaxPairsPerMember = 8;
   std::size_t members = 0;
+  std::size_t pairs = 0;
   for (const ServiceSpec::Path& path : spec.paths) {
+    std::size_t senders = 1;
     for (const ServiceSpec::Step& step : path.steps) {
-      for (const CompiledGroup* group : step.groups) members += group->members.size();
+      std::size_t receivers = 0;
+      for (const CompiledGroup* group : step.groups) {
+        const std::size_t size = leaf_components({nullptr, group, {}, {}, {}}).size();
+        receivers += size;
+        if (group->key_placement.replicas > 0) pairs += size * (size - 1) / 2;
+      }
+      members += receivers;
+      pairs += std::exchange(senders, receivers) * receivers;
     }
   }
-  return members <= kMaxMembers;
+  return pairs <= std::max(kMaxPairs, kMaxPairsPerMember * members);
 }
 
 CompiledService compile_single_group_service(const ServiceSpec& spec, const CompiledGroup& group,

@@ -2,32 +2,67 @@
 
 #include <algorithm>
 #include <bit>
-#include <map>
 #include <set>
-
-#include <boost/graph/adjacency_list.hpp>
 
 #include "engine/base/check.hpp"
 #include "engine/base/hash.hpp"
 #include "models/compiled/serving_internal.hpp"
+#include "models/compiled/serving_pools.hpp"
 
 namespace nines {
+namespace {
+
+/// Returns a non-zero integer that a double represents exactly.
+std::uint64_t response_distribution_id(const std::vector<double>& values) {
+  std::uint64_t hash = 1;
+  for (const double value : values) hash = hash_mix(hash, std::bit_cast<std::uint64_t>(value));
+  return (hash >> 12U) | 1U;
+}
+
+}  // namespace
+
+const ResponseDistributionRegistry::Entry* ResponseDistributionRegistry::find(
+    std::uint64_t id, const std::vector<double>& values) const {
+  std::atomic<const Entry*>& recent = recent_entries_[id / 2 % recent_entries_.size()];
+  const Entry* entry = recent.load(std::memory_order_acquire);
+  if (entry == nullptr || entry->id_and_mean.id != static_cast<double>(id)) {
+    const std::lock_guard lock(mutex_);
+    const auto it = entries_.find(id);
+    if (it == entries_.end()) return nullptr;
+    entry = &it->second;
+    recent.store(entry, std::memory_order_release);
+  }
+  CHECK(entry->values == values, "hash collision between two response time distributions");
+  return entry;
+}
+
+const ResponseDistributionRegistry::Entry& ResponseDistributionRegistry::insert(
+    std::uint64_t id, const ResponseTimeDistribution& distribution) const {
+  Entry entry{
+      distribution.to_vector(), distribution, {static_cast<double>(id), distribution.mean_s()}};
+  const std::lock_guard lock(mutex_);
+  return entries_.emplace(id, std::move(entry)).first->second;
+}
 
 double ResponseDistributionRegistry::intern(const ResponseTimeDistribution& distribution) const {
-  std::uint64_t hash = 1;
-  const std::vector<double> content = distribution.to_vector();
-  for (const double value : content) hash = hash_mix(hash, std::bit_cast<std::uint64_t>(value));
-  hash = (hash >> 12U) | 1U;  // a non-zero integer that a double represents exactly
-  const std::lock_guard lock(mutex_);
-  const auto [it, inserted] = distributions_.emplace(hash, distribution);
-  CHECK(inserted || it->second.to_vector() == content,
-        "hash collision between two response time distributions");
-  return static_cast<double>(hash);
+  const std::vector<double> values = distribution.to_vector();
+  const std::uint64_t id = response_distribution_id(values);
+  if (find(id, values) == nullptr) insert(id, distribution);
+  return static_cast<double>(id);
+}
+
+ResponseDistributionRegistry::IdAndMean ResponseDistributionRegistry::intern_unless_saturated(
+    const std::vector<double>& values) const {
+  const std::uint64_t id = response_distribution_id(values);
+  if (const Entry* const entry = find(id, values)) return entry->id_and_mean;
+  const ResponseTimeDistribution distribution = ResponseTimeDistribution::from_vector(values);
+  if (distribution.is_saturated()) return {0.0, distribution.mean_s()};
+  return insert(id, distribution).id_and_mean;
 }
 
 const ResponseTimeDistribution& ResponseDistributionRegistry::distribution(double id) const {
   const std::lock_guard lock(mutex_);
-  return distributions_.at(static_cast<std::uint64_t>(id));
+  return entries_.at(static_cast<std::uint64_t>(id)).distribution;
 }
 
 // ---- Construction ----
@@ -42,16 +77,6 @@ ServingGraph::Bit ServingGraph::input_bit(SignalId signal) {
 std::uint64_t ServingGraph::vertex_pair_key(int a, int b) {
   return static_cast<std::uint64_t>(std::min(a, b)) << 32U |
          static_cast<std::uint32_t>(std::max(a, b));
-}
-
-void ServingGraph::collect_leaf_vertices(int group, std::vector<int>& leaves) const {
-  for (const Member& member : groups[to_index(group)].members) {
-    if (member.vertex >= 0) {
-      leaves.push_back(member.vertex);
-    } else {
-      collect_leaf_vertices(member.group, leaves);
-    }
-  }
 }
 
 std::vector<std::pair<int, int>> ServingGraph::required_reachability_pairs() const {
@@ -70,7 +95,7 @@ std::vector<std::pair<int, int>> ServingGraph::required_reachability_pairs() con
         if (target.vertex >= 0) {
           result.push_back(target.vertex);
         } else {
-          collect_leaf_vertices(target.group, result);
+          append_leaf_vertices(*this, target.group, result);
         }
       }
     }
@@ -81,7 +106,7 @@ std::vector<std::pair<int, int>> ServingGraph::required_reachability_pairs() con
     if (!route.starts_at_queue) previous.push_back(route.client);
     for (const RouteStep& step : route.steps) {
       std::vector<int> current;
-      for (const int g : step.groups) collect_leaf_vertices(g, current);
+      for (const int g : step.groups) append_leaf_vertices(*this, g, current);
       add(previous, current);
       previous = std::move(current);
     }
@@ -91,7 +116,7 @@ std::vector<std::pair<int, int>> ServingGraph::required_reachability_pairs() con
   }
   for (std::size_t g = 0; g < groups.size(); ++g) {
     std::vector<int> leaves;
-    collect_leaf_vertices(static_cast<int>(g), leaves);
+    append_leaf_vertices(*this, static_cast<int>(g), leaves);
     add(leaves, targets(groups[g].network_dependencies));
     if (groups[g].key_placement.replicas > 0) add(leaves, leaves);
   }
@@ -173,54 +198,11 @@ void ServingGraph::prune_dead_end_vertices() {
   }
 }
 
-int ServingGraph::count_leaf_components(int group) const {
-  int leaves = 0;
-  for (const Member& member : groups[to_index(group)].members) {
-    leaves += member.vertex >= 0 ? 1 : count_leaf_components(member.group);
-  }
-  return leaves;
-}
-
-void ServingGraph::add_group_to_dependency_order(int group, std::vector<std::uint8_t>& visited) {
-  add_targets_to_dependency_order(groups[to_index(group)].network_dependencies, visited);
-  for (const Member& member : groups[to_index(group)].members) {
-    member.vertex >= 0 ? add_to_dependency_order(member.vertex, visited)
-                       : add_group_to_dependency_order(member.group, visited);
-  }
-}
-
-void ServingGraph::add_to_dependency_order(int vertex, std::vector<std::uint8_t>& visited) {
-  const auto v = to_index(vertex);
-  if (visited[v] != 0) return;
-  visited[v] = 1;
-  add_targets_to_dependency_order(vertices[v].network_dependencies, visited);
-  dependency_order_.push_back(vertex);
-}
-
-void ServingGraph::add_targets_to_dependency_order(const std::vector<AnyOf>& clauses,
-                                                   std::vector<std::uint8_t>& visited) {
-  for (const AnyOf& clause : clauses) {
-    for (const DependencyTarget& target : clause) {
-      target.vertex >= 0 ? add_to_dependency_order(target.vertex, visited)
-                         : add_group_to_dependency_order(target.group, visited);
-    }
-  }
-}
-
 void ServingGraph::finalize() {
-  const auto makes_calls = [](const auto& row) { return !row.called_dependencies.empty(); };
-  has_called_dependencies_ = std::ranges::any_of(vertices, makes_calls) ||
-                             std::ranges::any_of(groups, makes_calls) ||
-                             std::ranges::any_of(routes, makes_calls);
   if (has_network && !uses_shared_reachability) prune_dead_end_vertices();
-  if (uses_shared_reachability) {
-    const std::size_t n = vertices.size();
-    reachability_bit_matrix_.assign(n * n, kAlwaysOnBit);
-    for (const auto& [key, signal] : reachability_signal_by_pair_) {
-      const auto a = static_cast<std::size_t>(key >> 32U);
-      const auto b = static_cast<std::size_t>(key & 0xFFFFFFFFU);
-      reachability_bit_matrix_[a * n + b] = reachability_bit_matrix_[b * n + a] = input_bit(signal);
-    }
+  for (const auto& [key, signal] : reachability_signal_by_pair_) {
+    edges.push_back({static_cast<int>(key >> 32U), static_cast<int>(key & 0xFFFFFFFFU), signal,
+                     input_bit(signal), 0.0});
   }
   for (Vertex& vertex : vertices) {
     // A graph without routes only answers pair queries, which ignore the state of the end points.
@@ -233,32 +215,19 @@ void ServingGraph::finalize() {
   for (Edge& edge : edges) {
     if (edge.signal != kNone<SignalId>) edge.usable = input_bit(edge.signal);
   }
+  build_tables();
+  compute_downstream_delays(*this);
+  pools_ = find_member_pools(*this);
+}
+
+void ServingGraph::build_tables() {
+  std::vector<int> leaves;
   for (std::size_t g = 0; g < groups.size(); ++g) {
-    groups[g].leaf_count = count_leaf_components(static_cast<int>(g));
+    leaves.clear();
+    append_leaf_vertices(*this, static_cast<int>(g), leaves);
+    groups[g].leaf_count = static_cast<int>(leaves.size());
   }
-  neighbours_.assign(vertices.size(), {});
-  for (std::size_t e = 0; e < edges.size(); ++e) {
-    const Edge& edge = edges[e];
-    neighbours_[to_index(edge.a)].emplace_back(static_cast<int>(e), edge.b);
-    neighbours_[to_index(edge.b)].emplace_back(static_cast<int>(e), edge.a);
-    has_latency_ = has_latency_ || edge.latency_s > 0;
-  }
-  for (const Vertex& vertex : vertices) has_latency_ = has_latency_ || vertex.latency_s > 0;
-  if (!has_latency_) {
-    latency_graph_.reset();
-  } else {
-    const auto graph = std::make_shared<LatencyGraph>(vertices.size());
-    for (std::size_t e = 0; e < edges.size(); ++e) {
-      boost::add_edge(to_index(edges[e].a), to_index(edges[e].b), e, *graph);
-      boost::add_edge(to_index(edges[e].b), to_index(edges[e].a), e, *graph);
-    }
-    latency_graph_ = graph;
-  }
-  std::vector<std::uint8_t> visited(vertices.size(), 0);
-  dependency_order_.clear();
-  for (std::size_t v = 0; v < vertices.size(); ++v)
-    add_to_dependency_order(static_cast<int>(v), visited);
-  compute_downstream_delays();
+  tables_ = std::make_shared<const ServingTables>(*this);
 }
 
 std::uint32_t ServingGraph::numeric_output_count() const {

@@ -1,14 +1,16 @@
 // Computes reachability, availability, throughput and response times of services, as a pure
 // function of the input signals. The engine calls it for each new combination of inputs. Its passes
-// are in serving_reachability.hpp, serving_flows.hpp, serving_calls.hpp and serving_evaluate.cpp.
+// are in serving_{reachability,flows,calls,responses}.hpp and serving_evaluate.cpp.
 #pragma once
 
 #include <array>
+#include <atomic>
 #include <cstdint>
 #include <memory>
 #include <mutex>
 #include <optional>
 #include <unordered_map>
+#include <utility>
 #include <vector>
 
 #include "engine/contract/builder.hpp"
@@ -22,15 +24,33 @@ namespace nines {
 /// the distribution, so it does not depend on which thread adds it first.
 class ResponseDistributionRegistry {
  public:
+  struct IdAndMean {
+    double id = 0.0;
+    double mean_s = 0.0;
+  };
+
   double intern(const ResponseTimeDistribution& distribution) const;
+  /// Takes the `to_vector()` of a distribution. A saturated one is not stored, and gets the id 0.
+  /// Takes no lock for a distribution that has occurred recently.
+  IdAndMean intern_unless_saturated(const std::vector<double>& values) const;
   const ResponseTimeDistribution& distribution(double id) const;
 
  private:
+  struct Entry {
+    std::vector<double> values;
+    ResponseTimeDistribution distribution;
+    IdAndMean id_and_mean;
+  };
+  const Entry* find(std::uint64_t id, const std::vector<double>& values) const;
+  const Entry& insert(std::uint64_t id, const ResponseTimeDistribution& distribution) const;
+
   mutable std::mutex mutex_;
-  mutable std::unordered_map<std::uint64_t, ResponseTimeDistribution> distributions_;
+  mutable std::unordered_map<std::uint64_t, Entry> entries_;
+  mutable std::array<std::atomic<const Entry*>, 256> recent_entries_{};  ///< by bits of the id
 };
 
-struct LatencyGraph;
+struct MemberPools;
+struct ServingTables;
 
 /// One service's request rates and response time in one state, ordered as `evaluate` writes them.
 struct ServiceStateMetrics {
@@ -84,6 +104,7 @@ class ServingGraph {
   struct DependencyTarget {
     int vertex = -1;  ///< -1 if the target is a group
     int group = -1;   ///< -1 if the target is a vertex
+    bool operator==(const DependencyTarget&) const = default;
   };
   using AnyOf = std::vector<DependencyTarget>;
   struct Vertex {
@@ -96,6 +117,9 @@ class ServingGraph {
     double latency_s = 0.0;
     std::optional<double> capacity_per_s;
     int concurrency = 1;
+    /// The input word that holds the number of equal members for which the vertex stands; -1: one
+    /// member. See serving_pools.hpp.
+    int count_word = -1;
     /// Each factor scales the capacity while its signal is false.
     std::vector<std::pair<SignalId, double>> degradation_signals;
     std::vector<std::pair<Bit, double>> degradations;
@@ -103,6 +127,7 @@ class ServingGraph {
     std::vector<AnyOf> network_dependencies;
     std::vector<AnyOf>
         called_dependencies;  ///< dependencies whose errors also fail this vertex's requests
+    bool operator==(const Vertex&) const = default;
   };
   struct Edge {
     int a = 0;
@@ -110,6 +135,7 @@ class ServingGraph {
     SignalId signal = kNone<SignalId>;
     Bit usable = kAlwaysOnBit;
     double latency_s = 0.0;
+    bool operator==(const Edge&) const = default;
   };
   struct Member {
     int vertex = -1;  ///< -1 for a nested group
@@ -127,6 +153,7 @@ class ServingGraph {
     std::vector<Bit> not_silent;        ///< all on: its host is up and can refuse connections
     std::vector<Bit> not_hanging;       ///< all on: no active failure makes it hang
     std::vector<Bit> no_errors;         ///< all on: no active failure makes it return errors
+    bool operator==(const Member&) const = default;
   };
   struct Group {
     int min_healthy = 1;
@@ -156,12 +183,14 @@ class ServingGraph {
     int leaf_count = 0;                   ///< components at any depth; set by `finalize`
     double downstream_delay_s =
         0.0;  ///< network and downstream time of a request; set by `finalize`
+    bool operator==(const Group&) const = default;
   };
   struct RouteStep {
     /// A request passes the single group, every group, or any one available group.
     enum class Kind : std::uint8_t { one, all, any };
     Kind kind = Kind::one;
     std::vector<int> groups;
+    bool operator==(const RouteStep&) const = default;
   };
   /// A request path, with its load.
   struct Route {
@@ -177,6 +206,7 @@ class ServingGraph {
     std::vector<std::pair<Bit, double>> load_profile_levels;
     std::vector<std::pair<Bit, double>>
         surge_and_growth_factors;  ///< each applies while its bit is on
+    bool operator==(const Route&) const = default;
   };
   struct Service {
     std::vector<int> routes;
@@ -195,6 +225,7 @@ class ServingGraph {
     /// Adds an output that is true while the service is available and no member on its routes is
     /// saturated.
     bool counts_overload_as_downtime = false;
+    bool operator==(const Service&) const = default;
   };
   /// Asks which members of `group` could serve on `route` if they were made active.
   struct CouldServeQuery {
@@ -203,7 +234,8 @@ class ServingGraph {
   };
 
   bool has_network = false;  ///< false: all vertices reach each other
-  /// If true, `set_reachability_signal` supplies reachability, and `edges` is empty.
+  /// If true, `set_reachability_signal` supplies reachability. `finalize` then adds one edge per
+  /// pair, and no vertex forwards traffic.
   bool uses_shared_reachability = false;
   std::vector<Vertex> vertices;
   std::vector<Edge> edges;
@@ -221,6 +253,11 @@ class ServingGraph {
   /// Call once, after the tables are filled. Drops vertices and edges that lie on no path between
   /// clients, members and dependencies.
   void finalize();
+  /// Replaces `finalize` for a graph whose `Bit`s and derived fields are all set already.
+  void build_tables();
+  const ServingTables& tables() const { return *tables_; }
+  /// Returns the large sets of interchangeable members; null if there are none.
+  const MemberPools* pools() const { return pools_.get(); }
 
   /// Writes for each service whether it is available and, with `tracks_active_members`, whether it
   /// would be with instant failover; with `counts_overload_as_downtime`, both again, counting
@@ -247,33 +284,14 @@ class ServingGraph {
   std::uint32_t numeric_output_count() const;
 
  private:
-  // The passes that evaluate the graph for one input state. Each builds on the earlier ones.
-  struct ReachabilityPass;
-  struct FlowPass;
-  class DependencyCallPass;
-  struct ResponseTimePass;
-  int count_leaf_components(int group) const;
   void prune_dead_end_vertices();
-  void collect_leaf_vertices(int group, std::vector<int>& leaves) const;
   static std::uint64_t vertex_pair_key(int a, int b);
-  bool find_subgroup_leaf_offset(int outer, int target, std::size_t& leaf) const;
-  void compute_downstream_delays();
-  void raise_downstream_delay_to(int group, double downstream_delay_s);
-  void add_to_dependency_order(int vertex, std::vector<std::uint8_t>& visited);
-  void add_group_to_dependency_order(int group, std::vector<std::uint8_t>& visited);
-  void add_targets_to_dependency_order(const std::vector<AnyOf>& clauses,
-                                       std::vector<std::uint8_t>& visited);
 
   std::vector<SignalId> input_signals_;
   std::unordered_map<std::uint32_t, Bit> input_bit_by_signal_;
-  std::vector<std::vector<std::pair<int, int>>> neighbours_;  ///< by vertex: (edge, other end)
-  std::vector<int> dependency_order_;  ///< each vertex follows its dependencies
-  bool has_latency_ = false;
-  bool has_called_dependencies_ = false;
-  std::shared_ptr<const LatencyGraph> latency_graph_;  ///< null if there are no latencies
   std::unordered_map<std::uint64_t, SignalId> reachability_signal_by_pair_;
-  std::vector<Bit>
-      reachability_bit_matrix_;  ///< matrix [a * n + b]; kAlwaysOnBit for pairs that are not needed
+  std::shared_ptr<const ServingTables> tables_;
+  std::shared_ptr<const MemberPools> pools_;
 };
 
 }  // namespace nines

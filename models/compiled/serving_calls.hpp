@@ -2,151 +2,197 @@
 // route.
 #pragma once
 
-#include <map>
+#include <algorithm>
+#include <cstddef>
 #include <utility>
+#include <vector>
 
 #include "models/compiled/serving_flows.hpp"
 
 namespace nines {
 
-/// Computes the share of one route's requests that its dependencies answer correctly. Each
-/// dependency counts once, however many callers it has, as it would in an `all` step. Dependencies
-/// receive no load: capacity matters only on a route.
-class ServingGraph::DependencyCallPass {
- public:
-  DependencyCallPass(const FlowPass& flows, const FlowPass::ActiveOnlyMask& roles,
-                     const std::vector<double>& served_share)
-      : flow_pass_(flows), active_only_groups_(roles), served_share_by_vertex_(served_share) {}
-
-  double call_success_share(const Route& route, const FlowPass::RouteLiveness& live) {
-    CallShares service_calls;
-    split_calls_among_alternatives(route.called_dependencies, 1.0, service_calls);
-    record_transitive_calls(service_calls);
-    std::size_t first_leaf = 0;
-    for (const RouteStep& step : route.steps) {
-      CallShares step_calls;
-      std::vector<std::pair<int, VertexShares>> available;
-      for (const int g : step.groups) {
-        VertexShares shares = request_shares_by_vertex(g, first_leaf, live);
-        if (!shares.empty()) available.emplace_back(g, std::move(shares));
-      }
-      const bool is_any = step.kind == RouteStep::Kind::any;
-      for (const auto& [g, shares] : available) {
-        add_group_calls(g, shares, is_any ? 1.0 / static_cast<double>(available.size()) : 1.0,
-                        step_calls);
-        if (!is_any) record_transitive_calls(std::exchange(step_calls, {}));
-      }
-      record_transitive_calls(step_calls);
+/// Each dependency counts once, however many callers it has, as it would in an `all` step.
+/// Dependencies receive no load: capacity matters only on a route.
+struct DependencyCallPass : FlowPass {
+  /// Reduces the served rates in `flows` by the requests that fail in their dependencies.
+  void subtract_dependency_errors() {
+    callees_.assign(graph->groups.size() + graph->vertices.size(), {});
+    shares_.clear();
+    for (std::size_t r = 0; r < flows.size(); ++r) {
+      if (flows[r].served_per_s > 0) flows[r].served_per_s *= call_success_share(r);
     }
+  }
+
+ private:
+  /// A share of requests, for a vertex or for a callee. Callees are numbered groups first.
+  struct Share {
+    int id = 0;
+    double share = 0.0;
+  };
+  /// The part of `shares_` that holds the serving members of a group, sorted by vertex.
+  struct MemberShares {
+    std::size_t begin = 0;
+    std::size_t end = 0;
+    bool empty() const { return begin == end; }
+  };
+  struct Callee {
+    bool has_members = false;  ///< `members` and `error_share` have been computed
+    MemberShares members;      ///< empty if the callee is down
+    double error_share = 0.0;  ///< share of the calls that fail
+    double share = 0.0;        ///< share of the current route's requests that call it
+  };
+
+  /// Adds `share` for `id` to the sorted list that extends from `begin` to the end of `list`.
+  static void add_share(std::vector<Share>& list, std::size_t begin, int id, double share) {
+    std::size_t i = list.size();
+    while (i > begin && list[i - 1].id > id) --i;
+    if (i > begin && list[i - 1].id == id) {
+      list[i - 1].share += share;
+    } else {
+      list.insert(list.begin() + static_cast<std::ptrdiff_t>(i), {id, share});
+    }
+  }
+
+  int group_count() const { return static_cast<int>(graph->groups.size()); }
+
+  /// Returns the share of the requests of route `r` that its dependencies answer correctly.
+  double call_success_share(std::size_t r) {
+    const Route& route = graph->routes[r];
+    called_.clear();
+    split_calls_among_alternatives(route.called_dependencies, 1.0, 0);
+    record_transitive_calls(0);
+    const StepGroup* groups = step_groups_of(r);
+    for (const RouteStep& step : route.steps) {
+      const bool is_any = step.kind == RouteStep::Kind::any;
+      double available = is_any ? 0.0 : 1.0;
+      for (std::size_t k = 0; is_any && k < step.groups.size(); ++k)
+        available += add_member_shares(groups[k].split).empty() ? 0.0 : 1.0;
+      for (std::size_t k = 0; k < step.groups.size(); ++k) {
+        if (tables->group_makes_calls[to_index(step.groups[k])] == 0) continue;
+        const MemberShares members = add_member_shares(groups[k].split);
+        if (!members.empty()) add_group_calls(step.groups[k], members, 1.0 / available, 0);
+        if (!is_any) record_transitive_calls(0);
+      }
+      record_transitive_calls(0);
+      groups += step.groups.size();
+    }
+    std::sort(called_.begin(), called_.end());
+    const int* const first = tables->vertex_by_leaf.data() + tables->leaves_by_route[r].begin;
+    const int* const last = tables->vertex_by_leaf.data() + tables->leaves_by_route[r].end;
     double success = 1.0;
-    for (const auto& [callee, stats] : stats_by_callee_) {
+    for (const int id : called_) {
+      Callee& callee = callees_[to_index(id)];
+      const double share = std::exchange(callee.share, 0.0);
       // A dependency that is also on the route has already had its errors counted there.
-      if (std::ranges::count(live.vertex, stats.vertex) == 0)
-        success *= 1.0 - std::min(1.0, stats.share) * stats.error_share;
+      if (callee.error_share != 0.0 &&
+          std::find(first, last, shares_[callee.members.begin].id) == last)
+        success *= 1.0 - std::min(1.0, share) * callee.error_share;
     }
     return success > 1.0 - kRoundingTolerance ? 1.0 : success;
   }
 
- private:
-  using Callee = std::pair<int, int>;           ///< (vertex, group), as in `DependencyTarget`
-  using CallShares = std::map<Callee, double>;  ///< share of the requests that calls each callee
-  using VertexShares = std::map<int, double>;
-  struct CalleeStats {
-    double share = 0.0;        ///< share of the route's requests that call this dependency
-    double error_share = 0.0;  ///< share of the calls that fail
-    int vertex = -1;           ///< any one of the callee's serving members
-  };
-
-  /// Returns each serving member's share of the requests to group `g`, and advances `first_leaf`.
-  VertexShares request_shares_by_vertex(int g, std::size_t& first_leaf,
-                                        const FlowPass::RouteLiveness& live) const {
-    VertexShares shares;
-    flow_pass_.distribute_requests(g, first_leaf, live, active_only_groups_, 1.0,
-                                   [&](int v, double share) { shares[v] += share; });
-    return shares;
+  /// Returns each serving member's share of the requests to a group.
+  MemberShares add_member_shares(const Split& split) {
+    const std::size_t begin = shares_.size();
+    distribute_requests(split, 1.0, [&](int v, double share, double count) {
+      add_share(shares_, begin, v, share * count);
+    });
+    return {begin, shares_.size()};
   }
 
-  /// Returns each serving member's share of the calls to `callee`; empty if `callee` is down.
-  VertexShares request_shares_by_vertex(Callee callee) const {
-    const auto [v, g] = callee;
-    if (v >= 0)
-      return flow_pass_.vertex_is_up[to_index(v)] != 0 ? VertexShares{{v, 1.0}} : VertexShares{};
-    FlowPass::RouteLiveness live;
-    flow_pass_.append_leaf_liveness(g, active_only_groups_, live);
-    std::size_t first_leaf = 0;
-    if (!flow_pass_.prune_group_if_unavailable(g, active_only_groups_, first_leaf, live)) return {};
-    first_leaf = 0;
-    return request_shares_by_vertex(g, first_leaf, live);
+  /// Returns each serving member's share of the calls to callee `id`; empty if it is down.
+  MemberShares members_of_callee(int id) {
+    Callee& callee = callees_[to_index(id)];
+    if (callee.has_members) return callee.members;
+    callee.has_members = true;
+    if (id < group_count()) {
+      const std::size_t first_leaf = copy_dependency_leaves(id);
+      if (prune_group(id, nullptr, first_leaf))
+        callee.members = add_member_shares(add_split(id, first_leaf));
+    } else if (is_up(id - group_count())) {
+      shares_.push_back({id - group_count(), 1.0});
+      callee.members = {shares_.size() - 1, shares_.size()};
+    }
+    if (!callee.members.empty()) callee.error_share = 1.0;
+    for (std::size_t i = callee.members.begin; i < callee.members.end; ++i)
+      callee.error_share -= shares_[i].share * served_share[to_index(shares_[i].id)];
+    return callee.members;
   }
 
-  /// Splits the calls evenly among the alternatives that are up.
+  /// Splits the calls evenly among the alternatives that are up. Like the functions below, adds
+  /// them to the list that starts at `calls_[first_call]`.
   void split_calls_among_alternatives(const std::vector<AnyOf>& calls, double share,
-                                      CallShares& shares) const {
+                                      std::size_t first_call) {
     for (const AnyOf& call : calls) {
-      std::vector<Callee> callees;
-      for (const DependencyTarget& option : call) {
-        const Callee callee{option.vertex, option.group};
-        if (call.size() == 1 || !request_shares_by_vertex(callee).empty())
-          callees.push_back(callee);
+      const auto id_of = [&](const ServingGraph::DependencyTarget& option) {
+        return option.vertex >= 0 ? group_count() + option.vertex : option.group;
+      };
+      const auto is_called = [&](const ServingGraph::DependencyTarget& option) {
+        return call.size() == 1 || !members_of_callee(id_of(option)).empty();
+      };
+      const auto count = static_cast<double>(std::count_if(call.begin(), call.end(), is_called));
+      for (const ServingGraph::DependencyTarget& option : call) {
+        if (is_called(option)) add_share(calls_, first_call, id_of(option), share / count);
       }
-      for (const Callee& callee : callees)
-        shares[callee] += share / static_cast<double>(callees.size());
     }
   }
 
   /// Adds the calls of a group and its members, which together get `share` of the requests.
-  void add_group_calls(int g, const VertexShares& members, double share, CallShares& shares) const {
+  void add_group_calls(int g, MemberShares members, double share, std::size_t first_call) {
     double total = 0.0;
-    for (const auto& [v, member_share] : members) total += member_share;
-    add_nested_calls(g, members, share / total, shares);
+    for (std::size_t i = members.begin; i < members.end; ++i) total += shares_[i].share;
+    add_nested_calls(g, members, share / total, first_call);
   }
 
   /// Adds the calls of group `g`, recursively. Returns the share of the requests that reaches `g`.
-  double add_nested_calls(int g, const VertexShares& members, double scale,
-                          CallShares& shares) const {
+  double add_nested_calls(int g, MemberShares members, double scale, std::size_t first_call) {
     double total = 0.0;
-    for (const Member& member : flow_pass_.group_at(g).members) {
+    for (const Member& member : group_at(g).members) {
       if (member.group >= 0) {
-        total += add_nested_calls(member.group, members, scale, shares);
-      } else if (const auto member_share = members.find(member.vertex);
-                 member_share != members.end()) {
-        split_calls_among_alternatives(flow_pass_.vertex_at(member.vertex).called_dependencies,
-                                       scale * member_share->second, shares);
-        total += scale * member_share->second;
+        total += add_nested_calls(member.group, members, scale, first_call);
+        continue;
       }
+      const Share* const first = shares_.data() + members.begin;
+      const Share* const last = shares_.data() + members.end;
+      const Share* const found = std::lower_bound(
+          first, last, member.vertex, [](const Share& each, int v) { return each.id < v; });
+      if (found == last || found->id != member.vertex) continue;
+      const double share = scale * found->share;
+      split_calls_among_alternatives(vertex_at(member.vertex).called_dependencies, share,
+                                     first_call);
+      total += share;
     }
     if (total > 0)
-      split_calls_among_alternatives(flow_pass_.group_at(g).called_dependencies, total, shares);
+      split_calls_among_alternatives(group_at(g).called_dependencies, total, first_call);
     return total;
   }
 
-  /// Records the calls of one caller, and then the calls that its callees make in turn.
-  void record_transitive_calls(const CallShares& shares) {
-    for (const auto& [callee, share] : shares) {
-      CalleeStats& stats = stats_by_callee_[callee];
-      if (share <= stats.share + kRoundingTolerance) continue;
-      stats.share = share;
-      const VertexShares members = request_shares_by_vertex(callee);
+  /// Records and removes the calls of one caller, and records those that its callees make in turn.
+  void record_transitive_calls(std::size_t first_call) {
+    const std::size_t end = calls_.size();
+    for (std::size_t i = first_call; i < end; ++i) {
+      const auto [id, share] = calls_[i];
+      Callee& callee = callees_[to_index(id)];
+      if (share <= callee.share + kRoundingTolerance) continue;
+      if (callee.share == 0.0) called_.push_back(id);
+      callee.share = share;
+      const MemberShares members = members_of_callee(id);
       if (members.empty()) continue;  // the callee is down, so the caller is down too
-      stats.vertex = members.begin()->first;
-      stats.error_share = 1.0;
-      for (const auto& [v, member_share] : members)
-        stats.error_share -= member_share * served_share_by_vertex_[to_index(v)];
-      CallShares nested_calls;
-      if (callee.first >= 0) {
-        split_calls_among_alternatives(flow_pass_.vertex_at(callee.first).called_dependencies,
-                                       share, nested_calls);
-      } else {
-        add_group_calls(callee.second, members, share, nested_calls);
+      if (id >= group_count()) {
+        split_calls_among_alternatives(vertex_at(id - group_count()).called_dependencies, share,
+                                       end);
+      } else if (tables->group_makes_calls[to_index(id)] != 0) {
+        add_group_calls(id, members, share, end);
       }
-      record_transitive_calls(nested_calls);
+      record_transitive_calls(end);
     }
+    calls_.resize(first_call);
   }
 
-  const FlowPass& flow_pass_;
-  const FlowPass::ActiveOnlyMask& active_only_groups_;
-  const std::vector<double>& served_share_by_vertex_;
-  std::map<Callee, CalleeStats> stats_by_callee_;
+  std::vector<Callee> callees_;
+  std::vector<Share> shares_;  ///< lists of `MemberShares`
+  std::vector<Share> calls_;   ///< a stack of lists, one for each caller, sorted by callee
+  std::vector<int> called_;    ///< the callees of the current route
 };
 
 }  // namespace nines
