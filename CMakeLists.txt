@@ -45,7 +45,9 @@ set(NINES_DATA_FOLDER ${CMAKE_INSTALL_DATAROOTDIR}/nines)  # below the prefix
 # the trajectory depend on the instruction set.
 add_library(nines_flags INTERFACE)
 target_compile_options(nines_flags INTERFACE
-  -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror -ffp-contract=off
+  -ffp-contract=off
+  # Only developers can act on warnings, and looking for them takes time.
+  "$<$<BOOL:${NINES_TESTS}>:-Wall;-Wextra;-Wpedantic;-Wconversion;-Wshadow;-Werror>"
   -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
   # The compiler collects its garbage less often: 5 % less time for 250 MB more.
   $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>
@@ -54,9 +56,16 @@ target_compile_options(nines_flags INTERFACE
   $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)  # false alarms of g++ 12: GCC bug 105651
 target_include_directories(nines_flags INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
 
-# For targets in which no run spends its time: a quarter less to build, half with sanitizers.
+# Only the engine gets the full optimisation of a release build; the rest builds faster with less.
+# nines_hot: code that runs at every event.
+add_library(nines_hot INTERFACE)
+target_compile_options(nines_hot INTERFACE $<$<CONFIG:Release>:-O2>)
+# nines_quick: code that runs once per topology or per block of runs.
 add_library(nines_quick INTERFACE)
 target_compile_options(nines_quick INTERFACE $<$<CONFIG:Release>:-O1> $<$<CONFIG:Debug>:-O0>)
+# nines_cold: code that runs once per command.
+add_library(nines_cold INTERFACE)
+target_compile_options(nines_cold INTERFACE $<$<CONFIG:Release>:-Og> $<$<CONFIG:Debug>:-O0>)
 
 # Dependencies: all from Debian 12; scripts/packages.txt lists them.
 find_package(Threads REQUIRED)

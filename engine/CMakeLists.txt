@@ -52,4 +52,4 @@ add_library(nines_solver STATIC
   solve/minimal_sets.cpp
   solve/steady_state.cpp
   solve/transient.cpp)
-target_link_libraries(nines_solver PUBLIC nines_engine PRIVATE Eigen3::Eigen)
+target_link_libraries(nines_solver PUBLIC nines_engine PRIVATE Eigen3::Eigen nines_hot)

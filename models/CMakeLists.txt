@@ -1,7 +1,16 @@
 # The kinds of component and how they behave. Above the engine, below the language.
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS *.cpp)
-add_library(nines_models STATIC ${sources})
-target_link_libraries(nines_models PUBLIC nines_engine)
+# What declares and checks keys, and builds a model from them.
+file(GLOB sources CONFIGURE_DEPENDS catalogue/*.cpp components/*.cpp declarations/*.cpp
+  policies/*.cpp)
+add_library(nines_policies OBJECT ${sources})
+target_link_libraries(nines_policies PRIVATE nines_engine nines_quick)
+
+file(GLOB sources CONFIGURE_DEPENDS compiled/*.cpp measures/*.cpp mechanisms/*.cpp)
+add_library(nines_models STATIC ${sources} $<TARGET_OBJECTS:nines_policies>)
+target_link_libraries(nines_models PUBLIC nines_engine PRIVATE nines_hot)
+set_target_properties(nines_models nines_policies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 # False alarms of g++ 12 when a small_vector is moved, and inside fmt's buffers (GCC bug 105329).
-target_compile_options(nines_models PRIVATE
-  "$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread;-Wno-stringop-overflow>")
+foreach(name nines_models nines_policies)
+  target_compile_options(${name} PRIVATE
+    "$<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overread;-Wno-stringop-overflow>")
+endforeach()

@@ -8,13 +8,14 @@ set_source_files_properties(version/version.cpp PROPERTIES SKIP_UNITY_BUILD_INCL
 
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS version/*.cpp exact/*.cpp estimate/*.cpp run/*.cpp
   playback/*.cpp uncertainty/*.cpp study/*.cpp plan/*.cpp purchase/*.cpp fit/*.cpp)
-# Rare-event sampling spends its time here: optimised in full.
+# Rare-event sampling spends its time here.
 file(GLOB_RECURSE rare_events CONFIGURE_DEPENDS rare_events/*.cpp)
 add_library(nines_rare_events OBJECT ${rare_events})
-target_link_libraries(nines_rare_events PRIVATE nines_topologies)
+target_link_libraries(nines_rare_events PRIVATE nines_topologies nines_hot)
 add_library(nines_studies STATIC ${sources} $<TARGET_OBJECTS:nines_rare_events>)
 target_link_libraries(nines_studies PUBLIC nines_topologies PRIVATE SQLite::SQLite3
   nines_quick)
+set_target_properties(nines_studies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 add_dependencies(nines_studies nines_version)
 target_link_options(nines_studies INTERFACE LINKER:--build-id)  # see version/version.hpp
 if(MPI_CXX_FOUND)
@@ -59,17 +60,18 @@ endif()
 
 file(GLOB sources CONFIGURE_DEPENDS lesson/*.cpp)
 add_library(nines_lesson STATIC ${sources})
-target_link_libraries(nines_lesson PUBLIC nines_studies PRIVATE nines_quick)
+target_link_libraries(nines_lesson PUBLIC nines_studies PRIVATE nines_cold)
 
 # Text, JSON, CSV, HTML and SVG, for the command line and the GUI.
 file(GLOB_RECURSE sources CONFIGURE_DEPENDS report/*.cpp)
 add_library(nines_report STATIC ${sources})
-target_link_libraries(nines_report PUBLIC nines_lesson nines_layout PRIVATE nines_quick)
+target_link_libraries(nines_report PUBLIC nines_lesson nines_layout PRIVATE nines_cold)
+set_target_properties(nines_report PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 
 file(GLOB sources CONFIGURE_DEPENDS cli/*.cpp)
 list(FILTER sources EXCLUDE REGEX "/main\\.cpp$")
 add_library(nines_cli STATIC ${sources})
-target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_quick)
+target_link_libraries(nines_cli PUBLIC nines_report PRIVATE CLI11::CLI11 nines_cold)
 
 add_executable(nines cli/main.cpp)
 target_link_libraries(nines PRIVATE nines_cli)

@@ -9,6 +9,7 @@ list(FILTER sources EXCLUDE REGEX "/layout/")
 add_library(nines_topologies STATIC ${sources})
 target_link_libraries(nines_topologies PUBLIC nines_models nines_solver PRIVATE yaml-cpp ${CMAKE_DL_LIBS}
   nines_quick)
+set_target_properties(nines_topologies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)
 target_include_directories(nines_topologies SYSTEM PRIVATE ${gvc_INCLUDE_DIRS})
 # The one file that knows where the source and the installed data lie, so that the compiler cache
 # serves other clones.
