@@ -54,13 +54,14 @@ RunBlocksResult run_blocks(const RunBlocksOptions& options,
                            const std::function<std::unique_ptr<BlockWorker>()>& make_worker,
                            const std::function<void(const BlockSummary&, std::uint32_t)>& merge,
                            const std::function<bool(std::uint64_t)>& is_precise_enough) {
-  const std::uint64_t blocks = (options.max_runs + kRunsPerBlock - 1) / kRunsPerBlock;
+  const std::uint64_t task_size = options.runs_per_task;
+  const std::uint64_t tasks = (options.max_runs + task_size - 1) / task_size;
   const unsigned threads = options.threads == 0 ? usable_cores() : options.threads;
 
   // Cancellation also aborts the blocks that are in progress.
   CancellationWatchdog deadline(options.interrupted, options.time_limit_s);
   oneapi::tbb::enumerable_thread_specific<std::unique_ptr<BlockWorker>> workers;
-  std::uint64_t next_block = 0;     // used only by the serial input stage
+  std::uint64_t next_task = 0;      // used only by the serial input stage
   std::uint64_t merged_blocks = 0;  // used only by the serial output stage
   // When resuming, check precision at the same block counts as an uninterrupted simulation would.
   const std::uint64_t earlier_blocks = options.first_run / kRunsPerBlock;
@@ -71,34 +72,34 @@ RunBlocksResult run_blocks(const RunBlocksOptions& options,
   RunBlocksResult outcome;
 
   namespace tbb = oneapi::tbb;
-  // A ring buffer: the blocks in flight are consecutive, and never more than its size.
+  // A ring buffer: the tasks in flight are consecutive, and never more than its size.
   std::vector<SimulatedBlock> in_flight(static_cast<std::size_t>(threads) * 4);
   const auto produce = [&](tbb::flow_control& control) -> std::uint64_t {
     const TsanSync tsan_sync;
-    if (next_block == blocks || deadline.cancelled()) control.stop();
-    return next_block++;
+    if (next_task == tasks || deadline.cancelled()) control.stop();
+    return next_task++;
   };
-  const auto simulate = [&](std::uint64_t block) -> std::uint64_t {
+  const auto simulate = [&](std::uint64_t task) -> std::uint64_t {
     const TsanSync tsan_sync;
     auto& worker = workers.local();
     if (!worker) worker = make_worker();
-    const std::uint64_t first = block * kRunsPerBlock;
-    const auto count = static_cast<std::uint32_t>(
-        std::min<std::uint64_t>(kRunsPerBlock, options.max_runs - first));
-    in_flight[block % in_flight.size()] = worker->simulate_block(
+    const std::uint64_t first = task * task_size;
+    const auto count = static_cast<std::uint32_t>(std::min(task_size, options.max_runs - first));
+    in_flight[task % in_flight.size()] = worker->simulate_block(
         static_cast<std::uint32_t>(options.first_run + first), count, deadline.cancelled());
-    return block;
+    return task;
   };
-  const auto collect = [&](std::uint64_t block) {
+  const auto collect = [&](std::uint64_t task) {
     const TsanSync tsan_sync;
-    const SimulatedBlock finished = std::move(in_flight[block % in_flight.size()]);
+    const SimulatedBlock finished = std::move(in_flight[task % in_flight.size()]);
     if (prefix_ended) return;
     if (finished.summary) merge(*finished.summary, finished.finished_run_count);
     outcome.finished_run_count += finished.finished_run_count;
-    if (outcome.finished_run_count < std::min((block + 1) * kRunsPerBlock, options.max_runs)) {
+    if (outcome.finished_run_count < std::min((task + 1) * task_size, options.max_runs)) {
       prefix_ended = true;
       return;
     }
+    if (outcome.finished_run_count % kRunsPerBlock != 0 && task + 1 < tasks) return;
     ++merged_blocks;
     if (earlier_blocks + merged_blocks == next_check) {
       next_check = next_precision_check_block(next_check);
@@ -128,8 +129,8 @@ RunBlocksResult run_blocks(const RunBlocksOptions& options,
   TsanSync::acquire();
   if (failure) std::rethrow_exception(failure);
   // A time limit or interrupt that came after the last block was merged does not count.
-  outcome.stop_reason = is_precise                ? StopReason::precision
-                        : merged_blocks == blocks ? StopReason::run_limit
+  outcome.stop_reason = is_precise                                       ? StopReason::precision
+                        : outcome.finished_run_count == options.max_runs ? StopReason::run_limit
                         : deadline.reason() == CancellationWatchdog::Reason::time_limit
                             ? StopReason::time_limit
                             : StopReason::interrupt;

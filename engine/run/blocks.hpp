@@ -40,6 +40,9 @@ struct RunBlocksOptions {
   unsigned threads = 0;                            ///< 0: all usable cores
   const std::atomic<bool>* interrupted = nullptr;  ///< set by Ctrl-C; may be null
   std::optional<double> time_limit_s;
+  /// Must divide `kRunsPerBlock`. With a lower value, several threads share a block: workers
+  /// simulate, and `merge` receives, parts of this size.
+  std::uint32_t runs_per_task = kRunsPerBlock;
 };
 
 enum class StopReason : std::uint8_t { run_limit, precision, time_limit, interrupt };

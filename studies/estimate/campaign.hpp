@@ -70,10 +70,14 @@ struct WarmUp {
   bool transient_end_found = true;
 };
 
+struct BranchPlan;
+
 struct CampaignOutcome {
   RunsSummary summary;
   std::optional<RunsSummary> rare_event_summary;  ///< sums of rare-event sampling, if any
   std::uint64_t rare_event_blocks = 0;
+  /// The plan for rare-event sampling. nullopt: none was made; null: nothing can be forced.
+  std::optional<std::shared_ptr<const BranchPlan>> branch_plan = {};
   /// If set, `estimate` raises the upper confidence limits by the worst-case downtime or loss of
   /// each rare cause that rare-event sampling has not covered.
   bool needs_rare_cause_check = false;

@@ -78,15 +78,18 @@ std::vector<std::string> spof_names(const ServiceEstimates& s) {
   return names;
 }
 
+void set_single_failure_effects(std::vector<SingleFailureEffects> effects, Estimates& estimates) {
+  auto next = effects.begin();
+  for (ServiceEstimates& service : estimates.services) {
+    if (!service.parent_service_index) service.single_failures = std::move(*next++);
+  }
+}
+
 void add_single_failure_analysis(const LazilyCompiledTopology& topology, Estimates& estimates,
                                  const std::atomic<bool>* interrupted) {
   if (estimates.services.empty()) return;
   try {
-    std::vector<SingleFailureEffects> all = simulate_single_failures(topology, interrupted);
-    auto next = all.begin();
-    for (ServiceEstimates& service : estimates.services) {
-      if (!service.parent_service_index) service.single_failures = std::move(*next++);
-    }
+    set_single_failure_effects(simulate_single_failures(topology, interrupted), estimates);
   } catch (const Interrupted&) {  // keep the estimates, without the SPOF analysis
   }
 }

@@ -332,6 +332,8 @@ const std::vector<SamplingWarning>& sampling_warnings_of(const GroupEstimates& g
 
 bool uses_rare_event_sampling(const Estimates& estimates);
 
+/// Stores the result of `simulate_single_failures` with the top-level services.
+void set_single_failure_effects(std::vector<SingleFailureEffects> effects, Estimates& estimates);
 /// Finds the SPOFs and self-recovering outages of every top-level service, by simulating each
 /// single failure. Leaves `single_failures` unset if interrupted.
 void add_single_failure_analysis(const LazilyCompiledTopology& topology, Estimates& estimates,

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <optional>
 
 #include "engine/base/deadline.hpp"
 #include "studies/estimate/cpu_time.hpp"
@@ -9,6 +10,7 @@
 #include "studies/rare_events/branch_summary.hpp"
 #include "studies/rare_events/branches.hpp"
 #include "studies/rare_events/combine.hpp"
+#include "studies/run/background_task.hpp"
 #include "studies/run/stopping.hpp"
 
 namespace nines {
@@ -19,6 +21,8 @@ constexpr double kMaxPlainCpu_s = 5.0;  // CPU budget if the user gives no numbe
 constexpr double kMinRareCauseCpuBudget_s = 1.0;
 constexpr std::uint64_t kMinRunsForRareCauseCheck = 1000;
 constexpr double kMinCpuForRareCauseCheck_s = 1.0;
+// Threads share a block if it has more failures and repairs than this.
+constexpr double kMaxEventsPerTask = 65'536.0;
 
 bool has_seen_downtime_or_loss(const RunsSummary& summary) {
   return std::ranges::any_of(summary.services,
@@ -27,6 +31,31 @@ bool has_seen_downtime_or_loss(const RunsSummary& summary) {
                              }) ||
          std::ranges::any_of(summary.groups,
                              [](const auto& g) { return g.write_loss_events.x > 0; });
+}
+
+/// True if rare-event sampling may check the plain runs of a campaign that does not use it.
+bool allows_rare_cause_check(const Campaign& campaign) {
+  return !samples_rare_events(campaign.sampling) && !campaign.measure_options.until_first_outage &&
+         !campaign.time_limit_s;
+}
+
+bool should_check_for_rare_causes(const System& system, const Campaign& campaign,
+                                  const CampaignOutcome& outcome) {
+  // After only a few quick runs, the check would take many times as long as they did.
+  const bool is_quick = outcome.summary.runs < kMinRunsForRareCauseCheck &&
+                        estimated_cpu_s(system, outcome.summary) < kMinCpuForRareCauseCheck_s;
+  return allows_rare_cause_check(campaign) && outcome.stop_reason != StopReason::interrupt &&
+         !is_quick && has_seen_downtime_or_loss(outcome.summary);
+}
+
+/// Returns how many plain runs a thread simulates at a time. The number affects the order of sums,
+/// so it must not depend on the number of threads.
+std::uint32_t plain_runs_per_task(const System& system, const Campaign& campaign) {
+  if (campaign.measure_options.until_first_outage) return kRunsPerBlock;
+  const double events_per_run = system.model->expected_events_per_s() * campaign.horizon_s;
+  std::uint32_t runs = kRunsPerBlock;
+  while (runs > 1 && runs * events_per_run > kMaxEventsPerTask) runs /= 2;
+  return runs;
 }
 
 class CampaignRunner {
@@ -45,25 +74,31 @@ class CampaignRunner {
     outcome_.summary.groups.resize(system_.groups.size());
     outcome_.needs_rare_cause_check =
         samples_rare_events(campaign_.sampling) && campaign_.rare_event_blocks == 0;
+    const bool expects_check = topology_ != nullptr && allows_rare_cause_check(campaign_) &&
+                               campaign_.runs >= kMinRunsForRareCauseCheck;
+    if (samples_rare_events(campaign_.sampling) || expects_check) start_planning();
     if (campaign_.sampling == Sampling::as_needed ||
-        campaign_.sampling == Sampling::plain_as_needed)
-      return run_until_default_precision();
-    if (campaign_.precision || campaign_.time_limit_s) return run_until_precision_or_time_limit();
-    run_plain_blocks(campaign_.runs, [] { return false; });
-    if (!is_interrupted_or_timed_out() && samples_rare_events(campaign_.sampling))
-      add_rare_event_sampling();
+        campaign_.sampling == Sampling::plain_as_needed) {
+      run_until_default_precision();
+    } else if (campaign_.precision || campaign_.time_limit_s) {
+      run_until_precision_or_time_limit();
+    } else {
+      run_plain_blocks(campaign_.runs, [] { return false; });
+      if (!is_interrupted_or_timed_out() && samples_rare_events(campaign_.sampling))
+        add_rare_event_sampling();
+    }
+    if (expects_check && should_check_for_rare_causes(system_, campaign_, outcome_))
+      finish_planning();
   }
 
   /// Runs rare-event sampling. Returns false if the method does not apply to the model.
   bool add_rare_event_sampling() {
-    const CancellationWatchdog deadline(campaign_.interrupted, time_left_s());
-    branch_plan_ =
-        plan_branches(system_, campaign_, outcome_.warm_up, topology_, deadline.cancelled());
-    if (deadline.cancelled()) {
-      const bool by_time = deadline.reason() == CancellationWatchdog::Reason::time_limit;
-      outcome_.stop_reason = by_time ? StopReason::time_limit : StopReason::interrupt;
+    if (!outcome_.branch_plan && !finish_planning()) {
+      const bool is_interrupted = campaign_.interrupted != nullptr && *campaign_.interrupted;
+      outcome_.stop_reason = is_interrupted ? StopReason::interrupt : StopReason::time_limit;
       return true;
     }
+    branch_plan_ = outcome_.branch_plan.value_or(nullptr);
     if (!branch_plan_) {
       outcome_.needs_rare_cause_check =
           outcome_.needs_rare_cause_check && !can_sample_rare_events(system_, campaign_);
@@ -85,6 +120,23 @@ class CampaignRunner {
 
  private:
   using Clock = std::chrono::steady_clock;
+
+  /// The plan for rare-event sampling does not depend on the plain runs, so it is made beside them.
+  void start_planning() {
+    planning_.emplace(campaign_, time_left_s(),
+                      [this, warm_up = outcome_.warm_up](const std::atomic<bool>& cancelled) {
+                        return plan_branches(system_, campaign_, warm_up, topology_, cancelled);
+                      });
+  }
+  /// Stores the plan in the outcome. Returns false if planning was cancelled.
+  bool finish_planning() {
+    if (!planning_) start_planning();
+    std::shared_ptr<const BranchPlan> plan = planning_->take_result();
+    const bool is_cancelled = planning_->is_cancelled();
+    planning_.reset();
+    if (!is_cancelled) outcome_.branch_plan = std::move(plan);
+    return !is_cancelled;
+  }
 
   void sample_until_stopping_rule_met() {
     const StopReason plain_stop_reason = outcome_.stop_reason;
@@ -150,20 +202,33 @@ class CampaignRunner {
   }
 
   void run_plain_blocks(std::uint64_t extra_runs, const std::function<bool()>& should_stop) {
-    const RunBlocksOptions plan = make_run_blocks_options(outcome_.summary.runs, extra_runs);
-    const auto merge = [&](const BlockSummary& block, std::uint32_t) {
-      const auto& block_summary = static_cast<const RunsSummary&>(block);
-      outcome_.summary.merge(block_summary);
-      if (progress_) {
-        progress_({outcome_.summary.runs, plan.first_run + extra_runs, &outcome_.summary,
-                   &block_summary});
+    RunBlocksOptions options = make_run_blocks_options(outcome_.summary.runs, extra_runs);
+    options.runs_per_task = plain_runs_per_task(system_, campaign_);
+    const std::uint64_t end_run = options.first_run + extra_runs;
+    const auto merge_block = [&](const RunsSummary& block) {
+      outcome_.summary.merge(block);
+      if (progress_) progress_({outcome_.summary.runs, end_run, &outcome_.summary, &block});
+    };
+    std::optional<RunsSummary> partial_block;
+    const auto merge_task = [&](const BlockSummary& summary, std::uint32_t runs) {
+      const auto& task = static_cast<const RunsSummary&>(summary);
+      if (runs == kRunsPerBlock) return merge_block(task);
+      if (partial_block) {
+        partial_block->merge(task);
+      } else {
+        partial_block = task;
       }
+      const bool is_last = outcome_.summary.runs + partial_block->runs == end_run;
+      if (partial_block->runs < kRunsPerBlock && !is_last) return;
+      merge_block(*partial_block);
+      partial_block.reset();
     };
     outcome_.stop_reason =
         run_blocks(
-            plan, [&] { return make_plain_run_worker(system_, campaign_, outcome_.warm_up); },
-            merge, [&](std::uint64_t) { return should_stop(); })
+            options, [&] { return make_plain_run_worker(system_, campaign_, outcome_.warm_up); },
+            merge_task, [&](std::uint64_t) { return should_stop(); })
             .stop_reason;
+    if (partial_block) merge_block(*partial_block);  // cut short by an interrupt or the time limit
   }
 
   void run_rare_event_blocks(std::uint64_t runs, const std::function<bool()>& should_stop) {
@@ -205,6 +270,7 @@ class CampaignRunner {
   CampaignOutcome& outcome_;
   std::shared_ptr<const BranchPlan> branch_plan_;
   Clock::time_point start_time_ = Clock::now();
+  std::optional<BackgroundTask<std::shared_ptr<const BranchPlan>>> planning_;
 };
 
 }  // namespace
@@ -226,15 +292,7 @@ void add_rare_event_sampling(const System& system, const Campaign& campaign,
 void warn_of_rare_causes(const Topology& topology, const System& system, const Campaign& campaign,
                          const CampaignOutcome& outcome, Estimates& estimates) {
   warn_of_undersampled_cut_sets(topology, system, campaign, outcome.summary, estimates);
-  const bool is_interrupted_or_timed_out =
-      outcome.stop_reason == StopReason::interrupt || campaign.time_limit_s;
-  // After only a few quick runs, the rare-cause check would take many times as long as they did.
-  const bool is_quick = outcome.summary.runs < kMinRunsForRareCauseCheck &&
-                        estimated_cpu_s(system, outcome.summary) < kMinCpuForRareCauseCheck_s;
-  if (samples_rare_events(campaign.sampling) || campaign.measure_options.until_first_outage ||
-      is_quick || is_interrupted_or_timed_out || !has_seen_downtime_or_loss(outcome.summary)) {
-    return;
-  }
+  if (!should_check_for_rare_causes(system, campaign, outcome)) return;
   CampaignOutcome checked = outcome;
   add_rare_event_sampling(system, campaign, &topology, checked);
   if (checked.rare_event_summary) warn_of_undersampled_causes(system, campaign, checked, estimates);

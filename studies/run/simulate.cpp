@@ -2,12 +2,15 @@
 
 #include <algorithm>
 #include <cmath>
+#include <optional>
 #include <stdexcept>
 
 #include <fmt/format.h>
 
+#include "engine/base/interrupted.hpp"
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/combine.hpp"
+#include "studies/run/background_task.hpp"
 #include "studies/run/run_campaign.hpp"
 
 namespace nines {
@@ -91,11 +94,20 @@ CampaignResult simulate(const LazilyCompiledTopology& topology, const Campaign& 
       return builder.build_result(std::move(so_far));
     });
   };
+  std::optional<BackgroundTask<std::vector<SingleFailureEffects>>> single_failures;
+  if (!campaign.measure_options.until_first_outage) {
+    single_failures.emplace(campaign, std::nullopt, [&](const std::atomic<bool>& cancelled) {
+      return simulate_single_failures(topology, &cancelled);
+    });
+  }
   CampaignResult result =
       builder.build_result(run_campaign(system, campaign, after_block, &topology));
   warn_of_rare_causes(topology, system, campaign, result.outcome, result.estimates);
-  if (!campaign.measure_options.until_first_outage)
-    add_single_failure_analysis(topology, result.estimates, campaign.interrupted);
+  try {
+    if (single_failures && !result.estimates.services.empty())
+      set_single_failure_effects(single_failures->take_result(), result.estimates);
+  } catch (const Interrupted&) {  // keep the estimates, without the SPOF analysis
+  }
   return result;
 }
 

@@ -61,6 +61,22 @@ TEST(Blocks, AreMergedInOrderForAnyThreadCount) {
   }
 }
 
+TEST(Blocks, InPartsAreCheckedOnlyWhenWhole) {
+  RunBlocksOptions options;
+  options.max_runs = 64 * 3 + 13;
+  options.threads = 7;
+  options.runs_per_task = 8;
+  RunBlocksResult outcome;
+  std::vector<std::uint64_t> checked_at;
+  const auto record_check = [&](std::uint64_t runs) {
+    checked_at.push_back(runs);
+    return false;
+  };
+  EXPECT_EQ(collect_merged_run_indices(options, outcome, record_check), first_n_runs(64 * 3 + 13));
+  EXPECT_EQ(checked_at, (std::vector<std::uint64_t>{64, 128, 192, 205}));
+  EXPECT_EQ(outcome.stop_reason, StopReason::run_limit);
+}
+
 TEST(Blocks, StopAtTheSameRunForAnyThreadCount) {
   for (const unsigned threads : {1U, 2U, 7U}) {
     RunBlocksOptions options;
