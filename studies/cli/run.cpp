@@ -21,7 +21,7 @@
 #include "studies/report/run_report.hpp"
 #include "studies/report/summary/summary.hpp"
 #include "studies/run/simulate.hpp"
-#include "studies/uncertainty/perturbed_inputs.hpp"
+#include "studies/uncertainty/uncertainty.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/document/write.hpp"
 #include "topologies/language/quantity.hpp"
@@ -268,17 +268,13 @@ std::optional<InputUncertainty> estimate_input_uncertainty(const RunOptions& opt
         [&](double fraction_done) { status.show("sampling inputs", fraction_done); },
         topology_trim_options(options)));
   }
-  Campaign draw_campaign = campaign;
-  draw_campaign.rare_event_blocks =
-      scaled_down_campaign(loaded.topology->system(), campaign, outcome, 1.0 / 20)
-          .rare_event_blocks;
   const auto samples = static_cast<double>(options.input_uncertainty_sample_count);
   const auto show_progress = [&](std::size_t i) {
     status.show("sampling inputs", static_cast<double>(i) / samples);
   };
-  return unless_interrupted(propagate_uncertainty(loaded, draw_campaign,
-                                                  options.input_uncertainty_sample_count,
-                                                  show_progress, topology_trim_options(options)));
+  return unless_interrupted(
+      propagate_uncertainty(loaded, campaign, options.input_uncertainty_sample_count, show_progress,
+                            topology_trim_options(options), &outcome));
 }
 
 /// Writes a CSV row for each run and service, to show the variation that the means hide.

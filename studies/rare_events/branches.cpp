@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <bit>
 #include <cmath>
+#include <map>
+#include <string_view>
 #include <utility>
 
 #include "studies/estimate/cpu_time.hpp"
@@ -99,12 +101,18 @@ class RareEventBlockWorker final : public BlockWorker {
 
   SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
                                 const std::atomic<bool>& cancelled) override {
+    return simulate_runs(first_run, count, branch_plan_->runs_per_block, cancelled);
+  }
+
+  /// Like `simulate_block`, but simulates only the first `runs_per_block` runs of every block.
+  SimulatedBlock simulate_runs(std::uint32_t first_run, std::uint32_t count,
+                               std::uint32_t runs_per_block, const std::atomic<bool>& cancelled) {
     auto summary = std::make_unique<RunsSummary>();
     summary->services.resize(ledger_.impact_indexer.service_count);
     summary->groups.resize(ledger_.impact_indexer.group_count);
     const std::uint64_t cpu_before_ns = total_cpu_ns();
     for (std::uint32_t i = 0; i < count; ++i) {
-      if (i % kRunsPerBlock >= branch_plan_->runs_per_block) continue;
+      if (i % kRunsPerBlock >= runs_per_block) continue;
       if (!simulate_run(first_run + i, cancelled)) return {};
       summarizer_.end_run(first_run + i, summary.get());
       summary->total_simulated_s += campaign_.horizon_s;
@@ -323,6 +331,26 @@ void add_rules_and_initial_allocation(const System& system, const Campaign& camp
                         .initial_allocation(plan.failure_sets, trunk_us);
 }
 
+/// Copies the tuned branch counts of `known`. Inputs can change which random sources exist and
+/// which are rare, so sources are matched by name, and the others keep their initial counts.
+void copy_branch_counts(const BranchPlan& known, BranchPlan& plan) {
+  const std::vector<double>& known_counts = known.allocation.mean_branch_counts;
+  std::vector<double>& counts = plan.allocation.mean_branch_counts;
+  const std::uint32_t first_source = plan.sources.impairment_type_count();
+  std::copy_n(known_counts.begin(), first_source, counts.begin());
+  std::map<std::pair<RareEventSource::Kind, std::string_view>, double> count_by_source;
+  for (std::uint32_t i = 0; i < known.sources.size(); ++i) {
+    if (!known.rules.by_random_source[i].is_rare) continue;
+    double& count = count_by_source[{known.sources[i].kind, known.sources[i].name}];
+    count = std::max(count, known_counts[first_source + i]);
+  }
+  for (std::uint32_t i = 0; i < plan.sources.size(); ++i) {
+    const auto found = count_by_source.find({plan.sources[i].kind, plan.sources[i].name});
+    if (found != count_by_source.end() && found->second > 0)
+      counts[first_source + i] = found->second;
+  }
+}
+
 }  // namespace
 
 bool can_sample_rare_events(const System& system, const Campaign& campaign) {
@@ -369,6 +397,32 @@ std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Camp
   allocator.adjust_impact_priorities(plan.failure_sets);
   plan.failure_sets.update_importance();
   return std::make_shared<BranchPlan>(std::move(plan));
+}
+
+std::shared_ptr<const BranchPlan> adapt_branch_plan(const System& system, const Campaign& campaign,
+                                                    const WarmUp& warm_up, const BranchPlan& known,
+                                                    const std::atomic<bool>& cancelled) {
+  if (!can_sample_rare_events(system, campaign)) return nullptr;
+  const RareEventSourceList sources(system);
+  if (sources.component_count() != known.sources.component_count() ||
+      sources.impairable_element_count() != known.sources.impairable_element_count() ||
+      sources.impairment_type_count() != known.sources.impairment_type_count())
+    return nullptr;
+  auto plan = std::make_shared<BranchPlan>(BranchPlan{sources, FailureSets(system, sources)});
+  plan->failure_sets.copy_findings_from(system, known.failure_sets);
+  add_rules_and_initial_allocation(system, campaign, warm_up, cancelled, *plan);
+  copy_branch_counts(known, *plan);
+  return plan;
+}
+
+std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const Campaign& campaign,
+                                                     const WarmUp& warm_up,
+                                                     std::shared_ptr<const BranchPlan> plan,
+                                                     std::uint32_t runs,
+                                                     const std::atomic<bool>& cancelled) {
+  return RareEventBlockWorker(system, campaign, warm_up, std::move(plan))
+      .simulate_runs(0, runs, kRunsPerBlock, cancelled)
+      .summary;
 }
 
 std::unique_ptr<BlockWorker> make_branch_worker(const System& system, const Campaign& campaign,

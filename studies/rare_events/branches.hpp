@@ -55,6 +55,19 @@ std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Camp
 std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Campaign& campaign,
                                                 FailureSets sets);
 
+/// Adapts `known`, the plan for a system that differs only in its times and probabilities, with no
+/// search and no pilot runs. Returns null if the two systems differ in their failure modes.
+std::shared_ptr<const BranchPlan> adapt_branch_plan(const System& system, const Campaign& campaign,
+                                                    const WarmUp& warm_up, const BranchPlan& known,
+                                                    const std::atomic<bool>& cancelled);
+
+/// Simulates runs 0 to `runs` - 1 with their branches. Returns null if cancelled.
+std::unique_ptr<BlockSummary> simulate_with_branches(const System& system, const Campaign& campaign,
+                                                     const WarmUp& warm_up,
+                                                     std::shared_ptr<const BranchPlan> plan,
+                                                     std::uint32_t runs,
+                                                     const std::atomic<bool>& cancelled);
+
 /// Returns a worker that simulates blocks of runs with branches; see branch_summary.hpp. A block of
 /// a slow model holds fewer than `kRunsPerBlock` runs. `system` and `campaign` must outlive the
 /// worker.

@@ -78,6 +78,22 @@ FailureSets::FailureSets(const System& system, const RareEventSourceList& source
   }
 }
 
+void FailureSets::copy_findings_from(const System& system, const FailureSets& other) {
+  single_failure_delays_ = other.single_failure_delays_;
+  sets_ = other.sets_;
+  set_index_by_elements_ = other.set_index_by_elements_;
+  single_element_impacts_ = other.single_element_impacts_;
+  sets_by_element_ = other.sets_by_element_;
+  set_count_by_impact_ = other.set_count_by_impact_;
+  priority_by_impact_ = other.priority_by_impact_;
+  up_but_impaired_times_s_ = other.up_but_impaired_times_s_;
+  const std::vector<FailureMode>& modes = system.model->failure_modes;
+  for (std::size_t m = 0; m < modes.size(); ++m) {
+    if (modes[m].repair_start != RepairStart::immediate)
+      down_times_s_[m] = std::max(down_times_s_[m], other.down_times_s_[m]);
+  }
+}
+
 void FailureSets::add_mode(ForcibleFailure mode) {
   if (!(mode.rate_per_s > 0)) return;
   modes_by_element_[mode.element].push_back(static_cast<std::uint32_t>(modes_.size()));

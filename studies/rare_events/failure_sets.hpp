@@ -32,6 +32,9 @@ class FailureSets {
   static constexpr std::size_t kMaxSetSize = 8;  ///< larger failure sets are ignored
   FailureSets(const System& system, const RareEventSourceList& sources);
 
+  /// Takes over the sets, priorities and measured times of `other`, which belongs to a system with
+  /// the same components and failure modes as `system`. Call `update_importance` afterwards.
+  void copy_findings_from(const System& system, const FailureSets& other);
   /// Records that `elements`, in ascending order, together cause the impact (see `ImpactIndexer`).
   void add(std::size_t impact_index, const CutSet& elements);
   /// Recomputes the sets' importance and the impairments' expected impact. Call after any change.

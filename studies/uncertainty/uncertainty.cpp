@@ -2,156 +2,97 @@
 
 #include <algorithm>
 #include <cmath>
-#include <map>
 #include <stdexcept>
 
-#include <fmt/format.h>
-
-#include "engine/base/hash.hpp"
-#include "engine/random/random.hpp"
-#include "studies/estimate/estimates.hpp"
-#include "studies/rare_events/combine.hpp"
-#include "studies/uncertainty/perturbed_inputs.hpp"
+#include "studies/estimate/cpu_time.hpp"
+#include "studies/uncertainty/input_draws.hpp"
+#include "studies/uncertainty/input_sampler.hpp"
 #include "studies/uncertainty/regression.hpp"
-#include "topologies/compiling/compile.hpp"
-#include "topologies/language/quantity.hpp"
 
 namespace nines {
 namespace {
 
-/// Returns the u-quantile of the triangular distribution with a <= mode <= b.
-double triangular_quantile(double a, double mode, double b, double u) {
-  return u * (b - a) < mode - a ? a + std::sqrt(u * (b - a) * (mode - a))
-                                : b - std::sqrt((1.0 - u) * (b - a) * (b - mode));
-}
+// docs/methods/statistics.md explains these constants.
+constexpr std::size_t kDefaultInputSamples = 60;
+constexpr std::size_t kPilotInputSamples = 15;
+constexpr double kMinRunsPerInputSample = 2.0;
+constexpr double kMaxNominalRunSharePerSample = 1.0 / 20;
+constexpr double kRunsPerSampleForObjectives = 100.0;
+// Relative standard error of a sample's downtime: the most allowed, and the least worth paying for.
+constexpr double kMaxSampleError = 0.25;
+constexpr double kNegligibleSampleError = 0.03;
+constexpr double kTargetNoiseToInputVariance = 0.25;
+constexpr double kInputSamplingCpuBudget_s = 60.0;
+constexpr double kLoadTimePerComponent_s = 1e-4;
 
-/// Returns the u-quantile of an input divided by its nominal value. The scale is logarithmic, or
-/// log-odds for a fraction, so that 99.9 % lies midway between 99 % and 99.99 %. A range that
-/// reaches 100 % has no log-odds, and uses a linear scale.
-double input_factor_quantile(const UncertaintyRange& range, double u) {
-  const auto logit = [](double x) { return std::log(x) - std::log1p(-x); };
-  const bool is_fraction = range.dimension == Dimension::fraction;
-  double drawn = 0.0;
-  if (is_fraction && range.high < 1.0) {
-    const double x =
-        triangular_quantile(logit(range.low), logit(range.nominal), logit(range.high), u);
-    drawn = 1.0 / (1.0 + std::exp(-x));
-  } else if (is_fraction && range.high == 1.0) {
-    drawn = triangular_quantile(range.low, range.nominal, range.high, u);
-  } else {
-    drawn = std::exp(
-        triangular_quantile(std::log(range.low), std::log(range.nominal), std::log(range.high), u));
-  }
-  return drawn / range.nominal;
-}
-
-/// A mean over runs, and the variance of that mean.
-struct MeanWithVariance {
+/// The variance between the means of samples, and the part of it that is simulation noise.
+struct VarianceOfSamples {
   double mean = 0.0;
-  double variance = 0.0;
+  double total = 0.0;
+  double noise = 0.0;
+
+  explicit VarianceOfSamples(const std::vector<MeanWithVariance>& samples) {
+    const auto count = static_cast<double>(samples.size());
+    for (const MeanWithVariance& s : samples) {
+      mean += s.mean / count;
+      noise += s.variance / count;
+    }
+    for (const MeanWithVariance& s : samples)
+      total += (s.mean - mean) * (s.mean - mean) / (count - 1.0);
+  }
+  double from_inputs() const { return std::max(0.0, total - noise); }
+  /// Returns the factor on deviations from the mean that removes the noise.
+  double shrinkage() const { return total > 0 ? std::sqrt(from_inputs() / total) : 0.0; }
 };
-MeanWithVariance sample_mean(double sum, double sum_of_squares, double runs) {
-  const double mean = sum / runs;
-  return {mean, std::max(0.0, sum_of_squares / runs - mean * mean) / (runs - 1.0)};
+
+/// Returns the variance of the logarithms (by the delta method); nullopt if a sample is 0.
+std::optional<VarianceOfSamples> variance_of_logarithms(std::vector<MeanWithVariance> samples) {
+  for (MeanWithVariance& s : samples) {
+    if (!(s.mean > 0)) return std::nullopt;
+    s = {std::log(s.mean), s.variance / (s.mean * s.mean)};
+  }
+  return VarianceOfSamples(samples);
 }
 
-MeasureUncertainty decompose_variance(std::vector<MeanWithVariance> samples) {
+/// Returns the means of the samples, shrunk towards their average to remove the noise. Noise grows
+/// with the value, so a linear scale would raise the low end of a wide range many times over.
+std::vector<double> values_without_noise(const std::vector<MeanWithVariance>& samples) {
+  const VarianceOfSamples linear(samples);
+  const std::optional<VarianceOfSamples> logarithmic = variance_of_logarithms(samples);
+  std::vector<double> values;
+  double sum = 0.0;
+  for (const MeanWithVariance& s : samples) {
+    sum += values.emplace_back(logarithmic ? std::pow(s.mean, logarithmic->shrinkage())
+                                           : std::lerp(linear.mean, s.mean, linear.shrinkage()));
+  }
+  if (!logarithmic) return values;
+  for (double& value : values) value *= linear.mean * static_cast<double>(values.size()) / sum;
+  return values;
+}
+
+MeasureUncertainty decompose_variance(const std::vector<MeanWithVariance>& samples) {
   const auto count = static_cast<double>(samples.size());
-  MeasureUncertainty result;
-  double within = 0.0;
-  for (const MeanWithVariance& s : samples) {
-    result.mean += s.mean / count;
-    within += s.variance / count;
-  }
-  double between = 0.0;
-  for (const MeanWithVariance& s : samples) {
-    between += (s.mean - result.mean) * (s.mean - result.mean) / (count - 1.0);
-  }
-  const double input_variance = std::max(0.0, between - within);
-  result.standard_error = std::sqrt(between / count);
-  result.simulation_sd = std::sqrt(within);
-  result.input_sd = std::sqrt(input_variance);
-  const double shrink = between > 0 ? std::sqrt(input_variance / between) : 0.0;
-  std::ranges::sort(samples, {}, &MeanWithVariance::mean);
+  const VarianceOfSamples variance(samples);
+  std::vector<double> values = values_without_noise(samples);
+  std::ranges::sort(values);
   const auto quantile = [&](double p) {
     const double rank = std::clamp(p * count - 0.5, 0.0, count - 1.0);  // Hazen's plotting position
     const auto below = static_cast<std::size_t>(rank);
-    const double value =
-        std::lerp(samples[below].mean, samples[std::min(below + 1, samples.size() - 1)].mean,
-                  rank - std::floor(rank));
-    return std::max(0.0, result.mean + shrink * (value - result.mean));
+    return std::lerp(values[below], values[std::min(below + 1, values.size() - 1)],
+                     rank - std::floor(rank));
   };
-  result.p05 = quantile(0.05);
-  result.p50 = quantile(0.50);
-  result.p95 = quantile(0.95);
-  return result;
+  return {.mean = variance.mean,
+          .standard_error = std::sqrt(variance.total / count),
+          .simulation_sd = std::sqrt(variance.noise),
+          .input_sd = std::sqrt(variance.from_inputs()),
+          .p05 = quantile(0.05),
+          .p50 = quantile(0.50),
+          .p95 = quantile(0.95)};
 }
-
-/// Returns the factor on each nominal value, indexed by input and then by sample. Each of the
-/// `samples` equally likely strata of an input is drawn exactly once.
-std::vector<std::vector<double>> latin_hypercube_factors(
-    const std::vector<UncertaintyRange>& ranges, std::uint64_t seed, std::size_t samples) {
-  std::vector<std::vector<double>> factors;
-  for (const UncertaintyRange& range : ranges) {
-    const std::uint64_t stream = stable_hash(fmt::format("input doubt/{}", factors.size()));
-    std::vector<double>& drawn = factors.emplace_back();
-    for (std::size_t i = 0; i < samples; ++i) {
-      const auto [offset, shuffle_draw] =
-          draw_uniforms(seed, {stream, static_cast<std::uint32_t>(i), 0});
-      drawn.push_back(input_factor_quantile(
-          range, (static_cast<double>(i) + offset) / static_cast<double>(samples)));
-      std::swap(
-          drawn[i],
-          drawn[std::min(i, static_cast<std::size_t>(shuffle_draw * static_cast<double>(i + 1)))]);
-    }
-  }
-  return factors;
-}
-
-LoadResult with_scaled_inputs(const LoadResult& loaded,
-                              const std::vector<std::vector<double>>& factors, std::size_t sample) {
-  std::map<std::uint32_t, std::string> texts;
-  for (std::size_t d = 0; d < factors.size(); ++d) {
-    const UncertaintyRange& range = loaded.topology->uncertainty_ranges[d];
-    const std::size_t digits = number_prefix_length(range.nominal_text);
-    const double value = parse_number(range.nominal_text.substr(0, digits)).value.value_or(0.0);
-    texts[range.span.begin] =
-        fmt::format("{}{:.17g}{}{}", range.text_before_value, value * factors[d][sample],
-                    range.nominal_text.substr(digits), range.text_after_value);
-  }
-  return with_input_values(loaded, texts);
-}
-
-struct ServiceResultsByInputSample {
-  std::vector<MeanWithVariance> unavailability;
-  std::vector<MeanWithVariance> outages_per_year;
-
-  void add(const ServiceEstimates& estimates, const ServiceSummary& sums,
-           const RunsSummary& summary) {
-    if (estimates.rare_event_runs > 0) {
-      const auto from_interval = [](const Estimate& e) {
-        constexpr double kIntervalWidthInErrors = 2 * 1.96;  // width of a 95 % confidence interval
-        return MeanWithVariance{e.value, std::pow((e.high - e.low) / kIntervalWidthInErrors, 2)};
-      };
-      unavailability.push_back(from_interval(estimates.unavailability));
-      outages_per_year.push_back(from_interval(estimates.outages_per_year));
-      return;
-    }
-    const auto runs = static_cast<double>(summary.runs);
-    const double span_s = summary.total_simulated_s / runs;
-    const double years = span_s / kYear_s;
-    unavailability.push_back(sample_mean(sums.downtime_and_outage_sums.x / span_s,
-                                         sums.downtime_and_outage_sums.xx / (span_s * span_s),
-                                         runs));
-    outages_per_year.push_back(
-        sample_mean(sums.outage_counts.x / years, sums.outage_counts.xx / (years * years), runs));
-  }
-};
 
 /// Returns the most influential inputs. The fit is log-log, as downtime follows powers of inputs.
 std::vector<std::size_t> most_influential_inputs(
-    std::vector<std::vector<double>> factors, const std::vector<MeanWithVariance>& unavailability,
-    double mean) {
+    InputFactors factors, const std::vector<MeanWithVariance>& unavailability, double mean) {
   constexpr std::size_t kMaxDominantInputs = 3;
   if (!(mean > 0) || unavailability.size() < factors.front().size()) return {};
   for (std::vector<double>& input_factors : factors) {
@@ -162,6 +103,100 @@ std::vector<std::size_t> most_influential_inputs(
     logarithms.push_back(std::log(sample.mean + 0.01 * mean));  // offset avoids log(0)
   return select_predictors(std::move(factors), std::move(logarithms), kMaxDominantInputs);
 }
+
+InputUncertainty summarise_input_samples(const Topology& topology, const InputSampler& sampler,
+                                         const InputSampleResults& results, RunsPerSample runs) {
+  InputUncertainty uncertainty{sampler.factors().front().size(), runs.plain, {}};
+  if (results.sample_count < 2) return uncertainty;
+  for (const InputSampleResults::Service& samples : results.services) {
+    ServiceUncertainty& service = uncertainty.services.emplace_back(
+        ServiceUncertainty{samples.name, decompose_variance(samples.unavailability),
+                           decompose_variance(samples.outages_per_year)});
+    for (const std::size_t d : most_influential_inputs(sampler.factors(), samples.unavailability,
+                                                       service.unavailability.mean)) {
+      service.dominant_input_offsets.push_back(topology.uncertainty_ranges[d].span.begin);
+    }
+  }
+  for (const double sum : results.objective_met_probability_sums) {
+    uncertainty.objective_met_probabilities.push_back(sum /
+                                                      static_cast<double>(results.sample_count));
+  }
+  return uncertainty;
+}
+
+/// Chooses the number of runs per sample from the nominal outcome, and then from a pilot.
+class RunsPerSampleChooser {
+ public:
+  RunsPerSampleChooser(const LazilyCompiledTopology& topology, const InputSampler& sampler,
+                       const CampaignOutcome& nominal)
+      : topology_(topology), sampler_(sampler), nominal_(nominal) {}
+
+  /// Returns the runs that limit a sample's error to `kMaxSampleError`. The nominal outcome has
+  /// more runs than a pilot, so its variance includes rare outages that the pilot would miss.
+  RunsPerSample minimum() const {
+    RunsPerSample runs;
+    if (sampler_.has_objectives()) require(false, kRunsPerSampleForObjectives, runs);
+    for (const InputSampler::Service& service : sampler_.services()) {
+      const RunsSummary& summary = nominal_summary(service.uses_rare_events);
+      const BivariateRunSums& downtime = summary.services[service.index].downtime_and_outage_sums;
+      const double relative_variance =
+          downtime.x > 0
+              ? static_cast<double>(summary.runs) * downtime.xx / (downtime.x * downtime.x) - 1.0
+              : 0.0;
+      require(service.uses_rare_events, relative_variance / (kMaxSampleError * kMaxSampleError),
+              runs);
+    }
+    return runs;
+  }
+
+  /// Returns the runs that make the noise small beside the effect of the inputs in `pilot`.
+  RunsPerSample after_pilot(const InputSampleResults& pilot, RunsPerSample pilot_runs) const {
+    RunsPerSample runs = pilot_runs;
+    for (std::size_t s = 0; s < pilot.services.size(); ++s) {
+      const InputSampler::Service& service = sampler_.services()[s];
+      const RunsSummary& summary = nominal_summary(service.uses_rare_events);
+      if (summary.services[service.index].runs_with_downtime == 0) continue;
+      const auto variance = variance_of_logarithms(pilot.services[s].unavailability);
+      const double growth =
+          variance
+              ? variance->noise / std::max(kTargetNoiseToInputVariance * variance->from_inputs(),
+                                           kNegligibleSampleError * kNegligibleSampleError)
+              : kNever;
+      require(service.uses_rare_events,
+              growth * (service.uses_rare_events ? pilot_runs.rare_event : pilot_runs.plain), runs);
+    }
+    return runs;
+  }
+
+  bool is_within_budget(RunsPerSample runs) const {
+    double sample_s = estimated_cpu_s(topology_.system(), nominal_.summary) * runs.plain /
+                          static_cast<double>(nominal_.summary.runs) +
+                      kLoadTimePerComponent_s * static_cast<double>(topology_.components.size());
+    if (runs.rare_event > 0) {
+      const RunsSummary& summary = nominal_summary(true);  // `event_count` is in microseconds
+      sample_s += 1e-6 * static_cast<double>(summary.event_count) * runs.rare_event /
+                  static_cast<double>(summary.runs);
+    }
+    return kDefaultInputSamples * sample_s <= kInputSamplingCpuBudget_s;
+  }
+
+ private:
+  const RunsSummary& nominal_summary(bool of_rare_events) const {
+    return of_rare_events && nominal_.rare_event_summary ? *nominal_.rare_event_summary
+                                                         : nominal_.summary;
+  }
+  void require(bool of_rare_events, double wanted, RunsPerSample& runs) const {
+    const double limit =
+        kMaxNominalRunSharePerSample * static_cast<double>(nominal_summary(of_rare_events).runs);
+    std::uint32_t& count = of_rare_events ? runs.rare_event : runs.plain;
+    count = std::max(count, static_cast<std::uint32_t>(std::ceil(
+                                std::max(kMinRunsPerInputSample, std::min(wanted, limit)))));
+  }
+
+  const LazilyCompiledTopology& topology_;
+  const InputSampler& sampler_;
+  const CampaignOutcome& nominal_;
+};
 
 }  // namespace
 
@@ -174,88 +209,51 @@ LoadResult with_sampled_inputs(const LoadResult& loaded, std::uint64_t seed, std
 InputUncertainty propagate_uncertainty(const LoadResult& loaded, const Campaign& campaign,
                                        std::size_t samples,
                                        const std::function<void(std::size_t)>& progress,
-                                       const SimulatedEventFilter& trim) {
+                                       const SimulatedEventFilter& trim,
+                                       const CampaignOutcome* nominal) {
   if (loaded.topology->uncertainty_ranges.empty()) {
     throw std::invalid_argument(
         "no input has an uncertainty range\nhint: add one after a value, as in mttf: 90d "
         "(60d..150d)");
   }
-  InputUncertainty result;
-  result.sample_count = samples;
-  Campaign per_sample = campaign;
-  per_sample.runs = result.runs_per_sample =
-      (campaign.runs + samples * kRunsPerBlock - 1) / (samples * kRunsPerBlock) * kRunsPerBlock;
-  per_sample.precision.reset();
-  per_sample.sampling = Sampling::fixed_run_count;
-  per_sample.confidence = 0.95;
-  const auto factors =
-      latin_hypercube_factors(loaded.topology->uncertainty_ranges, campaign.seed, samples);
-  std::vector<ServiceResultsByInputSample> service_samples;
-  for (std::size_t i = 0; i < samples; ++i) {
-    if (progress) progress(i);
-    const LoadResult drawn = with_scaled_inputs(loaded, factors, i);
-    if (!drawn.topology) {
-      throw std::invalid_argument(
-          fmt::format("sample {} from the uncertainty ranges gives an invalid topology:\n{}", i + 1,
-                      format_diagnostics(drawn.errors, drawn.source)));
-    }
-    const PreparedTopologyPtr topology = filter_topology_events(drawn.topology, trim);
-    per_sample.seed = hash_mix(campaign.seed, i + 1);
-    const CampaignOutcome outcome = run_scaled_campaign(*topology, per_sample);
-    if (outcome.stop_reason == StopReason::interrupt) break;
-    const Estimates estimates =
-        estimate(topology->system(), per_sample, outcome, EstimateDetail::means);
-    std::size_t top_level = 0;
-    for (std::size_t s = 0; s < estimates.services.size(); ++s) {
-      if (estimates.services[s].parent_service_index) continue;
-      if (i == 0) result.services.push_back({estimates.services[s].name, {}, {}});
-      service_samples.resize(result.services.size());
-      service_samples[top_level++].add(estimates.services[s], outcome.summary.services[s],
-                                       outcome.summary);
-    }
-    result.objective_met_probabilities.resize(estimates.objectives.size());
-    for (std::size_t o = 0; o < estimates.objectives.size(); ++o) {
-      result.objective_met_probabilities[o] +=
-          estimates.objectives[o].met_probability.value / static_cast<double>(samples);
-    }
+  const InputSampler sampler(loaded, campaign, samples, trim, nominal);
+  const std::uint64_t blocks =
+      (campaign.runs + samples * kRunsPerBlock - 1) / (samples * kRunsPerBlock);
+  RunsPerSample runs{.plain = static_cast<std::uint32_t>(blocks * kRunsPerBlock)};
+  if (nominal != nullptr && nominal->rare_event_summary &&
+      std::ranges::any_of(sampler.services(), &InputSampler::Service::uses_rare_events)) {
+    const auto nominal_blocks = static_cast<double>(nominal->rare_event_blocks);
+    runs.rare_event = static_cast<std::uint32_t>(
+        std::ceil(kMaxNominalRunSharePerSample * nominal_blocks) *
+        static_cast<double>(nominal->rare_event_summary->runs) / nominal_blocks);
   }
-  for (std::size_t s = 0;
-       s < service_samples.size() && service_samples[s].unavailability.size() >= 2; ++s) {
-    ServiceUncertainty& service = result.services[s];
-    service.unavailability = decompose_variance(service_samples[s].unavailability);
-    service.outages_per_year = decompose_variance(service_samples[s].outages_per_year);
-    for (const std::size_t d : most_influential_inputs(factors, service_samples[s].unavailability,
-                                                       service.unavailability.mean)) {
-      service.dominant_input_offsets.push_back(loaded.topology->uncertainty_ranges[d].span.begin);
-    }
-  }
-  return result;
+  InputSampleResults results;
+  sampler.simulate_until(samples, runs, results, progress);
+  return summarise_input_samples(*loaded.topology, sampler, results, runs);
 }
 
 std::optional<InputUncertainty> propagate_uncertainty_within_cpu_budget(
     const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& outcome,
     const std::function<void(double)>& progress, const SimulatedEventFilter& trim) {
-  constexpr std::size_t kSampleCount = 60;
-  constexpr double kRunFraction = 1.0 / 20;  // share of the original runs, per sample
-  constexpr double kCpuBudget_s = 60.0;
-  constexpr double kLoadTimePerComponent_s = 1e-4;
   const LazilyCompiledTopology& topology = *loaded.topology;
   if (topology.uncertainty_ranges.empty() || outcome.summary.runs == 0) return std::nullopt;
-  Campaign scaled_down = scaled_down_campaign(topology.system(), campaign, outcome, kRunFraction);
-  const double cpu_per_sample_s =
-      estimated_cpu_s(topology.system(), outcome) * static_cast<double>(scaled_down.runs) /
-          static_cast<double>(outcome.summary.runs) +
-      kLoadTimePerComponent_s * static_cast<double>(topology.components.size());
-  if (kSampleCount * cpu_per_sample_s > kCpuBudget_s) return std::nullopt;
-  scaled_down.runs *= kSampleCount;
-  const auto report_progress = [&](std::size_t i) {
-    if (progress) progress(static_cast<double>(i) / kSampleCount);
-  };
+  const InputSampler sampler(loaded, campaign, kDefaultInputSamples, trim, &outcome);
+  const RunsPerSampleChooser chooser(topology, sampler, outcome);
+  const RunsPerSample pilot_runs = chooser.minimum();
+  if (!chooser.is_within_budget(pilot_runs)) return std::nullopt;
   try {
-    InputUncertainty uncertainty =
-        propagate_uncertainty(loaded, scaled_down, kSampleCount, report_progress, trim);
-    if (campaign.interrupted != nullptr && *campaign.interrupted) return std::nullopt;
-    return uncertainty;
+    InputSampleResults results;
+    if (progress) progress(0.0);
+    if (!sampler.simulate_until(kPilotInputSamples, pilot_runs, results)) return std::nullopt;
+    const RunsPerSample runs = chooser.after_pilot(results, pilot_runs);
+    if (!chooser.is_within_budget(runs)) return std::nullopt;
+    if (runs != pilot_runs) results = {};
+    const auto report_progress = [&](std::size_t done) {
+      if (progress) progress(static_cast<double>(done) / kDefaultInputSamples);
+    };
+    if (!sampler.simulate_until(kDefaultInputSamples, runs, results, report_progress))
+      return std::nullopt;
+    return summarise_input_samples(topology, sampler, results, runs);
   } catch (const std::invalid_argument&) {
     // An invalid sample is reported only if the user asked for this analysis.
     return std::nullopt;

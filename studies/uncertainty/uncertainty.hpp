@@ -1,5 +1,5 @@
 // Propagates the uncertainty ranges of the inputs to the results. Start here; the other files of
-// this folder rerun a topology with changed inputs, and rank the inputs by regression.
+// this folder draw and simulate the inputs, and rank them by regression.
 #pragma once
 
 #include <functional>
@@ -33,7 +33,7 @@ struct ServiceUncertainty {
 
 struct InputUncertainty {
   std::size_t sample_count = 0;
-  std::uint64_t runs_per_sample = 0;
+  std::uint64_t runs_per_sample = 0;         ///< plain runs
   std::vector<ServiceUncertainty> services;  ///< top-level services only
   /// Probability of meeting each of `Estimates::objectives`, averaged over all samples.
   std::vector<double> objective_met_probabilities = {};
@@ -42,7 +42,8 @@ struct InputUncertainty {
 /// Draws `samples` sets of inputs as a Latin hypercube (McKay, Beckman, Conover, Technometrics 21,
 /// 1979), and simulates each with its own seed after applying `trim`. An input is triangular over
 /// its range on a log scale (log-odds for fractions), with the mode at its nominal value.
-/// `campaign.runs` is divided among the samples in whole blocks; each gets all `rare_event_blocks`.
+/// `campaign.runs` is divided among the samples in whole blocks. A service that needed
+/// rare-event sampling in `nominal`, the outcome with the nominal inputs, gets it in each sample.
 ///
 /// An analysis of variance separates input uncertainty from noise (Sun, Apley, Staum, "Efficient
 /// nested simulation for estimating the variance of a conditional expectation", Operations Research
@@ -51,9 +52,11 @@ struct InputUncertainty {
 InputUncertainty propagate_uncertainty(const LoadResult& loaded, const Campaign& campaign,
                                        std::size_t samples,
                                        const std::function<void(std::size_t sample)>& progress = {},
-                                       const SimulatedEventFilter& trim = {});
+                                       const SimulatedEventFilter& trim = {},
+                                       const CampaignOutcome* nominal = nullptr);
 
-/// Runs `propagate_uncertainty` for an existing outcome, within a small CPU budget. Returns nullopt
+/// Like `propagate_uncertainty`, for an existing outcome, with only as many runs per sample as it
+/// takes to tell the effect of the inputs from simulation noise. Returns nullopt
 /// if no input has a range, it would take too long, a sample is invalid, or it is interrupted.
 std::optional<InputUncertainty> propagate_uncertainty_within_cpu_budget(
     const LoadResult& loaded, const Campaign& campaign, const CampaignOutcome& outcome,

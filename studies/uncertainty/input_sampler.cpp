@@ -1,0 +1,180 @@
+#include "studies/uncertainty/input_sampler.hpp"
+
+#include <algorithm>
+#include <memory>
+#include <stdexcept>
+
+#include <fmt/format.h>
+
+#include "engine/base/hash.hpp"
+#include "studies/estimate/estimates.hpp"
+#include "studies/rare_events/branches.hpp"
+#include "studies/rare_events/combine.hpp"
+
+namespace nines {
+namespace {
+
+constexpr std::uint32_t kPlainRunsIfNothingToForce = 8 * kRunsPerBlock;
+
+struct SimulatedInputSample final : BlockSummary {
+  std::string error;                               ///< empty if the topology is valid
+  std::vector<MeanWithVariance> unavailability;    ///< by top-level service
+  std::vector<MeanWithVariance> outages_per_year;  ///< by top-level service
+  std::vector<double> objective_met_probabilities;
+
+  void add_service(const RunsSummary& summary, std::size_t service) {
+    const auto runs = static_cast<double>(summary.runs);
+    const auto mean_per = [&](double unit, const BivariateRunSums& sums) {
+      const double mean = sums.x / unit / runs;
+      const double variance = std::max(0.0, sums.xx / (unit * unit) / runs - mean * mean);
+      return MeanWithVariance{mean, variance / (runs - 1.0)};
+    };
+    const double span_s = summary.total_simulated_s / runs;
+    const ServiceSummary& sums = summary.services[service];
+    unavailability.push_back(mean_per(span_s, sums.downtime_and_outage_sums));
+    outages_per_year.push_back(mean_per(span_s / kYear_s, sums.outage_counts));
+  }
+};
+
+/// Loads, capacities and required shares of the load decide how many failures a service survives.
+bool may_ranges_change_failure_sets(const Topology& topology) {
+  const bool has_required_share =
+      std::ranges::any_of(topology.services, [](const TopologyService& service) {
+        return service.settings.number("serves_at_least") > 0;
+      });
+  return std::ranges::any_of(topology.uncertainty_ranges, [&](const UncertaintyRange& range) {
+    return range.dimension == Dimension::rate || range.dimension == Dimension::writes ||
+           (range.dimension == Dimension::fraction && has_required_share);
+  });
+}
+
+}  // namespace
+
+/// Simulates one sample as if it were one run, so that `run_blocks` can schedule the samples.
+class InputSampler::Worker final : public BlockWorker {
+ public:
+  Worker(const InputSampler& sampler, RunsPerSample runs)
+      : sampler_(sampler), runs_(runs), campaign_(sampler.campaign_) {
+    campaign_.measure_options.record_each_run = false;
+    campaign_.time_limit_s.reset();
+  }
+
+  SimulatedBlock simulate_block(std::uint32_t sample, std::uint32_t,
+                                const std::atomic<bool>& cancelled) override {
+    auto result = std::make_unique<SimulatedInputSample>();
+    const LoadResult drawn = with_scaled_inputs(sampler_.loaded_, sampler_.factors_, sample);
+    campaign_.seed = hash_mix(sampler_.campaign_.seed, sample + std::uint64_t{1});
+    if (!drawn.topology) {
+      result->error =
+          fmt::format("sample {} from the uncertainty ranges gives an invalid topology:\n{}",
+                      sample + 1, format_diagnostics(drawn.errors, drawn.source));
+    } else if (!simulate(*filter_topology_events(drawn.topology, sampler_.trim_), cancelled,
+                         *result)) {
+      return {};
+    }
+    return {std::move(result), 1};
+  }
+
+ private:
+  /// Returns false if cancelled.
+  bool simulate(const LazilyCompiledTopology& topology, const std::atomic<bool>& cancelled,
+                SimulatedInputSample& result) const {
+    const System& system = topology.system();
+    const WarmUp warm_up = check_campaign_and_find_warm_up(system, campaign_);
+    std::uint32_t plain_runs = runs_.plain;
+    std::unique_ptr<BlockSummary> rare_events;
+    if (runs_.rare_event > 0) {
+      if (auto plan = make_plan(topology, warm_up, cancelled)) {
+        rare_events = simulate_with_branches(system, campaign_, warm_up, std::move(plan),
+                                             runs_.rare_event, cancelled);
+      } else {
+        plain_runs = std::max(plain_runs, kPlainRunsIfNothingToForce);
+      }
+    }
+    std::unique_ptr<BlockSummary> plain;
+    if (plain_runs > 0) {
+      plain = make_plain_run_worker(system, campaign_, warm_up)
+                  ->simulate_block(0, plain_runs, cancelled)
+                  .summary;
+    }
+    if (cancelled) return false;
+    for (const Service& service : sampler_.services_) {
+      const BlockSummary& summary = service.uses_rare_events && rare_events ? *rare_events : *plain;
+      result.add_service(static_cast<const RunsSummary&>(summary), service.index);
+    }
+    if (!plain || (sampler_.nominal_ != nullptr && !sampler_.has_objectives_)) return true;
+    const Estimates estimates =
+        estimate(system, campaign_, static_cast<const RunsSummary&>(*plain), EstimateDetail::means);
+    for (const ObjectiveEstimate& objective : estimates.objectives)
+      result.objective_met_probabilities.push_back(objective.met_probability.value);
+    return true;
+  }
+
+  /// Returns null if nothing can be forced with these inputs.
+  std::shared_ptr<const BranchPlan> make_plan(const LazilyCompiledTopology& topology,
+                                              const WarmUp& warm_up,
+                                              const std::atomic<bool>& cancelled) const {
+    const System& system = topology.system();
+    const auto known = sampler_.nominal_->branch_plan.value_or(nullptr);
+    if (known && !may_ranges_change_failure_sets(*sampler_.loaded_.topology)) {
+      if (auto plan = adapt_branch_plan(system, campaign_, warm_up, *known, cancelled)) return plan;
+    }
+    return plan_branches(system, campaign_, warm_up, &topology, cancelled);
+  }
+
+  const InputSampler& sampler_;
+  RunsPerSample runs_;
+  Campaign campaign_;
+};
+
+InputSampler::InputSampler(const LoadResult& loaded, const Campaign& campaign, std::size_t samples,
+                           const SimulatedEventFilter& trim, const CampaignOutcome* nominal)
+    : loaded_(loaded),
+      campaign_(campaign),
+      trim_(trim),
+      nominal_(nominal),
+      factors_(
+          latin_hypercube_factors(loaded.topology->uncertainty_ranges, campaign.seed, samples)) {
+  const System& system = loaded.topology->system();
+  const Estimates estimates = nominal != nullptr
+                                  ? estimate(system, campaign, *nominal, EstimateDetail::means)
+                                  : Estimates{};
+  has_objectives_ = !estimates.objectives.empty();
+  for (std::size_t s = 0; s < system.services.size(); ++s) {
+    if (system.services[s].parent_service_index) continue;
+    services_.push_back(
+        {s, s < estimates.services.size() && estimates.services[s].rare_event_runs > 0});
+  }
+}
+
+bool InputSampler::simulate_until(std::size_t sample_count, RunsPerSample runs,
+                                  InputSampleResults& results,
+                                  const std::function<void(std::size_t)>& progress) const {
+  for (std::size_t s = results.services.size(); s < services_.size(); ++s)
+    results.services.push_back({loaded_.topology->system().services[services_[s].index].name});
+  const auto add_sample = [&](const BlockSummary& summary, std::uint32_t) {
+    const auto& sample = static_cast<const SimulatedInputSample&>(summary);
+    if (!sample.error.empty()) throw std::invalid_argument(sample.error);
+    for (std::size_t s = 0; s < services_.size(); ++s) {
+      results.services[s].unavailability.push_back(sample.unavailability[s]);
+      results.services[s].outages_per_year.push_back(sample.outages_per_year[s]);
+    }
+    std::vector<double>& sums = results.objective_met_probability_sums;
+    sums.resize(sample.objective_met_probabilities.size());
+    for (std::size_t o = 0; o < sums.size(); ++o) sums[o] += sample.objective_met_probabilities[o];
+    ++results.sample_count;
+    if (progress) progress(results.sample_count);
+  };
+  const RunBlocksOptions options{.max_runs = sample_count - results.sample_count,
+                                 .first_run = results.sample_count,
+                                 .threads = campaign_.threads,
+                                 .interrupted = campaign_.interrupted,
+                                 .time_limit_s = std::nullopt,
+                                 .runs_per_task = 1};
+  run_blocks(
+      options, [&] { return std::make_unique<Worker>(*this, runs); }, add_sample,
+      [](std::uint64_t) { return false; });
+  return results.sample_count == sample_count;
+}
+
+}  // namespace nines
