@@ -104,6 +104,11 @@ void DurationsWithCensoring::add(std::uint32_t run, double duration_s, bool is_c
   (is_censored ? group.censored : group.complete).add(duration_s);
 }
 
+void DurationsWithCensoring::add_complete(std::uint32_t run, const QuantileSketch& durations_s) {
+  run_groups_.resize(kRunGroupCount);
+  run_groups_[run % kRunGroupCount].complete.merge(durations_s);
+}
+
 void DurationsWithCensoring::merge(const DurationsWithCensoring& other) {
   if (other.run_groups_.empty()) return;
   run_groups_.resize(kRunGroupCount);

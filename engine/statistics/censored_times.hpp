@@ -17,6 +17,8 @@ class DurationsWithCensoring {
   static constexpr std::size_t kRunGroupCount = 16;
 
   void add(std::uint32_t run, double duration_s, bool is_censored);
+  /// Adds durations of one run, none of which is censored.
+  void add_complete(std::uint32_t run, const QuantileSketch& durations_s);
   void merge(const DurationsWithCensoring& other);
   /// Adds censored durations of `duration_s` until each run group g holds `counts[g]` durations.
   void pad_with_censored(const std::array<std::uint64_t, kRunGroupCount>& counts,

@@ -4,6 +4,7 @@
 #include <bit>
 #include <cmath>
 #include <limits>
+#include <utility>
 
 #include "engine/base/check.hpp"
 #include "engine/random/arithmetic.hpp"
@@ -13,6 +14,7 @@ namespace {
 
 /// log(1.002). A bin's geometric midpoint is within sqrt(1.002) - 1 < 0.1 % of any value in it.
 constexpr double kLogGrowth = 0.001998002662673057;
+constexpr std::size_t kMaxListedSketchEntries = 256;
 
 /// Rounds to 22 significant bits. Returns 0 if `value` is outside the normal range of a float.
 float round_to_22_bits(double value) {
@@ -32,19 +34,37 @@ float round_to_22_bits(double value) {
 QuantileSketch::QuantileSketch(const Bins& bins, std::uint64_t zero_count, double maximum)
     : zero_count_(zero_count), count_(zero_count), max_value_(maximum) {
   for (const auto& [bin_number, bin] : bins) {
-    add(bin_number, bin);
+    add({bin_number, bin.sole_value, bin.count});
     count_ += bin.count;
   }
 }
 
 QuantileSketch::Bins QuantileSketch::bins() const {
-  Bins sorted = bins_;
-  std::sort(sorted.begin(), sorted.end(),
-            [](const auto& a, const auto& b) { return a.first < b.first; });
-  return sorted;
+  std::vector<Entry> sorted;
+  for (const Entry& entry : entries_) {
+    if (entry.count > 0) sorted.push_back(entry);
+  }
+  std::ranges::sort(sorted, {}, &Entry::bin);
+  Bins result;
+  for (std::size_t i = 0; i < sorted.size();) {
+    Entry total = sorted[i++];
+    while (i < sorted.size() && sorted[i].bin == total.bin) total.absorb(sorted[i++]);
+    result.emplace_back(total.bin, Bin{total.count, total.sole_value});
+  }
+  return result;
 }
 
 std::int32_t QuantileSketch::bin_index(double value) {
+  // The system's logarithm is faster than the reproducible one, and differs only in the last bits.
+  // These can matter only next to the bound of a bin.
+  constexpr double kMargin = 1e-6;
+  constexpr double kOffset = 0x1p20;  // makes the position positive, so that the cast rounds down
+  const double position = std::log(value) * (1.0 / kLogGrowth) + kOffset;
+  if (std::isfinite(position)) {
+    const auto bin = static_cast<std::int32_t>(position - kMargin);
+    if (bin == static_cast<std::int32_t>(position + kMargin))
+      return bin - static_cast<std::int32_t>(kOffset);
+  }
   return static_cast<std::int32_t>(std::floor(arithmetic::log(value) / kLogGrowth));
 }
 
@@ -53,29 +73,40 @@ double QuantileSketch::bin_value(const Bins::value_type& bin) {
   return arithmetic::exp((static_cast<double>(bin.first) + 0.5) * kLogGrowth);
 }
 
-std::uint32_t& QuantileSketch::find_table_entry(std::int32_t bin) {
-  constexpr std::uint32_t kGoldenRatio = 0x9E3779B9U;  // Fibonacci hashing spreads adjacent bins
-  const std::uint32_t hash = static_cast<std::uint32_t>(bin) * kGoldenRatio;
-  std::size_t position = (std::uint64_t{hash} * hash_table_.size()) >> 32U;
-  while (hash_table_[position] != 0 && bins_[hash_table_[position] - 1].first != bin)
-    position = (position + 1) & (hash_table_.size() - 1);
-  return hash_table_[position];
+void QuantileSketch::Entry::absorb(const Entry& other) {
+  if (sole_value != other.sole_value) sole_value = 0.0F;
+  count += other.count;
 }
 
-void QuantileSketch::add(std::int32_t bin, const Bin& addition) {
-  if (2 * bins_.size() >= hash_table_.size()) {
-    hash_table_.assign(std::max<std::size_t>(16, 4 * hash_table_.size()), 0);
-    for (std::uint32_t i = 0; i < bins_.size(); ++i) find_table_entry(bins_[i].first) = i + 1;
+inline void QuantileSketch::add_to_table(const Entry& entry) {
+  constexpr std::uint32_t kGoldenRatio = 0x9E3779B9U;  // Fibonacci hashing spreads adjacent bins
+  const std::uint32_t hash = static_cast<std::uint32_t>(entry.bin) * kGoldenRatio;
+  std::size_t slot = (std::uint64_t{hash} * entries_.size()) >> 32U;
+  while (entries_[slot].count != 0 && entries_[slot].bin != entry.bin)
+    slot = (slot + 1) & (entries_.size() - 1);
+  if (entries_[slot].count != 0) return entries_[slot].absorb(entry);
+  entries_[slot] = entry;
+  if (4 * ++used_slot_count_ > 3 * entries_.size()) rebuild_table(2 * entries_.size());
+}
+
+void QuantileSketch::rebuild_table(std::size_t slot_count) {
+  is_table_ = true;
+  used_slot_count_ = 0;
+  for (const Entry& entry : std::exchange(entries_, std::vector<Entry>(slot_count))) {
+    if (entry.count > 0) add_to_table(entry);
   }
-  std::uint32_t& table_entry = find_table_entry(bin);
-  if (table_entry == 0) {
-    bins_.emplace_back(bin, Bin{});
-    table_entry = static_cast<std::uint32_t>(bins_.size());
+}
+
+inline void QuantileSketch::add(const Entry& entry) {
+  if (entry.count == 0) return;
+  if (is_table_) return add_to_table(entry);
+  if (entries_.empty()) {
+    entries_.reserve(8);
+  } else if (entries_.back().bin == entry.bin) {
+    return entries_.back().absorb(entry);
   }
-  Bin& target = bins_[table_entry - 1].second;
-  target.sole_value =
-      target.count == 0 || target.sole_value == addition.sole_value ? addition.sole_value : 0.0F;
-  target.count += addition.count;
+  entries_.push_back(entry);
+  if (entries_.size() == kMaxListedSketchEntries) rebuild_table(kMaxListedSketchEntries);
 }
 
 void QuantileSketch::add(double value, std::uint64_t repeats) {
@@ -83,17 +114,28 @@ void QuantileSketch::add(double value, std::uint64_t repeats) {
   count_ += repeats;
   max_value_ = std::max(max_value_, value);
   if (value > 0) {
-    add(bin_index(value), {repeats, round_to_22_bits(value)});
+    add({bin_index(value), round_to_22_bits(value), repeats});
   } else {
     zero_count_ += repeats;
   }
 }
 
 void QuantileSketch::merge(const QuantileSketch& other) {
-  for (const auto& [bin_number, bin] : other.bins_) add(bin_number, bin);
+  if (other.count_ == 0) return;
+  // A table lists its bins in order of hash. In a smaller table they would all crowd at the start.
+  if (other.is_table_ && (!is_table_ || entries_.size() < other.entries_.size()))
+    rebuild_table(other.entries_.size());
+  for (const Entry& entry : other.entries_) add(entry);
   zero_count_ += other.zero_count_;
   count_ += other.count_;
   max_value_ = std::max(max_value_, other.max_value_);
+}
+
+void QuantileSketch::clear() {
+  entries_.clear();
+  is_table_ = false;
+  zero_count_ = count_ = 0;
+  max_value_ = 0.0;
 }
 
 double QuantileSketch::value_at_rank(std::uint64_t rank) const {
@@ -121,8 +163,8 @@ std::uint64_t QuantileSketch::count_at_most(double value) const {
   std::uint64_t cumulative = zero_count_;
   if (value == 0) return cumulative;
   const std::int32_t last = bin_index(value);
-  for (const auto& [bin_number, bin] : bins_) {
-    if (bin_number <= last) cumulative += bin.count;
+  for (const Entry& entry : entries_) {
+    if (entry.bin <= last) cumulative += entry.count;
   }
   return cumulative;
 }

@@ -1,6 +1,7 @@
 // QuantileSketch: a mergeable histogram of non-negative values with a bounded relative error.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <utility>
 #include <vector>
@@ -26,6 +27,8 @@ class QuantileSketch {
   QuantileSketch(const Bins& bins, std::uint64_t zero_count, double maximum);
   void add(double value, std::uint64_t repeats = 1);
   void merge(const QuantileSketch& other);
+  /// Removes all values, but keeps the memory.
+  void clear();
 
   std::uint64_t count() const { return count_; }
   double max_value() const { return max_value_; }
@@ -44,13 +47,21 @@ class QuantileSketch {
   static double bin_value(const Bins::value_type& bin);
 
  private:
-  void add(std::int32_t bin, const Bin& addition);
-  std::uint32_t& find_table_entry(std::int32_t bin);
+  struct Entry {
+    std::int32_t bin = 0;
+    float sole_value = 0.0F;
+    std::uint64_t count = 0;  ///< 0: a free slot of the hash table
+    void absorb(const Entry& other);
+  };
+  void add(const Entry& entry);
+  void add_to_table(const Entry& entry);
+  void rebuild_table(std::size_t slot_count);
 
-  Bins bins_;  ///< in order of first use
-  /// Maps a bin index to its position in `bins_` plus 1 (0: free), with linear probing. Every
-  /// outage is added here, and a node-based map would take up to half of the run time.
-  std::vector<std::uint32_t> hash_table_;
+  /// At first a list, in which a bin may occur several times: most sketches get only the few values
+  /// of one block of runs. A long list turns into a hash table by bin, with linear probing.
+  std::vector<Entry> entries_;
+  std::size_t used_slot_count_ = 0;
+  bool is_table_ = false;
   std::uint64_t zero_count_ = 0;
   std::uint64_t count_ = 0;
   double max_value_ = 0.0;

@@ -5,6 +5,7 @@
 
 #include <gtest/gtest.h>
 
+#include "engine/random/arithmetic.hpp"
 #include "engine/statistics/censored_times.hpp"
 #include "engine/statistics/confidence_interval.hpp"
 #include "engine/statistics/quantile_sketch.hpp"
@@ -53,6 +54,34 @@ TEST(QuantileSketch, MergeIsOrderIndependent) {
   EXPECT_EQ(forwards.bins(), backwards.bins());
   EXPECT_EQ(forwards.max_value(), backwards.max_value());
   EXPECT_EQ(forwards.count(), 500u);
+}
+
+TEST(QuantileSketch, UsesTheReproducibleLogarithmNextToTheBoundOfABin) {
+  constexpr double kLogGrowth = 0.001998002662673057;
+  for (int bin = -300'000; bin <= 300'000; bin += 97) {
+    for (const double offset : {-1e-5, -1e-10, 0.0, 1e-10, 1e-5, 0.5}) {
+      const double value = std::exp((bin + offset) * kLogGrowth);
+      ASSERT_EQ(QuantileSketch::bin_index(value), std::floor(arithmetic::log(value) / kLogGrowth));
+    }
+  }
+}
+
+TEST(QuantileSketch, HasTheSameBinsWhateverTheSizesOfTheMergedParts) {
+  const auto value = [](int i) { return 1.0 + (i * 7919 % 3001) * 0.37; };
+  QuantileSketch whole;
+  for (int i = 0; i < 6000; ++i) whole.add(value(i));
+  for (const int part_size : {3, 200, 1500}) {
+    QuantileSketch merged;
+    QuantileSketch part;
+    for (int i = 0; i < 6000; ++i) {
+      part.add(value(i));
+      if ((i + 1) % part_size != 0) continue;
+      merged.merge(part);
+      part.clear();
+    }
+    EXPECT_EQ(merged.bins(), whole.bins()) << part_size;
+    EXPECT_EQ(merged.count_at_most(500.0), whole.count_at_most(500.0));
+  }
 }
 
 TEST(QuantileSketch, RoundsASingleValuedBinHalfToEven) {
