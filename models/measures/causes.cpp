@@ -45,7 +45,8 @@ std::uint32_t RootCauseFinder::find_cause(const ObserverRunView& snapshot, std::
       std::none_of(failed_promotions.begin(), failed_promotions.end(), is_other)) {
     return initial_cause;
   }
-  std::vector<std::uint32_t> root_faults;
+  std::vector<std::uint32_t>& root_faults = root_faults_;
+  root_faults.clear();
   // The last event of this instant is not necessarily the reason why requests fail.
   if (impact != AttributedImpact::failed_requests ||
       std::all_of(faults.begin(), faults.end(), is_other)) {
@@ -53,7 +54,8 @@ std::uint32_t RootCauseFinder::find_cause(const ObserverRunView& snapshot, std::
       root_faults.push_back(root_fault);
     });
   }
-  const CutSet down = cut_finder_.down_components(service, snapshot.state);
+  down_.clear();
+  cut_finder_.append_down_components(service, snapshot.state, down_);
   for (const std::span<const ModeFailure>& fault_list : {faults, failed_promotions}) {
     for (const ModeFailure& fault : fault_list) {
       const auto root_fault = static_cast<std::uint32_t>(fault.root_cause);
@@ -63,14 +65,13 @@ std::uint32_t RootCauseFinder::find_cause(const ObserverRunView& snapshot, std::
           static_cast<std::uint32_t>(model_.failure_modes[index(fault.mode)].component);
       if (!can_affect_service(service, component)) continue;
       if (fault_list.size() > kMaxIndividuallyTestedFaults ||
-          contributes_to_impact(snapshot, service, down, component, impact)) {
+          contributes_to_impact(snapshot, service, down_, component, impact)) {
         root_faults.push_back(root_fault);
       }
     }
   }
   if (root_faults.empty()) return initial_cause;
-  return root_faults.size() == 1 ? root_faults.front()
-                                 : intern_combined_cause(std::move(root_faults));
+  return root_faults.size() == 1 ? root_faults.front() : intern_combined_cause(root_faults);
 }
 
 bool RootCauseFinder::contributes_to_impact(const ObserverRunView& snapshot, std::size_t service,
@@ -82,8 +83,7 @@ bool RootCauseFinder::contributes_to_impact(const ObserverRunView& snapshot, std
     no_failover_cut_finder_.emplace(model_, services_, CutFinder::RoleAssumption::actual);
   return no_failover_cut_finder_->is_in_minimal_cut(service, down, component, snapshot.state) ||
          (impact == AttributedImpact::failed_requests &&
-          no_failover_cut_finder_->causes_failed_requests(service, down, component,
-                                                          snapshot.state));
+          no_failover_cut_finder_->causes_failed_requests(service, component, snapshot.state));
 }
 
 bool RootCauseFinder::can_affect_service(std::size_t service, std::uint32_t component) {
@@ -98,14 +98,43 @@ bool RootCauseFinder::can_affect_service(std::size_t service, std::uint32_t comp
   return support[component];
 }
 
-std::uint32_t RootCauseFinder::intern_combined_cause(std::vector<std::uint32_t> root_faults) {
+std::uint32_t RootCauseFinder::intern_combined_cause(std::vector<std::uint32_t>& root_faults) {
   std::sort(root_faults.begin(), root_faults.end());
-  const auto it =
-      std::find(faults_by_combined_cause_.begin(), faults_by_combined_cause_.end(), root_faults);
-  const auto set_index = static_cast<std::uint32_t>(it - faults_by_combined_cause_.begin());
-  if (it == faults_by_combined_cause_.end())
-    faults_by_combined_cause_.push_back(std::move(root_faults));
-  return kFirstCombinedCauseId + set_index;
+  const auto next_id = kFirstCombinedCauseId + static_cast<std::uint32_t>(combined_causes_.size());
+  std::uint32_t& id = combined_causes_[root_faults];
+  if (id == 0) id = next_id;
+  return id;
+}
+
+void RootCauseFinder::split_by_root_fault(const AmountsById& by_cause,
+                                          AmountsById& by_fault) const {
+  by_fault.clear();
+  combined_amounts_.clear();
+  for (const auto& [cause, amount] : by_cause) {
+    if (is_combined_cause(cause)) {
+      combined_amounts_.emplace_back(cause, amount);
+    } else {
+      by_fault[cause] += amount;
+    }
+  }
+  // The ids of combined causes depend on this thread's earlier runs. The order of sums must not.
+  std::ranges::sort(combined_amounts_, [&](const auto& a, const auto& b) {
+    return faults_of_combined_cause(a.first) < faults_of_combined_cause(b.first);
+  });
+  for (const auto& [cause, amount] : combined_amounts_) {
+    for_each_root_fault(cause, [&, total = amount](std::uint32_t root_fault, double share) {
+      by_fault[root_fault] += share * total;
+    });
+  }
+}
+
+AmountsById RootCauseFinder::split_by_root_fault(
+    const std::map<std::uint32_t, double>& by_cause) const {
+  AmountsById amounts;
+  for (const auto& [cause, amount] : by_cause) amounts[cause] = amount;
+  AmountsById by_fault;
+  split_by_root_fault(amounts, by_fault);
+  return by_fault;
 }
 
 }  // namespace nines

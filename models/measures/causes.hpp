@@ -2,15 +2,36 @@
 // the same instant contributed, they share the attribution equally.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <utility>
 #include <vector>
 
 #include "engine/statistics/observer.hpp"
 #include "models/measures/cut_finder.hpp"
+#include "models/measures/sequence_map.hpp"
 
 namespace nines {
+
+/// Amounts by a small id, such as a cause, in ascending order of id. `clear` keeps the memory.
+class AmountsById {
+ public:
+  using Entry = std::pair<std::uint32_t, double>;
+
+  double& operator[](std::uint32_t id) {
+    const auto it = std::ranges::lower_bound(entries_, id, {}, &Entry::first);
+    return (it != entries_.end() && it->first == id ? it : entries_.insert(it, {id, 0.0}))->second;
+  }
+  bool empty() const { return entries_.empty(); }
+  void clear() { entries_.clear(); }
+  auto begin() const { return entries_.begin(); }
+  auto end() const { return entries_.end(); }
+
+ private:
+  std::vector<Entry> entries_;
+};
 
 /// A cause id names the failure process, timer or event that began a cascade, or a set of them.
 class RootCauseFinder {
@@ -21,6 +42,9 @@ class RootCauseFinder {
 
   void on_run_begin() { failed_promotions_.clear(); }
   void on_reward(const ObserverRunView& snapshot, MeasureId measure);
+
+  /// False if `find_cause` cannot change the cause of any ongoing outage at this instant.
+  bool has_failed_promotions_at(double t_s) const { return !failed_promotions_.at(t_s).empty(); }
 
   enum class AttributedImpact : std::uint8_t { outage_start, ongoing_outage, failed_requests };
   /// Returns the cause that combines `initial_cause` with the contributing faults of this instant.
@@ -33,22 +57,13 @@ class RootCauseFinder {
   template <class Visit>
   void for_each_root_fault(std::uint32_t cause, const Visit& visit) const {
     if (!is_combined_cause(cause)) return visit(cause, 1.0);
-    const std::vector<std::uint32_t>& root_faults =
-        faults_by_combined_cause_[cause - kFirstCombinedCauseId];
+    const std::vector<std::uint32_t>& root_faults = faults_of_combined_cause(cause);
     for (const std::uint32_t root_fault : root_faults)
       visit(root_fault, 1.0 / static_cast<double>(root_faults.size()));
   }
   /// Converts amounts by cause id into amounts by root fault, splitting combined causes equally.
-  std::map<std::uint32_t, double> split_by_root_fault(
-      const std::map<std::uint32_t, double>& by_cause) const {
-    std::map<std::uint32_t, double> by_fault;
-    for (const auto& [cause, amount] : by_cause) {
-      for_each_root_fault(cause, [&, total = amount](std::uint32_t root_fault, double share) {
-        by_fault[root_fault] += share * total;
-      });
-    }
-    return by_fault;
-  }
+  void split_by_root_fault(const AmountsById& by_cause, AmountsById& by_fault) const;
+  AmountsById split_by_root_fault(const std::map<std::uint32_t, double>& by_cause) const;
 
  private:
   static constexpr std::uint32_t kFirstCombinedCauseId = 0x80000000U;
@@ -56,23 +71,30 @@ class RootCauseFinder {
   static constexpr std::size_t kMaxIndividuallyTestedFaults = 32;
   bool is_combined_cause(std::uint32_t cause) const {
     return cause >= kFirstCombinedCauseId &&
-           cause - kFirstCombinedCauseId < faults_by_combined_cause_.size();
+           cause - kFirstCombinedCauseId < combined_causes_.size();
+  }
+  const std::vector<std::uint32_t>& faults_of_combined_cause(std::uint32_t cause) const {
+    return combined_causes_.begin()[cause - kFirstCombinedCauseId].first;
   }
   bool contributes_to_impact(const ObserverRunView& snapshot, std::size_t service,
                              const CutSet& down, std::uint32_t component, AttributedImpact impact);
   bool can_affect_service(std::size_t service, std::uint32_t component);
-  std::uint32_t intern_combined_cause(std::vector<std::uint32_t> root_faults);
+  std::uint32_t intern_combined_cause(std::vector<std::uint32_t>& root_faults);
 
   const Model& model_;
   const std::vector<CompiledService>& services_;
   CutFinder& cut_finder_;
   std::optional<CutFinder> no_failover_cut_finder_;  ///< created on first use
   std::vector<std::vector<bool>>
-      can_affect_by_service_;  ///< by service and component; filled on first use
-  std::vector<std::vector<std::uint32_t>> faults_by_combined_cause_;
+      can_affect_by_service_;                   ///< by service and component; filled on first use
+  SequenceMap<std::uint32_t> combined_causes_;  ///< the cause id of each sorted set of root faults
   /// By measure id: the failure mode, if the measure counts standbys failing on demand; else kNone.
   std::vector<FailureModeId> fail_on_demand_mode_by_measure_;
   SimultaneousFailures failed_promotions_;
+  // Buffers that are reused between calls.
+  std::vector<std::uint32_t> root_faults_;
+  CutSet down_;
+  mutable std::vector<AmountsById::Entry> combined_amounts_;
 };
 
 }  // namespace nines

@@ -1,18 +1,21 @@
 // Finds the minimal cut sets that keep a service down in the current state, to attribute downtime.
 #pragma once
 
+#include <cstddef>
 #include <cstdint>
 #include <map>
-#include <optional>
-#include <set>
+#include <memory>
 #include <span>
-#include <utility>
+#include <string>
 #include <vector>
 
 #include <boost/dynamic_bitset.hpp>
 
-#include "engine/run/signal_function_cache.hpp"
 #include "models/compiled/service.hpp"
+#include "models/measures/abnormal_signals.hpp"
+#include "models/measures/cut_set_inputs.hpp"
+#include "models/measures/sequence_map.hpp"
+#include "models/measures/what_if_signals.hpp"
 
 namespace nines {
 
@@ -30,6 +33,32 @@ inline constexpr std::uint32_t kNoHost = 0xFFFFFFFDU;
 /// No member serves, and autoscaling has not added one yet.
 inline constexpr std::uint32_t kNoMembers = 0xFFFFFFFCU;
 
+/// A list of cut sets in one buffer, which is cheap to copy and compare.
+class CutSetList {
+ public:
+  std::size_t size() const { return size_; }
+  void clear() {
+    items_.clear();
+    size_ = 0;
+  }
+  void add(std::span<const std::uint32_t> cut) {
+    items_.push_back(static_cast<std::uint32_t>(cut.size()));
+    for (const std::uint32_t element : cut) items_.push_back(element);
+    ++size_;
+  }
+  /// Calls `visit(span)` with the elements of each cut set.
+  template <class Visit>
+  void for_each(const Visit& visit) const {
+    for (std::size_t i = 0; i < items_.size(); i += items_[i] + 1)
+      visit(std::span(items_).subspan(i + 1, items_[i]));
+  }
+  bool operator==(const CutSetList&) const = default;
+
+ private:
+  std::size_t size_ = 0;
+  std::vector<std::uint32_t> items_;  ///< for each cut set: its size, then its elements
+};
+
 /// Minimises sets of down components by re-evaluating the model's signals under what-if
 /// assumptions. It caches signal values, so each thread needs its own instance.
 class CutFinder {
@@ -43,16 +72,23 @@ class CutFinder {
   CutFinder(const Model& model, const std::vector<CompiledService>& services,
             RoleAssumption roles = RoleAssumption::instant_failover,
             DataAssumption data = DataAssumption::actual);
+  ~CutFinder();
+  CutFinder(const CutFinder&) = delete;
+  CutFinder& operator=(const CutFinder&) = delete;
 
   /// Returns the components relevant to the service that are down or have reduced capacity.
   CutSet down_components(std::size_t service, const StateView& state);
   void append_down_components(std::size_t service, const StateView& state, CutSet& down);
-  /// Returns the non-failure state that affects cut sets: active members, data, load, delays.
-  std::vector<bool> non_failure_state_flags(std::size_t service, const StateView& state);
   /// Returns minimal cut sets within `down`, which share the downtime equally, or else the delay
   /// that keeps the service down. If the first cut set is smaller than `down`, the minimisation is
   /// repeated from other starting components, so the result may contain duplicates.
   std::vector<CutSet> minimal_cuts(std::size_t service, const CutSet& down, const StateView& state);
+  /// Returns the `minimal_cuts` of all `down_components`, from a cache if the state has occurred
+  /// before. The result is valid until the next call.
+  const CutSetList& current_cut_sets(std::size_t service, const StateView& state);
+  /// Replaces `services` with those whose `current_cut_sets` may have changed since they were last
+  /// requested, and that no earlier call has listed. Returns false if it may have missed some.
+  bool list_services_with_new_cut_sets(const StateView& state, std::vector<std::size_t>& services);
   /// Returns one minimal cut set, by dropping unnecessary components in the order of `down`.
   CutSet minimal_cut(std::size_t service, const CutSet& down, const StateView& state);
   /// True if `component` remains in the cut set when all other unnecessary components of `down` are
@@ -60,108 +96,71 @@ class CutFinder {
   bool is_in_minimal_cut(std::size_t service, const CutSet& down, std::uint32_t component,
                          const StateView& state);
   /// True if more requests would be served if `component` were healthy.
-  bool causes_failed_requests(std::size_t service, const CutSet& down, std::uint32_t component,
-                              const StateView& state);
+  bool causes_failed_requests(std::size_t service, std::uint32_t component, const StateView& state);
   /// Returns the components whose failure alone would now take the service down. Empty if the
   /// service is already down.
-  CutSet current_single_points_of_failure(std::size_t service, const CutSet& down,
-                                          const StateView& state);
-  /// Appends the state, besides failures and active members, that
-  /// `current_single_points_of_failure` depends on.
-  void append_non_failure_state(std::size_t service, const StateView& state,
-                                std::vector<std::uint32_t>& conditions);
+  CutSet current_single_points_of_failure(std::size_t service, const StateView& state);
+  /// Appends numbers that identify the state that `current_single_points_of_failure` depends on.
+  void append_risk_key(std::size_t service, const StateView& state,
+                       std::vector<std::uint32_t>& key);
+  /// Returns how many cut sets were minimised so far, as a measure of work.
+  std::uint64_t minimisation_count() const { return minimisation_count_; }
 
  private:
   using ComponentBitset = boost::dynamic_bitset<>;  ///< by position in `relevant_components`
-  static constexpr std::size_t kMaxCachedPathSets = 1'000;
-
-  /// A set of integers below `size`, which can be cleared in constant time.
-  class EpochIndexSet {
-   public:
-    explicit EpochIndexSet(std::size_t size) : epoch_of_(size, 0) {}
-    void clear() { ++epoch_; }
-    bool contains(std::size_t i) const { return epoch_of_[i] == epoch_; }
-    /// Returns false if `i` was already in the set.
-    bool insert(std::size_t i) { return std::exchange(epoch_of_[i], epoch_) != epoch_; }
-
-   private:
-    std::uint32_t epoch_ = 1;
-    std::vector<std::uint32_t> epoch_of_;
-  };
-  /// The signals that a service depends on. Filled on first use, since few services ever go down.
-  struct ServiceSignalInputs {
-    bool is_filled = false;
-    RelevantComponents::ComponentList components;
-    /// The ids of `components`, as a fast path; empty if any of them can run at reduced capacity.
-    std::vector<ComponentId> two_state_ids;
-    ComponentBitset may_fail;     ///< filled by the first `current_single_points_of_failure` call
-    std::vector<SignalId> flags;  ///< state-variable signals that availability depends on
-    /// The other leaf signals of availability, which can change without a component going down.
-    std::vector<SignalId> other_leaves;
-    std::set<std::size_t> evaluations;  ///< cached functions that availability depends on
-  };
-  const ServiceSignalInputs& service_inputs(std::size_t service);
-  SignalId availability_signal(std::size_t service) const {
-    const CompiledService& compiled = services_[service];
-    return role_assumption_ == RoleAssumption::instant_failover
-               ? compiled.available_with_instant_failover
-               : compiled.available;
-  }
-  void mark_fallible_components(ServiceSignalInputs& inputs) const;
-  std::vector<SignalId> leaf_signals(SignalId id, std::set<std::size_t>& evaluations);
-  // Signal values are computed once, then updated incrementally, as in the simulator.
-  bool cached_signal_value(SignalId signal, const StateView& state);
-  bool compute_signal_value(SignalId signal, const StateView& state);
-  void sync_with_state(std::size_t service, const CutSet& down, const StateView& state);
-  bool leaf_signal_value(SignalId signal, const StateView& state) const;
-  void set_signal_value(SignalId signal, bool value);
-  /// Propagates changes through the cached functions of `service`. Other functions stay pending.
-  void propagate_signal_changes(std::size_t service);
-  /// Assumes `component` healthy, or restores its real state. Then call `propagate_signal_changes`.
-  void assume_healthy(std::uint32_t component, bool healthy, const StateView& state);
-  /// Assumes the relevant component at `position` failed, until `undo_assumed_failures` is called.
-  /// Returns true if the service stays up.
-  bool survives_failure_of(std::size_t service, std::size_t position);
-  /// `minimal_cuts` tries at most this many orderings of the down components, one cut set each.
-  static constexpr std::size_t kMaxComponentOrderingsTried = 12;
-  CutSet minimise_down_set(std::size_t service, const CutSet& down, const StateView& state);
   /// Why a member is not running although it has not failed itself.
   enum class NotRunningReason : std::uint8_t { without_host, without_host_or_not_started };
+  struct ServiceInputs;
+
+  /// Returns the inputs of the service, after reading their values from `state`.
+  ServiceInputs& updated_inputs(std::size_t service, const StateView& state);
+  /// Adds the leaves to `inputs`. They are needed only for what-if questions.
+  void watch_leaves(ServiceInputs& inputs, const StateView& state);
+  bool is_available_in_fact(const ServiceInputs& inputs) const;
+  void find_or_look_up_cut_sets(ServiceInputs& inputs, const StateView& state);
+  void find_current_cut_sets(ServiceInputs& inputs, const StateView& state);
+  void append_non_failure_key(ServiceInputs& inputs, std::vector<std::uint32_t>& key) const;
+  void append_down_components(const ServiceInputs& inputs, CutSet& down) const;
+  /// Assumes `component` healthy, or restores its real state.
+  void assume_healthy(std::uint32_t component, bool healthy);
+
+  void find_minimal_cuts(ServiceInputs& inputs, const CutSet& down, const StateView& state,
+                         CutSetList& cuts);
+  void find_minimal_cut(ServiceInputs& inputs, const CutSet& down, const StateView& state,
+                        CutSet& cut);
+  void minimise_down_set(const ServiceInputs& inputs, const CutSet& down, CutSet& cut);
+  void add_members_in_maintenance(const ServiceInputs& inputs, CutSet& cut);
   /// Assumes that the members missing for `reason` are running. Returns false if there are none.
-  bool assume_missing_members_running(std::size_t service, NotRunningReason reason,
-                                      const StateView& state);
-  CutSet cut_set_for_non_running_members(std::size_t service, const CutSet& down,
-                                         const StateView& state);
-  void add_members_in_maintenance(std::size_t service, const StateView& state, CutSet& cut);
-  void undo_assumed_failures(std::size_t service, std::span<const std::size_t> positions,
-                             const StateView& state);
-  ComponentBitset minimal_path_set(std::size_t service, const ComponentBitset& up,
-                                   const ComponentBitset& preferred, const StateView& state);
-  bool is_down(const CompiledComponent& component, const StateView& state) const;
+  bool assume_missing_members_running(const ServiceInputs& inputs, NotRunningReason reason);
+  void explain_by_non_running_members(const ServiceInputs& inputs, const CutSet& down,
+                                      const StateView& state, CutSet& cut);
+
+  /// Assumes the relevant component at `position` failed. Returns true if the service stays up.
+  bool survives_failure_of(const ServiceInputs& inputs, std::size_t position);
+  ComponentBitset minimal_path_set(const ServiceInputs& inputs, const ComponentBitset& up,
+                                   const ComponentBitset& preferred);
 
   const Model& model_;
   const std::vector<CompiledService>& services_;
   RoleAssumption role_assumption_;
-  std::vector<std::vector<SignalId>>
-      data_complete_signals_;  ///< by component; empty unless `restored`
-  std::vector<std::uint8_t>
-      is_active_role_signal_;  ///< by signal: 1 if assumed true for instant failover
-  enum class CachedValue : std::uint8_t { unknown, is_true, is_false };
-  std::vector<CachedValue> signal_values_;  ///< by signal
-  /// Components whose cached signal values may differ from those of a healthy component.
-  std::vector<std::uint32_t> dirty_components_;
-  std::vector<std::uint8_t> is_component_dirty_;  ///< by component: listed in `dirty_components_`
-  std::vector<std::int32_t> gate_true_input_weights_;  ///< by gate: total weight of its true inputs
-  /// One cache for each function in `Model::evaluations`; created on first use.
-  std::vector<std::optional<SignalFunctionCache>> evaluation_caches_;
-  /// By cached function: the outputs that were last propagated. Empty: propagate all again.
-  std::vector<std::vector<std::uint64_t>> last_propagated_output_bits_;
-  std::vector<std::uint8_t> needs_propagation_;  ///< by cached function: an input has changed
-  std::vector<ServiceSignalInputs> inputs_by_service_;
-  EpochIndexSet visited_signals_;
-  EpochIndexSet relevant_component_marks_;
+  /// By component; empty unless the data is assumed `restored`.
+  std::vector<std::vector<SignalId>> data_complete_signals_;
+  AbnormalSignalTracker actual_signals_;
+  WhatIfSignals what_if_;
+  CutSetInputs input_lists_;
+  std::uint64_t listed_gap_count_ = 0;  ///< at the last `list_services_with_new_cut_sets`
+  /// By service. Filled on first use, since few services ever go down.
+  std::vector<std::unique_ptr<ServiceInputs>> inputs_by_service_;
+  /// By service and abnormal signals: the result of `current_cut_sets`.
+  SequenceMap<CutSetList> cut_set_cache_;
+  /// Set when a cut set depends on the served load, which the cache's key does not determine.
+  bool has_read_served_load_ = false;
   /// By service and non-failure state: component sets that alone keep the service up.
   std::map<std::vector<std::uint32_t>, std::vector<ComponentBitset>> path_set_cache_;
+  std::uint64_t minimisation_count_ = 0;
+  // Buffers that are reused between calls.
+  std::vector<std::uint32_t> key_;
+  CutSet down_, rotated_down_, cut_;
 };
 
 /// Returns a display name for each element of `cut`, such as "db-1", "db: takeover" or "load".

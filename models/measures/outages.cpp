@@ -11,6 +11,11 @@ namespace {
 
 constexpr std::int32_t kNoService = -1;
 
+// Keys of `extra_measure_sums` as strings, so that a look-up does not allocate.
+const std::string kFailedRequestsByCauseKey = kFailedRequestsByCause;
+const std::string kDowntimeByCategoryKey = kDowntimeByCategory;
+const std::string kDowntimeByCrewPhaseKey = kDowntimeByCrewPhase;
+
 }  // namespace
 
 ServiceObjectives MeasureOptions::objectives_for(const std::string& service) const {
@@ -26,8 +31,10 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
       options_(std::move(options)),
       service_of_signal_(model.signals.size(), kNoService),
       outage_states_(services.size()),
+      breakdowns_(services.size()),
       request_states_(services.size()),
       services_by_metrics_source_(model.signal_functions.size()),
+      service_of_numeric_output_(model.signal_functions.size()),
       last_outage_cause_(services.size(), kNoCause),
       cut_finder_(model, services),
       cause_finder_(model, services, cut_finder_),
@@ -46,6 +53,11 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
     services_with_load_.push_back(static_cast<std::uint32_t>(i));
     services_by_metrics_source_[index(services[i].metrics_source)].push_back(
         services_with_load_.back());
+    const std::size_t function = index(services[i].metrics_source);
+    std::vector<std::int32_t>& by_output = service_of_numeric_output_[function];
+    by_output.resize(model.signal_functions[function].numeric_output_count, kNoService);
+    std::fill_n(by_output.begin() + services[i].metrics_offset, ServiceStateMetrics::kFieldCount,
+                static_cast<std::int32_t>(i));
   }
   counts_violations_per_service_ =
       std::ranges::any_of(objectives_, &ServiceObjectives::any_set) &&
@@ -73,8 +85,9 @@ std::unique_ptr<RunsSummary> OutageObserver::take_summary() {
 void OutageObserver::on_run_begin(const ObserverRunView&) {
   in_measurement_window_ = false;
   cause_finder_.on_run_begin();
-  down_services_.clear();  // the engine resets `instant_end_subscriber_count` for each run
+  forget_down_services();  // the engine resets `instant_end_subscriber_count` for each run
   std::ranges::fill(last_outage_cause_, kNoCause);
+  for (const std::uint32_t i : services_with_load_) request_states_[i] = {};
 }
 
 void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32_t run) {
@@ -92,13 +105,14 @@ void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32
   }
   services_with_downtime_.clear();
   snapshot.control.instant_end_subscriber_count -= static_cast<int>(down_services_.size());
-  down_services_.clear();
+  forget_down_services();
   for (const std::uint32_t i : services_with_load_) {
     RequestRatesAndTotals fresh;
     fresh.rates = request_states_[i].rates;
     fresh.since_s = snapshot.time_s;
     fresh.cause = request_states_[i].cause;
-    request_states_[i] = std::move(fresh);
+    request_states_[i] = fresh;
+    breakdowns_[i].failed_requests_by_cause.clear();
   }
   for (std::size_t i = 0; i < services_.size(); ++i) {
     if (!snapshot.state.value(services_[i].available)) {
@@ -107,11 +121,22 @@ void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32
   }
 }
 
+void OutageObserver::forget_down_services() {
+  down_services_.clear();
+  down_services_with_crew_.clear();
+}
+
 void OutageObserver::mark_had_downtime(std::size_t service) {
   OutageState& outage = outage_states_[service];
   if (outage.had_downtime) return;
   outage.had_downtime = true;
-  outage.was_down_at.assign(options_.point_availability_times_s.size(), false);
+  RunBreakdown& breakdown = breakdowns_[service];
+  breakdown.cut_sets.begin_run();
+  breakdown.downtime_by_cut_set.clear();
+  breakdown.downtime_by_crew_phase.clear();
+  breakdown.downtime_by_cause.clear();
+  breakdown.downtime_by_period_s.clear();
+  breakdown.was_down_at.assign(options_.point_availability_times_s.size(), false);
   services_with_downtime_.push_back(static_cast<std::uint32_t>(service));
 }
 
@@ -119,6 +144,7 @@ void OutageObserver::begin_outage(const ObserverRunView& snapshot, std::size_t s
                                   std::uint32_t cause, bool is_new) {
   mark_had_downtime(service);
   OutageState& outage = outage_states_[service];
+  RunBreakdown& breakdown = breakdowns_[service];
   if (is_new) {
     if (outage.outages == 0) {
       outage.first_outage_s = snapshot.time_s - measurement_start_s_;
@@ -137,32 +163,37 @@ void OutageObserver::begin_outage(const ObserverRunView& snapshot, std::size_t s
   outage.cause = cause;
   outage.cause_since_s = snapshot.time_s;
   outage.since_s = snapshot.time_s;
-  outage.cut_sets.begin_outage(snapshot.time_s);
+  breakdown.cut_sets.begin_outage(snapshot.time_s);
   ++snapshot.control.instant_end_subscriber_count;
+  outage.down_position = down_services_.size();
   down_services_.push_back(service);
   outage.crew_phase = 0;
   outage.crew_phase_since_s = snapshot.time_s;
-  update_crew_phase(snapshot, service);
-  outage.cut_sets.update(cut_finder_, service, snapshot, outage.downtime_by_cut_set);
+  if (!services_[service].crew_jobs.empty()) {
+    down_services_with_crew_.push_back(service);
+    update_crew_phase(snapshot, service);
+  }
+  breakdown.cut_sets.update(cut_finder_, service, snapshot, breakdown.downtime_by_cut_set);
 }
 
 void OutageObserver::end_outage(double t_s, std::size_t service, bool censored) {
   OutageState& outage = outage_states_[service];
+  RunBreakdown& breakdown = breakdowns_[service];
   const double length_s = t_s - outage.since_s;
   outage.downtime_s += length_s;
   if (options_.service_hours)
     outage.service_hours_downtime_s += time_in_service_hours_s(outage.since_s, t_s);
   if (const auto& priced = services_[service].downtime_cost_hours)
     outage.priced_down_s += priced->time_in_service_hours_s(outage.since_s, t_s);
-  if (availability_violations_.is_enabled()) add_downtime_to_periods(outage, t_s);
+  if (availability_violations_.is_enabled()) add_downtime_to_periods(service, t_s);
   if (slo_windows_) slo_windows_->add_outage(service, outage.since_s, t_s);
-  outage.downtime_by_cause[outage.cause] += t_s - outage.cause_since_s;
-  outage.cut_sets.accumulate_downtime(t_s, outage.downtime_by_cut_set);
+  breakdown.downtime_by_cause[outage.cause] += t_s - outage.cause_since_s;
+  breakdown.cut_sets.accumulate_downtime(t_s, breakdown.downtime_by_cut_set);
   if (outage.crew_phase != 0)
-    outage.downtime_by_crew_phase[outage.crew_phase] += t_s - outage.crew_phase_since_s;
+    breakdown.downtime_by_crew_phase[outage.crew_phase] += t_s - outage.crew_phase_since_s;
   for (std::size_t k = 0; k < options_.point_availability_times_s.size(); ++k) {
     const double at_s = measurement_start_s_ + options_.point_availability_times_s[k];
-    if (outage.since_s <= at_s && at_s < t_s) outage.was_down_at[k] = true;
+    if (outage.since_s <= at_s && at_s < t_s) breakdown.was_down_at[k] = true;
   }
   if (outage.outage_counted) {
     summary_->services[service].outage_durations_s.add(run_index_, length_s, censored);
@@ -187,7 +218,7 @@ void OutageObserver::on_signal_change(const ObserverRunView& snapshot, SignalId 
     const auto it = open_outage_starts_s_.find(i);
     if (value && it != open_outage_starts_s_.end()) {
       if (exceeds_rto(i, snapshot.time_s - it->second)) {
-        services_over_rto_.insert(i);
+        mark_over_rto(i);
         rto_violations_.add_violation_at(it->second);
       }
       open_outage_starts_s_.erase(it);
@@ -200,7 +231,11 @@ void OutageObserver::on_signal_change(const ObserverRunView& snapshot, SignalId 
   }
   end_outage(snapshot.time_s, i, false);
   --snapshot.control.instant_end_subscriber_count;
-  std::erase(down_services_, i);
+  const std::size_t position = outage_states_[i].down_position;
+  down_services_[position] = down_services_.back();
+  outage_states_[down_services_.back()].down_position = position;
+  down_services_.pop_back();
+  if (!services_[i].crew_jobs.empty()) std::erase(down_services_with_crew_, i);
 }
 
 void OutageObserver::accumulate_requests(double t_s, std::size_t service) {
@@ -224,7 +259,7 @@ void OutageObserver::accumulate_requests(double t_s, std::size_t service) {
   }
   if (failed_per_s > 0) {
     requests.failed += failed_per_s * elapsed_s;
-    requests.failed_by_cause[requests.cause] += failed_per_s * elapsed_s;
+    breakdowns_[service].failed_requests_by_cause[requests.cause] += failed_per_s * elapsed_s;
     if (rates.available > 0) requests.degraded_s += elapsed_s;
   }
   if (std::isinf(rates.mean_response_s)) {
@@ -252,7 +287,7 @@ void OutageObserver::on_reward(const ObserverRunView& snapshot, MeasureId measur
       RequestRatesAndTotals& requests = request_states_[i];
       const EventSourceId cause = model_.event_source(failures.maintenance_timer);
       requests.failed += amount;
-      requests.failed_by_cause[static_cast<std::uint32_t>(cause)] += amount;
+      breakdowns_[i].failed_requests_by_cause[static_cast<std::uint32_t>(cause)] += amount;
       requests.has_in_flight_failures = true;
       // SLOs count these requests as failing over the next second.
       const double t_s = snapshot.time_s;
@@ -265,21 +300,41 @@ void OutageObserver::on_reward(const ObserverRunView& snapshot, MeasureId measur
 void OutageObserver::on_numeric_outputs_change(const ObserverRunView& snapshot,
                                                SignalFunctionId evaluation,
                                                std::span<const double> numbers) {
-  for (const std::uint32_t i : services_by_metrics_source_[index(evaluation)]) {
-    if (in_measurement_window_) accumulate_requests(snapshot.time_s, i);
-    const double* const service_numbers = numbers.data() + services_[i].metrics_offset;
-    const auto is_failing = [](const ServiceStateMetrics& rates) {
-      return rates.offered_per_s > rates.served_per_s;
-    };
-    const bool was_failing = is_failing(request_states_[i].rates);
-    request_states_[i].rates = ServiceStateMetrics::read(service_numbers);
-    if (!was_failing && is_failing(request_states_[i].rates)) {
-      request_states_[i].cause =
-          cause_finder_.find_cause(snapshot, i, static_cast<std::uint32_t>(snapshot.root_cause),
-                                   RootCauseFinder::AttributedImpact::failed_requests);
-    }
-    request_states_[i].weights = nullptr;
+  const std::vector<std::uint32_t>& readers = services_by_metrics_source_[index(evaluation)];
+  const std::span<const std::uint32_t> changed = snapshot.changed_numeric_outputs;
+  if (changed.empty() || changed.size() >= readers.size()) {
+    for (const std::uint32_t i : readers) update_request_rates(snapshot, i, numbers);
+    return;
   }
+  std::int32_t previous = kNoService;
+  for (const std::uint32_t output : changed) {
+    const std::int32_t service = service_of_numeric_output_[index(evaluation)][output];
+    if (service != kNoService && service != previous)
+      update_request_rates(snapshot, static_cast<std::uint32_t>(service), numbers);
+    previous = service;
+  }
+}
+
+void OutageObserver::update_request_rates(const ObserverRunView& snapshot, std::uint32_t service,
+                                          std::span<const double> numbers) {
+  RequestRatesAndTotals& requests = request_states_[service];
+  const double* const service_numbers = numbers.data() + services_[service].metrics_offset;
+  std::array<double, ServiceStateMetrics::kFieldCount> old_numbers{};
+  requests.rates.write(old_numbers.data());
+  if (std::equal(old_numbers.begin(), old_numbers.end(), service_numbers)) return;
+  if (in_measurement_window_) accumulate_requests(snapshot.time_s, service);
+  const auto is_failing = [](const ServiceStateMetrics& rates) {
+    return rates.offered_per_s > rates.served_per_s;
+  };
+  const ServiceStateMetrics old_rates =
+      std::exchange(requests.rates, ServiceStateMetrics::read(service_numbers));
+  if (!is_failing(old_rates) && is_failing(requests.rates)) {
+    requests.cause =
+        cause_finder_.find_cause(snapshot, service, static_cast<std::uint32_t>(snapshot.root_cause),
+                                 RootCauseFinder::AttributedImpact::failed_requests);
+  }
+  if (requests.rates.response_distribution_id != old_rates.response_distribution_id)
+    requests.weights = nullptr;
 }
 
 namespace {
@@ -328,7 +383,8 @@ void OutageObserver::update_crew_phase(const ObserverRunView& snapshot, std::siz
                                                      outage.cause, snapshot.state);
   if (phase == outage.crew_phase) return;
   if (outage.crew_phase != 0)
-    outage.downtime_by_crew_phase[outage.crew_phase] += snapshot.time_s - outage.crew_phase_since_s;
+    breakdowns_[service].downtime_by_crew_phase[outage.crew_phase] +=
+        snapshot.time_s - outage.crew_phase_since_s;
   outage.crew_phase = phase;
   outage.crew_phase_since_s = snapshot.time_s;
 }
@@ -338,18 +394,26 @@ void OutageObserver::update_outage_cause(const ObserverRunView& snapshot, std::s
   const std::uint32_t cause = cause_finder_.find_cause(
       snapshot, service, outage.cause, RootCauseFinder::AttributedImpact::ongoing_outage);
   if (cause == outage.cause) return;
-  outage.downtime_by_cause[outage.cause] += snapshot.time_s - outage.cause_since_s;
+  breakdowns_[service].downtime_by_cause[outage.cause] += snapshot.time_s - outage.cause_since_s;
   outage.cause = cause;
   outage.cause_since_s = snapshot.time_s;
 }
 
 void OutageObserver::on_instant_end(const ObserverRunView& snapshot) {
-  for (const std::size_t service : down_services_) {
-    update_outage_cause(snapshot, service);
-    outage_states_[service].cut_sets.update(cut_finder_, service, snapshot,
-                                            outage_states_[service].downtime_by_cut_set);
-    update_crew_phase(snapshot, service);
+  if (down_services_.empty()) return;
+  if (cause_finder_.has_failed_promotions_at(snapshot.time_s)) {
+    for (const std::size_t service : down_services_) update_outage_cause(snapshot, service);
   }
+  // Thousands of shards may be down at once, while an event concerns only one of them.
+  const bool is_list_complete =
+      cut_finder_.list_services_with_new_cut_sets(snapshot.state, services_with_new_cut_sets_);
+  for (const std::size_t service :
+       is_list_complete ? services_with_new_cut_sets_ : down_services_) {
+    if (outage_states_[service].up) continue;
+    RunBreakdown& breakdown = breakdowns_[service];
+    breakdown.cut_sets.update(cut_finder_, service, snapshot, breakdown.downtime_by_cut_set);
+  }
+  for (const std::size_t service : down_services_with_crew_) update_crew_phase(snapshot, service);
 }
 
 double OutageObserver::latest_open_outage_rto_deadline_s() const {
@@ -365,7 +429,7 @@ void OutageObserver::on_run_end(const ObserverRunView& snapshot) {
   // An outage that is still open at its deadline has exceeded the RTO.
   for (const auto& [service, since_s] : open_outage_starts_s_) {
     if (!exceeds_rto(service, snapshot.time_s - since_s)) continue;
-    services_over_rto_.insert(service);
+    mark_over_rto(service);
     rto_violations_.add_violation_at(since_s);
   }
   summary_->runs_missing_rto += services_over_rto_.empty() ? 0 : 1;
@@ -383,8 +447,11 @@ void OutageObserver::flush_request_totals(double t_s, std::uint32_t i) {
   sums.response_time.add(requests.response_sum_s, requests.responses);
   if (requests.degraded_s > 0) sums.degraded_time.add(requests.degraded_s, 0.0);
   if (requests.failed > 0) sums.failed_requests.add(requests.failed, 0.0);
-  for (const auto& [cause, failed] : cause_finder_.split_by_root_fault(requests.failed_by_cause)) {
-    sums.extra_measure_sums[kFailedRequestsByCause][cause].add(failed, requests.failed);
+  if (!breakdowns_[i].failed_requests_by_cause.empty()) {
+    cause_finder_.split_by_root_fault(breakdowns_[i].failed_requests_by_cause, by_root_fault_);
+    auto& sums_by_fault = sums.extra_measure_sums[kFailedRequestsByCauseKey];
+    for (const auto& [cause, failed] : by_root_fault_)
+      sums_by_fault[cause].add(failed, requests.failed);
   }
   if (requests.stale > 0) sums.stale_responses.add(requests.stale, 0.0);
   if (requests.saturated_s > 0)
@@ -410,6 +477,10 @@ bool OutageObserver::meets_availability(std::size_t service, double until_s) con
 bool OutageObserver::exceeds_rto(std::size_t service, double outage_s) const {
   const std::optional<double>& rto_s = objectives_[service].rto_s;
   return rto_s && outage_s > *rto_s;
+}
+
+void OutageObserver::mark_over_rto(std::size_t service) {
+  if (std::ranges::count(services_over_rto_, service) == 0) services_over_rto_.push_back(service);
 }
 
 void OutageObserver::count_violation(std::size_t service, ViolationKind violation) {
@@ -459,47 +530,58 @@ bool OutageObserver::violates_slo_only_by_failed_requests(double until_s) {
 }
 
 /// Splits the current outage over the periods that it overlaps.
-void OutageObserver::add_downtime_to_periods(OutageState& outage, double until_s) const {
+void OutageObserver::add_downtime_to_periods(std::size_t service, double until_s) {
+  const OutageState& outage = outage_states_[service];
+  RunBreakdown& breakdown = breakdowns_[service];
   const std::size_t last = availability_violations_.period_at(until_s);
-  if (outage.downtime_by_period_s.size() <= last) outage.downtime_by_period_s.resize(last + 1);
+  if (breakdown.downtime_by_period_s.size() <= last)
+    breakdown.downtime_by_period_s.resize(last + 1);
   for (std::size_t period = availability_violations_.period_at(outage.since_s); period <= last;
        ++period) {
     const double from_s = std::max(outage.since_s, availability_violations_.period_start_s(period));
     const double to_s = std::min(until_s, availability_violations_.period_start_s(period + 1));
-    if (to_s > from_s) outage.downtime_by_period_s[period] += time_in_service_hours_s(from_s, to_s);
+    if (to_s > from_s)
+      breakdown.downtime_by_period_s[period] += time_in_service_hours_s(from_s, to_s);
   }
 }
 
 void OutageObserver::check_availability_per_period(std::size_t service, double until_s) {
-  const OutageState& outage = outage_states_[service];
+  const RunBreakdown& breakdown = breakdowns_[service];
   const std::optional<double>& target = objectives_[service].availability;
   if (!target) return;
-  for (std::size_t period = 0; period < outage.downtime_by_period_s.size(); ++period) {
+  for (std::size_t period = 0; period < breakdown.downtime_by_period_s.size(); ++period) {
     const double end_s = std::min(until_s, availability_violations_.period_start_s(period + 1));
     const double elapsed_s =
         time_in_service_hours_s(availability_violations_.period_start_s(period), end_s);
-    if (outage.downtime_by_period_s[period] > (1.0 - *target) * elapsed_s) {
+    if (breakdown.downtime_by_period_s[period] > (1.0 - *target) * elapsed_s) {
       availability_violations_.add_violation(period);
     }
   }
 }
 
-void OutageObserver::add_downtime_breakdown(const OutageState& outage, ServiceSummary& sums) const {
-  std::map<std::uint32_t, double> by_category;
-  for (const auto& [cause, down_s] : cause_finder_.split_by_root_fault(outage.downtime_by_cause)) {
+void OutageObserver::add_downtime_breakdown(std::size_t service) {
+  const OutageState& outage = outage_states_[service];
+  const RunBreakdown& breakdown = breakdowns_[service];
+  ServiceSummary& sums = summary_->services[service];
+  cause_finder_.split_by_root_fault(breakdown.downtime_by_cause, by_root_fault_);
+  by_category_.clear();
+  for (const auto& [cause, down_s] : by_root_fault_) {
     if (!(down_s > 0)) continue;
     sums.downtime_by_cause[cause].add(down_s, outage.downtime_s);
-    by_category[model_.cause_category_of(EventSourceId(cause))] += down_s;
+    by_category_[model_.cause_category_of(EventSourceId(cause))] += down_s;
   }
-  for (const auto& [category, down_s] : by_category) {
-    sums.extra_measure_sums[kDowntimeByCategory][category].add(down_s, outage.downtime_s);
+  for (const auto& [category, down_s] : by_category_) {
+    sums.extra_measure_sums[kDowntimeByCategoryKey][category].add(down_s, outage.downtime_s);
   }
-  for (const auto& [phase, down_s] : outage.downtime_by_crew_phase) {
+  for (const auto& [phase, down_s] : breakdown.downtime_by_crew_phase) {
     if (down_s > 0)
-      sums.extra_measure_sums[kDowntimeByCrewPhase][phase].add(down_s, outage.downtime_s);
+      sums.extra_measure_sums[kDowntimeByCrewPhaseKey][phase].add(down_s, outage.downtime_s);
   }
-  for (const auto& [cut_set, down_s] : outage.downtime_by_cut_set) {
+  for (const auto& [cut_set, down_s] : breakdown.downtime_by_cut_set) {
     if (down_s > 0) sums.downtime_by_cut_set[cut_set].add(down_s, outage.downtime_s);
+  }
+  for (std::size_t k = 0; k < breakdown.was_down_at.size(); ++k) {
+    sums.runs_down_at_sample_time[k] += breakdown.was_down_at[k] ? 1 : 0;
   }
 }
 
@@ -527,9 +609,6 @@ void add_run_outage_statistics(const ObserverRunView& snapshot, std::uint32_t ru
     sums.times_to_first_outage_s.add(run_index, outage.first_outage_s, false);
     sums.time_to_first_outage_sums.add(outage.first_outage_s, 1.0);
   }
-  for (std::size_t k = 0; k < outage.was_down_at.size(); ++k) {
-    sums.runs_down_at_sample_time[k] += outage.was_down_at[k] ? 1 : 0;
-  }
 }
 
 }  // namespace
@@ -551,7 +630,7 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
     end_outage(snapshot.time_s, i, true);
   }
   snapshot.control.instant_end_subscriber_count -= static_cast<int>(down_services_.size());
-  down_services_.clear();
+  forget_down_services();
   for (const std::uint32_t i : services_with_load_) flush_request_totals(snapshot.time_s, i);
   count_violation(0, ViolationKind::runs_checked);
   check_served_share_objectives();
@@ -563,7 +642,7 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
     last_run_costed_downtime_s_[i] =
         services_[i].downtime_cost_hours ? outage.priced_down_s : outage.downtime_s;
     add_run_outage_statistics(snapshot, run_index_, outage, sums);
-    add_downtime_breakdown(outage, sums);
+    add_downtime_breakdown(i);
     if (services_[i].parent_service_index) continue;  // sub-services have no objectives
     if (outage.service_hours_downtime_s > 0) {
       sums.extra_measure_sums[std::string(kAvailabilityInServiceHours.key)][0].add(
@@ -574,7 +653,7 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
       count_violation(i, ViolationKind::availability);
     }
     check_availability_per_period(i, snapshot.time_s);
-    if (exceeds_rto(i, outage.longest_outage_s)) services_over_rto_.insert(i);
+    if (exceeds_rto(i, outage.longest_outage_s)) mark_over_rto(i);
   }
   summary.runs_missing_availability_slo += availability_met ? 0 : 1;
   if (violates_slo_only_by_failed_requests(snapshot.time_s) && availability_met) {

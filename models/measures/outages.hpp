@@ -8,7 +8,6 @@
 #include <map>
 #include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -240,17 +239,22 @@ class OutageObserver final : public Observer {
     double service_hours_downtime_s = 0.0;  ///< the part of `downtime_s` in service hours
     double priced_down_s = 0.0;  ///< the part of `downtime_s` in hours in which it has a cost
     double longest_outage_s = 0.0;
-    std::vector<double> downtime_by_period_s;  ///< empty if `slo_period_s` is 0
     std::uint64_t outages = 0;
-    std::uint32_t cause = 0;  ///< a cause id from `RootCauseFinder`
+    std::size_t down_position = 0;  ///< in `down_services_`, unless `up`
+    std::uint32_t cause = 0;        ///< a cause id from `RootCauseFinder`
     double cause_since_s = 0.0;
-    CutSetTracker cut_sets;
     double first_outage_s = -1.0;
     std::uint32_t crew_phase = 0;  ///< an `IncidentPhase`; 0: not waiting for a crew
     double crew_phase_since_s = 0.0;
-    std::map<std::uint32_t, double> downtime_by_crew_phase;
-    std::map<std::uint32_t, double> downtime_by_cause;
+  };
+  /// The lists of one service in this run. They are cleared, not freed, between runs.
+  struct RunBreakdown {
+    CutSetTracker cut_sets;
     CutSetTracker::DowntimeByCutSet downtime_by_cut_set;
+    AmountsById downtime_by_crew_phase;
+    AmountsById downtime_by_cause;
+    AmountsById failed_requests_by_cause;
+    std::vector<double> downtime_by_period_s;  ///< empty if `slo_period_s` is 0
     std::vector<bool> was_down_at;
   };
   /// The current request rates of a service, and its request totals in this run.
@@ -269,7 +273,6 @@ class OutageObserver final : public Observer {
     double response_sum_s = 0.0;
     double saturated_s = 0.0;
     double saturated_down_s = 0.0;  ///< the part of `saturated_s` with the service down
-    std::map<std::uint32_t, double> failed_by_cause;
     /// Cached entry of `requests_by_response_distribution` for the current distribution.
     std::array<double, DurationsWithCensoring::kRunGroupCount>* weights = nullptr;
   };
@@ -281,13 +284,17 @@ class OutageObserver final : public Observer {
   void record_breached_windows(double horizon_s);
   bool violates_slo_only_by_failed_requests(double until_s);
   double time_in_service_hours_s(double from_s, double to_s) const;
-  void add_downtime_to_periods(OutageState& outage, double until_s) const;
+  void add_downtime_to_periods(std::size_t service, double until_s);
   void check_availability_per_period(std::size_t service, double until_s);
+  void forget_down_services();
   void mark_had_downtime(std::size_t service);
   void begin_outage(const ObserverRunView&, std::size_t service, std::uint32_t cause, bool is_new);
   void end_outage(double t_s, std::size_t service, bool censored);
   void accumulate_requests(double t_s, std::size_t service);
-  void add_downtime_breakdown(const OutageState& outage, ServiceSummary& sums) const;
+  void add_downtime_breakdown(std::size_t service);
+  void update_request_rates(const ObserverRunView&, std::uint32_t service,
+                            std::span<const double> numbers);
+  void mark_over_rto(std::size_t service);
   void append_run_outcomes(RunsSummary& summary) const;
   void flush_request_totals(double t_s, std::uint32_t service);
   void update_outage_cause(const ObserverRunView&, std::size_t service);
@@ -300,15 +307,21 @@ class OutageObserver final : public Observer {
   bool counts_violations_per_service_ = false;
   std::vector<std::int32_t> service_of_signal_;
   std::vector<OutageState> outage_states_;
+  std::vector<RunBreakdown> breakdowns_;               ///< by service
+  AmountsById by_root_fault_, by_category_;            ///< buffers for the end of a run
   std::vector<RequestRatesAndTotals> request_states_;  ///< by service
   std::vector<std::uint32_t> services_with_load_;
   std::vector<std::uint32_t> services_with_in_flight_failures_;
   std::vector<std::vector<std::uint32_t>> services_by_metrics_source_;
+  /// By signal function, then by numeric output: the service that it describes, or else -1.
+  std::vector<std::vector<std::int32_t>> service_of_numeric_output_;
   std::vector<std::uint32_t> services_with_downtime_;
   std::vector<std::uint32_t> last_outage_cause_;  ///< by service; updated during warm-up too
   CutFinder cut_finder_;
   RootCauseFinder cause_finder_;
   std::vector<std::size_t> down_services_;
+  std::vector<std::size_t> down_services_with_crew_;
+  std::vector<std::size_t> services_with_new_cut_sets_;  ///< a buffer
   std::size_t top_level_service_count_ = 0;  ///< number of services that are not sub-services
   std::size_t outage_free_service_count_ = 0;
   bool in_measurement_window_ = false;
@@ -316,7 +329,7 @@ class OutageObserver final : public Observer {
   ViolatedPeriodSet availability_violations_;
   ViolatedPeriodSet rto_violations_;  ///< periods in which an outage longer than the RTO began
   std::optional<SloWindows> slo_windows_;
-  std::set<std::size_t> services_over_rto_;
+  std::vector<std::size_t> services_over_rto_;
   /// Start times of outages open at the horizon, by service.
   std::map<std::size_t, double> open_outage_starts_s_;
   std::uint32_t run_index_ = 0;

@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
+#include <vector>
 
 #include "engine/statistics/confidence_interval.hpp"
 
@@ -34,7 +34,7 @@ class ViolatedPeriodSet {
   double period_start_s(std::size_t period) const {
     return first_period_start_s_ + static_cast<double>(period) * period_s_;
   }
-  void add_violation(std::size_t period) { violated_periods_.insert(period); }
+  void add_violation(std::size_t period);
   void add_violation_at(double t_s) {
     if (is_enabled()) add_violation(period_at(t_s));
   }
@@ -44,7 +44,7 @@ class ViolatedPeriodSet {
  private:
   double period_s_;
   double first_period_start_s_ = 0.0;
-  std::set<std::size_t> violated_periods_;
+  std::vector<std::size_t> violated_periods_;  ///< in ascending order
 };
 
 }  // namespace nines

@@ -19,6 +19,9 @@ namespace nines {
 using ComponentValues = std::vector<std::pair<std::uint32_t, double>>;
 inline constexpr std::uint32_t kWholeService = 0xFFFFFFFFU;
 
+/// True if the service has a load, and a member on its paths has a capacity limit.
+bool has_utilisation(const CompiledService& service);
+
 /// Computes one state measure in a given state. Implementations may cache their results.
 class StateMeasureProbe {
  public:

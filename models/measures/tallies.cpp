@@ -4,10 +4,19 @@
 #include <cmath>
 #include <limits>
 #include <numeric>
+#include <utility>
 
 #include "models/mechanisms/write_rate.hpp"
 
 namespace nines {
+namespace {
+
+std::size_t mean_response_index(const WriteSource& source) {
+  return source.served_rate_index - ServiceStateMetrics::kServedRateOffset +
+         ServiceStateMetrics::kMeanResponseOffset;
+}
+
+}  // namespace
 
 GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
                                                  const std::deque<CompiledGroup>& groups,
@@ -15,10 +24,9 @@ GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
                                                  const MeasureOptions& options)
     : binding_by_signal_(model.signals.size()),
       binding_by_measure_(model.measure_names.size()),
-      commit_sources_by_rate_source_(model.signal_functions.size()),
+      write_tally_by_group_(groups.size(), groups.size()),
+      rate_readers_(model.signal_functions.size()),
       queue_tallies_by_rate_source_(model.signal_functions.size()),
-      write_sources_by_rate_source_(model.signal_functions.size()),
-      write_sources_by_signal_(model.signals.size()),
       options_(options),
       rpo_writes_violations_(options.slo_period_s),
       rpo_time_violations_(options.slo_period_s) {
@@ -30,15 +38,15 @@ GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
     for (const auto& [measure, id] : groups[g].policy_measures) {
       binding_by_measure_[index(id)] = {EventBinding::Event::extra_measure,
                                         policy_measure_tallies_.size(), 0};
-      policy_measure_tallies_.push_back({g, measure});
+      policy_measure_tallies_.push_back({g, std::string(measure->key)});
     }
   }
   for (std::size_t s = 0; s < services.size(); ++s) {
     std::vector<std::size_t> rows;
-    for (std::size_t row = 0; options.rpo_writes && row < write_tallies_.size(); ++row) {
-      if (write_tallies_[row].compiled->has_workload() &&
-          std::ranges::binary_search(services[s].group_indices, write_tallies_[row].group_index))
-        rows.push_back(row);
+    for (const std::size_t g : services[s].group_indices) {
+      const WriteLossTally* const tally = options.rpo_writes ? find_write_tally(g) : nullptr;
+      if (tally != nullptr && tally->compiled->has_workload())
+        rows.push_back(write_tally_by_group_[g]);
     }
     if (rows.size() > 1) write_tally_indices_per_service_.insert(std::move(rows));
     if (!services[s].sessions) continue;
@@ -59,10 +67,13 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::ReplicationMeasures
   tally.group_index = g;
   tally.compiled = &compiled;
   for (const WriteSource& source : compiled.writes) {
-    auto& rows = source.rate_source != kNone<SignalFunctionId>
-                     ? write_sources_by_rate_source_[index(source.rate_source)]
-                     : write_sources_by_signal_[index(source.service_available)];
-    rows.emplace_back(row, tally.rates_per_s.size());
+    const RateReader reader{RateReader::Tally::write_loss, row, tally.rates_per_s.size()};
+    if (source.rate_source == kNone<SignalFunctionId>) {
+      write_sources_by_signal_[source.service_available].emplace_back(row, reader.source);
+    } else {
+      add_rate_reader(source.rate_source, source.served_rate_index, reader);
+      add_rate_reader(source.rate_source, source.former_primary_rate_index, reader);
+    }
     tally.rates_per_s.push_back(0.0);
     tally.old_primary_per_s.push_back(0.0);
   }
@@ -72,7 +83,15 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::ReplicationMeasures
   if (compiled.data_losses != kNone<MeasureId>) {
     binding_by_measure_[index(compiled.data_losses)] = {EventBinding::Event::data_loss, row, 0};
   }
+  write_tally_by_group_[g] = row;
   write_tallies_.push_back(std::move(tally));
+}
+
+void GroupAndSessionObserver::add_rate_reader(SignalFunctionId function, std::size_t output,
+                                              const RateReader& reader) {
+  std::vector<std::vector<RateReader>>& by_output = rate_readers_[index(function)];
+  if (by_output.size() <= output) by_output.resize(output + 1);
+  by_output[output].push_back(reader);
 }
 
 void GroupAndSessionObserver::add_tally(const CompiledGroup::InFlightWrites& in_flight,
@@ -82,8 +101,10 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::InFlightWrites& in_
   for (const WriteSource& source : in_flight.writes) {
     // A service without a workload has no response time, so it has no writes in flight.
     if (source.rate_source == kNone<SignalFunctionId>) continue;
-    commit_sources_by_rate_source_[index(source.rate_source)].emplace_back(commit_tallies_.size(),
-                                                                           commits.sources.size());
+    const RateReader reader{RateReader::Tally::in_doubt_commits, commit_tallies_.size(),
+                            commits.sources.size()};
+    add_rate_reader(source.rate_source, source.served_rate_index, reader);
+    add_rate_reader(source.rate_source, mean_response_index(source), reader);
     commits.sources.push_back({source});
   }
   if (commits.sources.empty()) return;
@@ -168,31 +189,51 @@ void GroupAndSessionObserver::on_run_begin(const ObserverRunView& snapshot) {
 void GroupAndSessionObserver::on_numeric_outputs_change(const ObserverRunView& snapshot,
                                                         SignalFunctionId id,
                                                         std::span<const double> numbers) {
-  for (const auto& [row, source_index] : commit_sources_by_rate_source_[index(id)]) {
-    InDoubtCommitTally::InFlightSource& source = commit_tallies_[row].sources[source_index];
-    if (snapshot.time_s > source.since_s) source.previous_in_flight = source.in_flight;
-    source.since_s = snapshot.time_s;
-    const double response_s =
-        numbers[source.writes.served_rate_index - ServiceStateMetrics::kServedRateOffset +
-                ServiceStateMetrics::kMeanResponseOffset];
-    // A saturated queue has an infinite response time, so the number in flight is unknown.
-    const double writes = numbers[source.writes.served_rate_index] * source.writes.write_share;
-    source.in_flight = std::isfinite(response_s) ? writes * response_s : 0.0;
+  const std::vector<std::vector<RateReader>>& readers_by_output = rate_readers_[index(id)];
+  const std::span<const std::uint32_t> changed = snapshot.changed_numeric_outputs;
+  const std::size_t count = changed.empty() ? readers_by_output.size() : changed.size();
+  for (std::size_t i = 0; i < count; ++i) {
+    const std::size_t output = changed.empty() ? i : changed[i];
+    if (output >= readers_by_output.size()) break;
+    for (const RateReader& reader : readers_by_output[output])
+      read_rates(reader, snapshot.time_s, numbers);
   }
+  for (const std::size_t row : tallies_with_new_rates_) {
+    write_tallies_[row].has_new_rates = false;
+    update_write_rates(write_tallies_[row], snapshot.time_s);
+  }
+  tallies_with_new_rates_.clear();
   for (const std::size_t row : queue_tallies_by_rate_source_[index(id)]) {
     QueueTally& queue = queue_tallies_[row];
     queue.advance(snapshot.time_s);
     queue.slope_per_s = snapshot.state.inflow_per_s(queue.compiled->backlog);
     queue.inflow_per_s = acknowledged_writes_per_s(snapshot.state, queue.compiled->inflow);
   }
-  for (const auto& [row, source] : write_sources_by_rate_source_[index(id)]) {
-    WriteLossTally& tally = write_tallies_[row];
-    const WriteSource& writes = tally.compiled->writes[source];
-    tally.old_primary_per_s[source] =
-        tally.compiled->loses_split_writes ? numbers[writes.former_primary_rate_index] : 0.0;
-    tally.rates_per_s[source] = numbers[writes.served_rate_index];
-    update_write_rates(tally, snapshot.time_s);
+}
+
+void GroupAndSessionObserver::read_rates(const RateReader& reader, double t_s,
+                                         std::span<const double> numbers) {
+  if (reader.tally == RateReader::Tally::in_doubt_commits) {
+    InDoubtCommitTally::InFlightSource& source = commit_tallies_[reader.row].sources[reader.source];
+    if (t_s > source.since_s) source.previous_in_flight = source.in_flight;
+    source.since_s = t_s;
+    const double response_s = numbers[mean_response_index(source.writes)];
+    // A saturated queue has an infinite response time, so the number in flight is unknown.
+    const double writes = numbers[source.writes.served_rate_index] * source.writes.write_share;
+    source.in_flight = std::isfinite(response_s) ? writes * response_s : 0.0;
+    return;
   }
+  WriteLossTally& tally = write_tallies_[reader.row];
+  const WriteSource& writes = tally.compiled->writes[reader.source];
+  const double served_per_s = numbers[writes.served_rate_index];
+  const double old_primary_per_s =
+      tally.compiled->loses_split_writes ? numbers[writes.former_primary_rate_index] : 0.0;
+  if (tally.rates_per_s[reader.source] == served_per_s &&
+      tally.old_primary_per_s[reader.source] == old_primary_per_s)
+    return;
+  tally.rates_per_s[reader.source] = served_per_s;
+  tally.old_primary_per_s[reader.source] = old_primary_per_s;
+  if (!std::exchange(tally.has_new_rates, true)) tallies_with_new_rates_.push_back(reader.row);
 }
 
 /// Integrates the backlog up to `t_s`. The backlog never falls below 0.
@@ -210,10 +251,8 @@ void GroupAndSessionObserver::QueueTally::advance(double t_s) {
 
 GroupAndSessionObserver::WriteLossTally* GroupAndSessionObserver::find_write_tally(
     std::size_t group) {
-  const auto it =
-      std::find_if(write_tallies_.begin(), write_tallies_.end(),
-                   [&](const WriteLossTally& tally) { return tally.group_index == group; });
-  return it == write_tallies_.end() ? nullptr : &*it;
+  const std::size_t row = write_tally_by_group_[group];
+  return row < write_tallies_.size() ? &write_tallies_[row] : nullptr;
 }
 
 /// Records the current write rates, which apply from `t_s` on.
@@ -259,8 +298,8 @@ void GroupAndSessionObserver::flush_current_loss(WriteLossTally& tally) {
   tally.loss_events += 1.0;
   tally.losses.push_back(
       {tally.current_loss_at_s, tally.current_loss, recovery_point_s, tally.origin});
-  tally.loss_sizes.add(run_index_, tally.current_loss, false);
-  tally.recovery_points_s.add(run_index_, recovery_point_s, false);
+  tally.loss_sizes.add(tally.current_loss);
+  tally.recovery_points_s.add(recovery_point_s);
   tally.recovery_point_sum_s += recovery_point_s;
   tally.current_loss_at_s = kNoTime;
 }
@@ -293,9 +332,11 @@ void GroupAndSessionObserver::on_signal_change(const ObserverRunView& snapshot, 
                                                bool value, EventSourceId) {
   const EventBinding binding = binding_by_signal_[index(signal)];
   const double t_s = snapshot.time_s;
-  for (const auto& [row, source] : write_sources_by_signal_[index(signal)]) {
-    write_tallies_[row].rates_per_s[source] = value ? 1.0 : 0.0;
-    update_write_rates(write_tallies_[row], t_s);
+  if (const auto it = write_sources_by_signal_.find(signal); it != write_sources_by_signal_.end()) {
+    for (const auto& [row, source] : it->second) {
+      write_tallies_[row].rates_per_s[source] = value ? 1.0 : 0.0;
+      update_write_rates(write_tallies_[row], t_s);
+    }
   }
   switch (binding.event) {
     case EventBinding::Event::undetected:
@@ -375,7 +416,7 @@ void GroupAndSessionObserver::record_failover_event(FailoverTally& g, const Even
       g.fault_s = since_s == kNoTime ? t_s : since_s;
       g.detected_s = t_s;
       since_s = kNoTime;
-      if (in_measurement_window_) g.detection.add(run_index_, t_s - g.fault_s);
+      if (in_measurement_window_) g.detection.add(t_s - g.fault_s);
       break;
     }
     case EventBinding::Event::started:
@@ -387,10 +428,10 @@ void GroupAndSessionObserver::record_failover_event(FailoverTally& g, const Even
       if (g.in_progress.empty()) break;
       if (in_measurement_window_) {
         g.completed += 1.0;
-        g.failover.add(run_index_, t_s - g.in_progress.front().started_s);
-        g.recovery.add(run_index_, t_s - g.in_progress.front().fault_s);
+        g.failover.add(t_s - g.in_progress.front().started_s);
+        g.recovery.add(t_s - g.in_progress.front().fault_s);
       }
-      g.in_progress.pop_front();
+      g.in_progress.erase(g.in_progress.begin());
       break;
     case EventBinding::Event::failed:
       g.failed += increment;
@@ -439,13 +480,13 @@ void add_nonzero(BivariateRunSums& sums, double x) {
 }  // namespace
 
 void GroupAndSessionObserver::flush_failover_totals(double t_s, RunsSummary& summary) {
-  const auto flush = [](FailoverDelayStats& delays, DurationsWithCensoring& times,
-                        BivariateRunSums& sums) {
-    if (delays.count > 0) {
-      times.merge(delays.delays_s);
-      sums.add(delays.sum_s, delays.count);
-    }
-    delays = {};
+  const auto flush = [&](FailoverDelayStats& delays, DurationsWithCensoring& times,
+                         BivariateRunSums& sums) {
+    if (delays.delays_s.count() == 0) return;
+    times.add_complete(run_index_, delays.delays_s);
+    sums.add(delays.sum_s, static_cast<double>(delays.delays_s.count()));
+    delays.delays_s.clear();
+    delays.sum_s = 0.0;
   };
   for (FailoverTally& g : failover_tallies_) {
     if (g.split_brain_since_s != kNoTime) g.split_s += t_s - g.split_brain_since_s;
@@ -483,8 +524,8 @@ void GroupAndSessionObserver::flush_write_loss_totals(double t_s, RunsSummary& s
       sums.lost_writes.add(tally.lost, tally.loss_events);
       sums.write_loss_events.add(tally.loss_events, 0.0);
       sums.lost_writes_per_run.add(tally.lost);
-      sums.writes_per_loss.merge(tally.loss_sizes);
-      sums.recovery_points_s.merge(tally.recovery_points_s);
+      sums.writes_per_loss.add_complete(run_index_, tally.loss_sizes);
+      sums.recovery_points_s.add_complete(run_index_, tally.recovery_points_s);
       sums.recovery_point_sums.add(tally.recovery_point_sum_s, tally.loss_events);
     }
     if (tally.compiled->has_workload()) last_run_lost_writes_ += tally.lost;
@@ -492,11 +533,13 @@ void GroupAndSessionObserver::flush_write_loss_totals(double t_s, RunsSummary& s
     tally.lost = tally.loss_events = tally.data_losses = tally.recovery_point_sum_s = 0.0;
     tally.losses.clear();
     tally.total_losses_at_s.clear();
-    tally.loss_sizes = tally.recovery_points_s = {};
+    tally.loss_sizes.clear();
+    tally.recovery_points_s.clear();
   }
 }
 
 void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
+  if (!options_.rpo_writes && !options_.rpo_s) return;
   constexpr double kUnlimited = std::numeric_limits<double>::infinity();
   bool within_writes = true;
   bool within_time = true;
@@ -511,7 +554,11 @@ void GroupAndSessionObserver::check_rpo(RunsSummary& summary) {
     }
   };
   for (const WriteLossTally& tally : write_tallies_) {
-    std::ranges::for_each(merge_split_brain_losses(tally), check);
+    if (tally.split_intervals.empty()) {
+      std::ranges::for_each(tally.losses, check);
+    } else {
+      std::ranges::for_each(merge_split_brain_losses(tally), check);
+    }
     for (const double t_s : tally.total_losses_at_s) check({t_s, kUnlimited, kUnlimited});
   }
   for (const std::vector<std::size_t>& rows : write_tally_indices_per_service_) {
@@ -539,9 +586,8 @@ void GroupAndSessionObserver::stop_counting(const ObserverRunView& snapshot, Run
     commits.unknown_commits = 0.0;
   }
   for (PolicyMeasureTally& extra : policy_measure_tallies_) {
-    add_nonzero(
-        summary.groups[extra.group_index].extra_measure_sums[std::string(extra.measure->key)][0],
-        extra.sum);
+    add_nonzero(summary.groups[extra.group_index].extra_measure_sums[extra.measure_key][0],
+                extra.sum);
     extra.sum = 0.0;
   }
   for (QueueTally& queue : queue_tallies_) {

@@ -2,7 +2,11 @@
 #pragma once
 
 #include <deque>
+#include <map>
 #include <set>
+#include <span>
+#include <string>
+#include <utility>
 #include <vector>
 
 #include "engine/statistics/observer.hpp"
@@ -64,13 +68,11 @@ class GroupAndSessionObserver final : public Observer {
   };
   /// The durations of one phase of failovers, such as detection, in this run.
   struct FailoverDelayStats {
-    DurationsWithCensoring delays_s;
+    QuantileSketch delays_s;
     double sum_s = 0.0;
-    double count = 0.0;
-    void add(std::uint32_t run, double delay_s) {
-      delays_s.add(run, delay_s, false);
+    void add(double delay_s) {
+      delays_s.add(delay_s);
       sum_s += delay_s;
-      count += 1.0;
     }
   };
   struct FailoverTally {
@@ -82,7 +84,7 @@ class GroupAndSessionObserver final : public Observer {
       double fault_s;
       double started_s;
     };
-    std::deque<PendingFailover>
+    std::vector<PendingFailover>
         in_progress;  ///< failovers, matched to their outcomes by order alone
     double split_brain_since_s = kNoTime;
     double started = 0.0, completed = 0.0, failed = 0.0, false_alarms = 0.0, failbacks = 0.0,
@@ -106,6 +108,7 @@ class GroupAndSessionObserver final : public Observer {
     const CompiledGroup::ReplicationMeasures* compiled = nullptr;
     std::vector<double> rates_per_s;        ///< by write source
     std::vector<double> old_primary_per_s;  ///< by source: reaches only former primaries
+    bool has_new_rates = false;             ///< listed in `tallies_with_new_rates_`
     WriteRateHistory history;
     double lost = 0.0;
     double data_losses = 0.0;
@@ -118,7 +121,7 @@ class GroupAndSessionObserver final : public Observer {
     std::vector<double> total_losses_at_s;  ///< for a RAID array, whose writes are not tracked
     /// Start and end of each split brain. All losses within one interval form a single incident.
     std::vector<std::pair<double, double>> split_intervals;
-    DurationsWithCensoring loss_sizes, recovery_points_s;
+    QuantileSketch loss_sizes, recovery_points_s;
     double recovery_point_sum_s = 0.0;
   };
   /// The backlog of a queue, mirroring the model's continuous level so that it can be integrated.
@@ -149,9 +152,18 @@ class GroupAndSessionObserver final : public Observer {
   /// The total of one of a group's `policy_measures`.
   struct PolicyMeasureTally {
     std::size_t group_index = 0;
-    const Measure* measure = nullptr;
+    std::string measure_key;
     double sum = 0.0;
   };
+  /// A write source of a tally, which reads a numeric output of a signal function.
+  struct RateReader {
+    enum class Tally : std::uint8_t { write_loss, in_doubt_commits };
+    Tally tally;
+    std::size_t row;
+    std::size_t source;
+  };
+  void add_rate_reader(SignalFunctionId function, std::size_t output, const RateReader& reader);
+  void read_rates(const RateReader& reader, double t_s, std::span<const double> numbers);
   // Each overload creates a tally for the given group, and binds its signals and measures.
   void add_tally(const CompiledGroup::ReplicationMeasures& replication, std::size_t group);
   void add_tally(const CompiledGroup::InFlightWrites& in_flight, std::size_t group);
@@ -176,19 +188,19 @@ class GroupAndSessionObserver final : public Observer {
   std::vector<EventBinding> binding_by_measure_;
   std::vector<FailoverTally> failover_tallies_;
   std::vector<WriteLossTally> write_tallies_;
+  std::vector<std::size_t> write_tally_by_group_;    ///< past the end: the group has none
+  std::vector<std::size_t> tallies_with_new_rates_;  ///< indices into `write_tallies_`
   /// For each service that uses several groups with write tallies: the indices of those tallies.
   std::set<std::vector<std::size_t>> write_tally_indices_per_service_;
   std::vector<InDoubtCommitTally> commit_tallies_;
   std::vector<PolicyMeasureTally> policy_measure_tallies_;
-  /// By rate source: pairs of an index into `commit_tallies_` and an index into its `sources`.
-  std::vector<std::vector<std::pair<std::size_t, std::size_t>>> commit_sources_by_rate_source_;
+  /// By signal function, then by numeric output.
+  std::vector<std::vector<std::vector<RateReader>>> rate_readers_;
   std::vector<QueueTally> queue_tallies_;
   std::vector<std::vector<std::size_t>>
       queue_tallies_by_rate_source_;  ///< indices into `queue_tallies_`
-  /// Lists of (index into `write_tallies_`, index of the write source).
-  using WriteSourceLookup = std::vector<std::vector<std::pair<std::size_t, std::size_t>>>;
-  WriteSourceLookup write_sources_by_rate_source_;
-  WriteSourceLookup write_sources_by_signal_;  ///< for services without a workload
+  /// For services without a workload: pairs of an index into `write_tallies_` and a write source.
+  std::map<SignalId, std::vector<std::pair<std::size_t, std::size_t>>> write_sources_by_signal_;
   MeasureOptions options_;
   std::vector<SessionTally> session_tallies_;
   std::vector<SignalId> can_start_session_signals_;  ///< parallel to `session_tallies_`

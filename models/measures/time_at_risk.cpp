@@ -1,9 +1,6 @@
 // Time at risk: redundancy is exhausted, so one more failure would take the service down.
-#include <unordered_map>
-
-#include <boost/container_hash/hash.hpp>
-
 #include "models/measures/cut_finder.hpp"
+#include "models/measures/sequence_map.hpp"
 #include "models/measures/state_measures.hpp"
 
 namespace nines {
@@ -26,25 +23,21 @@ class SinglePointOfFailureProbe final : public StateMeasureProbe {
     static const ComponentValues kNotAtRisk{{kWholeService, 0.0}};
     if (!state.value(services_[service].available)) return kNotAtRisk;
     cache_key_.assign(1, static_cast<std::uint32_t>(service));
-    cut_finder_.append_non_failure_state(service, state, cache_key_);
-    cut_finder_.append_down_components(service, state, cache_key_);
-    const auto it = cache_.find(cache_key_);
-    if (it != cache_.end()) return it->second;
-    const CutSet critical = cut_finder_.current_single_points_of_failure(
-        service, cut_finder_.down_components(service, state), state);
-    ComponentValues values{{kWholeService, critical.empty() ? 0.0 : 1.0}};
-    for (const std::uint32_t component : critical) values.emplace_back(component, 1.0);
+    cut_finder_.append_risk_key(service, state, cache_key_);
+    if (const ComponentValues* const cached = cache_.find(cache_key_)) return *cached;
+    const CutSet critical = cut_finder_.current_single_points_of_failure(service, state);
     if (cache_.size() == kMaxCachedRiskStates) cache_.clear();
-    return cache_.emplace(cache_key_, std::move(values)).first->second;
+    ComponentValues& values = cache_[cache_key_];
+    values.emplace_back(kWholeService, critical.empty() ? 0.0 : 1.0);
+    for (const std::uint32_t component : critical) values.emplace_back(component, 1.0);
+    return values;
   }
 
  private:
   const std::vector<CompiledService>& services_;
   CutFinder cut_finder_;
   std::vector<std::uint32_t> cache_key_;  ///< service index, non-failure state and down components
-  std::unordered_map<std::vector<std::uint32_t>, ComponentValues,
-                     boost::hash<std::vector<std::uint32_t>>>
-      cache_;
+  SequenceMap<ComponentValues> cache_;
 };
 
 }  // namespace

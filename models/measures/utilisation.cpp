@@ -20,7 +20,7 @@ class UtilisationProbe final : public StateMeasureProbe {
       : model_(model), services_(services), assumed_load_(assumed_load) {}
 
   bool applies_to(const CompiledService& service) const override {
-    if (!service.has_load) return false;
+    if (!has_utilisation(service)) return false;
     // With autoscaling, the current group size does not predict the size in the busiest hour.
     const bool autoscales =
         std::any_of(service.group_usage_offsets.begin(), service.group_usage_offsets.end(),
@@ -83,6 +83,13 @@ StateMeasure make_utilisation_measure(const char* key, const char* help,
 }
 
 }  // namespace
+
+bool has_utilisation(const CompiledService& service) {
+  return service.has_load &&
+         std::ranges::any_of(service.path_component_by_vertex, [](const CompiledComponent* member) {
+           return member != nullptr && member->capacity_per_s;
+         });
+}
 
 StateMeasure utilisation_measure() {
   return make_utilisation_measure("utilisation",

@@ -74,7 +74,7 @@ class NMinusOneUtilisationProbe final : public StateMeasureProbe {
 
   bool applies_to(const CompiledService& service) const override {
     // With autoscaling, the current group size does not predict the size in the busiest hour.
-    return service.has_load &&
+    return has_utilisation(service) &&
            std::none_of(service.group_usage_offsets.begin(), service.group_usage_offsets.end(),
                         [](const auto& use) { return use.first->autoscaling.has_value(); });
   }

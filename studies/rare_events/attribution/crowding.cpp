@@ -46,8 +46,7 @@ void ReplicaColocationTracker::record_host_failure_overlaps() {
 void ReplicaColocationTracker::find_host_with_all_replicas(const HostFailureOverlap& overlap,
                                                            const StateView& state_view) {
   for (std::size_t s = 0; s < ledger_.impact_indexer.service_count; ++s) {
-    for (const std::uint32_t host : cut_finder_->current_single_points_of_failure(
-             s, cut_finder_->down_components(s, state_view), state_view)) {
+    for (const std::uint32_t host : cut_finder_->current_single_points_of_failure(s, state_view)) {
       if (hosted_component_count(host, state_view) < 2) continue;
       state_.cause_time = overlap.earlier_failure_s;
       state_.host_with_all_replicas = host;

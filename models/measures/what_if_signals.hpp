@@ -1,0 +1,83 @@
+// WhatIfSignals: re-evaluates gates and signal functions after assumptions about a few leaf signals
+// (those of components, failure modes and state variables). Only the affected signals are computed.
+#pragma once
+
+#include <cstddef>
+#include <cstdint>
+#include <memory>
+#include <vector>
+
+#include "engine/contract/model.hpp"
+#include "engine/run/signal_function_cache.hpp"
+#include "models/measures/abnormal_signals.hpp"
+
+namespace nines {
+
+class WhatIfSignals {
+ public:
+  struct FunctionMask {
+    std::size_t word;  ///< the functions from 64 * word on
+    std::uint64_t bits;
+  };
+  using FunctionSet = std::vector<FunctionMask>;  ///< in ascending order
+  /// A signal to evaluate, and the result of `find_inputs` for it.
+  struct Target {
+    SignalId signal = kNone<SignalId>;
+    const FunctionSet* functions = nullptr;
+  };
+
+  /// `actual` supplies the leaves' values. It must watch all leaves of the targets.
+  WhatIfSignals(const Model& model, AbnormalSignalTracker& actual);
+
+  /// Makes a leaf true whatever its actual value, so that it need not be watched. Call this first.
+  void fix_as_true(SignalId leaf) { flags_[index(leaf)] |= kIsFixed; }
+  bool is_fixed(SignalId leaf) const { return (flags_[index(leaf)] & kIsFixed) != 0; }
+  /// Returns the signal functions that `signal` depends on, and appends its leaves to `leaves`.
+  FunctionSet find_inputs(SignalId signal, std::vector<SignalId>& leaves);
+
+  /// Withdraws all assumptions, takes over the actual values, and returns the value of `target`.
+  bool reset(const Target& target);
+  /// Has no effect unless a target that was passed to `reset` depends on `leaf`.
+  void assume(SignalId leaf, bool value);
+  void withdraw_assumption(SignalId leaf) {
+    if ((flags_[index(leaf)] & kIsLeaf) != 0) set_value(leaf, actual_value(leaf));
+  }
+  /// Returns the value, under the current assumptions, of a target that was passed to `reset`.
+  bool evaluate(const Target& target);
+  /// Returns a numeric output as of the last `evaluate`; 0 if no target depends on the function.
+  double numeric_output(SignalFunctionId function, std::size_t i);
+
+ private:
+  static constexpr std::uint8_t kIsTrue = 1;
+  static constexpr std::uint8_t kIsComputed = 2;  ///< without it, `kIsTrue` has no meaning
+  static constexpr std::uint8_t kIsFixed = 4;
+  static constexpr std::uint8_t kIsAssumed = 8;   ///< listed in `assumed_leaves_`
+  static constexpr std::uint8_t kIsVisited = 16;  ///< only within `find_inputs`
+  static constexpr std::uint8_t kIsLeaf = 32;     ///< a leaf of some target
+  struct Function {
+    SignalFunctionCache cache;
+    /// The outputs that were last propagated. Empty: propagate all again.
+    std::vector<std::uint64_t> propagated_bits = {};
+  };
+
+  bool actual_value(SignalId leaf) const { return is_fixed(leaf) || actual_.value(leaf); }
+  bool compute_once(SignalId id);
+  bool compute(SignalId id);
+  void set_value(SignalId id, bool value) {
+    if ((flags_[index(id)] & (kIsComputed | kIsTrue)) ==
+        (value ? kIsComputed : kIsComputed | kIsTrue))
+      flip(id);
+  }
+  void flip(SignalId id);
+  void propagate_outputs(std::size_t function);
+
+  const Model& model_;
+  AbnormalSignalTracker& actual_;
+  std::vector<std::uint8_t> flags_;  ///< by signal
+  std::vector<SignalId> assumed_leaves_;
+  std::vector<std::int32_t> gate_input_sums_;         ///< by gate: total weight of its true inputs
+  std::vector<std::unique_ptr<Function>> functions_;  ///< created on first use
+  std::vector<std::uint64_t> stale_functions_;        ///< one bit each: an input has changed
+};
+
+}  // namespace nines

@@ -1,0 +1,170 @@
+// Tests that a CutFinder which follows a run, with all its caches, agrees with a new one.
+#include "models/measures/cut_finder.hpp"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "engine/run/simulator.hpp"
+#include "tests/models/generated/properties.hpp"
+
+namespace nines::test::cut_finder_test {
+namespace {
+
+std::vector<CutSet> to_vector(const CutSetList& list) {
+  std::vector<CutSet> cuts;
+  list.for_each([&](auto cut) { cuts.emplace_back(cut.begin(), cut.end()); });
+  return cuts;
+}
+
+/// Reads every relevant component, without a `CutFinder`.
+CutSet scan_for_down_components(const CompiledService& service, const StateView& state) {
+  CutSet down;
+  for (const CompiledComponent* const component : service.relevant_components.in_name_order()) {
+    const bool is_degraded = std::ranges::any_of(component->failure_modes, [&](const auto& mode) {
+      return mode.capacity_factor < 1.0 && state.has_failed(mode.id);
+    });
+    if (is_degraded || !state.is_up(component->id))
+      down.push_back(static_cast<std::uint32_t>(component->id));
+  }
+  return down;
+}
+
+/// Keeps the cut sets of all down services, and asks again only when the finder lists a service.
+class CutSetFollower {
+ public:
+  explicit CutSetFollower(const System& system)
+      : system_(system), finder_(*system.model, system.services), cuts_(system.services.size()) {}
+
+  void update(const StateView& state) {
+    const bool is_complete = finder_.list_services_with_new_cut_sets(state, listed_);
+    for (std::size_t s = 0; s < cuts_.size(); ++s) {
+      if (state.value(system_.services[s].available)) {
+        cuts_[s].clear();
+      } else if (!is_complete || cuts_[s].empty() || std::ranges::count(listed_, s) > 0) {
+        cuts_[s] = to_vector(finder_.current_cut_sets(s, state));
+        ++request_count_;
+      }
+    }
+  }
+  /// Empty if the service is up.
+  const std::vector<CutSet>& cuts(std::size_t service) const { return cuts_[service]; }
+  CutFinder& finder() { return finder_; }
+  int request_count() const { return request_count_; }
+
+ private:
+  const System& system_;
+  CutFinder finder_;
+  std::vector<std::vector<CutSet>> cuts_;
+  std::vector<std::size_t> listed_;
+  int request_count_ = 0;
+};
+
+std::string find_disagreement(const System& system, CutSetFollower& follower,
+                              const StateView& state) {
+  follower.update(state);
+  for (std::size_t s = 0; s < system.services.size(); ++s) {
+    const CompiledService& service = system.services[s];
+    if (follower.cuts(s).empty()) continue;
+    CutFinder fresh(*system.model, system.services);
+    if (follower.cuts(s) != fresh.minimal_cuts(s, scan_for_down_components(service, state), state))
+      return "other cut sets of " + service.name;
+  }
+  return "";
+}
+
+TEST(CutFinder, AgreesWithANewFinderAtEveryInstantOfGeneratedTopologies) {
+  check_property(
+      [](const Topology& topology) -> std::string {
+        const auto system = compile(topology);
+        CutSetFollower follower(*system);
+        Simulator trunk(*system->model, {});
+        Simulator branch(*system->model, {});
+        std::string fault;
+        const auto follow = [&](Simulator& simulator, int instants) {
+          for (int i = 0; i < instants && fault.empty(); ++i) {
+            simulator.process_next_instant(100 * kDay_s);
+            fault = find_disagreement(*system, follower, simulator);
+          }
+        };
+        for (std::uint32_t run = 0; run < 2; ++run) {
+          trunk.begin_run(run);
+          follow(trunk, 60);
+          branch.fork_from(trunk, 1);
+          follow(branch, 15);
+          follow(trunk, 15);
+          // Skip more flips than the log holds.
+          for (int i = 0; i < 200; ++i) trunk.process_next_instant(100 * kDay_s);
+          follow(trunk, 15);
+          CutFinder fresh(*system->model, system->services);
+          if (follower.finder().current_single_points_of_failure(0, trunk) !=
+              fresh.current_single_points_of_failure(0, trunk))
+            fault = "other single points of failure";
+        }
+        return fault;
+      },
+      quick_or_long(80U, 3000U));
+}
+
+TEST(CutFinder, MinimisesEachSetOfDownComponentsOnlyOnce) {
+  const auto system =
+      compile(topology_from_yaml("nines: 1\n"
+                                 "components:\n  u: {kind: client}\n"
+                                 "  w-[1..3]: {kind: node, failures: {f: {mttf: 10h, mttr: 5h}}}\n"
+                                 "groups: {g: {policy: active_active, members: w-*, need: 2}}\n"
+                                 "services: {s: {from: u, through: g}}\n"));
+  CutSetFollower follower(*system);
+  Simulator simulator(*system->model, {});
+  simulator.begin_run(0);
+  while (simulator.process_next_instant(100 * kDay_s)) follower.update(simulator);
+  EXPECT_GT(follower.request_count(), 100);
+  // Three pairs, and three orderings of all three servers.
+  EXPECT_EQ(follower.finder().minimisation_count(), 6U);
+}
+
+TEST(CutFinder, ListsOnlyTheShardsThatAnEventConcerns) {
+  const auto system = compile(topology_from_yaml(
+      "nines: 1\n"
+      "components:\n  u: {kind: client}\n  b-[1..3]: {kind: node}\n"
+      "groups:\n  g: {policy: primary_replica, members: b-*, shards: 90, replicas: 2,\n"
+      "      detection: {delay: {down: uniform(7s 9s)}}}\n"
+      "services: {s: {from: u, through: g, workload: {writes: 90/s}}}\n"
+      "faults: [{at: 1h, component: b-1, for: 1h}]\n"));
+  CutSetFollower follower(*system);
+  Simulator simulator(*system->model, {});
+  simulator.begin_run(0);
+  while (simulator.process_next_instant(3 * kHour_s)) follower.update(simulator);
+  // 30 shards fail over one by one. Asking for all that are still down would take 465 requests.
+  EXPECT_GE(follower.request_count(), 30);
+  EXPECT_LT(follower.request_count(), 130);
+  EXPECT_EQ(follower.finder().minimisation_count(), 0U);
+}
+
+TEST(PositionSet, FindsMembersAcrossWordsAndGroupsOfWords) {
+  const std::vector<std::size_t> members{0, 63, 64, 4095, 4096, 12287};
+  PositionSet set(12288);
+  for (const std::size_t position : members) set.toggle(position);
+  set.toggle(9000);
+  set.toggle(9000);
+  std::vector<std::size_t> found;
+  for (std::size_t i = set.next(0); i != PositionSet::kEnd; i = set.next(i + 1)) found.push_back(i);
+  EXPECT_EQ(found, members);
+}
+
+TEST(SequenceMap, KeepsInsertionOrderAndStartsEmptyAfterClear) {
+  SequenceMap<double> map;
+  for (int round = 0; round < 2; ++round) {
+    map.clear();
+    EXPECT_EQ(map.find(CutSet{7}), nullptr);
+    for (std::uint32_t i = 0; i < 300; ++i) map[CutSet(i % 100, 7)] += 1.0;
+    ASSERT_EQ(map.size(), 100U);
+    std::size_t length = 0;
+    for (const auto& [key, value] : map) {
+      EXPECT_EQ(key, CutSet(length++, 7));
+      EXPECT_EQ(value, 3.0);
+    }
+  }
+}
+
+}  // namespace
+}  // namespace nines::test::cut_finder_test
