@@ -46,6 +46,9 @@ add_library(nines_solver STATIC
   solve/explorer_state.cpp
   solve/interval_distributions.cpp
   solve/fluid_levels.cpp
+  solve/loss_cut_sets.cpp
+  solve/loss_diagram.cpp
+  solve/loss_probability.cpp
   solve/modules.cpp
   solve/phase_type.cpp
   solve/poisson.cpp

@@ -117,7 +117,7 @@ foreach(name models_tests agreement_tests)
 endforeach()
 nines_test(blocks_tests LABEL engine SOURCES engine/run/blocks_test.cpp LIBRARIES nines_engine)
 file(GLOB sources CONFIGURE_DEPENDS topologies/importing/*_test.cpp topologies/language/*_test.cpp
-  topologies/loading/*_test.cpp topologies/reading/*_test.cpp)
+  topologies/loading/*_test.cpp topologies/reading/*_test.cpp topologies/structure/*_test.cpp)
 nines_test(topologies_tests AT_ONCE LABEL topologies SOURCES ${sources} apply_hint.cpp
   LIBRARIES nines_topologies)
 nines_test(source_layout_tests LABEL tidy SOURCES source_layout_test.cpp)

@@ -12,7 +12,14 @@ namespace nines {
 /// Stores keys in blocks that never move, and indexes them by open addressing with linear probing.
 class StateKeyInterner {
  public:
-  explicit StateKeyInterner(std::size_t key_bytes) : bytes_per_key_(key_bytes), buckets_(1024, 0) {}
+  explicit StateKeyInterner(std::size_t key_bytes)
+      : bytes_per_key_(key_bytes), buckets_(kMinBuckets, 0) {}
+
+  /// Forgets all keys, and keeps the memory.
+  void clear() {
+    key_count_ = 0;
+    buckets_.assign(kMinBuckets, 0);
+  }
 
   std::size_t size() const { return key_count_; }
   const std::uint8_t* key(std::uint32_t id) const {
@@ -27,15 +34,17 @@ class StateKeyInterner {
       if (std::memcmp(this->key(id), key, bytes_per_key_) == 0) return id;
       bucket = (bucket + 1) & (buckets_.size() - 1);
     }
-    if (key_count_ % kKeysPerBlock == 0)
+    if (key_count_ == blocks_.size() * kKeysPerBlock)
       blocks_.emplace_back(new std::uint8_t[bytes_per_key_ * kKeysPerBlock]);
-    std::memcpy(blocks_.back().get() + bytes_per_key_ * (key_count_ % kKeysPerBlock), key,
-                bytes_per_key_);
+    std::memcpy(
+        blocks_[key_count_ / kKeysPerBlock].get() + bytes_per_key_ * (key_count_ % kKeysPerBlock),
+        key, bytes_per_key_);
     buckets_[bucket] = static_cast<std::uint32_t>(++key_count_);
     return static_cast<std::uint32_t>(key_count_ - 1);
   }
 
  private:
+  static constexpr std::size_t kMinBuckets = 1'024;
   static constexpr std::size_t kKeysPerBlock = 16'384;
 
   std::uint64_t hash(const std::uint8_t* key) const {

@@ -11,9 +11,7 @@ namespace {
 
 /// Returns `sets` without duplicates and without any set that contains another.
 std::vector<ElementSet> remove_supersets(std::vector<ElementSet> sets) {
-  std::sort(sets.begin(), sets.end(), [](const ElementSet& a, const ElementSet& b) {
-    return a.size() != b.size() ? a.size() < b.size() : a < b;
-  });
+  std::sort(sets.begin(), sets.end(), is_smaller_set);
   std::vector<ElementSet> kept;
   std::vector<std::uint64_t> masks;  // bit (element % 64) of each kept set: a fast subset filter
   for (ElementSet& set : sets) {
@@ -29,6 +27,28 @@ std::vector<ElementSet> remove_supersets(std::vector<ElementSet> sets) {
     masks.push_back(mask);
   }
   return kept;
+}
+
+/// Turns the minimal hitting sets of some sets into those of these sets and `added` (Berge).
+void extend_hitting_sets(std::vector<ElementSet>& hitting_sets, const ElementSet& added) {
+  const auto misses = std::partition(hitting_sets.begin(), hitting_sets.end(), [&](auto& set) {
+    return std::ranges::any_of(
+        added, [&](std::uint32_t element) { return std::ranges::binary_search(set, element); });
+  });
+  std::vector<ElementSet> extended;
+  for (auto miss = misses; miss != hitting_sets.end(); ++miss) {
+    for (const std::uint32_t element : added) {
+      ElementSet larger = *miss;
+      larger.insert(std::lower_bound(larger.begin(), larger.end(), element), element);
+      const auto is_subset = [&](const ElementSet& hit) {
+        return std::ranges::includes(larger, hit);
+      };
+      if (std::none_of(hitting_sets.begin(), misses, is_subset))
+        extended.push_back(std::move(larger));
+    }
+  }
+  hitting_sets.erase(misses, hitting_sets.end());
+  for (ElementSet& set : extended) hitting_sets.push_back(std::move(set));
 }
 
 /// Relates sets of elements that differ only by swaps of symmetric blocks.
@@ -160,7 +180,10 @@ class CutSetSearch {
     try {
       search(result.max_size_fully_searched);
       if (!symmetry_.add_symmetric_sets(cut_sets_, max_sets_)) is_complete_ = false;
-      result.is_complete = is_complete_ || verify_no_cut_set_missing();
+      result.is_complete =
+          is_complete_ || (cut_sets_.size() < max_sets_ &&
+                           is_cut_set_list_complete(element_up_.size(), is_available_,
+                                                    {cut_sets_.begin(), cut_sets_.end()}));
     } catch (const Interrupted&) {
       symmetry_.add_symmetric_sets(cut_sets_, max_sets_);
       result.is_complete = false;
@@ -223,38 +246,6 @@ class CutSetSearch {
       const bool is_needed = is_available_(element_up_);
       element_up_[element] = 0;
       return is_needed;
-    });
-  }
-
-  /// Returns true if no cut set is missing: the system is available whenever a minimal hitting set
-  /// of the found cut sets is up. Returns false if there are too many hitting sets to check.
-  bool verify_no_cut_set_missing() const {
-    constexpr std::size_t kMaxHittingSets = 2'000;
-    if (cut_sets_.size() >= max_sets_ || cut_sets_.empty()) return false;
-    std::vector<ElementSet> hitting_sets{{}};
-    for (const ElementSet& cut : cut_sets_) {
-      std::vector<ElementSet> next;
-      for (const ElementSet& set : hitting_sets) {
-        const bool hits_cut = std::any_of(cut.begin(), cut.end(), [&](std::uint32_t element) {
-          return std::binary_search(set.begin(), set.end(), element);
-        });
-        if (hits_cut) {
-          next.push_back(set);
-          continue;
-        }
-        for (const std::uint32_t element : cut) {
-          ElementSet larger = set;
-          larger.insert(std::lower_bound(larger.begin(), larger.end(), element), element);
-          next.push_back(std::move(larger));
-        }
-      }
-      hitting_sets = remove_supersets(std::move(next));
-      if (hitting_sets.size() > kMaxHittingSets) return false;
-    }
-    return std::all_of(hitting_sets.begin(), hitting_sets.end(), [&](const ElementSet& set) {
-      std::vector<std::uint8_t> up(element_up_.size(), 0);
-      for (const std::uint32_t element : set) up[element] = 1;
-      return is_available_(up);
     });
   }
 
@@ -361,6 +352,31 @@ class CutSetUnionProbability {
 };
 
 }  // namespace
+
+bool is_smaller_set(const ElementSet& a, const ElementSet& b) {
+  return a.size() != b.size() ? a.size() < b.size() : a < b;
+}
+
+bool is_cut_set_list_complete(std::size_t element_count, const IsAvailableFn& is_available,
+                              std::vector<ElementSet> cuts) {
+  constexpr std::size_t kMaxHittingSets = 2'000;
+  std::sort(cuts.begin(), cuts.end());
+  std::vector<std::uint8_t> is_single_cut(element_count, 0);  // these are in every hitting set
+  std::vector<ElementSet> hitting_sets{{}};
+  for (const ElementSet& cut : cuts) {
+    if (cut.size() == 1) {
+      is_single_cut[cut.front()] = 1;
+      continue;
+    }
+    extend_hitting_sets(hitting_sets, cut);
+    if (hitting_sets.size() > kMaxHittingSets) return false;
+  }
+  return std::all_of(hitting_sets.begin(), hitting_sets.end(), [&](const ElementSet& set) {
+    std::vector<std::uint8_t> up = is_single_cut;
+    for (const std::uint32_t element : set) up[element] = 1;
+    return is_available(up);
+  });
+}
 
 MinimalCutOrPathSets find_minimal_cuts(std::size_t element_count, const IsAvailableFn& is_available,
                                        std::size_t max_order, std::size_t max_sets,

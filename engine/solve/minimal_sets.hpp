@@ -10,6 +10,9 @@ namespace nines {
 
 /// Element indices in ascending order.
 using ElementSet = std::vector<std::uint32_t>;
+/// Orders sets by size, then lexicographically.
+bool is_smaller_set(const ElementSet& a, const ElementSet& b);
+
 /// A structure function: returns whether the system is available, given which elements are up.
 using IsAvailableFn = std::function<bool(const std::vector<std::uint8_t>& up)>;
 
@@ -32,6 +35,11 @@ struct MinimalCutOrPathSets {
 MinimalCutOrPathSets find_minimal_cuts(std::size_t element_count, const IsAvailableFn& is_available,
                                        std::size_t max_order, std::size_t max_sets = 100'000,
                                        const std::vector<SymmetricBlocks>& symmetries = {});
+
+/// True if the system has no minimal cut sets other than `cuts`: it is available whenever a minimal
+/// hitting set of `cuts` is up. Returns false if there are too many hitting sets to check.
+bool is_cut_set_list_complete(std::size_t element_count, const IsAvailableFn& is_available,
+                              std::vector<ElementSet> cuts);
 
 /// Returns the minimal path sets, which are the minimal cut sets of the dual structure function.
 MinimalCutOrPathSets find_minimal_paths(std::size_t element_count,

@@ -25,6 +25,7 @@ struct BddResult {
 
 struct BddLimits {
   std::size_t max_nodes = 20'000'000;
+  std::size_t min_pool_members = 0;  ///< smaller groups take the general method
   /// Known minimum of the result, or 0. BDD states of negligible probability next to it are pruned.
   double unavailability_lower_bound = 0.0;
   const std::atomic<bool>* interrupted = nullptr;  ///< if it becomes true, `Interrupted` is thrown
@@ -35,6 +36,8 @@ struct BddLimits {
 /// frontier method: Hardy, Lucet, Limnios, "K-terminal network reliability measures with binary
 /// decision diagrams", IEEE Transactions on Reliability 56, 2007). Without links, a state holds the
 /// member counts of the undecided groups.
+///
+/// A large pool (pool.hpp) has a diagram of its own, which grows only linearly.
 ///
 /// `down_probability` is indexed by component. In a network, a level keeps at most eight times its
 /// share of `max_nodes`; the least probable states are dropped, and the result is a pair of bounds.

@@ -33,9 +33,7 @@ struct BddNode {
 class FrontierBdd {
  public:
   FrontierBdd(const StructureFunction& function, const std::vector<std::size_t>& elements)
-      : tables_(function, elements), all_terminals_(tables_.terminal_count) {
-    std::iota(all_terminals_.begin(), all_terminals_.end(), std::size_t{0});
-  }
+      : tables_(function, elements) {}
 
   /// Returns the component on which each level of the BDD branches.
   const std::vector<std::size_t>& variable_order() const { return tables_.variable_order; }
@@ -53,19 +51,12 @@ class FrontierBdd {
     std::vector<std::uint32_t> terminal_segments;  ///< by terminal: mask of its network segments
     std::vector<std::uint8_t> terminal_usable;     ///< by terminal; valid from its decided level
     std::uint32_t segments_in_use = 0;             ///< one bit per network segment
-    /// With `vote_counting`: the total votes of the merged group members in each network segment.
-    std::array<std::uint32_t, kMaxNetworkSegments> segment_votes{};
   };
   enum Outcome : std::uint8_t { kUndecided, kAvailable, kDown };
 
   std::size_t state_key_bytes(std::size_t level) const {
     return tables_.live_variables_by_level[level].size() +
-           tables_.frontier_vertices_by_level[level].size() + 5 * tracked_terminals(level).size() +
-           (tables_.vote_counting ? sizeof State::segment_votes : 0);
-  }
-  /// Returns the terminals that a BDD state stores individually instead of in a vote count.
-  const std::vector<std::size_t>& tracked_terminals(std::size_t level) const {
-    return tables_.vote_counting ? tables_.vote_counting->tracked_terminals[level] : all_terminals_;
+           tables_.frontier_vertices_by_level[level].size() + 5 * tables_.terminal_count;
   }
   void decode_state(const std::uint8_t* key, std::size_t level, State& out) const;
   void encode_state(const State& in, std::size_t level, std::uint8_t* key) const;
@@ -76,10 +67,7 @@ class FrontierBdd {
   void canonicalize(State& state, std::size_t level) const;
   std::uint32_t relevant_segment_mask(State& state, std::size_t level,
                                       std::uint32_t live_segments) const;
-  void merge_members_into_vote_counts(State& state, std::size_t level) const;
   Outcome classify_availability(const State& state, std::size_t level);
-  Outcome classify_by_vote_bounds(const State& state, std::size_t level,
-                                  std::uint32_t live_segments) const;
   std::uint32_t find_or_add_node(State& state, std::size_t level, StateKeyInterner& table,
                                  std::vector<std::uint8_t>& key);
   void compute_importance(const std::vector<double>& down_probability,
@@ -88,7 +76,6 @@ class FrontierBdd {
                           const std::vector<double>& down_by_level, BddResult& result) const;
 
   const FrontierBddTables tables_;
-  std::vector<std::size_t> all_terminals_;
   std::unordered_map<std::vector<std::uint32_t>, Outcome, boost::hash<std::vector<std::uint32_t>>>
       outcome_cache_;  ///< outcomes of the states seen at the current BDD level
 };
@@ -100,16 +87,12 @@ void FrontierBdd::decode_state(const std::uint8_t* key, std::size_t level, State
     out.segment_of_vertex[v] = static_cast<std::int8_t>(*key++);
     out.segments_in_use |= 1U << static_cast<unsigned>(out.segment_of_vertex[v]);
   }
-  for (const std::size_t t : tracked_terminals(level)) {
+  for (std::size_t t = 0; t < tables_.terminal_count; ++t) {
     out.terminal_usable[t] = *key++;
     std::memcpy(&out.terminal_segments[t], key, 4);
     key += 4;
     out.segments_in_use |= out.terminal_segments[t];
   }
-  if (!tables_.vote_counting) return;
-  std::memcpy(out.segment_votes.data(), key, sizeof out.segment_votes);
-  for (unsigned b = 0; b < kMaxNetworkSegments; ++b)
-    out.segments_in_use |= out.segment_votes[b] > 0 ? 1U << b : 0;
 }
 
 void FrontierBdd::encode_state(const State& in, std::size_t level, std::uint8_t* key) const {
@@ -117,12 +100,11 @@ void FrontierBdd::encode_state(const State& in, std::size_t level, std::uint8_t*
   for (const std::size_t v : tables_.frontier_vertices_by_level[level]) {
     *key++ = static_cast<std::uint8_t>(in.segment_of_vertex[v]);
   }
-  for (const std::size_t t : tracked_terminals(level)) {
+  for (std::size_t t = 0; t < tables_.terminal_count; ++t) {
     *key++ = in.terminal_usable[t];
     std::memcpy(key, &in.terminal_segments[t], 4);
     key += 4;
   }
-  if (tables_.vote_counting) std::memcpy(key, in.segment_votes.data(), sizeof in.segment_votes);
 }
 
 std::uint32_t FrontierBdd::allocate_network_segment(State& state) const {
@@ -143,11 +125,9 @@ void FrontierBdd::merge_network_segments(State& state, std::size_t level, std::u
     std::int8_t& segment = state.segment_of_vertex[v];
     if (segment == static_cast<std::int8_t>(b)) segment = static_cast<std::int8_t>(a);
   }
-  for (const std::size_t t : tables_.affected_terminals_by_level[level]) {
-    std::uint32_t& mask = state.terminal_segments[t];
+  for (std::uint32_t& mask : state.terminal_segments) {
     if ((mask >> b & 1U) != 0) mask = (mask & ~(1U << b)) | 1U << a;
   }
-  state.segment_votes[a] += std::exchange(state.segment_votes[b], 0);
   state.segments_in_use &= ~(1U << b);
 }
 
@@ -205,7 +185,7 @@ void FrontierBdd::apply_usability_rule(State& state, std::size_t level,
 std::uint32_t FrontierBdd::relevant_segment_mask(State& state, std::size_t level,
                                                  std::uint32_t live_segments) const {
   std::array<std::uint64_t, kMaxNetworkSegments> terminals_in{};
-  for (const std::size_t t : tracked_terminals(level)) {
+  for (std::size_t t = 0; t < tables_.terminal_count; ++t) {
     if (tables_.terminal_decided_level[t] <= level && state.terminal_usable[t] == 0)
       state.terminal_segments[t] = 0;
     for (std::uint32_t m = state.terminal_segments[t]; m != 0; m &= m - 1) {
@@ -213,10 +193,7 @@ std::uint32_t FrontierBdd::relevant_segment_mask(State& state, std::size_t level
     }
   }
   std::uint32_t kept = live_segments;
-  // When counting votes, only the network segments that the client reaches matter.
-  if (tables_.vote_counting)
-    kept |= state.terminal_segments[tables_.vote_counting->client_terminal];
-  for (int b = 0; b < kMaxNetworkSegments && !tables_.vote_counting; ++b) {
+  for (int b = 0; b < kMaxNetworkSegments; ++b) {
     const auto i = static_cast<std::size_t>(b);
     if ((live_segments >> b & 1U) != 0 || terminals_in[i] == 0) continue;
     if (tables_.terminal_count <= 64) {
@@ -252,10 +229,9 @@ void FrontierBdd::canonicalize(State& state, std::size_t level) const {
     if (new_index[segment] < 0) new_index[segment] = next_index++;
     state.segment_of_vertex[v] = new_index[segment];
   }
-  if (tables_.vote_counting) merge_members_into_vote_counts(state, level);
   const std::uint32_t kept = relevant_segment_mask(state, level, live_segments);
   std::uint32_t in_use = 0;
-  for (const std::size_t t : tracked_terminals(level)) {
+  for (std::size_t t = 0; t < tables_.terminal_count; ++t) {
     std::uint32_t mask = 0;
     for (std::uint32_t m = state.terminal_segments[t] & kept; m != 0; m &= m - 1) {
       const auto segment = static_cast<std::size_t>(__builtin_ctz(m));
@@ -268,15 +244,6 @@ void FrontierBdd::canonicalize(State& state, std::size_t level) const {
     if (mask == 0 && tables_.terminal_decided_level[t] <= level &&
         tables_.terminal_last_link_level[t] <= level && tables_.terminal_needs_link[t] != 0) {
       state.terminal_usable[t] = 0;
-    }
-  }
-  if (tables_.vote_counting) {
-    const auto old_votes = std::exchange(state.segment_votes, {});
-    for (std::size_t b = 0; b < old_votes.size(); ++b) {
-      if (old_votes[b] == 0 || (kept >> b & 1U) == 0) continue;
-      if (new_index[b] < 0) new_index[b] = next_index++;
-      state.segment_votes[static_cast<std::uint8_t>(new_index[b])] = old_votes[b];
-      in_use |= 1U << static_cast<unsigned>(new_index[b]);
     }
   }
   // Sort the states of interchangeable terminals, since their order is irrelevant.
@@ -297,58 +264,12 @@ void FrontierBdd::canonicalize(State& state, std::size_t level) const {
   state.segments_in_use = in_use;
 }
 
-/// Replaces group members whose state is fully known at `level` by a vote count per segment.
-void FrontierBdd::merge_members_into_vote_counts(State& state, std::size_t level) const {
-  for (const std::size_t t : tables_.vote_counting->merged_terminals[level]) {
-    const std::uint32_t mask = std::exchange(state.terminal_segments[t], 0);
-    const bool usable = std::exchange(state.terminal_usable[t], 0) != 0;
-    if (usable && mask != 0) {
-      state.segment_votes[static_cast<std::size_t>(__builtin_ctz(mask))] +=
-          tables_.vote_counting->votes[t];
-    }
-  }
-}
-
-/// Decides availability from bounds on the votes of the group members that the client can reach.
-FrontierBdd::Outcome FrontierBdd::classify_by_vote_bounds(const State& state, std::size_t level,
-                                                          std::uint32_t live_segments) const {
-  const FrontierBddTables::GroupVoteCounting& counting = *tables_.vote_counting;
-  const std::uint32_t client_segments = state.terminal_segments[counting.client_terminal];
-  const bool client_known = tables_.terminal_decided_level[counting.client_terminal] <= level;
-  const bool client_usable = state.terminal_usable[counting.client_terminal] != 0;
-  const bool client_may_connect =
-      tables_.terminal_last_link_level[counting.client_terminal] > level ||
-      (client_segments & live_segments) != 0;
-  std::size_t min_votes = 0;
-  std::size_t max_votes = client_may_connect ? counting.undecided_votes[level] : 0;
-  const auto add = [&](std::uint32_t votes, bool is_usable, bool may_connect,
-                       std::uint32_t segments) {
-    const bool is_connected = (segments & client_segments) != 0;
-    if (is_usable && is_connected) min_votes += votes;
-    if (is_connected || (may_connect && client_may_connect)) max_votes += votes;
-  };
-  for (const std::size_t t : counting.tracked_terminals[level]) {
-    const bool is_known = tables_.terminal_decided_level[t] <= level;
-    if (is_known && state.terminal_usable[t] == 0) continue;
-    const bool may_connect = tables_.terminal_last_link_level[t] > level ||
-                             (state.terminal_segments[t] & live_segments) != 0;
-    add(counting.votes[t], is_known, may_connect, state.terminal_segments[t]);
-  }
-  for (unsigned b = 0; b < kMaxNetworkSegments; ++b) {
-    add(state.segment_votes[b], true, (live_segments >> b & 1U) != 0, 1U << b);
-  }
-  if (client_known && client_usable && min_votes >= counting.required_votes) return kAvailable;
-  return (client_known && !client_usable) || max_votes < counting.required_votes ? kDown
-                                                                                 : kUndecided;
-}
-
 /// Returns kAvailable or kDown if the unassigned variables cannot change that, else kUndecided.
 FrontierBdd::Outcome FrontierBdd::classify_availability(const State& state, std::size_t level) {
   std::uint32_t live_segments = 0;
   for (const std::size_t v : tables_.frontier_vertices_by_level[level]) {
     live_segments |= 1U << static_cast<unsigned>(state.segment_of_vertex[v]);
   }
-  if (tables_.vote_counting) return classify_by_vote_bounds(state, level, live_segments);
   // Two words per terminal: its segments; then its usability (0, 1, or 2 for unknown), plus 4 if
   // undecided links may still connect it.
   std::vector<std::uint32_t> signature;
@@ -427,11 +348,11 @@ std::uint32_t FrontierBdd::find_or_add_node(State& state, std::size_t level,
                                             std::vector<std::uint8_t>& key) {
   canonicalize(state, level);
   const Outcome outcome = classify_availability(state, level);
-  for (const std::size_t t : tracked_terminals(level)) {
+  for (std::size_t t = 0; t < tables_.terminal_count; ++t) {
     if (tables_.terminal_decided_level[t] > level) state.terminal_usable[t] = 0;
   }
   if (outcome == kUndecided) encode_state(state, level, key.data());
-  for (const std::size_t t : tracked_terminals(level))
+  for (std::size_t t = 0; t < tables_.terminal_count; ++t)
     state.terminal_segments[t] = state.terminal_usable[t] = 0;
   for (const std::size_t v : tables_.frontier_vertices_by_level[level])
     state.segment_of_vertex[v] = -1;

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <map>
-#include <numeric>
 
 #include "engine/solve/combine.hpp"
 
@@ -20,9 +19,8 @@ FrontierBddTables::FrontierBddTables(const StructureFunction& structure_function
   build_usability_rules();
   compute_decided_levels_and_frontiers();
   symmetric_terminals_by_level.resize(variable_order.size() + 1);
-  set_up_vote_counting();
-  if (!vote_counting) find_interchangeable_terminals();
-  find_affected_vertices_and_terminals();
+  find_interchangeable_terminals();
+  find_affected_vertices();
 }
 
 /// Orders the BDD variables breadth-first from the client. Places a component with its domains,
@@ -193,8 +191,7 @@ void FrontierBddTables::compute_decided_levels_and_frontiers() {
       terminal_decided_level[usability_rules[f].index] = decided_level[f];
       continue;
     }
-    Link& link = links[usability_rules[f].index];
-    link.decided_level = decided_level[f];
+    const Link& link = links[usability_rules[f].index];
     for (const std::size_t end : {link.end_a, link.end_b}) {
       if (vertex_by_component[end] >= 0) {
         const auto v = static_cast<std::size_t>(vertex_by_component[end]);
@@ -218,88 +215,24 @@ void FrontierBddTables::compute_decided_levels_and_frontiers() {
 }
 
 /// Lists what each BDD level may change, so the work per BDD node does not grow with the network.
-void FrontierBddTables::find_affected_vertices_and_terminals() {
+void FrontierBddTables::find_affected_vertices() {
   const std::size_t levels = variable_order.size() + 1;
   affected_vertices_by_level.resize(levels);
-  affected_terminals_by_level.resize(levels);
-  std::vector<std::size_t> all_terminals(terminal_count);
-  std::iota(all_terminals.begin(), all_terminals.end(), std::size_t{0});
   for (std::size_t level = 0; level < levels; ++level) {
     std::vector<std::size_t>& vertices = affected_vertices_by_level[level];
-    std::vector<std::size_t>& terminals = affected_terminals_by_level[level];
     if (level > 0) vertices = frontier_vertices_by_level[level - 1];
-    if (vote_counting && level > 0) terminals = vote_counting->tracked_terminals[level - 1];
     for (const std::size_t f :
          level == 0 ? rules_without_variables : rules_by_last_variable[level - 1]) {
-      if (usability_rules[f].kind == UsabilityRule::Kind::terminal) {
-        terminals.push_back(usability_rules[f].index);
-        continue;
-      }
+      if (usability_rules[f].kind == UsabilityRule::Kind::terminal) continue;
       const Link& link = links[usability_rules[f].index];
       for (const std::size_t c : {link.end_a, link.end_b}) {
         if (vertex_by_component[c] >= 0)
           vertices.push_back(static_cast<std::size_t>(vertex_by_component[c]));
-        if (terminal_by_component[c] >= 0)
-          terminals.push_back(static_cast<std::size_t>(terminal_by_component[c]));
       }
     }
-    if (!vote_counting) terminals = all_terminals;
-    for (std::vector<std::size_t>* const list : {&vertices, &terminals}) {
-      std::sort(list->begin(), list->end());
-      list->erase(std::unique(list->begin(), list->end()), list->end());
-    }
+    std::sort(vertices.begin(), vertices.end());
+    vertices.erase(std::unique(vertices.begin(), vertices.end()), vertices.end());
   }
-}
-
-void FrontierBddTables::set_up_vote_counting() {
-  constexpr std::size_t kVoteCountingThreshold = 64;
-  const std::optional<std::size_t> group = function.only_required_group();
-  if (!group || terminal_count <= kVoteCountingThreshold) return;
-  const std::vector<ComponentOrGroupRef>& members = topology.groups[*group].members;
-  const std::vector<int> votes = function.member_votes(*group);
-  GroupVoteCounting counting;
-  counting.client_terminal =
-      static_cast<std::size_t>(terminal_by_component[function.service().client_component]);
-  counting.required_votes = function.required_votes(
-      *group, function.service().paths[0].request_class == RequestClass::reads);
-  counting.votes.assign(terminal_count, 0);
-  for (std::size_t m = 0; m < members.size(); ++m) {
-    const auto terminal = static_cast<std::size_t>(terminal_by_component[members[m].index]);
-    if (terminal_needs_link[terminal] == 0) return;  // the client itself, or a member without links
-    counting.votes[terminal] = static_cast<std::uint32_t>(votes[m]);
-  }
-  // By terminal: the first BDD level at which its state or that of one of its links is known.
-  std::vector<std::size_t> first_level = terminal_decided_level;
-  for (const Link& link : links) {
-    for (const std::size_t c : {link.end_a, link.end_b}) {
-      if (terminal_by_component[c] < 0) continue;
-      std::size_t& level_so_far = first_level[static_cast<std::size_t>(terminal_by_component[c])];
-      level_so_far = std::min(level_so_far, link.decided_level);
-    }
-  }
-  const std::size_t levels = variable_order.size() + 1;
-  counting.tracked_terminals.resize(levels);
-  counting.merged_terminals.resize(levels);
-  counting.undecided_votes.assign(levels, 0);
-  for (std::size_t t = 0; t < terminal_count; ++t) {
-    const std::size_t c = function.terminals()[t];
-    const bool is_single_homed =
-        function.wiring().links_by_component[c].size() == 1 && !function.is_forwarder(c);
-    const std::size_t decided_level =
-        std::max(terminal_decided_level[t], terminal_last_link_level[t]);
-    const bool is_foldable = is_single_homed && t != counting.client_terminal;
-    // Record the votes at one level only; the suffix sums below add them to all earlier levels.
-    if (first_level[t] > 0) counting.undecided_votes[first_level[t] - 1] += counting.votes[t];
-    for (std::size_t level = first_level[t]; level < (is_foldable ? decided_level : levels);
-         ++level) {
-      counting.tracked_terminals[level].push_back(t);
-    }
-    if (is_foldable) counting.merged_terminals[decided_level].push_back(t);
-  }
-  for (std::size_t level = levels; level-- > 1;) {
-    counting.undecided_votes[level - 1] += counting.undecided_votes[level];
-  }
-  vote_counting = std::move(counting);
 }
 
 void FrontierBddTables::find_interchangeable_terminals() {

@@ -3,7 +3,6 @@
 
 #include <cstdint>
 #include <functional>
-#include <optional>
 #include <vector>
 
 #include "topologies/structure/structure_function.hpp"
@@ -26,7 +25,6 @@ struct FrontierBddTables {
   struct Link {
     std::size_t component;
     std::size_t end_a, end_b;
-    std::size_t decided_level = 0;  ///< first BDD level at which the link's state is known
   };
 
   const StructureFunction& function;
@@ -47,8 +45,6 @@ struct FrontierBddTables {
   std::vector<std::vector<std::size_t>> frontier_vertices_by_level;
   /// By BDD level: the previous frontier, plus the ends of the links whose state just became known.
   std::vector<std::vector<std::size_t>> affected_vertices_by_level;
-  /// By BDD level: the terminals whose state may differ from that at the previous level.
-  std::vector<std::vector<std::size_t>> affected_terminals_by_level;
   bool is_on_frontier(std::size_t vertex, std::size_t level) const {
     return first_link_level_by_vertex_[vertex] <= level &&
            level < last_link_level_by_vertex_[vertex];
@@ -60,28 +56,13 @@ struct FrontierBddTables {
   /// By BDD level: sets of two or more interchangeable terminals whose state and links are known.
   std::vector<std::vector<std::vector<std::size_t>>> symmetric_terminals_by_level;
 
-  /// Fast path for a service that only needs the client to reach enough members of one large group.
-  /// Single-homed members whose state is known are merged into one vote count per network segment.
-  struct GroupVoteCounting {
-    std::size_t client_terminal = 0;
-    std::size_t required_votes = 0;
-    std::vector<std::uint32_t> votes;  ///< by terminal
-    /// By BDD level: the terminals that a state stores individually, not in a vote count.
-    std::vector<std::vector<std::size_t>> tracked_terminals;
-    /// By BDD level: the terminals that are merged into their segment's vote count at that level.
-    std::vector<std::vector<std::size_t>> merged_terminals;
-    std::vector<std::size_t> undecided_votes;  ///< by BDD level: votes of unvisited members
-  };
-  std::optional<GroupVoteCounting> vote_counting;
-
  private:
   std::vector<std::size_t> first_link_level_by_vertex_;  ///< level that decides its first link
   std::vector<std::size_t> last_link_level_by_vertex_;   ///< level that decides its last link
-  void set_up_vote_counting();
   void order_variables(const std::vector<std::size_t>& elements);
   void build_usability_rules();
   void compute_decided_levels_and_frontiers();
-  void find_affected_vertices_and_terminals();
+  void find_affected_vertices();
   void find_interchangeable_terminals();
   void add_usability_rule(UsabilityRule::Kind kind, std::size_t index,
                           const std::vector<std::size_t>& components,

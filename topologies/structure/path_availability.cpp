@@ -305,14 +305,8 @@ bool StructureFunction::client_reaches_enough_members(std::size_t g, bool for_re
 
 bool StructureFunction::is_path_available(const RequestPath& path, const TerminalPredicates& state,
                                           std::string* reason) const {
-  // Storage without links is direct-attached, so every component can reach it.
   const std::function<bool(std::size_t, std::size_t)> reach = [&](std::size_t a, std::size_t b) {
     if (!wiring_->has_links) return true;
-    const auto is_direct_attached = [&](std::size_t c) {
-      return topology_.components[c].has_network_role(NetworkRole::storage) &&
-             wiring_->links_by_component[c].empty() &&
-             topology_.components[c].candidate_hosts.empty();
-    };
     return is_direct_attached(a) || is_direct_attached(b) || state.can_reach(a, b);
   };
   const bool for_reads = path.request_class == RequestClass::reads;

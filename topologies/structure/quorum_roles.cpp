@@ -7,13 +7,9 @@
 #include "models/policies/quorum_dynamic.hpp"
 
 namespace nines {
-namespace {
-
 bool restricts_quorum_leaders(const TopologyGroup& group) {
   return group.settings.has("failover_to") && group.settings.has("election");
 }
-
-}  // namespace
 
 bool never_leads_quorum(const Topology& topology, const TopologyGroup& group,
                         ComponentOrGroupRef member) {

@@ -10,6 +10,8 @@
 
 namespace nines {
 
+/// True if `group` is a quorum group with a `failover_to`.
+bool restricts_quorum_leaders(const TopologyGroup& group);
 /// True if `group` is a quorum group whose `failover_to` lists `member` under `never`.
 bool never_leads_quorum(const Topology& topology, const TopologyGroup& group,
                         ComponentOrGroupRef member);

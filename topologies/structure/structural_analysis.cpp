@@ -15,6 +15,7 @@
 #include "models/mechanisms/placement_keys.hpp"
 #include "topologies/structure/bdd.hpp"
 #include "topologies/structure/component_probability.hpp"
+#include "topologies/structure/cut_sets.hpp"
 #include "topologies/structure/interchangeable.hpp"
 #include "topologies/structure/shard_quorum.hpp"
 #include "topologies/structure/structure_function.hpp"
@@ -284,84 +285,18 @@ void add_common_cause_events(const Topology& topology, std::size_t domain,
   }
 }
 
-/// Evaluates the structure function on the states of basic events instead of components.
-class BasicEventStructureFunction {
- public:
-  BasicEventStructureFunction(const Topology& topology, const StructureFunction& function,
-                              const std::vector<BasicEvent>& elements)
-      : structure_function_(function),
-        quorum_(function),
-        component_states_(topology.components.size(), 1),
-        elements_(elements),
-        breaks_quorum_cache_(elements.size(), CachedBool::unknown) {}
-
-  const ComponentStates& component_states(const std::vector<std::uint8_t>& up) {
-    // Reset only the components that were down: there may be thousands of others.
-    for (const std::size_t c : down_components_) component_states_[c] = 1;
-    down_components_.clear();
-    for (std::size_t i = 0; i < elements_.size(); ++i) {
-      if (up[i] != 0) continue;
-      const BasicEvent& element = elements_[i];
-      if (element.common_cause_victims.empty()) down_components_.push_back(element.component);
-      down_components_.insert(down_components_.end(), element.common_cause_victims.begin(),
-                              element.common_cause_victims.end());
-    }
-    for (const std::size_t c : down_components_) component_states_[c] = 0;
-    return component_states_;
-  }
-  bool operator()(const std::vector<std::uint8_t>& up) {
-    if (!structure_function_.is_available(component_states(up))) return false;
-    for (std::size_t i = 0; !quorum_.empty() && i < elements_.size(); ++i) {
-      if (up[i] == 0 && breaks_quorum(i)) return false;
-    }
-    return true;
-  }
-  std::string explain_outage(const std::vector<std::uint8_t>& up) {
-    const std::string reason = structure_function_.explain_outage(component_states(up));
-    return reason.empty() ? quorum_.explain_quorum_loss(
-                                ComponentStates(component_states_.size(), 1), component_states_)
-                          : reason;
-  }
-
- private:
-  enum class CachedBool : unsigned char { unknown, no, yes };
-  /// True if this one event breaks a shard quorum. Separate failures leave time for a failover.
-  bool breaks_quorum(std::size_t element) {
-    CachedBool& cached = breaks_quorum_cache_[element];
-    if (cached == CachedBool::unknown) {
-      ComponentStates after(component_states_.size(), 1);
-      const BasicEvent& failed = elements_[element];
-      if (failed.common_cause_victims.empty()) after[failed.component] = 0;
-      for (const std::size_t c : failed.common_cause_victims) after[c] = 0;
-      cached =
-          quorum_.explain_quorum_loss(ComponentStates(component_states_.size(), 1), after).empty()
-              ? CachedBool::no
-              : CachedBool::yes;
-    }
-    return cached == CachedBool::yes;
-  }
-
-  const StructureFunction& structure_function_;
-  const ShardPrimaryMajorityChecker quorum_;
-  ComponentStates component_states_;
-  std::vector<std::size_t> down_components_;
-  const std::vector<BasicEvent>& elements_;
-  std::vector<CachedBool> breaks_quorum_cache_;
-};
-
 double nines_gained(double before, double after) {
   if (!(after > 0)) return std::numeric_limits<double>::infinity();
   return std::log10(before / after);
 }
 
-double probability_of_cuts_containing(std::size_t element, const std::vector<ElementSet>& cuts,
-                                      const std::vector<double>& down_probability) {
-  std::vector<ElementSet> containing;
+std::vector<std::vector<ElementSet>> group_cuts_by_element(const std::vector<ElementSet>& cuts,
+                                                           std::size_t element_count) {
+  std::vector<std::vector<ElementSet>> by_element(element_count);
   for (const ElementSet& cut : cuts) {
-    if (std::ranges::binary_search(cut, static_cast<std::uint32_t>(element)))
-      containing.push_back(cut);
+    for (const std::uint32_t element : cut) by_element[element].push_back(cut);
   }
-  return containing.empty() ? 0.0 : probability_of_any_cut(containing, down_probability);
+  return by_element;
 }
 
 void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction& function,
@@ -388,6 +323,7 @@ void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction
   const auto most_probable = std::ranges::max_element(analysis.cut_probability);
   BddLimits limits;
   limits.max_nodes = options.max_bdd_nodes;
+  limits.min_pool_members = options.min_pool_members_for_probabilities;
   limits.interrupted = options.interrupted;
   if (most_probable != analysis.cut_probability.end())
     limits.unavailability_lower_bound = *most_probable;
@@ -408,6 +344,7 @@ void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction
     outages_per_s += result.birnbaum[i] * analysis.basic_events[i].failures_per_s;
   }
   if (!options.evaluation_time_s) analysis.outages_per_s = outages_per_s;
+  const auto cuts_by_element = group_cuts_by_element(analysis.cut_sets.sets, n);
   for (std::size_t i = 0; i < n; ++i) {
     const BasicEvent& element = analysis.basic_events[i];
     const double if_up = result.unavailability_if_up[i];
@@ -424,7 +361,7 @@ void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction
       importance.barlow_proschan = birnbaum * element.failures_per_s / outages_per_s;
     }
     if (analysis.cut_sets.is_complete) {
-      importance.fussell_vesely = probability_of_cuts_containing(i, analysis.cut_sets.sets, q) / u;
+      importance.fussell_vesely = probability_of_any_cut(cuts_by_element[i], q) / u;
     }
     importance.nines_gained_if_duplicated = nines_gained(u, if_up + q[i] * q[i] * birnbaum);
     importance.nines_gained_if_mttr_halved =
@@ -542,39 +479,6 @@ void find_basic_events(const StructureFunction& function, const std::set<std::si
     element.down_probability_if_mttr_halved =
         down_probability_at(component, *options.evaluation_time_s, 2.0);
   }
-}
-
-void find_minimal_sets(const StructureFunction& function, const StructuralAnalysisOptions& options,
-                       StructuralAnalysis& analysis) {
-  BasicEventStructureFunction evaluator(function.topology(), function, analysis.basic_events);
-  const IsAvailableFn is_available = [&](const std::vector<std::uint8_t>& up) {
-    throw_if_interrupted(options.interrupted);
-    return evaluator(up);
-  };
-  const std::size_t n = analysis.basic_events.size();
-  if (options.progress) options.progress("minimal cut sets", std::nullopt);
-  ElementByComponent element_by_component;
-  for (std::size_t i = 0; i < n; ++i) {
-    const BasicEvent& element = analysis.basic_events[i];
-    if (element.common_cause_victims.empty())
-      element_by_component[element.component] = static_cast<std::uint32_t>(i);
-  }
-  const std::vector<SymmetricBlocks> interchangeable =
-      find_interchangeable_blocks(function, element_by_component);
-  analysis.cut_sets = find_minimal_cuts(n, is_available, std::min(options.max_cut_order, n),
-                                        options.max_cut_or_path_sets, interchangeable);
-  analysis.was_interrupted = analysis.cut_sets.was_interrupted;
-  for (const ElementSet& cut : analysis.cut_sets.sets) {
-    if (cut.size() != 1) break;
-    std::vector<std::uint8_t> up(n, 1);
-    up[cut.front()] = 0;
-    analysis.spofs.push_back({cut.front(), evaluator.explain_outage(up)});
-  }
-  if (!options.list_path_sets || analysis.was_interrupted) return;
-  if (options.progress) options.progress("minimal path sets", std::nullopt);
-  analysis.path_sets =
-      find_minimal_paths(n, is_available, n, options.max_cut_or_path_sets, interchangeable);
-  analysis.was_interrupted = analysis.path_sets->was_interrupted;
 }
 
 }  // namespace

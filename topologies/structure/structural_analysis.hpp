@@ -30,6 +30,9 @@ struct StructuralAnalysisOptions {
   std::optional<double> evaluation_time_s =
       {};  ///< time since an all-new start; nullopt: steady state
   std::size_t max_bdd_nodes = 20'000'000;
+  /// Groups of this size are analysed as pools (pool.hpp) where possible. Only speed depends on it.
+  std::size_t min_pool_members_for_probabilities = 13;
+  std::size_t min_pool_members_for_cut_sets = 65;
   /// Lets the analyses of several services share one `TopologyStructureIndex`. Null: each builds
   /// its own.
   TopologyStructureIndexPtr wiring = {};

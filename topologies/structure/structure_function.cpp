@@ -13,12 +13,6 @@ namespace {
 
 constexpr int kMaxDependencyDepth = 64;
 
-bool names_only_failure_domains(const Topology& topology, const AnyOfDependency& clause) {
-  return std::all_of(clause.begin(), clause.end(), [&](ComponentOrGroupRef ref) {
-    return !ref.is_group && topology.components[ref.index].has_network_role(NetworkRole::domain);
-  });
-}
-
 }  // namespace
 
 StructureFunction::StructureFunction(const Topology& topology, std::size_t service,
@@ -47,6 +41,25 @@ const std::vector<std::size_t>& StructureFunction::links_and_forwarders() const 
 
 bool StructureFunction::carries_requests(std::size_t c) const {
   return network_ && network_->carries_requests(c);
+}
+
+std::vector<std::size_t> StructureFunction::links_that_carry_requests(std::size_t c) const {
+  std::vector<std::size_t> links = wiring_->links_by_component[c];
+  std::erase_if(links, [&](std::size_t l) { return !carries_requests(l); });
+  return links;
+}
+
+bool StructureFunction::is_direct_attached(std::size_t c) const {
+  return topology_.components[c].has_network_role(NetworkRole::storage) &&
+         wiring_->links_by_component[c].empty() && topology_.components[c].candidate_hosts.empty();
+}
+
+bool StructureFunction::is_domain_dependency(std::size_t c, const AnyOfDependency& clause) const {
+  const auto is_domain = [&](ComponentOrGroupRef ref) {
+    return !ref.is_group && topology_.components[ref.index].has_network_role(NetworkRole::domain);
+  };
+  // A domain passes on all its dependencies, such as a group of chillers, to its members.
+  return is_domain({false, c}) || std::all_of(clause.begin(), clause.end(), is_domain);
 }
 
 void StructureFunction::add_terminal(std::size_t component) {
@@ -99,7 +112,6 @@ bool StructureFunction::is_network_target(ComponentOrGroupRef target) const {
   return component.is_network_node();
 }
 
-/// True if each member of a group must reach a target of the group's dependency `clause`.
 bool StructureFunction::group_needs_network_path(const AnyOfDependency& clause) const {
   return wiring_->has_links &&
          std::any_of(clause.begin(), clause.end(),
@@ -191,10 +203,7 @@ bool StructureFunction::is_up_with_its_domains(std::size_t c, const ComponentSta
     if (!is_up_with_its_domains(domain, up)) return false;
   }
   for (const AnyOfDependency& clause : component.dependencies) {
-    // A domain passes on all its dependencies, such as a group of chillers, to its members.
-    if (!component.has_network_role(NetworkRole::domain) &&
-        !names_only_failure_domains(topology_, clause))
-      continue;
+    if (!is_domain_dependency(c, clause)) continue;
     if (std::none_of(clause.begin(), clause.end(), [&](ComponentOrGroupRef ref) {
           return ref.is_group ? is_group_usable(ref.index, up, 0)
                               : is_usable_recursive(ref.index, up, 0);
@@ -300,9 +309,7 @@ void StructureFunction::collect_needed_components(std::size_t c, bool recursive,
   for (const std::size_t domain : component.failure_domains)
     collect_needed_components(domain, false, visited);
   for (const AnyOfDependency& clause : component.dependencies) {
-    if (component.has_network_role(NetworkRole::domain) ||
-        names_only_failure_domains(topology_, clause) ||
-        (recursive && !needs_network_path(c, clause))) {
+    if (is_domain_dependency(c, clause) || (recursive && !needs_network_path(c, clause))) {
       collect_dependency_components(clause, visited);
     }
   }

@@ -83,6 +83,13 @@ class StructureFunction {
   /// Returns the forwarders and links that can carry requests of this service.
   const std::vector<std::size_t>& links_and_forwarders() const;
   bool carries_requests(std::size_t component) const;
+  std::vector<std::size_t> links_that_carry_requests(std::size_t component) const;
+  /// True for storage without links, which every component can reach.
+  bool is_direct_attached(std::size_t component) const;
+  /// True if `is_up_with_its_domains` requires this dependency of the component.
+  bool is_domain_dependency(std::size_t component, const AnyOfDependency& clause) const;
+  /// True if each member of a group must reach a target of the group's dependency `clause`.
+  bool group_needs_network_path(const AnyOfDependency& clause) const;
   /// True if the component `source` satisfies `clause` only by reaching a target over the network.
   bool needs_network_path(std::size_t source, const AnyOfDependency& clause) const;
 
@@ -92,7 +99,6 @@ class StructureFunction {
   bool is_group_usable(std::size_t group, const ComponentStates& up, int depth) const;
   bool is_network_target(ComponentOrGroupRef target) const;
   bool must_reach_over_network(std::size_t source, ComponentOrGroupRef target) const;
-  bool group_needs_network_path(const AnyOfDependency& clause) const;
   using VisitedComponentMap = std::map<std::size_t, bool>;  ///< true if visited recursively
   void collect_needed_components(std::size_t component, bool recursive,
                                  VisitedComponentMap& visited) const;
