@@ -364,12 +364,9 @@ struct PolicyInputs {
   std::vector<SignalId> reaches_failover_dependencies;
   /// [i][level][j]: member j can fence member i with that level. Empty: no fence devices.
   std::vector<std::vector<std::vector<SignalId>>> fencing_levels;
-  /// A member of any shard, in a cluster where the primaries of all shards vote on a failover.
-  struct Voter {
-    const CompiledGroup::Member* member = nullptr;
-    std::vector<SignalId> reachable = {};  ///< by member of this group; kNone or empty: always
-  };
-  std::vector<std::vector<Voter>> shard_voters;
+  /// By member: true while it reaches a majority of the primaries of all shards. Empty: they do not
+  /// vote on a failover.
+  std::vector<SignalId> reaches_shard_majority;
 };
 
 }  // namespace nines

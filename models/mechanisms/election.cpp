@@ -7,7 +7,8 @@ namespace {
 
 class LeaderElection final : public Reaction {
  public:
-  explicit LeaderElection(ElectionConfig config) : config_(std::move(config)) {}
+  explicit LeaderElection(ElectionConfig config)
+      : config_(std::move(config)), equal_weights_(config_.members.size(), 1.0) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
     bool leader_failed = false;
@@ -195,8 +196,8 @@ class LeaderElection final : public Reaction {
       context.start(config_.election_timer, config_.split_vote_retry_delay);
       return;
     }
-    const std::vector<double> equal_weights(static_cast<std::size_t>(count), 1.0);
-    std::size_t to_skip = count > 1 ? context.choose(equal_weights) : 0;
+    std::size_t to_skip =
+        count > 1 ? context.choose({equal_weights_.data(), static_cast<std::size_t>(count)}) : 0;
     clear_leader(context);
     for (const Member& member : config_.members) {
       if (!is_candidate(context, member) || to_skip-- > 0) continue;
@@ -208,6 +209,7 @@ class LeaderElection final : public Reaction {
   }
 
   ElectionConfig config_;
+  std::vector<double> equal_weights_;  ///< for drawing the winner
 };
 
 }  // namespace

@@ -48,7 +48,9 @@ class Failover final : public Reaction, private FailoverChoices {
     resolve_split_brain(context);
     if (config_.has_promotion_rules) remember_role_holders(context);
     for (const Member& member : config_.members) update_detection(context, member);
-    for (const Member& member : config_.members) update_failback_timer(context, member);
+    if (config_.has_failback) {
+      for (const Member& member : config_.members) update_failback_timer(context, member);
+    }
     update_phase_flags(context);
     if (config_.has_promotion_rules) update_blocked_failover_flags(context);
   }
@@ -328,7 +330,7 @@ class Failover final : public Reaction, private FailoverChoices {
     for (const Member& member : config_.members) {
       if (!is_active(context, member) || is_superseded(context, member)) continue;
       if (context.variable(member.is_active) != 0 || !has_quorum(context, member)) continue;
-      if (!config_.voters_by_shard.empty()) {  // no other member has taken its role
+      if (config_.shard_primaries_vote) {  // no other member has taken its role
         context.set(member.is_active, 1);
         continue;
       }
@@ -444,7 +446,8 @@ class Failover final : public Reaction, private FailoverChoices {
 
   void fill_active_roles(ReactionContext& context, Demotion demotion) const {
     int vacancies = context.variable(config_.vacant_role_count);
-    while (filled_role_count(context) < config_.active_role_count) {
+    int filled = filled_role_count(context);
+    for (; filled < config_.active_role_count; filled = filled_role_count(context)) {
       const Member* const member = best_standby(context, demotion.member);
       if (member == nullptr) break;
       // Filling a vacancy is not a failover, so `automatic` does not apply to it.
@@ -452,7 +455,7 @@ class Failover final : public Reaction, private FailoverChoices {
       if (fills_vacancy) --vacancies;
       start_failover(context, *member, fills_vacancy, demotion);
     }
-    context.set(config_.vacant_role_count, config_.active_role_count - filled_role_count(context));
+    context.set(config_.vacant_role_count, config_.active_role_count - filled);
   }
 
   void start_failover(ReactionContext& context, const Member& member, bool fills_vacancy,
@@ -537,7 +540,6 @@ class Failover final : public Reaction, private FailoverChoices {
   }
 
   void update_failback_timer(ReactionContext& context, const Member& member) const {
-    if (!config_.has_failback) return;
     if (member.promotion == Promotion::manual && !config_.failback_is_manual) return;
     bool in_transition = false;
     bool can_reclaim = false;  // a lower-priority member is active

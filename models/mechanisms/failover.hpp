@@ -73,6 +73,7 @@ struct FailoverConfig {
     DistributionId failback_delay{};     ///< wait before the member gets its role back
     std::vector<SignalId> can_reach;
     SignalId can_reach_witness = kNone<SignalId>;
+    SignalId reaches_shard_majority = kNone<SignalId>;  ///< only with `shard_primaries_vote`
     /// The failure mode that is triggered if this member does not start when asked to take over.
     FailureModeId on_demand_failure_mode = kNone<FailureModeId>;
     /// Counts failures to start when asked to take over.
@@ -96,18 +97,9 @@ struct FailoverConfig {
     /// Not 0 while a rule, and not a failed automatic failover, makes the member await an operator.
     VariableId is_manual_by_rule{};
   };
-  /// A member of any shard. It votes on failovers while it is the primary of its shard.
-  struct CrossShardFailoverVoter {
-    SignalId usable{};
-    VariableId failover_state{};
-    VariableId is_superseded{};
-    /// Whether this voter reaches each of `members`; kNone or empty: always.
-    std::vector<SignalId> can_reach = {};
-  };
 
   std::vector<Member> members;
-  /// The members of each shard. Empty: a failover needs no votes from other shards.
-  std::vector<std::vector<CrossShardFailoverVoter>> voters_by_shard;
+  bool shard_primaries_vote = false;  ///< a failover needs the votes of other shards
   int active_role_count = 1;
   double standby_ageing_rate = 1.0;
   bool detection_by_peers = false;
@@ -163,7 +155,7 @@ struct FailoverConfig {
 /// fact still running and is not fenced, it stays active next to its successor: split brain. A
 /// member with fence devices keeps its role until one of its fencing levels works.
 ///
-/// With `voters_by_shard`, a member can become or stay active only while it reaches a majority
+/// With `shard_primaries_vote`, a member can become or stay active only while it reaches a majority
 /// of the primaries of all shards, and no member is declared dead without that majority.
 std::unique_ptr<const Reaction> make_failover(FailoverConfig config);
 

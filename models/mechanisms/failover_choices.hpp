@@ -121,7 +121,7 @@ class FailoverChoices : protected FailoverQueries {
     const bool is_heard = config_.detection_by_peers && sends_heartbeats(state, member) && data_ok;
     // Only a vote of peers declares a shard's primary dead, unless it has lost its data.
     const bool is_empty = is_usable(state, member) && !data_ok;
-    const bool is_down = !can_serve && !is_heard && (config_.voters_by_shard.empty() || is_empty);
+    const bool is_down = !can_serve && !is_heard && (!config_.shard_primaries_vote || is_empty);
     bool symptom_visible = !config_.detection_by_peers ||
                            (!can_serve && !member.symptom_classifier.has_lost_heartbeat(state));
     if (is_heard && has_weighted_script_failed(state, member)) {

@@ -15,7 +15,6 @@ class FailoverQueries {
  protected:
   using Config = FailoverConfig;
   using Member = FailoverConfig::Member;
-  using ShardVoter = FailoverConfig::CrossShardFailoverVoter;
   using Size = std::size_t;
   explicit FailoverQueries(Config config) : config_(std::move(config)) {}
 
@@ -164,35 +163,11 @@ class FailoverQueries {
     });
   }
 
-  /// Redis Cluster: the primaries of all shards vote. A shard without a primary votes through any
-  /// reachable member; otherwise two such shards would wait for each other.
-  bool reaches_majority_of_shard_primaries(const StateView& state, const Member& m) const {
-    const Size self = index_of(m);
-    const auto is_reachable = [&](const ShardVoter& voter) {
-      const SignalId route = voter.can_reach.empty() ? kNone<SignalId> : voter.can_reach[self];
-      return state.value(voter.usable) && (route == kNone<SignalId> || state.value(route));
-    };
-    const auto votes = std::count_if(
-        config_.voters_by_shard.begin(), config_.voters_by_shard.end(),
-        [&](const std::vector<ShardVoter>& shard) {
-          const auto is_primary = [&](const ShardVoter& voter) {
-            return state.variable(voter.failover_state) == kActive &&
-                   state.variable(voter.is_superseded) == 0;
-          };
-          // A shard in mid-failover counts as vacant, so that the candidate still gets its vote.
-          const bool is_vacant = std::none_of(shard.begin(), shard.end(), is_primary);
-          return std::any_of(shard.begin(), shard.end(), [&](const ShardVoter& voter) {
-            return (is_vacant || is_primary(voter)) && is_reachable(voter);
-          });
-        });
-    return 2 * static_cast<Size>(votes) > config_.voters_by_shard.size();
-  }
-
   /// True if `m` has a majority of the votes. A member that follows another leader does not vote
   /// for `m`, except in a handover.
   bool has_quorum(const StateView& state, const Member& m,
                   ActivationReason transfer = ActivationReason::vacancy) const {
-    if (!config_.voters_by_shard.empty()) return reaches_majority_of_shard_primaries(state, m);
+    if (config_.shard_primaries_vote) return state.value(m.reaches_shard_majority);
     const bool is_handed = transfer == ActivationReason::handover;
     int votes = 1;
     for (const Member& other : config_.members) {

@@ -14,34 +14,36 @@ class QuorumDurabilityTracker final : public Reaction {
   explicit QuorumDurabilityTracker(QuorumDurabilityConfig config) : config_(std::move(config)) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
-    if (config_.backup_timer != kNone<TimerId> &&
-        (why.kind == WakeReason::Kind::run_start || why.is(config_.backup_timer))) {
-      context.start(config_.backup_timer, config_.backup_interval);
-    }
-    if (why.is(config_.backup_timer)) {  // a backup changes no other state
-      const bool can_back_up =
-          config_.backups_working == kNone<SignalId> || context.value(config_.backups_working);
-      if (can_back_up && sync_source_members(context) != 0)
-        context.set_level(config_.writes_since_backup, 0.0);
-      return;
-    }
+    if (config_.backups.is_due(why))
+      return config_.backups.on_timer(context, read_members(context).sync_sources != 0);
     if (why.kind == WakeReason::Kind::timer) on_timer(context, why);
     apply_data_loss(context);
-    sync_members(context);
-    update_resync_timers(context);
-    update_restore_and_recovery_timers(context);
-    update_write_rates(context);
+    const MemberSets sets = read_members(context);
+    sync_members(context, sets);
+    if (sets.with_data != all_members()) update_resync_timers(context, sets);
+    update_restore_and_recovery_timers(context, sets);
+    update_write_rates(context, sets);
+    config_.backups.update(context, sets.sync_sources != 0);
   }
 
   void declare_randomness(DeclaredRandomness& sources) const override {
     sources.add_duration("resync", config_.resync_time);
-    sources.add_duration("backup interval", config_.backup_interval);
+    sources.add_duration("backup interval", config_.backups.interval());
     sources.add_duration("restore", config_.backup_restore_time);
     sources.add_duration("recovery", config_.manual_quorum_recovery_time);
   }
 
  private:
   using MemberSet = std::size_t;  ///< bit m stands for member m
+  struct MemberSets {
+    MemberSet usable = 0;
+    MemberSet with_data = 0;
+    /// The usable members that have data; in a group with a leader, only the leader.
+    MemberSet sync_sources = 0;
+    MemberSet reaching_source = 0;  ///< usable, and in contact with one of `sync_sources`
+    MemberSet receivers = 0;        ///< get new writes
+    MemberSet was_in_sync = 0;      ///< as of the previous call of `wake`
+  };
 
   // ---- State queries ----
 
@@ -81,24 +83,28 @@ class QuorumDurabilityTracker final : public Reaction {
   MemberSet usable_members(const StateView& state) const {
     return members_where([&](std::size_t m) { return is_usable(state, m); });
   }
-  /// Returns the usable members that have data; in a group with a leader, only the leader.
-  MemberSet sync_source_members(const StateView& state) const {
-    return members_where([&](std::size_t m) {
-      return is_usable(state, m) && has_data(state, m) && follows_log(state, m) &&
-             (!elects_leader() || state.variable(config_.members[m].is_leader) != 0);
-    });
-  }
-  bool reaches_sync_source(const StateView& state, std::size_t m) const {
-    const MemberSet source_set = sync_source_members(state);
-    bool is_reached = false;
-    for (std::size_t s = 0; s < member_count(); ++s) {
-      is_reached = is_reached || ((source_set & member_bit(s)) != 0 && reaches(state, s, m));
+  MemberSets read_members(const StateView& state) const {
+    MemberSets sets;
+    MemberSet following_log = 0;
+    MemberSet leaders = elects_leader() ? 0 : all_members();
+    for (std::size_t m = 0; m < member_count(); ++m) {
+      const Member& member = config_.members[m];
+      const MemberSet bit = member_bit(m);
+      sets.usable |= is_usable(state, m) ? bit : 0;
+      sets.with_data |= has_data(state, m) ? bit : 0;
+      sets.was_in_sync |= state.variable(member.in_sync) != 0 ? bit : 0;
+      following_log |= follows_log(state, m) ? bit : 0;
+      if (elects_leader() && state.variable(member.is_leader) != 0) leaders |= bit;
     }
-    return is_reached && is_usable(state, m);
-  }
-
-  bool receives_writes(const StateView& state, std::size_t m) const {
-    return has_data(state, m) && follows_log(state, m) && reaches_sync_source(state, m);
+    sets.sync_sources = sets.usable & sets.with_data & following_log & leaders;
+    for (std::size_t s = 0; s < member_count(); ++s) {
+      if ((sets.sync_sources & member_bit(s)) == 0) continue;
+      sets.reaching_source |=
+          sets.usable & members_where([&](std::size_t m) { return reaches(state, s, m); });
+      if (sets.reaching_source == sets.usable) break;
+    }
+    sets.receivers = sets.reaching_source & sets.with_data & following_log;
+    return sets;
   }
   bool is_missing_writes(const StateView& state, std::size_t m) const {
     const VariableId cell = config_.members[m].missing_writes;
@@ -149,18 +155,18 @@ class QuorumDurabilityTracker final : public Reaction {
   }
 
   /// Updates `in_sync`. Members that are in sync get every write that any of them holds.
-  void sync_members(ReactionContext& context) const {
-    MemberSet was_in_sync = 0;
-    MemberSet now_in_sync = 0;
-    for (std::size_t m = 0; m < member_count(); ++m) {
-      const Member& member = config_.members[m];
-      was_in_sync |= context.variable(member.in_sync) != 0 ? member_bit(m) : 0;
-      const bool is_in_sync = receives_writes(context, m) && !is_missing_writes(context, m);
-      now_in_sync |= is_in_sync ? member_bit(m) : 0;
-      context.set(member.in_sync, is_in_sync ? 1 : 0);
-    }
-    if ((now_in_sync & ~was_in_sync) == 0) return;
+  void sync_members(ReactionContext& context, const MemberSets& sets) const {
+    const MemberSet now_in_sync = sets.receivers & ~members_where([&](std::size_t m) {
+                                    return is_missing_writes(context, m);
+                                  });
+    if (now_in_sync == sets.was_in_sync) return;
+    for (std::size_t m = 0; m < member_count(); ++m)
+      context.set(config_.members[m].in_sync, (now_in_sync & member_bit(m)) != 0 ? 1 : 0);
+    if ((now_in_sync & ~sets.was_in_sync) == 0) return;
+    // Members that stayed in sync hold the same writes, so a set with only some of them is empty.
+    const MemberSet stayed = now_in_sync & sets.was_in_sync;
     for (MemberSet set = 1; set < all_members(); ++set) {
+      if ((set & stayed) != 0 && (set & stayed) != stayed) continue;
       if ((set & now_in_sync) != 0 && (set | now_in_sync) != set)
         reassign_write_holders(context, set, set | now_in_sync);
     }
@@ -175,16 +181,16 @@ class QuorumDurabilityTracker final : public Reaction {
                        {1.0, kNone<DistributionId>, config_.lost_writes_to_record});
     // With backups, the lost writes are not subtracted from `writes_since_backup`, because some may
     // predate the last backup. A later total loss may therefore count them again.
-    if (config_.backup_timer == kNone<TimerId>)
+    if (!config_.backups.takes_backups())
       context.lower_level(config_.writes_since_backup, config_.lost_writes_to_record, true);
     context.set_level(config_.lost_writes_to_record, 0.0);
   }
 
-  void update_resync_timers(ReactionContext& context) const {
+  void update_resync_timers(ReactionContext& context, const MemberSets& sets) const {
     for (std::size_t m = 0; m < member_count(); ++m) {
       const Member& member = config_.members[m];
       if (has_data(context, m) || log_state(context, m) == kLogCopying) continue;
-      if (!reaches_sync_source(context, m)) {
+      if ((sets.reaching_source & member_bit(m)) == 0) {
         context.cancel(member.resync_timer);
       } else if (!context.is_pending(member.resync_timer)) {
         context.start(member.resync_timer, config_.resync_time);
@@ -203,9 +209,9 @@ class QuorumDurabilityTracker final : public Reaction {
   }
   /// Runs the timers that restore a backup or re-form the group from the survivors. Both need
   /// enough usable members, and re-forming also needs every survivor to be usable.
-  void update_restore_and_recovery_timers(ReactionContext& context) const {
-    const MemberSet survivors = members_with_data(context);
-    const MemberSet usable = usable_members(context);
+  void update_restore_and_recovery_timers(ReactionContext& context, const MemberSets& sets) const {
+    const MemberSet survivors = sets.with_data;
+    const MemberSet usable = sets.usable;
     const bool any_survivor = survivors != 0;
     context.set(config_.any_member_has_data, any_survivor ? 1 : 0);
     const bool enough_usable =
@@ -260,15 +266,17 @@ class QuorumDurabilityTracker final : public Reaction {
 
   // ---- Write flow ----
 
-  void update_write_rates(ReactionContext& context) const {
-    const MemberSet receivers =
-        members_where([&](std::size_t m) { return receives_writes(context, m); });
+  void update_write_rates(ReactionContext& context, const MemberSets& sets) const {
     const double rate_per_s =
-        receivers != 0 ? acknowledged_writes_per_s(context, config_.write_sources) : 0.0;
-    for (MemberSet set = 1; set < all_members(); ++set) {
-      set_inflow_if_changed(context, config_.writes_by_member_set[set],
-                            set == receivers ? rate_per_s : 0.0);
+        sets.receivers != 0 ? acknowledged_writes_per_s(context, config_.write_sources) : 0.0;
+    // Only the previous receivers have an inflow, and they include the members that were in sync.
+    for (MemberSet set = std::max(sets.was_in_sync, MemberSet{1}); set < all_members();
+         set = (set + 1) | sets.was_in_sync) {
+      if (set != sets.receivers)
+        set_inflow_if_changed(context, config_.writes_by_member_set[set], 0.0);
     }
+    if (sets.receivers != 0 && sets.receivers != all_members())
+      set_inflow_if_changed(context, config_.writes_by_member_set[sets.receivers], rate_per_s);
     set_inflow_if_changed(context, config_.writes_since_backup, rate_per_s);
   }
   static void set_inflow_if_changed(ReactionContext& context, FluidId fluid, double per_s) {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "models/compiled/compiled.hpp"
+#include "models/mechanisms/backups.hpp"
 
 namespace nines {
 
@@ -34,8 +35,7 @@ struct QuorumDurabilityConfig {
   FluidId lost_writes_to_record{};  ///< temporary sum of the writes that no member holds any more
   FluidId writes_since_backup{};
   DistributionId resync_time{};
-  DistributionId backup_interval = kNone<DistributionId>;
-  SignalId backups_working = kNone<SignalId>;  ///< false while no backups can be taken
+  BackupSchedule backups;
   DistributionId backup_restore_time{};
   bool elects_leader = false;
   /// A new leader may be missing writes, which are then lost.
@@ -45,7 +45,6 @@ struct QuorumDurabilityConfig {
   int votes_for_majority = 1;
   VariableId any_member_has_data{};  ///< 0 while no member has its data
   VariableId majority_has_data{};  ///< 0 while the members with data are too few to elect a leader
-  TimerId backup_timer = kNone<TimerId>;
   TimerId backup_restore_timer{};
   TimerId manual_quorum_recovery_timer = kNone<TimerId>;
   MeasureId lost_writes{};

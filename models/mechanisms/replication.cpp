@@ -9,6 +9,7 @@
 #include "models/mechanisms/in_sync_set.hpp"
 #include "models/mechanisms/replication_log.hpp"
 #include "models/mechanisms/replication_queries.hpp"
+#include "models/mechanisms/replication_snapshots.hpp"
 
 namespace nines {
 namespace {
@@ -26,7 +27,7 @@ void declare_random_sources(const ReplicationConfig& config, DeclaredRandomness&
                         std::array{config.stale_promotion_delay, config.max_lag_for_promotion,
                                    config.async_fallback_delay, config.max_read_staleness});
   sources.add_duration("resync", config.resync_time);
-  sources.add_duration("backup interval", config.backup_interval);
+  sources.add_duration("backup interval", config.backups.interval());
   sources.add_duration("restore", config.backup_restore_time);
   sources.add_duration("log retention", config.log_retention);
   if (!config.in_sync_set) return;
@@ -42,20 +43,28 @@ class Replication final : public Reaction, private ReplicationQueries {
   explicit Replication(ReplicationConfig config) : ReplicationQueries(std::move(config)) {
     if (config_.in_sync_set) in_sync_set_.emplace(config_);
     if (config_.log_retention != kNone<DistributionId>) log_.emplace(config_);
+    if (std::ranges::count(config_.members, SyncMode::periodic, &Member::mode) > 0)
+      snapshots_.emplace(config_);
   }
 
   void wake(ReactionContext& c, WakeReason why) const override {
-    apply_data_loss(c);
+    if (config_.members_can_lose_data) apply_data_loss(c);
     if (why.kind == WakeReason::Kind::run_start) {
-      start_timers(c);
-    } else if (!why.is(config_.end_of_instant_timer)) {
-      if (why.kind == WakeReason::Kind::timer) on_timer(c, why);
-      // Reconcile after all other simultaneous events, so that they cause a single write loss.
-      if (!c.is_pending(config_.end_of_instant_timer))
-        c.start(config_.end_of_instant_timer, config_.zero_delay);
+      if (snapshots_) snapshots_->start(c);
+      reconcile_state(c);
       return;
     }
-    reconcile_state(c);
+    if (why.is(config_.end_of_instant_timer)) return reconcile_state(c);
+    if (config_.backups.is_due(why)) return config_.backups.on_timer(c, primary_up(c));
+    if (snapshots_) {
+      if (snapshots_->try_handle_timer(c, why)) return;
+      snapshots_->interrupt(c);
+    }
+    if (why.kind == WakeReason::Kind::timer) on_timer(c, why);
+    if (c.is_pending(config_.end_of_instant_timer)) return;
+    if (why.kind == WakeReason::Kind::signal_function && has_applied_write_rates(c)) return;
+    // Reconcile after all other simultaneous events, so that they cause a single write loss.
+    c.start(config_.end_of_instant_timer, config_.zero_delay);
   }
 
   void declare_randomness(DeclaredRandomness& sources) const override {
@@ -122,25 +131,12 @@ class Replication final : public Reaction, private ReplicationQueries {
     if (uses_snapshots(m)) zero_fluid_level(c, replica.unsent);
   }
 
-  void start_timers(ReactionContext& c) const {
-    for (const Member& replica : config_.members) {
-      if (replica.mode == SyncMode::periodic)
-        c.start(replica.snapshot_timer, replica.snapshot_interval);
-    }
-    if (config_.backup_timer != kNone<TimerId>)
-      c.start(config_.backup_timer, config_.backup_interval);
-  }
-
   void on_timer(ReactionContext& c, WakeReason why) const {
     const auto fired = [&](TimerId timer) { return timer != kNone<TimerId> && why.is(timer); };
     for (Size m = 0; m < group_size(); ++m) {
       const Member& replica = member(m);
       if (fired(replica.catch_up_timer) || fired(replica.resync_timer)) {
         mark_in_sync(c, m);
-      } else if (fired(replica.snapshot_timer)) {
-        ship_replication_snapshot(c, m);
-      } else if (fired(replica.transfer_timer)) {
-        zero_fluid_level(c, replica.backlog);
       } else if (fired(replica.staleness_timer)) {
         c.set(replica.is_fresh, 0);
       } else if (fired(replica.lag_limit_timer)) {
@@ -149,25 +145,9 @@ class Replication final : public Reaction, private ReplicationQueries {
     }
     if (fired(config_.async_fallback_timer)) c.set(config_.fell_back_to_async, 1);
     if (fired(config_.stale_promotion_timer)) c.set(config_.stale_promotion_due, 1);
-    if (fired(config_.backup_timer)) {
-      const bool can_back_up =
-          config_.backups_working == kNone<SignalId> || c.value(config_.backups_working);
-      if (can_back_up && primary_up(c)) zero_fluid_level(c, config_.writes_since_backup);
-      c.start(config_.backup_timer, config_.backup_interval);
-    }
     if (fired(config_.restore_timer)) restore_backup(c);
     if (in_sync_set_) in_sync_set_->on_timer(c, why);
     if (log_) log_->on_timer(c, why);
-  }
-
-  /// Ships the writes made since the last snapshot. They count as backlog until it arrives.
-  void ship_replication_snapshot(ReactionContext& c, Size m) const {
-    const Member& replica = member(m);
-    c.start(replica.snapshot_timer, replica.snapshot_interval);
-    if (m == primary(c) || c.is_pending(replica.transfer_timer) || !is_replicating(c, m)) return;
-    c.raise_level(replica.backlog, replica.unsent);
-    zero_fluid_level(c, replica.unsent);
-    c.start(replica.transfer_timer, replica.snapshot_transfer_time);
   }
 
   void apply_data_loss(ReactionContext& c) const {
@@ -364,6 +344,7 @@ class Replication final : public Reaction, private ReplicationQueries {
     discard_rival_writes(c);
     rank_behind_replicas(c);
     if (log_) log_->update(c);
+    if (config_.backups.takes_backups()) config_.backups.update(c, primary_up(c));
     update_backup_restore(c);
     for_each_replica(c, [&](Size m) { update_lag_exceeded(c, m, is_alive); });
     update_promotable(c);
@@ -538,6 +519,25 @@ class Replication final : public Reaction, private ReplicationQueries {
       c.fire_timer_at_level(replica.backlog, 0.0, replica.catch_up_timer);
   }
 
+  /// True if the current write rates certainly need no reconciliation: usually because the last one
+  /// changed them itself, by blocking or admitting writes.
+  bool has_applied_write_rates(const StateView& s) const {
+    if (log_ || s.variable(config_.has_rival_primary) != 0) return false;
+    const double rate_per_s = primary_up(s) ? write_rates(s).primary_per_s : 0.0;
+    const auto has_rate = [&](FluidId fluid) {
+      return fluid == kNone<FluidId> || s.inflow_per_s(fluid) == rate_per_s;
+    };
+    bool is_applied =
+        has_rate(config_.writes_since_backup) && has_rate(config_.writes_since_promotion);
+    for_each_replica(s, [&](Size m) {
+      const Member& replica = member(m);
+      const bool gets_writes = sync_state(s, m) == Config::kInSync || is_in_set(s, m);
+      is_applied = is_applied && std::isinf(replica.max_writes_per_s) && has_rate(replica.unsent) &&
+                   has_rate(replica.in_flight) && (gets_writes || has_rate(replica.backlog));
+    });
+    return is_applied;
+  }
+
   /// Counts the writes that a rival (split-brain) primary accepted as lost once it steps down.
   void discard_rival_writes(ReactionContext& c) const {
     bool has_rival = find_rival_primary(c) != nullptr;
@@ -650,6 +650,7 @@ class Replication final : public Reaction, private ReplicationQueries {
 
   std::optional<InSyncSet> in_sync_set_;
   std::optional<ReplicationLog> log_;
+  std::optional<ReplicationSnapshots> snapshots_;
 };
 
 }  // namespace

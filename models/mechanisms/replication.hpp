@@ -9,6 +9,7 @@
 
 #include "models/compiled/compiled.hpp"
 #include "models/declarations/declaration.hpp"
+#include "models/mechanisms/backups.hpp"
 #include "models/mechanisms/detection.hpp"
 
 namespace nines {
@@ -22,6 +23,9 @@ struct ReplicationConfig {
   /// A replica's place in the in-sync set. In kTimedOut it is still listed, and is dropped as
   /// soon as a primary can change the set.
   enum SetMembership : int { kOutOfSet, kInSet, kTimedOut };
+  /// Whether the group has had another event since a replica's last snapshot was due, and whether
+  /// the skipped cycles ship snapshots; see replication_snapshots.hpp.
+  enum SnapshotCycle : int { kInterrupted, kUninterrupted, kSkippingIdle, kSkippingTransfers };
   struct Member {
     SignalId usable{};       ///< the member is running, with or without its data
     SignalId could_serve{};  ///< usable, and reachable by clients
@@ -49,6 +53,10 @@ struct ReplicationConfig {
     DistributionId snapshot_interval{};  ///< only with periodic replication
     /// Time from taking a snapshot until the replica can use it.
     DistributionId snapshot_transfer_time{};
+    /// kNone unless both times are constant, and the transfer is shorter than the interval.
+    VariableId snapshot_cycle = kNone<VariableId>;
+    double constant_snapshot_interval_s = 0.0;
+    double constant_transfer_time_s = 0.0;
 
     VariableId sync_state{};
     /// 0 if the replica is missing no writes beyond its normal lag. Otherwise a rank: 1 for the
@@ -133,8 +141,7 @@ struct ReplicationConfig {
   /// How long a replica that is missing writes keeps answering reads; kNone: no limit.
   DistributionId max_read_staleness = kNone<DistributionId>;
   DistributionId resync_time{};
-  DistributionId backup_interval = kNone<DistributionId>;
-  SignalId backups_working = kNone<SignalId>;  ///< false while no backups can be taken
+  BackupSchedule backups;
   DistributionId backup_restore_time = kNone<DistributionId>;
 
   VariableId primary_index{};
@@ -156,7 +163,6 @@ struct ReplicationConfig {
   DistributionId zero_delay{};
   TimerId async_fallback_timer = kNone<TimerId>;
   TimerId stale_promotion_timer = kNone<TimerId>;
-  TimerId backup_timer = kNone<TimerId>;
   TimerId restore_timer = kNone<TimerId>;
   MeasureId lost_writes{};
   MeasureId total_data_loss_count{};

@@ -48,10 +48,13 @@ class ReplicationQueries {
   bool primary_up(const StateView& s) const {
     const Member& p = member(primary(s));
     if (!s.value(p.usable) || !has_data(s, primary(s))) return false;
-    return s.variable(p.is_active) != 0 ||
-           std::any_of(config_.members.begin(), config_.members.end(), [&](const Member& m) {
-             return is_planned_handover(s.variable(m.failover_state));
-           });
+    return s.variable(p.is_active) != 0 || is_handing_over(s);
+  }
+  bool is_handing_over(const StateView& s) const {
+    for (const Member& m : config_.members) {
+      if (is_planned_handover(s.variable(m.failover_state))) return true;
+    }
+    return false;
   }
   /// True if `m` is active although it has been superseded, or was never promoted.
   bool is_rival_primary(const StateView& s, Size m) const {

@@ -3,14 +3,37 @@
 #include "models/compiled/serving.hpp"
 
 namespace nines {
+namespace {
+
+std::size_t offered_rate_index(const WriteSource& source) {
+  return source.served_rate_index - ServiceStateMetrics::kServedRateOffset;
+}
+
+}  // namespace
 
 void watch_write_rate(WatchList& watches, const std::vector<WriteSource>& sources) {
   for (const WriteSource& source : sources) {
     if (source.rate_source != kNone<SignalFunctionId>) {
-      watches.signal_functions.push_back(source.rate_source);
+      watches.numeric_outputs.push_back({source.rate_source, source.served_rate_index});
     } else {
       watches.add_signal(source.service_available);
     }
+  }
+}
+
+void watch_former_primary_rate(WatchList& watches, const std::vector<WriteSource>& sources) {
+  for (const WriteSource& source : sources) {
+    if (source.rate_source != kNone<SignalFunctionId>)
+      watches.numeric_outputs.push_back({source.rate_source, source.former_primary_rate_index});
+  }
+}
+
+void watch_all_writes_served(WatchList& watches, const std::vector<WriteSource>& sources) {
+  watch_write_rate(watches, sources);
+  for (const WriteSource& source : sources) {
+    watches.add_signal(source.service_available);
+    if (source.rate_source != kNone<SignalFunctionId>)
+      watches.numeric_outputs.push_back({source.rate_source, offered_rate_index(source)});
   }
 }
 
@@ -31,8 +54,7 @@ bool all_writes_served(const StateView& state, const std::vector<WriteSource>& s
   for (const WriteSource& source : sources) {
     all_available = all_available && state.value(source.service_available);
     if (source.rate_source == kNone<SignalFunctionId>) continue;
-    offered_per_s += state.numeric_output(
-        source.rate_source, source.served_rate_index - ServiceStateMetrics::kServedRateOffset);
+    offered_per_s += state.numeric_output(source.rate_source, offered_rate_index(source));
   }
   return all_available &&
          acknowledged_writes_per_s(state, sources) >= offered_per_s * (1.0 - kRoundingTolerance);

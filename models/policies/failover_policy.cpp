@@ -286,20 +286,24 @@ void set_phase_flags(const CompiledGroup& group, FailoverConfig& config,
   if (config.advertises_despite_failures) config.no_failed_master = flag(6);
 }
 
-/// Adds the voters of each shard to `config`, and watches their state.
-void add_shard_voters(const PolicyInputs& inputs, FailoverConfig& config, WatchList& watches) {
-  for (const std::vector<PolicyInputs::Voter>& shard : inputs.shard_voters) {
-    config.voters_by_shard.emplace_back();
-    for (const PolicyInputs::Voter& voter : shard) {
-      const CompiledGroup::Member& peer = *voter.member;
-      config.voters_by_shard.back().push_back(
-          {peer.usable, peer.failover_state, peer.superseded, voter.reachable});
-      watches.add_signal(peer.usable);
-      for (const VariableId cell : {peer.failover_state, peer.superseded})
-        watches.variables.push_back(cell);
-      for (const SignalId signal : voter.reachable) watches.add_signal(signal);
-    }
+/// Makes the members need the votes of the other shards, if the group's primaries vote.
+void add_shard_votes(const PolicyInputs& inputs, FailoverConfig& config, WatchList& watches) {
+  for (std::size_t i = 0; i < inputs.reaches_shard_majority.size(); ++i) {
+    FailoverConfig::Member& member = config.members[i];
+    member.reaches_shard_majority = inputs.reaches_shard_majority[i];
+    watches.add_signal(member.reaches_shard_majority);
   }
+}
+
+/// True if one call of the reaction handles any number of simultaneous changes. Otherwise a second
+/// call may act on the end of a split brain, on an unreachable successor that was just marked down,
+/// or on a promotion rule; or the reaction must know that a planned stop has ended.
+bool settles_in_one_wake(const CompiledGroup& group, const FailoverConfig& config) {
+  return !config.detection_by_peers && !(config.has_mark_up_delay && group.has_network) &&
+         !config.has_promotion_rules &&
+         std::ranges::all_of(config.members, [](const FailoverConfig::Member& member) {
+           return member.not_leaving == kNone<SignalId>;
+         });
 }
 
 }  // namespace
@@ -322,8 +326,9 @@ void add_failover_reaction(CompiledGroup& group, const PolicyInputs& inputs,
   config.failback_outage_time = model.add_distribution(settings.distribution("failback_takes"));
   config.false_alarm_interval = distribution_or_none(detection.time_to_false_alarm, model);
   config.uses_fencing = settings.boolean("fencing");
+  config.shard_primaries_vote = !inputs.reaches_shard_majority.empty();
   config.requires_quorum =
-      settings.boolean("quorum") || inputs.witness != nullptr || !inputs.shard_voters.empty();
+      settings.boolean("quorum") || inputs.witness != nullptr || config.shard_primaries_vote;
   config.restarts_on_step_down = settings.boolean("resets");
   config.priority_wins_split_brain = is_vrrp;
   config.advertises_despite_failures = detection.vrrp_tracked_modes.has_value();
@@ -351,12 +356,13 @@ void add_failover_reaction(CompiledGroup& group, const PolicyInputs& inputs,
     group.add_crew_task(settings.crew_name_at("manual_failover"),
                         config.members.back().activation_timer, config.manual_failover_time);
   }
-  add_shard_voters(inputs, config, watches);
+  add_shard_votes(inputs, config, watches);
   compile_failover_rules(group, inputs, settings, config, watches, model);
   config.stays_active_without_data = options.stays_active_without_data;
   if (group.members_may_be_drained()) {
     config.switchover_count = group.add_measure(kSwitchovers, model);
   }
+  watches.coalesce_wakes = settles_in_one_wake(group, config);
   model.add_reaction(group.name + "#roles", make_failover(std::move(config)), std::move(watches));
 }
 

@@ -97,7 +97,7 @@ int total_votes(const Settings& group, std::size_t members) {
 }
 
 std::vector<Parameter> shard_keys() {
-  return {count("shards", 1000, "", "",
+  return {count("shards", 4096, "", "",
                 "Number of equal shards that the keys are divided into. Each shard acts as a "
                 "separate group, whose size is set by `replicas`. Each request goes to the shard "
                 "that holds its key. Default: 1."),

@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "models/mechanisms/backups.hpp"
 #include "models/mechanisms/detection.hpp"
 #include "models/mechanisms/min_replicas.hpp"
 #include "models/mechanisms/replication.hpp"
@@ -104,6 +105,21 @@ void add_min_replicas_reaction(const CompiledGroup& group, const PolicyInputs& i
                      std::move(watches));
 }
 
+void prepare_snapshots(ReplicationConfig::Member& replica, const std::string& prefix,
+                       const ReplicationStreamSettings& stream, ModelBuilder& model) {
+  replica.unsent = model.add_fluid({prefix + "/since the snapshot", 0.0, kInfinite, 0.0});
+  replica.snapshot_interval = model.add_distribution(stream.distribution("every"));
+  replica.snapshot_transfer_time = model.add_distribution(stream.distribution("ship"));
+  const auto interval_s = constant_duration_s(model.distribution(replica.snapshot_interval));
+  const auto transfer_s = constant_duration_s(model.distribution(replica.snapshot_transfer_time));
+  if (!interval_s || !transfer_s || *transfer_s >= *interval_s) return;
+  replica.constant_snapshot_interval_s = *interval_s;
+  replica.constant_transfer_time_s = *transfer_s;
+  replica.snapshot_cycle =
+      model.add_variable({prefix + "/snapshot cycle", ReplicationConfig::kInterrupted,
+                          ReplicationConfig::kSkippingTransfers, ReplicationConfig::kInterrupted});
+}
+
 /// Creates the state variables and continuous counters that track the writes of one member.
 ReplicationConfig::Member prepare_replica(const CompiledGroup& group, CompiledGroup::Member& member,
                                           const Settings& settings,
@@ -156,11 +172,8 @@ ReplicationConfig::Member prepare_replica(const CompiledGroup& group, CompiledGr
           {prefix + "/on the wire", 0.0, kInfinite, 0.0, member_config.network_delay});
     }
   }
-  if (member_config.mode == SyncMode::periodic) {
-    member_config.unsent = model.add_fluid({prefix + "/since the snapshot", 0.0, kInfinite, 0.0});
-    member_config.snapshot_interval = model.add_distribution(stream.distribution("every"));
-    member_config.snapshot_transfer_time = model.add_distribution(stream.distribution("ship"));
-  }
+  if (member_config.mode == SyncMode::periodic)
+    prepare_snapshots(member_config, prefix, stream, model);
   member_config.upstream = member.feed.source_member;
   member.feed.backlog = member_config.backlog;
   member.feed.unsent_writes = member_config.unsent;
@@ -264,8 +277,9 @@ void add_backup(CompiledGroup& group, ReplicationConfig& config, const Settings&
     return;
   }
   const Settings& backup_settings = settings.map("backup");
-  config.backup_interval = model.add_distribution(backup_settings.distribution("every"));
-  config.backups_working = group.backups_running;
+  config.backups = BackupSchedule(config.writes_since_backup,
+                                  model.add_distribution(backup_settings.distribution("every")),
+                                  group.backups_running, model);
   config.backup_restore_time = model.add_distribution(backup_settings.distribution("restore"));
   group.longest_mean_recovery_delay_s = backup_settings.distribution("restore")->mean();
 }
@@ -375,7 +389,7 @@ void add_replica_ack_conditions(CompiledGroup& group, const PolicyInputs& inputs
 }
 
 void add_replication_timers(CompiledGroup& group, const Settings& settings,
-                            ReplicationConfig& config, ModelBuilder& model) {
+                            ReplicationConfig& config, WatchList& watches, ModelBuilder& model) {
   config.end_of_instant_timer = model.add_timer(group.name + "/copies settle");
   config.zero_delay = model.add_distribution(deterministic(0.0));
   if (config.async_fallback_delay != kNone<DistributionId>) {
@@ -386,8 +400,7 @@ void add_replication_timers(CompiledGroup& group, const Settings& settings,
     config.stale_promotion_timer = model.add_timer(
         group.name + "/allow stale", "a lagging replica of " + group.name + " may now be promoted");
   }
-  if (config.backup_interval != kNone<DistributionId>)
-    config.backup_timer = model.add_timer(group.name + "/backup");
+  config.backups.add_timer_and_watches(group.name, watches, model);
   if (config.backup_restore_time != kNone<DistributionId>) {
     config.restore_timer =
         model.add_timer(group.name + "/restored", group.name + " is restored from backup");
@@ -408,6 +421,7 @@ void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs,
   config.write_sources = inputs.write_sources;
   group.replication_measures->writes = group.in_flight_writes->writes = inputs.write_sources;
   watch_write_rate(watches, inputs.write_sources);
+  watch_former_primary_rate(watches, inputs.write_sources);
   for (std::size_t m = 0; m < group.members.size(); ++m) {
     const CompiledGroup::Member& member = group.members[m];
     ReplicationConfig::Member& member_config = config.members[m];
@@ -455,7 +469,7 @@ void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs,
   }
   options.stays_active_without_data = config.empty_primary_wipes_replicas;
   add_write_condition_timers(group, config, inputs, settings, watches, model);
-  add_replication_timers(group, settings, config, model);
+  add_replication_timers(group, settings, config, watches, model);
   model.add_reaction(group.name + "#replication", make_replication(std::move(config)),
                      std::move(watches));
   group.policy_data.reset();

@@ -464,6 +464,7 @@ void exclude_unpromotable_replicas(const GroupFacts& group, GroupCutSetModel& st
 /// Checks `voters`, which needs three or more shards and heartbeat detection.
 void check_shard_failover_voters(const GroupValidator& validator, const std::string& detection) {
   const Settings& s = validator.settings();
+  if (s.is_invalid("shards")) return;
   if (!s.has("shards")) {
     validator.report_no_effect("voters", "'shards' is not set");
   } else if (s.has("voters") && s.text("voters") == "primaries") {

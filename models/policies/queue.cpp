@@ -189,9 +189,7 @@ void add_queue_reaction(CompiledGroup& group, const PolicyInputs& inputs, const 
   config.incoming_writes = group.queue_measures->inflow = inputs.write_sources;
   config.outgoing_writes = group.queue_measures->outflow = inputs.queue_consumer_writes;
   watch_write_rate(watches, config.incoming_writes);
-  watch_write_rate(watches, config.outgoing_writes);
-  for (const WriteSource& source : config.outgoing_writes)
-    watches.add_signal(source.service_available);
+  watch_all_writes_served(watches, config.outgoing_writes);
   if (group.replication_measures) group.replication_measures->writes = inputs.write_sources;
   if (group.replication_measures) config.lost_writes = group.replication_measures->lost_writes;
   config.backlog = group.queue_measures->backlog;

@@ -156,6 +156,7 @@ void add_election_reaction(CompiledGroup& group, const PolicyInputs& inputs,
                            const Settings& settings, ModelBuilder& model) {
   ElectionConfig config;
   WatchList watches;
+  watches.coalesce_wakes = true;
   for (std::size_t i = 0; i < group.members.size(); ++i) {
     ElectionConfig::Member member_config = quorum_configs(group).electors[i];
     member_config.is_leader = group.members[i].active;
@@ -361,9 +362,12 @@ void prepare_quorum_durability(CompiledGroup& group, const Settings& settings,
   if (settings.has("recovery") && !is_dynamic)
     config.manual_quorum_recovery_time = model.add_distribution(settings.distribution("recovery"));
   const bool has_backup = settings.has("backup");
-  if (has_backup)
-    config.backup_interval = model.add_distribution(settings.map("backup").distribution("every"));
-  config.backups_working = group.backups_running;
+  if (has_backup) {
+    config.backups =
+        BackupSchedule(config.writes_since_backup,
+                       model.add_distribution(settings.map("backup").distribution("every")),
+                       group.backups_running, model);
+  }
   config.backup_restore_time =
       has_backup ? model.add_distribution(settings.map("backup").distribution("restore"))
       : config.manual_quorum_recovery_time != kNone<DistributionId>
@@ -390,6 +394,7 @@ void add_quorum_durability_reaction(CompiledGroup& group, const PolicyInputs& in
                                     const Settings& settings, ModelBuilder& model) {
   QuorumDurabilityConfig& config = *quorum_configs(group).durability;
   WatchList watches;
+  watches.coalesce_wakes = true;
   config.write_sources = group.replication_measures->writes = inputs.write_sources;
   watch_write_rate(watches, inputs.write_sources);
   for (std::size_t m = 0; m < group.members.size(); ++m) {
@@ -412,8 +417,7 @@ void add_quorum_durability_reaction(CompiledGroup& group, const PolicyInputs& in
         model.add_timer(group.name + "/" + member.name() + "/copied",
                         member.name() + " of " + group.name + " is resynchronised");
   }
-  if (config.backup_interval != kNone<DistributionId>)
-    config.backup_timer = model.add_timer(group.name + "/backup");
+  config.backups.add_timer_and_watches(group.name, watches, model);
   config.backup_restore_timer =
       model.add_timer(group.name + "/restored", group.name + " is restored");
   if (settings.has("backup") || !has_dynamic_quorum(settings)) {

@@ -57,7 +57,7 @@ namespace {
 
 void check_replica_placement(const GroupValidator& validator) {
   const Settings& s = validator.settings();
-  if (!s.has("shards")) {
+  if (!s.has_or_invalid("shards")) {
     validator.report_no_effect("placement", "'shards' is not set");
   } else if (!s.has_or_invalid("replicas")) {
     validator.report_no_effect("placement", "every member stores all keys", "write replicas: 3");
@@ -162,7 +162,9 @@ void check_quorum_network(const GroupValidator& validator) {
 /// Checks that the members are components, and few enough to track which of them hold a write.
 void check_size_for_write_tracking(const GroupValidator& validator) {
   const GroupFacts& group = validator.group();
-  if (!validator.require_component_members() ||
+  // With invalid `shards` or `replicas`, the size of a shard is unknown.
+  if (!validator.require_component_members() || validator.settings().is_invalid("shards") ||
+      validator.settings().is_invalid("replicas") ||
       group.members.size() <= QuorumDurabilityConfig::kMaxMembers)
     return;
   validator.report(

@@ -224,6 +224,7 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const Settings
   config.is_data_lost = model.variable_tested_by(group.availability_conditions.front());
   config.data_losses = group.replication_measures->data_losses;
   WatchList watches;
+  watches.coalesce_wakes = true;
   for (const CompiledGroup::Member& member : group.members) {
     RaidArray::Disk disk{member.usable,
                          {},

@@ -77,6 +77,8 @@ class TopologyCompiler {
     const std::vector<ServiceSpec> service_specs = build_service_specs();
     ride_throughs_.finish(graph);
     system_.services = compile_services(service_specs, graph, model_, could_serve);
+    add_traffic_of_services(topology_, system_, inputs_by_group_);
+    add_shard_failover_votes(topology_, system_, graph, inputs_by_group_, model_);
     for (std::size_t g = 0; g < topology_.groups.size(); ++g)
       compile_redundancy_policy(g, graph, could_serve);
     graceful_evictions_.finish(system_, model_);
@@ -527,15 +529,15 @@ class TopologyCompiler {
 
   /// Compiles connectivity between members, for policies where it decides which members serve.
   void add_group_network_conditions(const NetworkGraph& graph) {
-    connectivity_inputs_by_group_.resize(topology_.groups.size());
+    inputs_by_group_.resize(topology_.groups.size());
     for (std::size_t g = 0; has_network_links_ && g < topology_.groups.size(); ++g) {
       const TopologyGroup& spec = topology_.groups[g];
       if (spec.quorum_witness)
-        connectivity_inputs_by_group_[g].witness = &system_.components[*spec.quorum_witness];
+        inputs_by_group_[g].witness = &system_.components[*spec.quorum_witness];
       if (!spec.policy->add_network_conditions) continue;
-      compile_member_connectivity(g, graph, connectivity_inputs_by_group_[g], false);
-      spec.policy->add_network_conditions(system_.groups[g], connectivity_inputs_by_group_[g],
-                                          spec.settings, model_);
+      compile_member_connectivity(g, graph, inputs_by_group_[g], false);
+      spec.policy->add_network_conditions(system_.groups[g], inputs_by_group_[g], spec.settings,
+                                          model_);
     }
   }
 
@@ -544,7 +546,7 @@ class TopologyCompiler {
     const TopologyGroup& spec = topology_.groups[g];
     if (!spec.policy->has_reactions(spec.settings)) return;
     CompiledGroup& group = system_.groups[g];
-    PolicyInputs inputs = connectivity_inputs_by_group_[g];
+    PolicyInputs inputs = inputs_by_group_[g];
     // Judge "member could serve" by reads if possible: they work even when writes cannot commit.
     auto found =
         group.group_for_reads ? could_serve.find(group.group_for_reads.get()) : could_serve.end();
@@ -556,8 +558,6 @@ class TopologyCompiler {
         inputs.member_could_serve.push_back(member.usable);
       }
     }
-    inputs.offered_per_s = topology_.requests_per_s_through(g);
-    add_services_writing_to_group(topology_, system_, g, inputs);
     if (spec.quorum_witness) inputs.witness = &system_.components[*spec.quorum_witness];
     if (has_network_links_ && inputs.peer_reachability.empty() && spec.policy->has_peer_traffic &&
         spec.policy->has_peer_traffic(spec.settings)) {
@@ -571,7 +571,6 @@ class TopologyCompiler {
           spec.settings.has("detection") &&
               spec.settings.chosen_alternative("detection") == "vrrp");
     }
-    add_shard_failover_voters(topology_, system_, g, graph, inputs, model_);
     add_failover_inputs(
         topology_, system_, g, graph,
         [&](ComponentOrGroupRef ref) { return availability_signal_of(ref); }, inputs, model_);
@@ -628,8 +627,7 @@ class TopologyCompiler {
   std::map<std::size_t, Topology::AutoscaledComponentInfo> scaling_role_by_component_ =
       topology_.autoscaled_components();
   bool has_network_links_ = false;
-  std::vector<PolicyInputs>
-      connectivity_inputs_by_group_;  ///< only connectivity and witness are set
+  std::vector<PolicyInputs> inputs_by_group_;  ///< `compile_redundancy_policy` completes them
   std::vector<std::uint8_t> is_component_wired_;
   std::vector<std::uint8_t> is_group_wired_;
   std::vector<SignalId> has_data_signal_by_group_;

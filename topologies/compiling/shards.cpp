@@ -1,42 +1,92 @@
 #include "topologies/compiling/shards.hpp"
 
 #include <algorithm>
+#include <span>
 
 #include <fmt/format.h>
 
-namespace nines {
+#include "models/mechanisms/failover.hpp"
 
-void add_shard_failover_voters(const Topology& topology, const System& system, std::size_t g,
-                               const NetworkGraph& graph, PolicyInputs& inputs,
-                               ModelBuilder& model) {
-  const std::optional<TopologyGroup::Shard>& shard = topology.groups[g].shard;
-  if (!shard || !shard->primaries_vote) return;
-  const CompiledGroup& group = system.groups[g];
-  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
-  const std::size_t first_shard_group = g - shard->index;
-  for (std::size_t s = first_shard_group; s < first_shard_group + shard->shard_count; ++s) {
-    inputs.shard_voters.emplace_back();
-    for (const CompiledGroup::Member& member : system.groups[s].members) {
-      inputs.shard_voters.back().push_back({&member, {}});
-      for (const CompiledGroup::Member& local_member : group.members) {
-        pairs.emplace_back(local_member.component, member.component);
-      }
+namespace nines {
+namespace {
+
+/// Returns, by member, the signal that it casts the vote of `shard`: it is usable, and is the
+/// primary. A shard without a primary, as in mid-failover, votes through any usable member;
+/// otherwise two such shards would wait for each other.
+std::vector<SignalId> add_shard_voter_signals(const CompiledGroup& shard, ModelBuilder& model) {
+  std::vector<SignalId> not_primary;
+  for (const CompiledGroup::Member& member : shard.members) {
+    std::vector<SignalId> reasons{model.nonzero_signal(member.superseded)};
+    for (int state = kStandby; state <= kAwaitingClients; ++state) {
+      if (state != kActive) reasons.push_back(model.equals_signal(member.failover_state, state));
     }
+    not_primary.push_back(
+        model.any_of(fmt::format("{}/{} is not primary", shard.name, member.name()), reasons));
   }
-  if (!graph.has_network) return;
-  const std::vector<SignalId> signals =
-      compile_reachability(group.name + "/reach of primaries", graph, pairs, model);
-  auto next = signals.begin();
-  for (std::vector<PolicyInputs::Voter>& shard_voters : inputs.shard_voters) {
-    for (PolicyInputs::Voter& voter : shard_voters) {
-      const auto end = next + static_cast<std::ptrdiff_t>(group.members.size());
-      voter.reachable.assign(next, end);
-      next = end;
+  const SignalId is_vacant = model.all_of(shard.name + "/has no primary", not_primary);
+  std::vector<SignalId> voters;
+  for (const CompiledGroup::Member& member : shard.members) {
+    const std::string prefix = fmt::format("{}/{}", shard.name, member.name());
+    const SignalId is_primary =
+        model.all_of(prefix + " is primary", {model.equals_signal(member.failover_state, kActive),
+                                              model.equals_signal(member.superseded, 0)});
+    const SignalId may_vote = model.any_of(prefix + " may vote", {is_primary, is_vacant});
+    voters.push_back(model.all_of(prefix + " votes", {member.usable, may_vote}));
+  }
+  return voters;
+}
+
+/// Returns the signal that more than half of the shards have a voter in reach. `routes` has one
+/// signal for each voter of each shard; it is empty without a network.
+SignalId add_shard_majority_gate(const std::string& name,
+                                 const std::vector<std::vector<SignalId>>& voters_by_shard,
+                                 std::span<const SignalId> routes, ModelBuilder& model) {
+  std::vector<SignalId> votes;
+  std::size_t next_route = 0;
+  for (std::vector<SignalId> voters : voters_by_shard) {
+    for (SignalId& voter : voters) {
+      const SignalId route = routes.empty() ? kNone<SignalId> : routes[next_route++];
+      if (route != kNone<SignalId>)
+        voter = model.all_of(fmt::format("{}/voter {}", name, next_route), {voter, route});
+    }
+    votes.push_back(model.any_of(fmt::format("{}/vote {}", name, votes.size() + 1), voters));
+  }
+  return model.add_gate(name, static_cast<int>(votes.size() / 2 + 1), votes);
+}
+
+/// Sets `reaches_shard_majority` for the `shards` of one group, as in Redis Cluster.
+void add_votes_of_shard_primaries(const std::vector<const CompiledGroup*>& shards,
+                                  const NetworkGraph& graph, std::span<PolicyInputs> inputs,
+                                  ModelBuilder& model) {
+  std::vector<std::vector<SignalId>> voters_by_shard;
+  std::vector<const CompiledComponent*> members;
+  for (const CompiledGroup* shard : shards) {
+    voters_by_shard.push_back(add_shard_voter_signals(*shard, model));
+    for (const CompiledGroup::Member& member : shard->members) members.push_back(member.component);
+  }
+  if (!graph.has_network) {
+    const SignalId majority = add_shard_majority_gate(shards[0]->name + "/majority of shards",
+                                                      voters_by_shard, {}, model);
+    for (std::size_t s = 0; s < shards.size(); ++s)
+      inputs[s].reaches_shard_majority.assign(shards[s]->members.size(), majority);
+    return;
+  }
+  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
+  for (const CompiledComponent* member : members) {
+    for (const CompiledComponent* voter : members) pairs.emplace_back(member, voter);
+  }
+  const std::vector<SignalId> all_routes =
+      compile_reachability(shards[0]->name + "/reach of primaries", graph, pairs, model);
+  std::span<const SignalId> routes = all_routes;
+  for (std::size_t s = 0; s < shards.size(); ++s) {
+    for (const CompiledGroup::Member& member : shards[s]->members) {
+      inputs[s].reaches_shard_majority.push_back(add_shard_majority_gate(
+          fmt::format("{}/{}/majority of shards", shards[s]->name, member.name()), voters_by_shard,
+          routes.first(members.size()), model));
+      routes = routes.subspan(members.size());
     }
   }
 }
-
-namespace {
 
 /// Combines a component's memberships in several shards into one that needs the data of them all.
 CompiledGroup::Member merge_member_across_shards(const ComponentOrGroupRef ref,
@@ -96,6 +146,18 @@ void fill_group_from_all_shards(CompiledGroup& merged, const Topology& topology,
 }
 
 }  // namespace
+
+void add_shard_failover_votes(const Topology& topology, const System& system,
+                              const NetworkGraph& graph, std::vector<PolicyInputs>& inputs_by_group,
+                              ModelBuilder& model) {
+  for (std::size_t g = 0; g < topology.groups.size(); ++g) {
+    const std::optional<TopologyGroup::Shard>& shard = topology.groups[g].shard;
+    if (!shard || !shard->primaries_vote || shard->index != 0) continue;
+    std::vector<const CompiledGroup*> shards;
+    for (std::size_t s = g; s < g + shard->shard_count; ++s) shards.push_back(&system.groups[s]);
+    add_votes_of_shard_primaries(shards, graph, std::span(inputs_by_group).subspan(g), model);
+  }
+}
 
 CompiledGroup& merge_shards(const Topology& topology, std::size_t first_shard_group,
                             System& system) {

@@ -5,11 +5,10 @@
 
 namespace nines {
 
-/// If the primaries of all shards vote on a failover, fills `inputs` with the members of all
-/// shards and their connectivity to the members of shard `g`.
-void add_shard_failover_voters(const Topology& topology, const System& system, std::size_t g,
-                               const NetworkGraph& graph, PolicyInputs& inputs,
-                               ModelBuilder& model);
+/// Sets `reaches_shard_majority` for each shard of the groups whose primaries vote on a failover.
+void add_shard_failover_votes(const Topology& topology, const System& system,
+                              const NetworkGraph& graph, std::vector<PolicyInputs>& inputs_by_group,
+                              ModelBuilder& model);
 
 /// Returns one cached group with the members of all shards, for routing requests where any member
 /// may hold any key. Each shard still tracks the data of its own members. All shards must already

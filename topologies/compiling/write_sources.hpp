@@ -11,8 +11,8 @@ namespace nines {
 std::string queue_consumer_service_name(const Topology& topology, const TopologyService& service,
                                         const RequestPath& path);
 
-/// Adds to `inputs` the services that write to `group`. Behind a queue, these are its consumers.
-void add_services_writing_to_group(const Topology& topology, const System& system,
-                                   std::size_t group, PolicyInputs& inputs);
+/// Sets the offered rate, the usage outputs and the write sources of every group.
+void add_traffic_of_services(const Topology& topology, const System& system,
+                             std::vector<PolicyInputs>& inputs_by_group);
 
 }  // namespace nines
