@@ -2,9 +2,11 @@
 // it serves requests.
 #pragma once
 
+#include <compare>
 #include <map>
 #include <memory>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "models/compiled/compiled.hpp"
@@ -14,6 +16,28 @@
 namespace nines {
 
 class ServiceHours;
+
+/// An immutable list whose copies share their items. Thousands of shards may have the same list.
+template <class T>
+class SharedList {
+ public:
+  SharedList() = default;
+  // NOLINTNEXTLINE(google-explicit-constructor)
+  SharedList(std::vector<T> items)
+      : items_(std::make_shared<const std::vector<T>>(std::move(items))) {}
+  // NOLINTNEXTLINE(google-explicit-constructor)
+  operator const std::vector<T>&() const { return *items_; }
+
+  auto begin() const { return items_->begin(); }
+  auto end() const { return items_->end(); }
+  const T* data() const { return items_->data(); }
+  std::size_t size() const { return items_->size(); }
+  bool empty() const { return items_->empty(); }
+  const T& operator[](std::size_t i) const { return (*items_)[i]; }
+
+ private:
+  std::shared_ptr<const std::vector<T>> items_ = std::make_shared<const std::vector<T>>();
+};
 
 /// The session measures of a service, for observers.
 struct SessionMeasures {
@@ -28,6 +52,7 @@ struct ServiceSpec {
   struct Step {
     ServingGraph::RouteStep::Kind kind = ServingGraph::RouteStep::Kind::one;
     std::vector<const CompiledGroup*> groups;
+    auto operator<=>(const Step&) const = default;
   };
   struct Path {
     std::vector<Step> steps;
@@ -106,9 +131,9 @@ struct CompiledService {
   std::shared_ptr<const ResponseDistributionRegistry> response_time_registry;
   std::shared_ptr<const ServingGraph> serving_graph;  ///< null if the service has no load
   /// By vertex of `serving_graph`: the component, or null if this service's requests never pass it.
-  std::vector<const CompiledComponent*> path_component_by_vertex = {};
+  SharedList<const CompiledComponent*> path_component_by_vertex = {};
   /// Groups whose `GroupUsage` is among the outputs of `metrics_source`, each with its offset.
-  std::vector<std::pair<const CompiledGroup*, std::uint32_t>> group_usage_offsets = {};
+  SharedList<std::pair<const CompiledGroup*, std::uint32_t>> group_usage_offsets = {};
   std::optional<SessionMeasures> sessions;
   /// The requests in flight that fail when one maintenance task stops members.
   struct InFlightFailures {
@@ -125,7 +150,7 @@ struct CompiledService {
     std::string label;               ///< e.g. "array: restore"
     bool is_member_absence = false;  ///< the delay is one member's maintenance
   };
-  std::vector<DowntimePhase> downtime_phases;
+  SharedList<DowntimePhase> downtime_phases;
   /// A job that an on-call crew does for the service. `phase` holds its `IncidentPhase`.
   struct CrewJobState {
     FailureModeId repaired_mode = kNone<FailureModeId>;  ///< kNone: the job is not a repair
@@ -133,7 +158,7 @@ struct CompiledService {
   };
   std::vector<CrewJobState> crew_jobs;
   /// Signals that a member is active or in rotation, or a group unpaused. Cut sets assume all true.
-  std::vector<SignalId> active_role_signals;
+  SharedList<SignalId> active_role_signals;
   /// All components in the system that can be left without a host, or be scaled in.
   std::shared_ptr<const std::vector<const CompiledComponent*>> hosted_or_scaled_components = {};
   std::vector<std::size_t> group_indices =

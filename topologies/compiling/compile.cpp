@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <utility>
 
 #include <fmt/format.h>
 
@@ -99,7 +100,8 @@ class TopologyCompiler {
       roles.insert(roles.end(), group.self_recovering_conditions.begin(),
                    group.self_recovering_conditions.end());
     }
-    for (CompiledService& service : system_.services) service.active_role_signals = roles;
+    const SharedList shared_roles(std::move(roles));
+    for (CompiledService& service : system_.services) service.active_role_signals = shared_roles;
     record_groups_used_by_services(topology_, system_);
     for (const CompiledGroup& group : system_.groups) {
       for (const auto& [signal, label] : group.downtime_phases) model_.mark_observed(signal);
@@ -496,14 +498,14 @@ class TopologyCompiler {
       for (const RequestPath& path : service.paths) {
         if (path.queue) consumers.push_back(queue_consumer_spec(spec, service, path, parent));
       }
+      const std::vector<ServiceSpec::Path> paths = std::exchange(spec.paths, {});
       // A request class (reads, writes) with its own path is also reported as a child service.
       for (std::size_t p = 0; p < service.paths.size() && service.paths.size() > 1; ++p) {
         ServiceSpec child = spec;
         child.name = service.name + "/" + service.paths[p].name;
         child.parent_service_index = parent;
         child.path_indices_in_parent = paths_of_class[p];
-        child.paths.clear();
-        for (const std::size_t path : paths_of_class[p]) child.paths.push_back(spec.paths[path]);
+        for (const std::size_t path : paths_of_class[p]) child.paths.push_back(paths[path]);
         if (spec.has_load && !(child.paths[0].offered_per_s > 0)) continue;
         specs.push_back(std::move(child));
       }

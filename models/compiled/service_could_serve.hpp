@@ -1,0 +1,17 @@
+// Compiles the signals that tell whether a member could serve on a route if it were made active.
+#pragma once
+
+#include "models/compiled/service.hpp"
+#include "models/compiled/service_attachment.hpp"
+#include "models/compiled/service_graph_builder.hpp"
+#include "models/compiled/service_parts.hpp"
+
+namespace nines {
+
+/// Appends to `signals[group]` one or more lists with a signal per member. A member could serve if
+/// any of its signals is true. The functions behind them read only the inputs of one of the parts.
+void compile_could_serve(const ServingGraphBuilder& builder, PartKind part_kind,
+                         const ClientAttachment& attachment, ModelBuilder& model,
+                         CouldServeSignals& signals);
+
+}  // namespace nines
