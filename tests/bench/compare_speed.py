@@ -2,16 +2,17 @@
 """Compares the speed of two nines programs on each topology in a folder.
 
 Prints the CPU time per simulated year of plain Monte Carlo on one thread, and how many times as
-fast the new program is. Start-up is left out by subtracting the time of a single run. Both programs
-must be able to read the files, so pass the library of the older one.
+fast the new program is. Start-up is left out by subtracting the time of the first 64 runs. Both
+programs must be able to read the files, so pass the library of the older one.
 """
 import argparse
-import json
 import os
 import pathlib
 import resource
 import statistics
 import subprocess
+
+BLOCK = 64
 
 
 def children_cpu_s() -> float:
@@ -19,29 +20,37 @@ def children_cpu_s() -> float:
     return usage.ru_utime + usage.ru_stime
 
 
-def simulate(programs: list[str], topology: pathlib.Path, *limits: str) -> list[tuple[float, int]]:
-    """Runs the programs at once, and returns the CPU seconds and the one-year runs of each."""
-    arguments = ["run", str(topology), "--horizon", "1y", "--threads", "1", "--plain", "--json"]
-    processes = [subprocess.Popen([program, *arguments, *limits], stdout=subprocess.PIPE,
-                                  stderr=subprocess.DEVNULL) for program in programs]
-    results = []
+def simulate(programs: list[str], topology: pathlib.Path, runs: list[int]) -> list[float]:
+    """Runs the programs at once, each for its number of years. Returns the CPU seconds of each."""
+    # Any time limit turns off the check for rare causes, which would follow the runs.
+    arguments = ["run", str(topology), "--horizon", "1y", "--threads", "1", "--plain", "--json",
+                 "--time-limit", "1h"]
+    processes = [subprocess.Popen([program, *arguments, "--runs", str(count)],
+                                  stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
+                 for program, count in zip(programs, runs)]
+    cpu_s = []
     for process in processes:
         before_s = children_cpu_s()
-        results.append((process.communicate()[0], children_cpu_s() - before_s))
+        process.wait()
+        cpu_s.append(children_cpu_s() - before_s)
     for program, process in zip(programs, processes):
         if process.returncode != 0:
             raise subprocess.CalledProcessError(process.returncode, program)
-    return [(cpu_s, json.loads(output)["runs"]) for output, cpu_s in results]
+    return cpu_s
 
 
-def cpu_per_year_s(programs: list[str], topology: pathlib.Path, seconds: float) -> list[float]:
-    # A time limit also turns off the check for rare causes, which would follow the runs.
-    single = simulate(programs, topology, "--runs", "1", "--time-limit", "1h")
-    many = simulate(programs, topology, "--time-limit", f"{seconds}s")
-    added = [(cpu_s - start_up_s, runs - 1) for (start_up_s, _), (cpu_s, runs) in zip(single, many)]
-    if any(cpu_s <= 0 or runs == 0 for cpu_s, runs in added):
-        return cpu_per_year_s(programs, topology, 4 * seconds)
-    return [cpu_s / runs for cpu_s, runs in added]
+def cpu_per_year_s(programs: list[str], topology: pathlib.Path, target_s: float) -> list[float]:
+    """Adds runs to a first block until they take each program about `target_s`."""
+    start_up_s = simulate(programs, topology, [BLOCK] * len(programs))
+    added_runs = [max(BLOCK, int(BLOCK * target_s / cpu_s)) for cpu_s in start_up_s]
+    while True:
+        total_s = simulate(programs, topology, [BLOCK + runs for runs in added_runs])
+        added_s = [max(total - start_up, target_s / 30)
+                   for total, start_up in zip(total_s, start_up_s)]
+        if min(added_s) >= 0.6 * target_s:
+            return [cpu_s / runs for cpu_s, runs in zip(added_s, added_runs)]
+        added_runs = [max(BLOCK, int(runs * target_s / cpu_s))
+                      for cpu_s, runs in zip(added_s, added_runs)]
 
 
 def main() -> None:
@@ -50,8 +59,8 @@ def main() -> None:
     parser.add_argument("new", help="path of the newer program")
     parser.add_argument("folder", type=pathlib.Path, help="folder of topologies")
     parser.add_argument("--only", default="*", help="pattern of the names to compare")
-    parser.add_argument("--seconds", type=float, default=2.0,
-                        help="time for each topology (default: %(default)s)")
+    parser.add_argument("--seconds", type=float, default=0.7,
+                        help="CPU time of each measurement (default: %(default)s)")
     options = parser.parse_args()
     # Sharing one core exposes both programs to the same changes in the machine's speed.
     os.sched_setaffinity(0, [max(os.sched_getaffinity(0))])
