@@ -43,7 +43,7 @@ class StateView {
   StateView(const StateView&) = delete;
   StateView& operator=(const StateView&) = delete;
 
-  bool value(SignalId id) const {
+  [[gnu::always_inline]] bool value(SignalId id) const {
     return inline_read_state_ != nullptr ? inline_read_state_->signal_values[index(id)] != 0
                                          : read_signal(id);
   }
@@ -54,30 +54,25 @@ class StateView {
   /// Returns the i-th numeric output of a signal function, such as the served load.
   virtual double numeric_output(SignalFunctionId, std::size_t i) const = 0;
   /// Returns the rate last set for a fluid. Unlike the level, it is part of the discrete state.
-  double inflow_per_s(FluidId id) const {
-    const FluidState& fluid = state().fluids[index(id)];
-    return fluid.flow == FluidState::Flow::linear
-               ? fluid.slope_per_s
-               : fluid.target_level * fluid.relaxation_rate_per_s;
-  }
+  double inflow_per_s(FluidId id) const { return state().fluids[index(id)].inflow_per_s(); }
 
-  bool is_up(ComponentId id) const {
+  [[gnu::always_inline]] bool is_up(ComponentId id) const {
     return inline_read_state_ != nullptr ? inline_read_state_->down_reason_counts[index(id)] == 0
                                          : read_is_up(id);
   }
-  bool has_failed(FailureModeId id) const {
+  [[gnu::always_inline]] bool has_failed(FailureModeId id) const {
     return inline_read_state_ != nullptr ? inline_read_state_->mode_failed[index(id)] != 0
                                          : read_has_failed(id);
   }
-  bool is_restarting(ComponentId id) const {
+  [[gnu::always_inline]] bool is_restarting(ComponentId id) const {
     return inline_read_state_ != nullptr ? inline_read_state_->is_restarting[index(id)] != 0
                                          : read_is_restarting(id);
   }
-  int variable(VariableId id) const {
+  [[gnu::always_inline]] int variable(VariableId id) const {
     return inline_read_state_ != nullptr ? inline_read_state_->variables[index(id)]
                                          : read_variable(id);
   }
-  bool is_pending(TimerId id) const {
+  [[gnu::always_inline]] bool is_pending(TimerId id) const {
     return inline_read_state_ != nullptr
                ? inline_read_state_->scheduled_events[first_timer_source_ + index(id)].is_pending()
                : read_is_pending(id);

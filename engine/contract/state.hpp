@@ -51,6 +51,10 @@ struct FluidState {
   double relaxation_rate_per_s = 0.0;
   double reset_period_s = 0.0;  ///< the level returns to 0 at each multiple of this; 0: never
   Flow flow = Flow::linear;
+
+  double inflow_per_s() const {
+    return flow == Flow::linear ? slope_per_s : target_level * relaxation_rate_per_s;
+  }
   bool operator==(const FluidState&) const = default;
 };
 

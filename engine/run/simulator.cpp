@@ -145,15 +145,27 @@ void Simulator::wake_numeric_output_watchers(std::uint32_t e) {
   }
 }
 
-/// Re-evaluates signal functions whose inputs flipped, in dependency order, then queues the
-/// watching reactions in signal order. A signal that flipped twice counts as unchanged.
-void Simulator::propagate_changes() {
+/// Re-evaluates the signal functions whose inputs flipped, in dependency order.
+void Simulator::evaluate_stale_functions() {
   while (!stale_functions_.empty()) {
     if (stale_functions_.size() > 1) std::ranges::pop_heap(stale_functions_, std::greater<>());
     const std::uint32_t e = stale_functions_.back();
     stale_functions_.pop_back();
     evaluate_function(e);
   }
+}
+
+void Simulator::note_observed_flip(std::uint32_t signal) {
+  last_flip_cause_by_signal_[signal] = causal_chain_.root_cause;
+  must_notify_observers_ = true;
+  unreported_signals_.push_back(signal);
+  if (is_recording_) reaction_cache_.record({RecordedAction::Kind::flip_observed_signal, {signal}});
+}
+
+/// Lets all signals settle, then queues the watching reactions in signal order. A signal that
+/// flipped twice counts as unchanged.
+void Simulator::propagate_changes() {
+  evaluate_stale_functions();
   if (flipped_signals_with_listeners_.size() > 1)
     std::sort(flipped_signals_with_listeners_.begin(), flipped_signals_with_listeners_.end());
   for (std::size_t i = 0; i < flipped_signals_with_listeners_.size(); ++i) {
@@ -166,11 +178,7 @@ void Simulator::propagate_changes() {
     for (const ReactionId reaction : model_.signal_watchers[signal]) {
       queue_wake(reaction, {WakeReason::Kind::signal, signal});
     }
-    last_flip_cause_by_signal_[signal] = causal_chain_.root_cause;
-    if (signals_[signal].is_observed) {
-      must_notify_observers_ = true;
-      unreported_signals_.push_back(signal);
-    }
+    if (signals_[signal].is_observed) note_observed_flip(signal);
   }
   flipped_signals_with_listeners_.clear();
   for (const std::uint32_t e : recomputed_watched_functions_) wake_numeric_output_watchers(e);
@@ -188,12 +196,18 @@ void Simulator::wake_mode_watchers(std::uint32_t mode) {
   }
 }
 
+void Simulator::set_restarting(std::uint32_t component, bool is_restarting) {
+  state_.is_restarting[component] = is_restarting ? 1 : 0;
+  state_hash_.add(HashedElement::restarting, component, is_restarting ? 1 : -1);
+}
+
 void Simulator::on_mode_failure(std::uint32_t mode) {
   const ModeInfo& info = failure_modes_[mode];
   ScheduledEvent& event = state_.scheduled_events[mode];
   if (model_.failure_modes[mode].keeps_age_after_repair)
     accumulate_retained_age(model_, state_, mode);
   state_.mode_failed[mode] = 1;
+  state_hash_.add(HashedElement::mode_failed, mode, 1);
   failures_this_instant_.add(state_.now_s, {FailureModeId(mode), causal_chain_.root_cause});
   if (model_.failure_modes[mode].repair_start == RepairStart::immediate) {
     schedule_event(EventSourceId(mode), info.distributions[1], draw_repair_s(mode), 1.0);
@@ -207,7 +221,7 @@ void Simulator::on_mode_failure(std::uint32_t mode) {
     const std::uint32_t c = info.component;
     if (state_.is_restarting[c] != 0) {
       // The failure aborts the restart, which begins again after the repair.
-      state_.is_restarting[c] = 0;
+      set_restarting(c, false);
       const EventSourceId restart = model_.components[c].restart_source;
       state_.scheduled_events[index(restart)].distribution = kNone<DistributionId>;
       event_queue_.schedule(restart, kNever);
@@ -225,6 +239,7 @@ void Simulator::on_mode_repair(std::uint32_t mode) {
   const std::uint32_t c = info.component;
   ScheduledEvent& event = state_.scheduled_events[mode];
   state_.mode_failed[mode] = 0;
+  state_hash_.add(HashedElement::mode_failed, mode, -1);
   ++event.draw_index;
   const SignalId mode_signal = model_.failure_modes[mode].not_failed_signal;
   if (mode_signal != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(mode_signal), true);
@@ -232,7 +247,7 @@ void Simulator::on_mode_repair(std::uint32_t mode) {
     schedule_event(EventSourceId(mode), info.distributions[0], draw_lifetime_s(mode), 0.0);
     const Component& component = model_.components[c];
     if (state_.down_reason_counts[c] == 1 && component.restart_time != kNone<DistributionId>) {
-      state_.is_restarting[c] = 1;  // the component stays down until the restart ends
+      set_restarting(c, true);  // the component stays down until the restart ends
       assign_timer_random_key(model_, state_, component.restart_source, causal_chain_);
       state_.scheduled_events[index(component.restart_source)].distribution =
           component.restart_time;
@@ -287,55 +302,22 @@ void Simulator::fire_event(EventSourceId source) {
     if (i < failure_modes_.size() + model_.restartable_components.size()) {
       const auto c =
           static_cast<std::uint32_t>(model_.restartable_components[i - failure_modes_.size()]);
-      state_.is_restarting[c] = 0;
+      set_restarting(c, false);
       state_.down_reason_counts[c] = 0;
       on_component_up(c);
     } else {
       const auto timer_index = static_cast<std::uint32_t>(i - failure_modes_.size() -
                                                           model_.restartable_components.size());
+      state_hash_.add_timer(source, distribution, -1);
       wake_timer_dispatcher(distribution, WakeReason::Kind::timer_ended, TimerId(timer_index));
       wake_queue_.push_back(
           {model_.timers[timer_index].owner, {WakeReason::Kind::timer, timer_index}});
     }
   }
-  if (!wake_queue_.empty()) run_reactions();
+  run_reactions();
   if (event_observer_ != nullptr) [[unlikely]] {
     event_observer_->on_event(state_.now_s, source, *this);
   }
-}
-
-void Simulator::queue_wake(ReactionId reaction, WakeReason why) {
-  WakeCoalescing& coalescing = wake_coalescing_by_reaction_[index(reaction)];
-  if (coalescing == WakeCoalescing::queued) return;
-  if (coalescing == WakeCoalescing::idle) coalescing = WakeCoalescing::queued;
-  wake_queue_.push_back({reaction, why});
-}
-
-void Simulator::clear_wakes() {
-  for (const QueuedWake& queued : wake_queue_) {
-    WakeCoalescing& coalescing = wake_coalescing_by_reaction_[index(queued.reaction)];
-    if (coalescing == WakeCoalescing::queued) coalescing = WakeCoalescing::idle;
-  }
-  wake_queue_.clear();
-  next_wake_index_ = 0;
-}
-
-void Simulator::run_reactions() {
-  while (next_wake_index_ < wake_queue_.size()) {
-    const QueuedWake queued = wake_queue_[next_wake_index_++];
-    current_reaction_ = queued.reaction;
-    WakeCoalescing& coalescing = wake_coalescing_by_reaction_[index(current_reaction_)];
-    if (coalescing == WakeCoalescing::queued && queued.wake.kind != WakeReason::Kind::timer)
-      coalescing = WakeCoalescing::idle;
-    const auto& info = model_.reactions[index(queued.reaction)];
-    if (++events_and_wakes_this_instant_ > kMaxEventsPerInstant) [[unlikely]]
-      throw_endless_loop(info.name);
-    info.reaction->wake(*this, queued.wake);
-  }
-  wake_count_ += next_wake_index_;
-  current_reaction_ = kNone<ReactionId>;
-  wake_queue_.clear();
-  next_wake_index_ = 0;
 }
 
 void Simulator::notify_observers() {
@@ -402,6 +384,7 @@ void Simulator::reset(std::uint32_t run) {
   state_.timers = initial.timers;
   state_.signal_values = initial.signal_values;
   state_.gate_input_sums = initial.gate_input_sums;
+  state_hash_ = {};
   flip_log_.invalidate();
 }
 
@@ -431,6 +414,7 @@ void Simulator::initialize_run() {
       if (initial.has_failed) {
         event.distribution = failure_modes_[m].distributions[1];
         state_.mode_failed[m] = 1;
+        state_hash_.add(HashedElement::mode_failed, m, 1);
         if (model_.failure_modes[m].effect == FailureEffect::down) {
           state_.down_reason_counts[failure_modes_[m].component] = 1;
           flip_signal(failure_modes_[m].signal, false);
@@ -452,11 +436,12 @@ void Simulator::initialize_run() {
     wake_queue_.push_back(
         {ReactionId(static_cast<std::uint32_t>(r)), {WakeReason::Kind::run_start, 0}});
   }
-  if (!wake_queue_.empty()) run_reactions();
+  run_reactions();
 }
 
 void Simulator::load(State state) {
   state_ = std::move(state);
+  state_hash_ = DiscreteStateHash(model_, state_);
   flip_log_.invalidate();
   for (auto& timers : level_timers_by_fluid_) timers.clear();
   clear_wakes();

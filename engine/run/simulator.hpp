@@ -18,6 +18,7 @@
 #include "engine/run/draw_hook.hpp"
 #include "engine/run/duration_buffers.hpp"
 #include "engine/run/event_queue.hpp"
+#include "engine/run/reaction_cache.hpp"
 #include "engine/run/signal_function_state.hpp"
 #include "engine/statistics/observer.hpp"
 #include "engine/statistics/signal_flip_log.hpp"
@@ -128,6 +129,8 @@ class Simulator final : public ReactionContext {
   void skip_ahead(TimerId, double elapsed_s) override;
 
  private:
+  class ActionRecorder;
+  using HashedElement = DiscreteStateHash::Element;
   struct ModeInfo {
     std::uint32_t component = 0;
     std::uint32_t signal = 0;
@@ -229,21 +232,31 @@ class Simulator final : public ReactionContext {
   void change_variable(VariableId id, int value);
   void flip_and_propagate(std::uint32_t signal, bool value);
   void finish_signal_propagation() {
+    if (is_replaying_) return;
     if (!stale_functions_.empty() || !flipped_signals_with_listeners_.empty()) propagate_changes();
   }
   void propagate_changes();
+  void evaluate_stale_functions();
+  void note_observed_flip(std::uint32_t signal);
+  void set_restarting(std::uint32_t component, bool is_restarting);
   void mark_stale(std::uint32_t function);
   void wake_numeric_output_watchers(std::uint32_t function);
   void evaluate_function(std::uint32_t function);
   void wake_mode_watchers(std::uint32_t mode);
-  void run_reactions();
-  void queue_wake(ReactionId reaction, WakeReason why);
-  void clear_wakes();
   void notify_observers();
   void report_numeric_outputs(std::uint32_t function, std::span<const std::uint32_t> changed);
   void reschedule_level_crossings(FluidId fluid);
   void advance_fluid_to_now(FluidId fluid);
   double read_level_or_windowed_inflow(FluidId fluid);
+
+  // Reactions.
+  void queue_wake(ReactionId reaction, WakeReason why);
+  void clear_wakes();
+  void run_reactions();
+  std::size_t call_reactions(ReactionContext& context);
+  void replay(const ReactionCache::Entry& entry);
+  void perform(const RecordedAction& action);
+  void settle_replayed_signals();
 
   const Model& model_;
   SimulatorOptions options_;
@@ -288,10 +301,13 @@ class Simulator final : public ReactionContext {
     WakeReason wake;
   };
   std::vector<QueuedWake> wake_queue_;
-  std::size_t next_wake_index_ = 0;
   /// Whether a reaction has `coalesce_wakes` and, if so, whether a wake is already queued.
   enum class WakeCoalescing : std::uint8_t { off, idle, queued };
   std::vector<WakeCoalescing> wake_coalescing_by_reaction_;
+  DiscreteStateHash state_hash_;
+  ReactionCache reaction_cache_;
+  bool is_recording_ = false;
+  bool is_replaying_ = false;
 
   // State for propagating signal changes.
   std::vector<SignalFunctionState> functions_;

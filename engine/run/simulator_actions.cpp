@@ -61,6 +61,7 @@ void Simulator::start_timer(TimerId timer, DistributionId distribution,
   CHECK(!s.is_pending(), "timer {} is pending already", model_.timers[index(timer)].name);
   assign_timer_random_key(model_, state_, source, causal_chain_);
   s.distribution = distribution;
+  state_hash_.add_timer(source, distribution, 1);
   const bool has_dispatcher =
       wake_timer_dispatcher(distribution, WakeReason::Kind::timer_started, timer);
   const double duration_s =
@@ -81,6 +82,7 @@ bool Simulator::wake_timer_dispatcher(DistributionId distribution, WakeReason::K
 void Simulator::cancel_timer(TimerId timer) {
   const EventSourceId source = model_.event_source(timer);
   ScheduledEvent& s = state_.scheduled_events[index(source)];
+  state_hash_.add_timer(source, s.distribution, -1);
   wake_timer_dispatcher(s.distribution, WakeReason::Kind::timer_ended, timer);
   if (s.distribution == kLevelCrossing)
     std::erase(level_timers_by_fluid_[index(timer_state(source).watched_fluid)], timer);
@@ -154,7 +156,7 @@ void Simulator::restart(ComponentId id) {
   schedule_event(component.restart_source, component.restart_time,
                  draw_timer_s(component.restart_source), 1.0);
   if (restarting) return;
-  state_.is_restarting[c] = 1;
+  set_restarting(c, true);
   state_.down_reason_counts[c] = 1;
   apply_aging_speed(c);
   flip_and_propagate(static_cast<std::uint32_t>(component.up_signal), false);
@@ -166,9 +168,7 @@ void Simulator::write_variable(VariableId id, int value) {
 }
 
 void Simulator::set_together(std::span<const Assignment> assignments) {
-  for (const auto& [id, value] : assignments) {
-    if (variable(id) != value) change_variable(id, value);
-  }
+  for (const auto& [id, value] : assignments) change_variable(id, value);
   finish_signal_propagation();
 }
 
@@ -177,10 +177,13 @@ void Simulator::change_variable(VariableId id, int value) {
   CHECK(definition.min <= value && value <= definition.max, "cell {}: {} outside {}..{}",
         definition.name, value, definition.min, definition.max);
   std::int32_t& stored = state_.variables[index(id)];
+  if (stored == value) return;
   const int old_value = stored;
   stored = value;
-  for (const ReactionId reaction : model_.variable_watchers[index(id)]) {
-    queue_wake(reaction, {WakeReason::Kind::variable, static_cast<std::uint32_t>(id)});
+  state_hash_.add(HashedElement::variable, index(id), value - old_value);
+  if (!is_replaying_) {
+    for (const ReactionId reaction : model_.variable_watchers[index(id)])
+      queue_wake(reaction, {WakeReason::Kind::variable, static_cast<std::uint32_t>(id)});
   }
   const auto flip = [this](SignalId flag, bool is_true) {
     if (flag != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(flag), is_true);
@@ -242,6 +245,7 @@ void Simulator::reschedule_level_crossings(FluidId id) {
 void Simulator::set_flow_rate(FluidId id, double slope_per_s) {
   advance_fluid_to_now(id);
   FluidState& fluid = state_.fluids[index(id)];
+  state_hash_.change_inflow(id, fluid.inflow_per_s(), slope_per_s);
   fluid.flow = FluidState::Flow::linear;
   fluid.slope_per_s = slope_per_s;
   record_inflow(state_, id, model_.fluids[index(id)]);
@@ -251,6 +255,7 @@ void Simulator::set_flow_rate(FluidId id, double slope_per_s) {
 void Simulator::relax_towards(FluidId id, double target, double rate_per_s) {
   advance_fluid_to_now(id);
   FluidState& fluid = state_.fluids[index(id)];
+  state_hash_.change_inflow(id, fluid.inflow_per_s(), target * rate_per_s);
   fluid.flow = FluidState::Flow::relaxing;
   fluid.target_level = target;
   fluid.relaxation_rate_per_s = rate_per_s;
@@ -293,6 +298,7 @@ void Simulator::fire_timer_at_level(FluidId id, double level, TimerId timer) {
   CHECK(!s.is_pending(), "timer {} is pending already", model_.timers[index(timer)].name);
   assign_timer_random_key(model_, state_, source, causal_chain_);
   s.distribution = kLevelCrossing;
+  state_hash_.add_timer(source, kLevelCrossing, 1);
   s.remaining_s = level;
   s.updated_at_s = kNever;
   timer_state(source).watched_fluid = id;
@@ -323,6 +329,7 @@ State make_branch(const Model& model, const State& state, std::uint64_t seed,
 
 void Simulator::fork_from(const Simulator& other, std::uint64_t branch) {
   state_ = other.state_;
+  state_hash_ = other.state_hash_;
   flip_log_.invalidate();
   set_branch(branch);
   event_queue_ = other.event_queue_;

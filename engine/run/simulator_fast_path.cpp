@@ -123,13 +123,14 @@ bool Simulator::run_fast_path(double until_s) {
              draw_index + 1U - is_failure};
     state_.down_reason_counts[mode.component] = static_cast<std::uint16_t>(is_failure);
     state_.mode_failed[m] = static_cast<std::uint8_t>(is_failure);
+    state_hash_.add(HashedElement::mode_failed, m, 2 * std::int64_t{is_failure} - 1);
 
     const bool is_absorbed = try_flip_without_propagation(mode, is_failure == 0);
     if (!is_absorbed) {
       ++current_event_serial_;
       causal_chain_ = causal_chain_of_mode(model_, FailureModeId(m), draw_index, is_failure == 0);
       finish_signal_propagation();
-      if (!wake_queue_.empty()) run_reactions();
+      run_reactions();
     }
     if (must_notify_observers_ && event_queue_.next_time_s() != t) {
       notify_observers();
