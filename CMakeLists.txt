@@ -45,9 +45,7 @@ set(NINES_DATA_FOLDER ${CMAKE_INSTALL_DATAROOTDIR}/nines)  # below the prefix
 # the trajectory depend on the instruction set.
 add_library(nines_flags INTERFACE)
 target_compile_options(nines_flags INTERFACE
-  -ffp-contract=off
-  # Only developers can act on warnings, and looking for them takes time.
-  "$<$<BOOL:${NINES_TESTS}>:-Wall;-Wextra;-Wpedantic;-Wconversion;-Wshadow;-Werror>"
+  -Wall -Wextra -Wpedantic -Wconversion -Wshadow -Werror -ffp-contract=off
   -ffile-prefix-map=${PROJECT_SOURCE_DIR}/=
   # The compiler collects its garbage less often: 5 % less time for 250 MB more.
   $<$<CXX_COMPILER_ID:GNU>:--param=ggc-min-heapsize=1000000>

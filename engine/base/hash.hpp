@@ -8,7 +8,7 @@
 namespace nines {
 
 /// The finaliser of SplitMix64 (Steele, Lea, Flood 2014): a bijection that mixes all bits.
-constexpr std::uint64_t hash_mix(std::uint64_t x) {
+[[gnu::always_inline]] constexpr std::uint64_t hash_mix(std::uint64_t x) {
   x += 0x9e3779b97f4a7c15ULL;
   x = (x ^ (x >> 30)) * 0xbf58476d1ce4e5b9ULL;
   x = (x ^ (x >> 27)) * 0x94d049bb133111ebULL;

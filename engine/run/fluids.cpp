@@ -7,6 +7,18 @@
 #include "engine/random/arithmetic.hpp"
 
 namespace nines {
+namespace {
+
+double relaxed_level(const FluidState& fluid, double elapsed_s) {
+  const double gap = fluid.level - fluid.target_level;
+  const double exponent = -fluid.relaxation_rate_per_s * elapsed_s;
+  // The two usual cases need no exponential: exp(0) is 1, and exp(-50) is lost in rounding.
+  if (exponent == 0) return fluid.target_level + gap;
+  if (exponent < -50.0 && std::fabs(gap) <= 1e4 * fluid.target_level) return fluid.target_level;
+  return fluid.target_level + gap * arithmetic::exp(exponent);
+}
+
+}  // namespace
 
 double level_at(const FluidState& fluid, const FluidDefinition& definition, double time_s) {
   if (fluid.reset_period_s > 0) {
@@ -17,11 +29,9 @@ double level_at(const FluidState& fluid, const FluidDefinition& definition, doub
     }
   }
   const double elapsed_s = time_s - fluid.updated_at_s;
-  const double unclamped =
-      fluid.flow == FluidState::Flow::linear
-          ? fluid.level + fluid.slope_per_s * elapsed_s
-          : fluid.target_level + (fluid.level - fluid.target_level) *
-                                     arithmetic::exp(-fluid.relaxation_rate_per_s * elapsed_s);
+  const double unclamped = fluid.flow == FluidState::Flow::linear
+                               ? fluid.level + fluid.slope_per_s * elapsed_s
+                               : relaxed_level(fluid, elapsed_s);
   return std::clamp(unclamped, definition.min_level, definition.max_level);
 }
 

@@ -5,9 +5,13 @@
 namespace nines {
 namespace {
 
-// Together at most 13 MiB.
+// The cache starts again at either limit, which keeps it below 15 MiB.
 constexpr std::size_t kMaxCachedStates = 1U << 16U;
 constexpr std::size_t kMaxCachedActions = 1U << 18U;
+// Recording a new state costs about what two known ones save. The cache is switched off if it does
+// not earn that back over this many new states, not counting the first that many.
+constexpr std::size_t kStatesPerReview = 2048;
+constexpr std::size_t kMinHitsPerNewState = 2;
 
 }  // namespace
 
@@ -33,11 +37,16 @@ void ReactionCache::begin_recording() {
 }
 
 void ReactionCache::end_recording(std::uint64_t key, std::size_t wake_count) {
-  if (entry_count_ == kMaxCachedStates || actions_.size() >= kMaxCachedActions) {
-    const bool has_paid_off = hit_count_ > entry_count_;
-    *this = {};
-    if (!has_paid_off) entries_.clear();
-    return;
+  const bool is_full = entry_count_ == kMaxCachedStates || actions_.size() >= kMaxCachedActions;
+  if (is_full || entry_count_ % kStatesPerReview == 0) {
+    const std::size_t new_states =
+        entry_count_ - std::exchange(reviewed_entry_count_, entry_count_);
+    const bool pays = std::exchange(hit_count_, 0) >= kMinHitsPerNewState * new_states;
+    if (is_full || (!pays && entry_count_ > kStatesPerReview)) {
+      *this = {};
+      if (!pays) entries_.clear();
+      return;
+    }
   }
   if (2 * ++entry_count_ > entries_.size()) {
     for (const Entry& entry : std::exchange(entries_, std::vector<Entry>(2 * entries_.size()))) {

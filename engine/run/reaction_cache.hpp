@@ -84,7 +84,7 @@ class ReactionCache {
     bool is_repeatable = false;
   };
 
-  /// False once the cache has filled up with states that seldom came again.
+  /// False once the cache has found that states seldom come again.
   bool is_enabled() const { return !entries_.empty(); }
   /// Returns null if the key is unknown.
   const Entry* find(std::uint64_t key) {
@@ -116,7 +116,8 @@ class ReactionCache {
   std::vector<Entry> entries_ = std::vector<Entry>(kMinEntries);  ///< open addressing
   std::vector<RecordedAction> actions_;
   std::size_t entry_count_ = 0;
-  std::size_t hit_count_ = 0;
+  std::size_t reviewed_entry_count_ = 0;
+  std::size_t hit_count_ = 0;            ///< since the last review
   std::size_t stored_action_count_ = 0;  ///< later actions belong to the recording in progress
   bool is_repeatable_ = true;
 };

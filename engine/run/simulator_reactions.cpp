@@ -1,6 +1,5 @@
 // How the Simulator runs the reactions that an event wakes, or repeats their recorded actions.
-#include <algorithm>
-#include <utility>
+#include <bit>
 
 #include "engine/run/simulator.hpp"
 
@@ -187,8 +186,9 @@ void Simulator::run_reactions() {
   }
   std::uint64_t key = state_hash_.value();
   for (const auto& [reaction, why] : wake_queue_) {
-    key = hash_mix(key ^ (std::uint64_t{why.source_index} << 32 | index(reaction) << 3 |
-                          static_cast<std::uint64_t>(why.kind)));
+    const std::uint64_t wake = std::uint64_t{why.source_index} << 32 | index(reaction) << 3 |
+                               static_cast<std::uint64_t>(why.kind);
+    key = std::rotl(key, 23) * 5 + hash_mix(wake);
   }
   const ReactionCache::Entry* const known = reaction_cache_.find(key);
   if (known == nullptr) {
