@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <memory>
+#include <optional>
 #include <set>
 
 #include <fmt/format.h>
@@ -15,6 +16,7 @@
 #include "models/compiled/service_graph_builder.hpp"
 #include "models/compiled/service_parts.hpp"
 #include "models/compiled/service_parts_evaluator.hpp"
+#include "models/compiled/serving_hub.hpp"
 #include "models/compiled/serving_incremental.hpp"
 #include "models/compiled/shared_capacity.hpp"
 
@@ -30,15 +32,20 @@ class ServiceFunctionCompiler {
 
   /// Returns the services in the order of the graph.
   std::vector<CompiledService> compile(CouldServeSignals& could_serve) {
-    const PartKind part_kind = choose_part_kind(builder_);
+    PartKind part_kind = choose_part_kind(builder_);
     ClientAttachment attachment;
-    if (graph_->has_network && part_kind == PartKind::stage)
+    std::optional<HubGraph> hub;
+    if (graph_->has_network && part_kind == PartKind::stage) {
       attachment = compile_client_attachment("service/" + specs_.front()->name, *graph_, model_);
+      hub = HubGraph::make_if_small(*graph_, attachment);
+      if (hub) part_kind = PartKind::none;
+    }
     // Add could-serve signals first, so that failover moves roles before availability is computed.
     // Without a network none are needed, because a member then only has to be usable.
     if (graph_->has_network)
-      compile_could_serve(builder_, part_kind, attachment, model_, could_serve);
+      compile_could_serve(builder_, part_kind, attachment, hub, model_, could_serve);
     SignalFunctionSpec function = whole_graph_function();
+    if (hub) hub->use_for_services(responses_, function);
     if (part_kind != PartKind::none)
       evaluate_by_parts(split_into_parts(builder_, part_kind, attachment), responses_, function);
     const std::vector<SignalId> outputs = model_.add_signal_function(std::move(function));

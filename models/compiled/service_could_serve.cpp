@@ -230,8 +230,8 @@ class CouldServeByStage {
 }  // namespace
 
 void compile_could_serve(const ServingGraphBuilder& builder, PartKind part_kind,
-                         const ClientAttachment& attachment, ModelBuilder& model,
-                         CouldServeSignals& signals) {
+                         const ClientAttachment& attachment, const std::optional<HubGraph>& hub,
+                         ModelBuilder& model, CouldServeSignals& signals) {
   if (builder.could_serve_queries().empty()) return;
   if (part_kind == PartKind::stage)
     return CouldServeByStage(builder, attachment, model).compile(signals);
@@ -240,7 +240,9 @@ void compile_could_serve(const ServingGraphBuilder& builder, PartKind part_kind,
       append(list, model.add_signal_function(std::move(function)));
     };
     if (part_kind == PartKind::none) {
-      add(could_serve_function(*group, 0, builder.graph(), queries));
+      SignalFunctionSpec function = could_serve_function(*group, 0, builder.graph(), queries);
+      if (hub) hub->use_for_could_serve(queries, function);
+      add(std::move(function));
       continue;
     }
     for (std::size_t q = 0; q < queries.size(); ++q) {

@@ -1,17 +1,20 @@
 // Compiles the signals that tell whether a member could serve on a route if it were made active.
 #pragma once
 
+#include <optional>
+
 #include "models/compiled/service.hpp"
 #include "models/compiled/service_attachment.hpp"
 #include "models/compiled/service_graph_builder.hpp"
 #include "models/compiled/service_parts.hpp"
+#include "models/compiled/serving_hub.hpp"
 
 namespace nines {
 
 /// Appends to `signals[group]` one or more lists with a signal per member. A member could serve if
 /// any of its signals is true. The functions behind them read only the inputs of one of the parts.
 void compile_could_serve(const ServingGraphBuilder& builder, PartKind part_kind,
-                         const ClientAttachment& attachment, ModelBuilder& model,
-                         CouldServeSignals& signals);
+                         const ClientAttachment& attachment, const std::optional<HubGraph>& hub,
+                         ModelBuilder& model, CouldServeSignals& signals);
 
 }  // namespace nines

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <bit>
+#include <functional>
 #include <map>
 #include <set>
 #include <utility>
@@ -93,7 +94,7 @@ struct ShapedPool {
   MemberPools::Pool pool;
 };
 
-/// Returns, by group, whether the order and identity of its members affect no output.
+/// Returns, by group, whether the order and identity of its regular members affect no output.
 std::vector<bool> find_symmetric_groups(const ServingGraph& graph) {
   std::vector<int> memberships(graph.vertices.size());
   for (const ServingGraph::Group& group : graph.groups) {
@@ -103,14 +104,16 @@ std::vector<bool> find_symmetric_groups(const ServingGraph& graph) {
   }
   std::vector<bool> is_symmetric;
   for (const ServingGraph::Group& group : graph.groups) {
+    const auto is_plain = [&](const ServingGraph::Member& m) {
+      return m.vertex >= 0 && memberships[to_index(m.vertex)] == 1 &&
+             !(m.is_backup && group.redispatch.reaches_backups) &&
+             m.superseded == ServingGraph::kAlwaysOnBit &&
+             m.missing_writes == ServingGraph::kAlwaysOnBit;
+    };
     is_symmetric.push_back(group.members.size() >= MemberPools::kMinPoolSize &&
                            group.members_per_set == 0 && group.skew == 0.0 &&
                            group.required_acks == 1 && group.key_placement.replicas == 0 &&
-                           std::ranges::all_of(group.members, [&](const ServingGraph::Member& m) {
-                             return m.vertex >= 0 && memberships[to_index(m.vertex)] == 1 &&
-                                    !m.is_backup && m.superseded == ServingGraph::kAlwaysOnBit &&
-                                    m.missing_writes == ServingGraph::kAlwaysOnBit;
-                           }));
+                           std::ranges::all_of(group.members, is_plain));
   }
   if (!graph.tables().has_latency) return is_symmetric;
   // If a route passes a group twice, a member is nearer to itself than to the other members.
@@ -139,7 +142,7 @@ void append_pools_of_group(const ServingGraph& graph, int g, const std::vector<b
   for (std::size_t m = 0; m < members.size(); ++m) {
     MemberShape shape = shape_of_member(graph, members[m], inputs);
     if (is_named[to_index(members[m].vertex)] || shape.vertex.forwards_traffic ||
-        inputs.size() > kMemberStateBits)
+        shape.member.is_backup || inputs.size() > kMemberStateBits)
       continue;
     std::vector<double> key{shape.member.weight, shape.vertex.capacity_per_s.value_or(0.0)};
     for (const ServingGraph::Edge& edge : shape.edges) key.push_back(edge.b);
@@ -189,15 +192,15 @@ class MemberPoolBuilder {
   bool is_pooled(int v) const { return v >= 0 && pool_by_vertex_[to_index(v)] >= 0; }
 
   void find_pools() {
-    std::vector<bool> is_named(graph_.vertices.size());
-    for (const ServingGraph::Route& route : graph_.routes) is_named[to_index(route.client)] = true;
+    is_named_.resize(graph_.vertices.size());
+    for (const ServingGraph::Route& route : graph_.routes) is_named_[to_index(route.client)] = true;
     for_each_dependency_target(graph_, [&](const ServingGraph::DependencyTarget& target) {
-      if (target.vertex >= 0) is_named[to_index(target.vertex)] = true;
+      if (target.vertex >= 0) is_named_[to_index(target.vertex)] = true;
     });
     const std::vector<bool> is_symmetric = find_symmetric_groups(graph_);
     std::vector<ShapedPool> found;
     for (int g = 0; to_index(g) < graph_.groups.size(); ++g) {
-      if (is_symmetric[to_index(g)]) append_pools_of_group(graph_, g, is_named, found);
+      if (is_symmetric[to_index(g)]) append_pools_of_group(graph_, g, is_named_, found);
     }
     // An edge cannot join two slots, so of two pools that are linked directly the larger is kept.
     std::ranges::stable_sort(found, std::greater<>(),
@@ -272,7 +275,8 @@ class MemberPoolBuilder {
     for (std::size_t v = 0; v < graph_.vertices.size(); ++v) {
       new_vertex[v] = static_cast<int>(graph.vertices.size());
       if (pool_by_vertex_[v] < 0) {
-        graph.vertices.push_back(unpooled_.vertices[v]);
+        if (graph_.vertices[v].is_relevant || is_named_[v])
+          graph.vertices.push_back(unpooled_.vertices[v]);
       } else if (const MemberPools::Pool& pool = result.pools[to_index(pool_by_vertex_[v])];
                  to_index(vertex_of(pool, pool.positions.front())) == v) {
         graph.vertices.resize(graph.vertices.size() + pool.word_by_slot.size());
@@ -317,6 +321,7 @@ class MemberPoolBuilder {
   }
 
   const ServingGraph& graph_;
+  std::vector<bool> is_named_;       ///< by vertex: a client or a dependency
   std::vector<int> pool_by_vertex_;  ///< -1: in no pool
   std::vector<MemberShape> shapes_;  ///< by pool
   ServingGraph unpooled_;
