@@ -6,11 +6,13 @@
 #include <memory>
 
 #include <fmt/format.h>
+#include <boost/container/small_vector.hpp>
 
 #include "engine/base/lists.hpp"
 #include "models/compiled/serving.hpp"
 #include "models/mechanisms/member_billing.hpp"
 #include "models/mechanisms/profile.hpp"
+#include "models/mechanisms/watch_lists.hpp"
 
 namespace nines {
 namespace {
@@ -79,6 +81,7 @@ class Autoscaler final : public Reaction {
     SignalFunctionId usage_source{};
     std::size_t usage_offset = 0;
     bool scales_by_requests = false;
+    NumericOutput load;  ///< the field of `GroupUsage` that drives scaling
     std::vector<std::pair<SignalId, int>>
         scheduled_min_sizes;  ///< {true while in force (kNone: always), minimum group size}
     int max_members = 1;
@@ -182,7 +185,10 @@ class Autoscaler final : public Reaction {
       mark_member_present(context, member);
       return;
     }
-    if (why.is(member.replace_timer)) mark_member_absent(context, member);
+    if (why.is(member.replace_timer)) {
+      context.set(member.is_present, 0);
+      stop_timers_of(context, member);
+    }
     add_to_actual_size(context, -1);
   }
   void add_to_actual_size(ReactionContext& context, int count) const {
@@ -255,12 +261,9 @@ class Autoscaler final : public Reaction {
   int recommended_size(const StateView& state, int min_members) const {
     const int current = state.variable(config_.desired_size);
     if (!state.value(config_.any_usable)) return current;  // no metrics without a usable member
-    const GroupUsage usage =
-        GroupUsage::read_from_state(state, config_.usage_source, config_.usage_offset);
+    const double load = state.numeric_output(config_.load.function, config_.load.index);
     // Zero requests are taken to mean a downstream outage, not a fall in demand: keep the size.
-    if (config_.scales_by_requests && usage.demanded_member_equivalents == 0.0) return current;
-    const double load = config_.scales_by_requests ? usage.demanded_member_equivalents
-                                                   : usage.busy_member_equivalents;
+    if (config_.scales_by_requests && load == 0.0) return current;
     const double ratio = std::floor(100.0 * load / current + kRoundingTolerance) / 100.0 /
                          config_.target_utilisation;
     if (ratio >= 1.0 - config_.tolerance_down - kRoundingTolerance &&
@@ -300,10 +303,10 @@ class Autoscaler final : public Reaction {
     context.set_aging_speed(member.component, 1.0);
     member.update_replace_timer(context, config_.replace_delay);
   }
-  void mark_member_absent(ReactionContext& context, const Member& member) const {
-    context.set(member.is_present, 0);
+  /// Stops the aging and the replace timer of a member that is removed.
+  static void stop_timers_of(ReactionContext& context, const Member& member) {
     context.set_aging_speed(member.component, 0.0);
-    member.update_replace_timer(context, config_.replace_delay);
+    if (member.replace_timer != kNone<TimerId>) context.cancel(member.replace_timer);
   }
 
   /// Returns how many of the declared members may be started. When scaling by schedule, members of
@@ -333,19 +336,28 @@ class Autoscaler final : public Reaction {
   /// Removes starting members first, then unusable ones, then the rest; highest index first.
   void remove_members(ReactionContext& context, int count) const {
     add_to_actual_size(context, -count);
-    const auto remove_surplus = [&](auto can_remove) {
+    const auto remove_surplus = [&](auto can_remove, auto remove) {
       for (auto member = config_.members.rbegin(); member != config_.members.rend(); ++member) {
         if (count == 0) return;
         if (!can_remove(*member)) continue;
-        context.is_pending(member->start_timer) ? context.cancel(member->start_timer)
-                                                : mark_member_absent(context, *member);
+        remove(*member);
         --count;
       }
     };
-    remove_surplus([&](const Member& member) { return context.is_pending(member.start_timer); });
-    remove_surplus(
-        [&](const Member& m) { return is_present(context, m) && !context.value(m.usable); });
-    remove_surplus([&](const Member& member) { return is_present(context, member); });
+    remove_surplus([&](const Member& member) { return context.is_pending(member.start_timer); },
+                   [&](const Member& member) { context.cancel(member.start_timer); });
+    boost::container::small_vector<ReactionContext::Assignment, 32> removals;
+    for (const bool is_usable : {false, true}) {
+      remove_surplus(
+          [&](const Member& member) {
+            return is_present(context, member) && context.value(member.usable) == is_usable;
+          },
+          [&](const Member& member) {
+            removals.push_back({member.is_present, 0});
+            stop_timers_of(context, member);
+          });
+    }
+    context.set_together({removals.data(), removals.size()});
   }
 
   Config config_;
@@ -601,13 +613,14 @@ void add_scaled_members(const CompiledGroup& group, Autoscaler::Config& config, 
           model.add_timer(prefix + "/replaces/" + component.name,
                           component.name + " is terminated and will be replaced");
     }
-    for (const SignalId signal : {member.in_service, member.up, member.domains_up, member.usable})
-      watches.add_signal(signal);
+    append(watches.signals, std::array{member.in_service, member.up, member.domains_up});
     usable.push_back(member.usable);
     config.billing.add_member(component, member.is_present, member.start_timer);
     config.members.push_back(member);
   }
   config.any_usable = model.any_of(prefix + "/any usable", usable);
+  watches.signals.push_back(config.any_usable);
+  remove_redundant_signals(watches);
 }
 
 void add_health_watchers(const CompiledGroup& group, const std::vector<ScaledMember>& members,
@@ -633,6 +646,8 @@ void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Set
   config.usage_source = inputs.group_usage_function;
   config.usage_offset = inputs.group_usage_output_offset;
   read_scaling_rules(settings, members, config);
+  // `GroupUsage` begins with the busy members, followed by the demanded ones.
+  config.load = {config.usage_source, config.usage_offset + (config.scales_by_requests ? 1 : 0)};
   const std::string prefix = group.name + "/scaling";
   config.scheduled_min_sizes = compile_scheduled_min_sizes(group.name, settings, model);
   for (const auto& [level, size] : config.scheduled_min_sizes) watches.add_signal(level);
@@ -663,7 +678,7 @@ void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Set
     group.autoscaling = {
         config.desired_size, config.max_members,
         config.max_members * config.target_utilisation * (1.0 + config.tolerance_up)};
-    watches.signal_functions.push_back(inputs.group_usage_function);
+    watches.numeric_outputs.push_back(config.load);
   }
   watches.coalesce_wakes = true;
   model.add_reaction(group.name + "#scaling", std::make_unique<Autoscaler>(config),

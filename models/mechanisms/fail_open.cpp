@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstdint>
 #include <memory>
 #include <string>
+#include <unordered_map>
 #include <utility>
 
 namespace nines {
@@ -17,14 +19,22 @@ class FailOpenRouter final : public Reaction {
   struct Member {
     VariableId marked_up{};
     VariableId in_rotation{};
-    SignalId could_serve{};
-    SignalId not_leaving = kNone<SignalId>;
-    VariableId drain_announced = kNone<VariableId>;
-    bool is_backup = false;
+    /// False if the member is scaled in, or the load balancer was told of its drain. kNone: never.
+    SignalId is_registered = kNone<SignalId>;
   };
   struct Config {
     std::vector<Member> members;
+    /// The index of the member for each watched variable and signal that belongs to one.
+    std::unordered_map<std::uint32_t, std::size_t> member_by_variable;
+    std::unordered_map<std::uint32_t, std::size_t> member_by_signal;
+    // Gates that count the registered members, without the backups.
+    SignalId registered_count{};
+    int always_registered_count = 0;  ///< not inputs of `registered_count`
+    SignalId marked_up_count{};
+    SignalId marked_up_or_working_count{};
+    SignalId any_backup_marked_up{};
     CountOrShare threshold;
+    VariableId is_open{};
     VariableId no_failed_member_added{};  ///< 0 while failing open keeps a failed member in use
     VariableId reported_open{};           ///< the state at the end of the previous instant
     TimerId opens_timer{};
@@ -35,15 +45,17 @@ class FailOpenRouter final : public Reaction {
   explicit FailOpenRouter(Config config) : config_(std::move(config)) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
-    const bool is_open = has_too_few_marked_up(context);
-    bool adds_failed_member = false;
-    for (const Member& member : config_.members) {
-      const bool is_marked_up = context.variable(member.marked_up) != 0;
-      const bool is_added = is_open && !is_marked_up && is_registered(context, member);
-      context.set(member.in_rotation, is_marked_up || is_added ? 1 : 0);
-      adds_failed_member = adds_failed_member ||
-                           (is_added && !member.is_backup && !context.value(member.could_serve));
+    const int registered =
+        config_.always_registered_count + context.gate_sum(config_.registered_count);
+    const bool is_open = has_too_few_marked_up(context, registered);
+    if (is_open != (context.variable(config_.is_open) != 0)) {
+      context.set(config_.is_open, is_open ? 1 : 0);
+      for (const Member& member : config_.members) route(context, member, is_open);
+    } else if (const Member* const member = changed_member(why)) {
+      route(context, *member, is_open);
     }
+    const bool adds_failed_member =
+        is_open && context.gate_sum(config_.marked_up_or_working_count) < registered;
     context.set(config_.no_failed_member_added, adds_failed_member ? 0 : 1);
     report_change(context, why, is_open);
   }
@@ -53,25 +65,27 @@ class FailOpenRouter final : public Reaction {
   }
 
  private:
-  /// False if the member is scaled in, or the load balancer was told of its drain.
-  static bool is_registered(const StateView& state, const Member& member) {
-    return member.not_leaving == kNone<SignalId> || state.value(member.not_leaving) ||
-           state.variable(member.drain_announced) == 0;
+  const Member* changed_member(WakeReason why) const {
+    if (why.kind != WakeReason::Kind::variable && why.kind != WakeReason::Kind::signal)
+      return nullptr;
+    const auto& indices = why.kind == WakeReason::Kind::signal ? config_.member_by_signal
+                                                               : config_.member_by_variable;
+    const auto found = indices.find(why.source_index);
+    return found == indices.end() ? nullptr : &config_.members[found->second];
+  }
+
+  static void route(ReactionContext& context, const Member& member, bool is_open) {
+    const bool is_added =
+        is_open && (member.is_registered == kNone<SignalId> || context.value(member.is_registered));
+    context.set(member.in_rotation, is_added || context.variable(member.marked_up) != 0 ? 1 : 0);
   }
 
   /// A healthy backup prevents failing open, like a lower priority level in Envoy or the secondary
   /// record in Route 53.
-  bool has_too_few_marked_up(const StateView& state) const {
-    std::size_t registered = 0;
-    int marked_up = 0;
-    for (const Member& member : config_.members) {
-      if (!is_registered(state, member)) continue;
-      const bool is_marked_up = state.variable(member.marked_up) != 0;
-      if (member.is_backup && is_marked_up) return false;
-      registered += member.is_backup ? 0 : 1;
-      marked_up += is_marked_up ? 1 : 0;
-    }
-    return registered > 0 && marked_up < config_.threshold.to_count(registered, Rounding::up);
+  bool has_too_few_marked_up(const StateView& state, int registered) const {
+    return registered > 0 && !state.value(config_.any_backup_marked_up) &&
+           state.gate_sum(config_.marked_up_count) <
+               config_.threshold.to_count(static_cast<std::size_t>(registered), Rounding::up);
   }
 
   /// Counts and traces a change at the end of the instant, so that a state that lasts no time is
@@ -93,6 +107,48 @@ class FailOpenRouter final : public Reaction {
 
   Config config_;
 };
+
+void add_routed_members(const CompiledGroup& group, const std::vector<SignalId>& could_serve,
+                        FailOpenRouter::Config& config, WatchList& watches, ModelBuilder& model) {
+  std::vector<SignalId> registered;
+  std::vector<SignalId> marked_up;
+  std::vector<SignalId> marked_up_or_working;
+  std::vector<SignalId> backups_marked_up;
+  for (std::size_t m = 0; m < group.members.size(); ++m) {
+    const CompiledGroup::Member& member = group.members[m];
+    const std::string prefix = group.name + "/" + member.name();
+    FailOpenRouter::Member routed{member.marked_up, member.active};
+    SignalId is_marked_up = model.nonzero_signal(member.marked_up);
+    SignalId is_harmless = model.any_of(prefix + "/harmless", {is_marked_up, could_serve[m]});
+    watches.variables.push_back(member.marked_up);
+    config.member_by_variable.emplace(index(member.marked_up), m);
+    watches.signals.push_back(is_harmless);
+    if (member.component != nullptr && member.component->not_leaving != kNone<SignalId>) {
+      routed.is_registered = model.any_of(
+          prefix + "/registered", {member.component->not_leaving,
+                                   model.equals_signal(member.component->drain_announced, 0)});
+      watches.signals.push_back(routed.is_registered);
+      config.member_by_signal.emplace(index(routed.is_registered), m);
+      is_marked_up = model.all_of(prefix + "/counts as up", {routed.is_registered, is_marked_up});
+      is_harmless =
+          model.all_of(prefix + "/counts as harmless", {routed.is_registered, is_harmless});
+    }
+    config.members.push_back(routed);
+    if (!group.balancing.is_backup.empty() && group.balancing.is_backup[m] != 0) {
+      backups_marked_up.push_back(is_marked_up);
+      continue;
+    }
+    if (routed.is_registered != kNone<SignalId>) registered.push_back(routed.is_registered);
+    marked_up.push_back(is_marked_up);
+    marked_up_or_working.push_back(is_harmless);
+  }
+  config.registered_count = model.add_gate(group.name + "/registered", 1, registered);
+  config.always_registered_count = static_cast<int>(marked_up.size() - registered.size());
+  config.marked_up_count = model.add_gate(group.name + "/marked up", 1, marked_up);
+  config.marked_up_or_working_count =
+      model.add_gate(group.name + "/marked up or working", 1, marked_up_or_working);
+  config.any_backup_marked_up = model.any_of(group.name + "/backup marked up", backups_marked_up);
+}
 
 }  // namespace
 
@@ -134,22 +190,8 @@ void compile_fail_open(CompiledGroup& group, const std::vector<SignalId>& member
                        const Settings& settings, ModelBuilder& model) {
   FailOpenRouter::Config config;
   WatchList watches;
-  const std::vector<std::uint8_t>& is_backup = group.balancing.is_backup;
-  for (std::size_t m = 0; m < group.members.size(); ++m) {
-    const CompiledGroup::Member& member = group.members[m];
-    FailOpenRouter::Member routed{member.marked_up, member.active, member_could_serve[m]};
-    routed.is_backup = !is_backup.empty() && is_backup[m] != 0;
-    if (member.component != nullptr && member.component->not_leaving != kNone<SignalId>) {
-      routed.not_leaving = member.component->not_leaving;
-      routed.drain_announced = member.component->drain_announced;
-      watches.add_signal(routed.not_leaving);
-      watches.variables.push_back(routed.drain_announced);
-    }
-    watches.add_signal(routed.could_serve);
-    watches.variables.push_back(routed.marked_up);
-    config.members.push_back(routed);
-  }
-  watches.coalesce_wakes = true;
+  add_routed_members(group, member_could_serve, config, watches, model);
+  config.is_open = model.add_variable({group.name + "/routes to all", 0, 1, 0});
   config.threshold = settings.count_or_share("fail_open_below");
   const auto phase = std::ranges::find_if(
       group.downtime_phases, [](const auto& entry) { return entry.second == kFailOpenPhase; });

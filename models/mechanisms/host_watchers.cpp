@@ -6,6 +6,8 @@
 #include <string>
 #include <utility>
 
+#include "models/mechanisms/watch_lists.hpp"
+
 namespace nines {
 namespace {
 
@@ -13,15 +15,15 @@ bool is_host_draining(const StateView& state, const HostCluster& cluster, std::s
   return host != Placement::kUnplaced && !is_true_or_none(state, cluster.hosts[host]->not_leaving);
 }
 
-/// Tells the guests of one host that it has failed or returned, or that its drain is over.
+/// Tells the guests of one host that it has changed. The start of a drain is left to the
+/// `DrainAndVacancyWatcher`, so that the guests of all hosts compete for a budget in one order.
 class GuestsOfHostNotifier final : public Reaction {
  public:
-  using Schedulers = std::shared_ptr<const std::vector<const Reaction*>>;
-  GuestsOfHostNotifier(std::shared_ptr<const HostCluster> cluster, Schedulers schedulers,
+  GuestsOfHostNotifier(std::shared_ptr<const HostCluster> cluster, GuestReactions reactions,
                        std::size_t host)
-      : cluster_(std::move(cluster)), schedulers_(std::move(schedulers)), host_(host) {}
+      : cluster_(std::move(cluster)), reactions_(std::move(reactions)), host_(host) {}
 
-  /// Calls the schedulers directly. If they were queued, other reactions would run first and take
+  /// Calls the guests' reactions directly. If those were queued, others would run first and take
   /// the guests of a returning host for usable, although these have yet to start.
   void wake(ReactionContext& context, WakeReason why) const override {
     const SignalId not_leaving = cluster_->hosts[host_]->not_leaving;
@@ -32,16 +34,16 @@ class GuestsOfHostNotifier final : public Reaction {
     for (std::size_t g = 0; left > 0; ++g) {
       if (cluster_->host_of(context, g) != host_) continue;
       --left;
-      (*schedulers_)[g]->wake(context, why);
+      if (const Reaction* const reaction = (*reactions_)[g]) reaction->wake(context, why);
     }
   }
   void declare_randomness(DeclaredRandomness& sources) const override {
-    sources.picks_random_targets = true;  // the schedulers declare their durations
+    sources.picks_random_targets = true;  // the guests' reactions declare their durations
   }
 
  private:
   std::shared_ptr<const HostCluster> cluster_;
-  Schedulers schedulers_;
+  GuestReactions reactions_;
   std::size_t host_;
 };
 
@@ -55,6 +57,7 @@ class DrainAndVacancyWatcher final : public Reaction {
     if (why.kind == WakeReason::Kind::run_start) return;
     const HostCluster& cluster = *cluster_;
     const bool wakes_waiting = !cluster.has_queue && context.value(cluster.any_guest_waits());
+    if (!wakes_waiting && !cluster.any_host_drains(context)) return;
     int left_to_drain = 0;
     for (std::size_t h = 0; h < cluster.hosts.size(); ++h) {
       if (is_host_draining(context, cluster, h)) left_to_drain += cluster.guest_count(context, h);
@@ -81,11 +84,11 @@ class DrainAndVacancyWatcher final : public Reaction {
 class DisruptionBudgetWatcher final : public Reaction {
  public:
   DisruptionBudgetWatcher(std::shared_ptr<const HostCluster> cluster,
-                          std::vector<std::size_t> guests, SignalId no_host_drains)
-      : cluster_(std::move(cluster)), guests_(std::move(guests)), no_host_drains_(no_host_drains) {}
+                          std::vector<std::size_t> guests)
+      : cluster_(std::move(cluster)), guests_(std::move(guests)) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
-    if (why.kind == WakeReason::Kind::run_start || context.value(no_host_drains_)) return;
+    if (why.kind == WakeReason::Kind::run_start || !cluster_->any_host_drains(context)) return;
     for (const std::size_t g : guests_) {
       if (is_host_draining(context, *cluster_, cluster_->host_of(context, g)))
         cluster_->wake_guest(context, g);
@@ -98,14 +101,9 @@ class DisruptionBudgetWatcher final : public Reaction {
  private:
   std::shared_ptr<const HostCluster> cluster_;
   std::vector<std::size_t> guests_;
-  SignalId no_host_drains_;
 };
 
 void add_budget_watchers(const std::shared_ptr<const HostCluster>& cluster, ModelBuilder& model) {
-  std::vector<SignalId> not_leaving;
-  for (const CompiledComponent* const host : cluster->hosts) {
-    if (host->not_leaving != kNone<SignalId>) not_leaving.push_back(host->not_leaving);
-  }
   std::map<std::string, std::pair<const DisruptionBudget*, std::vector<std::size_t>>> by_group;
   for (std::size_t g = 0; g < cluster->guests.size(); ++g) {
     for (const auto& [budget, member] : cluster->guests[g].disruption_budgets) {
@@ -113,20 +111,26 @@ void add_budget_watchers(const std::shared_ptr<const HostCluster>& cluster, Mode
       by_group[budget->group()].second.push_back(g);
     }
   }
-  if (not_leaving.empty() || by_group.empty()) return;
-  const std::string& name = cluster->hosts.front()->name;
-  const SignalId no_host_drains = model.all_of(name + "/no host drains", not_leaving);
   for (auto& [group, entry] : by_group) {
     WatchList watches = entry.first->watches();
     watches.coalesce_wakes = true;
-    model.add_reaction(
-        group + "#budget on " + cluster->guests.front().component->name,
-        std::make_unique<DisruptionBudgetWatcher>(cluster, std::move(entry.second), no_host_drains),
-        std::move(watches));
+    model.add_reaction(group + "#budget on " + cluster->guests.front().component->name,
+                       std::make_unique<DisruptionBudgetWatcher>(cluster, std::move(entry.second)),
+                       std::move(watches));
   }
 }
 
 }  // namespace
+
+void add_guest_notifier(const std::string& name, const std::shared_ptr<const HostCluster>& cluster,
+                        std::size_t host, GuestReactions reactions, WatchList watches,
+                        ModelBuilder& model) {
+  remove_redundant_signals(watches);
+  if (watches.signals.empty()) return;
+  model.add_reaction(cluster->hosts[host]->name + "#" + name,
+                     std::make_unique<GuestsOfHostNotifier>(cluster, std::move(reactions), host),
+                     std::move(watches));
+}
 
 void compile_host_watchers(const std::shared_ptr<const HostCluster>& cluster,
                            std::vector<const Reaction*> schedulers, ModelBuilder& model) {
@@ -146,16 +150,13 @@ void compile_host_watchers(const std::shared_ptr<const HostCluster>& cluster,
     if (any_stops_for_drain) watches.add_signal(host.not_leaving);
     cluster_watches.add_signal(host.not_leaving);
     cluster_watches.add_signal(host.in_service);
-    if (watches.signals.empty()) continue;
-    model.add_reaction(host.name + "#guests",
-                       std::make_unique<GuestsOfHostNotifier>(cluster, shared, h),
-                       std::move(watches));
+    add_guest_notifier("guests", cluster, h, shared, std::move(watches), model);
   }
   if (cluster_watches.signals.empty()) return;
   cluster_watches.coalesce_wakes = true;
   model.add_reaction(cluster->guests.front().component->name + "#cluster",
                      std::make_unique<DrainAndVacancyWatcher>(cluster), std::move(cluster_watches));
-  add_budget_watchers(cluster, model);
+  if (cluster->can_be_drained()) add_budget_watchers(cluster, model);
 }
 
 }  // namespace nines

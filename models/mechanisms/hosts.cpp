@@ -101,10 +101,12 @@ class HostedComponentScheduler final : public Reaction {
   bool is_allowed_on_its_host(const StateView& state) const {
     const std::size_t host = cluster_.host_of(state, config_.guest);
     if (host == Placement::kUnplaced) return true;
-    if (!cluster_.has_queue) {
-      return fits_on_host({}, cluster_.requested_resources(state)[host],
-                          cluster_.problem.capacities[host]);
-    }
+    const bool fits = !cluster_.has_capacity_limits() ||
+                      fits_on_host({}, cluster_.requested_resources(state)[host],
+                                   cluster_.problem.capacities[host]);
+    if (!cluster_.has_queue) return fits;
+    const std::vector<PlacementRule>& rules = cluster_.problem.guests[config_.guest].rules;
+    if (fits && std::ranges::none_of(rules, &PlacementRule::is_required)) return true;
     Placement placement = cluster_.current_placement(state);
     const std::vector<PlacementProblem::Guest>& guests = cluster_.problem.guests;
     for (std::size_t g = config_.guest + 1; g < guests.size(); ++g) {
@@ -377,23 +379,27 @@ DisruptionBudget::DisruptionBudget(const std::string& group, MinHealthy min_heal
       min_healthy_(std::move(min_healthy)),
       healthy_(std::move(healthy)),
       is_present_(std::move(is_present)) {
-  if (!is_present_.empty()) return;
   const int minimum = min_healthy_(healthy_.size());
-  is_met_ = model.add_gate(group + "/budget met", minimum, healthy_);
-  is_exceeded_ = model.add_gate(group + "/budget exceeded", minimum + 1, healthy_);
+  healthy_count_ = model.add_gate(group + "/budget met", minimum, healthy_);
+  if (is_present_.empty()) {
+    is_exceeded_ = model.add_gate(group + "/budget exceeded", minimum + 1, healthy_);
+  } else {
+    present_count_ = model.add_gate(group + "/budget size", 1, is_present_);
+  }
 }
 
 bool DisruptionBudget::allows_eviction(const StateView& state, std::size_t member) const {
-  const bool is_healthy = state.value(healthy_[member]);
-  if (is_present_.empty()) return state.value(is_healthy ? is_exceeded_ : is_met_);
-  const auto is_true = [&](SignalId signal) { return state.value(signal); };
-  return std::ranges::count_if(healthy_, is_true) - (is_healthy ? 1 : 0) >=
-         min_healthy_(static_cast<std::size_t>(std::ranges::count_if(is_present_, is_true)));
+  const std::size_t member_count = is_present_.empty()
+                                       ? healthy_.size()
+                                       : static_cast<std::size_t>(state.gate_sum(present_count_));
+  const int healthy_after =
+      state.gate_sum(healthy_count_) - (state.value(healthy_[member]) ? 1 : 0);
+  return healthy_after >= min_healthy_(member_count);
 }
 
 WatchList DisruptionBudget::watches() const {
   WatchList watches;
-  watches.signals = is_present_.empty() ? std::vector{is_met_, is_exceeded_} : healthy_;
+  watches.signals = is_present_.empty() ? std::vector{healthy_count_, is_exceeded_} : healthy_;
   append(watches.signals, is_present_);
   return watches;
 }
@@ -418,11 +424,26 @@ void HostCluster::add_counters(const std::vector<std::size_t>& first_hosts, Mode
         {hosts[h]->name + "/guests", 0, static_cast<int>(guests.size()), initial_counts[h]}));
   }
   any_guest_waits_ = model.any_of(hosts.front()->name + "/any guest waits", waits);
+  add_host_counters(model);
   has_capacity_limits_ = problem.has_capacity_limits();
   counts_give_resources_ =
       !has_capacity_limits_ || std::ranges::all_of(problem.guests, [&](const auto& guest) {
         return guest.requests == problem.guests.front().requests;
       });
+}
+
+void HostCluster::add_host_counters(ModelBuilder& model) {
+  std::vector<SignalId> staying;
+  std::vector<SignalId> present;
+  for (const CompiledComponent* const host : hosts) {
+    if (host->not_leaving == kNone<SignalId>) continue;
+    staying.push_back(host->not_leaving);
+    if (host->is_provisioned != kNone<SignalId>) present.push_back(host->is_provisioned);
+  }
+  if (staying.empty()) return;
+  staying_count_ = model.add_gate(hosts.front()->name + "/staying hosts", 1, staying);
+  present_count_ = model.add_gate(hosts.front()->name + "/present hosts", 1, present);
+  fixed_host_count_ = static_cast<int>(staying.size() - present.size());
 }
 
 void HostCluster::set_host_number(ReactionContext& context, std::size_t guest, int number) const {

@@ -52,9 +52,9 @@ class DisruptionBudget {
   MinHealthy min_healthy_;
   std::vector<SignalId> healthy_;
   std::vector<SignalId> is_present_;
-  // Both are kNone with autoscaling, where the minimum depends on the group's current size.
-  SignalId is_met_ = kNone<SignalId>;
-  SignalId is_exceeded_ = kNone<SignalId>;
+  SignalId healthy_count_{};  ///< a gate; without autoscaling, true if the budget is met
+  SignalId present_count_ = kNone<SignalId>;  ///< a gate; kNone: no autoscaling
+  SignalId is_exceeded_ = kNone<SignalId>;  ///< a healthy member can be spared; kNone: autoscaling
 };
 
 /// A component that runs on one of several hosts.
@@ -129,6 +129,12 @@ class HostCluster {
   bool waits_for_host(const StateView& state, std::size_t guest) const {
     return state.value(slots_[guest].waits);
   }
+  bool can_be_drained() const { return staying_count_ != kNone<SignalId>; }
+  /// Returns true if any host is present and asked to drain.
+  bool any_host_drains(const StateView& state) const {
+    return can_be_drained() &&
+           state.gate_sum(staying_count_) < state.gate_sum(present_count_) + fixed_host_count_;
+  }
   bool has_capacity_limits() const { return has_capacity_limits_; }
   /// Returns the sum of the requests on each host. Without capacity limits, only the number of
   /// components is valid.
@@ -144,6 +150,8 @@ class HostCluster {
   }
 
  private:
+  void add_host_counters(ModelBuilder& model);
+
   /// What scans of all guests read, kept small.
   struct GuestSlot {
     const std::size_t* hosts = nullptr;  ///< the guest's `hosts`; neighbours share an equal list
@@ -154,6 +162,10 @@ class HostCluster {
   std::vector<GuestSlot> slots_;
   std::vector<VariableId> guest_counts_;  ///< by host
   SignalId any_guest_waits_ = kNone<SignalId>;
+  // These three count only the hosts that can be drained. An absent host is not staying either.
+  SignalId staying_count_ = kNone<SignalId>;  ///< a gate of `not_leaving`; kNone: no such host
+  SignalId present_count_ = kNone<SignalId>;  ///< a gate of `is_provisioned`
+  int fixed_host_count_ = 0;                  ///< hosts that are always present
   bool has_capacity_limits_ = false;
   bool counts_give_resources_ = false;  ///< all requests are equal, or no host has a limit
 };

@@ -346,7 +346,7 @@ RollingUpdateConfig::Member make_rolling_update_member(
     member.has_workloads = model.any_of(prefix + "/occupied/" + component.name, workloads);
   watches.add_signal(member.has_workloads);
   member.is_present = component.is_provisioned;
-  watches.add_signal(member.is_present);
+  if (member.is_present != kNone<SignalId>) watches.signals.push_back(member.is_present);
   for (const CompiledComponent::CapacityChange& size : component.capacity_changes) {
     if (size.maintenance_name == name)
       member.has_old_size = model.variable_tested_by(size.has_old_capacity);
@@ -380,7 +380,6 @@ bool any_has_leader_role(const std::vector<MaintainedComponent>& components) {
   });
 }
 
-/// Adds the member counts per rollout phase and, without autoscaling, the max_unavailable signals.
 void add_rollout_phase_counters(RollingUpdateConfig& config, const std::string& prefix,
                                 ModelBuilder& model) {
   const auto member_count = static_cast<int>(config.members.size());
@@ -391,15 +390,30 @@ void add_rollout_phase_counters(RollingUpdateConfig& config, const std::string& 
     config.first_member_in_phase[static_cast<std::size_t>(phase)] = model.add_variable(
         {fmt::format("{}/from {}", prefix, phase), 0, member_count, member_count - initial_count});
   }
+}
+
+/// Adds the gates that count the present and the available members.
+void add_member_counters(RollingUpdateConfig& config, const std::string& prefix,
+                         ModelBuilder& model) {
   std::vector<SignalId> available;
+  std::vector<SignalId> present;
+  std::vector<SignalId> present_or_idle;
   for (const RollingUpdateConfig::Member& member : config.members) {
-    if (member.is_present != kNone<SignalId>) return;
-    available.push_back(member.available);
+    if (member.is_present == kNone<SignalId>) {
+      available.push_back(member.available);
+      continue;
+    }
+    const std::string name = fmt::format("{}/member {}", prefix, available.size() + 1);
+    available.push_back(model.all_of(name + " counts", {member.available, member.is_present}));
+    present.push_back(member.is_present);
+    const SignalId is_idle = model.equals_signal(member.phase, RollingUpdateConfig::kIdle);
+    present_or_idle.push_back(model.any_of(name + " is settled", {member.is_present, is_idle}));
   }
-  const int min_available = member_count - config.limits.max_unavailable_of(config.members.size());
-  config.within_max_unavailable = model.add_gate(prefix + "/enough", min_available, available);
-  config.below_max_unavailable =
-      model.add_gate(prefix + "/more than enough", min_available + 1, available);
+  config.available_count = model.add_gate(prefix + "/available", 1, available);
+  config.fixed_member_count = static_cast<int>(available.size() - present.size());
+  if (present.empty()) return;
+  config.present_count = model.add_gate(prefix + "/present", 1, present);
+  config.absent_members_are_idle = model.all_of(prefix + "/absent are idle", present_or_idle);
 }
 
 void add_member_selection(RollingUpdateConfig& config, const std::string& prefix,
@@ -493,6 +507,7 @@ std::optional<NoticeAndRollbackTimers> compile_maintenance(
         make_rolling_update_member(name, components, settings, watches, model));
   }
   add_rollout_phase_counters(config, prefix, model);
+  add_member_counters(config, prefix, model);
   // A handover also advances in variables that are not watched, so each repeated call can matter.
   watches.coalesce_wakes = std::ranges::none_of(components_by_member, any_has_leader_role);
   const std::optional<NoticeAndRollbackTimers> rollback =

@@ -1,6 +1,7 @@
 #include "models/mechanisms/placement_queue.hpp"
 
 #include <algorithm>
+#include <array>
 #include <functional>
 #include <string>
 #include <tuple>
@@ -8,6 +9,8 @@
 #include <vector>
 
 #include "engine/base/lists.hpp"
+#include "models/mechanisms/host_watchers.hpp"
+#include "models/mechanisms/watch_lists.hpp"
 
 namespace nines {
 namespace {
@@ -111,11 +114,8 @@ class PlacementQueue final : public Reaction {
   enum class Need : unsigned char { none, room_held, host, escape, drain, failback };
 
   bool any_guest_wants_move(const StateView& state) const {
-    bool is_possible = state.value(config_.any_waits_or_is_due);
-    for (std::size_t h = 0; config_.any_migrates_live && h < cluster_.hosts.size(); ++h) {
-      is_possible = is_possible || (cluster_.guest_count(state, h) > 0 &&
-                                    !is_true_or_none(state, cluster_.hosts[h]->not_leaving));
-    }
+    const bool is_possible = state.value(config_.any_waits_or_is_due) ||
+                             (config_.any_migrates_live && cluster_.any_host_drains(state));
     return is_possible && std::ranges::any_of(config_.order, [&](std::size_t g) {
              return need_of(state, g) > Need::room_held;
            });
@@ -315,27 +315,32 @@ class PlacementQueue final : public Reaction {
   const std::vector<PlacementProblem::Guest>& guests_;
 };
 
-/// Adds a `SustainedConditionTimer` for `guest`, and returns its variable.
-VariableId add_move_timer(const HostedComponent& guest, SustainedConditionTimer::Config config,
-                          const std::string& description, WatchList watches, ModelBuilder& model) {
+/// The variable and the reaction of a `SustainedConditionTimer`; kNone and null: there is none.
+struct MoveTimer {
+  VariableId is_due = kNone<VariableId>;
+  const Reaction* reaction = nullptr;
+};
+
+MoveTimer add_move_timer(const HostedComponent& guest, SustainedConditionTimer::Config config,
+                         const std::string& description, WatchList watches, ModelBuilder& model) {
   const std::string name = guest.component->name + "/" + config.label;
   const VariableId is_due = config.is_due = model.add_variable({name + " due", 0, 1, 0});
   config.timer = model.add_timer(name, description);
-  for (const SignalId signal : guest.host_connected) watches.add_signal(signal);
   watches.add_signal(guest.component->host_usable);
   watches.variables.push_back(guest.current_host_number);
   watches.coalesce_wakes = true;
-  model.add_reaction(name + "#move", std::make_unique<SustainedConditionTimer>(std::move(config)),
-                     std::move(watches));
-  return is_due;
+  auto reaction = std::make_unique<SustainedConditionTimer>(std::move(config));
+  const MoveTimer added{is_due, reaction.get()};
+  model.add_reaction(name + "#move", std::move(reaction), std::move(watches));
+  return added;
 }
 
-/// Times the eviction of a guest whose host runs but is cut off from the network.
-VariableId add_cut_off_timer(const std::shared_ptr<const HostCluster>& cluster, std::size_t g,
-                             ModelBuilder& model) {
+/// Times the eviction of a guest whose host runs but is cut off from the network. The reaction does
+/// not watch the hosts' connections; see `add_connection_watchers`.
+MoveTimer add_cut_off_timer(const std::shared_ptr<const HostCluster>& cluster, std::size_t g,
+                            ModelBuilder& model) {
   const HostedComponent& guest = cluster->guests[g];
-  if (guest.host_connected.empty() || !cluster->problem.guests[g].can_move)
-    return kNone<VariableId>;
+  if (guest.host_connected.empty() || !cluster->problem.guests[g].can_move) return {};
   const auto is_cut_off = [cluster, g](const StateView& state) {
     const HostedComponent& self = cluster->guests[g];
     const auto number = static_cast<std::size_t>(state.variable(self.current_host_number));
@@ -350,10 +355,10 @@ VariableId add_cut_off_timer(const std::shared_ptr<const HostCluster>& cluster, 
 }
 
 /// Times the return of a guest that runs elsewhere while one of its preferred hosts is available.
-VariableId add_failback_timer(const std::shared_ptr<const HostCluster>& cluster, std::size_t g,
-                              ModelBuilder& model) {
+MoveTimer add_failback_timer(const std::shared_ptr<const HostCluster>& cluster, std::size_t g,
+                             ModelBuilder& model) {
   const HostedComponent& guest = cluster->guests[g];
-  if (!guest.failback_delay) return kNone<VariableId>;
+  if (!guest.failback_delay) return {};
   const PlacementProblem::Guest& rules = cluster->problem.guests[g];
   std::vector<std::size_t> preferred;  // positions in `candidate_hosts`
   WatchList watches;
@@ -362,6 +367,7 @@ VariableId add_failback_timer(const std::shared_ptr<const HostCluster>& cluster,
     preferred.push_back(position);
     watches.add_signal(guest.candidate_hosts[position]->usable);
     watches.add_signal(guest.candidate_hosts[position]->not_leaving);
+    if (!guest.host_connected.empty()) watches.add_signal(guest.host_connected[position]);
   }
   const auto can_return = [cluster, g, preferred](const StateView& state) {
     const HostedComponent& self = cluster->guests[g];
@@ -379,6 +385,21 @@ VariableId add_failback_timer(const std::shared_ptr<const HostCluster>& cluster,
       guest.component->name + " is to return to a preferred host", std::move(watches), model);
 }
 
+/// Tells the cut-off timers of the guests on a host when that host loses or regains the network.
+void add_connection_watchers(const std::shared_ptr<const HostCluster>& cluster,
+                             std::vector<const Reaction*> cut_off_timers, ModelBuilder& model) {
+  std::vector<WatchList> watches_by_host(cluster->hosts.size());
+  for (std::size_t g = 0; g < cluster->guests.size(); ++g) {
+    const std::vector<SignalId>& connected = cluster->guests[g].host_connected;
+    for (std::size_t position = 0; position < connected.size(); ++position)
+      watches_by_host[cluster->problem.guests[g].hosts[position]].add_signal(connected[position]);
+  }
+  const auto shared =
+      std::make_shared<const std::vector<const Reaction*>>(std::move(cut_off_timers));
+  for (std::size_t h = 0; h < watches_by_host.size(); ++h)
+    add_guest_notifier("connection", cluster, h, shared, std::move(watches_by_host[h]), model);
+}
+
 }  // namespace
 
 void compile_placement_queue(const std::shared_ptr<const HostCluster>& cluster,
@@ -386,16 +407,17 @@ void compile_placement_queue(const std::shared_ptr<const HostCluster>& cluster,
   const std::vector<PlacementProblem::Guest>& guests = cluster->problem.guests;
   PlacementQueue::Config config{cluster};
   std::vector<SignalId> waits_or_is_due{cluster->any_guest_waits()};
+  std::vector<const Reaction*> cut_off_timers;
   WatchList watches;
-  for (const CompiledComponent* const host : cluster->hosts) {
-    for (const SignalId signal : {host->usable, host->not_leaving, host->is_provisioned})
-      watches.add_signal(signal);
-  }
+  for (const CompiledComponent* const host : cluster->hosts)
+    append(watches.signals, std::array{host->usable, host->not_leaving, host->is_provisioned});
   for (std::size_t g = 0; g < guests.size(); ++g) {
     const HostedComponent& guest = cluster->guests[g];
     config.order.push_back(g);
-    config.cut_off_due.push_back(add_cut_off_timer(cluster, g, model));
-    config.failback_due.push_back(add_failback_timer(cluster, g, model));
+    const MoveTimer cut_off = add_cut_off_timer(cluster, g, model);
+    cut_off_timers.push_back(cut_off.reaction);
+    config.cut_off_due.push_back(cut_off.is_due);
+    config.failback_due.push_back(add_failback_timer(cluster, g, model).is_due);
     watches.variables.push_back(guest.current_host_number);
     for (const VariableId is_due : {config.cut_off_due.back(), config.failback_due.back()}) {
       if (is_due == kNone<VariableId>) continue;
@@ -403,10 +425,11 @@ void compile_placement_queue(const std::shared_ptr<const HostCluster>& cluster,
       waits_or_is_due.push_back(model.nonzero_signal(is_due));
     }
     config.any_migrates_live = config.any_migrates_live || guests[g].migrates_live;
-    watches.add_signal(guest.scheduler_up);
-    watches.add_signal(guest.component->is_provisioned);
-    for (const SignalId signal : guest.host_connected) watches.add_signal(signal);
+    append(watches.signals, std::array{guest.scheduler_up, guest.component->is_provisioned});
+    append(watches.signals, guest.host_connected);
   }
+  remove_redundant_signals(watches);
+  add_connection_watchers(cluster, std::move(cut_off_timers), model);
   config.followers.resize(guests.size());
   for (std::size_t g = 0; g < guests.size(); ++g) {
     for (const PlacementRule& rule : guests[g].rules) {

@@ -7,6 +7,7 @@
 
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/member_billing.hpp"
+#include "models/mechanisms/watch_lists.hpp"
 
 namespace nines {
 namespace {
@@ -368,15 +369,16 @@ void compile_provisioning(CompiledGroup& group, const Settings& settings,
   for (std::size_t g = 0; g < cluster->guests.size(); ++g) {
     HostAutoscaler::PlaceableComponent workload = describe_workload(*cluster, g, config.hosts);
     if (!contains(workload.can_run_on_host, true)) continue;
-    watches.add_signal(cluster->guests[g].component->is_provisioned);
+    watches.signals.push_back(cluster->guests[g].component->is_provisioned);
     watches.variables.push_back(cluster->guests[g].current_host_number);
-    for (const SignalId signal : cluster->guests[g].host_connected) watches.add_signal(signal);
+    append(watches.signals, cluster->guests[g].host_connected);
     config.workloads.push_back(std::move(workload));
   }
   std::ranges::stable_sort(config.workloads, std::greater<>(), [&](const auto& workload) {
     return cluster->problem.guests[workload.index_in_cluster].priority;
   });
   config.billing.add_to_model(group, prefix + "/rent", model);
+  remove_redundant_signals(watches);
   watches.coalesce_wakes = true;
   model.add_reaction(group.name + "#provisioning",
                      std::make_unique<HostAutoscaler>(std::move(config)), std::move(watches));

@@ -108,27 +108,20 @@ class RollingUpdate final : public Reaction {
     return nullptr;
   }
 
-  bool autoscales() const { return config_.below_max_unavailable == kNone<SignalId>; }
-  std::size_t group_size(const StateView& state) const {
-    if (!autoscales()) return config_.members.size();
-    return static_cast<std::size_t>(std::ranges::count_if(
-        config_.members, [&](const Member& member) { return drain::is_present(state, member); }));
+  int group_size(const StateView& state) const {
+    return config_.fixed_member_count +
+           (config_.present_count == kNone<SignalId> ? 0 : state.gate_sum(config_.present_count));
   }
-  int unavailable_count(const StateView& state) const {
-    return static_cast<int>(std::ranges::count_if(config_.members, [&](const Member& member) {
-      return drain::is_present(state, member) && !state.value(member.available);
-    }));
+  /// Returns how many more members may become unavailable; negative if the limit is exceeded.
+  int room_for_unavailable(const StateView& state) const {
+    const int size = group_size(state);
+    return limits_by_size_[static_cast<std::size_t>(size)].max_unavailable -
+           (size - state.gate_sum(config_.available_count));
   }
   bool is_within_max_unavailable(const StateView& state) const {
-    return autoscales()
-               ? unavailable_count(state) <= limits_by_size_[group_size(state)].max_unavailable
-               : state.value(config_.within_max_unavailable);
+    return room_for_unavailable(state) >= 0;
   }
-  bool can_drain_another(const StateView& state) const {
-    return autoscales()
-               ? unavailable_count(state) < limits_by_size_[group_size(state)].max_unavailable
-               : state.value(config_.below_max_unavailable);
-  }
+  bool can_drain_another(const StateView& state) const { return room_for_unavailable(state) > 0; }
 
   /// Returns how many members the current canary step may still update; 0 outside the window.
   int updates_left_in_canary_step(const StateView& state) const {
@@ -274,14 +267,21 @@ class RollingUpdate final : public Reaction {
 
   // ---- Advancing the rollout ----
 
-  void advance_rollout(ReactionContext& context, WakeReason why) const {
+  /// A member that is scaled in needs no update, because it comes back with the new version.
+  void skip_absent_members(ReactionContext& context) const {
+    if (config_.absent_members_are_idle == kNone<SignalId> ||
+        context.value(config_.absent_members_are_idle))
+      return;
     for (const Member& member : config_.members) {
-      if (!autoscales()) break;
       const int phase = context.variable(member.phase);
       if ((phase != kPending && phase != kOverdue) || drain::is_present(context, member)) continue;
       set_phase(context, member, kIdle);
       drain::reset_age_and_resize(context, member);
     }
+  }
+
+  void advance_rollout(ReactionContext& context, WakeReason why) const {
+    skip_absent_members(context);
     while (const Member* const next = next_to_drain(context)) start_drain(context, *next);
     find_in_phase(context, kDraining, [&](const Member& member) {
       if (can_stop(context, member)) {
@@ -409,7 +409,7 @@ class RollingUpdate final : public Reaction {
     int needed = count_in_phase(context, kDraining) + count_in_phase(context, kUpdating);
     // Surge only while the group is within its limit and no failed canary check pauses it.
     if (is_within_max_unavailable(context) && !is_paused_by_canary(context)) {
-      needed += std::min(limits_by_size_[group_size(context)].max_surge,
+      needed += std::min(limits_by_size_[static_cast<std::size_t>(group_size(context))].max_surge,
                          updates_left_in_canary_step(context));
     }
     int to_start = std::min(needed, static_cast<int>(config_.surge_startup_timers.size())) -

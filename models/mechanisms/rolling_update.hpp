@@ -96,10 +96,11 @@ struct RollingUpdateConfig {
   /// How long clients still call a stopped instance: propagation delay minus grace period.
   DistributionId stale_endpoint_time{};
   RollingUpdateLimits limits;
-  /// True while the unavailable members number at most (`within`) or less than (`below`) the limit.
-  /// Both are kNone if the group autoscales, because the limit then depends on its current size.
-  SignalId within_max_unavailable = kNone<SignalId>;
-  SignalId below_max_unavailable = kNone<SignalId>;
+  SignalId available_count{};  ///< a gate of the members that are present and available
+  // The next three fields are for autoscaled members. Without any, the two signals are kNone.
+  SignalId present_count = kNone<SignalId>;  ///< a gate of the autoscaled members that are present
+  int fixed_member_count = 0;                ///< members that are always present
+  SignalId absent_members_are_idle = kNone<SignalId>;
   /// One per starting instance; empty if max_surge is 0.
   std::vector<TimerId> surge_startup_timers;
   VariableId starting_surge_count = kNone<VariableId>;

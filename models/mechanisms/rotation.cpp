@@ -55,8 +55,10 @@ class LoadBalancerRotationTracker final : public Reaction {
 
   void declare_randomness(DeclaredRandomness& sources) const override {
     sources.add_durations("detection", config_.mark_down_delays);
-    for (const auto& delays : config_.time_to_failed_request_limit)
-      sources.add_durations("detection", delays);
+    if (config_.declares_time_to_failed_request_limit) {
+      for (const auto& delays : *config_.time_to_failed_request_limit)
+        sources.add_durations("detection", delays);
+    }
     sources.add_durations("return to rotation", config_.mark_up_delays);
     sources.add_durations("return to rotation",
                           std::array{config_.ejection_duration, config_.false_alarm_duration});
@@ -161,13 +163,11 @@ class LoadBalancerRotationTracker final : public Reaction {
       context.cancel(config_.failed_request_limit_timer);
       return;
     }
-    const auto rotation_size = static_cast<std::size_t>(std::count_if(
-        config_.in_rotation_by_member.begin(), config_.in_rotation_by_member.end(),
-        [&](VariableId rotation_cell) { return context.variable(rotation_cell) != 0; }));
+    const auto rotation_size = static_cast<std::size_t>(context.gate_sum(config_.rotation_size));
     // If the group can fail open, this member may be marked up but not yet counted.
     const DistributionId delay =
-        config_.time_to_failed_request_limit[std::max<std::size_t>(rotation_size, 1) - 1]
-                                            [symptom_index];
+        (*config_.time_to_failed_request_limit)[std::max<std::size_t>(rotation_size, 1) - 1]
+                                               [symptom_index];
     if (delay != kNone<DistributionId> && !context.is_pending(config_.failed_request_limit_timer)) {
       context.start(config_.failed_request_limit_timer, delay);
     }

@@ -31,9 +31,11 @@ struct LoadBalancerRotationConfig {
   TimerId mark_up_timer;
   TimerId false_alarm_timer;
   TimerId failed_request_limit_timer = kNone<TimerId>;  ///< fires when enough requests have failed
-  std::vector<VariableId> in_rotation_by_member;
+  SignalId rotation_size = kNone<SignalId>;             ///< a gate of the members in rotation
   /// Indexed by the number of members in rotation - 1, then by observed symptom.
-  std::vector<std::array<DistributionId, kSymptomCount>> time_to_failed_request_limit;
+  using DelaysByRotationSize = std::vector<std::array<DistributionId, kSymptomCount>>;
+  std::shared_ptr<const DelaysByRotationSize> time_to_failed_request_limit;
+  bool declares_time_to_failed_request_limit = false;  ///< one of the members that share it does
   std::array<DistributionId, kSymptomCount> mark_down_delays;
   std::array<DistributionId, kSymptomCount> mark_up_delays;
   /// Time between health checks of a member that is marked down, by symptom; 0: not periodic.

@@ -153,23 +153,42 @@ DistributionId add_distribution_if_set(const DistributionPtr& distribution, Mode
   return distribution ? model.add_distribution(distribution) : kNone<DistributionId>;
 }
 
+/// The state that the members of a group share for detection by failed requests.
+struct FailedRequestDetection {
+  SignalId rotation_size = kNone<SignalId>;
+  std::shared_ptr<const LoadBalancerRotationConfig::DelaysByRotationSize> delays = nullptr;
+};
+
 /// Computes the time until failed requests mark a member down, for each size of the rotation.
 void add_times_to_reach_error_limit(LoadBalancerRotationConfig& config, const CompiledGroup& group,
                                     double offered_per_s, const DetectionConfig& detection,
-                                    ModelBuilder& model) {
-  for (const CompiledGroup::Member& other : group.members) {
-    config.in_rotation_by_member.push_back(other.active);
-    const auto rotation_size = static_cast<double>(config.in_rotation_by_member.size());
-    auto& delays = config.time_to_failed_request_limit.emplace_back();
-    for (std::size_t k = 0; k < kSymptomCount; ++k) {
-      const double error_time_s = detection.time_to_fail_request_s[k];
-      delays[k] = std::isfinite(error_time_s)
-                      ? model.add_distribution(failed_request_detection_delay(
-                            *detection.failed_requests_to_mark_down, offered_per_s / rotation_size,
-                            error_time_s))
-                      : kNone<DistributionId>;
-    }
+                                    FailedRequestDetection& shared, ModelBuilder& model) {
+  if (shared.rotation_size == kNone<SignalId>) {
+    std::vector<SignalId> in_rotation;
+    for (const CompiledGroup::Member& member : group.members)
+      in_rotation.push_back(model.nonzero_signal(member.active));
+    shared.rotation_size = model.add_gate(group.name + "/rotation size", 1, in_rotation);
   }
+  // With delays of its own, each member is a separate source for rare-event sampling. In a large
+  // group the members share them, because their number would grow with the square of its size.
+  constexpr std::size_t kMaxMembersWithOwnDelays = 32;
+  if (!shared.delays || group.members.size() <= kMaxMembersWithOwnDelays) {
+    LoadBalancerRotationConfig::DelaysByRotationSize table(group.members.size());
+    for (std::size_t i = 0; i < table.size(); ++i) {
+      for (std::size_t k = 0; k < kSymptomCount; ++k) {
+        const double error_time_s = detection.time_to_fail_request_s[k];
+        table[i][k] = std::isfinite(error_time_s)
+                          ? model.add_distribution(failed_request_detection_delay(
+                                *detection.failed_requests_to_mark_down,
+                                offered_per_s / static_cast<double>(i + 1), error_time_s))
+                          : kNone<DistributionId>;
+      }
+    }
+    shared.delays = std::make_shared<const decltype(table)>(std::move(table));
+    config.declares_time_to_failed_request_limit = true;
+  }
+  config.rotation_size = shared.rotation_size;
+  config.time_to_failed_request_limit = shared.delays;
 }
 
 /// HAProxy 2.6, `back_handle_st_cer`: a retry after a refusal waits one second, or `timeout
@@ -212,7 +231,8 @@ WatchList rotation_watches(const LoadBalancerRotationConfig& config) {
 /// Adds the reaction that marks member `i` down and up. Returns the signal that it is marked up.
 SignalId add_member_rotation_reaction(const CompiledGroup& group, const PolicyInputs& inputs,
                                       const DetectionConfig& detection, const Settings& settings,
-                                      std::size_t i, ModelBuilder& model) {
+                                      std::size_t i, FailedRequestDetection& shared,
+                                      ModelBuilder& model) {
   const CompiledGroup::Member& member = group.members[i];
   const std::string prefix = group.name + "/" + member.name();
   LoadBalancerRotationConfig config;
@@ -248,7 +268,7 @@ SignalId add_member_rotation_reaction(const CompiledGroup& group, const PolicyIn
   config.ejection_duration = add_distribution_if_set(detection.ejection_duration, model);
   if (detection.failed_requests_to_mark_down) {
     config.failed_request_limit_timer = model.add_timer(prefix + "/errors");
-    add_times_to_reach_error_limit(config, group, inputs.offered_per_s, detection, model);
+    add_times_to_reach_error_limit(config, group, inputs.offered_per_s, detection, shared, model);
   }
   if (retries_same_member(settings))
     config.retries = make_retry_config(group, member, settings, model);
@@ -300,8 +320,10 @@ void add_active_active_reactions(CompiledGroup& group, const PolicyInputs& input
                                  const Settings& settings, ModelBuilder& model) {
   const DetectionConfig detection = detection_of(settings, group.members.size());
   std::vector<SignalId> in_rotation = inputs.member_could_serve;
+  FailedRequestDetection shared;
   for (std::size_t i = 0; tracks_balancer_rotation(settings) && i < group.members.size(); ++i) {
-    in_rotation[i] = add_member_rotation_reaction(group, inputs, detection, settings, i, model);
+    in_rotation[i] =
+        add_member_rotation_reaction(group, inputs, detection, settings, i, shared, model);
   }
   if (can_fail_open(settings)) compile_fail_open(group, inputs.member_could_serve, settings, model);
   if (has_failover_pause(settings))
