@@ -29,8 +29,9 @@ std::string busy_cluster_yaml(std::uint64_t seed) {
   const std::string room = one_of({"", ", room: {components: 4}", ", room: {cpu: 5}"});
   const std::string provisioning =
       room.empty() ? "" : one_of({"", ", provisioning: {min: 3, start: uniform(3min 1h)}"});
+  const std::string priority = room.empty() ? "" : ", priority: 1";
   const std::string pod_keys =
-      one_of({"", "", ", spread: preferred", ", priority: 1", ", live_migration: true"});
+      one_of({"", "", ", spread: preferred", priority, ", live_migration: true"});
   const std::string other_keys = one_of({"", ", moves: false", ", cpu: 2"});
   const std::string scaling = one_of({"", ", scaling: {min: 2, start: 1min, fails_to_start: 20 %}",
                                       ", scaling: {min: 2, start: 1min, replaces_after: 20min}"});
