@@ -64,7 +64,10 @@ class Shifted final : public Distribution {
 class Jittered final : public Distribution {
  public:
   Jittered(DistributionPtr distribution, double jitter_s)
-      : base_(std::move(distribution)), jitter_s_(jitter_s) {}
+      : base_(std::move(distribution)),
+        jitter_s_(jitter_s),
+        base_median_s_(base_->inverse_survival(0.5)),
+        base_width_s_(2.0 * (base_->inverse_survival(0.25) - base_->inverse_survival(0.75))) {}
   double mean() const override { return base_->mean() + 0.5 * jitter_s_; }
   double cv() const override {
     return std::hypot(base_->cv() * base_->mean(), jitter_s_ / std::sqrt(12.0)) / mean();
@@ -78,6 +81,9 @@ class Jittered final : public Distribution {
                       1.0);
   }
   double inverse_survival(double q) const override {
+    const double guess_s = inverse_survival_if_base_is_uniform(q);
+    if (std::isfinite(guess_s) && std::fabs(survival(guess_s) - q) < 1e-12 * std::min(q, 1.0 - q))
+      return guess_s;
     const double low = base_->inverse_survival(q);
     return find_root_of_decreasing([&](double t) { return survival(t) - q; }, low, low + jitter_s_);
   }
@@ -90,11 +96,22 @@ class Jittered final : public Distribution {
   }
 
  private:
+  /// The sum of two uniform times has a trapezoidal density.
+  double inverse_survival_if_base_is_uniform(double q) const {
+    const auto [narrow_s, wide_s] = std::minmax(base_width_s_, jitter_s_);
+    const double max_s = base_median_s_ + 0.5 * base_width_s_ + jitter_s_;
+    const double slope_share = 0.5 * narrow_s / wide_s;
+    if (q < slope_share) return max_s - std::sqrt(2.0 * narrow_s * wide_s * q);
+    if (q <= 1.0 - slope_share) return max_s - 0.5 * narrow_s - q * wide_s;
+    return max_s - narrow_s - wide_s + std::sqrt(2.0 * narrow_s * wide_s * (1.0 - q));
+  }
   double base_tail_integral(double t) const {
     return t <= 0 ? base_->mean() - t : base_->tail_integral(t);
   }
   DistributionPtr base_;
   double jitter_s_;
+  double base_median_s_;
+  double base_width_s_;  ///< twice the interquartile range
 };
 
 class Truncated final : public Distribution {

@@ -11,10 +11,6 @@
 namespace nines {
 namespace {
 
-bool is_host_draining(const StateView& state, const HostCluster& cluster, std::size_t host) {
-  return host != Placement::kUnplaced && !is_true_or_none(state, cluster.hosts[host]->not_leaving);
-}
-
 /// Tells the guests of one host that it has changed. The start of a drain is left to the
 /// `DrainAndVacancyWatcher`, so that the guests of all hosts compete for a budget in one order.
 class GuestsOfHostNotifier final : public Reaction {
@@ -60,11 +56,11 @@ class DrainAndVacancyWatcher final : public Reaction {
     if (!wakes_waiting && !cluster.any_host_drains(context)) return;
     int left_to_drain = 0;
     for (std::size_t h = 0; h < cluster.hosts.size(); ++h) {
-      if (is_host_draining(context, cluster, h)) left_to_drain += cluster.guest_count(context, h);
+      if (cluster.is_draining(context, h)) left_to_drain += cluster.guest_count(context, h);
     }
     for (std::size_t g = 0; g < cluster.guests.size(); ++g) {
       if (!wakes_waiting && left_to_drain == 0) return;
-      if (is_host_draining(context, cluster, cluster.host_of(context, g))) {
+      if (cluster.is_draining(context, cluster.host_of(context, g))) {
         --left_to_drain;
         cluster.wake_guest(context, g);
       } else if (wakes_waiting && cluster.waits_for_host(context, g)) {
@@ -90,7 +86,7 @@ class DisruptionBudgetWatcher final : public Reaction {
   void wake(ReactionContext& context, WakeReason why) const override {
     if (why.kind == WakeReason::Kind::run_start || !cluster_->any_host_drains(context)) return;
     for (const std::size_t g : guests_) {
-      if (is_host_draining(context, *cluster_, cluster_->host_of(context, g)))
+      if (cluster_->is_draining(context, cluster_->host_of(context, g)))
         cluster_->wake_guest(context, g);
     }
   }

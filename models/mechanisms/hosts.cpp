@@ -101,8 +101,7 @@ class HostedComponentScheduler final : public Reaction {
   bool is_allowed_on_its_host(const StateView& state) const {
     const std::size_t host = cluster_.host_of(state, config_.guest);
     if (host == Placement::kUnplaced) return true;
-    const bool fits = !cluster_.has_capacity_limits() ||
-                      fits_on_host({}, cluster_.requested_resources(state)[host],
+    const bool fits = fits_on_host({}, HostCluster::RequestedResources(cluster_, state)[host],
                                    cluster_.problem.capacities[host]);
     if (!cluster_.has_queue) return fits;
     const std::vector<PlacementRule>& rules = cluster_.problem.guests[config_.guest].rules;
@@ -231,15 +230,14 @@ class HostedComponentScheduler final : public Reaction {
   /// Returns what `Placement::best_hosts` does in a cluster without a queue, which has no rules.
   Placement::Indices least_used_hosts(const StateView& state) const {
     const PlacementProblem::Guest& guest = cluster_.problem.guests[config_.guest];
-    HostCluster::ResourcesByHost used;
-    if (cluster_.has_capacity_limits()) used = cluster_.requested_resources(state);
+    const HostCluster::RequestedResources used(cluster_, state);
     Placement::Indices best;
     int fewest = std::numeric_limits<int>::max();
     for (std::size_t position = 0; position < guest.hosts.size(); ++position) {
       const std::size_t host = guest.hosts[position];
       const int count = cluster_.guest_count(state, host);
-      if (count > fewest || !accepts_guests(state, *cluster_.hosts[host])) continue;
-      if (!used.empty() &&
+      if (count > fewest || !cluster_.accepts_guests(state, host)) continue;
+      if (cluster_.has_capacity_limits() &&
           !fits_on_host(guest.requests, used[host], cluster_.problem.capacities[host]))
         continue;
       if (count < fewest) best.clear();
@@ -359,8 +357,8 @@ HostedComponent place_on_host(CompiledComponent& component,
     const SignalId is_on_host =
         model.equals_signal(hosted.current_host_number, static_cast<int>(h) + 1);
     hosted.is_on_host.push_back(is_on_host);
-    runs_on_host.push_back(model.add_gate(component.name + "/on " + hosts[h]->name, 2,
-                                          {is_on_host, hosts[h]->usable}));
+    // There is one gate for each pair of guest and host, so the name is too short to allocate.
+    runs_on_host.push_back(model.add_gate("on usable host", 2, {is_on_host, hosts[h]->usable}));
     component.depends_on.push_back(hosts[h]);
   }
   hosted.candidate_hosts = std::move(hosts);
@@ -420,8 +418,9 @@ void HostCluster::add_counters(const std::vector<std::size_t>& first_hosts, Mode
                       model.add_variable({component.name + "/wake", 0, 1, 0})});
   }
   for (std::size_t h = 0; h < hosts.size(); ++h) {
-    guest_counts_.push_back(model.add_variable(
-        {hosts[h]->name + "/guests", 0, static_cast<int>(guests.size()), initial_counts[h]}));
+    const VariableId count = model.add_variable(
+        {hosts[h]->name + "/guests", 0, static_cast<int>(guests.size()), initial_counts[h]});
+    host_slots_.push_back({count, hosts[h]->usable, hosts[h]->not_leaving});
   }
   any_guest_waits_ = model.any_of(hosts.front()->name + "/any guest waits", waits);
   add_host_counters(model);
@@ -448,35 +447,38 @@ void HostCluster::add_host_counters(ModelBuilder& model) {
 
 void HostCluster::set_host_number(ReactionContext& context, std::size_t guest, int number) const {
   if (const std::size_t old_host = host_of(context, guest); old_host != Placement::kUnplaced)
-    context.set(guest_counts_[old_host], guest_count(context, old_host) - 1);
+    context.set(host_slots_[old_host].guest_count, guest_count(context, old_host) - 1);
   if (number > 0) {
     const std::size_t host = slots_[guest].hosts[number - 1];
-    context.set(guest_counts_[host], guest_count(context, host) + 1);
+    context.set(host_slots_[host].guest_count, guest_count(context, host) + 1);
   }
   context.set(slots_[guest].host_number, number);
 }
 
-HostCluster::ResourcesByHost HostCluster::requested_resources(const StateView& state) const {
-  ResourcesByHost used(hosts.size(), HostResources{});
-  if (counts_give_resources_ && !guests.empty()) {
-    const HostResources& requests = problem.guests.front().requests;
-    for (std::size_t h = 0; h < hosts.size(); ++h) {
-      for (std::size_t k = 0; k < requests.size(); ++k)
-        used[h][k] = guest_count(state, h) * requests[k];
-    }
-    return used;
+HostCluster::RequestedResources::RequestedResources(const HostCluster& cluster,
+                                                    const StateView& state)
+    : cluster_(cluster), state_(state) {
+  if (cluster.counts_give_resources_) return;
+  sums_.assign(cluster.hosts.size(), HostResources{});
+  for (std::size_t g = 0; g < cluster.guests.size(); ++g) {
+    if (const std::size_t host = cluster.host_of(state, g); host != Placement::kUnplaced)
+      add_requests(sums_[host], cluster.problem.guests[g].requests);
   }
-  for (std::size_t g = 0; g < guests.size(); ++g) {
-    if (const std::size_t host = host_of(state, g); host != Placement::kUnplaced)
-      add_requests(used[host], problem.guests[g].requests);
-  }
-  return used;
+}
+
+HostResources HostCluster::RequestedResources::operator[](std::size_t host) const {
+  if (!sums_.empty()) return sums_[host];
+  const int count = cluster_.guest_count(state_, host);
+  if (count == 0) return {};
+  HostResources sum = cluster_.problem.guests.front().requests;
+  for (double& amount : sum) amount *= count;
+  return sum;
 }
 
 Placement HostCluster::current_placement(const StateView& state) const {
   Placement placement(problem);
   for (std::size_t h = 0; h < hosts.size(); ++h) {
-    if (accepts_guests(state, *hosts[h])) continue;
+    if (accepts_guests(state, h)) continue;
     placement.set_status(h, is_true_or_none(state, hosts[h]->is_provisioned)
                                 ? Placement::HostStatus::down_or_draining
                                 : Placement::HostStatus::absent);

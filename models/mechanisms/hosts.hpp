@@ -25,10 +25,6 @@ HostResources resource_requests_of(const Settings& runs_on);
 inline bool is_true_or_none(const StateView& state, SignalId signal) {
   return signal == kNone<SignalId> || state.value(signal);
 }
-/// True if `host` is usable and not draining.
-inline bool accepts_guests(const StateView& state, const CompiledComponent& host) {
-  return state.value(host.usable) && is_true_or_none(state, host.not_leaving);
-}
 
 /// A PodDisruptionBudget: a drain evicts a member only if enough members of its group stay healthy.
 class DisruptionBudget {
@@ -103,6 +99,18 @@ struct HostedComponent {
 class HostCluster {
  public:
   using ResourcesByHost = boost::container::small_vector<HostResources, 32>;
+  /// The sum of the requests on each host. Without capacity limits, only the number of components
+  /// is valid. Holds until a guest moves.
+  class RequestedResources {
+   public:
+    RequestedResources(const HostCluster& cluster, const StateView& state);
+    HostResources operator[](std::size_t host) const;
+
+   private:
+    const HostCluster& cluster_;
+    const StateView& state_;
+    ResourcesByHost sums_;  ///< empty if the counts of guests give the sums
+  };
 
   PlacementProblem problem = {};
   std::vector<const CompiledComponent*> hosts = {};
@@ -122,7 +130,14 @@ class HostCluster {
   /// Sets the `current_host_number` of `guest`, and updates the hosts' counts of guests.
   void set_host_number(ReactionContext& context, std::size_t guest, int number) const;
   int guest_count(const StateView& state, std::size_t host) const {
-    return state.variable(guest_counts_[host]);
+    return state.variable(host_slots_[host].guest_count);
+  }
+  bool is_draining(const StateView& state, std::size_t host) const {
+    return host != Placement::kUnplaced && !is_true_or_none(state, host_slots_[host].not_leaving);
+  }
+  /// Returns true if `host` is usable and not draining.
+  bool accepts_guests(const StateView& state, std::size_t host) const {
+    return state.value(host_slots_[host].usable) && !is_draining(state, host);
   }
   /// Returns a signal that is true while any guest that is not scaled in has no host.
   SignalId any_guest_waits() const { return any_guest_waits_; }
@@ -136,9 +151,6 @@ class HostCluster {
            state.gate_sum(staying_count_) < state.gate_sum(present_count_) + fixed_host_count_;
   }
   bool has_capacity_limits() const { return has_capacity_limits_; }
-  /// Returns the sum of the requests on each host. Without capacity limits, only the number of
-  /// components is valid.
-  ResourcesByHost requested_resources(const StateView& state) const;
   Placement current_placement(const StateView& state) const;
 
   /// Returns the variable that the guest's scheduler watches, so that `wake_guest` can wake it.
@@ -152,15 +164,20 @@ class HostCluster {
  private:
   void add_host_counters(ModelBuilder& model);
 
-  /// What scans of all guests read, kept small.
+  // What scans of all guests or hosts read, kept small.
   struct GuestSlot {
     const std::size_t* hosts = nullptr;  ///< the guest's `hosts`; neighbours share an equal list
     VariableId host_number{};
     SignalId waits{};
     VariableId wake_trigger{};
   };
+  struct HostSlot {
+    VariableId guest_count{};
+    SignalId usable{};
+    SignalId not_leaving{};
+  };
   std::vector<GuestSlot> slots_;
-  std::vector<VariableId> guest_counts_;  ///< by host
+  std::vector<HostSlot> host_slots_;
   SignalId any_guest_waits_ = kNone<SignalId>;
   // These three count only the hosts that can be drained. An absent host is not staying either.
   SignalId staying_count_ = kNone<SignalId>;  ///< a gate of `not_leaving`; kNone: no such host

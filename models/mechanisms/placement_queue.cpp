@@ -204,7 +204,7 @@ class PlacementQueue final : public Reaction {
     // To this guest, a host that is cut off is down.
     const HostedComponent& hosted = cluster_.guests[g];
     for (std::size_t position = 0; position < hosted.host_connected.size(); ++position) {
-      if (!accepts_guests(state, *hosted.candidate_hosts[position])) continue;
+      if (!cluster_.accepts_guests(state, guest.hosts[position])) continue;
       placement.set_status(guest.hosts[position], hosted.is_host_connected(state, position)
                                                       ? Placement::HostStatus::available
                                                       : Placement::HostStatus::down_or_draining);
@@ -375,8 +375,9 @@ MoveTimer add_failback_timer(const std::shared_ptr<const HostCluster>& cluster, 
     for (const std::size_t position : preferred) {
       if (state.value(self.is_on_host[position])) return false;
       is_any_available =
-          is_any_available || (accepts_guests(state, *self.candidate_hosts[position]) &&
-                               self.is_host_connected(state, position));
+          is_any_available ||
+          (cluster->accepts_guests(state, cluster->problem.guests[g].hosts[position]) &&
+           self.is_host_connected(state, position));
     }
     return is_any_available && state.value(self.component->host_usable);
   };

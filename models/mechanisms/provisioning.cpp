@@ -223,13 +223,15 @@ class HostAutoscaler final : public Reaction {
   }
 
   /// Returns true if every workload on `host` can move to another host with enough capacity.
-  /// `usage` is by index in the cluster.
   bool can_evacuate(const StateView& state, std::size_t host,
-                    HostCluster::ResourcesByHost usage) const {
+                    const HostCluster::RequestedResources& requested) const {
     const HostCluster& cluster = *config_.cluster;
     const std::size_t source = config_.hosts[host].index_in_cluster;
     int left = cluster.guest_count(state, source);
-    if (left > 0 && cluster.has_queue) return can_evacuate_under_rules(state, config_.hosts[host]);
+    if (left == 0) return true;
+    if (cluster.has_queue) return can_evacuate_under_rules(state, config_.hosts[host]);
+    HostCluster::ResourcesByHost usage;
+    for (const Host& other : config_.hosts) usage.push_back(requested[other.index_in_cluster]);
     for (auto workload = config_.workloads.begin(); left > 0; ++workload) {
       if (cluster.host_of(state, workload->index_in_cluster) != source) continue;
       --left;
@@ -237,13 +239,12 @@ class HostAutoscaler final : public Reaction {
         const Host& target = config_.hosts[other];
         return other != host && workload->can_run_on_host[other] && is_present(state, target) &&
                is_healthy(state, target) &&
-               fits_on_host(workload->resource_requests, usage[target.index_in_cluster],
-                            target.capacity);
+               fits_on_host(workload->resource_requests, usage[other], target.capacity);
       };
       std::size_t other = 0;
       while (other < config_.hosts.size() && !accepts(other)) ++other;
       if (!workload->can_move || other == config_.hosts.size()) return false;
-      add_requests(usage[config_.hosts[other].index_in_cluster], workload->resource_requests);
+      add_requests(usage[other], workload->resource_requests);
     }
     return true;
   }
@@ -253,19 +254,20 @@ class HostAutoscaler final : public Reaction {
     // Drain only one host at a time.
     if (counts.starting > 0 || counts.draining > 0 || counts.present <= config_.min_hosts)
       return nullptr;
-    const HostCluster::ResourcesByHost usage = config_.cluster->requested_resources(state);
+    const HostCluster::RequestedResources requested(*config_.cluster, state);
     boost::container::small_vector<std::pair<double, std::size_t>, 32> candidates;
     for (std::size_t h = 0; h < config_.hosts.size(); ++h) {
       const Host& host = config_.hosts[h];
       if (!is_present(state, host)) continue;
+      const HostResources used = requested[host.index_in_cluster];
       double utilisation = 0.0;
       for (std::size_t k = 0; k < host.capacity.size(); ++k)
-        utilisation = std::max(utilisation, usage[host.index_in_cluster][k] / host.capacity[k]);
+        utilisation = std::max(utilisation, used[k] / host.capacity[k]);
       if (utilisation < config_.scale_in_threshold) candidates.emplace_back(utilisation, h);
     }
     std::sort(candidates.begin(), candidates.end());
     const auto it = std::find_if(candidates.begin(), candidates.end(), [&](const auto& host) {
-      return can_evacuate(state, host.second, usage);
+      return can_evacuate(state, host.second, requested);
     });
     return it == candidates.end() ? nullptr : &config_.hosts[it->second];
   }
