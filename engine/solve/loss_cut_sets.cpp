@@ -37,6 +37,9 @@ class MinimalSetFamilies {
     return apply(kUnion, a, apply(kRemoveSupersets, b, a));
   }
 
+  /// Returns each union of a set of `a` and a set of `b`. The levels of `a` must be the lower ones.
+  Id concatenate(Id a, Id b) { return apply(kConcatenate, a, b); }
+
   /// Appends the sets of `family` with `size` more levels than `prefix`, up to `max_sets` in all.
   void list(Id family, std::size_t size, std::size_t max_sets, ElementSet& prefix,
             std::vector<ElementSet>& sets) const {
@@ -51,7 +54,7 @@ class MinimalSetFamilies {
 
  private:
   static constexpr std::uint32_t kNoLevel = 0xFFFFFFFFU;
-  enum Operation : std::uint32_t { kUnion, kRemoveSupersets };
+  enum Operation : std::uint32_t { kUnion, kRemoveSupersets, kConcatenate };
   using Key = std::array<std::uint32_t, 3>;
   struct Node {
     std::uint32_t level = kNoLevel;
@@ -79,13 +82,17 @@ class MinimalSetFamilies {
   }
 
   static std::optional<Id> trivial_result(Operation operation, Id a, Id b) {
+    if (operation == kConcatenate) {
+      if (a == kNoSets || b == kNoSets) return kNoSets;
+      return a == kOnlyEmptySet ? std::optional(b) : std::nullopt;
+    }
     if (b == kNoSets) return a;
     if (operation == kUnion) return a == kNoSets || a == b ? std::optional(b) : std::nullopt;
     if (a == kNoSets || a == b || b == kOnlyEmptySet) return kNoSets;
     return a == kOnlyEmptySet ? std::optional(a) : std::nullopt;
   }
 
-  /// Returns the union of `a` and `b`, or the sets of `a` that contain no set of `b`.
+  /// `kRemoveSupersets` returns the sets of `a` that contain no set of `b`.
   Id apply(Operation operation, Id a, Id b) {
     const std::size_t first_pending = pending_.size();
     std::optional<Id> result = trivial_result(operation, a, b);
@@ -103,7 +110,7 @@ class MinimalSetFamilies {
       };
       const Id a_with = split(a);
       const Id b_with = split(b);
-      Id with = apply(operation, a_with, b_with);
+      Id with = apply(operation, a_with, operation == kConcatenate ? b : b_with);
       if (operation == kRemoveSupersets) with = apply(operation, with, b);
       pending_.push_back({index, level, with});
     }
@@ -122,39 +129,47 @@ class MinimalSetFamilies {
   std::vector<PendingResult> pending_;
 };
 
+/// What the searches in a diagram and in its modules have in common.
+struct LossCutSetContext {
+  /// By element: its position in the program, which is its level in `families`.
+  std::vector<std::uint32_t> position_by_element;
+  std::uint32_t outage_loss = 0;
+  std::size_t max_nodes = 0;
+  const std::atomic<bool>* interrupted = nullptr;
+  MinimalSetFamilies families = {};
+  bool exceeded_max_nodes = false;
+};
+
 class LossCutSetFinder {
  public:
-  LossCutSetFinder(const LossDiagram& diagram, std::size_t max_order,
-                   const std::atomic<bool>* interrupted)
-      : levels_(diagram.levels), budget_count_(max_order + 1), interrupted_(interrupted) {}
+  using Family = MinimalSetFamilies::Id;
 
-  /// Returns the family of the minimal cut sets; nullopt if it takes more than `max_nodes`.
-  std::optional<MinimalSetFamilies::Id> find(std::uint32_t outage_loss, std::size_t max_nodes,
-                                             MinimalSetFamilies& families) {
+  LossCutSetFinder(const LossDiagram& diagram, std::size_t max_failures, LossCutSetContext& context)
+      : levels_(diagram.levels), budget_count_(max_failures + 1), context_(context) {
+    for (const LossDiagram::Level& level : levels_) {
+      std::vector<std::vector<Outcome>>& by_variant = module_outcomes_.emplace_back();
+      for (const LossDiagram& variant : level.module_variants)
+        by_variant.push_back(LossCutSetFinder(variant, max_failures, context).list_outcomes());
+    }
+  }
+
+  /// Returns the minimal sets of failures that cause at least `loss`.
+  Family find(std::uint32_t loss) {
     compute_greatest_losses();
-    if (!list_goals(outage_loss, 2 * max_nodes)) return std::nullopt;
-    greatest_loss_ = {};
-    std::vector<MinimalSetFamilies::Id> later(goals_.back().size(),
-                                              MinimalSetFamilies::kOnlyEmptySet);
-    std::vector<MinimalSetFamilies::Id> current;
-    for (std::size_t i = levels_.size(); i-- > 0;) {
-      throw_if_interrupted(interrupted_);
+    list_goals(loss);
+    greatest_loss_.clear();
+    std::vector<Family> later(goals_.back().size(), MinimalSetFamilies::kOnlyEmptySet);
+    std::vector<Family> current;
+    for (std::size_t i = levels_.size(); i-- > 0 && !context_.exceeded_max_nodes;) {
+      throw_if_interrupted(context_.interrupted);
       current.clear();
-      for (const Goal goal : goals_[i]) {
-        std::array<MinimalSetFamilies::Id, 2> after{};  // by whether the element is up
-        for_each_next_goal(i, goal, [&](bool is_up, Goal next) {
-          const auto found = std::ranges::lower_bound(goals_[i + 1], next);
-          if (found == goals_[i + 1].end() || *found != next) return;
-          const auto position = static_cast<std::size_t>(found - goals_[i + 1].begin());
-          after[is_up ? 1 : 0] = families.unite(after[is_up ? 1 : 0], later[position]);
-        });
-        current.push_back(families.branch(static_cast<std::uint32_t>(i), after[0], after[1]));
-      }
+      for (const Goal goal : goals_[i]) current.push_back(family_of(i, goal, later));
       later.swap(current);
       goals_.pop_back();
-      if (families.stored_count() > max_nodes / 2) return std::nullopt;
+      if (context_.families.stored_count() > context_.max_nodes / 2)
+        context_.exceeded_max_nodes = true;
     }
-    return later[0];
+    return context_.exceeded_max_nodes ? MinimalSetFamilies::kNoSets : later[0];
   }
 
  private:
@@ -164,20 +179,71 @@ class LossCutSetFinder {
     std::uint32_t missing_loss = 0;
     auto operator<=>(const Goal&) const = default;
   };
+  /// A loss that a module can have after a number of failures.
+  struct Outcome {
+    std::size_t failures = 0;
+    std::uint32_t loss = 0;
+    std::optional<Family> family = {};  ///< the sets that cause it; found when first needed
+  };
   static constexpr std::int32_t kDeadEnd = -1;
 
-  template <class Visit>
-  void for_each_next_goal(std::size_t i, Goal goal, const Visit& visit) const {
-    const std::size_t budget = goal.node_and_budget % budget_count_;
-    for (const bool is_up : {false, true}) {
-      if (!is_up && budget == 0) continue;
-      for (const LossDiagram::Edge edge :
-           levels_[i].edges(goal.node_and_budget / budget_count_, is_up)) {
-        visit(is_up, Goal{static_cast<std::uint32_t>(edge.child * budget_count_ + budget -
-                                                     (is_up ? 0 : 1)),
-                          goal.missing_loss - std::min(goal.missing_loss, edge.loss)});
-      }
+  /// Returns the outcome without failures, and all that have a greater loss.
+  std::vector<Outcome> list_outcomes() {
+    list_goals(context_.outage_loss);
+    std::vector<Outcome> outcomes;
+    std::ranges::reverse(goals_.back());  // fewest failures first
+    for (const Goal goal : goals_.back()) {
+      const std::uint32_t loss = context_.outage_loss - goal.missing_loss;
+      if (outcomes.empty() || loss > outcomes.front().loss)
+        outcomes.push_back({budget_count_ - 1 - goal.node_and_budget, loss});
     }
+    return outcomes;
+  }
+
+  /// Calls `visit(next goal, failures, outcome)`; the outcome is null unless level `i` is a module.
+  template <class Visit>
+  void for_each_next_goal(std::size_t i, Goal goal, const Visit& visit) {
+    const auto node = static_cast<std::uint32_t>(goal.node_and_budget / budget_count_);
+    const std::size_t budget = goal.node_and_budget % budget_count_;
+    const auto follow = [&](LossDiagram::Edge edge, std::size_t failures, Outcome* outcome) {
+      if (failures > budget) return;
+      visit(Goal{static_cast<std::uint32_t>(edge.child * budget_count_ + budget - failures),
+                 goal.missing_loss - std::min(goal.missing_loss, edge.loss)},
+            failures, outcome);
+    };
+    if (!levels_[i].module_variants.empty()) {
+      for (Outcome& outcome : module_outcomes_[i][levels_[i].variant_by_node[node]])
+        follow({node, outcome.loss}, outcome.failures, &outcome);
+      return;
+    }
+    for (const std::size_t failures : {0U, 1U}) {
+      for (const LossDiagram::Edge edge : levels_[i].edges(node, failures == 0))
+        follow(edge, failures, nullptr);
+    }
+  }
+
+  /// Returns the minimal sets that reach a goal of level `i`, given those of the next level.
+  Family family_of(std::size_t i, Goal goal, const std::vector<Family>& later) {
+    const LossDiagram::Level& level = levels_[i];
+    MinimalSetFamilies& families = context_.families;
+    Family with = MinimalSetFamilies::kNoSets;  // the sets with and without the level's element
+    Family without = MinimalSetFamilies::kNoSets;
+    for_each_next_goal(i, goal, [&](Goal next, std::size_t failures, Outcome* outcome) {
+      const auto found = std::ranges::lower_bound(goals_[i + 1], next);
+      if (found == goals_[i + 1].end() || *found != next) return;
+      Family sets = later[static_cast<std::size_t>(found - goals_[i + 1].begin())];
+      if (outcome != nullptr && failures > 0) {
+        const LossDiagram& variant =
+            level.module_variants[level.variant_by_node[goal.node_and_budget / budget_count_]];
+        if (!outcome->family)
+          outcome->family = LossCutSetFinder(variant, failures, context_).find(outcome->loss);
+        sets = families.concatenate(*outcome->family, sets);
+      }
+      Family& united = outcome == nullptr && failures > 0 ? with : without;
+      united = families.unite(united, sets);
+    });
+    if (with == MinimalSetFamilies::kNoSets) return without;
+    return families.branch(context_.position_by_element[level.element], with, without);
   }
 
   void compute_greatest_losses() {
@@ -188,7 +254,7 @@ class LossCutSetFinder {
       std::vector<std::int32_t>& greatest = greatest_loss_[i];
       greatest.assign(levels_[i].node_count() * budget_count_, kDeadEnd);
       for (std::uint32_t k = 0; k < greatest.size(); ++k) {
-        for_each_next_goal(i, {k, kMaxLoss}, [&](bool, Goal next) {
+        for_each_next_goal(i, {k, kMaxLoss}, [&](Goal next, std::size_t, Outcome*) {
           const std::int32_t later = greatest_loss_[i + 1][next.node_and_budget];
           if (later == kDeadEnd) return;
           const std::uint32_t loss =
@@ -199,30 +265,32 @@ class LossCutSetFinder {
     }
   }
 
-  /// Lists the goals on the way to an outage. Returns false if there are more than `max_goals`.
-  bool list_goals(std::uint32_t outage_loss, std::size_t max_goals) {
-    goals_ = {{{static_cast<std::uint32_t>(budget_count_ - 1), outage_loss}}};
+  /// Lists the goals on the way to `loss`; all goals, unless `greatest_loss_` has been computed.
+  void list_goals(std::uint32_t loss) {
+    goals_ = {{{static_cast<std::uint32_t>(budget_count_ - 1), loss}}};
     std::vector<Goal> next_goals;
     std::size_t goal_count = 0;
-    for (std::size_t i = 0; i < levels_.size() && goal_count <= max_goals; ++i) {
-      throw_if_interrupted(interrupted_);
+    for (std::size_t i = 0; i < levels_.size() && !context_.exceeded_max_nodes; ++i) {
+      throw_if_interrupted(context_.interrupted);
       next_goals.clear();
       for (const Goal goal : goals_[i]) {
-        for_each_next_goal(i, goal, [&](bool, Goal next) {
-          if (std::cmp_less_equal(next.missing_loss, greatest_loss_[i + 1][next.node_and_budget]))
+        for_each_next_goal(i, goal, [&](Goal next, std::size_t, Outcome*) {
+          if (greatest_loss_.empty() ||
+              std::cmp_less_equal(next.missing_loss, greatest_loss_[i + 1][next.node_and_budget]))
             next_goals.push_back(next);
         });
       }
       std::sort(next_goals.begin(), next_goals.end());
       goals_.emplace_back(next_goals.begin(), std::unique(next_goals.begin(), next_goals.end()));
       goal_count += goals_.back().size();
+      if (goal_count > context_.max_nodes) context_.exceeded_max_nodes = true;
     }
-    return goal_count <= max_goals;
   }
 
   const std::vector<LossDiagram::Level>& levels_;
   std::size_t budget_count_;
-  const std::atomic<bool>* interrupted_;
+  LossCutSetContext& context_;
+  std::vector<std::vector<std::vector<Outcome>>> module_outcomes_;  ///< by level, then variant
   /// By level, then by `Goal::node_and_budget`: the greatest loss that can still be added.
   std::vector<std::vector<std::int32_t>> greatest_loss_;
   std::vector<std::vector<Goal>> goals_;  ///< by level, sorted
@@ -239,17 +307,24 @@ std::optional<std::vector<ElementSet>> find_loss_cut_sets(const LossProgram& pro
   const LossDiagram diagram =
       build_loss_diagram_for_failures(program, max_order, max_nodes / (max_order + 1), interrupted);
   if (diagram.exceeded_max_nodes) return std::nullopt;
-  MinimalSetFamilies families;
-  const std::optional<MinimalSetFamilies::Id> cuts =
-      LossCutSetFinder(diagram, max_order, interrupted)
-          .find(program.tolerated_loss + 1, max_nodes, families);
-  if (!cuts) return std::nullopt;
+  LossCutSetContext context{std::vector<std::uint32_t>(program.element_count),
+                            program.tolerated_loss + 1, max_nodes, interrupted};
+  std::vector<std::uint32_t> element_by_position;
+  for (const LossProgram::Step& step : program.steps) {
+    if (step.operation != LossProgram::Operation::read_element) continue;
+    context.position_by_element[step.operand] =
+        static_cast<std::uint32_t>(element_by_position.size());
+    element_by_position.push_back(step.operand);
+  }
+  const MinimalSetFamilies::Id cuts =
+      LossCutSetFinder(diagram, max_order, context).find(context.outage_loss);
+  if (context.exceeded_max_nodes) return std::nullopt;
   std::vector<ElementSet> sets;
   ElementSet prefix;
   for (std::size_t size = 1; size <= max_order; ++size)
-    families.list(*cuts, size, size == 1 ? program.element_count : max_sets, prefix, sets);
+    context.families.list(cuts, size, size == 1 ? program.element_count : max_sets, prefix, sets);
   for (ElementSet& set : sets) {
-    for (std::uint32_t& level : set) level = diagram.levels[level].element;
+    for (std::uint32_t& entry : set) entry = element_by_position[entry];
     std::sort(set.begin(), set.end());
   }
   std::sort(sets.begin(), sets.end(), is_smaller_set);

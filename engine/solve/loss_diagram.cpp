@@ -44,6 +44,14 @@ class VertexSlots {
     return true;
   }
 
+  /// Once no vertex is linked to the root, none ever will be, and cut off is the same as down.
+  /// Returns false if a segment is then still assumed to reach the root.
+  bool simplify_if_root_is_lost() {
+    if (std::ranges::find(labels_, kLinkedToRoot) != labels_.end()) return true;
+    std::ranges::replace(labels_, kCutOff, kDownOrUnused);
+    return std::ranges::all_of(labels_, [](std::uint8_t label) { return label == kDownOrUnused; });
+  }
+
  private:
   std::span<std::uint8_t> labels_;
 };
@@ -52,48 +60,25 @@ class VertexSlots {
 class LossDiagramBuilder {
  public:
   explicit LossDiagramBuilder(const LossProgram& program)
-      : program_(program),
-        key_bytes_(std::max<std::size_t>(1, program.vertex_slot_count + program.register_count)),
-        node_keys_(key_bytes_, 0),
-        key_(key_bytes_),
-        children_(key_bytes_),
-        remaining_levels_(1 + static_cast<std::size_t>(std::ranges::count(
-                                  program.steps, Operation::read_element, &Step::operation))) {}
+      : LossDiagramBuilder(program, program.steps,
+                           Key(program.vertex_slot_count + program.register_count, 0)) {}
 
   std::size_t remaining_levels() const { return remaining_levels_; }
   LossDiagram& diagram() { return diagram_; }
 
   /// Adds the next level. Only nodes for which `may_fail(node)` is true get edges for "down".
-  template <class MayFail>
-  const LossDiagram::Level& add_level(const MayFail& may_fail) {
+  const LossDiagram::Level& add_level(const std::function<bool(std::size_t)>& may_fail) {
+    const bool follows_steps = !diagram_.levels.empty() && !std::exchange(follows_module_, false);
     LossDiagram::Level& level = diagram_.levels.emplace_back();
-    const Step* const read = diagram_.levels.size() == 1 ? nullptr : &program_.steps[end_step_++];
-    if (read != nullptr) level.element = read->operand;
-    const std::size_t first_step = end_step_;
-    while (end_step_ < program_.steps.size() &&
-           program_.steps[end_step_].operation != Operation::read_element)
-      ++end_step_;
-    children_.clear();
-    edges_.clear();
-    const std::size_t node_count = node_keys_.size() / key_bytes_;
-    level.edge_offsets.reserve(2 * node_count + 1);
-    for (std::size_t node = 0; node < node_count; ++node) {
-      for (const bool is_up : {false, true}) {
-        if (is_up || (read != nullptr && may_fail(node))) {
-          std::copy_n(&node_keys_[node * key_bytes_], key_bytes_, key_.begin());
-          if (read != nullptr) key_[program_.vertex_slot_count + read->target] = is_up ? 1 : 0;
-          add_edges(first_step);
-        }
-        level.edge_offsets.push_back(static_cast<std::uint32_t>(edges_.size()));
-      }
-    }
-    level.all_edges = edges_;
-    level.child_count = children_.size();
-    node_keys_.clear();
-    for (std::uint32_t i = 0; i < children_.size(); ++i)
-      node_keys_.insert(node_keys_.end(), children_.key(i), children_.key(i) + key_bytes_);
-    diagram_.node_count += node_count;
+    diagram_.node_count += node_keys_.size() / key_bytes_;
     --remaining_levels_;
+    const Step* const first = follows_steps ? &steps_[end_step_++] : nullptr;
+    if (first != nullptr && first->operation == Operation::begin_module) {
+      add_module(level);
+      follows_module_ = true;
+    } else {
+      add_steps(level, first, may_fail);
+    }
     return level;
   }
 
@@ -132,17 +117,99 @@ class LossDiagramBuilder {
  private:
   using Operation = LossProgram::Operation;
   using Step = LossProgram::Step;
+  using Key = std::vector<std::uint8_t>;
   struct Branch {
     std::size_t next_step = 0;
     std::uint32_t loss = 0;
   };
+
+  LossDiagramBuilder(const LossProgram& program, std::span<const Step> steps, const Key& root)
+      : program_(program),
+        steps_(steps),
+        key_bytes_(root.size()),
+        node_keys_(root),
+        key_(root),
+        children_(key_bytes_) {
+    bool is_in_module = false;
+    for (const Step& step : steps) {
+      if (step.operation == Operation::begin_module || step.operation == Operation::end_module) {
+        is_in_module = !is_in_module;
+        ++remaining_levels_;
+      }
+      if (step.operation == Operation::read_element && !is_in_module) ++remaining_levels_;
+    }
+  }
+
+  /// Fills `level` with `read`, unless it is null, and the steps up to the next element or module.
+  void add_steps(LossDiagram::Level& level, const Step* read,
+                 const std::function<bool(std::size_t)>& may_fail) {
+    if (read != nullptr) level.element = read->operand;
+    const std::size_t first_step = end_step_;
+    while (end_step_ < steps_.size() && steps_[end_step_].operation != Operation::read_element &&
+           steps_[end_step_].operation != Operation::begin_module)
+      ++end_step_;
+    children_.clear();
+    edges_.clear();
+    const std::size_t node_count = node_keys_.size() / key_bytes_;
+    level.edge_offsets.reserve(2 * node_count + 1);
+    for (std::size_t node = 0; node < node_count; ++node) {
+      for (const bool is_up : {false, true}) {
+        if (is_up || (read != nullptr && may_fail(node))) {
+          std::copy_n(&node_keys_[node * key_bytes_], key_bytes_, key_.begin());
+          if (read != nullptr) key_[program_.vertex_slot_count + read->target] = is_up ? 1 : 0;
+          add_edges(first_step);
+        }
+        level.edge_offsets.push_back(static_cast<std::uint32_t>(edges_.size()));
+      }
+    }
+    level.all_edges = edges_;
+    level.child_count = children_.size();
+    node_keys_.clear();
+    for (std::uint32_t i = 0; i < children_.size(); ++i)
+      node_keys_.insert(node_keys_.end(), children_.key(i), children_.key(i) + key_bytes_);
+  }
+
+  void add_module(LossDiagram::Level& level) {
+    const std::size_t first_step = end_step_;
+    while (steps_[end_step_].operation != Operation::end_module) ++end_step_;
+    const std::span<const Step> steps = steps_.subspan(first_step, end_step_ - first_step);
+    Key is_read(key_bytes_, 0);
+    Key is_cleared(key_bytes_, 0);
+    for (const Step& step : steps) {
+      if (step.operation == Operation::clear) {
+        is_cleared[program_.vertex_slot_count + step.target] = 1;
+      } else if (step.operation == Operation::count_if_true ||
+                 step.operation == Operation::count_if_false ||
+                 step.operation == Operation::lose_if_false) {
+        is_read[program_.vertex_slot_count + step.source] = 1;
+      }
+    }
+    children_.clear();  // holds the variants here
+    level.child_count = node_keys_.size() / key_bytes_;
+    for (std::uint32_t node = 0; node < level.child_count; ++node) {
+      for (std::size_t i = 0; i < key_bytes_; ++i) {
+        std::uint8_t& value = node_keys_[node * key_bytes_ + i];
+        key_[i] = is_read[i] != 0 ? value : 0;
+        if (is_cleared[i] != 0) value = 0;
+      }
+      level.variant_by_node.push_back(children_.find_or_add(key_.data()));
+      level.all_edges.push_back({node, 0});
+      level.edge_offsets.insert(level.edge_offsets.end(), {node, node + 1});
+      if (children_.size() == level.module_variants.size()) continue;
+      LossDiagramBuilder variant(program_, steps, key_);
+      while (variant.remaining_levels() > 0) variant.add_level([](std::size_t) { return true; });
+      level.module_variants.push_back(std::move(variant.diagram_));
+    }
+  }
 
   /// Runs the steps of the level on `key_`, and adds an edge for each branch that remains possible.
   void add_edges(std::size_t first_step) {
     for (Branch branch{first_step, 0};;) {
       bool is_possible = true;
       while (is_possible && branch.next_step < end_step_) is_possible = run_step(branch);
-      if (is_possible) edges_.push_back({children_.find_or_add(key_.data()), branch.loss});
+      if (is_possible &&
+          VertexSlots(key_.data(), program_.vertex_slot_count).simplify_if_root_is_lost())
+        edges_.push_back({children_.find_or_add(key_.data()), branch.loss});
       if (pending_branches_.empty()) return;
       branch = pending_branches_.back();
       pending_branches_.pop_back();
@@ -153,13 +220,15 @@ class LossDiagramBuilder {
 
   /// Returns false if the step contradicts an assumption of the branch.
   bool run_step(Branch& branch) {
-    const Step& step = program_.steps[branch.next_step++];
+    const Step& step = steps_[branch.next_step++];
     VertexSlots vertices(key_.data(), program_.vertex_slot_count);
     std::uint8_t* const registers = key_.data() + program_.vertex_slot_count;
     const bool is_true = registers[step.source] != 0;
     std::uint8_t& target = registers[step.target];
     switch (step.operation) {
       case Operation::read_element:
+      case Operation::begin_module:
+      case Operation::end_module:
         break;
       case Operation::count_if_true:
       case Operation::count_if_false:
@@ -199,15 +268,17 @@ class LossDiagramBuilder {
   }
 
   const LossProgram& program_;
+  std::span<const Step> steps_;
   std::size_t key_bytes_;
   std::vector<std::uint8_t> node_keys_;  ///< of the level that is added next
-  std::vector<std::uint8_t> key_;
+  Key key_;
   StateKeyInterner children_;
   std::vector<LossDiagram::Edge> edges_;
   std::vector<Branch> pending_branches_;
   std::vector<std::uint8_t> pending_keys_;
   std::size_t end_step_ = 0;
-  std::size_t remaining_levels_;
+  std::size_t remaining_levels_ = 1;
+  bool follows_module_ = false;
   LossDiagram diagram_;
 };
 
@@ -241,11 +312,16 @@ LossDiagram build_probable_loss_diagram(const LossProgram& program,
                                         double min_probability, std::size_t max_nodes,
                                         const std::atomic<bool>* interrupted) {
   LossDiagramBuilder builder(program);
+  // Half of the nodes are shared evenly among the levels. The others are a reserve for wide levels.
+  const std::size_t even_share =
+      std::max<std::size_t>(16, max_nodes / 2 / builder.remaining_levels());
+  std::size_t reserve = max_nodes / 2;
   std::vector<double> probability{1.0};  // by node
   std::vector<double> next;
   while (builder.remaining_levels() > 0) {
     throw_if_interrupted(interrupted);
     const LossDiagram::Level& level = builder.add_level([](std::size_t) { return true; });
+    if (!level.module_variants.empty()) continue;
     const double q =
         level.element == LossDiagram::kNoElement ? 0.0 : down_probability[level.element];
     next.assign(level.child_count, 0.0);
@@ -257,17 +333,16 @@ LossDiagram build_probable_loss_diagram(const LossProgram& program,
     }
     probability.swap(next);
     builder.prune_children(probability, min_probability);
-    // A level may have eight times its share of the remaining nodes.
-    const std::size_t remaining_nodes =
-        max_nodes - std::min(max_nodes, builder.diagram().node_count);
-    const std::size_t max_children =
-        std::max<std::size_t>(16, 8 * remaining_nodes / (builder.remaining_levels() + 8));
-    if (probability.size() <= max_children) continue;
-    next = probability;
-    const auto first_dropped = next.begin() + static_cast<std::ptrdiff_t>(max_children);
-    std::nth_element(next.begin(), first_dropped, next.end(), std::greater<>());
-    builder.prune_children(probability, std::nextafter(*first_dropped, 2.0));
-    builder.diagram().exceeded_max_nodes = true;
+    const std::size_t max_children = even_share + reserve / 16;
+    if (probability.size() > max_children) {
+      next = probability;
+      const auto first_dropped = next.begin() + static_cast<std::ptrdiff_t>(max_children);
+      std::nth_element(next.begin(), first_dropped, next.end(), std::greater<>());
+      builder.prune_children(probability, std::nextafter(*first_dropped, 2.0));
+      builder.diagram().exceeded_max_nodes = true;
+    }
+    reserve += even_share;
+    reserve -= probability.size();
   }
   return std::move(builder.diagram());
 }

@@ -7,8 +7,10 @@
 //
 // Whether a vertex of a network reaches the root can depend on elements that come later. The
 // diagram then branches on both answers, and the branch with the wrong answer ends in a node
-// without edges. So each state of the elements has exactly one path from the first level to the
-// last.
+// without edges. So each state of the elements has exactly one path through all levels.
+//
+// The members of a rack matter only through their total loss. They form a module: a small diagram
+// of its own, which is not repeated for each state of the core switches and the zones.
 #pragma once
 
 #include <atomic>
@@ -32,7 +34,10 @@ struct LossProgram {
     is_below_limit,  ///< the opposite
     clear,           ///< target = 0
     lose_if_false,   ///< if source is 0, adds `operand` to the loss
-    add_root,        ///< adds `vertex` as the root of the network
+    /// Between these two, there are no vertices, and no register is set that is read afterwards.
+    begin_module,
+    end_module,
+    add_root,       ///< adds `vertex` as the root of the network
     add_vertex,     ///< adds `vertex`, which works if source is not 0; target = it reaches the root
     connect,        ///< if source is not 0, links `vertex` and `other_vertex`
     remove_vertex,  ///< frees the slot of `vertex`, which has no further links
@@ -60,10 +65,14 @@ struct LossDiagram {
     std::uint32_t loss = 0;   ///< at most `tolerated_loss + 1`
   };
   struct Level {
-    std::uint32_t element = kNoElement;  ///< the first level has none, and only edges for "up"
+    std::uint32_t element = kNoElement;  ///< if there is none, there are only edges for "up"
     std::vector<std::uint32_t> edge_offsets{0};
     std::vector<Edge> all_edges;
     std::size_t child_count = 0;
+    /// For the level of a module: one diagram for each state of the registers that it reads. Each
+    /// node adds the loss of its variant, and has one edge to the child with the same index.
+    std::vector<LossDiagram> module_variants;
+    std::vector<std::uint32_t> variant_by_node;
 
     std::size_t node_count() const { return edge_offsets.size() / 2; }
     std::span<const Edge> edges(std::size_t node, bool is_up) const {
@@ -71,8 +80,8 @@ struct LossDiagram {
       return {all_edges.data() + edge_offsets[i], all_edges.data() + edge_offsets[i + 1]};
     }
   };
-  std::vector<Level> levels;  ///< the first has one node; the last has at most one child
-  std::size_t node_count = 0;
+  std::vector<Level> levels;        ///< the first has one node; the last has at most one child
+  std::size_t node_count = 0;       ///< without those of modules
   double pruned_probability = 0.0;  ///< upper bound for the nodes that were too improbable
   bool exceeded_max_nodes = false;
 };

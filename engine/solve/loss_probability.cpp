@@ -43,80 +43,136 @@ struct LossTable {
   }
 };
 
+/// What the passes over a diagram and over its modules have in common.
+struct LossPassContext {
+  const std::vector<double>& down_probability;
+  const LossProbabilityOptions& options;
+  std::int64_t outage_loss = 0;
+  double min_probability = 0.0;     ///< smaller entries of a distribution are dropped
+  double pruned_probability = 0.0;  ///< upper bound on all that was dropped
+  /// By element, summed over the variants of a module.
+  struct Importance {
+    bool is_read = false;
+    double if_up = 0.0;
+    double birnbaum = 0.0;
+    double cancelled = 0.0;  ///< the size of the terms of which `birnbaum` is a difference
+  };
+  std::vector<Importance> importance = std::vector<Importance>(down_probability.size());
+};
+
 class LossDistributionPasses {
  public:
-  LossDistributionPasses(const LossDiagram& diagram, std::uint32_t tolerated_loss,
-                         const std::vector<double>& down_probability, double min_probability,
-                         const LossProbabilityOptions& options)
-      : levels_(diagram.levels),
-        outage_loss_(std::int64_t{tolerated_loss} + 1),
-        down_probability_(down_probability),
-        min_probability_(min_probability),
-        options_(options),
-        least_harmful_loss_(levels_.size(), outage_loss_),
-        pruned_probability_(diagram.pruned_probability) {
-    for (std::size_t i = levels_.size(); i-- > 1;) {
-      std::uint32_t most = 0;
-      for (const LossDiagram::Edge edge : levels_[i].all_edges) most = std::max(most, edge.loss);
-      least_harmful_loss_[i - 1] = std::max<std::int64_t>(0, least_harmful_loss_[i] - most);
-    }
-  }
+  enum class Purpose : std::uint8_t { outage_probability, whole_distribution };
 
-  double unavailability() {
-    LossTable table = start();
+  /// Makes the forward pass.
+  LossDistributionPasses(const LossDiagram& diagram, LossPassContext& context, Purpose purpose)
+      : levels_(diagram.levels), context_(context), outage_loss_(context.outage_loss) {
+    for (const LossDiagram::Level& level : levels_) {
+      std::vector<std::vector<Outcome>>& by_variant = module_outcomes_.emplace_back();
+      for (const LossDiagram& variant : level.module_variants) {
+        by_variant.push_back(
+            LossDistributionPasses(variant, context, Purpose::whole_distribution).outcomes());
+      }
+    }
+    least_harmful_loss_.assign(levels_.size(), 0);
+    if (purpose == Purpose::outage_probability) find_least_harmful_losses();
     for (std::size_t i = 0; i < levels_.size(); ++i) {
-      advance(i, table);
-      pruned_probability_ += min_probability_ * static_cast<double>(table.values.size());
+      advance(i, final_);
+      context.pruned_probability +=
+          context.min_probability * static_cast<double>(final_.values.size());
     }
-    return table.rows.empty() ? 0.0 : table.rows[0].exceeded;
   }
-  /// Returns an upper bound on what `unavailability` has dropped.
-  double pruned_probability() const { return pruned_probability_; }
 
-  /// Call `unavailability` first.
-  void compute_importance(LossProbability& result) {
-    result.birnbaum.assign(down_probability_.size(), 0.0);
-    result.if_up.assign(down_probability_.size(), result.low);
-    outage_probability_ = {{{.exceeded = 1.0}}, {}};
-    go_back_through(0, levels_.size(), start(), result);
+  double unavailability() const { return final_.rows.empty() ? 0.0 : final_.rows[0].exceeded; }
+
+  /// Makes the backward pass, given P(outage) for each final loss. Adds to `context.importance`.
+  void add_importance(LossTable final_outage_probability) {
+    outage_probability_ = std::move(final_outage_probability);
+    go_back_through(0, levels_.size(), start());
   }
 
  private:
   using Row = LossTable::Row;
+  struct Outcome {
+    std::uint32_t loss = 0;
+    double probability = 0.0;
+  };
 
   static LossTable start() { return {{{.end = 1}}, {1.0}}; }
   double down_probability_at(std::size_t level) const {
-    return level == 0 ? 0.0 : down_probability_[levels_[level].element];
+    const std::uint32_t element = levels_[level].element;
+    return element == LossDiagram::kNoElement ? 0.0 : context_.down_probability[element];
+  }
+
+  /// Returns the distribution of a module's loss. The last entry is the loss above the tolerance.
+  std::vector<Outcome> outcomes() const {
+    std::vector<Outcome> all;
+    const Row& row = final_.rows[0];
+    for (std::int64_t x = row.begin; x < row.end; ++x)
+      all.push_back({static_cast<std::uint32_t>(x), final_.at(row, x)});
+    all.push_back({static_cast<std::uint32_t>(outage_loss_), row.exceeded});
+    return all;
+  }
+
+  /// Calls `visit(edge, probability)` for each way to leave a node of level `i`.
+  template <class Visit>
+  void for_each_transition(std::size_t i, std::uint32_t node, const Visit& visit) const {
+    const LossDiagram::Level& level = levels_[i];
+    if (!level.module_variants.empty()) {
+      for (const Outcome outcome : module_outcomes_[i][level.variant_by_node[node]]) {
+        if (outcome.loss < outage_loss_ || outcome.probability > 0.0)
+          visit(LossDiagram::Edge{node, outcome.loss}, outcome.probability);
+      }
+      return;
+    }
+    const double q = down_probability_at(i);
+    for (const bool is_up : {false, true}) {
+      for (const LossDiagram::Edge edge : level.edges(node, is_up))
+        visit(edge, is_up ? 1.0 - q : q);
+    }
+  }
+
+  static std::int64_t greatest_loss(const LossDiagram::Level& level) {
+    std::int64_t greatest = 0;
+    for (const LossDiagram::Edge edge : level.all_edges)
+      greatest = std::max<std::int64_t>(greatest, edge.loss);
+    for (const LossDiagram& variant : level.module_variants) {
+      std::int64_t sum = 0;
+      for (const LossDiagram::Level& inner : variant.levels) sum += greatest_loss(inner);
+      greatest = std::max(greatest, sum);
+    }
+    return greatest;
+  }
+
+  void find_least_harmful_losses() {
+    std::int64_t loss = outage_loss_;
+    for (std::size_t i = levels_.size(); i-- > 0 && loss > 0; loss -= greatest_loss(levels_[i]))
+      least_harmful_loss_[i] = loss;
   }
 
   /// Turns the joint distribution of node and loss at level `i` into that at the next level.
   void advance(std::size_t i, LossTable& table) {
-    throw_if_interrupted(options_.interrupted);
-    const LossDiagram::Level& level = levels_[i];
+    throw_if_interrupted(context_.options.interrupted);
     LossTable& next = scratch_;
-    next.rows.assign(level.child_count, {.begin = outage_loss_});
-    for (std::size_t node = 0; node < table.rows.size(); ++node) {
+    next.rows.assign(levels_[i].child_count, {.begin = outage_loss_});
+    for (std::uint32_t node = 0; node < table.rows.size(); ++node) {
       const Row& from = table.rows[node];
-      for (std::size_t e = level.edge_offsets[2 * node]; e < level.edge_offsets[2 * node + 2];
-           ++e) {
-        const LossDiagram::Edge edge = level.all_edges[e];
+      for_each_transition(i, node, [&](LossDiagram::Edge edge, double) {
         const std::int64_t begin = std::max(from.begin + edge.loss, least_harmful_loss_[i]);
         const std::int64_t end = std::min(from.end + edge.loss, outage_loss_);
-        if (begin >= end) continue;
+        if (begin >= end) return;
         Row& to = next.rows[edge.child];
         to.begin = std::min(to.begin, begin);
         to.end = std::max(to.end, end);
-      }
+      });
     }
     next.allocate();
-    const double q = down_probability_at(i);
-    for (std::size_t node = 0; node < table.rows.size(); ++node) {
-      for (const bool is_up : {false, true}) {
-        for (const LossDiagram::Edge edge : level.edges(node, is_up))
-          add_shifted(table, table.rows[node], edge, is_up ? 1.0 - q : q, next);
-      }
+    for (std::uint32_t node = 0; node < table.rows.size(); ++node) {
+      for_each_transition(i, node, [&](LossDiagram::Edge edge, double probability) {
+        add_shifted(table, table.rows[node], edge, probability, next);
+      });
     }
-    const double min_probability = min_probability_;
+    const double min_probability = context_.min_probability;
     for (double& p : next.values) p = p < min_probability ? 0.0 : p;
     for (Row& row : next.rows) {
       while (row.begin < row.end && next.at(row, row.begin) < min_probability) ++row.begin;
@@ -139,9 +195,8 @@ class LossDistributionPasses {
 
   /// Calls `go_back` for the levels from `end` - 1 down to `begin`. The distributions of all levels
   /// would not fit in memory, so a few are kept and those between them are computed again.
-  void go_back_through(std::size_t begin, std::size_t end, LossTable table,
-                       LossProbability& result) {
-    if (end - begin == 1) return go_back(begin, table, result);
+  void go_back_through(std::size_t begin, std::size_t end, LossTable table) {
+    if (end - begin == 1) return go_back(begin, table);
     constexpr std::size_t kMaxKeptTables = 48;
     const std::size_t stride = (end - begin + kMaxKeptTables - 1) / kMaxKeptTables;
     std::vector<LossTable> kept{table};
@@ -151,7 +206,7 @@ class LossDistributionPasses {
     }
     for (; !kept.empty(); kept.pop_back()) {
       const std::size_t first = begin + (kept.size() - 1) * stride;
-      go_back_through(first, std::min(first + stride, end), std::move(kept.back()), result);
+      go_back_through(first, std::min(first + stride, end), std::move(kept.back()));
     }
   }
 
@@ -174,65 +229,121 @@ class LossDistributionPasses {
     }
   }
 
-  /// Moves `outage_probability_` back to level `i`, and computes the importance of its element.
-  void go_back(std::size_t i, const LossTable& distribution, LossProbability& result) {
-    if (i == 0) return;
-    const double q = down_probability_at(i);
+  /// Moves `outage_probability_` back to level `i`, and adds the importance of its elements.
+  void go_back(std::size_t i, const LossTable& distribution) {
     LossTable& earlier = scratch_;
     earlier.rows = distribution.rows;
     earlier.allocate();
-    double if_up = 0.0;
-    double birnbaum = 0.0;
-    double cancelled = 0.0;  // the size of the terms of which `birnbaum` is a difference
+    if (levels_[i].module_variants.empty()) {
+      go_back_over_element(i, distribution, earlier);
+    } else {
+      go_back_over_module(i, distribution, earlier);
+      if (context_.options.progress)
+        context_.options.progress(1.0 -
+                                  static_cast<double>(i) / static_cast<double>(levels_.size()));
+    }
+    for (double& p : earlier.values) p = p < kSmallestLossProbability ? 0.0 : p;
+    std::swap(outage_probability_, earlier);
+  }
+
+  void go_back_over_element(std::size_t i, const LossTable& distribution, LossTable& earlier) {
+    const double q = down_probability_at(i);
+    LossPassContext::Importance unused;
+    LossPassContext::Importance& importance = levels_[i].element == LossDiagram::kNoElement
+                                                  ? unused
+                                                  : context_.importance[levels_[i].element];
+    importance.is_read = true;
     for (std::size_t node = 0; node < earlier.rows.size(); ++node) {
       const Row& row = distribution.rows[node];
       outage_probability_after(levels_[i].edges(node, false), row, after_down_);
       outage_probability_after(levels_[i].edges(node, true), row, after_up_);
-      double node_if_up = row.exceeded * after_up_.back();
+      double if_up = row.exceeded * after_up_.back();
       double difference = row.exceeded * (after_down_.back() - after_up_.back());
       for (std::int64_t x = row.begin; x < row.end; ++x) {
         const double up = after_up_[static_cast<std::size_t>(x - row.begin)];
         const double down = after_down_[static_cast<std::size_t>(x - row.begin)];
-        node_if_up += distribution.at(row, x) * up;
+        if_up += distribution.at(row, x) * up;
         difference += distribution.at(row, x) * (down - up);
-        const double p = q * down + (1.0 - q) * up;
-        earlier.at(earlier.rows[node], x) = p < kSmallestLossProbability ? 0.0 : p;
+        earlier.at(earlier.rows[node], x) = q * down + (1.0 - q) * up;
       }
       earlier.rows[node].exceeded = q * after_down_.back() + (1.0 - q) * after_up_.back();
-      if_up += node_if_up;
-      birnbaum += difference;
-      if (difference != 0.0) cancelled += node_if_up;
+      importance.if_up += if_up;
+      importance.birnbaum += difference;
+      if (difference != 0.0) importance.cancelled += if_up;
     }
-    std::swap(outage_probability_, earlier);
-    const double pruning_error =
-        q > 0.0 && q < 1.0 ? pruned_probability_ / std::min(q, 1.0 - q) : 0.0;
-    const bool is_significant = birnbaum > 1e-12 * cancelled && birnbaum > 100.0 * pruning_error;
-    result.if_up[levels_[i].element] = if_up;
-    result.birnbaum[levels_[i].element] = is_significant ? birnbaum : 0.0;
-    if (options_.progress)
-      options_.progress(1.0 - static_cast<double>(i) / static_cast<double>(levels_.size()));
+  }
+
+  void go_back_over_module(std::size_t i, const LossTable& distribution, LossTable& earlier) {
+    const LossDiagram::Level& level = levels_[i];
+    // By variant and outcome: P(the variant applies, and this outcome leads to an outage).
+    std::vector<std::vector<double>> outage_given;
+    for (const std::vector<Outcome>& outcomes : module_outcomes_[i])
+      outage_given.emplace_back(outcomes.size(), 0.0);
+    double already_down = 0.0;
+    for (std::uint32_t node = 0; node < earlier.rows.size(); ++node) {
+      const Row& row = distribution.rows[node];
+      earlier.rows[node].exceeded = outage_probability_.rows[node].exceeded;
+      already_down += row.exceeded * earlier.rows[node].exceeded;
+      const std::vector<Outcome>& outcomes = module_outcomes_[i][level.variant_by_node[node]];
+      for (std::size_t k = 0; k < outcomes.size() && row.begin < row.end; ++k) {
+        const LossDiagram::Edge edge{node, outcomes[k].loss};
+        outage_probability_after({&edge, 1}, row, after_up_);
+        double sum = 0.0;
+        for (std::int64_t x = row.begin; x < row.end; ++x) {
+          const double after = after_up_[static_cast<std::size_t>(x - row.begin)];
+          sum += distribution.at(row, x) * after;
+          earlier.at(earlier.rows[node], x) += outcomes[k].probability * after;
+        }
+        outage_given[level.variant_by_node[node]][k] += sum;
+      }
+    }
+    for (std::size_t v = 0; v < level.module_variants.size(); ++v) {
+      LossDistributionPasses passes(level.module_variants[v], context_,
+                                    Purpose::whole_distribution);
+      Row row = passes.final_.rows[0];
+      row.origin = -row.begin;
+      row.exceeded = outage_given[v].back();
+      passes.add_importance({{row}, std::move(outage_given[v])});
+    }
+    for (const LossDiagram::Level& inner : level.module_variants.front().levels) {
+      if (inner.element != LossDiagram::kNoElement)
+        context_.importance[inner.element].if_up += already_down;
+    }
   }
 
   const std::vector<LossDiagram::Level>& levels_;
+  LossPassContext& context_;
   std::int64_t outage_loss_;
-  const std::vector<double>& down_probability_;
-  double min_probability_;
-  const LossProbabilityOptions& options_;
+  std::vector<std::vector<std::vector<Outcome>>> module_outcomes_;  ///< by level, then variant
   /// By level: a smaller loss after it stays within the tolerance, whatever fails later.
   std::vector<std::int64_t> least_harmful_loss_;
-  double pruned_probability_;
+  LossTable final_ = start();
   LossTable outage_probability_;
   LossTable scratch_;
   std::vector<double> after_down_;
   std::vector<double> after_up_;
 };
 
+void copy_importance(const LossPassContext& context, double pruned_probability,
+                     LossProbability& result) {
+  for (std::size_t e = 0; e < context.importance.size(); ++e) {
+    const LossPassContext::Importance& importance = context.importance[e];
+    const double q = context.down_probability[e];
+    const double pruning_error =
+        q > 0.0 && q < 1.0 ? pruned_probability / std::min(q, 1.0 - q) : 0.0;
+    const bool is_significant =
+        importance.birnbaum > std::max(1e-12 * importance.cancelled, 100.0 * pruning_error);
+    result.birnbaum.push_back(is_significant ? importance.birnbaum : 0.0);
+    result.if_up.push_back(importance.is_read ? importance.if_up : result.low);
+  }
+}
+
 /// Returns the fraction of the result below which a state is negligible. Importance is conditional
 /// on an element's state, so the fraction shrinks with the least probable such state.
 double negligible_fraction(const std::vector<double>& down_probability) {
   double least = 1e-4;
   for (const double q : down_probability) least = std::min({least, q, 1.0 - q});
-  return 1e-24 * least;
+  return 1e-20 * least;
 }
 
 }  // namespace
@@ -240,11 +351,10 @@ double negligible_fraction(const std::vector<double>& down_probability) {
 LossProbability compute_loss_probability(const LossProgram& program,
                                          const std::vector<double>& down_probability,
                                          const LossProbabilityOptions& options) {
-  constexpr double kMaxValuesWithoutPruning = 2e7;
+  constexpr double kMaxValuesWithoutPruning = 2e6;
   const double fraction = negligible_fraction(down_probability);
   const double floor = fraction > 0.0 ? kSmallestLossProbability : 0.0;
-  // Each attempt assumes a magnitude of the result. The next one assumes less, if that was too
-  // much.
+  // Each attempt assumes a magnitude of the result. If that was too high, the next assumes less.
   double magnitude = options.known_lower_bound > 0.0 ? options.known_lower_bound : 1e-12;
   for (;;) {
     const double min_probability = std::max(floor, fraction * magnitude);
@@ -252,15 +362,20 @@ LossProbability compute_loss_probability(const LossProgram& program,
         program, down_probability, min_probability, options.max_nodes, options.interrupted);
     const bool is_small =
         static_cast<double>(diagram.node_count) * program.tolerated_loss < kMaxValuesWithoutPruning;
-    LossDistributionPasses passes(diagram, program.tolerated_loss, down_probability,
-                                  is_small ? floor : min_probability, options);
+    // There are many more entries of distributions than nodes, so they get a lower threshold.
+    LossPassContext context{down_probability, options, std::int64_t{program.tolerated_loss} + 1,
+                            is_small ? floor : std::max(floor, 1e-4 * min_probability),
+                            diagram.pruned_probability};
+    LossDistributionPasses passes(diagram, context,
+                                  LossDistributionPasses::Purpose::outage_probability);
+    const double pruned_probability = context.pruned_probability;
     LossProbability result{.low = passes.unavailability(), .node_count = diagram.node_count};
-    result.high = std::min(1.0, result.low + passes.pruned_probability());
+    result.high = std::max(result.low, std::min(1.0, result.low + pruned_probability));
     if (diagram.exceeded_max_nodes && result.high != result.low) return result;
-    if (diagram.exceeded_max_nodes || min_probability == floor ||
-        passes.pruned_probability() <= 1e-18 * result.low) {
+    if (min_probability == floor || result.high == result.low) {
       result.high = result.low;
-      passes.compute_importance(result);
+      passes.add_importance({{{.exceeded = 1.0}}, {}});
+      copy_importance(context, pruned_probability, result);
       return result;
     }
     magnitude = result.low > 0.0 ? std::min(result.low, 1e-4 * magnitude) : std::pow(magnitude, 3);

@@ -209,7 +209,7 @@ std::optional<BddResult> evaluate_as_pool(const StructureFunction& function,
   const LossProbability loss =
       compute_loss_probability(*program, q,
                                {.known_lower_bound = limits.unavailability_lower_bound,
-                                .max_nodes = limits.max_nodes / 4,
+                                .max_nodes = limits.max_nodes / 2,
                                 .interrupted = limits.interrupted,
                                 .progress = progress});
   BddResult result{loss.low, loss.high, loss.birnbaum, loss.if_up, loss.if_up, loss.node_count};

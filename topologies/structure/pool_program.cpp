@@ -2,7 +2,6 @@
 // must remember at once, so it finishes one rack, and one pod or zone, before it begins the next.
 #include <algorithm>
 #include <limits>
-#include <numeric>
 #include <utility>
 
 #include "topologies/structure/pool.hpp"
@@ -12,9 +11,9 @@ namespace {
 
 using ConditionId = ConditionCircuit::Id;
 
-/// Returns the vertices and members of a pool, as indices into the vertices followed by the
-/// members. Those that depend on the same conditions, such as a zone and then a rack, are adjacent.
-std::vector<std::uint32_t> sort_by_shared_conditions(const Pool& pool) {
+/// Returns a key for each vertex and then each member: the conditions that it shares with others,
+/// the most widely shared first. Sorting by it groups the items by zone, and then by rack.
+std::vector<std::vector<ConditionId>> shared_conditions_of_each(const Pool& pool) {
   std::vector<std::vector<ConditionId>> needs;
   for (const Pool::Vertex& vertex : pool.vertices) needs.push_back({vertex.works});
   for (const Pool::Member& member : pool.members) needs.push_back({member.is_usable});
@@ -34,11 +33,7 @@ std::vector<std::uint32_t> sort_by_shared_conditions(const Pool& pool) {
       return user_count[a] != user_count[b] ? user_count[a] > user_count[b] : a < b;
     });
   }
-  std::vector<std::uint32_t> order(needs.size());
-  std::iota(order.begin(), order.end(), 0U);
-  std::stable_sort(order.begin(), order.end(),
-                   [&](std::uint32_t a, std::uint32_t b) { return needs[a] < needs[b]; });
-  return order;
+  return needs;
 }
 
 /// Renumbers values so that each takes a register, or a vertex slot, only while it is needed.
@@ -77,6 +72,7 @@ class PoolCompiler {
         missing_link_count_(vertex_count_) {}
 
   std::optional<LossProgram> compile() {
+    count_readers();
     lose_unless(pool_.is_client_usable, pool_.spare_votes + 1);
     arrange_by_distance_from_client();
     std::vector<std::uint32_t> stack{Pool::kClientVertex};
@@ -88,6 +84,7 @@ class PoolCompiler {
     for (std::size_t i = vertex_count_; i < depth_.size(); ++i) {
       if (!is_added_[i]) add_member(i);
     }
+    end_module();
     LossProgram program = allocate_slots();
     constexpr std::size_t kMaxRegisters = 1'000;
     if (has_too_large_gate_ || program.register_count > kMaxRegisters ||
@@ -116,10 +113,17 @@ class PoolCompiler {
         queue.push_back(link.vertex);
       }
     }
-    for (const std::uint32_t i : sort_by_shared_conditions(pool_)) {
+    for (std::uint32_t i = 0; i < depth_.size(); ++i) {
       for (const Pool::Link& link : links_of(i)) {
         if (depth_[link.vertex] < depth_[i]) children_[link.vertex].push_back(i);
       }
+    }
+    std::vector<std::vector<ConditionId>> keys = shared_conditions_of_each(pool_);
+    for (auto v = queue.rbegin(); v != queue.rend(); ++v) {
+      std::vector<std::uint32_t>& children = children_[*v];
+      std::stable_sort(children.begin(), children.end(),
+                       [&](std::uint32_t a, std::uint32_t b) { return keys[a] < keys[b]; });
+      if (keys[*v].empty() && !children.empty()) keys[*v] = keys[children.front()];
     }
   }
 
@@ -154,6 +158,7 @@ class PoolCompiler {
   }
 
   void add_vertex(std::uint32_t v) {
+    end_module();
     if (v == Pool::kClientVertex) {
       is_reached_[v] = circuit_.always();
       steps_.push_back({.operation = Operation::add_root, .vertex = v});
@@ -190,7 +195,46 @@ class PoolCompiler {
     std::vector<ConditionId> routes;
     for (const Pool::Link& link : member.links)
       routes.push_back(circuit_.all_of({is_reached_[link.vertex], link.works}));
-    lose_unless(circuit_.all_of({circuit_.any_of(routes), member.is_usable}), member.votes);
+    const ConditionId serves = circuit_.all_of({circuit_.any_of(routes), member.is_usable});
+    std::vector<ConditionId> inputs;
+    collect_shared_inputs(serves, inputs);
+    constexpr std::size_t kMaxModuleMembers = 64;
+    if (module_member_count_ == kMaxModuleMembers || inputs != module_inputs_) end_module();
+    if (module_member_count_++ == 0) {
+      for (const ConditionId input : inputs) compute(input);
+      module_inputs_ = std::move(inputs);
+      steps_.push_back({.operation = Operation::begin_module});
+    }
+    lose_unless(serves, member.votes);
+  }
+
+  void end_module() {
+    if (std::exchange(module_member_count_, 0) > 0)
+      steps_.push_back({.operation = Operation::end_module});
+  }
+
+  void count_readers() {
+    reader_count_.resize(circuit_.size());
+    for (ConditionId id = 0; id < circuit_.size(); ++id) {
+      for (const ConditionCircuit::Input& input : circuit_[id].inputs)
+        ++reader_count_[input.condition];
+    }
+    for (std::size_t i = 0; i < depth_.size(); ++i) {
+      ++reader_count_[i < vertex_count_ ? pool_.vertices[i].works
+                                        : pool_.members[i - vertex_count_].is_usable];
+      for (const Pool::Link& link : links_of(i)) ++reader_count_[link.works];
+    }
+    ++reader_count_[pool_.is_client_usable];
+    reader_count_[circuit_.always()] = reader_count_[circuit_.never()] = 2;
+  }
+
+  /// Appends the conditions that `id` needs and that something else needs too.
+  void collect_shared_inputs(ConditionId id, std::vector<ConditionId>& shared) const {
+    if (circuit_[id].kind == ConditionCircuit::Condition::Kind::external ||
+        (id < reader_count_.size() && reader_count_[id] > 1))
+      return shared.push_back(id);
+    for (const ConditionCircuit::Input& input : circuit_[id].inputs)
+      collect_shared_inputs(input.condition, shared);
   }
 
   void lose_unless(ConditionId id, std::uint32_t votes) {
@@ -236,6 +280,8 @@ class PoolCompiler {
       case Operation::lose_if_false:
       case Operation::connect:
         return {&step.source};
+      case Operation::begin_module:
+      case Operation::end_module:
       case Operation::add_root:
       case Operation::remove_vertex:
         return {};
@@ -286,6 +332,10 @@ class PoolCompiler {
   std::vector<ConditionId> is_reached_;               ///< by vertex
   std::vector<std::size_t> missing_link_count_;       ///< by vertex: links not yet in `steps_`
   std::vector<bool> is_computed_;                     ///< by condition
+  std::vector<std::uint32_t> reader_count_;  ///< by condition, for those that the pool came with
+  /// Consecutive members with the same shared inputs form a module.
+  std::vector<ConditionId> module_inputs_;
+  std::size_t module_member_count_ = 0;
   /// Until `allocate_slots`, these name conditions and vertices instead of registers and slots.
   std::vector<LossProgram::Step> steps_;
   bool has_too_large_gate_ = false;
