@@ -35,6 +35,8 @@ Vector solve_mean_level(const MarkovChain& chain, const Vector& probability,
     diagonal[j] += flow.rate;
     rhs[j] += probability[j] * (flow.rate * flow.target + flow.slope);
   }
+  // Without inflow the level stays 0. If it is never reset either, the matrix is singular.
+  if (std::ranges::all_of(rhs, [](double inflow) { return inflow == 0.0; })) return rhs;
   if (n <= max_direct_states) {
     using Matrix = Eigen::SparseMatrix<double>;
     std::vector<Eigen::Triplet<double>> entries;
