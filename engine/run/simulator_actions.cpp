@@ -336,8 +336,10 @@ void Simulator::fork_from(const Simulator& other, std::uint64_t branch) {
   level_timers_by_fluid_ = other.level_timers_by_fluid_;
   for (std::size_t e = 0; e < functions_.size(); ++e) functions_[e].copy_from(other.functions_[e]);
   unreported_functions_.clear();
-  reported_signal_values_ = other.reported_signal_values_;
-  last_flip_cause_by_signal_ = other.last_flip_cause_by_signal_;
+  if (!observers_.empty()) {
+    reported_signal_values_ = other.reported_signal_values_;
+    last_flip_cause_by_signal_ = other.last_flip_cause_by_signal_;
+  }
   run_control_ = {};
   causal_chain_ = {};
   failures_this_instant_.clear();

@@ -3,20 +3,28 @@
 #include <algorithm>
 #include <map>
 #include <set>
+#include <utility>
 
 #include "engine/base/interrupted.hpp"
+#include "engine/solve/critical_elements.hpp"
 
 namespace nines {
 namespace {
+
+/// Returns the bit (element % 64) of each element: a fast filter for subsets and intersections.
+std::uint64_t mask_of(const ElementSet& set) {
+  std::uint64_t mask = 0;
+  for (const std::uint32_t element : set) mask |= std::uint64_t{1} << (element % 64);
+  return mask;
+}
 
 /// Returns `sets` without duplicates and without any set that contains another.
 std::vector<ElementSet> remove_supersets(std::vector<ElementSet> sets) {
   std::sort(sets.begin(), sets.end(), is_smaller_set);
   std::vector<ElementSet> kept;
-  std::vector<std::uint64_t> masks;  // bit (element % 64) of each kept set: a fast subset filter
+  std::vector<std::uint64_t> masks;
   for (ElementSet& set : sets) {
-    std::uint64_t mask = 0;
-    for (const std::uint32_t element : set) mask |= std::uint64_t{1} << (element % 64);
+    const std::uint64_t mask = mask_of(set);
     bool is_superset = false;
     for (std::size_t i = 0; i < kept.size() && !is_superset; ++i) {
       is_superset = (masks[i] & ~mask) == 0 &&
@@ -29,26 +37,38 @@ std::vector<ElementSet> remove_supersets(std::vector<ElementSet> sets) {
   return kept;
 }
 
+struct HittingSet {
+  ElementSet elements;
+  std::uint64_t mask = 0;
+};
+
 /// Turns the minimal hitting sets of some sets into those of these sets and `added` (Berge).
-void extend_hitting_sets(std::vector<ElementSet>& hitting_sets, const ElementSet& added) {
+/// `masks_are_exact` means that no two elements share a bit.
+void extend_hitting_sets(std::vector<HittingSet>& hitting_sets, const ElementSet& added,
+                         bool masks_are_exact) {
+  const std::uint64_t added_mask = mask_of(added);
   const auto misses = std::partition(hitting_sets.begin(), hitting_sets.end(), [&](auto& set) {
-    return std::ranges::any_of(
-        added, [&](std::uint32_t element) { return std::ranges::binary_search(set, element); });
+    const auto is_in_set = [&](std::uint32_t element) {
+      return std::ranges::binary_search(set.elements, element);
+    };
+    return (set.mask & added_mask) != 0 &&
+           (masks_are_exact || std::ranges::any_of(added, is_in_set));
   });
-  std::vector<ElementSet> extended;
+  std::vector<HittingSet> extended;
   for (auto miss = misses; miss != hitting_sets.end(); ++miss) {
     for (const std::uint32_t element : added) {
-      ElementSet larger = *miss;
-      larger.insert(std::lower_bound(larger.begin(), larger.end(), element), element);
-      const auto is_subset = [&](const ElementSet& hit) {
-        return std::ranges::includes(larger, hit);
+      HittingSet larger{miss->elements, miss->mask | std::uint64_t{1} << (element % 64)};
+      larger.elements.insert(std::ranges::lower_bound(larger.elements, element), element);
+      const auto is_subset = [&](const HittingSet& hit) {
+        return (hit.mask & ~larger.mask) == 0 &&
+               std::ranges::includes(larger.elements, hit.elements);
       };
       if (std::none_of(hitting_sets.begin(), misses, is_subset))
         extended.push_back(std::move(larger));
     }
   }
   hitting_sets.erase(misses, hitting_sets.end());
-  for (ElementSet& set : extended) hitting_sets.push_back(std::move(set));
+  for (HittingSet& set : extended) hitting_sets.push_back(std::move(set));
 }
 
 /// Relates sets of elements that differ only by swaps of symmetric blocks.
@@ -225,23 +245,39 @@ class CutSetSearch {
   void extend_candidate(const ElementSet& down, std::vector<ElementSet>& next_candidates) {
     // The path set is empty if the system is available with everything down.
     const ElementSet path = find_surviving_path_set();
+    const auto with = [&](std::uint32_t element) {
+      ElementSet set = down;
+      set.insert(std::lower_bound(set.begin(), set.end(), element), element);
+      return set;
+    };
+    ElementSet untried;
+    std::vector<std::uint8_t> is_seen(element_up_.size(), 0);
     for (const std::uint32_t path_element : path) {
       const std::uint32_t element = symmetry_.canonical_element(path_element, down);
-      ElementSet next = down;
-      next.insert(std::lower_bound(next.begin(), next.end(), element), element);
-      if (!visited_candidates_.insert(next).second) continue;
-      element_up_[element] = 0;
-      if (is_available_(element_up_)) {
-        next_candidates.push_back(next);
-      } else if (is_minimal(next)) {
-        cut_sets_.insert(next);
+      if (std::exchange(is_seen[element], 1) == 0 &&
+          visited_candidates_.insert(with(element)).second)
+        untried.push_back(element);
+    }
+    const ElementSet critical =
+        find_critical_elements(untried, element_up_, [&] { return is_available_(element_up_); });
+    auto next_critical = critical.begin();
+    for (const std::uint32_t element : untried) {
+      if (next_critical == critical.end() || *next_critical != element) {
+        // Sets of the largest order are not extended, so one shows that the search is incomplete.
+        if (down.size() + 1 < max_order_ || next_candidates.empty())
+          next_candidates.push_back(with(element));
+        continue;
       }
+      ++next_critical;
+      element_up_[element] = 0;
+      if (is_minimal(down)) cut_sets_.insert(with(element));
       element_up_[element] = 1;
     }
   }
 
-  bool is_minimal(const ElementSet& cut) {
-    return std::all_of(cut.begin(), cut.end(), [&](std::uint32_t element) {
+  /// True if each of `elements` is needed for the present outage.
+  bool is_minimal(const ElementSet& elements) {
+    return std::all_of(elements.begin(), elements.end(), [&](std::uint32_t element) {
       element_up_[element] = 1;
       const bool is_needed = is_available_(element_up_);
       element_up_[element] = 0;
@@ -362,18 +398,26 @@ bool is_cut_set_list_complete(std::size_t element_count, const IsAvailableFn& is
   constexpr std::size_t kMaxHittingSets = 2'000;
   std::sort(cuts.begin(), cuts.end());
   std::vector<std::uint8_t> is_single_cut(element_count, 0);  // these are in every hitting set
-  std::vector<ElementSet> hitting_sets{{}};
-  for (const ElementSet& cut : cuts) {
+  std::map<std::uint32_t, std::uint32_t> rank_by_element;     // of the elements of the other cuts
+  ElementSet element_by_rank;
+  std::vector<HittingSet> hitting_sets(1);
+  for (ElementSet& cut : cuts) {
     if (cut.size() == 1) {
       is_single_cut[cut.front()] = 1;
       continue;
     }
-    extend_hitting_sets(hitting_sets, cut);
+    for (std::uint32_t& element : cut) {
+      const auto [entry, is_new] =
+          rank_by_element.try_emplace(element, static_cast<std::uint32_t>(element_by_rank.size()));
+      if (is_new) element_by_rank.push_back(element);
+      element = entry->second;
+    }
+    extend_hitting_sets(hitting_sets, cut, element_by_rank.size() <= 64);
     if (hitting_sets.size() > kMaxHittingSets) return false;
   }
-  return std::all_of(hitting_sets.begin(), hitting_sets.end(), [&](const ElementSet& set) {
+  return std::all_of(hitting_sets.begin(), hitting_sets.end(), [&](const HittingSet& set) {
     std::vector<std::uint8_t> up = is_single_cut;
-    for (const std::uint32_t element : set) up[element] = 1;
+    for (const std::uint32_t rank : set.elements) up[element_by_rank[rank]] = 1;
     return is_available(up);
   });
 }

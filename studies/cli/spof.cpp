@@ -1,6 +1,7 @@
 // `nines spof`: finds the single points of failure, cut sets and importance measures of a topology.
 #include <algorithm>
 #include <cmath>
+#include <functional>
 
 #include <fmt/format.h>
 
@@ -132,9 +133,10 @@ std::string format_spof_csv(const SpofResult& result) {
   };
   std::vector<Row> rows{make_row("", "", false).add(report::importance_measures_row({}, 0))};
   for (const StructuralAnalysis& s : result.services) {
+    std::vector<bool> is_spof(s.basic_events.size());
+    for (const Spof& spof : s.spofs) is_spof[spof.basic_event_index] = true;
     for (std::uint32_t i = 0; i < s.basic_events.size(); ++i) {
-      const bool is_spof = std::ranges::count(s.spofs, i, &Spof::basic_event_index) > 0;
-      rows.push_back(make_row(s.service, element_name(s, i), is_spof)
+      rows.push_back(make_row(s.service, element_name(s, i), is_spof[i])
                          .add(report::importance_measures_row(s, i)));
       for (auto& [column, cell] : rows.back().cells) {
         if (cell.is_number() && std::isinf(cell.as_number())) cell = "inf";
@@ -209,10 +211,11 @@ std::string format_importance(const StructuralAnalysis& s, const report::AnsiSty
   for (std::uint32_t i = 0; i < s.importance.size(); ++i) {
     if (s.importance[i].birnbaum > 0) order.push_back(i);
   }
-  std::ranges::stable_sort(order, [&](std::uint32_t a, std::uint32_t b) {
-    return round_for_sorting(s.importance[a].criticality) >
-           round_for_sorting(s.importance[b].criticality);
-  });
+  std::vector<double> criticality(s.importance.size());
+  for (const std::uint32_t i : order)
+    criticality[i] = round_for_sorting(s.importance[i].criticality);
+  std::ranges::stable_sort(order, std::greater<>(),
+                           [&](std::uint32_t i) { return criticality[i]; });
   constexpr std::size_t kMaxNameWidth = 24;  // keeps the table within 80 columns
   std::size_t width = 10;
   const std::size_t row_count = std::min(order.size(), kMaxRows);

@@ -167,9 +167,10 @@ StructuralAnalysis analyse_structure_with_spofs(const Topology& topology, std::s
   options.simulated_spofs = simulated.spofs;
   StructuralAnalysis analysis = analyse_structure(topology, service, options);
   for (Spof& spof : analysis.spofs) {  // the structure alone cannot tell that an outage is delayed
-    const auto found = std::ranges::find(
-        simulated.spofs, analysis.basic_events[spof.basic_event_index].name, &SimulatedSpof::name);
-    if (found != simulated.spofs.end() && found->reason.starts_with(kRideThroughReason))
+    const std::string& name = analysis.basic_events[spof.basic_event_index].name;
+    const auto found = std::ranges::lower_bound(simulated.spofs, name, {}, &SimulatedSpof::name);
+    if (found != simulated.spofs.end() && found->name == name &&
+        found->reason.starts_with(kRideThroughReason))
       spof.reason = found->reason;
   }
   return analysis;

@@ -8,6 +8,8 @@
 
 #include <fmt/format.h>
 
+#include "topologies/structure/symmetry_classes.hpp"
+
 namespace nines {
 
 namespace {
@@ -61,6 +63,45 @@ class SymmetricBlockClassifier {
     if (!block.empty()) blocks_by_signature[signature].push_back(std::move(block));
   }
 
+  /// Adds the block of a domain, such as a rack or a zone, with its members and their links.
+  /// `classes` must ignore domains.
+  void add_domain_block(std::size_t domain, const std::vector<std::size_t>& members,
+                        const std::vector<std::size_t>& classes) {
+    std::vector<std::size_t> components;
+    std::map<std::size_t, std::size_t> position_by_component;
+    const auto add = [&](std::size_t c) {
+      if (position_by_component.emplace(c, components.size()).second) components.push_back(c);
+    };
+    add(domain);
+    for (const std::size_t c : members) add(c);
+    for (const std::size_t c : members) {
+      for (const std::size_t l : wiring_.links_by_component[c]) add(l);
+    }
+    const auto describe = [&](const std::vector<std::size_t>& references) {
+      std::string text;
+      for (const std::size_t c : references) {
+        const auto inside = position_by_component.find(c);
+        text += inside == position_by_component.end() ? fmt::format("{},", c)
+                                                      : fmt::format("own {},", inside->second);
+      }
+      return text;
+    };
+    std::string signature = "domain";
+    ElementSet block;
+    for (const std::size_t c : components) {
+      const TopologyComponent& component = topology_.components[c];
+      // A common-cause failure is a basic event that the block would leave out.
+      for (const TableEntry& mode : component.failure_modes()) {
+        if (mode.settings.has("strike")) return;
+      }
+      signature +=
+          fmt::format("|{} {} d{} e{}", classes[c], is_basic_event(c),
+                      describe(component.failure_domains), describe(component.link_end_components));
+      append_if_basic_event(c, block);
+    }
+    if (!block.empty()) blocks_by_signature[signature].push_back(std::move(block));
+  }
+
   std::map<std::string, SymmetricBlocks> blocks_by_signature;
 
  private:
@@ -88,6 +129,7 @@ class SymmetricBlockClassifier {
 std::vector<SymmetricBlocks> find_interchangeable_blocks(
     const StructureFunction& function, const ElementByComponent& element_by_component) {
   const Topology& topology = function.topology();
+  if (element_by_component.size() < 2) return {};
   // Candidates: the components that can fail, with each link replaced by its two endpoints.
   std::set<std::size_t> components;
   for (const auto& [c, element] : element_by_component) {
@@ -101,6 +143,16 @@ std::vector<SymmetricBlocks> find_interchangeable_blocks(
   }
   for (const std::size_t c : function.links_and_forwarders()) {
     if (topology.components[c].forwards_traffic) classifier.add_component_block(c, true);
+  }
+  // A small service is searched faster than all domains are compared. Shards can place their keys
+  // and primaries by domain.
+  constexpr std::size_t kMaxTerminalsWithoutDomainBlocks = 64;
+  if (function.terminals().size() > kMaxTerminalsWithoutDomainBlocks &&
+      std::ranges::none_of(topology.groups,
+                           [](const TopologyGroup& g) { return g.shard.has_value(); })) {
+    const std::vector<std::size_t> classes = compute_symmetry_classes(topology, CompareDomains::no);
+    for (const auto& [domain, members] : function.wiring().members_by_domain)
+      classifier.add_domain_block(domain, members, classes);
   }
   std::vector<SymmetricBlocks> result;
   for (auto& [signature, blocks] : classifier.blocks_by_signature) {

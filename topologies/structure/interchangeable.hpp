@@ -14,7 +14,7 @@ namespace nines {
 /// Maps each component that can fail to the index of its basic event.
 using ElementByComponent = std::map<std::size_t, std::uint32_t>;
 
-/// Returns classes of interchangeable blocks, each block a component with its links.
+/// Returns classes of interchangeable blocks, each a component or a domain with its links.
 std::vector<SymmetricBlocks> find_interchangeable_blocks(
     const StructureFunction& function, const ElementByComponent& element_by_component);
 

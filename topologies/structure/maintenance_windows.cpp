@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <numeric>
 
+#include "engine/solve/critical_elements.hpp"
 #include "models/mechanisms/maintenance.hpp"
 #include "topologies/structure/interchangeable.hpp"
 #include "topologies/structure/shard_quorum.hpp"
@@ -10,8 +11,8 @@
 namespace nines {
 namespace {
 
-/// The search for risky windows stops after about this many calls of the structure function.
-constexpr std::size_t kMaxStructureFunctionCalls = 5'000;
+/// The search for risky windows stops after testing about this many components.
+constexpr std::size_t kMaxTestedComponents = 5'000;
 
 /// Returns, for each component, the first component that is interchangeable with it.
 std::vector<std::size_t> find_symmetry_representatives(const StructureFunction& function,
@@ -34,21 +35,17 @@ std::vector<MaintenanceImpact> find_risky_maintenance_windows(
   std::vector<MaintenanceImpact> windows;
   if (topology.planned_work.empty()) return windows;
   const std::vector<std::size_t> representative = find_symmetry_representatives(function, relevant);
-  std::set<std::size_t> permanent_spofs;  // SPOFs even without maintenance
   ComponentStates up(topology.components.size(), 1);
   const ShardPrimaryMajorityChecker quorum(function);
-  const auto is_spof = [&](std::size_t component) {
-    const ComponentStates before = quorum.empty() ? ComponentStates{} : up;
-    up[component] = 0;
-    const bool is_down =
-        !function.is_available(up) || !quorum.explain_quorum_loss(before, up).empty();
-    up[component] = 1;
-    return is_down;
+  const auto spofs_among = [&](const std::vector<std::size_t>& candidates) {
+    const ComponentStates before = up;
+    return find_critical_elements(candidates, up, [&] {
+      return function.is_available(up) && quorum.explain_quorum_loss(before, up).empty();
+    });
   };
-  for (const std::size_t c : relevant) {
-    if (representative[c] != c ? permanent_spofs.count(representative[c]) > 0 : is_spof(c))
-      permanent_spofs.insert(c);
-  }
+  std::vector<std::size_t> candidates(relevant.begin(), relevant.end());
+  std::erase_if(candidates, [&](std::size_t c) { return representative[c] != c; });
+  const std::vector<std::size_t> permanent_spofs = spofs_among(candidates);  // without maintenance
   std::size_t evaluations = 0;
   for (const PlannedWork& maintenance : topology.planned_work) {
     const std::vector<std::vector<std::size_t>>& members = maintenance.components_by_target;
@@ -57,7 +54,7 @@ std::vector<MaintenanceImpact> find_risky_maintenance_windows(
     const std::size_t batch_size = std::min(max_unavailable, members.size());
     std::set<std::vector<std::size_t>> harmless_batches;  // to skip batches symmetric to these
     for (std::size_t first = 0; batch_size > 0 && first < members.size(); first += batch_size) {
-      if (evaluations > kMaxStructureFunctionCalls) return windows;
+      if (evaluations > kMaxTestedComponents) return windows;
       MaintenanceImpact window{maintenance.name, {}, true, {}};
       const std::size_t end = std::min(first + batch_size, members.size());
       std::vector<std::size_t> batch_signature;
@@ -69,11 +66,14 @@ std::vector<MaintenanceImpact> find_risky_maintenance_windows(
         window.out_of_service.push_back(topology.components[members[m][0]].name);
       }
       window.is_service_available = function.is_available(up);
-      for (const std::size_t c : relevant) {
-        if (!window.is_service_available || up[c] == 0 || permanent_spofs.count(c) > 0) continue;
-        ++evaluations;
-        if (is_spof(c)) window.new_spofs.push_back(topology.components[c].name);
-      }
+      candidates.assign(relevant.begin(), relevant.end());
+      std::erase_if(candidates, [&](std::size_t c) {
+        return !window.is_service_available || up[c] == 0 ||
+               std::ranges::binary_search(permanent_spofs, representative[c]);
+      });
+      evaluations += candidates.size();
+      for (const std::size_t c : spofs_among(candidates))
+        window.new_spofs.push_back(topology.components[c].name);
       for (std::size_t m = first; m < end; ++m) up[members[m][0]] = 1;
       if (window.is_service_available && window.new_spofs.empty()) {
         harmless_batches.insert(std::move(batch_signature));

@@ -133,8 +133,9 @@ class StaticModelAssumptionChecker {
     }
   }
 
-  std::size_t count_failure_modes_repaired_by(const std::string& crew_name) const {
-    std::size_t mode_count = 0;
+  std::size_t count_failure_modes_repaired_by(const std::string& crew_name) {
+    std::size_t& mode_count = mode_count_by_crew_[crew_name];
+    if (mode_count > 0) return mode_count;
     for (const TopologyComponent& component : topology_.components) {
       for (const TableEntry& entry : component.failure_modes()) {
         if (!entry.settings.has("repair")) continue;
@@ -232,6 +233,7 @@ class StaticModelAssumptionChecker {
   const StructureFunction& structure_function_;
   std::set<std::string> violations_;
   std::set<std::string> ignored_outage_causes_;
+  std::map<std::string, std::size_t> mode_count_by_crew_;
   bool has_ignored_spof_ = false;
 };
 
@@ -290,13 +292,39 @@ double nines_gained(double before, double after) {
   return std::log10(before / after);
 }
 
-std::vector<std::vector<ElementSet>> group_cuts_by_element(const std::vector<ElementSet>& cuts,
-                                                           std::size_t element_count) {
-  std::vector<std::vector<ElementSet>> by_element(element_count);
+/// Returns, for each element, the probability that a cut set that contains it has failed.
+std::vector<double> probability_of_cuts_by_element(const std::vector<ElementSet>& cuts,
+                                                   const std::vector<double>& q) {
+  std::vector<std::vector<ElementSet>> others_by_element(q.size());
   for (const ElementSet& cut : cuts) {
-    for (const std::uint32_t element : cut) by_element[element].push_back(cut);
+    for (const std::uint32_t element : cut)
+      std::erase(others_by_element[element].emplace_back(cut), element);
   }
-  return by_element;
+  // With the other elements renumbered, the equal members of a group all pose the same problem.
+  std::vector<ElementSet> previous_sets;
+  std::vector<double> previous_q;
+  double p_others = 0.0;
+  std::vector<double> probabilities;
+  for (std::vector<ElementSet>& sets : others_by_element) {
+    std::map<std::uint32_t, std::uint32_t> rank_by_element;
+    for (const ElementSet& set : sets) {
+      for (const std::uint32_t element : set) rank_by_element.try_emplace(element, 0);
+    }
+    std::vector<double> q_by_rank;
+    for (auto& [element, rank] : rank_by_element) {
+      rank = static_cast<std::uint32_t>(q_by_rank.size());
+      q_by_rank.push_back(q[element]);
+    }
+    for (ElementSet& set : sets) {
+      for (std::uint32_t& element : set) element = rank_by_element[element];
+    }
+    if (sets != previous_sets || q_by_rank != previous_q)
+      p_others = probability_of_any_cut(sets, q_by_rank);
+    probabilities.push_back(q[probabilities.size()] * p_others);
+    previous_sets = std::move(sets);
+    previous_q = std::move(q_by_rank);
+  }
+  return probabilities;
 }
 
 void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction& function,
@@ -344,7 +372,9 @@ void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction
     outages_per_s += result.birnbaum[i] * analysis.basic_events[i].failures_per_s;
   }
   if (!options.evaluation_time_s) analysis.outages_per_s = outages_per_s;
-  const auto cuts_by_element = group_cuts_by_element(analysis.cut_sets.sets, n);
+  const std::vector<double> cuts_probability =
+      analysis.cut_sets.is_complete ? probability_of_cuts_by_element(analysis.cut_sets.sets, q)
+                                    : std::vector<double>{};
   for (std::size_t i = 0; i < n; ++i) {
     const BasicEvent& element = analysis.basic_events[i];
     const double if_up = result.unavailability_if_up[i];
@@ -360,9 +390,7 @@ void compute_probabilities(StructuralAnalysis& analysis, const StructureFunction
     if (!options.evaluation_time_s && outages_per_s > 0) {
       importance.barlow_proschan = birnbaum * element.failures_per_s / outages_per_s;
     }
-    if (analysis.cut_sets.is_complete) {
-      importance.fussell_vesely = probability_of_any_cut(cuts_by_element[i], q) / u;
-    }
+    if (analysis.cut_sets.is_complete) importance.fussell_vesely = cuts_probability[i] / u;
     importance.nines_gained_if_duplicated = nines_gained(u, if_up + q[i] * q[i] * birnbaum);
     importance.nines_gained_if_mttr_halved =
         nines_gained(u, if_up + element.down_probability_if_mttr_halved * birnbaum);

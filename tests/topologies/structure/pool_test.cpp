@@ -168,6 +168,20 @@ TEST(Pool, ListsTheSmallestCutSetsWhenThereAreTooMany) {
   EXPECT_EQ(some.sets, pairs.sets);
 }
 
+/// The general search swaps whole racks and zones; the pool's diagram uses no symmetry.
+TEST(Pool, HasTheCutSetsThatTheSearchFindsBySymmetry) {
+  const Topology topology = topology_from_yaml(pods_of_racks_yaml(3, 11));
+  const auto cuts = [&](std::size_t min_pool_members) {
+    return analyse_structure(
+               topology, 0,
+               {.compute_probabilities = false, .min_pool_members_for_cut_sets = min_pool_members})
+        .cut_sets.sets;
+  };
+  const std::vector<ElementSet> of_pool = cuts(1);
+  EXPECT_GT(of_pool.size(), 100U);
+  EXPECT_EQ(of_pool, cuts(1'000));
+}
+
 TEST(Pool, TruncatedDiagramGivesBoundsAroundTheExactValue) {
   const Topology topology = topology_from_yaml(pods_of_racks_yaml(4, 60));
   const StructuralAnalysis exact = analyse_structure(topology, 0, {.max_cut_order = 1});
