@@ -168,8 +168,8 @@ SignalId ModelBuilder::nonzero_signal(VariableId id) {
 }
 
 SignalId ModelBuilder::equals_signal(VariableId id, int value) {
-  return find_or_add_flag_signal(id, value,
-                                 fmt::format("{}={}", model_.variables[index(id)].name, value));
+  // The variable's name is left out, because a model can have a million such signals.
+  return find_or_add_flag_signal(id, value, fmt::format("={}", value));
 }
 
 VariableId ModelBuilder::variable_tested_by(SignalId flag) const {

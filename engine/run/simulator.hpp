@@ -281,8 +281,8 @@ class Simulator final : public ReactionContext {
   std::vector<ModeInfo> failure_modes_;
   std::vector<FastPathMode> fast_path_modes_;
   std::vector<SignalInfo> signals_;
-  std::vector<Signal::GateLink> gate_links_;
-  std::vector<Signal::FunctionLink> function_links_;
+  const Signal::GateLink* gate_links_ = nullptr;
+  const Signal::FunctionLink* function_links_ = nullptr;
   std::vector<GateInfo> gates_;
   std::vector<DistributionInfo> distributions_;
 

@@ -40,7 +40,6 @@ Simulator::Simulator(const Model& model, SimulatorOptions options, std::vector<O
         function, [&](SignalId id) { return model.initial_state.signal_values[index(id)] != 0; }));
   }
   wake_queue_.reserve(64);
-  unreported_signals_.reserve(model.signals.size());
 }
 
 void Simulator::build_failure_mode_table() {
@@ -60,8 +59,10 @@ void Simulator::build_failure_mode_table() {
 }
 
 void Simulator::build_signal_tables() {
-  gate_links_ = model_.reader_gates_by_signal.items;
-  function_links_ = model_.reader_functions_by_signal.items;
+  gate_links_ = model_.reader_gates_by_signal.items.data();
+  function_links_ = model_.reader_functions_by_signal.items.data();
+  signals_.reserve(model_.signals.size());
+  gates_.reserve(model_.gates.size());
   for (std::size_t i = 0; i < model_.signals.size(); ++i) {
     const bool is_observed = model_.signals[i].is_observed;
     signals_.push_back({model_.reader_gates_by_signal.offsets[i],

@@ -114,8 +114,8 @@ Estimate estimate_ratio(const BivariateRunSums& sums, double confidence) {
   if (!(value > 0)) return {0.0, 0.0, kUnbounded};
   if (sums.runs_added < 2) {
     const double tail = 0.5 * (1.0 - confidence);
-    return {value, sums.x / boost::math::gamma_p_inv(sums.y, 1.0 - tail, BoostPolicy()),
-            sums.x / boost::math::gamma_p_inv(sums.y, tail, BoostPolicy())};
+    return {value, sums.x / gamma_quantile(sums.y, sums.y, 1.0 - tail),
+            sums.x / gamma_quantile(sums.y, sums.y, tail)};
   }
   const auto m = static_cast<double>(sums.runs_added);
   const double squares = sums.xx - 2.0 * value * sums.xy + value * value * sums.yy;
