@@ -1,15 +1,32 @@
 // The Simulator's support for periodic events that are computed instead of simulated.
 #include <algorithm>
+#include <cmath>
 
 #include "engine/run/simulator.hpp"
 
 namespace nines {
+namespace {
+
+/// True if `source` fires after simultaneous timers of `reaction`.
+bool fires_after_timers_of(const Model& model, EventSourceId source, ReactionId reaction) {
+  const std::size_t first_timer = index(model.event_source(TimerId{}));
+  return source != kNone<EventSourceId> && index(source) >= first_timer &&
+         model.timers[index(source) - first_timer].owner > reaction;
+}
+
+}  // namespace
 
 bool Simulator::try_reset_periodically(FluidId id, double period_s) {
   if (event_observer_ != nullptr) return false;
-  if (state_.fluids[index(id)].reset_period_s == period_s) return true;
+  FluidState& fluid = state_.fluids[index(id)];
+  if (fluid.reset_period_s == period_s) return true;
   advance_fluid_to_now(id);
-  state_.fluids[index(id)].reset_period_s = period_s;
+  // A reset that is due now still happens if a timer for it would have fired before this event.
+  if (fluid.reset_period_s > 0 &&
+      fires_after_timers_of(model_, causal_chain_.root_cause, current_reaction_) &&
+      std::fmod(state_.now_s, fluid.reset_period_s) == 0)
+    fluid.level = 0.0;
+  fluid.reset_period_s = period_s;
   return true;
 }
 

@@ -48,7 +48,7 @@ double acknowledged_writes_per_s(const StateView& state, const std::vector<Write
 }
 
 bool all_writes_served(const StateView& state, const std::vector<WriteSource>& sources) {
-  constexpr double kRoundingTolerance = 1e-9;
+  constexpr double kWriteRateTolerance = 1e-9;
   double offered_per_s = 0.0;
   bool all_available = true;
   for (const WriteSource& source : sources) {
@@ -57,7 +57,7 @@ bool all_writes_served(const StateView& state, const std::vector<WriteSource>& s
     offered_per_s += state.numeric_output(source.rate_source, offered_rate_index(source));
   }
   return all_available &&
-         acknowledged_writes_per_s(state, sources) >= offered_per_s * (1.0 - kRoundingTolerance);
+         acknowledged_writes_per_s(state, sources) >= offered_per_s * (1.0 - kWriteRateTolerance);
 }
 
 }  // namespace nines

@@ -100,9 +100,9 @@ std::string format_rate(double per_s, const std::string& load_unit) {
 /// Returns the workload unit of the first service that uses `group` and names one, or "".
 std::string unit_of_load(const Topology& topology, std::size_t group) {
   for (const TopologyService& service : topology.services) {
-    if (!service.has_workload() || !contains(service.groups(), group)) continue;
+    if (!service.has_workload()) continue;
     const Settings& workload = service.settings.map("workload");
-    if (workload.has("unit")) return workload.text("unit");
+    if (workload.has("unit") && contains(service.groups(), group)) return workload.text("unit");
   }
   return {};
 }

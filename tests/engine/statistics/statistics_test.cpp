@@ -180,6 +180,12 @@ TEST(RatioEstimate, AssumesExponentialLengthsForASingleRun) {
   EXPECT_NEAR(e.high, 10.0 / 0.0253178, 1e-2);
 }
 
+TEST(RatioEstimate, HandlesAHugeCountInASingleRun) {
+  BivariateRunSums sums;
+  sums.add(2e12, 1e12);
+  EXPECT_NEAR(estimate_ratio(sums, 0.95).high, 2.0 * (1.0 + 1.96e-6), 1e-9);
+}
+
 TEST(RatioEstimate, CoversTheMeanLengthOfExponentialOutages) {
   std::mt19937_64 random(4);
   std::exponential_distribution<double> length(1.0 / 7.0);

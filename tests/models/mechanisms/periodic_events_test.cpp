@@ -122,6 +122,17 @@ TEST(PeriodicEvents, ATotalLossLosesTheWritesSinceTheLatestBackup) {
   }
 }
 
+TEST(PeriodicEvents, ABackupPrecedesMaintenanceThatStartsAtTheSameInstant) {
+  for (const char* keys : {kBackedUpQuorum, kBackedUpPrimary}) {
+    const double loss_s = 10 * kDay_s + 500;
+    const std::string sections =
+        "maintenance: {stop: {of: db, when: {at: 10d}, at_a_time: 2, takes: 1h}}\n"
+        "faults:\n" +
+        disk_fault_yaml("db-1", loss_s) + disk_fault_yaml("db-2", loss_s);
+    EXPECT_NEAR(lost_writes(pair_yaml(keys, sections), 20 * kDay_s), 0.0, 1e-6) << keys;
+  }
+}
+
 TEST(PeriodicEvents, AFailoverLosesTheWritesSinceTheLatestSnapshotThatArrived) {
   const auto lost_at = [](double at_s) {
     return lost_writes(pair_yaml(kSnapshots, "faults:\n" + disk_fault_yaml("db-1", at_s)), kDay_s);

@@ -311,7 +311,8 @@ TEST(DataLossPrice, EntersTheLifetimeCostsAndThePaymentsByYear) {
 
 TEST(PlanCosts, SlowPlanDecidesAClearDifferenceInANoisyCost) {
   // Lost writes make backups alone cost about 23,000 EUR a year, against 11,000 with a replica.
-  // The paired tests alone need 6,400 runs of each design, and each run has 1,825 backups.
+  // The paired tests alone need 6,400 runs of each design, and each run has 1,825 backups,
+  // which are events because their interval is random.
   const LoadedStudy loaded =
       load_inline_study("factors: {servers: {count: 'db-[1..2]', values: [1, 2]}}\n",
                         R"(components:
@@ -322,7 +323,7 @@ TEST(PlanCosts, SlowPlanDecidesAClearDifferenceInANoisyCost) {
     cost: {buy: 15000 EUR, run: 200 EUR/month}
 groups:
   db: {policy: primary_replica, members: db-*, replication: {lag: 30s}, detection: perfect,
-       backup: {every: 1d, restore: 6h}}
+       backup: {every: uniform(23h 25h), restore: 6h}}
 services: {orders: {from: clerks, through: db, workload: {writes: 10/min}}}
 costs: {lost_write: 20 EUR}
 )");
