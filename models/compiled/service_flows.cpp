@@ -23,6 +23,13 @@ bool saturation_can_cause_downtime(const ServingGraph& graph) {
          std::ranges::any_of(graph.vertices, can_lose_all_capacity);
 }
 
+Passage passage_of_calls(const StageShares& callee) {
+  // A callee without a serving member takes its callers down, so this is needed only in odd states.
+  const bool is_down = !callee.passage.is_available || callee.passage.passed_share == 0.0;
+  return {.needs_whole_graph = callee.passage.needs_whole_graph || is_down,
+          .success_share = callee.passage.passed_share};
+}
+
 /// Returns the distribution of the sum of two independent delays. An empty one is no delay.
 std::vector<RetryDelay> sum_of_delays(const std::vector<RetryDelay>& a,
                                       const std::vector<RetryDelay>& b) {
@@ -55,6 +62,7 @@ RouteFlows::RouteFlows(const ServiceParts& parts, FailoverTiming failover)
 
 void RouteFlows::set_stage(std::uint32_t stage, const StageShares& shares) {
   stages_[stage].shares = &shares;
+  if (parts_.stages[stage].is_callee) return set_passage(stage, passage_of_calls(shares));
   if (tracks_loads_ && !shares.queues.empty()) {
     stale_loads_.add(stage);
     stale_passages_.add(stage);
@@ -96,6 +104,7 @@ void RouteFlows::update_route(std::uint32_t r) {
     flow.passage = flow.passage + segments_[s].passage.sum();
   flow.offered_per_s = update_offered_rate(r, flow.passage.is_available);
   flow.passage.is_saturated = false;
+  if (!flow.passage.is_available) flow.passage.needs_whole_graph = false;
   double per_s = flow.passage.is_available ? flow.offered_per_s : 0.0;
   for (std::uint32_t s = route.first_segment; s < route.end_segment; ++s) {
     const Passage& passage = segments_[s].passage.sum();
@@ -107,6 +116,8 @@ void RouteFlows::update_route(std::uint32_t r) {
   flow.served_per_s =
       per_s > flow.offered_per_s * (1.0 - kShareTolerance) ? flow.offered_per_s : per_s;
   if (flow == routes_[r].flow) return;
+  routes_needing_whole_graph_ +=
+      int{flow.passage.needs_whole_graph} - int{routes_[r].flow.passage.needs_whole_graph};
   routes_[r].flow = flow;
   changed_routes_.add(r);
 }
@@ -115,12 +126,13 @@ void RouteFlows::update_route(std::uint32_t r) {
 double RouteFlows::update_offered_rate(std::uint32_t r, bool is_available) {
   const ServiceParts::Route& route = parts_.routes[r];
   const RouteState& state = routes_[r];
-  if (route.miss_route < 0) return state.demand_per_s * (1.0 - state.cache_hit_share);
+  const double hit_ratio = parts_.graph->routes[r].hit_ratio;
+  if (hit_ratio == 0.0) return state.demand_per_s * (1.0 - state.cache_hit_share);
   const std::uint32_t cache = parts_.segments[route.end_segment - 1].stages.back().target;
-  const double hit_share =
-      is_available ? parts_.graph->routes[r].hit_ratio * stages_[cache].shares->warm_share : 0.0;
+  const double hit_share = is_available ? hit_ratio * stages_[cache].shares->warm_share : 0.0;
   const auto misses = static_cast<std::uint32_t>(route.miss_route);
-  if (std::exchange(routes_[misses].cache_hit_share, hit_share) != hit_share)
+  if (route.miss_route >= 0 &&
+      std::exchange(routes_[misses].cache_hit_share, hit_share) != hit_share)
     stale_routes_.add(misses);
   return state.demand_per_s * hit_share;
 }
@@ -145,6 +157,7 @@ void RouteFlows::update_loads(std::uint32_t stage) {
 
 Passage RouteFlows::passage_through_queues(std::uint32_t stage) const {
   const StageShares& shares = *stages_[stage].shares;
+  if (parts_.stages[stage].is_callee) return passage_of_calls(shares);
   Passage passage = shares.passage;
   if (!tracks_loads_ || shares.queues.empty() || !passage.is_available) return passage;
   const std::vector<ServiceParts::Link>& vertices = parts_.stages[stage].queues;
@@ -169,7 +182,6 @@ Passage RouteFlows::passage_through_queues(std::uint32_t stage) const {
 void RouteFlows::set_passage(std::uint32_t stage, const Passage& passage) {
   Passage& current = stages_[stage].passage;
   if (passage == current) return;
-  stages_needing_whole_graph_ += int{passage.needs_whole_graph} - int{current.needs_whole_graph};
   current = passage;
   for (const ServiceParts::Link segment : parts_.stages[stage].segments) {
     if (segments_[segment.target].passage.set(segment.position, passage))
@@ -184,6 +196,7 @@ ResponseTimeDistribution RouteFlows::response_distribution(std::size_t route) co
   for (std::uint32_t s = parts_.routes[route].first_segment; s < parts_.routes[route].end_segment;
        ++s) {
     for (const ServiceParts::Link stage : parts_.segments[s].stages) {
+      if (parts_.stages[stage.target].is_callee) continue;
       const StageState& state = stages_[stage.target];
       const std::uint64_t delay_hash = state.shares->passage.response_hash;
       const std::uint64_t queue_hash = state.passage.response_hash - delay_hash;

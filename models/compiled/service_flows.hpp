@@ -84,7 +84,7 @@ class RouteFlows {
   StaleSet& changed_routes() { return changed_routes_; }
   StaleSet& changed_usages() { return changed_usages_; }
   /// True if the flows may be wrong, because a stage is in a state that parts cannot express.
-  bool needs_whole_graph() const { return stages_needing_whole_graph_ > 0; }
+  bool needs_whole_graph() const { return routes_needing_whole_graph_ > 0; }
   const Flow& flow(std::size_t route) const { return routes_[route].flow; }
   double load_per_s(std::size_t vertex) const { return vertex_loads_[vertex].sum(); }
   /// Equal for all routes with the same `response_hash`. Stages without queues are left out.
@@ -121,7 +121,7 @@ class RouteFlows {
   std::vector<SegmentState> segments_;
   std::vector<RouteState> routes_;
   std::vector<SumTree<double>> vertex_loads_;  ///< over the stages that the vertex is in
-  int stages_needing_whole_graph_ = 0;
+  int routes_needing_whole_graph_ = 0;
   StaleSet stale_routes_{parts_.routes.size()};
   StaleSet stale_loads_{parts_.stages.size()};     ///< by stage
   StaleSet stale_queues_{parts_.vertices.size()};  ///< the load has changed

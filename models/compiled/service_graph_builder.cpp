@@ -61,7 +61,7 @@ ServingGraphBuilder::ServingGraphBuilder(const NetworkGraph& network, ConditionG
 }
 
 void ServingGraphBuilder::add_service(const ServiceSpec& spec, std::size_t spec_index) {
-  any_service_has_load_ = any_service_has_load_ || spec.has_load;
+  has_load_ = spec.has_load;  // the same for all services that share a graph
   ServingGraph::Service service;
   service.has_load = spec.has_load;
   service.min_served_share = spec.min_served_share;
@@ -163,9 +163,21 @@ ServingSubgraph ServingGraphBuilder::subgraph_of_stage(const std::vector<int>& g
   steps.push_back({groups.size() == 1 ? Kind::one : Kind::any, {}});
   for (const int g : groups)
     steps.back().groups.push_back(group_by_index_[static_cast<std::size_t>(g)]);
-  ServingSubgraph result =
-      subgraph(std::move(spec), std::move(steps), network_.has_network ? &attachment : nullptr);
+  ServingSubgraph result = subgraph(std::move(spec), std::move(steps), &attachment);
   std::ranges::replace(result.groups, &earlier_step, nullptr);
+  return result;
+}
+
+ServingSubgraph ServingGraphBuilder::subgraph_of_vertex(int vertex) const {
+  ServiceSpec spec;
+  spec.client = specs_.front()->client;
+  CompiledGroup group;
+  group.members.push_back(
+      {component_by_vertex_[static_cast<std::size_t>(vertex)], nullptr, kNone<SignalId>});
+  const ClientAttachment no_network;
+  ServingSubgraph result =
+      subgraph(std::move(spec), {{ServingGraph::RouteStep::Kind::one, {&group}}}, &no_network);
+  result.groups = {nullptr};
   return result;
 }
 
@@ -179,11 +191,13 @@ ServingSubgraph ServingGraphBuilder::subgraph_of_dependencies(std::size_t servic
 
 ServingSubgraph ServingGraphBuilder::subgraph(ServiceSpec spec,
                                               std::vector<ServiceSpec::Step> steps,
-                                              const ClientAttachment* attachment) const {
-  spec.has_load = any_service_has_load_;
+                                              const ClientAttachment* stage_attachment) const {
+  const bool uses_attachment = stage_attachment != nullptr && network_.has_network;
+  spec.has_load = has_load_;
   spec.paths = {{std::move(steps), spec.has_load ? 1.0 : 0.0}};
   ServingGraphBuilder inner(network_, condition_gates_, model_,
-                            graph_->uses_shared_reachability || attachment != nullptr);
+                            graph_->uses_shared_reachability || uses_attachment);
+  inner.includes_calls_ = stage_attachment == nullptr;
   inner.add_service(spec, 0);
   ServingGraph& graph = *inner.graph_;
   // A called dependency may be an end point of the network only because of another route.
@@ -196,9 +210,9 @@ ServingSubgraph ServingGraphBuilder::subgraph(ServiceSpec spec,
       const int a = vertex_of(pair.first);
       const int b = vertex_of(pair.second);
       // The client is the inner graph's first vertex, and so the first of each pair.
-      inner.set_reachability_signal(pair, attachment != nullptr
-                                              ? attachment->is_attached[static_cast<std::size_t>(b)]
-                                              : reachability_signals_.at(std::minmax(a, b)));
+      inner.set_reachability_signal(
+          pair, uses_attachment ? stage_attachment->is_attached[static_cast<std::size_t>(b)]
+                                : reachability_signals_.at(std::minmax(a, b)));
     }
   }
   inner.add_network();
@@ -465,7 +479,7 @@ std::vector<ServingGraph::AnyOf> ServingGraphBuilder::compile_dependencies(
 std::vector<ServingGraph::AnyOf> ServingGraphBuilder::compile_called_dependencies(
     std::vector<CompiledAnyOf> calls) {
   std::erase_if(calls, [&](const auto& call) {
-    return !any_service_has_load_ || !may_fail_some_requests(call);
+    return !has_load_ || !includes_calls_ || !may_fail_some_requests(call);
   });
   return compile_dependencies(calls);
 }

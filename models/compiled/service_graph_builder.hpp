@@ -65,12 +65,14 @@ class ServingGraphBuilder {
 
   /// Returns a graph of route `route` at one request per second, with all that it depends on.
   ServingSubgraph subgraph_of_route(std::size_t route) const;
-  /// Likewise for a route with one step, whose `groups` are alternatives. In a network, the client
-  /// reaches the attached members. If `is_open` is set, an earlier step is available while it is
-  /// true.
+  /// Likewise for a route with one step, whose `groups` are alternatives, and which makes no calls.
+  /// In a network, the client reaches the attached members. If `is_open` is set, it is the only
+  /// condition of an earlier step.
   ServingSubgraph subgraph_of_stage(const std::vector<int>& groups,
                                     const ClientAttachment& attachment,
                                     SignalId is_open = kNone<SignalId>) const;
+  /// Likewise for a step that is one vertex. Only without a network.
+  ServingSubgraph subgraph_of_vertex(int vertex) const;
   /// Returns a graph with the conditions and network dependencies of a service, and no steps.
   ServingSubgraph subgraph_of_dependencies(std::size_t service) const;
 
@@ -91,8 +93,9 @@ class ServingGraphBuilder {
   void propagate_active_member_tracking();
   void register_utilisation_groups();
   void collect_peak_hour_loads();
+  /// `stage_attachment` is null unless the subgraph is a stage.
   ServingSubgraph subgraph(ServiceSpec spec, std::vector<ServiceSpec::Step> steps,
-                           const ClientAttachment* attachment = nullptr) const;
+                           const ClientAttachment* stage_attachment = nullptr) const;
   ServingGraph::Bit input_bit(SignalId signal) { return graph_->input_bit(signal); }
 
   const NetworkGraph& network_;
@@ -111,7 +114,8 @@ class ServingGraphBuilder {
   std::vector<const CompiledGroup*> usage_groups_;
   std::map<std::pair<int, int>, SignalId> reachability_signals_;  ///< lower vertex first
 
-  bool any_service_has_load_ = false;
+  bool has_load_ = false;
+  bool includes_calls_ = true;
   CouldServeQueries could_serve_queries_;
 };
 

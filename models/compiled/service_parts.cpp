@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "models/compiled/service_attachment.hpp"
+#include "models/compiled/service_callees.hpp"
 #include "models/compiled/service_graph_builder.hpp"
 #include "models/compiled/serving_pools.hpp"
 
@@ -79,6 +80,14 @@ bool makes_any_calls(const ServingGraph& graph) {
          std::ranges::any_of(graph.routes, makes_calls);
 }
 
+bool has_independent_stages(const ServingGraph& graph) {
+  if (!makes_any_calls(graph)) return !graph.has_network || can_use_client_attachment(graph);
+  return !graph.has_network &&
+         std::ranges::all_of(graph.routes, [&](const ServingGraph::Route& route) {
+           return callees_of_every_request(graph, route).has_value();
+         });
+}
+
 /// Clears the signals of a finalised graph, whose evaluation uses only their input bits.
 void forget_signals(ServingGraph& graph) {
   for (ServingGraph::Vertex& vertex : graph.vertices) {
@@ -132,6 +141,12 @@ bool has_dominant_part(const ServingGraph& graph, PartKind kind) {
       }
     }
   }
+  for (std::size_t g = 0; kind == PartKind::stage && g < graph.groups.size(); ++g) {
+    if (is_counted[g]) continue;  // the others are nested in a group, or are dependencies
+    largest = std::max(largest, graph.groups[g].leaf_count);
+  }
+  if (kind == PartKind::stage && makes_any_calls(graph))
+    total = std::max(total, static_cast<int>(graph.vertices.size()));
   return 4 * largest > 3 * total;
 }
 
@@ -171,6 +186,7 @@ class GraphSplitter {
     result_.routes[r].first_segment = next_index_in(result_.segments);
     std::uint32_t next_stage = next_index_in(result_.stages);
     if (kind_ == PartKind::route) add_part(builder_.subgraph_of_route(r));
+    if (kind_ == PartKind::stage && has_calls_) add_callee_segment(r);
     for (const ServingGraph::RouteStep& step : route.steps) {
       const bool has_queues = !queues_of(graph_, step.groups).empty();
       if (&step == &route.steps.front() || has_queues || result_.segments.back().has_queues)
@@ -187,6 +203,21 @@ class GraphSplitter {
       add_reader(bit, {Reader::Kind::route_load, r});
     for (const auto& [bit, factor] : route.surge_and_growth_factors)
       add_reader(bit, {Reader::Kind::route_load, r});
+  }
+
+  void add_callee_segment(std::uint32_t r) {
+    result_.segments.push_back({.route = r});
+    const Callees callees = callees_of_every_request(graph_, graph_.routes[r]).value_or(Callees{});
+    for (const auto& [vertex, group] : callees) {
+      const auto [entry, is_new] =
+          stage_by_callee_.try_emplace({vertex, group}, next_index_in(result_.stages));
+      if (is_new) {
+        add_part(vertex >= 0 ? builder_.subgraph_of_vertex(vertex)
+                             : builder_.subgraph_of_stage({group}, attachment_));
+        result_.stages.back().is_callee = true;
+      }
+      add_to_last_segment(entry->second);
+    }
   }
 
   std::uint32_t find_or_add_stage(const std::vector<int>& stage) {
@@ -293,6 +324,7 @@ class GraphSplitter {
   ServiceParts result_;
   std::map<SignalId, ServingGraph::Bit> bit_by_signal_;
   std::map<std::vector<int>, std::uint32_t> stage_by_groups_;
+  std::map<std::pair<int, int>, std::uint32_t> stage_by_callee_;
   std::map<std::uint32_t, std::uint32_t> dependency_part_by_service_;
   std::map<std::size_t, std::vector<std::uint32_t>> shapes_by_input_count_;
 };
@@ -313,9 +345,7 @@ PartKind choose_part_kind(const ServingGraphBuilder& builder) {
   const bool has_many_services = graph.services.size() > max_size;
   if (!has_many_services && size_of_cache_key(graph) <= max_size) return PartKind::none;
   if (!has_no_load_feedback(graph) || !has_only_local_usages(graph)) return PartKind::none;
-  const bool has_independent_stages =
-      !makes_any_calls(graph) && (!graph.has_network || can_use_client_attachment(graph));
-  const PartKind kind = has_independent_stages ? PartKind::stage : PartKind::route;
+  const PartKind kind = has_independent_stages(graph) ? PartKind::stage : PartKind::route;
   if (!has_many_services && has_dominant_part(graph, kind)) return PartKind::none;
   // Each route has its own copy of the switches and routers.
   constexpr std::size_t kMaxCopiedForwarders = 200'000;

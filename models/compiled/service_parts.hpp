@@ -6,6 +6,7 @@
 //    route if calls to dependencies or the network tie its stages together.
 //  - Shape: the graph of a part. Equal shards or groups have the same shape, and share a cache.
 //  - Stage: one group of an `all` step, or any other step. It passes on a share of its requests.
+//    A dependency that every request calls is also a stage.
 //  - Segment: stages of one route that all get the same requests, or whose load does not matter.
 //  - Queue: a member with limited capacity. Its load is the sum over the stages that it is in.
 //
@@ -54,6 +55,7 @@ struct ServiceParts {
     /// Saturation here has effects that only the whole graph computes: a backlog, or failed calls.
     bool saturation_needs_whole_graph = false;
     bool is_cache = false;
+    bool is_callee = false;  ///< a dependency: it gets no load, and only its errors count
   };
   struct Segment {
     std::uint32_t route = 0;
@@ -63,7 +65,7 @@ struct ServiceParts {
   struct Route {
     std::uint32_t first_segment = 0;
     std::uint32_t end_segment = 0;
-    int miss_route = -1;  ///< for a route of cache hits: the route of the misses
+    int miss_route = -1;  ///< the route whose `hit_route` this is; -1: none
     std::vector<Link> services = {};
   };
   struct Vertex {
