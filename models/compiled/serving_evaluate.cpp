@@ -333,8 +333,8 @@ RouteShares evaluate_route_shares(const ServingGraph& graph, const std::uint64_t
   if (graph.tables().has_called_dependencies) pass.subtract_dependency_errors();
   out.call_success_share = pass.flows[0].served_per_s;
   out.depends_on_load = pass.shares_depend_on_load;
-  if (failover == FailoverTiming::instant) return out;
   out.warm_share = pass.cache_hit_share(0, 1.0);
+  if (failover == FailoverTiming::instant) return out;
   out.old_primary_share = pass.old_primary_request_share(0);
   if (service.may_serve_stale_reads) out.stale_share = pass.stale_response_share(0);
   out.network_latency_s = pass.round_trip_latency_s(0);
