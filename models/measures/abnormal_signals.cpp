@@ -1,5 +1,6 @@
 #include "models/measures/abnormal_signals.hpp"
 
+#include <algorithm>
 #include <utility>
 
 namespace nines {
@@ -44,14 +45,36 @@ std::size_t AbnormalSignalTracker::add_list(std::span<const WatchedSignal> signa
     const SignalId signal = signals[position].signal;
     if (signal == kNone<SignalId>) continue;
     list.signals.push_back(signal);
-    if (value(signal) != signals[position].normal_value) list.abnormal.toggle(position);
-    flags_[index(signal)] |= kIsWatched;
-    const std::uint32_t next =
-        std::exchange(first_watch_[index(signal)], static_cast<std::uint32_t>(watches_.size()));
-    watches_.push_back({static_cast<std::uint32_t>(lists_.size()), position, next});
+    if (add_watch(signal, list, position) != signals[position].normal_value)
+      list.abnormal.toggle(position);
   }
   lists_.push_back(std::move(list));
   return lists_.size() - 1;
+}
+
+bool AbnormalSignalTracker::add_watch(SignalId signal, List& list, std::uint32_t position) {
+  constexpr int kMaxListsUpdatedAtOnce = 8;
+  const auto list_index = static_cast<std::uint32_t>(lists_.size());
+  std::uint8_t& flags = flags_[index(signal)];
+  flags |= kIsWatched;
+  if ((flags & kIsCommon) == 0) {
+    std::uint32_t& first = first_watch_[index(signal)];
+    int count = 0;
+    for (std::uint32_t w = first; w != kNoLink; w = watches_[w].next) ++count;
+    if (count < kMaxListsUpdatedAtOnce) {
+      watches_.push_back({list_index, position, first});
+      first = static_cast<std::uint32_t>(watches_.size() - 1);
+      return value(signal);
+    }
+    flags |= kIsCommon;
+    common_index_by_signal_.resize(flags_.size());
+    common_index_by_signal_[index(signal)] = static_cast<std::uint32_t>(common_signals_.size());
+    common_signals_.push_back({value(signal)});
+  }
+  CommonSignal& common = common_signals_[common_index_by_signal_[index(signal)]];
+  common.places.emplace_back(list_index, position);
+  list.has_common_signals = true;
+  return common.base_value;
 }
 
 void AbnormalSignalTracker::follow(const StateView& state) {
@@ -71,8 +94,7 @@ void AbnormalSignalTracker::scan(List& list, const StateView& state) {
   }
 }
 
-inline void AbnormalSignalTracker::toggle(List& list, std::size_t position) {
-  list.abnormal.toggle(position);
+inline void AbnormalSignalTracker::notify_subscribers(List& list) {
   for (; list.first_subscription != kNoLink;
        list.first_subscription = subscriptions_[list.first_subscription].next) {
     subscriptions_[list.first_subscription].is_renewed = false;
@@ -85,12 +107,46 @@ void AbnormalSignalTracker::flip(SignalId signal) {
   if ((flags & kIsListedAsChanged) == 0) changed_signals_.push_back(signal);
   flags ^= kIsTrue;
   flags |= kIsListedAsChanged;
-  for (std::uint32_t w = first_watch_[index(signal)]; w != kNoLink; w = watches_[w].next)
-    toggle(lists_[watches_[w].list], watches_[w].position);
+  for (std::uint32_t w = first_watch_[index(signal)]; w != kNoLink; w = watches_[w].next) {
+    List& list = lists_[watches_[w].list];
+    list.abnormal.toggle(watches_[w].position);
+    notify_subscribers(list);
+  }
+  if ((flags & kIsCommon) != 0) flip_common(signal);
+}
+
+void AbnormalSignalTracker::flip_common(SignalId signal) {
+  const std::uint32_t common = common_index_by_signal_[index(signal)];
+  if (std::erase(flipped_common_signals_, common) == 0) flipped_common_signals_.push_back(common);
+  ++common_flip_count_;
+  for (const std::size_t list : lists_awaiting_common_flip_) {
+    lists_[list].awaits_common_flip = false;
+    notify_subscribers(lists_[list]);
+  }
+  lists_awaiting_common_flip_.clear();
+}
+
+void AbnormalSignalTracker::apply_common_flips(std::size_t list_index) {
+  List& list = lists_[list_index];
+  if (std::exchange(list.applied_common_flip_count, common_flip_count_) == common_flip_count_)
+    return;
+  for (const std::uint32_t position : list.flipped_common_positions) list.abnormal.toggle(position);
+  list.flipped_common_positions.clear();
+  const std::pair first_place(static_cast<std::uint32_t>(list_index), 0U);
+  for (const std::uint32_t common : flipped_common_signals_) {
+    const auto& places = common_signals_[common].places;
+    for (auto it = std::lower_bound(places.begin(), places.end(), first_place);
+         it != places.end() && it->first == list_index; ++it) {
+      list.abnormal.toggle(it->second);
+      list.flipped_common_positions.push_back(it->second);
+    }
+  }
 }
 
 void AbnormalSignalTracker::set_abnormal(std::size_t list, std::size_t position, bool is_abnormal) {
-  if (lists_[list].abnormal.contains(position) != is_abnormal) toggle(lists_[list], position);
+  if (lists_[list].abnormal.contains(position) == is_abnormal) return;
+  lists_[list].abnormal.toggle(position);
+  notify_subscribers(lists_[list]);
 }
 
 void AbnormalSignalTracker::forget_changes() {
@@ -108,6 +164,9 @@ void AbnormalSignalTracker::renew(std::size_t subscription) {
   if (std::exchange(renewed.is_renewed, true)) return;
   renewed.next = std::exchange(lists_[renewed.list].first_subscription,
                                static_cast<std::uint32_t>(subscription));
+  List& list = lists_[renewed.list];
+  if (list.has_common_signals && !std::exchange(list.awaits_common_flip, true))
+    lists_awaiting_common_flip_.push_back(renewed.list);
 }
 
 void AbnormalSignalTracker::notify(std::size_t subscriber) {

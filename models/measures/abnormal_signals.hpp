@@ -64,6 +64,7 @@ class AbnormalSignalTracker {
   void follow(const StateView& state);
   void complete(std::size_t list, const StateView& state) {
     if (lists_[list].scanned_after_gap != gap_count_) scan(lists_[list], state);
+    if (lists_[list].has_common_signals) apply_common_flips(list);
   }
   /// Returns a number that grows whenever `follow` may have missed flips.
   std::uint64_t gap_count() const { return gap_count_; }
@@ -93,12 +94,23 @@ class AbnormalSignalTracker {
   static constexpr std::uint8_t kIsTrue = 1;
   static constexpr std::uint8_t kIsWatched = 2;
   static constexpr std::uint8_t kIsListedAsChanged = 4;
+  static constexpr std::uint8_t kIsCommon = 8;  ///< has an entry in `common_index_by_signal_`
   static constexpr std::uint32_t kNoLink = 0xFFFFFFFFU;
   struct List {
     std::vector<SignalId> signals;
     PositionSet abnormal;
     std::uint64_t scanned_after_gap = 0;         ///< `gap_count_` when all `signals` were last read
     std::uint32_t first_subscription = kNoLink;  ///< of those that were renewed
+    bool has_common_signals = false;
+    bool awaits_common_flip = false;  ///< in `lists_awaiting_common_flip_`
+    std::uint64_t applied_common_flip_count = 0;
+    std::vector<std::uint32_t> flipped_common_positions = {};
+  };
+  /// A signal that is in many lists, such as a switch that all services use. A flip updates only
+  /// the first few lists at once. The others catch up in `complete`, since most are not needed.
+  struct CommonSignal {
+    bool base_value;  ///< the signal counts as flipped while it differs from this
+    std::vector<std::pair<std::uint32_t, std::uint32_t>> places = {};  ///< (list, position), sorted
   };
   /// One place of a signal in a list. The places of a signal are linked by `next`.
   struct Watch {
@@ -118,7 +130,11 @@ class AbnormalSignalTracker {
   };
   void scan(List& list, const StateView& state);
   void flip(SignalId signal);
-  void toggle(List& list, std::size_t position);
+  void notify_subscribers(List& list);
+  /// Returns the signal's value as the list's bit should first reflect it.
+  bool add_watch(SignalId signal, List& list, std::uint32_t position);
+  void flip_common(SignalId signal);
+  void apply_common_flips(std::size_t list_index);
 
   std::vector<List> lists_;
   std::vector<std::uint8_t> flags_;         ///< by signal
@@ -127,6 +143,11 @@ class AbnormalSignalTracker {
   std::vector<SignalId> changed_signals_;
   SignalFlipLog::Cursor cursor_;
   std::uint64_t gap_count_ = 1;
+  std::vector<CommonSignal> common_signals_;
+  std::vector<std::uint32_t> common_index_by_signal_;  ///< empty without common signals
+  std::vector<std::uint32_t> flipped_common_signals_;  ///< indices into `common_signals_`
+  std::uint64_t common_flip_count_ = 1;
+  std::vector<std::size_t> lists_awaiting_common_flip_;  ///< have common signals and a subscriber
   std::vector<Subscription> subscriptions_;
   std::vector<Subscriber> subscribers_;
   std::vector<std::size_t> notified_subscribers_;

@@ -7,6 +7,35 @@
 #include "models/mechanisms/failover.hpp"
 
 namespace nines {
+
+std::uint32_t& AmountsById::slot_of(std::uint32_t id) {
+  constexpr std::uint32_t kGoldenRatio = 0x9E3779B9U;
+  const std::uint32_t hash = id * kGoldenRatio;
+  std::size_t i = (std::uint64_t{hash} * slots_.size()) >> 32U;
+  while (slots_[i] != 0 && entries_[slots_[i] - 1].first != id) i = (i + 1) & (slots_.size() - 1);
+  return slots_[i];
+}
+
+double& AmountsById::operator[](std::uint32_t id) {
+  if (2 * entries_.size() >= slots_.size()) {
+    slots_.assign(std::max<std::size_t>(16, 2 * slots_.size()), 0);
+    for (std::uint32_t i = 0; i < entries_.size(); ++i) slot_of(entries_[i].first) = i + 1;
+  }
+  std::uint32_t& slot = slot_of(id);
+  if (slot == 0) {
+    entries_.emplace_back(id, 0.0);
+    slot = static_cast<std::uint32_t>(entries_.size());
+  }
+  return entries_[slot - 1].second;
+}
+
+void AmountsById::clear() {
+  if (!entries_.empty()) std::ranges::fill(slots_, 0U);
+  entries_.clear();
+}
+
+void AmountsById::sort() { std::sort(entries_.begin(), entries_.end()); }
+
 RootCauseFinder::RootCauseFinder(const Model& model, const std::vector<CompiledService>& services,
                                  CutFinder& cut_finder)
     : model_(model),
@@ -126,6 +155,7 @@ void RootCauseFinder::split_by_root_fault(const AmountsById& by_cause,
       by_fault[root_fault] += share * total;
     });
   }
+  by_fault.sort();
 }
 
 AmountsById RootCauseFinder::split_by_root_fault(

@@ -2,7 +2,6 @@
 // the same instant contributed, they share the attribution equally.
 #pragma once
 
-#include <algorithm>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -15,22 +14,25 @@
 
 namespace nines {
 
-/// Amounts by a small id, such as a cause, in ascending order of id. `clear` keeps the memory.
+/// Amounts by an id, such as a cause, in order of first use. `clear` keeps the memory.
 class AmountsById {
  public:
   using Entry = std::pair<std::uint32_t, double>;
 
-  double& operator[](std::uint32_t id) {
-    const auto it = std::ranges::lower_bound(entries_, id, {}, &Entry::first);
-    return (it != entries_.end() && it->first == id ? it : entries_.insert(it, {id, 0.0}))->second;
-  }
+  double& operator[](std::uint32_t id);
   bool empty() const { return entries_.empty(); }
-  void clear() { entries_.clear(); }
+  void clear();
+  /// Orders the entries by id. Call `clear` before the next `operator[]`.
+  void sort();
   auto begin() const { return entries_.begin(); }
   auto end() const { return entries_.end(); }
 
  private:
+  std::uint32_t& slot_of(std::uint32_t id);
+
   std::vector<Entry> entries_;
+  /// A hash table with linear probing: the position in `entries_` plus 1, or 0 if free.
+  std::vector<std::uint32_t> slots_;
 };
 
 /// A cause id names the failure process, timer or event that began a cascade, or a set of them.
@@ -62,6 +64,7 @@ class RootCauseFinder {
       visit(root_fault, 1.0 / static_cast<double>(root_faults.size()));
   }
   /// Converts amounts by cause id into amounts by root fault, splitting combined causes equally.
+  /// The result is in ascending order of root fault.
   void split_by_root_fault(const AmountsById& by_cause, AmountsById& by_fault) const;
   AmountsById split_by_root_fault(const std::map<std::uint32_t, double>& by_cause) const;
 

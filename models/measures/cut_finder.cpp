@@ -59,7 +59,16 @@ CutFinder::CutFinder(const Model& model, const std::vector<CompiledService>& ser
       actual_signals_(model, services.size()),
       what_if_(model, actual_signals_),
       input_lists_(model, actual_signals_, what_if_),
+      represented_services_(services.size()),
       inputs_by_service_(services.size()) {
+  // Sub-services on the same route, such as shards with key placement, share one list of phases.
+  std::map<const std::vector<CompiledService::DowntimePhase>*, std::size_t> first_by_phases;
+  for (std::size_t s = 0; s < services.size(); ++s) {
+    const std::vector<CompiledService::DowntimePhase>& phases = services[s].downtime_phases;
+    representatives_.push_back(
+        services[s].parent_service_index ? first_by_phases.emplace(&phases, s).first->second : s);
+    if (representatives_[s] != s) represented_services_[representatives_[s]].push_back(s);
+  }
   if (data == DataAssumption::restored) {
     data_complete_signals_.resize(model.components.size());
     for (const CompiledService& service : services) {
@@ -80,6 +89,7 @@ CutFinder::CutFinder(const Model& model, const std::vector<CompiledService>& ser
 CutFinder::~CutFinder() = default;
 
 CutFinder::ServiceInputs& CutFinder::updated_inputs(std::size_t service, const StateView& state) {
+  service = representatives_[service];
   std::unique_ptr<ServiceInputs>& inputs = inputs_by_service_[service];
   if (!inputs) {
     const CompiledService& compiled = services_[service];
@@ -168,10 +178,10 @@ void CutFinder::assume_healthy(std::uint32_t component, bool healthy) {
 
 const CutSetList& CutFinder::current_cut_sets(std::size_t service, const StateView& state) {
   ServiceInputs& inputs = updated_inputs(service, state);
-  if (!actual_signals_.take_notification(service)) return inputs.cut_sets;
+  if (!actual_signals_.take_notification(inputs.service_index)) return inputs.cut_sets;
   for (const std::size_t subscription : inputs.subscriptions) actual_signals_.renew(subscription);
   // A polled mode can change without a notification, so look again next time.
-  if (!inputs.components.modes_without_signal.empty()) actual_signals_.notify(service);
+  if (!inputs.components.modes_without_signal.empty()) actual_signals_.notify(inputs.service_index);
   if (is_available_in_fact(inputs)) {
     find_current_cut_sets(inputs, state);  // needs no what-if question, so is not worth caching
   } else {
@@ -212,6 +222,10 @@ bool CutFinder::list_services_with_new_cut_sets(const StateView& state,
                                                 std::vector<std::size_t>& services) {
   actual_signals_.follow(state);
   actual_signals_.list_notified(services);
+  for (std::size_t i = services.size(); i-- > 0;) {
+    const std::vector<std::size_t>& others = represented_services_[services[i]];
+    services.insert(services.end(), others.begin(), others.end());
+  }
   const std::uint64_t gap_count = actual_signals_.gap_count();
   return std::exchange(listed_gap_count_, gap_count) == gap_count;
 }

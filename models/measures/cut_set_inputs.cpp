@@ -85,7 +85,7 @@ const WatchedLeaves& CutSetInputs::leaves_of(const CompiledService& service,
   WatchedLeaves& result = it->second;
   if (!is_new) return result;
   result.functions = what_if_.find_inputs(availability, result.signals);
-  if (service.hosted_or_scaled_components)
+  if (service.hosted_or_scaled_components && !service.hosted_or_scaled_components->empty())
     add_movable_members(*service.hosted_or_scaled_components, result);
   std::erase_if(result.signals, [&](SignalId leaf) { return what_if_.is_fixed(leaf); });
   WatchedSignals watched;

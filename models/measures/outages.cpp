@@ -1,7 +1,6 @@
 #include "models/measures/outages.hpp"
 
 #include <algorithm>
-#include <cmath>
 #include <utility>
 
 #include "models/mechanisms/queueing_crew.hpp"
@@ -9,10 +8,7 @@
 namespace nines {
 namespace {
 
-constexpr std::int32_t kNoService = -1;
-
 // Keys of `extra_measure_sums` as strings, so that a look-up does not allocate.
-const std::string kFailedRequestsByCauseKey = kFailedRequestsByCause;
 const std::string kDowntimeByCategoryKey = kDowntimeByCategory;
 const std::string kDowntimeByCrewPhaseKey = kDowntimeByCrewPhase;
 
@@ -82,10 +78,11 @@ std::unique_ptr<RunsSummary> OutageObserver::take_summary() {
   return summary;
 }
 
-void OutageObserver::on_run_begin(const ObserverRunView&) {
+void OutageObserver::on_run_begin(const ObserverRunView& snapshot) {
   in_measurement_window_ = false;
   cause_finder_.on_run_begin();
-  forget_down_services();  // the engine resets `instant_end_subscriber_count` for each run
+  is_following_instants_ = false;  // the engine resets `instant_end_subscriber_count` for each run
+  forget_down_services(snapshot);
   std::ranges::fill(last_outage_cause_, kNoCause);
   for (const std::uint32_t i : services_with_load_) request_states_[i] = {};
 }
@@ -104,8 +101,7 @@ void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32
     outage_states_[i] = OutageState{};
   }
   services_with_downtime_.clear();
-  snapshot.control.instant_end_subscriber_count -= static_cast<int>(down_services_.size());
-  forget_down_services();
+  forget_down_services(snapshot);
   for (const std::uint32_t i : services_with_load_) {
     RequestRatesAndTotals fresh;
     fresh.rates = request_states_[i].rates;
@@ -121,7 +117,8 @@ void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32
   }
 }
 
-void OutageObserver::forget_down_services() {
+void OutageObserver::forget_down_services(const ObserverRunView& snapshot) {
+  if (std::exchange(is_following_instants_, false)) --snapshot.control.instant_end_subscriber_count;
   down_services_.clear();
   down_services_with_crew_.clear();
 }
@@ -144,7 +141,6 @@ void OutageObserver::begin_outage(const ObserverRunView& snapshot, std::size_t s
                                   std::uint32_t cause, bool is_new) {
   mark_had_downtime(service);
   OutageState& outage = outage_states_[service];
-  RunBreakdown& breakdown = breakdowns_[service];
   if (is_new) {
     if (outage.outages == 0) {
       outage.first_outage_s = snapshot.time_s - measurement_start_s_;
@@ -152,7 +148,7 @@ void OutageObserver::begin_outage(const ObserverRunView& snapshot, std::size_t s
           options_.until_first_outage) {
         snapshot.control.stop_requested = true;
       }
-    } else {
+    } else if (!options_.only_totals) {
       summary_->services[service].between_outages_s.add(run_index_,
                                                         snapshot.time_s - outage.since_s, false);
     }
@@ -161,19 +157,34 @@ void OutageObserver::begin_outage(const ObserverRunView& snapshot, std::size_t s
   outage.up = false;
   outage.outage_counted = is_new;
   outage.cause = cause;
-  outage.cause_since_s = snapshot.time_s;
   outage.since_s = snapshot.time_s;
-  breakdown.cut_sets.begin_outage(snapshot.time_s);
-  ++snapshot.control.instant_end_subscriber_count;
   outage.down_position = down_services_.size();
   down_services_.push_back(service);
+  if (!options_.only_totals) begin_attribution(snapshot, service);
+}
+
+void OutageObserver::begin_attribution(const ObserverRunView& snapshot, std::size_t service) {
+  OutageState& outage = outage_states_[service];
+  RunBreakdown& breakdown = breakdowns_[service];
+  if (!std::exchange(is_following_instants_, true)) ++snapshot.control.instant_end_subscriber_count;
+  outage.cause_since_s = snapshot.time_s;
   outage.crew_phase = 0;
   outage.crew_phase_since_s = snapshot.time_s;
   if (!services_[service].crew_jobs.empty()) {
     down_services_with_crew_.push_back(service);
     update_crew_phase(snapshot, service);
   }
+  breakdown.cut_sets.begin_outage(snapshot.time_s);
   breakdown.cut_sets.update(cut_finder_, service, snapshot, breakdown.downtime_by_cut_set);
+}
+
+void OutageObserver::end_attribution(double t_s, std::size_t service) {
+  const OutageState& outage = outage_states_[service];
+  RunBreakdown& breakdown = breakdowns_[service];
+  breakdown.downtime_by_cause[outage.cause] += t_s - outage.cause_since_s;
+  breakdown.cut_sets.accumulate_downtime(t_s, breakdown.downtime_by_cut_set);
+  if (outage.crew_phase != 0)
+    breakdown.downtime_by_crew_phase[outage.crew_phase] += t_s - outage.crew_phase_since_s;
 }
 
 void OutageObserver::end_outage(double t_s, std::size_t service, bool censored) {
@@ -187,16 +198,14 @@ void OutageObserver::end_outage(double t_s, std::size_t service, bool censored) 
     outage.priced_down_s += priced->time_in_service_hours_s(outage.since_s, t_s);
   if (availability_violations_.is_enabled()) add_downtime_to_periods(service, t_s);
   if (slo_windows_) slo_windows_->add_outage(service, outage.since_s, t_s);
-  breakdown.downtime_by_cause[outage.cause] += t_s - outage.cause_since_s;
-  breakdown.cut_sets.accumulate_downtime(t_s, breakdown.downtime_by_cut_set);
-  if (outage.crew_phase != 0)
-    breakdown.downtime_by_crew_phase[outage.crew_phase] += t_s - outage.crew_phase_since_s;
+  if (!options_.only_totals) end_attribution(t_s, service);
   for (std::size_t k = 0; k < options_.point_availability_times_s.size(); ++k) {
     const double at_s = measurement_start_s_ + options_.point_availability_times_s[k];
     if (outage.since_s <= at_s && at_s < t_s) breakdown.was_down_at[k] = true;
   }
   if (outage.outage_counted) {
-    summary_->services[service].outage_durations_s.add(run_index_, length_s, censored);
+    if (!options_.only_totals)
+      summary_->services[service].outage_durations_s.add(run_index_, length_s, censored);
     outage.longest_outage_s = std::max(outage.longest_outage_s, length_s);
     if (exceeds_rto(service, length_s)) rto_violations_.add_violation_at(outage.since_s);
   }
@@ -209,7 +218,7 @@ void OutageObserver::on_signal_change(const ObserverRunView& snapshot, SignalId 
   const std::int32_t service = service_of_signal_[index(signal)];
   if (service == kNoService) return;
   const auto i = static_cast<std::size_t>(service);
-  if (!value) {
+  if (!value && !options_.only_totals) {
     last_outage_cause_[i] =
         cause_finder_.find_cause(snapshot, i, static_cast<std::uint32_t>(origin),
                                  RootCauseFinder::AttributedImpact::outage_start);
@@ -230,111 +239,12 @@ void OutageObserver::on_signal_change(const ObserverRunView& snapshot, SignalId 
     return;
   }
   end_outage(snapshot.time_s, i, false);
-  --snapshot.control.instant_end_subscriber_count;
   const std::size_t position = outage_states_[i].down_position;
   down_services_[position] = down_services_.back();
   outage_states_[down_services_.back()].down_position = position;
   down_services_.pop_back();
   if (!services_[i].crew_jobs.empty()) std::erase(down_services_with_crew_, i);
-}
-
-void OutageObserver::accumulate_requests(double t_s, std::size_t service) {
-  RequestRatesAndTotals& requests = request_states_[service];
-  const double elapsed_s = t_s - requests.since_s;
-  requests.since_s = t_s;
-  const ServiceStateMetrics& rates = requests.rates;
-  if (!(elapsed_s > 0) || !(rates.offered_per_s > 0)) return;
-  requests.offered += rates.offered_per_s * elapsed_s;
-  requests.stale += rates.stale_per_s * elapsed_s;
-  const double failed_per_s = rates.offered_per_s - rates.served_per_s;
-  if (slo_windows_) {
-    slo_windows_->add_requests(
-        service, t_s - elapsed_s, t_s,
-        {rates.offered_per_s, std::max(0.0, failed_per_s), rates.available > 0});
-  }
-  if (options_.service_hours && services_[service].failed_requests_count_against_slo) {
-    const double in_hours_s = time_in_service_hours_s(t_s - elapsed_s, t_s);
-    requests.offered_in_hours += rates.offered_per_s * in_hours_s;
-    requests.failed_in_hours += std::max(0.0, failed_per_s) * in_hours_s;
-  }
-  if (failed_per_s > 0) {
-    requests.failed += failed_per_s * elapsed_s;
-    breakdowns_[service].failed_requests_by_cause[requests.cause] += failed_per_s * elapsed_s;
-    if (rates.available > 0) requests.degraded_s += elapsed_s;
-  }
-  if (std::isinf(rates.mean_response_s)) {
-    requests.saturated_s += elapsed_s;
-    if (!(rates.available > 0)) requests.saturated_down_s += elapsed_s;
-  } else if (services_[service].has_response_times && rates.served_per_s > 0) {
-    const double served = rates.served_per_s * elapsed_s;
-    requests.responses += served;
-    requests.response_sum_s += served * rates.mean_response_s;
-    if (rates.response_distribution_id == 0.0) return;
-    if (requests.weights == nullptr) {
-      requests.weights = &summary_->services[service]
-                              .requests_by_response_distribution[rates.response_distribution_id];
-    }
-    (*requests.weights)[run_index_ % DurationsWithCensoring::kRunGroupCount] += served;
-  }
-}
-
-void OutageObserver::on_reward(const ObserverRunView& snapshot, MeasureId measure, double amount) {
-  cause_finder_.on_reward(snapshot, measure);
-  if (!in_measurement_window_) return;
-  for (const std::uint32_t i : services_with_in_flight_failures_) {
-    for (const CompiledService::InFlightFailures& failures : services_[i].in_flight_failures) {
-      if (failures.requests != measure) continue;
-      RequestRatesAndTotals& requests = request_states_[i];
-      const EventSourceId cause = model_.event_source(failures.maintenance_timer);
-      requests.failed += amount;
-      breakdowns_[i].failed_requests_by_cause[static_cast<std::uint32_t>(cause)] += amount;
-      requests.has_in_flight_failures = true;
-      // SLOs count these requests as failing over the next second.
-      const double t_s = snapshot.time_s;
-      requests.failed_in_hours += amount * time_in_service_hours_s(t_s, t_s + 1.0);
-      if (slo_windows_) slo_windows_->add_requests(i, t_s, t_s + 1.0, {0.0, amount, true});
-    }
-  }
-}
-
-void OutageObserver::on_numeric_outputs_change(const ObserverRunView& snapshot,
-                                               SignalFunctionId evaluation,
-                                               std::span<const double> numbers) {
-  const std::vector<std::uint32_t>& readers = services_by_metrics_source_[index(evaluation)];
-  const std::span<const std::uint32_t> changed = snapshot.changed_numeric_outputs;
-  if (changed.empty() || changed.size() >= readers.size()) {
-    for (const std::uint32_t i : readers) update_request_rates(snapshot, i, numbers);
-    return;
-  }
-  std::int32_t previous = kNoService;
-  for (const std::uint32_t output : changed) {
-    const std::int32_t service = service_of_numeric_output_[index(evaluation)][output];
-    if (service != kNoService && service != previous)
-      update_request_rates(snapshot, static_cast<std::uint32_t>(service), numbers);
-    previous = service;
-  }
-}
-
-void OutageObserver::update_request_rates(const ObserverRunView& snapshot, std::uint32_t service,
-                                          std::span<const double> numbers) {
-  RequestRatesAndTotals& requests = request_states_[service];
-  const double* const service_numbers = numbers.data() + services_[service].metrics_offset;
-  std::array<double, ServiceStateMetrics::kFieldCount> old_numbers{};
-  requests.rates.write(old_numbers.data());
-  if (std::equal(old_numbers.begin(), old_numbers.end(), service_numbers)) return;
-  if (in_measurement_window_) accumulate_requests(snapshot.time_s, service);
-  const auto is_failing = [](const ServiceStateMetrics& rates) {
-    return rates.offered_per_s > rates.served_per_s;
-  };
-  const ServiceStateMetrics old_rates =
-      std::exchange(requests.rates, ServiceStateMetrics::read(service_numbers));
-  if (!is_failing(old_rates) && is_failing(requests.rates)) {
-    requests.cause =
-        cause_finder_.find_cause(snapshot, service, static_cast<std::uint32_t>(snapshot.root_cause),
-                                 RootCauseFinder::AttributedImpact::failed_requests);
-  }
-  if (requests.rates.response_distribution_id != old_rates.response_distribution_id)
-    requests.weights = nullptr;
+  if (down_services_.empty()) forget_down_services(snapshot);
 }
 
 namespace {
@@ -400,7 +310,7 @@ void OutageObserver::update_outage_cause(const ObserverRunView& snapshot, std::s
 }
 
 void OutageObserver::on_instant_end(const ObserverRunView& snapshot) {
-  if (down_services_.empty()) return;
+  if (!is_following_instants_) return;
   if (cause_finder_.has_failed_promotions_at(snapshot.time_s)) {
     for (const std::size_t service : down_services_) update_outage_cause(snapshot, service);
   }
@@ -436,26 +346,6 @@ void OutageObserver::on_run_end(const ObserverRunView& snapshot) {
   for (const std::size_t service : services_over_rto_) count_violation(service, ViolationKind::rto);
   if (!services_.empty())
     rto_violations_.flush_count_into(Objective::rto, summary_->services.front().extra_measure_sums);
-}
-
-void OutageObserver::flush_request_totals(double t_s, std::uint32_t i) {
-  accumulate_requests(t_s, i);
-  const RequestRatesAndTotals& requests = request_states_[i];
-  ServiceSummary& sums = summary_->services[i];
-  sums.offered_requests += requests.offered;
-  last_run_failed_requests_[i] = requests.failed;
-  sums.response_time.add(requests.response_sum_s, requests.responses);
-  if (requests.degraded_s > 0) sums.degraded_time.add(requests.degraded_s, 0.0);
-  if (requests.failed > 0) sums.failed_requests.add(requests.failed, 0.0);
-  if (!breakdowns_[i].failed_requests_by_cause.empty()) {
-    cause_finder_.split_by_root_fault(breakdowns_[i].failed_requests_by_cause, by_root_fault_);
-    auto& sums_by_fault = sums.extra_measure_sums[kFailedRequestsByCauseKey];
-    for (const auto& [cause, failed] : by_root_fault_)
-      sums_by_fault[cause].add(failed, requests.failed);
-  }
-  if (requests.stale > 0) sums.stale_responses.add(requests.stale, 0.0);
-  if (requests.saturated_s > 0)
-    sums.saturated_time.add(requests.saturated_s, requests.saturated_down_s);
 }
 
 /// Returns the time in [from_s, to_s] that counts against the availability objective.
@@ -629,8 +519,7 @@ void OutageObserver::stop_counting(const ObserverRunView& snapshot) {
     }
     end_outage(snapshot.time_s, i, true);
   }
-  snapshot.control.instant_end_subscriber_count -= static_cast<int>(down_services_.size());
-  forget_down_services();
+  forget_down_services(snapshot);
   for (const std::uint32_t i : services_with_load_) flush_request_totals(snapshot.time_s, i);
   count_violation(0, ViolationKind::runs_checked);
   check_served_share_objectives();

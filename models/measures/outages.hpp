@@ -8,6 +8,7 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -45,6 +46,9 @@ struct MeasureOptions {
   std::map<std::string, ServiceObjectives> service_objectives = {};
   /// If set, the availability and request SLOs are judged per window of this length, not per run.
   std::optional<double> slo_window_s = {};
+  /// If true, leave out what only explains the totals and objectives: causes, cut sets, state
+  /// measures, and the distributions of outage durations and of the times between outages.
+  bool only_totals = false;
 
   ServiceObjectives objectives_for(const std::string& service) const;
 };
@@ -229,6 +233,7 @@ class OutageObserver final : public Observer {
   void on_run_end(const ObserverRunView&) override;
 
  private:
+  static constexpr std::int32_t kNoService = -1;
   static constexpr auto kNoCause = static_cast<std::uint32_t>(kNone<EventSourceId>);
   struct OutageState {
     bool up = true;
@@ -286,7 +291,9 @@ class OutageObserver final : public Observer {
   double time_in_service_hours_s(double from_s, double to_s) const;
   void add_downtime_to_periods(std::size_t service, double until_s);
   void check_availability_per_period(std::size_t service, double until_s);
-  void forget_down_services();
+  void begin_attribution(const ObserverRunView&, std::size_t service);
+  void end_attribution(double t_s, std::size_t service);
+  void forget_down_services(const ObserverRunView&);
   void mark_had_downtime(std::size_t service);
   void begin_outage(const ObserverRunView&, std::size_t service, std::uint32_t cause, bool is_new);
   void end_outage(double t_s, std::size_t service, bool censored);
@@ -313,7 +320,7 @@ class OutageObserver final : public Observer {
   std::vector<std::uint32_t> services_with_load_;
   std::vector<std::uint32_t> services_with_in_flight_failures_;
   std::vector<std::vector<std::uint32_t>> services_by_metrics_source_;
-  /// By signal function, then by numeric output: the service that it describes, or else -1.
+  /// By signal function, then by numeric output: the service that it describes, or kNoService.
   std::vector<std::vector<std::int32_t>> service_of_numeric_output_;
   std::vector<std::uint32_t> services_with_downtime_;
   std::vector<std::uint32_t> last_outage_cause_;  ///< by service; updated during warm-up too
@@ -321,6 +328,7 @@ class OutageObserver final : public Observer {
   RootCauseFinder cause_finder_;
   std::vector<std::size_t> down_services_;
   std::vector<std::size_t> down_services_with_crew_;
+  bool is_following_instants_ = false;  ///< counted in `instant_end_subscriber_count`
   std::vector<std::size_t> services_with_new_cut_sets_;  ///< a buffer
   std::size_t top_level_service_count_ = 0;  ///< number of services that are not sub-services
   std::size_t outage_free_service_count_ = 0;

@@ -2,22 +2,40 @@
 // of the busiest hour.
 #include <algorithm>
 #include <map>
+#include <optional>
 
-#include "engine/run/signal_function_cache.hpp"
+#include "models/measures/highest_utilisation.hpp"
 #include "models/measures/state_measures.hpp"
 
 namespace nines {
 namespace {
 
-constexpr std::size_t kMaxListedMembers = 100;  // above this, only the maximum is reported
+constexpr std::size_t kMaxListedMembers = 100;  // from this number on, only the maximum is reported
 constexpr std::size_t kMaxCachedUtilisations = 10'000;
+
+bool has_capacity(const CompiledComponent* member) {
+  return member != nullptr && member->capacity_per_s;
+}
 
 class UtilisationProbe final : public StateMeasureProbe {
  public:
   enum class AssumedLoad : unsigned char { current, busiest_hour };
   UtilisationProbe(const Model& model, const std::vector<CompiledService>& services,
                    AssumedLoad assumed_load)
-      : model_(model), services_(services), assumed_load_(assumed_load) {}
+      : model_(model),
+        services_(services),
+        assumed_load_(assumed_load),
+        highest_by_service_(services.size()) {
+    for (std::size_t s = 0; s < services.size(); ++s) {
+      if (services[s].parent_service_index || !applies_to(services[s])) continue;
+      const auto count = std::ranges::count_if(services[s].path_component_by_vertex, has_capacity);
+      if (static_cast<std::size_t>(count) < kMaxListedMembers) continue;
+      highest_by_service_[s].emplace(services[s],
+                                     assumed_load == AssumedLoad::current
+                                         ? std::vector<std::vector<double>>()
+                                         : services[s].serving_graph->peak_hour_load_factors);
+    }
+  }
 
   bool applies_to(const CompiledService& service) const override {
     if (!has_utilisation(service)) return false;
@@ -35,6 +53,10 @@ class UtilisationProbe final : public StateMeasureProbe {
     const SignalFunction& evaluation = model_.signal_functions[index(service.metrics_source)];
     std::pair key{service_index,
                   pack_input_bits(evaluation, [&](SignalId input) { return state.value(input); })};
+    if (std::optional<HighestUtilisation>& highest = highest_by_service_[service_index]) {
+      result_buffer_.assign(1, {kWholeService, std::min(1.0, highest->evaluate(key.second))});
+      return result_buffer_;
+    }
     const auto it = cache_.find(key);
     if (it != cache_.end()) return it->second;
     if (cache_.size() == kMaxCachedUtilisations) cache_.clear();
@@ -63,7 +85,6 @@ class UtilisationProbe final : public StateMeasureProbe {
       values.front().second = std::max(values.front().second, share);
       values.emplace_back(static_cast<std::uint32_t>(member->id), share);
     }
-    if (values.size() > kMaxListedMembers) values.resize(1);
     // Empty if no member has a capacity limit.
     return values.front().second < 0 ? ComponentValues{} : values;
   }
@@ -72,6 +93,9 @@ class UtilisationProbe final : public StateMeasureProbe {
   const std::vector<CompiledService>& services_;
   AssumedLoad assumed_load_;
   std::map<std::pair<std::size_t, std::vector<std::uint64_t>>, ComponentValues> cache_;
+  /// By service; nullopt if its members are listed.
+  std::vector<std::optional<HighestUtilisation>> highest_by_service_;
+  ComponentValues result_buffer_;
 };
 
 StateMeasure make_utilisation_measure(const char* key, const char* help,
@@ -85,10 +109,7 @@ StateMeasure make_utilisation_measure(const char* key, const char* help,
 }  // namespace
 
 bool has_utilisation(const CompiledService& service) {
-  return service.has_load &&
-         std::ranges::any_of(service.path_component_by_vertex, [](const CompiledComponent* member) {
-           return member != nullptr && member->capacity_per_s;
-         });
+  return service.has_load && std::ranges::any_of(service.path_component_by_vertex, has_capacity);
 }
 
 StateMeasure utilisation_measure() {

@@ -2,8 +2,10 @@
 // server, host, rack or zone.
 #include <algorithm>
 #include <map>
+#include <optional>
 #include <set>
 
+#include "models/measures/highest_utilisation.hpp"
 #include "models/measures/state_measures.hpp"
 
 namespace nines {
@@ -206,28 +208,28 @@ class NMinusOneUtilisationProbe final : public StateMeasureProbe {
   /// Returns the demand on the busiest member after `loss`, relative to its capacity. Returns 0 if
   /// no member remains, or if the loss has already happened.
   double peak_utilisation_after(const CompiledService& service, const FailureInputBits& loss,
-                                InputBits input_bits) const {
+                                InputBits input_bits) {
     const ServingGraph& serving = *service.serving_graph;
     if (std::none_of(loss.begin(), loss.end(),
                      [&](auto bit) { return is_bit_on(input_bits, bit); })) {
       return 0.0;
     }
     for (const std::uint32_t bit : loss) clear_bit(input_bits, bit);
-    remove_from_rotation(serving, loss, input_bits);
+    for (const std::uint32_t bit : rotation_bits_of(serving, loss)) clear_bit(input_bits, bit);
     assume_failover(serving, input_bits);
-    double highest = 0.0;
-    std::vector<std::vector<double>> peak_loads = serving.peak_hour_load_factors;
-    if (peak_loads.empty()) peak_loads.emplace_back(serving.routes.size(), 1.0);
+    return std::max(0.0, highest_at_small_load(service).evaluate(input_bits)) /
+           kNonSaturatingLoadFactor;
+  }
+  /// Utilisation is capped at 1, so it is measured at a small load and scaled back up.
+  HighestUtilisation& highest_at_small_load(const CompiledService& service) {
+    if (const auto it = highest_by_service_.find(&service); it != highest_by_service_.end())
+      return it->second;
+    std::vector<std::vector<double>> peak_loads = service.serving_graph->peak_hour_load_factors;
+    if (peak_loads.empty()) peak_loads.emplace_back(service.serving_graph->routes.size(), 1.0);
     for (std::vector<double>& loads : peak_loads) {
-      // Utilisation is capped at 1, so measure at a small load and scale the result back up.
       for (double& load : loads) load *= kNonSaturatingLoadFactor;
-      const std::vector<double> used = serving.utilisation_by_vertex(input_bits.data(), &loads);
-      for (std::size_t v = 0; v < used.size(); ++v) {
-        if (service.path_component_by_vertex[v] == nullptr) continue;
-        highest = std::max(highest, used[v] / kNonSaturatingLoadFactor);
-      }
     }
-    return highest;
+    return highest_by_service_.try_emplace(&service, service, std::move(peak_loads)).first->second;
   }
   /// Moves the roles of unusable members to the first usable standbys.
   static void assume_failover(const ServingGraph& serving, InputBits& input_bits) {
@@ -239,6 +241,7 @@ class NMinusOneUtilisationProbe final : public StateMeasureProbe {
       return usable == ServingGraph::kAlwaysOnBit || is_bit_on(input_bits, bit_of(usable));
     };
     for (const ServingGraph::Group& group : serving.groups) {
+      if (group.active_count == 0) continue;
       int vacant = group.active_count;
       for (const ServingGraph::Member& member : group.members) {
         if (member.active == ServingGraph::kAlwaysOnBit ||
@@ -246,7 +249,7 @@ class NMinusOneUtilisationProbe final : public StateMeasureProbe {
           continue;
         if (is_usable(member)) {
           --vacant;
-        } else if (group.active_count > 0 && member.vertex >= 0) {
+        } else if (member.vertex >= 0) {
           clear_bit(input_bits, bit_of(member.active));
         }
       }
@@ -261,9 +264,11 @@ class NMinusOneUtilisationProbe final : public StateMeasureProbe {
       }
     }
   }
-  /// Takes the lost members out of rotation, as if their failure had been detected.
-  static void remove_from_rotation(const ServingGraph& serving, const FailureInputBits& loss,
-                                   InputBits& input_bits) {
+  /// Returns the bits that take the lost members out of rotation once their failure is detected.
+  const std::vector<std::uint32_t>& rotation_bits_of(const ServingGraph& serving,
+                                                     const FailureInputBits& loss) {
+    const auto [it, is_new] = rotation_bits_[&serving].try_emplace(loss);
+    if (!is_new) return it->second;
     for (const ServingGraph::Group& group : serving.groups) {
       if (group.active_count > 0) continue;
       for (const ServingGraph::Member& member : group.members) {
@@ -271,10 +276,11 @@ class NMinusOneUtilisationProbe final : public StateMeasureProbe {
         const auto usable = static_cast<std::uint32_t>(
             serving.vertices[static_cast<std::size_t>(member.vertex)].usable);
         if (std::binary_search(loss.begin(), loss.end(), usable)) {
-          clear_bit(input_bits, static_cast<std::uint32_t>(member.active));
+          it->second.push_back(static_cast<std::uint32_t>(member.active));
         }
       }
     }
+    return it->second;
   }
 
   const Model& model_;
@@ -282,6 +288,9 @@ class NMinusOneUtilisationProbe final : public StateMeasureProbe {
   std::vector<std::optional<std::vector<FailureInputBits>>>
       worst_failures_by_service_;  ///< by service; filled on first use
   std::map<std::pair<std::size_t, InputBits>, ComponentValues> cache_;
+  std::map<const CompiledService*, HighestUtilisation> highest_by_service_;
+  std::map<const ServingGraph*, std::map<FailureInputBits, std::vector<std::uint32_t>>>
+      rotation_bits_;
 };
 
 }  // namespace

@@ -127,7 +127,7 @@ void WhatIfSignals::flip(SignalId id) {
   for (const Signal::FunctionLink reader : model_.reader_functions_by_signal[index(id)]) {
     Function* const function = functions_[reader.function].get();
     if (function == nullptr) continue;
-    function->cache.input_bits()[reader.bit / 64] ^= std::uint64_t{1} << (reader.bit % 64);
+    function->cache.flip_input(reader.bit);
     stale_functions_[reader.function / 64] |= std::uint64_t{1} << (reader.function % 64);
   }
 }

@@ -135,7 +135,7 @@ class PlainRunWorker final : public BlockWorker {
 
   static std::unique_ptr<StateMeasureObserver> make_state_observer(const System& system,
                                                                    const Campaign& campaign) {
-    if (campaign.measure_options.until_first_outage ||
+    if (campaign.measure_options.until_first_outage || campaign.measure_options.only_totals ||
         !state_measures_are_affordable(system.services))
       return {};
     return std::make_unique<StateMeasureObserver>(*system.model, system.services);

@@ -56,6 +56,7 @@ class InputSampler::Worker final : public BlockWorker {
   Worker(const InputSampler& sampler, RunsPerSample runs)
       : sampler_(sampler), runs_(runs), campaign_(sampler.campaign_) {
     campaign_.measure_options.record_each_run = false;
+    campaign_.measure_options.only_totals = true;
     campaign_.time_limit_s.reset();
   }
 

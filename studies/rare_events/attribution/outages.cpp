@@ -221,7 +221,8 @@ void OutageAttribution::update_outage_totals(Outage& outage, const ObserverRunVi
     }
   }
   // A search for failure sets needs no breakdown by cause.
-  if (!is_counted_here || ledger_.on_failure_set_found) return;
+  if (!is_counted_here || ledger_.on_failure_set_found || ledger_.measure_options.only_totals)
+    return;
   const std::uint32_t crew_phase =
       awaited_incident_phase(*ledger_.system.model, ledger_.system.services[outage.service],
                              ledger_.cause_finder, outage.cause, snapshot.state);

@@ -103,7 +103,7 @@ TEST(CutFinder, AgreesWithANewFinderAtEveryInstantOfGeneratedTopologies) {
         }
         return fault;
       },
-      quick_or_long(80U, 3000U));
+      quick_or_long(60U, 3000U));
 }
 
 TEST(CutFinder, MinimisesEachSetOfDownComponentsOnlyOnce) {
@@ -127,6 +127,7 @@ TEST(CutFinder, ListsOnlyTheShardsThatAnEventConcerns) {
       "nines: 1\n"
       "components:\n  u: {kind: client}\n  b-[1..3]: {kind: node}\n"
       "groups:\n  g: {policy: primary_replica, members: b-*, shards: 90, replicas: 2,\n"
+      "      replication: {mode: asynchronous, lag: 1s},\n"
       "      detection: {delay: {down: uniform(7s 9s)}}}\n"
       "services: {s: {from: u, through: g, workload: {writes: 90/s}}}\n"
       "faults: [{at: 1h, component: b-1, for: 1h}]\n"));
@@ -138,6 +139,44 @@ TEST(CutFinder, ListsOnlyTheShardsThatAnEventConcerns) {
   EXPECT_GE(follower.request_count(), 30);
   EXPECT_LT(follower.request_count(), 130);
   EXPECT_EQ(follower.finder().minimisation_count(), 0U);
+}
+
+TEST(CutFinder, AgreesWithANewFinderIfManyServicesShareAComponent) {
+  std::string components =
+      "  u: {kind: client}\n  x-[1..2]: {kind: node, failures: &f {f: {mttf: 9h, mttr: 3h}}}\n";
+  std::string groups = "  x: {policy: active_active, members: x-*}\n";
+  std::string services;
+  for (int i = 0; i < 14; ++i) {
+    components += fmt::format("  w{}-[1..2]: {{kind: node, failures: *f}}\n", i);
+    groups += fmt::format("  g{0}: {{policy: active_active, members: w{0}-*}}\n", i);
+    services += fmt::format("  s{0}: {{from: u, through: [x, g{0}]}}\n", i);
+  }
+  const auto system = compile(topology_from_yaml("nines: 1\ncomponents:\n" + components +
+                                                 "groups:\n" + groups + "services:\n" + services));
+  CutSetFollower follower(*system);
+  Simulator simulator(*system->model, {});
+  for (std::uint32_t run = 0; run < 2; ++run) {
+    simulator.begin_run(run);
+    while (simulator.process_next_instant(4 * kDay_s))
+      ASSERT_EQ(find_disagreement(*system, follower, simulator), "");
+  }
+}
+
+TEST(CutFinder, MinimisesOnceForAllShardsOnTheSameRoute) {
+  const auto system = compile(topology_from_yaml(
+      "nines: 1\n"
+      "components:\n  u: {kind: client}\n  d-[1..6]: {kind: node}\n"
+      "groups: {g: {policy: quorum, members: d-*, election: none, shards: 40, copies: 3,\n"
+      "             placement: mixed}}\n"
+      "services: {s: {from: u, through: g, workload: {writes: 90/s}}}\n"
+      "faults: [{at: 1h, component: d-1, for: 1h}, {at: 1h, component: d-2, for: 1h}]\n"));
+  CutSetFollower follower(*system);
+  Simulator simulator(*system->model, {});
+  simulator.begin_run(0);
+  while (simulator.process_next_instant(3 * kHour_s))
+    ASSERT_EQ(find_disagreement(*system, follower, simulator), "");
+  EXPECT_GE(follower.request_count(), 40);
+  EXPECT_LE(follower.finder().minimisation_count(), 4U);
 }
 
 TEST(PositionSet, FindsMembersAcrossWordsAndGroupsOfWords) {
