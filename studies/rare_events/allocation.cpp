@@ -20,6 +20,8 @@ constexpr double kMaxCoverageBranchesPerImpairment = 2.0;
 constexpr double kMinImpairmentBranchCpuRatio = 0.5;
 constexpr double kMaxImpairmentBranchCpuRatio = 5.0;
 constexpr double kMaxRareDrawBranchCpuRatio = 8.0;
+// Replaces both upper limits if runs are slow, since only a few could be afforded otherwise.
+constexpr double kSlowRunBranchCpuRatio = 0.5;
 constexpr double kCoverageBranchCpuRatio = 0.5;
 // Branches for a cause that is blamed for later failures = this * the share of time that it lasts.
 constexpr double kBranchesPerBlamedTimeShare = 100.0;
@@ -89,6 +91,13 @@ void BranchBudgetAllocator::add_pilot_run(const std::vector<double>& impact_tota
 bool BranchBudgetAllocator::is_arrival_stratum(std::uint32_t stratum) const {
   return stratum >= impairment_type_count_ &&
          random_sources_[stratum - impairment_type_count_].kind == RareEventSource::Kind::arrival;
+}
+
+/// A pilot of slow runs starts branches at few failures, so it misses many that are not rare.
+bool BranchBudgetAllocator::is_frequent_failure_in_slow_run(std::uint32_t stratum) const {
+  if (!are_runs_slow() || !random_sources_.is_failure_mode(EventSourceId(stratum))) return false;
+  const std::uint32_t arrival = random_sources_.arrival_source(EventSourceId(stratum));
+  return arrival != kNoSource && episode_rules_.by_random_source[arrival].draws_per_run >= 1.0;
 }
 
 /// Returns the stratum's mean split points per run (1 for a forced failure); 0 if none is expected.
@@ -239,9 +248,10 @@ double BranchBudgetAllocator::allocate_impairment_branches(
       variances.trunk_variance > 0
           ? std::sqrt(equal_cost_factor * variance / variances.trunk_variance)
           : equal_cost_factor;
+  const double max_ratio = are_runs_slow() ? kSlowRunBranchCpuRatio : kMaxImpairmentBranchCpuRatio;
   const double factor =
       std::min(std::clamp(optimal_factor, kMinImpairmentBranchCpuRatio * equal_cost_factor,
-                          kMaxImpairmentBranchCpuRatio * equal_cost_factor),
+                          max_ratio * equal_cost_factor),
                kMaxBranchesPerSplit);
   for (double& count : mean_branch_counts) count *= factor;
   variances.trunk_variance += variance / factor;
@@ -259,7 +269,8 @@ void BranchBudgetAllocator::allocate_rare_draw_branches(
       mean_branch_counts[i] = std::sqrt(variances.by_stratum[i] / strata_[i].cpu_us);
     cpu_us += mean_branch_counts[i] * strata_[i].cpu_us;
   }
-  const double max_factor = cpu_us > 0 ? kMaxRareDrawBranchCpuRatio * other_cpu_us / cpu_us : 0.0;
+  const double max_ratio = are_runs_slow() ? kSlowRunBranchCpuRatio : kMaxRareDrawBranchCpuRatio;
+  const double max_factor = cpu_us > 0 ? max_ratio * other_cpu_us / cpu_us : 0.0;
   const double factor =
       variances.trunk_variance > 0
           ? std::min(max_factor, std::sqrt(other_cpu_us / variances.trunk_variance))
@@ -302,8 +313,13 @@ double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
       std::clamp(kCoverageCpuBudget_us / one_per_group_us, kMinCoverageBranchesPerSimilarityClass,
                  kCoverageBranchesPerSimilarityClass);
   const auto branches_per_source = [&](const std::vector<std::uint32_t>& group) {
-    return std::max(kMinCoverageBranchesPerSource,
-                    branches_per_group / static_cast<double>(group.size()));
+    const auto size = static_cast<double>(group.size());
+    // Each rare failure must be forced, but a large class of other sources is only sampled.
+    const double least =
+        is_arrival_stratum(group.front())
+            ? kMinCoverageBranchesPerSource
+            : std::min(kMinCoverageBranchesPerSource, kCoverageBranchesPerSimilarityClass / size);
+    return std::max(least, branches_per_group / size);
   };
   double coverage_us = 0.0;
   for (const std::vector<std::uint32_t>& group : groups) {
@@ -354,7 +370,8 @@ BranchAllocation BranchBudgetAllocator::allocate(const FailureSets& sets,
                  2.0 * episode_rules_.by_random_source[source].failures_before_each_disruption));
   }
   for (std::uint32_t i = 0; i < strata_.size(); ++i) {
-    if (!is_arrival_stratum(i) && strata_[i].occurrences == 0 && occurrences_per_run(i) == 0) {
+    if (!is_arrival_stratum(i) && strata_[i].occurrences == 0 && occurrences_per_run(i) == 0 &&
+        !is_frequent_failure_in_slow_run(i)) {
       branches[i] =
           std::max(branches[i], i < impairment_type_count_ ? 1.0 : 1.0 / kProposalShareInTail);
     }

@@ -10,6 +10,9 @@
 
 namespace nines {
 
+/// A run that takes longer than this without branches has too many failures for a pilot to try all.
+inline constexpr double kSlowRunCpu_us = 4e4;
+
 struct BranchAllocation {
   /// By stratum: the mean number of branches per impairment, per draw, or (for forced failures) per
   /// run. It is never 0, because a stratum that had no impact in the pilot runs may still matter.
@@ -69,6 +72,8 @@ class BranchBudgetAllocator {
   double add_minimum_branches(const FailureSets& sets, std::uint32_t runs_per_block,
                               std::vector<double>& mean_branch_counts) const;
   bool is_arrival_stratum(std::uint32_t stratum) const;
+  bool are_runs_slow() const { return total_trunk_cpu_us_ > kSlowRunCpu_us * pilot_run_count_; }
+  bool is_frequent_failure_in_slow_run(std::uint32_t stratum) const;
   double occurrences_per_run(std::uint32_t stratum) const;
   double cpu_per_branch_us(std::uint32_t stratum) const;
 

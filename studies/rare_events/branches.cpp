@@ -23,6 +23,8 @@ struct BranchPlan {
   RarityAndBlameRules rules = {};
   BranchAllocation allocation = {};
   std::uint32_t runs_per_block = kRunsPerBlock;
+  /// A pilot keeps only a quarter as many branches after each such amount of CPU time in branches.
+  double pilot_cpu_per_thinning_us = 0.0;
   /// By service: the estimated share of multi-failure outages whose cut sets the search missed.
   std::vector<double> undiscovered_outage_share = {};
 };
@@ -38,8 +40,7 @@ constexpr double kTrunkCpuBudgetPerBlock_us = 4e4;
 constexpr std::uint32_t kMinRunsPerBlock = 4;
 constexpr double kFirstPilotCpuBudget_us = 1e4;
 constexpr double kSecondPilotCpuBudget_us = 3e4;
-// A pilot keeps only a quarter as many branches after each such amount of CPU time in branches.
-constexpr double kPilotBranchCpuPerThinning_us = 1e6;
+constexpr double kMaxPilotCpuPerThinning_us = 1e6;
 constexpr std::uint32_t kFirstBranchPilotRunNumber = 0xE0000000U;
 constexpr std::uint32_t kMaxPilotRuns = 1'000;  // limit for each of the two pilot phases
 
@@ -211,7 +212,8 @@ class RareEventBlockWorker final : public BlockWorker {
   /// outage, the time for one pilot run would otherwise grow with the square of the horizon.
   double branch_survival_probability() const {
     if (allocator_ == nullptr) return 1.0;
-    return std::pow(0.25, std::floor(ns_to_us(branch_cpu_ns()) / kPilotBranchCpuPerThinning_us));
+    return std::pow(
+        0.25, std::floor(ns_to_us(branch_cpu_ns()) / branch_plan_->pilot_cpu_per_thinning_us));
   }
   static bool survives(double probability, std::uint64_t seed) {
     return probability == 1.0 || to_uniform(hash_mix(hash_mix(seed), seed)) < probability;
@@ -323,6 +325,9 @@ void add_rules_and_initial_allocation(const System& system, const Campaign& camp
   const double trunk_us = run_setup_cpu_us(*system.model) + events * cpu_per_event_us(system);
   plan.runs_per_block = static_cast<std::uint32_t>(
       std::clamp<double>(kTrunkCpuBudgetPerBlock_us / trunk_us, kMinRunsPerBlock, kRunsPerBlock));
+  plan.pilot_cpu_per_thinning_us = trunk_us > kSlowRunCpu_us
+                                       ? std::min(trunk_us, kMaxPilotCpuPerThinning_us)
+                                       : kMaxPilotCpuPerThinning_us;
   const double rare_threshold_per_run =
       std::max(kRareThresholdPerRun, kMinNaturalEventsPerBlock / plan.runs_per_block);
   plan.rules = choose_episode_rules(system, plan.sources, plan.failure_sets, campaign, draw_rates,

@@ -94,36 +94,63 @@ class FailureSetSearch {
     failure_sets_.set_single_failure_delays(ledger_.single_failure_delays);
   }
 
-  /// Destroys the data of a group's members, in random orders, until all of it is lost. Accelerated
-  /// runs rarely show such a loss, because other failures take the members down first.
-  void find_data_loss_sets(std::size_t group, std::uint64_t seed) {
-    std::vector<const ForcibleFailure*> modes;
-    for (const ForcibleFailure& mode : failure_sets_.modes()) {
-      if (mode.destroys_data && ledger_.is_group_member[group][mode.element])
-        modes.push_back(&mode);
+  /// Destroys the data of each group's members, in random orders, until all of it is lost.
+  /// Accelerated runs rarely show such a loss, because other failures take the members down first.
+  void find_data_loss_sets(std::uint64_t seed) {
+    std::vector<DataLossSearch> searches;
+    for (std::size_t group = 0; group < system_.groups.size(); ++group) {
+      if (!system_.groups[group].replication_measures) continue;
+      std::vector<const ForcibleFailure*> modes;
+      for (const ForcibleFailure& mode : failure_sets_.modes()) {
+        if (mode.destroys_data && ledger_.is_group_member[group][mode.element])
+          modes.push_back(&mode);
+      }
+      if (modes.empty()) continue;
+      auto search = std::ranges::find(searches, modes, &DataLossSearch::modes);
+      if (search == searches.end()) search = searches.insert(search, {std::move(modes), {}});
+      search->impact_indices.push_back(ledger_.impact_indexer.data_loss_index(group));
     }
-    if (modes.empty() || !system_.groups[group].replication_measures) return;
-    const std::size_t data_loss_index = ledger_.impact_indexer.data_loss_index(group);
-    is_search_done_by_impact_.assign(ledger_.impact_indexer.index_count(), true);
-    is_search_done_by_impact_[data_loss_index] = false;
-    set_hits_in_round_.assign(is_search_done_by_impact_.size(), 0);
+    if (searches.empty()) return;
     ImpactAttribution attribution(ledger_);
+    attribution.count_only_losses();
     Simulator simulator(*system_.model, {seed}, {&attribution});
-    for (std::uint32_t i = 0;
-         i < std::min(kMaxFailurePermutations,
-                      kTargetHitsPerSet * (2 + failure_sets_.set_count(data_loss_index))) &&
-         !cancelled_;
-         ++i) {
+    for (DataLossSearch& search : searches) destroy_data(search, seed, simulator, attribution);
+  }
+
+  std::size_t total_set_hits(std::size_t impact_index) const {
+    return total_set_hits_[impact_index];
+  }
+
+ private:
+  /// The data losses of the groups (shards) that have the same members, and can share their trials.
+  struct DataLossSearch {
+    std::vector<const ForcibleFailure*> modes;
+    std::vector<std::size_t> impact_indices;
+  };
+
+  void destroy_data(DataLossSearch& search, std::uint64_t seed, Simulator& simulator,
+                    ImpactAttribution& attribution) {
+    is_search_done_by_impact_.assign(ledger_.impact_indexer.index_count(), true);
+    for (const std::size_t i : search.impact_indices) is_search_done_by_impact_[i] = false;
+    set_hits_in_round_.assign(is_search_done_by_impact_.size(), 0);
+    const auto trial_count = [&] {
+      std::size_t set_count = 0;
+      for (const std::size_t i : search.impact_indices)
+        set_count = std::max(set_count, failure_sets_.set_count(i));
+      return std::min(kMaxFailurePermutations, kTargetHitsPerSet * (2 + set_count));
+    };
+    const auto is_lost = [&](std::size_t i) { return ledger_.impact_totals[i] > 0; };
+    for (std::uint32_t i = 0; i < trial_count() && !cancelled_; ++i) {
       const auto sort_key = [&](const ForcibleFailure* mode) {
         return hash_mix(hash_mix(seed, i), index(mode->failure_event));
       };
-      std::sort(modes.begin(), modes.end(),
+      std::sort(search.modes.begin(), search.modes.end(),
                 [&](auto* a, auto* b) { return sort_key(a) < sort_key(b); });
       ledger_.clear();
       simulator.begin_run(kFirstSearchRunNumber + i);
       attribution.begin_trunk(simulator, StartCondition::all_components_new);
-      for (const ForcibleFailure* mode : modes) {
-        if (ledger_.impact_totals[data_loss_index] > 0 ||
+      for (const ForcibleFailure* mode : search.modes) {
+        if (std::ranges::all_of(search.impact_indices, is_lost) ||
             attribution.impaired_elements().all().size() == FailureSets::kMaxSetSize)
           break;
         simulator.inject_failure(FailureModeId(mode->impairment_type));
@@ -132,11 +159,6 @@ class FailureSetSearch {
     }
   }
 
-  std::size_t total_set_hits(std::size_t impact_index) const {
-    return total_set_hits_[impact_index];
-  }
-
- private:
   static std::vector<int> all_acceleration_rounds() {
     std::vector<int> rounds;
     for (int round = 0; round < kMaxSearchRounds; ++round) rounds.push_back(round);
@@ -263,7 +285,7 @@ std::vector<double> search_for_failure_sets(const System& system,
   std::vector<double> undiscovered_share(system.services.size());
   FailureSetSearch search(system, sources, cancelled, sets);
   if (!system.model->reactions.empty()) search.learn_single_failure_delays(seed);
-  for (std::size_t g = 0; g < system.groups.size(); ++g) search.find_data_loss_sets(g, seed);
+  search.find_data_loss_sets(seed);
   for (std::uint64_t i = 0; i < kMaxSearches; ++i) {
     const std::size_t known_count = sets.all().size();
     search.search(seed + i);

@@ -1,6 +1,7 @@
 #include "studies/rare_events/attribution/attribution.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace nines {
 
@@ -22,15 +23,16 @@ void ImpactAttribution::on_run_begin(const ObserverRunView& snapshot) {
 
 void ImpactAttribution::on_signal_change(const ObserverRunView& snapshot, SignalId signal,
                                          bool value, EventSourceId root_cause) {
-  outage_attribution_.on_signal_change(snapshot, signal, value, root_cause);
-  loss_attribution_.update_write_rates(snapshot);
+  if (!counts_only_losses_)
+    outage_attribution_.on_signal_change(snapshot, signal, value, root_cause);
+  are_write_rates_stale_ = true;
 }
 
 void ImpactAttribution::on_numeric_outputs_change(const ObserverRunView& snapshot,
                                                   SignalFunctionId id,
                                                   std::span<const double> numbers) {
-  request_attribution_.on_numeric_outputs_change(snapshot, id, numbers);
-  loss_attribution_.update_write_rates(snapshot);
+  if (!counts_only_losses_) request_attribution_.on_numeric_outputs_change(snapshot, id, numbers);
+  are_write_rates_stale_ = true;
 }
 
 void ImpactAttribution::on_reward(const ObserverRunView& snapshot, MeasureId measure,
@@ -82,6 +84,7 @@ void ImpactAttribution::begin_branch(const ImpactAttribution& trunk, Simulator& 
 }
 
 void ImpactAttribution::end_instant(const ObserverRunView& snapshot) {
+  if (std::exchange(are_write_rates_stale_, false)) loss_attribution_.update_write_rates(snapshot);
   episodes_.end_instant(snapshot, impaired_elements_.add_newly_impaired(snapshot));
   loss_attribution_.end_instant(snapshot.time_s);
   impaired_elements_.remove_recovered(snapshot.state);

@@ -14,6 +14,8 @@ class ImpactAttribution final : public Observer {
  public:
   /// The ledger must outlive this observer.
   explicit ImpactAttribution(DowntimeAndLossLedger& ledger);
+  /// Ignores outages and failed requests, whose causes are expensive to find. Call before any run.
+  void count_only_losses() { counts_only_losses_ = true; }
 
   /// Starts observing an unbiased run (trunk). In steady state, the impact of failures from before
   /// the run is left out, and branches continue past the horizon to count an equal amount instead.
@@ -54,6 +56,8 @@ class ImpactAttribution final : public Observer {
   OutageAttribution outage_attribution_;
   FailedRequestAttribution request_attribution_;
   DataLossAttribution loss_attribution_;
+  bool counts_only_losses_ = false;
+  bool are_write_rates_stale_ = false;  ///< a signal or number has changed in this instant
 };
 
 }  // namespace nines

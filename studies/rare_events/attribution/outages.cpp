@@ -2,10 +2,16 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "studies/rare_events/attribution/striped_sets.hpp"
 
 namespace nines {
+namespace {
+
+constexpr std::ptrdiff_t kMaxSubServicesWithOwnCauses = 32;
+
+}  // namespace
 
 OutageAttribution::OutageAttribution(DowntimeAndLossLedger& ledger, ImpactCountingState& counting,
                                      const ImpairedElements& impaired,
@@ -16,7 +22,11 @@ OutageAttribution::OutageAttribution(DowntimeAndLossLedger& ledger, ImpactCounti
       episodes_(episodes),
       service_by_signal_(ledger.system.model->signals.size(), kNoService),
       last_cause_by_service_(ledger.impact_indexer.service_count, kNoCause),
-      history_by_service_(ledger.impact_indexer.service_count) {
+      history_by_service_(ledger.impact_indexer.service_count),
+      outage_by_service_(ledger.impact_indexer.service_count, kNoOutage),
+      has_many_sub_services_(std::ranges::count_if(ledger.system.services, [](const auto& s) {
+                               return s.parent_service_index.has_value();
+                             }) > kMaxSubServicesWithOwnCauses) {
   for (std::size_t s = 0; s < history_by_service_.size(); ++s) {
     service_by_signal_[index(ledger.system.services[s].available)] = static_cast<std::int32_t>(s);
   }
@@ -43,11 +53,11 @@ void OutageAttribution::on_signal_change(const ObserverRunView& snapshot, Signal
 void OutageAttribution::begin_trunk(const ObserverRunView& snapshot) {
   availability_changes_.clear();
   open_outages_.clear();
+  std::ranges::fill(outage_by_service_, kNoOutage);
   std::fill(history_by_service_.begin(), history_by_service_.end(), ServiceOutageHistory{});
   for (std::uint32_t i = 0; i < history_by_service_.size(); ++i) {
     if (snapshot.state.value(ledger_.system.services[i].available)) continue;
-    open_outages_.push_back(
-        {.service = i, .start_s = snapshot.time_s, .cause = last_cause_by_service_[i]});
+    open_outage({.service = i, .start_s = snapshot.time_s, .cause = last_cause_by_service_[i]});
     attribute_to_multiple_failures(open_outages_.back(), snapshot.state);
     attribute_to_single_failure(open_outages_.back());
     update_outage_totals(open_outages_.back(), snapshot);
@@ -66,41 +76,73 @@ void OutageAttribution::copy_from(const OutageAttribution& trunk, const Observer
   availability_changes_.clear();
   history_by_service_ = trunk.history_by_service_;
   open_outages_ = trunk.open_outages_;
+  outage_by_service_ = trunk.outage_by_service_;
   for (Outage& outage : open_outages_) {
     outage.is_counted_by_this_run = false;
     update_outage_totals(outage, snapshot);
   }
 }
 
-void OutageAttribution::end_instant(const ObserverRunView& snapshot, CauseTime default_cause_time) {
+void OutageAttribution::open_outage(Outage outage) {
+  outage_by_service_[outage.service] = static_cast<std::uint32_t>(open_outages_.size());
+  open_outages_.push_back(std::move(outage));
+}
+
+void OutageAttribution::apply_availability_changes(double t_s, CauseTime default_cause_time) {
+  if (availability_changes_.empty()) return;
   for (const auto& [service, value] : availability_changes_) {
     if (!value) {
-      open_outages_.push_back(
-          {.service = service,
-           .start_s = snapshot.time_s,
-           .cause = last_cause_by_service_[service],
-           .has_observed_start = true,
-           .is_first_in_run = !std::exchange(history_by_service_[service].had_outage, true),
-           .cause_time = default_cause_time});
-      continue;
+      open_outage({.service = service,
+                   .start_s = t_s,
+                   .cause = last_cause_by_service_[service],
+                   .has_observed_start = true,
+                   .is_first_in_run = !std::exchange(history_by_service_[service].had_outage, true),
+                   .cause_time = default_cause_time});
+    } else if (outage_by_service_[service] != kNoOutage) {
+      end_outage(open_outages_[std::exchange(outage_by_service_[service], kNoOutage)], t_s);
     }
-    const auto ended = std::find_if(open_outages_.begin(), open_outages_.end(),
-                                    [ended_service = service](const Outage& outage) {
-                                      return outage.service == ended_service;
-                                    });
-    if (ended == open_outages_.end()) continue;
-    end_outage(*ended, snapshot.time_s);
-    open_outages_.erase(ended);
   }
   availability_changes_.clear();
-  for (Outage& outage : open_outages_) {
-    const bool may_have_cut_set =
-        impaired_elements_.all().size() > 1 || ledger_.on_failure_set_found;
-    if (!outage.is_multi_failure && may_have_cut_set)
+  std::uint32_t kept = 0;
+  for (std::uint32_t i = 0; i < open_outages_.size(); ++i) {
+    std::uint32_t& position = outage_by_service_[open_outages_[i].service];
+    if (position != i) continue;
+    position = kept++;
+    if (position != i) open_outages_[position] = std::move(open_outages_[i]);
+  }
+  open_outages_.resize(kept);
+}
+
+void OutageAttribution::end_instant(const ObserverRunView& snapshot, CauseTime default_cause_time) {
+  apply_availability_changes(snapshot.time_s, default_cause_time);
+  const bool may_have_cut_set = impaired_elements_.all().size() > 1 || ledger_.on_failure_set_found;
+  const auto update = [&](Outage& outage) {
+    if (!outage.is_multi_failure && may_have_cut_set && !take_over_cause_of_parent(outage))
       attribute_to_multiple_failures(outage, snapshot.state);
     attribute_to_single_failure(outage);
     update_outage_totals(outage, snapshot);
+  };
+  const auto needs_parent = [&](const Outage& outage) {
+    return has_many_sub_services_ && ledger_.system.services[outage.service].parent_service_index;
+  };
+  for (Outage& outage : open_outages_) {
+    if (!needs_parent(outage)) update(outage);
   }
+  for (Outage& outage : open_outages_) {
+    if (needs_parent(outage)) update(outage);
+  }
+}
+
+/// Returns false if the outage needs a cause of its own.
+bool OutageAttribution::take_over_cause_of_parent(Outage& outage) const {
+  const auto parent = ledger_.system.services[outage.service].parent_service_index;
+  if (!has_many_sub_services_ || !parent || outage_by_service_[*parent] == kNoOutage) return false;
+  const Outage& parent_outage = open_outages_[outage_by_service_[*parent]];
+  if (!parent_outage.is_multi_failure) return false;
+  outage.cause_time = parent_outage.cause_time;
+  outage.is_multi_failure = true;
+  outage.has_unforeseen_cut_set = parent_outage.has_unforeseen_cut_set;
+  return true;
 }
 
 /// Returns the elements behind a recovery delay that needs several failures: impaired members of
@@ -299,10 +341,8 @@ bool OutageAttribution::is_counting_outage() const {
 }
 
 const CauseTime* OutageAttribution::outage_cause_time(std::size_t service) const {
-  for (const Outage& outage : open_outages_) {
-    if (outage.service == service) return &outage.cause_time;
-  }
-  return nullptr;
+  const std::uint32_t position = outage_by_service_[service];
+  return position == kNoOutage ? nullptr : &open_outages_[position].cause_time;
 }
 
 }  // namespace nines

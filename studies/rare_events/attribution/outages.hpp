@@ -12,6 +12,10 @@ namespace nines {
 /// Once several impaired elements together keep a service down, the outage is attributed to the
 /// oldest. Elements whose recovery would not end the outage are ignored. For any other outage,
 /// `RareDrawAftermathTracker::single_failure_cause_time` gives the cause.
+///
+/// If there are many sub-services (shards), one that is down during a multi-failure outage of its
+/// parent takes over that outage's cause. The branches of that cause are still running, so the
+/// estimate stays unbiased, and no cut set has to be found for each shard.
 class OutageAttribution {
  public:
   OutageAttribution(DowntimeAndLossLedger& ledger, ImpactCountingState& counting,
@@ -38,6 +42,7 @@ class OutageAttribution {
 
  private:
   static constexpr std::int32_t kNoService = -1;
+  static constexpr std::uint32_t kNoOutage = 0xFFFFFFFFU;
   static constexpr auto kNoCause = static_cast<std::uint32_t>(kNone<EventSourceId>);
   struct Outage {
     std::uint32_t service = 0;
@@ -61,6 +66,9 @@ class OutageAttribution {
     double downtime_s = 0.0;  ///< downtime that counts against the availability objective
     bool had_outage = false;
   };
+  void open_outage(Outage outage);
+  void apply_availability_changes(double t_s, CauseTime default_cause_time);
+  bool take_over_cause_of_parent(Outage& outage) const;
   CutSet elements_causing_recovery_delay(std::size_t service, const CutSet& delay);
   CutSet elements_causing_outage(const Outage& outage, const StateView& state_view);
   void attribute_to_multiple_failures(Outage& outage, const StateView& state_view);
@@ -80,6 +88,8 @@ class OutageAttribution {
   /// Services that went up (true) or down (false) in the current instant.
   std::vector<std::pair<std::uint32_t, bool>> availability_changes_;
   std::vector<Outage> open_outages_;
+  std::vector<std::uint32_t> outage_by_service_;  ///< index in `open_outages_`, or kNoOutage
+  bool has_many_sub_services_;
   CutSet down_elements_;
 };
 
