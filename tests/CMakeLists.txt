@@ -127,7 +127,7 @@ nines_test(estimate_tests LABEL experiments SOURCES studies/estimate/rate_basis_
     studies/rare_events/mechanisms_test.cpp studies/rare_events/rare_events_test.cpp
     studies/estimate/campaign_test.cpp studies/fit/table_test.cpp studies/fit/fit_test.cpp
     studies/estimate/robustness_test.cpp studies/run/shared_blocks_test.cpp
-    studies/uncertainty/input_sampler_test.cpp
+    studies/uncertainty/input_sampler_test.cpp studies/rare_events/many_shards_test.cpp
     studies/rare_events/random_sources_test.cpp studies/rare_events/rare_causes_test.cpp
     studies/estimate/undersampled_test.cpp studies/run/stopping_test.cpp
     studies/estimate/decision_support_test.cpp studies/estimate/cost_estimates_test.cpp

@@ -22,15 +22,16 @@ struct SimulatedInputSample final : BlockSummary {
   std::vector<MeanWithVariance> outages_per_year;  ///< by top-level service
   std::vector<double> objective_met_probabilities;
 
-  void add_service(const RunsSummary& summary, std::size_t service) {
+  void add_service(const RunsSummary& summary, const InputSampler::Service& service) {
     const auto runs = static_cast<double>(summary.runs);
     const auto mean_per = [&](double unit, const BivariateRunSums& sums) {
       const double mean = sums.x / unit / runs;
+      if (summary.runs == 1) return MeanWithVariance{mean, service.relative_variance * mean * mean};
       const double variance = std::max(0.0, sums.xx / (unit * unit) / runs - mean * mean);
       return MeanWithVariance{mean, variance / (runs - 1.0)};
     };
     const double span_s = summary.total_simulated_s / runs;
-    const ServiceSummary& sums = summary.services[service];
+    const ServiceSummary& sums = summary.services[service.index];
     unavailability.push_back(mean_per(span_s, sums.downtime_and_outage_sums));
     outages_per_year.push_back(mean_per(span_s / kYear_s, sums.outage_counts));
   }
@@ -49,6 +50,11 @@ bool may_ranges_change_failure_sets(const Topology& topology) {
 }
 
 }  // namespace
+
+const RunsSummary& nominal_summary(const CampaignOutcome& nominal, bool of_rare_events) {
+  return of_rare_events && nominal.rare_event_summary ? *nominal.rare_event_summary
+                                                      : nominal.summary;
+}
 
 /// Simulates one sample as if it were one run, so that `run_blocks` can schedule the samples.
 class InputSampler::Worker final : public BlockWorker {
@@ -101,7 +107,7 @@ class InputSampler::Worker final : public BlockWorker {
     if (cancelled) return false;
     for (const Service& service : sampler_.services_) {
       const BlockSummary& summary = service.uses_rare_events && rare_events ? *rare_events : *plain;
-      result.add_service(static_cast<const RunsSummary&>(summary), service.index);
+      result.add_service(static_cast<const RunsSummary&>(summary), service);
     }
     if (!plain || (sampler_.nominal_ != nullptr && !sampler_.has_objectives_)) return true;
     const Estimates estimates =
@@ -130,12 +136,8 @@ class InputSampler::Worker final : public BlockWorker {
 
 InputSampler::InputSampler(const LoadResult& loaded, const Campaign& campaign, std::size_t samples,
                            const SimulatedEventFilter& trim, const CampaignOutcome* nominal)
-    : loaded_(loaded),
-      campaign_(campaign),
-      trim_(trim),
-      nominal_(nominal),
-      factors_(
-          latin_hypercube_factors(loaded.topology->uncertainty_ranges, campaign.seed, samples)) {
+    : loaded_(loaded), campaign_(campaign), trim_(trim), nominal_(nominal) {
+  set_sample_count(samples);
   const System& system = loaded.topology->system();
   const Estimates estimates = nominal != nullptr
                                   ? estimate(system, campaign, *nominal, EstimateDetail::means)
@@ -143,9 +145,19 @@ InputSampler::InputSampler(const LoadResult& loaded, const Campaign& campaign, s
   has_objectives_ = !estimates.objectives.empty();
   for (std::size_t s = 0; s < system.services.size(); ++s) {
     if (system.services[s].parent_service_index) continue;
-    services_.push_back(
-        {s, s < estimates.services.size() && estimates.services[s].rare_event_runs > 0});
+    Service& service = services_.emplace_back(Service{s});
+    if (nominal == nullptr || estimates.services.empty()) continue;
+    service.uses_rare_events = estimates.services[s].rare_event_runs > 0;
+    const RunsSummary& summary = nominal_summary(*nominal, service.uses_rare_events);
+    const BivariateRunSums& downtime = summary.services[s].downtime_and_outage_sums;
+    if (!(downtime.x > 0)) continue;
+    service.relative_variance = std::max(
+        0.0, static_cast<double>(summary.runs) * downtime.xx / (downtime.x * downtime.x) - 1.0);
   }
+}
+
+void InputSampler::set_sample_count(std::size_t samples) {
+  factors_ = latin_hypercube_factors(loaded_.topology->uncertainty_ranges, campaign_.seed, samples);
 }
 
 bool InputSampler::simulate_until(std::size_t sample_count, RunsPerSample runs,

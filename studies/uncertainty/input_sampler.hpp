@@ -18,7 +18,7 @@ struct MeanWithVariance {
   double variance = 0.0;
 };
 
-/// Each is 0 or at least 2, and not 0 if a service uses that kind of run.
+/// Neither is 0 if a service uses that kind of run.
 struct RunsPerSample {
   std::uint32_t plain = 0;
   std::uint32_t rare_event = 0;
@@ -37,6 +37,9 @@ struct InputSampleResults {
   std::vector<double> objective_met_probability_sums;  ///< parallel to `Estimates::objectives`
 };
 
+/// Returns the sums of the rare-event sampling or of the plain runs.
+const RunsSummary& nominal_summary(const CampaignOutcome& nominal, bool of_rare_events);
+
 /// A service's samples all use the estimator (plain runs or rare-event sampling) that its nominal
 /// result used, because a sample has too few runs to choose one without bias.
 class InputSampler {
@@ -46,6 +49,9 @@ class InputSampler {
   InputSampler(const LoadResult& loaded, const Campaign& campaign, std::size_t samples,
                const SimulatedEventFilter& trim, const CampaignOutcome* nominal);
 
+  /// Draws the inputs again, for another number of samples.
+  void set_sample_count(std::size_t samples);
+
   /// Adds samples to `results` until it has `sample_count`, and reports each new count. Returns
   /// false if interrupted. Throws std::invalid_argument if a sample gives an invalid topology.
   bool simulate_until(std::size_t sample_count, RunsPerSample runs, InputSampleResults& results,
@@ -54,6 +60,9 @@ class InputSampler {
   struct Service {
     std::size_t index = 0;  ///< in `System::services`
     bool uses_rare_events = false;
+    /// The variance of one run's downtime over its squared mean, in the nominal outcome; 0 if that
+    /// had no downtime. It stands in for the variance of a sample that has only one run.
+    double relative_variance = 0.0;
   };
   /// Returns the top-level services.
   const std::vector<Service>& services() const { return services_; }

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 #include <stdexcept>
+#include <utility>
 
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/uncertainty/input_draws.hpp"
@@ -14,15 +15,19 @@ namespace {
 
 // docs/methods/statistics.md explains these constants.
 constexpr std::size_t kDefaultInputSamples = 60;
+constexpr std::size_t kSlowModelInputSamples = 30;
 constexpr std::size_t kPilotInputSamples = 15;
-constexpr double kMinRunsPerInputSample = 2.0;
+constexpr std::uint32_t kMinRunsPerInputSample = 2;  // unless the model is slow
 constexpr double kMaxNominalRunSharePerSample = 1.0 / 20;
 constexpr double kRunsPerSampleForObjectives = 100.0;
 // Relative standard error of a sample's downtime: the most allowed, and the least worth paying for.
 constexpr double kMaxSampleError = 0.25;
 constexpr double kNegligibleSampleError = 0.03;
 constexpr double kTargetNoiseToInputVariance = 0.25;
-constexpr double kInputSamplingCpuBudget_s = 60.0;
+// A model is slow if its samples take longer than the first limit. Beyond the second, there are
+// none.
+constexpr double kSlowInputSamplingCpu_s = 6.0;
+constexpr double kMaxInputSamplingCpu_s = 60.0;
 constexpr double kLoadTimePerComponent_s = 1e-4;
 
 /// The variance between the means of samples, and the part of it that is simulation noise.
@@ -133,18 +138,14 @@ class RunsPerSampleChooser {
 
   /// Returns the runs that limit a sample's error to `kMaxSampleError`. The nominal outcome has
   /// more runs than a pilot, so its variance includes rare outages that the pilot would miss.
-  RunsPerSample minimum() const {
+  RunsPerSample minimum(std::uint32_t least_runs) const {
     RunsPerSample runs;
     if (sampler_.has_objectives()) require(false, kRunsPerSampleForObjectives, runs);
     for (const InputSampler::Service& service : sampler_.services()) {
-      const RunsSummary& summary = nominal_summary(service.uses_rare_events);
-      const BivariateRunSums& downtime = summary.services[service.index].downtime_and_outage_sums;
-      const double relative_variance =
-          downtime.x > 0
-              ? static_cast<double>(summary.runs) * downtime.xx / (downtime.x * downtime.x) - 1.0
-              : 0.0;
-      require(service.uses_rare_events, relative_variance / (kMaxSampleError * kMaxSampleError),
-              runs);
+      require(service.uses_rare_events,
+              service.relative_variance / (kMaxSampleError * kMaxSampleError), runs);
+      std::uint32_t& count = service.uses_rare_events ? runs.rare_event : runs.plain;
+      count = std::max(count, least_runs);
     }
     return runs;
   }
@@ -154,7 +155,7 @@ class RunsPerSampleChooser {
     RunsPerSample runs = pilot_runs;
     for (std::size_t s = 0; s < pilot.services.size(); ++s) {
       const InputSampler::Service& service = sampler_.services()[s];
-      const RunsSummary& summary = nominal_summary(service.uses_rare_events);
+      const RunsSummary& summary = nominal_summary(nominal_, service.uses_rare_events);
       if (summary.services[service.index].runs_with_downtime == 0) continue;
       const auto variance = variance_of_logarithms(pilot.services[s].unavailability);
       const double growth =
@@ -168,29 +169,25 @@ class RunsPerSampleChooser {
     return runs;
   }
 
-  bool is_within_budget(RunsPerSample runs) const {
+  double cpu_per_sample_s(RunsPerSample runs) const {
     double sample_s = estimated_cpu_s(topology_.system(), nominal_.summary) * runs.plain /
                           static_cast<double>(nominal_.summary.runs) +
                       kLoadTimePerComponent_s * static_cast<double>(topology_.components.size());
     if (runs.rare_event > 0) {
-      const RunsSummary& summary = nominal_summary(true);  // `event_count` is in microseconds
+      const RunsSummary& summary =
+          nominal_summary(nominal_, true);  // `event_count` is in microseconds
       sample_s += 1e-6 * static_cast<double>(summary.event_count) * runs.rare_event /
                   static_cast<double>(summary.runs);
     }
-    return kDefaultInputSamples * sample_s <= kInputSamplingCpuBudget_s;
+    return sample_s;
   }
 
  private:
-  const RunsSummary& nominal_summary(bool of_rare_events) const {
-    return of_rare_events && nominal_.rare_event_summary ? *nominal_.rare_event_summary
-                                                         : nominal_.summary;
-  }
   void require(bool of_rare_events, double wanted, RunsPerSample& runs) const {
-    const double limit =
-        kMaxNominalRunSharePerSample * static_cast<double>(nominal_summary(of_rare_events).runs);
+    const double limit = kMaxNominalRunSharePerSample *
+                         static_cast<double>(nominal_summary(nominal_, of_rare_events).runs);
     std::uint32_t& count = of_rare_events ? runs.rare_event : runs.plain;
-    count = std::max(count, static_cast<std::uint32_t>(std::ceil(
-                                std::max(kMinRunsPerInputSample, std::min(wanted, limit)))));
+    count = std::max(count, static_cast<std::uint32_t>(std::ceil(std::min(wanted, limit))));
   }
 
   const LazilyCompiledTopology& topology_;
@@ -237,22 +234,33 @@ std::optional<InputUncertainty> propagate_uncertainty_within_cpu_budget(
     const std::function<void(double)>& progress, const SimulatedEventFilter& trim) {
   const LazilyCompiledTopology& topology = *loaded.topology;
   if (topology.uncertainty_ranges.empty() || outcome.summary.runs == 0) return std::nullopt;
-  const InputSampler sampler(loaded, campaign, kDefaultInputSamples, trim, &outcome);
+  std::size_t samples = kDefaultInputSamples;
+  InputSampler sampler(loaded, campaign, samples, trim, &outcome);
   const RunsPerSampleChooser chooser(topology, sampler, outcome);
-  const RunsPerSample pilot_runs = chooser.minimum();
-  if (!chooser.is_within_budget(pilot_runs)) return std::nullopt;
+  const auto cpu_s = [&](RunsPerSample runs) {
+    return static_cast<double>(samples) * chooser.cpu_per_sample_s(runs);
+  };
+  RunsPerSample runs = chooser.minimum(kMinRunsPerInputSample);
+  const bool is_slow = cpu_s(runs) > kSlowInputSamplingCpu_s;
+  if (is_slow) {
+    samples = kSlowModelInputSamples;
+    sampler.set_sample_count(samples);
+    runs = chooser.minimum(1);
+  }
+  if (cpu_s(runs) > kMaxInputSamplingCpu_s) return std::nullopt;
   try {
     InputSampleResults results;
     if (progress) progress(0.0);
-    if (!sampler.simulate_until(kPilotInputSamples, pilot_runs, results)) return std::nullopt;
-    const RunsPerSample runs = chooser.after_pilot(results, pilot_runs);
-    if (!chooser.is_within_budget(runs)) return std::nullopt;
-    if (runs != pilot_runs) results = {};
+    if (!is_slow) {
+      if (!sampler.simulate_until(kPilotInputSamples, runs, results)) return std::nullopt;
+      const RunsPerSample pilot_runs = std::exchange(runs, chooser.after_pilot(results, runs));
+      if (cpu_s(runs) > kMaxInputSamplingCpu_s) runs = pilot_runs;
+      if (runs != pilot_runs) results = {};
+    }
     const auto report_progress = [&](std::size_t done) {
-      if (progress) progress(static_cast<double>(done) / kDefaultInputSamples);
+      if (progress) progress(static_cast<double>(done) / static_cast<double>(samples));
     };
-    if (!sampler.simulate_until(kDefaultInputSamples, runs, results, report_progress))
-      return std::nullopt;
+    if (!sampler.simulate_until(samples, runs, results, report_progress)) return std::nullopt;
     return summarise_input_samples(topology, sampler, results, runs);
   } catch (const std::invalid_argument&) {
     // An invalid sample is reported only if the user asked for this analysis.

@@ -67,6 +67,20 @@ TEST(InputSamples, GetMoreRunsForANarrowRange) {
   EXPECT_NEAR(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(1.25), 0.07);
 }
 
+TEST(InputSamples, AreFewerAndHaveOneRunForASlowModel) {
+  const LoadResult loaded = load_servers(1, "f: {mttf: 10d, mttr: 100s (10s..1000s)}");
+  const Campaign campaign = plain_campaign(64);
+  CampaignOutcome outcome = run_campaign(loaded.topology->system(), campaign);
+  outcome.summary.event_count = 64'000'000;  // as if a run took 0.15 s
+  const InputUncertainty uncertainty =
+      propagate_uncertainty_within_cpu_budget(loaded, campaign, outcome)
+          .value_or(InputUncertainty{});
+  EXPECT_EQ(uncertainty.sample_count, 30U);
+  EXPECT_EQ(uncertainty.runs_per_sample, 1U);
+  const MeasureUncertainty& u = uncertainty.services.at(0).unavailability;
+  EXPECT_NEAR(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(10.0), 0.6);
+}
+
 /// The frequent outages alone would need two runs, which almost never include a disaster.
 TEST(InputSamples, GetEnoughRunsToSeeARareLongOutage) {
   const InputUncertainty uncertainty = default_uncertainty(
