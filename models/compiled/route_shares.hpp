@@ -29,11 +29,11 @@ struct RouteShares {
   bool depends_on_load = false;
   double key_share = 1.0;           ///< share of the keys that have a quorum
   double call_success_share = 1.0;  ///< share of the requests that no dependency fails
+  double warm_share = 0.0;  ///< share of the last group's members that serve from a warm cache
   /// One entry per group of an `all` step, and one per other step.
   std::vector<std::vector<Leaf>> leaves_by_stage;
 
   // The rest is set only for `FailoverTiming::actual`.
-  double warm_share = 0.0;  ///< share of the last group's members that serve from a warm cache
   double old_primary_share = 0.0;
   double stale_share = 0.0;
   double network_latency_s = 0.0;
