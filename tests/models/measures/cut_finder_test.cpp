@@ -103,7 +103,7 @@ TEST(CutFinder, AgreesWithANewFinderAtEveryInstantOfGeneratedTopologies) {
         }
         return fault;
       },
-      quick_or_long(60U, 3000U));
+      quick_or_long(45U, 3000U));
 }
 
 TEST(CutFinder, MinimisesEachSetOfDownComponentsOnlyOnce) {

@@ -15,7 +15,8 @@ constexpr const char* kPooledServers =
     "components:\n  u: {kind: client}\n"
     "  w-[1..30]: {kind: node, capacity: 10/s, failures: {f: {mttf: 20h, mttr: 2h},\n"
     "              slow: {mttf: 200h, mttr: 2h, degraded: 50 %}}}\n"
-    "groups: {g: {policy: active_active, members: w-*, detection: {delay: {down: 10min}}}}\n"
+    "groups: {g: {policy: active_active, members: w-*, need: 26,\n"
+    "             detection: {delay: {down: 10min}}}}\n"
     "services: {s: {from: u, through: g, workload: {reads: 100/s}}}\n"
     "objectives: {availability: 80 %, rto: 30min}\n";
 
