@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -107,14 +108,19 @@ std::optional<MinimalCutOrPathSets> find_cuts_of_pool(Pool pool, const IsAvailab
   const std::size_t max_order = std::min(options.max_cut_order, program->element_count);
   MinimalCutOrPathSets cuts{.sets = {}, .is_complete = false};
   try {
-    std::optional<std::vector<ElementSet>> sets =
-        find_loss_cut_sets(*program, max_order, options.max_cut_or_path_sets, options.max_bdd_nodes,
-                           options.interrupted);
-    if (!sets) return std::nullopt;
-    cuts.sets = std::move(*sets);
+    // Each order costs far more than the one before, which may already have filled the list.
+    for (const std::size_t order : std::set{std::min<std::size_t>(2, max_order), max_order}) {
+      std::optional<std::vector<ElementSet>> sets =
+          find_loss_cut_sets(*program, order, options.max_cut_or_path_sets, options.max_bdd_nodes,
+                             options.interrupted);
+      if (!sets) return std::nullopt;
+      cuts.sets = std::move(*sets);
+      cuts.max_size_fully_searched = order;
+      if (cuts.sets.size() >= options.max_cut_or_path_sets) break;
+    }
     const bool is_truncated =
         !cuts.sets.empty() && cuts.sets.size() >= options.max_cut_or_path_sets;
-    cuts.max_size_fully_searched = is_truncated ? cuts.sets.back().size() - 1 : max_order;
+    if (is_truncated) cuts.max_size_fully_searched = cuts.sets.back().size() - 1;
     cuts.is_complete = !is_truncated &&
                        (max_order == program->element_count ||
                         is_cut_set_list_complete(program->element_count, is_available, cuts.sets));
