@@ -2,8 +2,7 @@
 // costs a cache lookup in one part instead of an evaluation of the whole graph.
 //
 //  - Part: a subgraph whose `RouteShares` depend only on its own inputs. A part is one stage, or a
-//  whole
-//    route if calls to dependencies or the network tie its stages together.
+//    whole route if calls to dependencies or the network tie its stages together.
 //  - Shape: the graph of a part. Equal shards or groups have the same shape, and share a cache.
 //  - Stage: one group of an `all` step, or any other step. It passes on a share of its requests.
 //    A dependency that every request calls is also a stage.

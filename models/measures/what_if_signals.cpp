@@ -2,9 +2,26 @@
 
 #include <algorithm>
 #include <bit>
+#include <span>
 #include <utility>
 
 namespace nines {
+namespace {
+
+constexpr std::size_t kMinReadersOfWideSignal = 16;
+
+/// True for the AND of a flag (the guard) and a signal with many readers, such as "pod is on host"
+/// and "host is usable". Few guards are true at a time, so a host's change skips most pods.
+bool is_guarded(const Model& model, const Gate& gate) {
+  return gate.inputs.size() == 2 && gate.threshold == 2 && gate.inputs[0].weight == 1 &&
+         gate.inputs[1].weight == 1 &&
+         model.signals[index(gate.inputs[0].signal)].kind == Signal::Kind::flag &&
+         model.signals[index(gate.inputs[1].signal)].kind != Signal::Kind::flag &&
+         model.reader_gates_by_signal[index(gate.inputs[1].signal)].size() >=
+             kMinReadersOfWideSignal;
+}
+
+}  // namespace
 
 WhatIfSignals::WhatIfSignals(const Model& model, AbnormalSignalTracker& actual)
     : model_(model),
@@ -101,6 +118,7 @@ bool WhatIfSignals::compute(SignalId id) {
       if (compute_once(input.signal)) sum += input.weight;
     }
     gate_input_sums_[signal.producer_index] = sum;
+    if (is_guarded(model_, gate)) add_guarded_gate(signal.producer_index);
     return sum >= gate.threshold;
   }
   if (signal.kind != Signal::Kind::signal_function) return actual_value(id);
@@ -116,11 +134,43 @@ bool WhatIfSignals::compute(SignalId id) {
   return ((output_bits[signal.output_index / 64] >> (signal.output_index % 64)) & 1U) != 0;
 }
 
+void WhatIfSignals::add_guarded_gate(std::uint32_t gate) {
+  const SignalId guard = model_.gates[gate].inputs[0].signal;
+  const SignalId wide = model_.gates[gate].inputs[1].signal;
+  std::vector<Signal::GateLink>& readers = live_readers_[wide];
+  if ((flags_[index(wide)] & kIsWide) == 0) {
+    for (const Signal::GateLink reader : model_.reader_gates_by_signal[index(wide)]) {
+      if (!is_guarded(model_, model_.gates[reader.gate])) readers.push_back(reader);
+    }
+  }
+  flags_[index(wide)] |= kIsWide;
+  flags_[index(guard)] |= kIsGuard;
+  if ((flags_[index(guard)] & kIsTrue) != 0) readers.push_back({gate, 1});
+}
+
+/// Call before the guard's change is added to the gate's sum, which is stale while it is false.
+void WhatIfSignals::follow_guard(std::uint32_t gate, bool is_open) {
+  const SignalId wide = model_.gates[gate].inputs[1].signal;
+  std::vector<Signal::GateLink>& readers = live_readers_[wide];
+  if (is_open) {
+    readers.push_back({gate, 1});
+    gate_input_sums_[gate] = (flags_[index(wide)] & kIsTrue) != 0 ? 1 : 0;
+  } else {
+    readers.erase(std::ranges::find(readers, gate, &Signal::GateLink::gate));
+  }
+}
+
 void WhatIfSignals::flip(SignalId id) {
   flags_[index(id)] ^= kIsTrue;
   const bool value = (flags_[index(id)] & kIsTrue) != 0;
-  for (const Signal::GateLink reader : model_.reader_gates_by_signal[index(id)]) {
+  const bool is_guard = (flags_[index(id)] & kIsGuard) != 0;
+  std::span<const Signal::GateLink> readers = model_.reader_gates_by_signal[index(id)];
+  if ((flags_[index(id)] & kIsWide) != 0) readers = live_readers_[id];
+  for (const Signal::GateLink reader : readers) {
     const Gate& gate = model_.gates[reader.gate];
+    if (is_guard && (flags_[index(gate.output_signal)] & kIsComputed) != 0 &&
+        is_guarded(model_, gate))
+      follow_guard(reader.gate, value);
     gate_input_sums_[reader.gate] += value ? reader.weight : -reader.weight;
     set_value(gate.output_signal, gate_input_sums_[reader.gate] >= gate.threshold);
   }

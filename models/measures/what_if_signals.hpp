@@ -5,6 +5,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <memory>
+#include <unordered_map>
 #include <vector>
 
 #include "engine/contract/model.hpp"
@@ -54,6 +55,8 @@ class WhatIfSignals {
   static constexpr std::uint8_t kIsAssumed = 8;   ///< listed in `assumed_leaves_`
   static constexpr std::uint8_t kIsVisited = 16;  ///< only within `find_inputs`
   static constexpr std::uint8_t kIsLeaf = 32;     ///< a leaf of some target
+  static constexpr std::uint8_t kIsWide = 64;     ///< has an entry in `live_readers_`
+  static constexpr std::uint8_t kIsGuard = 128;   ///< the first input of a computed guarded gate
   struct Function {
     SignalFunctionCache cache;
     /// The outputs that were last propagated. Empty: propagate all again.
@@ -69,6 +72,8 @@ class WhatIfSignals {
       flip(id);
   }
   void flip(SignalId id);
+  void add_guarded_gate(std::uint32_t gate);
+  void follow_guard(std::uint32_t gate, bool is_open);
   void propagate_outputs(std::size_t function);
 
   const Model& model_;
@@ -78,6 +83,8 @@ class WhatIfSignals {
   std::vector<std::int32_t> gate_input_sums_;         ///< by gate: total weight of its true inputs
   std::vector<std::unique_ptr<Function>> functions_;  ///< created on first use
   std::vector<std::uint64_t> stale_functions_;        ///< one bit each: an input has changed
+  /// For a signal that many guarded gates read: its readers, without those whose guard is false.
+  std::unordered_map<SignalId, std::vector<Signal::GateLink>> live_readers_;
 };
 
 }  // namespace nines

@@ -2,6 +2,7 @@
 // number of servers, pods and shards. Compare the sizes with each other, not the absolute times.
 #include <algorithm>
 #include <string>
+#include <string_view>
 
 #include <benchmark/benchmark.h>
 #include <fmt/format.h>
@@ -180,7 +181,10 @@ void grow_pods_in_one_group(benchmark::State& state) {
 }
 void grow_shards(benchmark::State& state, const char* policy_keys) {
   const std::int64_t shards = state.range(0);
-  measure_warm_runs(state, shards_yaml(shards, policy_keys), runs_per_block_at(shards));
+  const bool has_events_per_shard =
+      std::string_view(policy_keys).find("detection") != std::string_view::npos;
+  measure_warm_runs(state, shards_yaml(shards, policy_keys),
+                    has_events_per_shard ? runs_per_block_at(shards) : kRunsPerBlock);
 }
 BENCHMARK(grow_pods_in_threes)->Arg(30)->Arg(300)->Arg(3000);
 BENCHMARK(grow_pods_in_one_group)->Arg(30)->Arg(300)->Arg(3000);

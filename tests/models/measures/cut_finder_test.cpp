@@ -162,6 +162,27 @@ TEST(CutFinder, AgreesWithANewFinderIfManyServicesShareAComponent) {
   }
 }
 
+TEST(CutFinder, AgreesWithANewFinderWhileManyPodsMoveBetweenHosts) {
+  const auto system = compile(topology_from_yaml(
+      "nines: 1\n"
+      "components:\n  u: {kind: client}\n"
+      "  h-[1..3]: {kind: node, failures: {f: {mttf: 9h, mttr: 3h}}}\n"
+      "  p-[1..18]: {kind: node, runs_on: {hosts: h-*, evicted_after: 1h, start: 5min}}\n"
+      "groups: {g: {policy: active_active, members: p-*, need: 14}}\n"
+      "services: {s: {from: u, through: g}}\n"));
+  CutSetFollower follower(*system);
+  Simulator simulator(*system->model, {});
+  int outage_instants = 0;
+  for (std::uint32_t run = 0; run < 2; ++run) {
+    simulator.begin_run(run);
+    while (simulator.process_next_instant(4 * kDay_s)) {
+      ASSERT_EQ(find_disagreement(*system, follower, simulator), "");
+      outage_instants += follower.cuts(0).empty() ? 0 : 1;
+    }
+  }
+  EXPECT_GT(outage_instants, 20);
+}
+
 TEST(CutFinder, MinimisesOnceForAllShardsOnTheSameRoute) {
   const auto system = compile(topology_from_yaml(
       "nines: 1\n"
