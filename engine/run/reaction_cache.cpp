@@ -8,8 +8,8 @@ namespace {
 // The cache starts again at either limit, which keeps it below 15 MiB.
 constexpr std::size_t kMaxCachedStates = 1U << 16U;
 constexpr std::size_t kMaxCachedActions = 1U << 18U;
-// Recording a new state costs about what two known ones save. The cache is switched off if it does
-// not earn that back over this many new states, not counting the first that many.
+// The cache is reviewed after this many new states. From the second review on, it is switched off
+// if it has too few hits, because recording a state costs about what two hits save.
 constexpr std::size_t kStatesPerReview = 2048;
 constexpr std::size_t kMinHitsPerNewState = 2;
 

@@ -40,7 +40,7 @@ class DiscreteStateHash {
   std::uint64_t value_ = 0;
 };
 
-/// One call of a `ReactionContext` method, with its arguments in order of type.
+/// One call of a `ReactionContext` method. Its ids are in `ids`, its doubles in `numbers`.
 struct RecordedAction {
   enum class Kind : std::uint8_t {
     set,

@@ -97,7 +97,7 @@ constexpr std::size_t kMinModesToPrefetch = 1000;
 }
 
 /// Equivalent to repeated calls of `process_next_instant` while the next event is of a
-/// `FastPathMode`. Returns false if an observer requests a stop.
+/// `FastPathMode`. Returns false if an observer requests a stop, or the run is cancelled.
 bool Simulator::run_fast_path(double until_s) {
   while (event_queue_.next_time_s() < until_s && is_on_fast_path(event_queue_.next_source())) {
     const double t = event_queue_.next_time_s();

@@ -184,7 +184,7 @@ void Simulator::run_reactions() {
     call_reactions(*this);
     return;
   }
-  std::uint64_t key = state_hash_.value();
+  std::uint64_t key = hash_mix(state_hash_.value());
   for (const auto& [reaction, why] : wake_queue_) {
     const std::uint64_t wake = std::uint64_t{why.source_index} << 32 | index(reaction) << 3 |
                                static_cast<std::uint64_t>(why.kind);
