@@ -17,7 +17,7 @@ class ReplicationSnapshots : private ReplicationQueries {
   void start(ReactionContext& c) const;
   /// Returns false, and does nothing, unless a snapshot is due or has arrived.
   bool try_handle_timer(ReactionContext& c, WakeReason why) const;
-  /// Brings the timers and fluids up to date. Must be called first in any other event of the group.
+  /// Brings the timers and fluids up to date. Call it before anything else reads or changes them.
   void interrupt(ReactionContext& c) const;
 
  private:

@@ -23,7 +23,7 @@ struct BranchPlan {
   RarityAndBlameRules rules = {};
   BranchAllocation allocation = {};
   std::uint32_t runs_per_block = kRunsPerBlock;
-  /// A pilot keeps only a quarter as many branches after each such amount of CPU time in branches.
+  /// A pilot keeps a quarter as many branches each time its branches use this much CPU time.
   double pilot_cpu_per_thinning_us = 0.0;
   /// By service: the estimated share of multi-failure outages whose cut sets the search missed.
   std::vector<double> undiscovered_outage_share = {};

@@ -24,16 +24,17 @@ struct SimulatedInputSample final : BlockSummary {
 
   void add_service(const RunsSummary& summary, const InputSampler::Service& service) {
     const auto runs = static_cast<double>(summary.runs);
-    const auto mean_per = [&](double unit, const BivariateRunSums& sums) {
+    const auto mean_per = [&](double unit, const BivariateRunSums& sums, double one_run_variance) {
       const double mean = sums.x / unit / runs;
-      if (summary.runs == 1) return MeanWithVariance{mean, service.relative_variance * mean * mean};
+      if (summary.runs == 1) return MeanWithVariance{mean, one_run_variance * mean * mean};
       const double variance = std::max(0.0, sums.xx / (unit * unit) / runs - mean * mean);
       return MeanWithVariance{mean, variance / (runs - 1.0)};
     };
     const double span_s = summary.total_simulated_s / runs;
     const ServiceSummary& sums = summary.services[service.index];
-    unavailability.push_back(mean_per(span_s, sums.downtime_and_outage_sums));
-    outages_per_year.push_back(mean_per(span_s / kYear_s, sums.outage_counts));
+    unavailability.push_back(
+        mean_per(span_s, sums.downtime_and_outage_sums, service.relative_variance));
+    outages_per_year.push_back(mean_per(span_s / kYear_s, sums.outage_counts, 0.0));
   }
 };
 

@@ -18,7 +18,7 @@ struct MeanWithVariance {
   double variance = 0.0;
 };
 
-/// Neither is 0 if a service uses that kind of run.
+/// A count is positive if any service uses that kind of run.
 struct RunsPerSample {
   std::uint32_t plain = 0;
   std::uint32_t rare_event = 0;

@@ -24,10 +24,9 @@ constexpr double kRunsPerSampleForObjectives = 100.0;
 constexpr double kMaxSampleError = 0.25;
 constexpr double kNegligibleSampleError = 0.03;
 constexpr double kTargetNoiseToInputVariance = 0.25;
-// A model is slow if its samples take longer than the first limit. Beyond the second, there are
-// none.
-constexpr double kSlowInputSamplingCpu_s = 6.0;
-constexpr double kMaxInputSamplingCpu_s = 60.0;
+constexpr double kSlowInputSamplingCpu_s = 6.0;    // a model is slow if its samples take longer
+constexpr double kMaxInputSamplingCpu_s = 60.0;    // sampling is skipped if it would take longer
+constexpr double kMaxCpuGrowthForSlowModel = 1.5;  // from the runs that the pilot adds
 constexpr double kLoadTimePerComponent_s = 1e-4;
 
 /// The variance between the means of samples, and the part of it that is simulation noise.
@@ -35,9 +34,10 @@ struct VarianceOfSamples {
   double mean = 0.0;
   double total = 0.0;
   double noise = 0.0;
+  double count = 0.0;
 
-  explicit VarianceOfSamples(const std::vector<MeanWithVariance>& samples) {
-    const auto count = static_cast<double>(samples.size());
+  explicit VarianceOfSamples(const std::vector<MeanWithVariance>& samples)
+      : count(static_cast<double>(samples.size())) {
     for (const MeanWithVariance& s : samples) {
       mean += s.mean / count;
       noise += s.variance / count;
@@ -46,8 +46,14 @@ struct VarianceOfSamples {
       total += (s.mean - mean) * (s.mean - mean) / (count - 1.0);
   }
   double from_inputs() const { return std::max(0.0, total - noise); }
-  /// Returns the factor on deviations from the mean that removes the noise.
-  double shrinkage() const { return total > 0 ? std::sqrt(from_inputs() / total) : 0.0; }
+  /// Returns the factor on deviations from the mean that removes the noise. If most of the variance
+  /// is noise, the rest is poorly known. Two standard errors are then added to it, so that a range
+  /// is rather too wide than too narrow.
+  double shrinkage() const {
+    const double margin =
+        noise > from_inputs() ? 2.0 * noise * std::sqrt(2.0 / (count - 1.0)) : 0.0;
+    return total > 0 ? std::sqrt(std::min(1.0, (from_inputs() + margin) / total)) : 0.0;
+  }
 };
 
 /// Returns the variance of the logarithms (by the delta method); nullopt if a sample is 0.
@@ -251,12 +257,12 @@ std::optional<InputUncertainty> propagate_uncertainty_within_cpu_budget(
   try {
     InputSampleResults results;
     if (progress) progress(0.0);
-    if (!is_slow) {
-      if (!sampler.simulate_until(kPilotInputSamples, runs, results)) return std::nullopt;
-      const RunsPerSample pilot_runs = std::exchange(runs, chooser.after_pilot(results, runs));
-      if (cpu_s(runs) > kMaxInputSamplingCpu_s) runs = pilot_runs;
-      if (runs != pilot_runs) results = {};
-    }
+    const double max_cpu_s =
+        is_slow ? kMaxCpuGrowthForSlowModel * cpu_s(runs) : kMaxInputSamplingCpu_s;
+    if (!sampler.simulate_until(kPilotInputSamples, runs, results)) return std::nullopt;
+    const RunsPerSample pilot_runs = std::exchange(runs, chooser.after_pilot(results, runs));
+    if (cpu_s(runs) > max_cpu_s) runs = pilot_runs;
+    if (runs != pilot_runs) results = {};
     const auto report_progress = [&](std::size_t done) {
       if (progress) progress(static_cast<double>(done) / static_cast<double>(samples));
     };

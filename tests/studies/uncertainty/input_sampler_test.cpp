@@ -81,6 +81,20 @@ TEST(InputSamples, AreFewerAndHaveOneRunForASlowModel) {
   EXPECT_NEAR(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(10.0), 0.6);
 }
 
+TEST(InputSamples, GiveNoTooNarrowRangeIfASlowModelLeavesMostlyNoise) {
+  const LoadResult loaded = load_servers(1, "f: {mttf: 10d, mttr: 100s (90s..111s)}");
+  Campaign campaign = plain_campaign(64);
+  for (campaign.seed = 1; campaign.seed <= 6; ++campaign.seed) {
+    CampaignOutcome outcome = run_campaign(loaded.topology->system(), campaign);
+    outcome.summary.event_count = 64'000'000;  // as if a run took 0.15 s
+    const InputUncertainty uncertainty =
+        propagate_uncertainty_within_cpu_budget(loaded, campaign, outcome)
+            .value_or(InputUncertainty{});
+    const MeasureUncertainty& u = uncertainty.services.at(0).unavailability;
+    EXPECT_GT(std::log(u.p95 / u.p05), 2 * kTriangularP95 * std::log(1.11)) << campaign.seed;
+  }
+}
+
 /// The frequent outages alone would need two runs, which almost never include a disaster.
 TEST(InputSamples, GetEnoughRunsToSeeARareLongOutage) {
   const InputUncertainty uncertainty = default_uncertainty(
