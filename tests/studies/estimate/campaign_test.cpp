@@ -376,10 +376,18 @@ TEST_P(LibraryTopologySimulation, MatchesTheReferenceSimulator) {
       ASSERT_EQ(a.signal_values, b.signal_values);
       ASSERT_EQ(a.gate_input_sums, b.gate_input_sums);
       for (std::size_t i = 0; i < a.scheduled_events.size(); ++i) {
-        ASSERT_EQ(a.scheduled_events[i].updated_at_s, b.scheduled_events[i].updated_at_s)
-            << system->model->event_source_name(EventSourceId(static_cast<std::uint32_t>(i)));
+        const std::string name =
+            system->model->event_source_name(EventSourceId(static_cast<std::uint32_t>(i)));
+        if (name.ends_with("/backup")) continue;  // computed without a timer, so compare the fluids
+        ASSERT_EQ(a.scheduled_events[i].updated_at_s, b.scheduled_events[i].updated_at_s) << name;
         ASSERT_EQ(a.scheduled_events[i].remaining_s, b.scheduled_events[i].remaining_s);
         ASSERT_EQ(a.scheduled_events[i].draw_index, b.scheduled_events[i].draw_index);
+      }
+      for (std::size_t f = 0; f < a.fluids.size(); ++f) {
+        const FluidDefinition& fluid = system->model->fluids[f];
+        const double level = level_at(b.fluids[f], fluid, b.now_s);
+        ASSERT_NEAR(level_at(a.fluids[f], fluid, a.now_s), level, 1e-6 * (1.0 + level))
+            << fluid.name;
       }
     }
   }
