@@ -20,6 +20,9 @@ constexpr std::size_t kPilotInputSamples = 15;
 constexpr std::uint32_t kMinRunsPerInputSample = 2;  // unless the model is slow
 constexpr double kMaxNominalRunSharePerSample = 1.0 / 20;
 constexpr double kRunsPerSampleForObjectives = 100.0;
+// A failure that is forced with the nominal inputs may be too frequent for that in a sample. It
+// then has to occur by itself, which it does at least 0.3 times per run.
+constexpr double kMinRareEventRunsPerSample = 48.0;
 // Relative standard error of a sample's downtime: the most allowed, and the least worth paying for.
 constexpr double kMaxSampleError = 0.25;
 constexpr double kNegligibleSampleError = 0.03;
@@ -150,6 +153,7 @@ class RunsPerSampleChooser {
     for (const InputSampler::Service& service : sampler_.services()) {
       require(service.uses_rare_events,
               service.relative_variance / (kMaxSampleError * kMaxSampleError), runs);
+      if (service.uses_rare_events) require(true, kMinRareEventRunsPerSample, runs);
       std::uint32_t& count = service.uses_rare_events ? runs.rare_event : runs.plain;
       count = std::max(count, least_runs);
     }

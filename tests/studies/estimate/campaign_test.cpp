@@ -8,6 +8,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/hash.hpp"
+#include "engine/run/fluids.hpp"
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/rows.hpp"
 #include "studies/exact/exact.hpp"
