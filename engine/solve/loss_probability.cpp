@@ -238,9 +238,10 @@ class LossDistributionPasses {
       go_back_over_element(i, distribution, earlier);
     } else {
       go_back_over_module(i, distribution, earlier);
-      if (context_.options.progress)
+      if (context_.options.progress) {
         context_.options.progress(1.0 -
                                   static_cast<double>(i) / static_cast<double>(levels_.size()));
+      }
     }
     for (double& p : earlier.values) p = p < kSmallestLossProbability ? 0.0 : p;
     std::swap(outage_probability_, earlier);

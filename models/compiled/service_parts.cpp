@@ -263,9 +263,10 @@ class GraphSplitter {
   void add_part(ServingSubgraph subgraph) {
     const std::uint32_t part = next_index_in(result_.parts);
     const std::uint32_t input_count = next_index_in(subgraph.graph.input_signals());
-    for (std::uint32_t i = 0; i < input_count; ++i)
+    for (std::uint32_t i = 0; i < input_count; ++i) {
       add_reader(input_bit(subgraph.graph.input_signals()[i]),
                  {Reader::Kind::part, part, 64 * result_.key_word_count + i});
+    }
     const bool may_have_backlog =
         std::ranges::any_of(subgraph.graph.groups, &ServingGraph::Group::has_queue);
     const std::uint32_t shape = find_or_add_shape(std::move(subgraph.graph));

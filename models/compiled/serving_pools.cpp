@@ -312,9 +312,10 @@ class MemberPoolBuilder {
       });
       slot.vertex.count_word = static_cast<int>(word);
       slot.member.vertex = v;
-      for (const ServingGraph::Edge& edge : slot.edges)
+      for (const ServingGraph::Edge& edge : slot.edges) {
         graph.edges.push_back(
             {v, new_vertex[to_index(edge.b)], edge.signal, edge.usable, edge.latency_s});
+      }
       members.push_back(std::move(slot.member));
       graph.vertices[to_index(v++)] = std::move(slot.vertex);
     }

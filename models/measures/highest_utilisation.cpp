@@ -57,9 +57,10 @@ std::vector<bool> HighestUtilisation::members_of_reduction(
     const auto& members = reduction.graph.groups[static_cast<std::size_t>(pools[p].group)].members;
     const std::size_t slot_count =
         std::min(pools[p].word_by_slot.size(), MemberPools::kMinSlots << pooled_.reduction());
-    for (std::size_t slot = pooled_.used_slots(p); slot < slot_count; ++slot)
+    for (std::size_t slot = pooled_.used_slots(p); slot < slot_count; ++slot) {
       is_member[static_cast<std::size_t>(members[reduction.first_slot_by_pool[p] + slot].vertex)] =
           false;
+    }
   }
   return is_member;
 }

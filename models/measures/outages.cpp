@@ -292,9 +292,10 @@ void OutageObserver::update_crew_phase(const ObserverRunView& snapshot, std::siz
   const std::uint32_t phase = awaited_incident_phase(model_, services_[service], cause_finder_,
                                                      outage.cause, snapshot.state);
   if (phase == outage.crew_phase) return;
-  if (outage.crew_phase != 0)
+  if (outage.crew_phase != 0) {
     breakdowns_[service].downtime_by_crew_phase[outage.crew_phase] +=
         snapshot.time_s - outage.crew_phase_since_s;
+  }
   outage.crew_phase = phase;
   outage.crew_phase_since_s = snapshot.time_s;
 }

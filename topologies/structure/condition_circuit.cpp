@@ -44,7 +44,8 @@ ConditionCircuit::Id ConditionCircuit::add_external() {
   return static_cast<Id>(conditions_.size() - 1);
 }
 
-ConditionCircuit::Id ConditionCircuit::at_least(std::size_t threshold, std::vector<Input> inputs) {
+ConditionCircuit::Id ConditionCircuit::at_least(std::size_t threshold,
+                                                const std::vector<Input>& inputs) {
   Condition gate;
   for (const Input& input : inputs) {
     if (input.condition == always()) {
@@ -150,7 +151,7 @@ ConditionCircuit::Id ConditionCircuit::is_group_usable(std::size_t g) {
   }
   std::vector<Input> voters = with_weights(members, member_votes(group.settings, members.size()));
   if (group.quorum_witness) voters.push_back({is_usable({false, *group.quorum_witness}), 1});
-  needed.push_back(at_least(group.cut_set_model.majority_votes, std::move(voters)));
+  needed.push_back(at_least(group.cut_set_model.majority_votes, voters));
   for (const AnyOfDependency& clause : group.dependencies) {
     if (!function_.group_needs_network_path(clause)) needed.push_back(is_any_usable(clause));
   }

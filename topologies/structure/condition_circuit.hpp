@@ -52,7 +52,7 @@ class ConditionCircuit {
   Id is_client_usable();
 
  private:
-  Id at_least(std::size_t threshold, std::vector<Input> inputs);
+  Id at_least(std::size_t threshold, const std::vector<Input>& inputs);
   Id is_usable(ComponentOrGroupRef ref);
   Id is_any_usable(const AnyOfDependency& clause);
   Id is_group_usable(std::size_t group);

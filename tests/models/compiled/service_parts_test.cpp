@@ -173,7 +173,7 @@ class TieredTopology {
   }
 
   std::string add_group(int size, const std::string& keys, bool has_capacity = false) {
-    const std::string name = fmt::format("g{}", group_names_.size());
+    std::string name = fmt::format("g{}", group_names_.size());
     group_names_.push_back(name);
     components_ += fmt::format(
         "  {}-[1..{}]: {{kind: node, failures: {{f: {{mttf: 60h, mttr: 3h{}}}{}}}{}}}\n", name,

@@ -118,9 +118,10 @@ std::string pods_of_racks_yaml(int pods, int spare_servers) {
   for (int r = 0; r < 5 * pods; ++r) {
     if (r % 5 == 0) {
       components += fmt::format("  agg-{}-[1..2]: {{kind: switch, {}}}\n", r / 5, fails);
-      for (const int k : {1, 2})
+      for (const int k : {1, 2}) {
         links +=
             fmt::format("  a{0}-{1}: {{between: [agg-{0}-{1}, core-*], {2}}}\n", r / 5, k, fails);
+      }
     }
     domains += fmt::format("  rack-{}: {{in: zone-{}, {}}}\n", r, r / 5 % 2, fails);
     components += fmt::format(
