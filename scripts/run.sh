@@ -3,7 +3,7 @@
 # With --gui first it builds and opens the front end: ./scripts/run.sh --gui [FILE]
 where=$PWD
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-directory=run target=nines gui=OFF processor_s=430
+directory=run target=nines gui=OFF processor_s=530
 if [ "${1:-}" = --gui ]; then
   shift
   directory=gui target=nines-gui gui=ON processor_s=590
