@@ -44,7 +44,7 @@ class DiscreteStateHash {
 struct RecordedAction {
   enum class Kind : std::uint8_t {
     set,
-    flip_observed_signal,  ///< not a call, but an effect that observers are told about
+    flip_observed_signal,  ///< a side effect, replayed so that observers are notified
     start,
     start_aligned_to_cycle,
     cancel,
@@ -84,7 +84,7 @@ class ReactionCache {
     bool is_repeatable = false;
   };
 
-  /// False once the cache has found that states seldom come again.
+  /// False once the cache has switched itself off because of a low hit rate.
   bool is_enabled() const { return !entries_.empty(); }
   /// Returns null if the key is unknown.
   const Entry* find(std::uint64_t key) {

@@ -15,7 +15,7 @@ struct ClientAttachment {
   /// By vertex: true while it has a working link to the client's segment; kNone for a vertex
   /// that is neither the client nor a member.
   std::vector<SignalId> is_attached;
-  /// False while an attached member may reach one that is not, through a second link.
+  /// False while a second link may connect an attached member to a detached member.
   SignalId decides_reachability = kNone<SignalId>;
 };
 

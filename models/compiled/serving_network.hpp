@@ -56,7 +56,7 @@ class NetworkState {
   const std::uint64_t* input_bits_ = nullptr;
   /// By vertex: for a working switch or router, one vertex of its segment; otherwise -1.
   std::vector<int> segment_;
-  /// By vertex: its segment, or else the first one that it has a working link to; -1: none.
+  /// By vertex: its own segment, otherwise the first segment with a working link to it; -1: none.
   std::vector<int> first_segment_;
   /// An entry that equals `mark_` marks a source, or a segment that a source is in or linked to.
   std::uint64_t mark_ = 0;

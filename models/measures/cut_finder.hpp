@@ -149,7 +149,7 @@ class CutFinder {
   WhatIfSignals what_if_;
   CutSetInputs input_lists_;
   std::uint64_t listed_gap_count_ = 0;  ///< at the last `list_services_with_new_cut_sets`
-  /// By service: the first one that is down in exactly the same states, and answers for it.
+  /// By service: the first service with identical availability. Both share its cut sets.
   std::vector<std::size_t> representatives_;
   std::vector<std::vector<std::size_t>> represented_services_;  ///< by representative: the others
   /// By representative. Filled on first use, since few services ever go down.

@@ -417,7 +417,7 @@ class RollingUpdate final : public Reaction {
     if (to_start <= 0) return;
     const int starting = context.variable(config_.starting_surge_count) + to_start;
     context.set(config_.starting_surge_count, starting);
-    // Spare a large group the search: the only free timer is the one that has just fired.
+    // Skip the linear search: the timer that has just fired is the only free timer.
     if (to_start == 1 && starting == std::ssize(config_.surge_startup_timers) &&
         is_surge_startup(why)) {
       context.start(TimerId(why.source_index), config_.member_update_time);

@@ -61,7 +61,7 @@ class InputSampler {
     std::size_t index = 0;  ///< in `System::services`
     bool uses_rare_events = false;
     /// The variance of one run's downtime over its squared mean, in the nominal outcome; 0 if that
-    /// had no downtime. It stands in for the variance of a sample that has only one run.
+    /// had no downtime. Used to estimate the variance of a sample that has only one run.
     double relative_variance = 0.0;
   };
   /// Returns the top-level services.

@@ -13,8 +13,8 @@ namespace nines {
 /// oldest. Elements whose recovery would not end the outage are ignored. For any other outage,
 /// `RareDrawAftermathTracker::single_failure_cause_time` gives the cause.
 ///
-/// If there are many sub-services (shards), one that is down during a multi-failure outage of its
-/// parent takes over that outage's cause. The branches of that cause are still running, so the
+/// If a service has many sub-services (shards), their downtime during its multi-failure outages
+/// gets the cause of the parent's outage. The branches of that cause are still running, so the
 /// estimate stays unbiased, and no cut set has to be found for each shard.
 class OutageAttribution {
  public:

@@ -51,7 +51,7 @@ TEST(ReactionCache, CallsReactionsOnlyInNewStates) {
   EXPECT_LT(calls, 100u);
 }
 
-/// With 30 components, states seldom repeat, and the cache is switched off during the run.
+/// The model with 30 components has too many states for most of them to recur.
 TEST(ReactionCache, ChangesNoRun) {
   std::size_t calls = 0;
   EXPECT_GT(run_both_simulators(*model_of_watched_components(2, calls), 2e4).outputs.rewards.size(),
