@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/base/interrupted.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/solve/critical_elements.hpp"
 
 namespace nines {
@@ -210,8 +211,7 @@ class CutSetSearch {
       result.was_interrupted = true;
     }
     result.sets.assign(cut_sets_.begin(), cut_sets_.end());
-    std::stable_sort(result.sets.begin(), result.sets.end(),
-                     [](const auto& a, const auto& b) { return a.size() < b.size(); });
+    sort_stably(result.sets, [](const auto& a, const auto& b) { return a.size() < b.size(); });
     return result;
   }
 

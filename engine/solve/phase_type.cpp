@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "engine/base/check.hpp"
+#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 namespace {
@@ -230,9 +231,8 @@ ErlangMixture fit_hyper_erlang(const Distribution& distribution, int max_phases)
     return moment_error * moment_error - fit.log_likelihood();
   };
   const auto sort_by_loss = [&] {
-    std::stable_sort(
-        fits.begin(), fits.end(),
-        [&](const HyperErlangFit& a, const HyperErlangFit& b) { return loss(a) < loss(b); });
+    sort_stably(
+        fits, [&](const HyperErlangFit& a, const HyperErlangFit& b) { return loss(a) < loss(b); });
   };
   for (HyperErlangFit& fit : fits) fit.iterate(60);
   sort_by_loss();

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "engine/base/stable_sort.hpp"
 #include "models/compiled/relevant_components.hpp"
 
 namespace nines {
@@ -219,7 +220,7 @@ ServingSubgraph ServingGraphBuilder::subgraph(ServiceSpec spec,
   // Order the links by their ends, so that equal shards get equal graphs.
   for (ServingGraph::Edge& edge : graph.edges)
     std::tie(edge.a, edge.b) = std::minmax({edge.a, edge.b});
-  std::ranges::stable_sort(graph.edges, {}, [](const auto& e) { return std::pair(e.a, e.b); });
+  sort_stably(graph.edges, {}, [](const auto& e) { return std::pair(e.a, e.b); });
   inner.propagate_active_member_tracking();
   graph.finalize();
 

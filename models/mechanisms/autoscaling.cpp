@@ -9,6 +9,7 @@
 #include <boost/container/small_vector.hpp>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/compiled/serving.hpp"
 #include "models/mechanisms/member_billing.hpp"
 #include "models/mechanisms/profile.hpp"
@@ -505,7 +506,7 @@ std::vector<MinGroupSizeStage> scaling_stages_of(const Settings& scaling,
     stages.push_back(
         {stage_settings.number("at"), static_cast<int>(stage_settings.number_or("min", max_size))});
   }
-  std::ranges::stable_sort(stages, {}, &MinGroupSizeStage::start_s);
+  sort_stably(stages, {}, &MinGroupSizeStage::start_s);
   return stages;
 }
 

@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/member_billing.hpp"
 #include "models/mechanisms/watch_lists.hpp"
 
@@ -376,7 +377,7 @@ void compile_provisioning(CompiledGroup& group, const Settings& settings,
     append(watches.signals, cluster->guests[g].host_connected);
     config.workloads.push_back(std::move(workload));
   }
-  std::ranges::stable_sort(config.workloads, std::greater<>(), [&](const auto& workload) {
+  sort_stably(config.workloads, std::greater<>(), [&](const auto& workload) {
     return cluster->problem.guests[workload.index_in_cluster].priority;
   });
   config.billing.add_to_model(group, prefix + "/rent", model);

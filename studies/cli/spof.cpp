@@ -8,6 +8,7 @@
 #include "engine/base/interrupted.hpp"
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/cli/input.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
@@ -175,7 +176,7 @@ std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& 
   std::vector<std::size_t> order(s.cut_sets.sets.size());
   for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
   if (has_probability) {
-    std::ranges::stable_sort(order, [&](std::size_t a, std::size_t b) {
+    sort_stably(order, [&](std::size_t a, std::size_t b) {
       return s.cut_probability[a] > s.cut_probability[b];
     });
   }
@@ -214,8 +215,7 @@ std::string format_importance(const StructuralAnalysis& s, const report::AnsiSty
   std::vector<double> criticality(s.importance.size());
   for (const std::uint32_t i : order)
     criticality[i] = round_for_sorting(s.importance[i].criticality);
-  std::ranges::stable_sort(order, std::greater<>(),
-                           [&](std::uint32_t i) { return criticality[i]; });
+  sort_stably(order, std::greater<>(), [&](std::uint32_t i) { return criticality[i]; });
   constexpr std::size_t kMaxNameWidth = 24;  // keeps the table within 80 columns
   std::size_t width = 10;
   const std::size_t row_count = std::min(order.size(), kMaxRows);

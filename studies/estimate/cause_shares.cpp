@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/queueing_crew.hpp"
 
 namespace nines {
@@ -19,8 +20,7 @@ std::vector<CauseShare> largest_shares(const std::map<Key, BivariateRunSums>& su
                                        std::vector<CauseShare>* minor_shares = nullptr) {
   std::vector<const std::pair<const Key, BivariateRunSums>*> sorted;
   for (const auto& cause : sums_by_cause) sorted.push_back(&cause);
-  std::ranges::stable_sort(sorted, std::greater<>(),
-                           [](const auto* cause) { return cause->second.x; });
+  sort_stably(sorted, std::greater<>(), [](const auto* cause) { return cause->second.x; });
   sorted.resize(
       std::min(sorted.size(), kMaxListedShares + (minor_shares != nullptr ? kMaxMinorShares : 0)));
   std::vector<CauseShare> shares;
@@ -33,8 +33,7 @@ std::vector<CauseShare> largest_shares(const std::map<Key, BivariateRunSums>& su
                             : Estimate{share, share, share};
     (is_listed ? shares : *minor_shares).push_back(std::move(entry));
   }
-  std::ranges::stable_sort(shares, std::greater<>(),
-                           [](const CauseShare& s) { return s.share.value; });
+  sort_stably(shares, std::greater<>(), [](const CauseShare& s) { return s.share.value; });
   return shares;
 }
 

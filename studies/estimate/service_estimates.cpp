@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/stable_sort.hpp"
 #include "models/measures/state_measures.hpp"
 #include "studies/estimate/cause_shares.hpp"
 #include "studies/estimate/estimators.hpp"
@@ -73,9 +74,8 @@ std::vector<MeasureEstimate> estimate_state_measures(const System& system,
         result.by_component.emplace_back(system.model->components[component].name, mean);
       }
     }
-    std::ranges::stable_sort(result.by_component, [](const auto& a, const auto& b) {
-      return a.second.value > b.second.value;
-    });
+    sort_stably(result.by_component,
+                [](const auto& a, const auto& b) { return a.second.value > b.second.value; });
     results.push_back(std::move(result));
   }
   return results;

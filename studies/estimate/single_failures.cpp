@@ -9,6 +9,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/interrupted.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/failure_trial.hpp"
 #include "topologies/language/unit_spelling.hpp"
 
@@ -106,7 +107,7 @@ class WorstSingleFailureCollector {
       if (!spofs_.contains(name)) all.self_recovering_outages.push_back(outage);
     }
     // Round, so that floating-point error does not decide the order of equally long outages.
-    std::ranges::stable_sort(
+    sort_stably(
         all.self_recovering_outages, std::greater<>(),
         [](const SelfRecoveringOutage& outage) { return std::round(1e3 * outage.duration_s); });
     return all;

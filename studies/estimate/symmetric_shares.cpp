@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/stable_sort.hpp"
 #include "topologies/compiling/symmetry.hpp"
 
 namespace nines {
@@ -46,8 +47,7 @@ class SymmetricCauseShareAverager {
       if (!std::ranges::all_of(equivalent, is_near)) continue;
       for (Estimate* e : equivalent) *e = mean;
     }
-    std::ranges::stable_sort(shares, std::greater<>(),
-                             [](const CauseShare& s) { return s.share.value; });
+    sort_stably(shares, std::greater<>(), [](const CauseShare& s) { return s.share.value; });
   }
 
  private:

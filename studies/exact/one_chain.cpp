@@ -11,6 +11,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/check.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/solve/interval_distributions.hpp"
 #include "engine/solve/steady_state.hpp"
 #include "engine/solve/transient.hpp"
@@ -262,9 +263,9 @@ class SingleChainSolver {
             {cut_set_labels(*system_.model, compiled, cut), probability / out.unavailability});
       }
     }
-    std::stable_sort(
-        out.downtime_by_cut_set.begin(), out.downtime_by_cut_set.end(),
-        [](const auto& a, const auto& b) { return a.downtime_fraction > b.downtime_fraction; });
+    sort_stably(out.downtime_by_cut_set, [](const auto& a, const auto& b) {
+      return a.downtime_fraction > b.downtime_fraction;
+    });
     return out;
   }
 
@@ -302,9 +303,8 @@ class SingleChainSolver {
         metric.by_component.emplace_back(system_.model->components[component].name,
                                          zero_width_estimate(sum));
       }
-      std::stable_sort(
-          metric.by_component.begin(), metric.by_component.end(),
-          [](const auto& a, const auto& b) { return a.second.value > b.second.value; });
+      sort_stably(metric.by_component,
+                  [](const auto& a, const auto& b) { return a.second.value > b.second.value; });
       out.extra_measures.push_back(std::move(metric));
     }
   }

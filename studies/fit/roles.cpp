@@ -8,6 +8,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "studies/fit/vocabulary.hpp"
 #include "topologies/language/text_folding.hpp"
@@ -421,8 +422,7 @@ class ColumnRoleFinder {
     const auto rank = [&](std::size_t i) {
       return name_match_rank(ColumnRole::lifetime, columns_[i].name_words);
     };
-    std::stable_sort(candidates.begin(), candidates.end(),
-                     [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
+    sort_stably(candidates, [&](std::size_t a, std::size_t b) { return rank(a) < rank(b); });
     const std::size_t best = candidates[0];
     const bool is_vague = rank(best) >= kGenericNameRank;
     if (is_vague && (is_outage_log || roles_.is_outage_log)) {
@@ -503,7 +503,7 @@ class ColumnRoleFinder {
         candidates.push_back(&c);
       }
     }
-    std::stable_sort(candidates.begin(), candidates.end(), [](const auto* a, const auto* b) {
+    sort_stably(candidates, [](const auto* a, const auto* b) {
       return parse_header_unit(a->name).unit_s.has_value() >
              parse_header_unit(b->name).unit_s.has_value();
     });

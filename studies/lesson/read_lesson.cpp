@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "models/declarations/spellings.hpp"
 #include "studies/lesson/files.hpp"
@@ -430,8 +431,8 @@ std::vector<std::string> bundled_lesson_paths(const std::string& language) {
       find_data_folder("NINES_LESSONS", "studies/lessons") / language;
   std::vector<std::string> names = list_yaml_file_stems(folder);
   // Sort by leading number, so that lesson 10 follows lesson 9.
-  std::ranges::stable_sort(
-      names, {}, [](const std::string& name) { return std::strtol(name.c_str(), nullptr, 10); });
+  sort_stably(names, {},
+              [](const std::string& name) { return std::strtol(name.c_str(), nullptr, 10); });
   for (std::string& name : names) name = find_yaml_file(folder, name);
   return names;
 }

@@ -4,6 +4,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/stable_sort.hpp"
 #include "studies/purchase/assumptions.hpp"
 #include "studies/study/runner.hpp"
 #include "topologies/language/quantity.hpp"
@@ -135,7 +136,7 @@ void analyse_choice_sensitivity(PurchaseAnalysis& purchase, const LoadedStudy& l
   for (std::size_t a = 0; a < assumptions.size(); ++a) {
     if (assumptions[a].is_uncertain()) order.push_back(a);
   }
-  std::ranges::stable_sort(order, {}, [&](std::size_t a) {
+  sort_stably(order, {}, [&](std::size_t a) {
     return std::pair(assumptions[a].kind != InputAssumption::Kind::load,
                      assumptions[a].input.cites_evidence());
   });

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/stable_sort.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
 #include "studies/purchase/run_budget.hpp"
@@ -20,7 +21,7 @@ std::vector<std::size_t> designs_to_compare(const PurchaseAnalysis& purchase, st
   for (std::size_t d = 0; d < designs.size(); ++d) {
     if (designs[d].has_estimates()) indices.push_back(d);
   }
-  std::ranges::stable_sort(indices, {}, [&](std::size_t d) {
+  sort_stably(indices, {}, [&](std::size_t d) {
     const bool is_close_alternative = d == purchase.runner_up_index ||
                                       d == purchase.cheapest_if_downtime_price_falls ||
                                       d == purchase.cheapest_if_downtime_price_rises;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/stable_sort.hpp"
 #include "studies/rare_events/branch_summary.hpp"
 
 namespace nines {
@@ -193,7 +194,7 @@ std::vector<SamplingWarning> find_causes_missed_by_branches(const System& system
   const double peak = unexplained_excess_impact(outcome, impact_index, plain.total.max_x) /
                       static_cast<double>(plain.runs);
   if (missed.empty() && peak > min_excess) add(fallback_name, peak, 1);
-  std::ranges::stable_sort(missed, std::greater<>(), &SamplingWarning::cause_share_of_estimate);
+  sort_stably(missed, std::greater<>(), &SamplingWarning::cause_share_of_estimate);
   return missed;
 }
 

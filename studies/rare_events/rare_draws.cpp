@@ -5,6 +5,7 @@
 #include <cmath>
 
 #include "engine/base/check.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/random/conditional.hpp"
 #include "studies/rare_events/forcing_candidates.hpp"
 
@@ -108,8 +109,8 @@ void RareDrawSampler::begin_run(const Simulator& trunk, std::uint64_t seed, doub
            .is_kept_without_boost = i % forcing_rate_boost_factor_ == first_kept});
     }
   }
-  std::ranges::stable_sort(planned_arrivals_, std::greater<>(),
-                           [](const PlannedForcedArrival& p) { return p.draw.t_s; });
+  sort_stably(planned_arrivals_, std::greater<>(),
+              [](const PlannedForcedArrival& p) { return p.draw.t_s; });
 }
 
 void RareDrawSampler::plan_pre_disruption_failures(const State& state,

@@ -8,6 +8,7 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/report/markup.hpp"
 #include "studies/report/report.hpp"
 #include "studies/report/study_output.hpp"
@@ -80,7 +81,7 @@ std::vector<const EstimatedDesign*> designs_to_show(const std::vector<EstimatedD
     }
     return 1.0;
   };
-  std::ranges::stable_sort(shown, [&](const auto* a, const auto* b) {
+  sort_stably(shown, [&](const auto* a, const auto* b) {
     return unavailability_of(a) < unavailability_of(b);
   });
   shown.resize(kMaxTableRows);

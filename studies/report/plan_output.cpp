@@ -8,6 +8,7 @@
 
 #include "engine/base/json.hpp"
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/measures/service_hours.hpp"
 #include "studies/report/purchase/purchase_text.hpp"
 #include "studies/report/report.hpp"
@@ -326,7 +327,7 @@ std::vector<const DesignAssessment*> best_cheaper_infeasible_designs(const PlanR
     const bool is_miss = d.verdict == nines::DesignVerdict::infeasible && d.runs > 0;
     if (is_miss && !d.is_pareto_optimal && d.cost_per_year < chosen_cost) misses.push_back(&d);
   }
-  std::ranges::stable_sort(misses, {}, &DesignAssessment::unavailability);
+  sort_stably(misses, {}, &DesignAssessment::unavailability);
   misses.resize(std::min(misses.size(), kMaxMisses));
   return misses;
 }
@@ -355,7 +356,7 @@ std::string designs_table_text(const Study& study, const PlanResult& result, dou
   const auto misses =
       list_all ? std::vector<const DesignAssessment*>{} : best_cheaper_infeasible_designs(result);
   append(shown, misses);
-  std::ranges::stable_sort(shown, [](const DesignAssessment* a, const DesignAssessment* b) {
+  sort_stably(shown, [](const DesignAssessment* a, const DesignAssessment* b) {
     return std::pair(!a->invalid_reason.empty(), a->cost_per_year) <
            std::pair(!b->invalid_reason.empty(), b->cost_per_year);
   });

@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/report/text.hpp"
 
 namespace nines::report {
@@ -212,9 +213,8 @@ class ReviewWriter {
         others.push_back(entry);
       }
     }
-    std::ranges::stable_sort(others, std::greater<>(), [&](std::size_t entry) {
-      return std::fabs(change.saved_s[entry].value);
-    });
+    sort_stably(others, std::greater<>(),
+                [&](std::size_t entry) { return std::fabs(change.saved_s[entry].value); });
     std::vector<std::string> parts;
     for (const std::size_t entry : others) {
       const double saved_s = change.saved_s[entry].value;

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/review/refinement.hpp"
 #include "studies/review/variant_runs.hpp"
 
@@ -38,8 +39,7 @@ std::vector<CandidateChange> prerequisites_of(const CandidateChange& change,
 std::vector<std::size_t> indices_by_value(const std::vector<Estimate>& figures) {
   std::vector<std::size_t> order(figures.size());
   std::iota(order.begin(), order.end(), 0);
-  std::ranges::stable_sort(order, std::greater<>(),
-                           [&](std::size_t i) { return figures[i].value; });
+  sort_stably(order, std::greater<>(), [&](std::size_t i) { return figures[i].value; });
   return order;
 }
 
@@ -67,8 +67,8 @@ class Reviewer {
     measure_each_change();
     if (runs_.is_measured(VariantRuns::kOriginal)) {
       for (Candidate& candidate : candidates_) update_savings(candidate);
-      std::ranges::stable_sort(candidates_, std::greater<>(),
-                               [](const Candidate& c) { return main_saving_s(c.result); });
+      sort_stably(candidates_, std::greater<>(),
+                  [](const Candidate& c) { return main_saving_s(c.result); });
       for (Candidate& candidate : candidates_) decide_after_prerequisites(candidate);
       refine(runs_, {{VariantRuns::kOriginal, advised_variant_}}, RefinementGoal::totals,
              budget_s_);
@@ -260,7 +260,7 @@ class Reviewer {
         if (worst_first[place] == candidate.result.main_entry) change.main_entry = place;
       }
     }
-    std::ranges::stable_sort(review.changes, {}, [](const ReviewedChange& change) {
+    sort_stably(review.changes, {}, [](const ReviewedChange& change) {
       return std::pair(change.verdict, -main_saving_s(change));
     });
     return review;

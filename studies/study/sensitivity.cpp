@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/stable_sort.hpp"
 #include "studies/rare_events/combine.hpp"
 #include "studies/run/compare.hpp"
 #include "studies/run/simulate.hpp"
@@ -108,7 +109,7 @@ InputSensitivityResults measure_input_effects(const LoadResult& loaded, const Ca
     effect.low_and_high_downtime_ratios.at(i % 2) =
         downtime_ratio(baseline, trial, trial_campaign.confidence);
   }
-  std::ranges::stable_sort(analysis.effects, std::greater<>(), &InputSensitivity::magnitude);
+  sort_stably(analysis.effects, std::greater<>(), &InputSensitivity::magnitude);
   return analysis;
 }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "studies/estimate/named_estimates.hpp"
 #include "studies/estimate/undersampled.hpp"
@@ -148,7 +149,7 @@ std::vector<TornadoBar> make_tornado_bars(const Study& study, const StudyEstimat
     }
     bars.push_back(std::move(bar));
   }
-  std::ranges::stable_sort(bars, [](const TornadoBar& a, const TornadoBar& b) {
+  sort_stably(bars, [](const TornadoBar& a, const TornadoBar& b) {
     return a.high.difference.value - a.low.difference.value >
            b.high.difference.value - b.low.difference.value;
   });

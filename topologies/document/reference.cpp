@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "models/declarations/spellings.hpp"
 #include "models/mechanisms/schedule.hpp"
@@ -178,7 +179,7 @@ void append_kinds_or_policies_section(std::string& out, const std::string& tag_k
   }
 
   out += table_header();
-  std::ranges::stable_sort(rows, [](const KeyReferenceRow& a, const KeyReferenceRow& b) {
+  sort_stably(rows, [](const KeyReferenceRow& a, const KeyReferenceRow& b) {
     const auto rank = [](const KeyReferenceRow& row) {
       return row.accepting_schema_indices.size() > 1 ? 0 : 1 + row.accepting_schema_indices[0];
     };

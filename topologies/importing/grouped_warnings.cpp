@@ -7,6 +7,7 @@
 #include <fmt/ranges.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 
 namespace nines {
 namespace {
@@ -68,7 +69,7 @@ std::vector<ImportDiagnostic> GroupedWarnings::to_import_diagnostics() const {
                             substitute_names(warning.hint, warning.hinted_names), true},
                            warning.file});
   }
-  std::ranges::stable_sort(diagnostics, {}, [](const ImportDiagnostic& diagnostic) {
+  sort_stably(diagnostics, {}, [](const ImportDiagnostic& diagnostic) {
     return std::pair(diagnostic.file, diagnostic.span.begin);
   });
   return diagnostics;

@@ -7,6 +7,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/document/document.hpp"
 #include "topologies/document/parts.hpp"
@@ -138,8 +139,7 @@ std::vector<Diagnostic> point_catalogue_diagnostics_at_part_keys(
                           ? SourceSpan{}
                           : std::prev(next_entry)->second;
   }
-  std::ranges::stable_sort(diagnostics, {},
-                           [](const Diagnostic& diagnostic) { return diagnostic.span.begin; });
+  sort_stably(diagnostics, {}, [](const Diagnostic& diagnostic) { return diagnostic.span.begin; });
   return diagnostics;
 }
 

@@ -4,6 +4,7 @@
 #include <limits>
 #include <utility>
 
+#include "engine/base/stable_sort.hpp"
 #include "topologies/structure/pool.hpp"
 
 namespace nines {
@@ -121,8 +122,7 @@ class PoolCompiler {
     std::vector<std::vector<ConditionId>> keys = shared_conditions_of_each(pool_);
     for (auto v = queue.rbegin(); v != queue.rend(); ++v) {
       std::vector<std::uint32_t>& children = children_[*v];
-      std::stable_sort(children.begin(), children.end(),
-                       [&](std::uint32_t a, std::uint32_t b) { return keys[a] < keys[b]; });
+      sort_stably(children, [&](std::uint32_t a, std::uint32_t b) { return keys[a] < keys[b]; });
       if (keys[*v].empty() && !children.empty()) keys[*v] = keys[children.front()];
     }
   }

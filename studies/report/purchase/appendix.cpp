@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/sections.hpp"
@@ -75,7 +76,7 @@ std::string assumption_rows_html(const PurchaseReportFormatter& p, const InputAs
 std::string assumptions_table_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::vector<InputAssumption> assumptions = p.purchase.assumptions;
-  std::ranges::stable_sort(assumptions, {}, [&](const InputAssumption& a) {
+  sort_stably(assumptions, {}, [&](const InputAssumption& a) {
     return std::pair(p.purchase.find_tipping_point(a) == nullptr, a.kind);
   });
   const bool has_trials = std::ranges::any_of(
@@ -293,7 +294,7 @@ std::string all_designs_html(const PurchaseReportFormatter& p) {
   const Localiser& i18n = p.i18n;
   std::vector<const CandidateDesign*> designs;
   for (const CandidateDesign& design : p.purchase.designs) designs.push_back(&design);
-  std::ranges::stable_sort(designs, {}, [&](const CandidateDesign* d) {
+  sort_stably(designs, {}, [&](const CandidateDesign* d) {
     return std::tuple(d != p.best_design(), d != p.design_at(p.purchase.runner_up_index),
                       !d->was_resimulated, !d->has_estimates(), d->costs.total.value);
   });

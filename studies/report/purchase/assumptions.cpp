@@ -5,6 +5,7 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/failure_modes.hpp"
 #include "studies/report/purchase/sections.hpp"
 #include "topologies/compiling/loads.hpp"
@@ -47,7 +48,7 @@ std::vector<std::pair<const InputAssumption*, const SensitivityTrial*>> sorted_t
     if (const SensitivityTrial* const trial = p.purchase.find_tipping_point(a))
       tipping_points.emplace_back(&a, trial);
   }
-  std::ranges::stable_sort(tipping_points, {}, [](const auto& tipping_point) {
+  sort_stably(tipping_points, {}, [](const auto& tipping_point) {
     return std::fabs(std::log(tipping_point.second->input_multiplier));
   });
   return tipping_points;

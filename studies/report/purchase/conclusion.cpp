@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/autoscaling.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/purchase/break_even.hpp"
@@ -331,8 +332,7 @@ PurchaseConclusion conclude_undecided(const PurchaseReportFormatter& p) {
     if (design.has_estimates() && design.compliance != ObjectiveCompliance::misses)
       contenders.push_back(&design);
   }
-  std::ranges::stable_sort(contenders, {},
-                           [](const CandidateDesign* d) { return d->costs.total.value; });
+  sort_stably(contenders, {}, [](const CandidateDesign* d) { return d->costs.total.value; });
   // Drop designs that cost significantly more than a design that meets the objectives.
   const auto cheapest_feasible =
       std::ranges::find(contenders, ObjectiveCompliance::meets, &CandidateDesign::compliance);

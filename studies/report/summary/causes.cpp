@@ -4,6 +4,7 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/placement_keys.hpp"
 #include "studies/report/summary/similar_components.hpp"
 #include "studies/report/summary/summary_context.hpp"
@@ -117,8 +118,8 @@ class CauseShareGrouper {
     }
     std::vector<LabelledDowntimeCause> causes;
     for (const auto& [label, share] : shares) causes.push_back({label, share});
-    std::ranges::stable_sort(causes, std::greater<>(),
-                             [](const LabelledDowntimeCause& c) { return c.share.value; });
+    sort_stably(causes, std::greater<>(),
+                [](const LabelledDowntimeCause& c) { return c.share.value; });
     return causes;
   }
 

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/schedule.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/summary_context.hpp"
@@ -127,8 +128,8 @@ std::vector<Remedy> spof_remedies(const SummaryContext& context) {
   std::vector<Remedy> remedies;
   for (const auto& [name, downtime_s] : downtime_s_by_spof)
     remedies.push_back({Remedy::Kind::double_element, name});
-  std::ranges::stable_sort(remedies, std::greater<>(),
-                           [&](const Remedy& r) { return downtime_s_by_spof.at(r.subject); });
+  sort_stably(remedies, std::greater<>(),
+              [&](const Remedy& r) { return downtime_s_by_spof.at(r.subject); });
   remedies.resize(std::min(remedies.size(), kMaxSuggestions));
   remedies.push_back({Remedy::Kind::show_spofs});
   return remedies;

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
@@ -217,7 +218,7 @@ SummaryLines data_loss_lines(const SummaryContext& context) {
     return {{label, context.i18n("none: no group in this model can lose writes",
                                  "없음: 이 모델에는 쓰기를 유실할 수 있는 그룹이 없습니다")}};
   }
-  std::ranges::stable_sort(losses, std::greater<>(), [](const auto& entry) {
+  sort_stably(losses, std::greater<>(), [](const auto& entry) {
     return std::pair(entry.second.lost_writes_per_year.value_or(Estimate{}).value,
                      entry.second.data_losses_per_year.value_or(Estimate{}).value);
   });
@@ -244,9 +245,8 @@ SummaryLines transient_outage_lines(const SummaryContext& context) {
   for (const ServiceEstimates* const s : context.top_level_services) {
     if (s->single_failures) append(pauses, s->single_failures->self_recovering_outages);
   }
-  std::ranges::stable_sort(pauses, std::greater<>(), [](const SelfRecoveringOutage& p) {
-    return std::round(1e3 * p.duration_s);
-  });
+  sort_stably(pauses, std::greater<>(),
+              [](const SelfRecoveringOutage& p) { return std::round(1e3 * p.duration_s); });
   std::erase_if(pauses, [&](const SelfRecoveringOutage& pause) {
     return !seen.insert(pause.component_name).second;
   });

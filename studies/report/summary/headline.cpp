@@ -4,6 +4,7 @@
 #include <set>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/detection.hpp"
 #include "studies/report/summary/similar_components.hpp"
 #include "studies/report/summary/summary_context.hpp"
@@ -153,7 +154,7 @@ ServiceHeadline make_headline(const RunReportData& report, Language language, st
   headline.sentence = headline_sentence(context, s, headline.causes);
   for (const ObjectiveEstimate* const objective : objectives_of_service(context, whole))
     headline.verdicts.push_back(objective_verdict(context, *objective));
-  std::ranges::stable_sort(headline.verdicts, std::greater<>(), &ObjectiveVerdict::tone);
+  sort_stably(headline.verdicts, std::greater<>(), &ObjectiveVerdict::tone);
   if (!headline.causes.empty()) {
     headline.main_cause_remedy =
         find_main_cause_remedy(context, s, whole, headline.causes[0].label);

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
@@ -99,7 +100,7 @@ SummaryContext make_summary_context(const RunReportData& report, const SummaryOp
   for (const ServiceEstimates& s : context.estimates.services) {
     if (!s.parent_service_index) context.top_level_services.push_back(&s);
   }
-  std::ranges::stable_sort(context.top_level_services, std::greater<>(), [&](const auto* s) {
+  sort_stably(context.top_level_services, std::greater<>(), [&](const auto* s) {
     return context.leads_with_requests(*s) ? failed_request_time_per_year_s(*s).value / kYear_s
                                            : s->unavailability.value;
   });

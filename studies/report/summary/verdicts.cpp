@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
 namespace nines::report {
@@ -185,7 +186,7 @@ SummaryLines service_verdict_lines(const SummaryContext& context, const ServiceE
     const SummaryLine line = objective_line(context, o);
     lines.push_back({{}, line.label + ": " + line.text, line.tone});
   }
-  std::ranges::stable_sort(lines, std::greater<>(), &SummaryLine::tone);
+  sort_stably(lines, std::greater<>(), &SummaryLine::tone);
   return lines;
 }
 

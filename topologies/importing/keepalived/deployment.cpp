@@ -10,6 +10,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 
 namespace nines::keepalived {
 namespace {
@@ -26,7 +27,7 @@ bool have_common_address(const std::set<std::string>& a, const std::set<std::str
 /// Sorts the instances by their id, and the hosts by their priorities in that order.
 void sort_hosts(std::vector<HostConfig>& hosts, const std::vector<SourceText>& sources) {
   for (HostConfig& host : hosts) {
-    std::ranges::stable_sort(host.instances, {}, [](const Instance& instance) {
+    sort_stably(host.instances, {}, [](const Instance& instance) {
       return std::tie(instance.router_id, instance.is_ipv6, instance.addresses);
     });
   }

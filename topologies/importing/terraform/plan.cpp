@@ -5,6 +5,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/terraform/address.hpp"
 
 namespace nines::terraform {
@@ -157,7 +158,7 @@ void ResourceList::read_plan(const Json& document, PlanSide side) {
 }
 
 void ResourceList::sort_and_index() {
-  std::ranges::stable_sort(resources_, is_address_before, &Resource::address);
+  sort_stably(resources_, is_address_before, &Resource::address);
   const auto duplicate = std::ranges::adjacent_find(resources_, {}, &Resource::address);
   if (duplicate != resources_.end()) {
     throw PlanError(fmt::format("two resources have the address '{}'", duplicate->address),

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/kubernetes/known_images.hpp"
 #include "topologies/language/text_folding.hpp"
 
@@ -148,7 +149,7 @@ class EntryFinder {
     // Workloads that call each other in a circle come last, those with the most calls first.
     std::vector<std::size_t> order(calls.size());
     std::iota(order.begin(), order.end(), std::size_t{0});
-    std::ranges::stable_sort(order, std::greater{}, [&](std::size_t i) {
+    sort_stably(order, std::greater{}, [&](std::size_t i) {
       return std::pair{!is_called[i], calls[i].calls.size()};
     });
     std::vector<bool> is_reached(calls.size());

@@ -8,6 +8,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/stable_sort.hpp"
 #include "topologies/importing/kubernetes/manifests/documents.hpp"
 
 namespace nines::kubernetes::manifests {
@@ -233,7 +234,7 @@ void Objects::fill_in_namespaces() {
 }
 
 void Objects::drop_duplicates() {
-  std::ranges::stable_sort(objects_, {}, identity_of);
+  sort_stably(objects_, {}, identity_of);
   std::vector<Object> kept;
   for (Object& object : objects_) {
     if (kept.empty() || identity_of(kept.back()) != identity_of(object)) {

@@ -1,0 +1,38 @@
+// A stable sort whose algorithm is compiled once. Each use of std::stable_sort generates 6 kB of
+// code.
+#pragma once
+
+#include <cstddef>
+#include <functional>
+#include <iterator>
+#include <utility>
+#include <vector>
+
+namespace nines {
+
+/// Says whether the item at position `a` belongs before the one at `b`.
+using PositionLess = bool (*)(const void* context, std::size_t a, std::size_t b);
+
+/// Returns `swaps` such that swapping item i with item `swaps[i]`, for each i in turn, sorts
+/// stably.
+std::vector<std::size_t> swaps_for_stable_sort(std::size_t size, PositionLess less,
+                                               const void* context);
+
+/// Does what std::ranges::stable_sort does, for a list with random access.
+template <class List, class Less = std::less<>, class Projection = std::identity>
+void sort_stably(List&& list, Less less = {}, Projection projection = {}) {
+  if (std::size(list) < 2) return;
+  const auto is_before = [&](std::size_t a, std::size_t b) -> bool {
+    return less(std::invoke(projection, list[a]), std::invoke(projection, list[b]));
+  };
+  const PositionLess call = [](const void* context, std::size_t a, std::size_t b) {
+    return (*static_cast<decltype(is_before)*>(context))(a, b);
+  };
+  std::size_t i = 0;
+  for (const std::size_t other : swaps_for_stable_sort(std::size(list), call, &is_before)) {
+    if (other != i) std::swap(list[i], list[other]);
+    ++i;
+  }
+}
+
+}  // namespace nines
