@@ -18,15 +18,17 @@ add_library(nines_engine STATIC
   run/blocks.cpp
   run/duration_buffers.cpp
   run/fluids.cpp
-  run/reaction_cache.cpp
   run/signal_function_cache.cpp
   run/signal_function_state.cpp
   run/simulator.cpp
   run/simulator_actions.cpp
   run/simulator_fast_path.cpp
+  run/simulator_guards.cpp
   run/simulator_periodic.cpp
-  run/simulator_reactions.cpp
-  run/simulator_setup.cpp)
+  run/simulator_setup.cpp
+  run/simulator_transitions.cpp
+  run/transition_cache.cpp
+  run/transition_recorder.cpp)
 if(CMAKE_SYSTEM_PROCESSOR MATCHES "x86_64|AMD64")
   target_sources(nines_engine PRIVATE random/simd_avx2.cpp random/simd_avx512.cpp)
   set_source_files_properties(random/simd_avx2.cpp PROPERTIES COMPILE_OPTIONS "-mavx2")

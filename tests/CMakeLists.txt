@@ -91,8 +91,8 @@ nines_test(engine_tests LABEL engine
     engine/contract/builder_test.cpp engine/contract/signal_functions_test.cpp
     engine/contract/failure_modes_test.cpp engine/contract/fluid_levels_test.cpp
     engine/contract/full_model_test.cpp engine/contract/reactions_test.cpp
-    engine/base/cores_test.cpp engine/run/fluids_test.cpp engine/run/reaction_cache_test.cpp
-    engine/base/stable_sort_test.cpp
+    engine/base/cores_test.cpp engine/run/fluids_test.cpp engine/run/transition_cache_test.cpp
+    engine/base/stable_sort_test.cpp engine/run/guarded_gates_test.cpp
     engine/statistics/statistics_test.cpp
   LIBRARIES nines_solver nines_reference)
 # Long in an optimised build, and far too long with sanitizers, which see `nines solve`.

@@ -15,7 +15,7 @@ namespace nines {
   return x ^ (x >> 31);
 }
 
-constexpr std::uint64_t hash_mix(std::uint64_t a, std::uint64_t b) {
+[[gnu::always_inline]] constexpr std::uint64_t hash_mix(std::uint64_t a, std::uint64_t b) {
   return hash_mix(hash_mix(a) ^ b);
 }
 

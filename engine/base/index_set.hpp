@@ -11,23 +11,26 @@ namespace nines {
 class IndexSet {
  public:
   /// Indices must be less than `limit`.
-  explicit IndexSet(std::size_t limit) : is_member_(limit) {}
+  explicit IndexSet(std::size_t limit) : is_member_(limit), indices_(limit + 1) {}
 
+  /// Has no branch, since it would be hard to predict.
   void add(std::size_t i) {
-    if (is_member_[i] != 0) return;
+    const std::size_t count = count_;
+    indices_[count] = static_cast<std::uint32_t>(i);
+    count_ = count + 1 - is_member_[i];
     is_member_[i] = 1;
-    indices_.push_back(static_cast<std::uint32_t>(i));
   }
   /// Returns the members in the order in which they were added.
-  std::span<const std::uint32_t> indices() const { return indices_; }
+  std::span<const std::uint32_t> indices() const { return {indices_.data(), count_}; }
   void clear() {
-    for (const std::uint32_t i : indices_) is_member_[i] = 0;
-    indices_.clear();
+    for (const std::uint32_t i : indices()) is_member_[i] = 0;
+    count_ = 0;
   }
 
  private:
   std::vector<std::uint8_t> is_member_;
-  std::vector<std::uint32_t> indices_;
+  std::vector<std::uint32_t> indices_;  ///< the members, then room for one more
+  std::size_t count_ = 0;
 };
 
 }  // namespace nines

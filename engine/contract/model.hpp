@@ -151,7 +151,7 @@ class ReactionContext : public StateView {
   virtual void restart(ComponentId) = 0;
 
   // State variables, random choices and rewards.
-  void set(VariableId id, int value) {
+  [[gnu::always_inline]] void set(VariableId id, int value) {
     if (!reads_inline() || variable(id) != value) write_variable(id, value);
   }
   struct Assignment {
@@ -459,7 +459,9 @@ inline StateView::StateView(const Model& model, const State* inline_read_state)
 
 inline int StateView::gate_sum(SignalId gate) const {
   const std::uint32_t g = viewed_model_.signals[index(gate)].producer_index;
-  if (inline_read_state_ != nullptr) return inline_read_state_->gate_input_sums[g];
+  // A gate with two inputs may be guarded; see guarded_gate.hpp.
+  if (inline_read_state_ != nullptr && viewed_model_.gates[g].inputs.size() != 2)
+    return inline_read_state_->gate_input_sums[g];
   int sum = 0;
   for (const Gate::Input& input : viewed_model_.gates[g].inputs)
     sum += value(input.signal) ? input.weight : 0;

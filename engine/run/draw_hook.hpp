@@ -18,7 +18,9 @@ struct DrawContext {
       kNone<EventSourceId>;  ///< the repair, restart or timer being started, if any
 };
 
-/// `Simulator::step` always calls the hook. `advance` skips it for modes on the fast path.
+/// `Simulator::process_next_instant` always calls the hook. `advance` skips it for modes on the
+/// fast path. A hook must not read signals or variables while it overrides a draw: they are up to
+/// date only between events.
 class DrawHook {
  public:
   virtual ~DrawHook() = default;

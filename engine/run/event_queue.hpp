@@ -26,6 +26,7 @@ class EventQueue {
       : leaf_count_(std::bit_ceil(std::max<std::size_t>(source_count, 1))),
         times_(2 * leaf_count_, bits_of(kNever)),
         sources_(2 * leaf_count_),
+        postponed_times_(leaf_count_, kNotPostponed),
         source_count_(source_count) {
     for (std::size_t i = 0; i < leaf_count_; ++i)
       sources_[leaf_count_ + i] = static_cast<std::uint32_t>(i);
@@ -35,6 +36,7 @@ class EventQueue {
   template <class TimeOf>
   void schedule_all(TimeOf time_of) {
     for (std::size_t i = 0; i < source_count_; ++i) times_[leaf_count_ + i] = bits_of(time_of(i));
+    std::ranges::fill(postponed_times_, kNotPostponed);
     for (std::size_t first = leaf_count_, count = source_count_; first > 1;) {
       first /= 2;
       count = (count + 1) / 2;
@@ -47,7 +49,27 @@ class EventQueue {
   }
 
   /// Schedules or reschedules the event of a source. `kNever` removes it from the queue.
-  void schedule(EventSourceId id, double time_s) {
+  [[gnu::noinline]] void schedule(EventSourceId id, double time_s) {
+    postponed_times_[index(id)] = kNotPostponed;
+    move(id, time_s);
+  }
+  /// Like `schedule`, but a later time is only noted until the old one comes up. A clock that is
+  /// paused and resumed thus costs nothing. Call `settle` before reading the earliest event.
+  void schedule_lazily(EventSourceId id, double time_s) {
+    if (bits_of(time_s) <= times_[leaf_count_ + index(id)]) return schedule(id, time_s);
+    postponed_times_[index(id)] = time_s;
+  }
+  /// Moves the event to its true time, if it is postponed.
+  void settle_source(EventSourceId id) {
+    if (postponed_times_[index(id)] != kNotPostponed) schedule(id, postponed_times_[index(id)]);
+  }
+  /// Moves postponed events to their true times, until the earliest event is not one of them.
+  void settle() {
+    while (postponed_times_[sources_[1]] != kNotPostponed)
+      schedule(next_source(), postponed_times_[sources_[1]]);
+  }
+  /// Like `schedule`, for an event that is known not to be postponed.
+  [[gnu::always_inline]] void move(EventSourceId id, double time_s) {
     std::uint64_t* const times = times_.data();
     std::uint32_t* const sources = sources_.data();
     std::size_t node = leaf_count_ + index(id);
@@ -84,6 +106,8 @@ class EventQueue {
   }
 
  private:
+  static constexpr double kNotPostponed = 0.0;  ///< no event can be postponed to this time
+
   /// Times are not negative, so they sort like their bits. Adding 0 turns -0 into +0.
   static std::uint64_t bits_of(double time_s) { return std::bit_cast<std::uint64_t>(time_s + 0.0); }
 
@@ -91,6 +115,7 @@ class EventQueue {
   std::size_t leaf_count_;
   std::vector<std::uint64_t> times_;
   std::vector<std::uint32_t> sources_;
+  std::vector<double> postponed_times_;  ///< by source
   std::size_t source_count_;
 };
 

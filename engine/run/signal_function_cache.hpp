@@ -22,7 +22,7 @@ class SignalFunctionCache {
 
   explicit SignalFunctionCache(const SignalFunction& function);
 
-  void flip_input(std::uint32_t i) {
+  [[gnu::always_inline]] void flip_input(std::uint32_t i) {
     input_bits_[i / 64] ^= std::uint64_t{1} << (i % 64);
     if (incremental_) incremental_->touched_words.add(i / 64);
   }

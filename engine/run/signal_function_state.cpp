@@ -1,62 +1,78 @@
 #include "engine/run/signal_function_state.hpp"
 
 #include <algorithm>
+#include <cstring>
+#include <utility>
 
 namespace nines {
 
-SignalFunctionState::SignalFunctionState(const SignalFunction& function,
-                                         bool is_watched_by_reactions)
+SignalFunctionState::SignalFunctionState(const SignalFunction& function)
     : function_(function),
       cache_(function),
       output_bits_(function.outputs.size() / 64 + 1),
-      changed_numbers_(function.numeric_output_count) {
-  known_numbers_[0].values.resize(is_watched_by_reactions ? function.numeric_output_count : 0);
-  known_numbers_[1].values.resize(function.numeric_output_count);
-}
+      numbers_(function.numeric_output_count),
+      changed_numbers_(numbers_.size() + 1),
+      overwritten_words_(output_bits_.size()),
+      overwritten_numbers_(numbers_.size()),
+      reported_numbers_(numbers_.size()),
+      numbers_to_report_(numbers_.size()),
+      report_(numbers_.size()) {}
 
 void SignalFunctionState::reset(const std::uint64_t* input_bits) {
   std::copy_n(input_bits, function_.input_word_count(), cache_.input_bits());
   const SignalFunctionCache::Result result = cache_.look_up();
   if (FunctionOutputs* const outputs = cache_.incremental_outputs()) outputs->forget_changes();
-  numbers_ = result.numeric_outputs;
   std::copy_n(result.output_bits, output_bits_.size(), output_bits_.begin());
-  for (KnownNumbers& known : known_numbers_) {
-    std::copy_n(numbers_, known.values.size(), known.values.begin());
-    known.candidates.clear();
-  }
+  std::copy_n(result.numeric_outputs, numbers_.size(), numbers_.begin());
+  std::copy_n(result.numeric_outputs, numbers_.size(), reported_numbers_.begin());
+  overwritten_words_.clear();
+  overwritten_numbers_.clear();
+  numbers_to_report_.clear();
   is_stale = false;
   is_unreported = false;
 }
 
-void SignalFunctionState::collect_candidates(FunctionOutputs& outputs) {
-  for (KnownNumbers& known : known_numbers_) {
-    if (known.values.empty()) continue;
-    for (const std::uint32_t i : outputs.changed_numbers()) known.candidates.push_back(i);
+void SignalFunctionState::update_numbers(const double* numbers) {
+  ChangedNumber* const changed = changed_numbers_.data();
+  double* const current = numbers_.data();
+  std::size_t changed_count = 0;
+  const auto update = [&](std::uint32_t i) {
+    changed[changed_count] = {i, current[i]};
+    changed_count += std::exchange(current[i], numbers[i]) != numbers[i] ? 1 : 0;
+  };
+  if (const FunctionOutputs* const outputs = cache_.incremental_outputs()) {
+    for (const std::uint32_t i : outputs->changed_numbers()) update(i);
+    for (const std::uint32_t i : overwritten_numbers_.indices()) update(i);
+    overwritten_numbers_.clear();
+  } else if (std::memcmp(numbers_.data(), numbers, numbers_.size() * sizeof(double)) != 0) {
+    const auto count = static_cast<std::uint32_t>(numbers_.size());
+    for (std::uint32_t i = 0; i < count; ++i) update(i);
   }
-  outputs.forget_changes();
+  changed_number_count_ = changed_count;
+  for (const ChangedNumber& number : changed_numbers()) numbers_to_report_.add(number.index);
 }
 
-std::span<const std::uint32_t> SignalFunctionState::take_changed_numbers(Audience audience) {
-  KnownNumbers& known = known_numbers_[static_cast<std::size_t>(audience)];
-  std::uint32_t* const changed = changed_numbers_.data();
-  double* const values = known.values.data();
+void SignalFunctionState::flip_output(std::uint32_t i) {
+  output_bits_[i / 64] ^= std::uint64_t{1} << (i % 64);
+  if (cache_.incremental_outputs() != nullptr) overwritten_words_.add(i / 64);
+}
+
+void SignalFunctionState::set_number(std::uint32_t i, double value) {
+  numbers_[i] = value;
+  numbers_to_report_.add(i);
+  if (cache_.incremental_outputs() != nullptr) overwritten_numbers_.add(i);
+}
+
+std::span<const std::uint32_t> SignalFunctionState::take_unreported_numbers() {
+  std::uint32_t* const report = report_.data();
   std::size_t count = 0;
-  if (cache_.incremental_outputs() == nullptr) {
-    for (std::uint32_t i = 0; i < known.values.size(); ++i) {
-      changed[count] = i;
-      count += values[i] != numbers_[i] ? 1 : 0;
-      values[i] = numbers_[i];
-    }
-    return {changed, count};
+  for (const std::uint32_t i : numbers_to_report_.indices()) {
+    report[count] = i;
+    count += std::exchange(reported_numbers_[i], numbers_[i]) != numbers_[i] ? 1 : 0;
   }
-  for (const std::uint32_t i : known.candidates) {
-    if (values[i] == numbers_[i]) continue;
-    values[i] = numbers_[i];
-    changed[count++] = i;
-  }
-  known.candidates.clear();
-  std::sort(changed, changed + count);
-  return {changed, count};
+  numbers_to_report_.clear();
+  if (!std::is_sorted(report, report + count)) std::sort(report, report + count);
+  return {report, count};
 }
 
 }  // namespace nines

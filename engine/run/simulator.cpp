@@ -1,6 +1,7 @@
 #include "engine/run/simulator.hpp"
 
 #include <algorithm>
+#include <bit>
 #include <cmath>
 #include <functional>
 #include <limits>
@@ -19,17 +20,16 @@ namespace nines {
 
 double Simulator::draw_repair_s(std::uint32_t mode) {
   const DistributionId id = failure_modes_[mode].distributions[1];
-  const Distribution& distribution = model_.distribution(id);
   const double drawn_s =
-      distribution.depends_on_start_time()
-          ? distribution.draw_at(
+      failure_modes_[mode].repair_depends_on_start_time
+          ? model_.distribution(id).draw_at(
                 state_.now_s, uniform_for_event(model_, options_.seed, state_, EventSourceId(mode)))
           : durations_.duration_s(mode, 2 * state_.scheduled_events[mode].draw_index + 1);
   return apply_draw_hook(EventSourceId(mode), id, drawn_s);
 }
 
 double Simulator::draw_lifetime_s(std::uint32_t mode) {
-  if (!model_.failure_modes[mode].keeps_age_after_repair)
+  if (!failure_modes_[mode].keeps_age_after_repair)
     return durations_.duration_s(mode, 2 * state_.scheduled_events[mode].draw_index);
   return model_.distribution(failure_modes_[mode].distributions[0])
              .draw_residual(state_.retained_ages_s[mode],
@@ -64,7 +64,7 @@ void Simulator::schedule_event(EventSourceId source, DistributionId distribution
   s.remaining_s = duration_s;
   s.distribution = distribution;
   state_.clock_speeds[index(source)] = speed;
-  event_queue_.schedule(source, fire_time_s(s, speed));
+  event_queue_.schedule_lazily(source, fire_time_s(s, speed));
 }
 
 void Simulator::set_clock_speed(EventSourceId source, double speed) {
@@ -73,7 +73,7 @@ void Simulator::set_clock_speed(EventSourceId source, double speed) {
   if (!s.is_pending() || current_speed == speed) return;
   advance_event_clock(s, current_speed, state_.now_s);
   current_speed = speed;
-  event_queue_.schedule(source, fire_time_s(s, speed));
+  event_queue_.schedule_lazily(source, fire_time_s(s, speed));
 }
 
 void Simulator::apply_aging_speed(std::uint32_t component) {
@@ -90,6 +90,7 @@ void Simulator::apply_aging_speed(std::uint32_t component) {
 void Simulator::flip_signal(std::uint32_t signal, bool value) {
   state_.signal_values[signal] = value ? 1 : 0;
   flip_log_.record(signal);
+  if (is_recording_) record_.changes[StateChange::kSignal].push_back({signal, value ? 1 : -1});
   const SignalInfo& info = signals_[signal];
   for (std::uint32_t p = info.gate_links_begin; p < info.gate_links_end; ++p) {
     const Signal::GateLink link = gate_links_[p];
@@ -100,10 +101,11 @@ void Simulator::flip_signal(std::uint32_t signal, bool value) {
     if ((before >= gate.threshold) != (after >= gate.threshold))
       flip_signal(gate.signal, after >= gate.threshold);
   }
-  for (std::uint32_t b = info.function_links_begin; b < info.function_links_end; ++b) {
-    const Signal::FunctionLink bit = function_links_[b];
-    functions_[bit.function].flip_input(bit.bit);
-    mark_stale(bit.function);
+  if (info.is_function_input) {
+    for (const Signal::FunctionLink link : model_.reader_functions_by_signal[signal]) {
+      functions_[link.function].flip_input(link.bit);
+      mark_stale(link.function);
+    }
   }
   if (info.has_listeners) flipped_signals_with_listeners_.push_back(signal);
 }
@@ -121,22 +123,27 @@ void Simulator::evaluate_function(std::uint32_t e) {
   function.evaluate([this](SignalId signal, bool value) {
     flip_signal(static_cast<std::uint32_t>(signal), value);
   });
-  if (function.number_count() == 0) return;
+  if (function.changed_numbers().empty()) return;
+  mark_unreported(e);
+  if (!model_.numeric_output_watchers[e].empty()) recomputed_watched_functions_.push_back(e);
+  if (!is_recording_) return;
+  for (const auto& [i, old_value] : function.changed_numbers())
+    recorded_numbers_.push_back({e, i, recorded_numbers_.size(), old_value});
+}
+
+void Simulator::mark_unreported(std::uint32_t e) {
   must_notify_observers_ = true;
-  if (!std::exchange(function.is_unreported, true)) unreported_functions_.push_back(e);
-  if (function.is_watched_by_reactions()) recomputed_watched_functions_.push_back(e);
+  if (!std::exchange(functions_[e].is_unreported, true)) unreported_functions_.push_back(e);
 }
 
 /// Queues, in their order, the reactions that watch a number of function `e` that has changed.
 void Simulator::wake_numeric_output_watchers(std::uint32_t e) {
-  const auto changed = functions_[e].take_changed_numbers(SignalFunctionState::Audience::reactions);
-  if (changed.empty()) return;
   const JaggedArray<ReactionId>& watchers = model_.watchers_by_numeric_output[e];
   watchers_to_wake_.clear();
   for (const ReactionId reaction : watchers[functions_[e].number_count()])
     watchers_to_wake_.push_back(reaction);
-  for (const std::uint32_t i : changed) {
-    for (const ReactionId reaction : watchers[i]) watchers_to_wake_.push_back(reaction);
+  for (const SignalFunctionState::ChangedNumber& changed : functions_[e].changed_numbers()) {
+    for (const ReactionId reaction : watchers[changed.index]) watchers_to_wake_.push_back(reaction);
   }
   if (!std::ranges::is_sorted(watchers_to_wake_)) std::ranges::sort(watchers_to_wake_);
   for (std::size_t i = 0; i < watchers_to_wake_.size(); ++i) {
@@ -159,7 +166,8 @@ void Simulator::note_observed_flip(std::uint32_t signal) {
   last_flip_cause_by_signal_[signal] = causal_chain_.root_cause;
   must_notify_observers_ = true;
   unreported_signals_.push_back(signal);
-  if (is_recording_) reaction_cache_.record({RecordedAction::Kind::flip_observed_signal, {signal}});
+  if (is_recording_)
+    record_.actions.push_back({RecordedAction::Kind::flip_observed_signal, {signal}});
 }
 
 /// Lets all signals settle, then queues the watching reactions in signal order. A signal that
@@ -178,7 +186,7 @@ void Simulator::propagate_changes() {
     for (const ReactionId reaction : model_.signal_watchers[signal]) {
       queue_wake(reaction, {WakeReason::Kind::signal, signal});
     }
-    if (signals_[signal].is_observed) note_observed_flip(signal);
+    if (signals_[signal].observer_bits != 0) note_observed_flip(signal);
   }
   flipped_signals_with_listeners_.clear();
   for (const std::uint32_t e : recomputed_watched_functions_) wake_numeric_output_watchers(e);
@@ -186,7 +194,7 @@ void Simulator::propagate_changes() {
 }
 
 void Simulator::flip_and_propagate(std::uint32_t signal, bool value) {
-  flip_signal(signal, value);
+  flip_source_signal(signal, value);
   finish_signal_propagation();
 }
 
@@ -198,52 +206,54 @@ void Simulator::wake_mode_watchers(std::uint32_t mode) {
 
 void Simulator::set_restarting(std::uint32_t component, bool is_restarting) {
   state_.is_restarting[component] = is_restarting ? 1 : 0;
-  state_hash_.add(HashedElement::restarting, component, is_restarting ? 1 : -1);
+  if (!is_replaying_) state_hash_.add(HashedElement::restarting, component, is_restarting ? 1 : -1);
+}
+
+/// Also flips the mode's own signal, but not that of its component.
+void Simulator::set_mode_failed(std::uint32_t mode, bool has_failed) {
+  state_.mode_failed[mode] = has_failed ? 1 : 0;
+  if (is_replaying_) return;
+  state_hash_.add(HashedElement::mode_failed, mode, has_failed ? 1 : -1);
+  const SignalId signal = failure_modes_[mode].not_failed_signal;
+  if (signal != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(signal), !has_failed);
 }
 
 void Simulator::on_mode_failure(std::uint32_t mode) {
   const ModeInfo& info = failure_modes_[mode];
   ScheduledEvent& event = state_.scheduled_events[mode];
-  if (model_.failure_modes[mode].keeps_age_after_repair)
-    accumulate_retained_age(model_, state_, mode);
-  state_.mode_failed[mode] = 1;
-  state_hash_.add(HashedElement::mode_failed, mode, 1);
+  if (info.keeps_age_after_repair) accumulate_retained_age(model_, state_, mode);
+  set_mode_failed(mode, true);
   failures_this_instant_.add(state_.now_s, {FailureModeId(mode), causal_chain_.root_cause});
-  if (model_.failure_modes[mode].repair_start == RepairStart::immediate) {
+  if (info.is_repaired_at_once) {
     schedule_event(EventSourceId(mode), info.distributions[1], draw_repair_s(mode), 1.0);
   } else {
     event.distribution = kNone<DistributionId>;
-    event_queue_.schedule(EventSourceId(mode), kNever);
+    event_queue_.schedule_lazily(EventSourceId(mode), kNever);
   }
-  const SignalId mode_signal = model_.failure_modes[mode].not_failed_signal;
-  if (mode_signal != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(mode_signal), false);
-  if (model_.failure_modes[mode].effect == FailureEffect::down) {
+  if (info.takes_component_down) {
     const std::uint32_t c = info.component;
     if (state_.is_restarting[c] != 0) {
       // The failure aborts the restart, which begins again after the repair.
       set_restarting(c, false);
       const EventSourceId restart = model_.components[c].restart_source;
       state_.scheduled_events[index(restart)].distribution = kNone<DistributionId>;
-      event_queue_.schedule(restart, kNever);
+      event_queue_.schedule_lazily(restart, kNever);
     } else if (state_.down_reason_counts[c]++ == 0) {
       apply_aging_speed(c);
-      flip_signal(info.signal, false);
+      flip_source_signal(info.signal, false);
     }
   }
   finish_signal_propagation();
-  if (info.has_listeners) wake_mode_watchers(mode);
+  if (!is_replaying_ && info.has_listeners) wake_mode_watchers(mode);
 }
 
 void Simulator::on_mode_repair(std::uint32_t mode) {
   const ModeInfo& info = failure_modes_[mode];
   const std::uint32_t c = info.component;
   ScheduledEvent& event = state_.scheduled_events[mode];
-  state_.mode_failed[mode] = 0;
-  state_hash_.add(HashedElement::mode_failed, mode, -1);
+  set_mode_failed(mode, false);
   ++event.draw_index;
-  const SignalId mode_signal = model_.failure_modes[mode].not_failed_signal;
-  if (mode_signal != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(mode_signal), true);
-  if (model_.failure_modes[mode].effect == FailureEffect::down) {
+  if (info.takes_component_down) {
     schedule_event(EventSourceId(mode), info.distributions[0], draw_lifetime_s(mode), 0.0);
     const Component& component = model_.components[c];
     if (state_.down_reason_counts[c] == 1 && component.restart_time != kNone<DistributionId>) {
@@ -255,14 +265,14 @@ void Simulator::on_mode_repair(std::uint32_t mode) {
                      draw_timer_s(component.restart_source), 1.0);
     } else if (--state_.down_reason_counts[c] == 0) {
       apply_aging_speed(c);
-      flip_signal(info.signal, true);
+      flip_source_signal(info.signal, true);
     }
   } else {
     schedule_event(EventSourceId(mode), info.distributions[0], draw_lifetime_s(mode),
                    state_.down_reason_counts[c] == 0 ? state_.aging_speeds[c] : 0.0);
   }
   finish_signal_propagation();
-  if (info.has_listeners) wake_mode_watchers(mode);
+  if (!is_replaying_ && info.has_listeners) wake_mode_watchers(mode);
 }
 
 void Simulator::on_component_up(std::uint32_t component) {
@@ -270,65 +280,64 @@ void Simulator::on_component_up(std::uint32_t component) {
   flip_and_propagate(static_cast<std::uint32_t>(model_.components[component].up_signal), true);
 }
 
-void Simulator::fail_or_repair(std::uint32_t mode) {
-  state_.mode_failed[mode] == 0 ? on_mode_failure(mode) : on_mode_repair(mode);
-}
-
 void Simulator::fire_event(EventSourceId source) {
   ++event_count_;
   ++current_event_serial_;
   const std::size_t i = index(source);
-  if (i < failure_modes_.size()) {
-    const auto mode = FailureModeId(static_cast<std::uint32_t>(i));
-    causal_chain_ = causal_chain_of_mode(model_, mode, state_.scheduled_events[i].draw_index,
-                                         state_.mode_failed[i] != 0);
-    fail_or_repair(static_cast<std::uint32_t>(i));
-  } else {
-    ScheduledEvent& s = state_.scheduled_events[i];
-    const TimerProvenance& timer = timer_state(source);
-    causal_chain_ = causal_chain_of_timer(model_, state_, source);
-    if (s.distribution == kLevelCrossing) {
-      // Set the level exactly to the target, to avoid rounding errors.
-      FluidState& fluid = state_.fluids[index(timer.watched_fluid)];
-      fluid.level = s.remaining_s;
-      fluid.updated_at_s = state_.now_s;
-      std::erase(level_timers_by_fluid_[index(timer.watched_fluid)],
-                 TimerId(static_cast<std::uint32_t>(i - failure_modes_.size() -
-                                                    model_.restartable_components.size())));
-    }
-    const DistributionId distribution = s.distribution;
-    s.distribution = kNone<DistributionId>;
-    event_queue_.schedule(source, kNever);
-    if (i < failure_modes_.size() + model_.restartable_components.size()) {
-      const auto c =
-          static_cast<std::uint32_t>(model_.restartable_components[i - failure_modes_.size()]);
-      set_restarting(c, false);
-      state_.down_reason_counts[c] = 0;
-      on_component_up(c);
-    } else {
-      const auto timer_index = static_cast<std::uint32_t>(i - failure_modes_.size() -
-                                                          model_.restartable_components.size());
-      state_hash_.add_timer(source, distribution, -1);
-      wake_timer_dispatcher(distribution, WakeReason::Kind::timer_ended, TimerId(timer_index));
-      wake_queue_.push_back(
-          {model_.timers[timer_index].owner, {WakeReason::Kind::timer, timer_index}});
-    }
-  }
-  run_reactions();
+  causal_chain_ = i < failure_modes_.size() ? chain_of_mode(static_cast<std::uint32_t>(i),
+                                                            state_.scheduled_events[i].draw_index,
+                                                            state_.mode_failed[i] != 0)
+                                            : causal_chain_of_timer(model_, state_, source);
+  run_transition(source);
+  event_queue_.settle_source(source);
   if (event_observer_ != nullptr) [[unlikely]] {
     event_observer_->on_event(state_.now_s, source, *this);
   }
 }
 
+void Simulator::apply_event(EventSourceId source) {
+  const auto mode = static_cast<std::uint32_t>(source);
+  if (mode >= failure_modes_.size()) return end_timer_or_restart(source);
+  state_.mode_failed[mode] == 0 ? on_mode_failure(mode) : on_mode_repair(mode);
+}
+
+void Simulator::end_timer_or_restart(EventSourceId source) {
+  ScheduledEvent& event = state_.scheduled_events[index(source)];
+  const DistributionId distribution = std::exchange(event.distribution, kNone<DistributionId>);
+  event_queue_.schedule_lazily(source, kNever);
+  const std::size_t position = index(source) - failure_modes_.size();
+  const std::size_t restart_count = model_.restartable_components.size();
+  if (position < restart_count) {
+    const auto c = static_cast<std::uint32_t>(model_.restartable_components[position]);
+    set_restarting(c, false);
+    state_.down_reason_counts[c] = 0;
+    return on_component_up(c);
+  }
+  const auto timer = static_cast<std::uint32_t>(position - restart_count);
+  if (distribution == kLevelCrossing) {
+    // Set the level exactly to the target, to avoid rounding errors.
+    const std::size_t fluid = index(timer_state(source).watched_fluid);
+    state_.fluids[fluid].level = event.remaining_s;
+    state_.fluids[fluid].updated_at_s = state_.now_s;
+    std::erase(level_timers_by_fluid_[fluid], TimerId(timer));
+  }
+  if (is_replaying_) return;
+  state_hash_.add_timer(source, distribution, -1);
+  wake_timer_dispatcher(distribution, WakeReason::Kind::timer_ended, TimerId(timer));
+  wake_queue_.push_back({model_.timers[timer].owner, {WakeReason::Kind::timer, timer}});
+}
+
 void Simulator::notify_observers() {
   must_notify_observers_ = run_control_.instant_end_subscriber_count > 0;
-  if (unreported_signals_.size() > 1) std::ranges::sort(unreported_signals_);
+  ObserverRunView view = snapshot();
+  if (!std::ranges::is_sorted(unreported_signals_)) std::ranges::sort(unreported_signals_);
   for (const std::uint32_t signal : unreported_signals_) {
     if (reported_signal_values_[signal] == state_.signal_values[signal]) continue;
     reported_signal_values_[signal] = state_.signal_values[signal];
-    for (Observer* observer : observers_) {
-      observer->on_signal_change(snapshot(), SignalId(signal), reported_signal_values_[signal] != 0,
-                                 last_flip_cause_by_signal_[signal]);
+    for (unsigned bits = signals_[signal].observer_bits; bits != 0; bits &= bits - 1) {
+      observers_[static_cast<std::size_t>(std::countr_zero(bits))]->on_signal_change(
+          view, SignalId(signal), reported_signal_values_[signal] != 0,
+          last_flip_cause_by_signal_[signal]);
     }
   }
   unreported_signals_.clear();
@@ -336,19 +345,18 @@ void Simulator::notify_observers() {
   for (const std::uint32_t e : unreported_functions_) {
     SignalFunctionState& function = functions_[e];
     function.is_unreported = false;
-    const auto changed = function.take_changed_numbers(SignalFunctionState::Audience::observers);
-    if (!changed.empty()) report_numeric_outputs(e, changed);
+    view.changed_numeric_outputs = function.take_unreported_numbers();
+    if (!view.changed_numeric_outputs.empty()) report_numeric_outputs(e, view);
   }
+  view.changed_numeric_outputs = {};
   unreported_functions_.clear();
   if (run_control_.instant_end_subscriber_count > 0) {
-    for (Observer* observer : observers_) observer->on_instant_end(snapshot());
+    for (Observer* observer : observers_) observer->on_instant_end(view);
     must_notify_observers_ = true;
   }
 }
 
-void Simulator::report_numeric_outputs(std::uint32_t e, std::span<const std::uint32_t> changed) {
-  ObserverRunView view = snapshot();
-  view.changed_numeric_outputs = changed;
+void Simulator::report_numeric_outputs(std::uint32_t e, const ObserverRunView& view) {
   for (Observer* observer : observers_) {
     observer->on_numeric_outputs_change(view, SignalFunctionId(e),
                                         {functions_[e].numbers(), functions_[e].number_count()});
@@ -366,6 +374,7 @@ void Simulator::begin_run(std::uint32_t run) {
 /// Restores the initial state, except the failure modes' events, which `initialize_run` overwrites.
 void Simulator::reset(std::uint32_t run) {
   const State& initial = model_.initial_state;
+  close_guards();
   state_.run_index = run;
   state_.branch_id = initial.branch_id;
   state_.now_s = initial.now_s;
@@ -384,6 +393,7 @@ void Simulator::reset(std::uint32_t run) {
   state_.timers = initial.timers;
   state_.signal_values = initial.signal_values;
   state_.gate_input_sums = initial.gate_input_sums;
+  open_guards();
   state_hash_ = {};
   flip_log_.invalidate();
 }
@@ -413,15 +423,11 @@ void Simulator::initialize_run() {
       event.age_s = initial.age_s;
       if (initial.has_failed) {
         event.distribution = failure_modes_[m].distributions[1];
-        state_.mode_failed[m] = 1;
-        state_hash_.add(HashedElement::mode_failed, m, 1);
-        if (model_.failure_modes[m].effect == FailureEffect::down) {
+        set_mode_failed(m, true);
+        if (failure_modes_[m].takes_component_down) {
           state_.down_reason_counts[failure_modes_[m].component] = 1;
           flip_signal(failure_modes_[m].signal, false);
         }
-        const SignalId mode_signal = model_.failure_modes[m].not_failed_signal;
-        if (mode_signal != kNone<SignalId>)
-          flip_signal(static_cast<std::uint32_t>(mode_signal), false);
       }
     }
   }
@@ -440,7 +446,9 @@ void Simulator::initialize_run() {
 }
 
 void Simulator::load(State state) {
+  close_guards();
   state_ = std::move(state);
+  open_guards();
   state_hash_ = DiscreteStateHash(model_, state_);
   flip_log_.invalidate();
   for (auto& timers : level_timers_by_fluid_) timers.clear();
@@ -482,15 +490,15 @@ void Simulator::resync_observers_with_state() {
   for (std::uint32_t e = 0; e < functions_.size(); ++e) {
     if (functions_[e].number_count() == 0) continue;
     functions_[e].is_unreported = false;
-    functions_[e].take_changed_numbers(SignalFunctionState::Audience::observers);
-    report_numeric_outputs(e, {});
+    functions_[e].take_unreported_numbers();
+    report_numeric_outputs(e, snapshot());
   }
   must_notify_observers_ = run_control_.instant_end_subscriber_count > 0;
 }
 
 bool Simulator::process_next_instant(double until_s) {
   must_notify_observers_ = must_notify_observers_ || run_control_.instant_end_subscriber_count > 0;
-  const double t = event_queue_.next_time_s();
+  const double t = next_event_time_s();
   if (!(t < until_s)) return false;
   if (t > state_.now_s) events_and_wakes_this_instant_ = 0;
   state_.now_s = t;
@@ -501,7 +509,7 @@ bool Simulator::process_next_instant(double until_s) {
     fire_event(source);
     if (++events_and_wakes_this_instant_ > kMaxEventsPerInstant)
       throw_endless_loop(model_.event_source_name(source));
-  } while (event_queue_.next_time_s() == t);
+  } while (next_event_time_s() == t);
   if (must_notify_observers_) notify_observers();
   return true;
 }

@@ -18,8 +18,8 @@
 #include "engine/run/draw_hook.hpp"
 #include "engine/run/duration_buffers.hpp"
 #include "engine/run/event_queue.hpp"
-#include "engine/run/reaction_cache.hpp"
 #include "engine/run/signal_function_state.hpp"
+#include "engine/run/transition_cache.hpp"
 #include "engine/statistics/observer.hpp"
 #include "engine/statistics/signal_flip_log.hpp"
 
@@ -86,7 +86,10 @@ class Simulator final : public ReactionContext {
   /// Completes a mode's repair now. Does nothing unless a repair is in progress.
   void finish_repair(FailureModeId mode);
   /// Returns the time of the next scheduled event; infinity if there is none.
-  double next_event_time_s() const { return event_queue_.next_time_s(); }
+  double next_event_time_s() {
+    event_queue_.settle();
+    return event_queue_.next_time_s();
+  }
 
   const State& current_state() const { return state_; }
   ObserverRunView snapshot() {
@@ -129,14 +132,21 @@ class Simulator final : public ReactionContext {
   void skip_ahead(TimerId, double elapsed_s) override;
 
  private:
-  class ActionRecorder;
+  class TransitionRecorder;
   using HashedElement = DiscreteStateHash::Element;
   struct ModeInfo {
-    std::uint32_t component = 0;
-    std::uint32_t signal = 0;
+    std::uint64_t
+        causal_path_hashes[2]{};        ///< of the chains that [0] a failure, [1] a repair begins
     DistributionId distributions[2]{};  ///< [0] lifetime, [1] repair time
-    bool has_listeners = false;         ///< a reaction watches the mode, or it has a signal
+    std::uint32_t component = 0;
+    std::uint32_t signal = 0;  ///< of the component
+    SignalId not_failed_signal = kNone<SignalId>;
+    bool has_listeners = false;  ///< a reaction watches the mode, or it has a signal
     bool has_initial_age = false;
+    bool takes_component_down = false;
+    bool is_repaired_at_once = false;
+    bool keeps_age_after_repair = false;
+    bool repair_depends_on_start_time = false;
   };
   /// A shortcut for the common case of a signal with at most one reader: a gate (with weight 1) or
   /// a signal function. `other` means that the general path is needed.
@@ -158,15 +168,27 @@ class Simulator final : public ReactionContext {
   struct SignalInfo {
     std::uint32_t gate_links_begin = 0;
     std::uint32_t gate_links_end = 0;
-    std::uint32_t function_links_begin = 0;
-    std::uint32_t function_links_end = 0;
-    bool has_listeners = false;  ///< watched by a reaction, or observed
-    bool is_observed = false;
+    bool is_function_input = false;
+    bool has_listeners = false;      ///< watched by a reaction, or observed
+    std::uint8_t observer_bits = 0;  ///< bit i: `observers_[i]` wants the signal
   };
   struct GateInfo {
     std::int32_t threshold = 0;
     std::uint32_t signal = 0;
     SoleSignalReader reader = {};  ///< of `signal`
+  };
+  struct VariableInfo {
+    int min = 0;
+    int max = 0;
+    SignalId nonzero_flag = kNone<SignalId>;
+    std::uint32_t flag_count = 0;
+    const SignalId* flag_by_value = nullptr;  ///< from `min` on
+    bool has_watchers = false;
+    bool has_guards = false;  ///< some of its flags guard gates; see guarded_gate.hpp
+    SignalId flag_for(int value) const {
+      const auto i = static_cast<std::uint32_t>(value - min);
+      return i < flag_count ? flag_by_value[i] : kNone<SignalId>;
+    }
   };
   struct DistributionInfo {
     const Distribution* distribution = nullptr;
@@ -184,11 +206,16 @@ class Simulator final : public ReactionContext {
 
   void build_failure_mode_table();
   void build_signal_tables();
+  std::uint8_t observer_bits_of(SignalId signal) const;
+  void build_variable_table();
   void select_fast_path_modes();
   SoleSignalReader sole_reader_of(std::size_t signal) const;
 
   // Random draws.
-  double next_reaction_uniform();
+  double reaction_uniform(ReactionId reaction, std::uint32_t draw_number) const;
+  /// Counts a random number for the current reaction. Returns how many it had used in this event.
+  std::uint32_t take_draw_number();
+  double next_reaction_uniform() { return reaction_uniform(current_reaction_, take_draw_number()); }
   double draw_timer_s(EventSourceId source);
   double draw_reward_or_window_value(DistributionId distribution);
   double apply_draw_hook(EventSourceId source, DistributionId distribution, double drawn_s) {
@@ -201,6 +228,13 @@ class Simulator final : public ReactionContext {
   double draw_repair_s(std::uint32_t mode);    ///< for a repair that begins now
   double draw_lifetime_s(std::uint32_t mode);  ///< for the lifetime that follows a repair
 
+  // Guarded gates.
+  void find_guarded_gates();
+  /// Makes the gates that `guard` guards follow their other input, or ignore it.
+  void set_guard(SignalId guard, bool is_open);
+  void close_guards();
+  void open_guards();
+
   // The fast path.
   bool is_on_fast_path(EventSourceId source) const {
     return index(source) < fast_path_modes_.size() && fast_path_modes_[index(source)].is_eligible;
@@ -211,17 +245,26 @@ class Simulator final : public ReactionContext {
   bool try_skip_failure_and_repair(std::uint32_t mode, double failed_s, double until_s);
   bool try_flip_without_propagation(const FastPathMode& mode, bool value);
 
+  CausalChain chain_of_mode(std::uint32_t mode, std::uint32_t draw_index, bool is_repair) const {
+    return {EventSourceId(mode), draw_index,
+            failure_modes_[mode].causal_path_hashes[is_repair ? 1 : 0]};
+  }
+
   // The event loop.
   void reset(std::uint32_t run);
   void initialize_run();
   void notify_run_begin();
   void resync_observers_with_state();
   void fire_event(EventSourceId source);
+  /// Makes the event's own change of state, and queues the reactions that it wakes.
+  void apply_event(EventSourceId source);
+  void apply_outside_event(EventSourceId source);
+  void end_timer_or_restart(EventSourceId source);
   [[noreturn]] void throw_endless_loop(const std::string& culprit) const;
-  void fail_or_repair(std::uint32_t mode);
   void on_mode_failure(std::uint32_t mode);
   void on_mode_repair(std::uint32_t mode);
   void on_component_up(std::uint32_t component);
+  void set_mode_failed(std::uint32_t mode, bool has_failed);
   void apply_aging_speed(std::uint32_t component);
   void schedule_event(EventSourceId source, DistributionId distribution, double duration_s,
                       double speed);
@@ -229,10 +272,13 @@ class Simulator final : public ReactionContext {
   bool wake_timer_dispatcher(DistributionId distribution, WakeReason::Kind why, TimerId timer);
   void set_clock_speed(EventSourceId source, double speed);
   void flip_signal(std::uint32_t signal, bool value);
+  /// Flips the signal of a component or failure mode.
+  void flip_source_signal(std::uint32_t signal, bool value) {
+    if (!is_replaying_) flip_signal(signal, value);
+  }
   void change_variable(VariableId id, int value);
   void flip_and_propagate(std::uint32_t signal, bool value);
   void finish_signal_propagation() {
-    if (is_replaying_) return;
     if (!stale_functions_.empty() || !flipped_signals_with_listeners_.empty()) propagate_changes();
   }
   void propagate_changes();
@@ -240,11 +286,12 @@ class Simulator final : public ReactionContext {
   void note_observed_flip(std::uint32_t signal);
   void set_restarting(std::uint32_t component, bool is_restarting);
   void mark_stale(std::uint32_t function);
+  void mark_unreported(std::uint32_t function);
   void wake_numeric_output_watchers(std::uint32_t function);
   void evaluate_function(std::uint32_t function);
   void wake_mode_watchers(std::uint32_t mode);
   void notify_observers();
-  void report_numeric_outputs(std::uint32_t function, std::span<const std::uint32_t> changed);
+  void report_numeric_outputs(std::uint32_t function, const ObserverRunView& view);
   void reschedule_level_crossings(FluidId fluid);
   void advance_fluid_to_now(FluidId fluid);
   double read_level_or_windowed_inflow(FluidId fluid);
@@ -252,11 +299,18 @@ class Simulator final : public ReactionContext {
   // Reactions.
   void queue_wake(ReactionId reaction, WakeReason why);
   void clear_wakes();
-  void run_reactions();
+  /// Applies the event of `source`, unless that is kNone, and runs all reactions that follow.
+  void run_transition(EventSourceId source);
+  void run_reactions() {
+    if (!wake_queue_.empty()) run_transition(kNone<EventSourceId>);
+  }
   std::size_t call_reactions(ReactionContext& context);
-  void replay(const ReactionCache::Entry& entry);
+  std::uint64_t transition_key(EventSourceId source) const;
+  const TransitionCache::Entry& follow_choices(const TransitionCache::Entry& first) const;
+  void record_transition(EventSourceId source, std::uint64_t key);
+  void replay(EventSourceId source, const TransitionCache::Entry& entry);
   void perform(const RecordedAction& action);
-  void settle_replayed_signals();
+  void perform_inline(const RecordedAction& action);
 
   const Model& model_;
   SimulatorOptions options_;
@@ -281,10 +335,18 @@ class Simulator final : public ReactionContext {
   std::vector<ModeInfo> failure_modes_;
   std::vector<FastPathMode> fast_path_modes_;
   std::vector<SignalInfo> signals_;
-  const Signal::GateLink* gate_links_ = nullptr;
-  const Signal::FunctionLink* function_links_ = nullptr;
+  std::vector<VariableInfo> variables_;
+  /// By signal: the gates that read it. A gate whose guard is false is left out of its other list.
+  std::vector<Signal::GateLink> gate_links_;
   std::vector<GateInfo> gates_;
   std::vector<DistributionInfo> distributions_;
+
+  struct GuardedInput {
+    SignalId signal = kNone<SignalId>;  ///< kNone: the gate is not guarded
+    std::uint32_t link = 0;             ///< position in `gate_links_`, while the guard is true
+  };
+  std::vector<GuardedInput> guarded_inputs_;  ///< by gate; empty without guarded gates
+  std::vector<VariableId> variables_with_guards_;
 
   // State of the current event.
   CausalChain causal_chain_;
@@ -305,7 +367,16 @@ class Simulator final : public ReactionContext {
   enum class WakeCoalescing : std::uint8_t { off, idle, queued };
   std::vector<WakeCoalescing> wake_coalescing_by_reaction_;
   DiscreteStateHash state_hash_;
-  ReactionCache reaction_cache_;
+  TransitionCache transition_cache_;
+  TransitionRecord record_;
+  /// A change of a function's numeric output, noted while recording.
+  struct RecordedNumber {
+    std::uint32_t function = 0;
+    std::uint32_t index = 0;
+    std::size_t order = 0;
+    double old_value = 0.0;
+  };
+  std::vector<RecordedNumber> recorded_numbers_;
   bool is_recording_ = false;
   bool is_replaying_ = false;
 
@@ -314,7 +385,7 @@ class Simulator final : public ReactionContext {
   std::vector<std::vector<std::uint64_t>> initial_function_inputs_;  ///< by signal function
   std::vector<std::uint32_t> stale_functions_;  ///< a heap with the lowest index first
   std::vector<std::uint32_t> flipped_signals_with_listeners_;  ///< once per flip
-  /// Signal functions, watched by a reaction, that were re-evaluated during the current change.
+  /// Signal functions, watched by a reaction, whose numbers the current change has changed.
   std::vector<std::uint32_t> recomputed_watched_functions_;
   std::vector<ReactionId> watchers_to_wake_;
 

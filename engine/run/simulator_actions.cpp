@@ -10,13 +10,16 @@
 
 namespace nines {
 
-double Simulator::next_reaction_uniform() {
+double Simulator::reaction_uniform(ReactionId reaction, std::uint32_t draw_number) const {
+  return uniform_for_choice(options_.seed, state_, model_.reactions[index(reaction)].random_stream,
+                            causal_chain_, draw_number);
+}
+
+std::uint32_t Simulator::take_draw_number() {
   CHECK(current_reaction_ != kNone<ReactionId>, "a draw outside a reaction");
   EventDrawCounter& count = draws_in_event_by_reaction_[index(current_reaction_)];
   if (count.event != current_event_serial_) count = {current_event_serial_, 0};
-  return uniform_for_choice(options_.seed, state_,
-                            model_.reactions[index(current_reaction_)].random_stream, causal_chain_,
-                            count.draws++);
+  return count.draws++;
 }
 
 void Simulator::inject_failure(FailureModeId mode) {
@@ -24,11 +27,7 @@ void Simulator::inject_failure(FailureModeId mode) {
   ++current_event_serial_;
   causal_chain_ =
       causal_chain_of_mode(model_, mode, state_.scheduled_events[index(mode)].draw_index, false);
-  on_mode_failure(static_cast<std::uint32_t>(mode));
-  run_reactions();
-  if (event_observer_ != nullptr)
-    event_observer_->on_event(state_.now_s, model_.event_source(mode), *this);
-  if (must_notify_observers_) notify_observers();
+  apply_outside_event(model_.event_source(mode));
 }
 
 void Simulator::finish_repair(FailureModeId mode) {
@@ -36,10 +35,13 @@ void Simulator::finish_repair(FailureModeId mode) {
   if (state_.mode_failed[index(mode)] == 0 || !event.is_pending()) return;
   ++current_event_serial_;
   causal_chain_ = causal_chain_of_mode(model_, mode, event.draw_index, true);
-  on_mode_repair(static_cast<std::uint32_t>(mode));
-  run_reactions();
-  if (event_observer_ != nullptr)
-    event_observer_->on_event(state_.now_s, model_.event_source(mode), *this);
+  apply_outside_event(model_.event_source(mode));
+}
+
+void Simulator::apply_outside_event(EventSourceId source) {
+  run_transition(source);
+  event_queue_.settle_source(source);  // the fast path does not expect its modes to be postponed
+  if (event_observer_ != nullptr) event_observer_->on_event(state_.now_s, source, *this);
   if (must_notify_observers_) notify_observers();
 }
 
@@ -61,7 +63,7 @@ void Simulator::start_timer(TimerId timer, DistributionId distribution,
   CHECK(!s.is_pending(), "timer {} is pending already", model_.timers[index(timer)].name);
   assign_timer_random_key(model_, state_, source, causal_chain_);
   s.distribution = distribution;
-  state_hash_.add_timer(source, distribution, 1);
+  if (!is_replaying_) state_hash_.add_timer(source, distribution, 1);
   const bool has_dispatcher =
       wake_timer_dispatcher(distribution, WakeReason::Kind::timer_started, timer);
   const double duration_s =
@@ -75,19 +77,19 @@ bool Simulator::wake_timer_dispatcher(DistributionId distribution, WakeReason::K
                                     ? kNone<ReactionId>
                                     : distributions_[index(distribution)].dispatcher;
   if (dispatcher == kNone<ReactionId>) return false;
-  wake_queue_.push_back({dispatcher, {why, static_cast<std::uint32_t>(timer)}});
+  if (!is_replaying_) wake_queue_.push_back({dispatcher, {why, static_cast<std::uint32_t>(timer)}});
   return true;
 }
 
 void Simulator::cancel_timer(TimerId timer) {
   const EventSourceId source = model_.event_source(timer);
   ScheduledEvent& s = state_.scheduled_events[index(source)];
-  state_hash_.add_timer(source, s.distribution, -1);
+  if (!is_replaying_) state_hash_.add_timer(source, s.distribution, -1);
   wake_timer_dispatcher(s.distribution, WakeReason::Kind::timer_ended, timer);
   if (s.distribution == kLevelCrossing)
     std::erase(level_timers_by_fluid_[index(timer_state(source).watched_fluid)], timer);
   s.distribution = kNone<DistributionId>;
-  event_queue_.schedule(source, kNever);
+  event_queue_.schedule_lazily(source, kNever);
 }
 
 void Simulator::set_speed(TimerId timer, double speed) {
@@ -173,24 +175,33 @@ void Simulator::set_together(std::span<const Assignment> assignments) {
 }
 
 void Simulator::change_variable(VariableId id, int value) {
-  const StateVariable& definition = model_.variables[index(id)];
-  CHECK(definition.min <= value && value <= definition.max, "cell {}: {} outside {}..{}",
-        definition.name, value, definition.min, definition.max);
+  const VariableInfo& info = variables_[index(id)];
+  CHECK(info.min <= value && value <= info.max, "cell {}: {} outside {}..{}",
+        model_.variables[index(id)].name, value, info.min, info.max);
   std::int32_t& stored = state_.variables[index(id)];
   if (stored == value) return;
   const int old_value = stored;
   stored = value;
   state_hash_.add(HashedElement::variable, index(id), value - old_value);
-  if (!is_replaying_) {
+  if (is_recording_) {
+    record_.changes[StateChange::kVariable].push_back(
+        {static_cast<std::uint32_t>(id), value - old_value});
+  }
+  if (info.has_watchers) {
     for (const ReactionId reaction : model_.variable_watchers[index(id)])
       queue_wake(reaction, {WakeReason::Kind::variable, static_cast<std::uint32_t>(id)});
   }
   const auto flip = [this](SignalId flag, bool is_true) {
     if (flag != kNone<SignalId>) flip_signal(static_cast<std::uint32_t>(flag), is_true);
   };
-  if (old_value == 0 || value == 0) flip(definition.nonzero_flag, value != 0);
-  flip(definition.flag_for(old_value), false);
-  flip(definition.flag_for(value), true);
+  if (old_value == 0 || value == 0) flip(info.nonzero_flag, value != 0);
+  if (info.flag_count == 0) return;
+  flip(info.flag_for(old_value), false);
+  if (info.has_guards) {
+    set_guard(info.flag_for(old_value), false);
+    set_guard(info.flag_for(value), true);
+  }
+  flip(info.flag_for(value), true);
 }
 
 std::size_t Simulator::choose(std::span<const double> weights) {
@@ -238,14 +249,14 @@ void Simulator::reschedule_level_crossings(FluidId id) {
     if (s.updated_at_s <= state_.now_s) continue;
     s.updated_at_s = crossing_time_s(state_.fluids[index(id)], model_.fluids[index(id)],
                                      s.remaining_s, state_.now_s);
-    event_queue_.schedule(source, s.updated_at_s);
+    event_queue_.schedule_lazily(source, s.updated_at_s);
   }
 }
 
 void Simulator::set_flow_rate(FluidId id, double slope_per_s) {
   advance_fluid_to_now(id);
   FluidState& fluid = state_.fluids[index(id)];
-  state_hash_.change_inflow(id, fluid.inflow_per_s(), slope_per_s);
+  if (!is_replaying_) state_hash_.change_inflow(id, fluid.inflow_per_s(), slope_per_s);
   fluid.flow = FluidState::Flow::linear;
   fluid.slope_per_s = slope_per_s;
   record_inflow(state_, id, model_.fluids[index(id)]);
@@ -255,7 +266,7 @@ void Simulator::set_flow_rate(FluidId id, double slope_per_s) {
 void Simulator::relax_towards(FluidId id, double target, double rate_per_s) {
   advance_fluid_to_now(id);
   FluidState& fluid = state_.fluids[index(id)];
-  state_hash_.change_inflow(id, fluid.inflow_per_s(), target * rate_per_s);
+  if (!is_replaying_) state_hash_.change_inflow(id, fluid.inflow_per_s(), target * rate_per_s);
   fluid.flow = FluidState::Flow::relaxing;
   fluid.target_level = target;
   fluid.relaxation_rate_per_s = rate_per_s;
@@ -328,7 +339,9 @@ State make_branch(const Model& model, const State& state, std::uint64_t seed,
 }
 
 void Simulator::fork_from(const Simulator& other, std::uint64_t branch) {
+  close_guards();
   state_ = other.state_;
+  open_guards();
   state_hash_ = other.state_hash_;
   flip_log_.invalidate();
   set_branch(branch);
@@ -336,10 +349,8 @@ void Simulator::fork_from(const Simulator& other, std::uint64_t branch) {
   level_timers_by_fluid_ = other.level_timers_by_fluid_;
   for (std::size_t e = 0; e < functions_.size(); ++e) functions_[e].copy_from(other.functions_[e]);
   unreported_functions_.clear();
-  if (!observers_.empty()) {
-    reported_signal_values_ = other.reported_signal_values_;
-    last_flip_cause_by_signal_ = other.last_flip_cause_by_signal_;
-  }
+  unreported_signals_.clear();
+  if (!observers_.empty()) reported_signal_values_ = state_.signal_values;
   run_control_ = {};
   causal_chain_ = {};
   failures_this_instant_.clear();

@@ -57,7 +57,7 @@ constexpr std::size_t kMinModesToPrefetch = 1000;
   const double repaired_s = failed_s + durations_.duration_s(m, 2 * draw_index + 1);
   if (!(repaired_s < until_s) || !is_failure_absorbed(fast_path_modes_[m])) return false;
   const double lifetime_s = durations_.duration_s(m, 2 * draw_index + 2);
-  event_queue_.schedule(EventSourceId(m), repaired_s + lifetime_s);
+  event_queue_.move(EventSourceId(m), repaired_s + lifetime_s);
   if (!(event_queue_.next_time_s() > repaired_s)) return false;
   event = {repaired_s, 0.0, lifetime_s, event.distribution, draw_index + 1};
   state_.now_s = repaired_s;
@@ -116,7 +116,7 @@ bool Simulator::run_fast_path(double until_s) {
     ScheduledEvent& event = state_.scheduled_events[m];
     const std::uint32_t draw_index = event.draw_index;
     const double duration_s = durations_.duration_s(m, 2 * draw_index + 2 - is_failure);
-    event_queue_.schedule(EventSourceId(m), t + duration_s);
+    event_queue_.move(EventSourceId(m), t + duration_s);
     if (fast_path_modes_.size() >= kMinModesToPrefetch) prefetch_upcoming_events(EventSourceId(m));
     event = {t, 0.0, duration_s,
              DistributionId(static_cast<std::uint32_t>(event.distribution) ^ mode.distribution_xor),
@@ -128,11 +128,11 @@ bool Simulator::run_fast_path(double until_s) {
     const bool is_absorbed = try_flip_without_propagation(mode, is_failure == 0);
     if (!is_absorbed) {
       ++current_event_serial_;
-      causal_chain_ = causal_chain_of_mode(model_, FailureModeId(m), draw_index, is_failure == 0);
+      causal_chain_ = chain_of_mode(m, draw_index, is_failure == 0);
       finish_signal_propagation();
       run_reactions();
     }
-    if (must_notify_observers_ && event_queue_.next_time_s() != t) {
+    if (must_notify_observers_ && next_event_time_s() != t) {
       notify_observers();
       if (run_control_.stop_requested) return false;
     }

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/check.hpp"
 #include "engine/run/simulator.hpp"
 
 namespace nines {
@@ -32,10 +33,12 @@ Simulator::Simulator(const Model& model, SimulatorOptions options, std::vector<O
   }
   build_failure_mode_table();
   build_signal_tables();
+  build_variable_table();
+  find_guarded_gates();
   select_fast_path_modes();
   functions_.reserve(model.signal_functions.size());
   for (const SignalFunction& function : model.signal_functions) {
-    functions_.emplace_back(function, !model.numeric_output_watchers[functions_.size()].empty());
+    functions_.emplace_back(function);
     initial_function_inputs_.push_back(pack_input_bits(
         function, [&](SignalId id) { return model.initial_state.signal_values[index(id)] != 0; }));
   }
@@ -46,34 +49,59 @@ void Simulator::build_failure_mode_table() {
   for (std::size_t i = 0; i < model_.failure_modes.size(); ++i) {
     const FailureMode& mode = model_.failure_modes[i];
     const Component& component = model_.components[index(mode.component)];
-    ModeInfo info;
-    info.component = static_cast<std::uint32_t>(mode.component);
-    info.signal = static_cast<std::uint32_t>(component.up_signal);
-    info.distributions[0] = mode.lifetime;
-    info.distributions[1] = mode.repair_time;
-    info.has_listeners =
-        !model_.mode_watchers[i].empty() || mode.not_failed_signal != kNone<SignalId>;
-    info.has_initial_age = mode.initial_age_s > 0;
-    failure_modes_.push_back(info);
+    const auto hash_of = [&](bool is_repair) {
+      return causal_chain_of_mode(model_, FailureModeId(static_cast<std::uint32_t>(i)), 0,
+                                  is_repair)
+          .causal_path_hash;
+    };
+    failure_modes_.push_back({.causal_path_hashes = {hash_of(false), hash_of(true)},
+                              .distributions = {mode.lifetime, mode.repair_time},
+                              .component = static_cast<std::uint32_t>(mode.component),
+                              .signal = static_cast<std::uint32_t>(component.up_signal),
+                              .not_failed_signal = mode.not_failed_signal,
+                              .has_listeners = !model_.mode_watchers[i].empty() ||
+                                               mode.not_failed_signal != kNone<SignalId>,
+                              .has_initial_age = mode.initial_age_s > 0,
+                              .takes_component_down = mode.effect == FailureEffect::down,
+                              .is_repaired_at_once = mode.repair_start == RepairStart::immediate,
+                              .keeps_age_after_repair = mode.keeps_age_after_repair,
+                              .repair_depends_on_start_time =
+                                  model_.distribution(mode.repair_time).depends_on_start_time()});
   }
 }
 
+std::uint8_t Simulator::observer_bits_of(SignalId signal) const {
+  if (!model_.signals[index(signal)].is_observed) return 0;
+  CHECK(observers_.size() <= 8, "{} observers", observers_.size());
+  unsigned bits = 0;
+  for (std::size_t i = 0; i < observers_.size(); ++i)
+    bits |= observers_[i]->wants_signal(signal) ? 1U << i : 0U;
+  return static_cast<std::uint8_t>(bits);
+}
+
 void Simulator::build_signal_tables() {
-  gate_links_ = model_.reader_gates_by_signal.items.data();
-  function_links_ = model_.reader_functions_by_signal.items.data();
+  gate_links_ = model_.reader_gates_by_signal.items;
   signals_.reserve(model_.signals.size());
   gates_.reserve(model_.gates.size());
   for (std::size_t i = 0; i < model_.signals.size(); ++i) {
-    const bool is_observed = model_.signals[i].is_observed;
+    const std::uint8_t observer_bits = observer_bits_of(SignalId(static_cast<std::uint32_t>(i)));
     signals_.push_back({model_.reader_gates_by_signal.offsets[i],
                         model_.reader_gates_by_signal.offsets[i + 1],
-                        model_.reader_functions_by_signal.offsets[i],
-                        model_.reader_functions_by_signal.offsets[i + 1],
-                        is_observed || !model_.signal_watchers[i].empty(), is_observed});
+                        !model_.reader_functions_by_signal[i].empty(),
+                        observer_bits != 0 || !model_.signal_watchers[i].empty(), observer_bits});
   }
   for (const Gate& gate : model_.gates) {
     gates_.push_back({gate.threshold, static_cast<std::uint32_t>(gate.output_signal),
                       sole_reader_of(index(gate.output_signal))});
+  }
+}
+
+void Simulator::build_variable_table() {
+  for (const StateVariable& variable : model_.variables) {
+    variables_.push_back({variable.min, variable.max, variable.nonzero_flag,
+                          static_cast<std::uint32_t>(variable.flag_by_value.size()),
+                          variable.flag_by_value.data(),
+                          !model_.variable_watchers[variables_.size()].empty()});
   }
 }
 

@@ -63,6 +63,8 @@ class Observer {
   virtual ~Observer() = default;
   /// Called when a run begins or a state is loaded, before any reaction wakes.
   virtual void on_run_begin(const ObserverRunView&) {}
+  /// Returns false if `on_signal_change` would ignore the signal, so that the call can be skipped.
+  virtual bool wants_signal(SignalId) const { return true; }
   /// Called when an observed signal has changed, with its new value and the source of the failure
   /// or repair that caused its last flip.
   virtual void on_signal_change(const ObserverRunView&, SignalId, bool, EventSourceId) {}
@@ -70,7 +72,7 @@ class Observer {
   virtual void on_numeric_outputs_change(const ObserverRunView&, SignalFunctionId,
                                          std::span<const double>) {}
   /// Called from `ReactionContext::add_reward` immediately, so more reactions may follow in this
-  /// instant.
+  /// instant. It must not read signals or variables, which are up to date only after the event.
   virtual void on_reward(const ObserverRunView&, MeasureId, double) {}
   virtual void on_instant_end(const ObserverRunView&) {}
   virtual void on_run_end(const ObserverRunView&) {}

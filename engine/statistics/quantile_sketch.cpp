@@ -78,15 +78,19 @@ void QuantileSketch::Entry::absorb(const Entry& other) {
   count += other.count;
 }
 
-inline void QuantileSketch::add_to_table(const Entry& entry) {
+inline std::size_t QuantileSketch::first_slot_of(const Entry& entry) const {
   constexpr std::uint32_t kGoldenRatio = 0x9E3779B9U;  // Fibonacci hashing spreads adjacent bins
   const std::uint32_t hash = static_cast<std::uint32_t>(entry.bin) * kGoldenRatio;
-  std::size_t slot = (std::uint64_t{hash} * entries_.size()) >> 32U;
+  return (std::uint64_t{hash} * entries_.size()) >> 32U;
+}
+
+inline void QuantileSketch::add_to_table(const Entry& entry) {
+  std::size_t slot = first_slot_of(entry);
   while (entries_[slot].count != 0 && entries_[slot].bin != entry.bin)
     slot = (slot + 1) & (entries_.size() - 1);
   if (entries_[slot].count != 0) return entries_[slot].absorb(entry);
   entries_[slot] = entry;
-  if (4 * ++used_slot_count_ > 3 * entries_.size()) rebuild_table(2 * entries_.size());
+  if (2 * ++used_slot_count_ > entries_.size()) rebuild_table(2 * entries_.size());
 }
 
 void QuantileSketch::rebuild_table(std::size_t slot_count) {
@@ -106,7 +110,7 @@ inline void QuantileSketch::add(const Entry& entry) {
     return entries_.back().absorb(entry);
   }
   entries_.push_back(entry);
-  if (entries_.size() == kMaxListedSketchEntries) rebuild_table(kMaxListedSketchEntries);
+  if (entries_.size() == kMaxListedSketchEntries) rebuild_table(2 * kMaxListedSketchEntries);
 }
 
 void QuantileSketch::add(double value, std::uint64_t repeats) {
@@ -125,6 +129,9 @@ void QuantileSketch::merge(const QuantileSketch& other) {
   // A table lists its bins in order of hash. In a smaller table they would all crowd at the start.
   if (other.is_table_ && (!is_table_ || entries_.size() < other.entries_.size()))
     rebuild_table(other.entries_.size());
+  if (is_table_ && !other.is_table_) {
+    for (const Entry& entry : other.entries_) __builtin_prefetch(&entries_[first_slot_of(entry)]);
+  }
   for (const Entry& entry : other.entries_) add(entry);
   zero_count_ += other.zero_count_;
   count_ += other.count_;

@@ -54,6 +54,7 @@ class QuantileSketch {
     void absorb(const Entry& other);
   };
   void add(const Entry& entry);
+  std::size_t first_slot_of(const Entry& entry) const;
   void add_to_table(const Entry& entry);
   void rebuild_table(std::size_t slot_count);
 

@@ -84,6 +84,7 @@ class StateMeasureObserver final : public Observer {
   StateMeasureObserver(const Model& model, const std::vector<CompiledService>& services);
   void start_counting(const ObserverRunView& snapshot);
   void stop_counting(const ObserverRunView& snapshot, RunsSummary& summary);
+  bool wants_signal(SignalId) const override { return false; }
   void on_instant_end(const ObserverRunView& snapshot) override;
 
  private:

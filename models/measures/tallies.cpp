@@ -22,7 +22,7 @@ GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
                                                  const std::deque<CompiledGroup>& groups,
                                                  const std::vector<CompiledService>& services,
                                                  const MeasureOptions& options)
-    : binding_by_signal_(model.signals.size()),
+    : binding_index_by_signal_(model.signals.size()),
       binding_by_measure_(model.measure_names.size()),
       write_tally_by_group_(groups.size(), groups.size()),
       rate_readers_(model.signal_functions.size()),
@@ -53,8 +53,8 @@ GroupAndSessionObserver::GroupAndSessionObserver(const Model& model,
     const std::size_t row = session_tallies_.size();
     binding_by_measure_[index(services[s].sessions->lost_sessions)] = {
         EventBinding::Event::lost_sessions, row, 0};
-    binding_by_signal_[index(services[s].sessions->can_start_sessions)] = {
-        EventBinding::Event::sessions_open, row, 0};
+    bind_signal(services[s].sessions->can_start_sessions,
+                {EventBinding::Event::sessions_open, row, 0});
     can_start_session_signals_.push_back(services[s].sessions->can_start_sessions);
     session_tallies_.push_back({.service_index = s});
   }
@@ -85,6 +85,11 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::ReplicationMeasures
   }
   write_tally_by_group_[g] = row;
   write_tallies_.push_back(std::move(tally));
+}
+
+void GroupAndSessionObserver::bind_signal(SignalId signal, const EventBinding& binding) {
+  binding_index_by_signal_[index(signal)] = static_cast<std::uint32_t>(signal_bindings_.size());
+  signal_bindings_.push_back(binding);
 }
 
 void GroupAndSessionObserver::add_rate_reader(SignalFunctionId function, std::size_t output,
@@ -136,8 +141,7 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::FailoverMeasures& m
     if (measure != kNone<MeasureId>) binding_by_measure_[index(measure)] = {event, row, item};
   };
   for (std::size_t w = 0; w < measures.monitored.size(); ++w) {
-    binding_by_signal_[index(measures.monitored[w].no_undetected_failure)] = {Event::undetected,
-                                                                              row, w};
+    bind_signal(measures.monitored[w].no_undetected_failure, {Event::undetected, row, w});
     bind(measures.monitored[w].detections, Event::detected, w);
   }
   bind(measures.started, Event::started);
@@ -146,7 +150,7 @@ void GroupAndSessionObserver::add_tally(const CompiledGroup::FailoverMeasures& m
   bind(measures.false_alarms, Event::false_alarm);
   bind(measures.failbacks, Event::failback);
   if (measures.no_split_brain != kNone<SignalId>)
-    binding_by_signal_[index(measures.no_split_brain)] = {Event::split_brain, row, 0};
+    bind_signal(measures.no_split_brain, {Event::split_brain, row, 0});
   no_split_brain_signals_.push_back(measures.no_split_brain);
   FailoverTally group;
   group.group_index = g;
@@ -330,7 +334,7 @@ void GroupAndSessionObserver::start_counting(const ObserverRunView& snapshot, st
 
 void GroupAndSessionObserver::on_signal_change(const ObserverRunView& snapshot, SignalId signal,
                                                bool value, EventSourceId) {
-  const EventBinding binding = binding_by_signal_[index(signal)];
+  const EventBinding binding = signal_bindings_[binding_index_by_signal_[index(signal)]];
   const double t_s = snapshot.time_s;
   if (const auto it = write_sources_by_signal_.find(signal); it != write_sources_by_signal_.end()) {
     for (const auto& [row, source] : it->second) {

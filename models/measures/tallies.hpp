@@ -35,6 +35,10 @@ class GroupAndSessionObserver final : public Observer {
   double last_run_lost_writes() const { return last_run_lost_writes_; }
 
   void on_run_begin(const ObserverRunView&) override;
+  bool wants_signal(SignalId signal) const override {
+    return binding_index_by_signal_[index(signal)] != 0 ||
+           write_sources_by_signal_.contains(signal);
+  }
   void on_signal_change(const ObserverRunView&, SignalId, bool value,
                         EventSourceId origin) override;
   void on_numeric_outputs_change(const ObserverRunView&, SignalFunctionId,
@@ -162,6 +166,7 @@ class GroupAndSessionObserver final : public Observer {
     std::size_t row;
     std::size_t source;
   };
+  void bind_signal(SignalId signal, const EventBinding& binding);
   void add_rate_reader(SignalFunctionId function, std::size_t output, const RateReader& reader);
   void read_rates(const RateReader& reader, double t_s, std::span<const double> numbers);
   // Each overload creates a tally for the given group, and binds its signals and measures.
@@ -184,7 +189,9 @@ class GroupAndSessionObserver final : public Observer {
   /// Returns the losses of the run, with all losses of one split brain merged into one.
   static std::vector<WriteLossTally::Loss> merge_split_brain_losses(const WriteLossTally& tally);
 
-  std::vector<EventBinding> binding_by_signal_;
+  /// By signal: an index into `signal_bindings_`, whose first entry stands for no event.
+  std::vector<std::uint32_t> binding_index_by_signal_;
+  std::vector<EventBinding> signal_bindings_{1};
   std::vector<EventBinding> binding_by_measure_;
   std::vector<FailoverTally> failover_tallies_;
   std::vector<WriteLossTally> write_tallies_;

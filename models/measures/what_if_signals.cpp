@@ -5,23 +5,9 @@
 #include <span>
 #include <utility>
 
+#include "engine/contract/guarded_gate.hpp"
+
 namespace nines {
-namespace {
-
-constexpr std::size_t kMinReadersOfWideSignal = 16;
-
-/// True for the AND of a flag (the guard) and a signal with many readers, such as "pod is on host"
-/// and "host is usable". Few guards are true at a time, so a host's change skips most pods.
-bool is_guarded(const Model& model, const Gate& gate) {
-  return gate.inputs.size() == 2 && gate.threshold == 2 && gate.inputs[0].weight == 1 &&
-         gate.inputs[1].weight == 1 &&
-         model.signals[index(gate.inputs[0].signal)].kind == Signal::Kind::flag &&
-         model.signals[index(gate.inputs[1].signal)].kind != Signal::Kind::flag &&
-         model.reader_gates_by_signal[index(gate.inputs[1].signal)].size() >=
-             kMinReadersOfWideSignal;
-}
-
-}  // namespace
 
 WhatIfSignals::WhatIfSignals(const Model& model, AbnormalSignalTracker& actual)
     : model_(model),

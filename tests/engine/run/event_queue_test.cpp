@@ -49,6 +49,7 @@ TEST_P(EventQueueOrder, MatchesASortedSet) {
     }
     queue.schedule_all([&](std::size_t source) { return time_by_source[source]; });
     for (int step = 0; step < 20'000; ++step) {
+      queue.settle();
       const double expected = reference_queue.empty() ? kNever : reference_queue.begin()->first;
       ASSERT_EQ(queue.next_time_s(), expected) << "step " << step;
       if (expected < kNever) {
@@ -59,7 +60,8 @@ TEST_P(EventQueueOrder, MatchesASortedSet) {
       const bool move_earliest = rng.uniform() < 0.7 && expected < kNever;
       const auto source = move_earliest ? reference_queue.begin()->second
                                         : static_cast<std::uint32_t>(rng.next() % source_count);
-      queue.schedule(EventSourceId(source), time);
+      rng.uniform() < 0.5 ? queue.schedule(EventSourceId(source), time)
+                          : queue.schedule_lazily(EventSourceId(source), time);
       update_reference(source, time);
     }
   }
