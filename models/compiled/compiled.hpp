@@ -71,6 +71,12 @@ struct CompiledComponent {
   std::vector<SignalId>
       placed_on_host_signals;  ///< by candidate host: true while placed on that host
   std::vector<const CompiledComponent*> candidate_hosts;  ///< as in `placed_on_host_signals`
+  VariableId host_number = kNone<VariableId>;  ///< 1 + index into `candidate_hosts`; 0: not placed
+  /// Returns null if the component is not placed, or does not run on hosts.
+  const CompiledComponent* current_host(const StateView& state) const {
+    const int number = host_number == kNone<VariableId> ? 0 : state.variable(host_number);
+    return number == 0 ? nullptr : candidate_hosts[static_cast<std::size_t>(number - 1)];
+  }
   /// Signals that are false while the component's data is incomplete, which makes it unhealthy.
   std::vector<SignalId> data_complete_signals;
   // The next six fields are kNone unless maintenance or scaling can stop the component.

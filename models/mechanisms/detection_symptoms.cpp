@@ -25,12 +25,9 @@ bool was_stopped_by_its_host(const StateView& state, const CompiledComponent& gu
   const auto is_false = [&](SignalId signal) {
     return signal != kNone<SignalId> && !state.value(signal);
   };
-  for (std::size_t h = 0; h < guest.candidate_hosts.size(); ++h) {
-    if (!state.value(guest.placed_on_host_signals[h])) continue;
-    const CompiledComponent& host = *guest.candidate_hosts[h];
-    return is_false(host.in_service) && !is_false(host.up) && !is_false(host.domains_up);
-  }
-  return true;
+  const CompiledComponent* const host = guest.current_host(state);
+  return host == nullptr ||
+         (is_false(host->in_service) && !is_false(host->up) && !is_false(host->domains_up));
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 #pragma once
 
 #include <algorithm>
+#include <span>
 #include <vector>
 
 #include "models/mechanisms/failover.hpp"
@@ -20,10 +21,10 @@ bool is_present(const StateView& state, const MemberOrComponent& member) {
 }
 
 /// Calls `on_selected` with the indices of `count` members that have a non-zero entry in `weights`:
-/// at random, or in turn from where the previous round ended.
+/// at random, or in turn from where the previous round ended. Sets their weights to 0.
 template <class OnSelected>
 void select_members(ReactionContext& context, const RollingUpdateConfig& config,
-                    std::vector<double> weights, int count, const OnSelected& on_selected) {
+                    std::span<double> weights, int count, const OnSelected& on_selected) {
   const bool is_round_robin = config.next_member_index != kNone<VariableId>;
   std::size_t next =
       is_round_robin ? static_cast<std::size_t>(context.variable(config.next_member_index)) : 0;

@@ -34,12 +34,10 @@ QuorumRule::Partitions partitions_of_voters(const DynamicQuorumConfig& config, V
 bool was_shut_down(const StateView& state, const CompiledComponent& component) {
   if (!state.is_up(component.id)) return false;
   if (component.not_leaving != kNone<SignalId> && !state.value(component.not_leaving)) return true;
-  for (std::size_t h = 0; h < component.candidate_hosts.size(); ++h) {
-    if (!state.value(component.placed_on_host_signals[h])) continue;
-    return state.value(component.host_usable) ? !state.value(component.started_on_host)
-                                              : was_shut_down(state, *component.candidate_hosts[h]);
-  }
-  return !component.candidate_hosts.empty();
+  const CompiledComponent* const host = component.current_host(state);
+  if (host == nullptr) return !component.candidate_hosts.empty();
+  return state.value(component.host_usable) ? !state.value(component.started_on_host)
+                                            : was_shut_down(state, *host);
 }
 
 class DynamicQuorum final : public Reaction {

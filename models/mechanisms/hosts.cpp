@@ -221,30 +221,41 @@ class HostedComponentScheduler final : public Reaction {
   /// such host or the scheduler is down.
   void reschedule(ReactionContext& context) const {
     if (!is_true_or_none(context, guest_.scheduler_up)) return;
-    const Placement::Indices best = least_used_hosts(context);
-    if (best.empty()) return;
-    cluster_.set_host_number(context, config_.guest,
-                             static_cast<int>(pick_at_random(context, best)) + 1);
+    const std::size_t position = pick_least_used_host(context);
+    if (position == Placement::kUnplaced) return;
+    cluster_.set_host_number(context, config_.guest, static_cast<int>(position) + 1);
     start_on_new_host(context);
   }
-  /// Returns what `Placement::best_hosts` does in a cluster without a queue, which has no rules.
-  Placement::Indices least_used_hosts(const StateView& state) const {
-    const PlacementProblem::Guest& guest = cluster_.problem.guests[config_.guest];
-    const HostCluster::RequestedResources used(cluster_, state);
-    Placement::Indices best;
+  /// Picks among what `Placement::best_hosts` gives in a cluster without a queue, which has no
+  /// rules. Returns a position in the guest's hosts, or Placement::kUnplaced.
+  std::size_t pick_least_used_host(ReactionContext& context) const {
+    const std::span<const std::size_t> hosts = cluster_.hosts_of(config_.guest);
+    const HostCluster::RequestedResources used(cluster_, context);
+    const auto is_eligible = [&](std::size_t host) {
+      return cluster_.accepts_guests(context, host) &&
+             (!cluster_.has_capacity_limits() ||
+              fits_on_host(cluster_.problem.guests[config_.guest].requests, used[host],
+                           cluster_.problem.capacities[host]));
+    };
     int fewest = std::numeric_limits<int>::max();
-    for (std::size_t position = 0; position < guest.hosts.size(); ++position) {
-      const std::size_t host = guest.hosts[position];
-      const int count = cluster_.guest_count(state, host);
-      if (count > fewest || !cluster_.accepts_guests(state, host)) continue;
-      if (cluster_.has_capacity_limits() &&
-          !fits_on_host(guest.requests, used[host], cluster_.problem.capacities[host]))
-        continue;
-      if (count < fewest) best.clear();
-      best.push_back(position);
-      fewest = count;
+    std::size_t position = Placement::kUnplaced;  // of the first host with the fewest guests
+    std::size_t tie_count = 0;
+    for (std::size_t p = 0; p < hosts.size(); ++p) {
+      const int count = cluster_.guest_count(context, hosts[p]);
+      if (count > fewest || !is_eligible(hosts[p])) continue;
+      if (count < fewest) {
+        fewest = count;
+        position = p;
+        tie_count = 0;
+      }
+      ++tie_count;
     }
-    return best;
+    if (tie_count == 0) return Placement::kUnplaced;
+    for (std::size_t to_skip = cluster_.pick_at_random(context, tie_count); to_skip > 0;) {
+      const std::size_t host = hosts[++position];
+      if (cluster_.guest_count(context, host) == fewest && is_eligible(host)) --to_skip;
+    }
+    return position;
   }
 
   Config config_;
@@ -362,6 +373,7 @@ HostedComponent place_on_host(CompiledComponent& component,
     component.depends_on.push_back(hosts[h]);
   }
   hosted.candidate_hosts = std::move(hosts);
+  component.host_number = hosted.current_host_number;
   component.placed_on_host_signals = hosted.is_on_host;
   hosted.is_ready = model.add_variable({component.name + "/ready", 0, 1, 1});
   component.host_usable = model.any_of(component.name + "/host", runs_on_host);
@@ -413,7 +425,7 @@ void HostCluster::add_counters(const std::vector<std::size_t>& first_hosts, Mode
     if (component.is_provisioned != kNone<SignalId>)
       waits[g] = model.all_of(component.name + "/waits", {waits[g], component.is_provisioned});
     const bool shares_hosts = g > 0 && candidates == problem.guests[g - 1].hosts;
-    slots_.push_back({shares_hosts ? slots_.back().hosts : candidates.data(),
+    slots_.push_back({shares_hosts ? slots_.back().hosts : std::span(candidates),
                       guests[g].current_host_number, waits[g],
                       model.add_variable({component.name + "/wake", 0, 1, 0})});
   }
@@ -423,6 +435,7 @@ void HostCluster::add_counters(const std::vector<std::size_t>& first_hosts, Mode
     host_slots_.push_back({count, hosts[h]->usable, hosts[h]->not_leaving});
   }
   any_guest_waits_ = model.any_of(hosts.front()->name + "/any guest waits", waits);
+  equal_weights_.assign(hosts.size(), 1.0);
   add_host_counters(model);
   has_capacity_limits_ = problem.has_capacity_limits();
   counts_give_resources_ =
@@ -449,7 +462,7 @@ void HostCluster::set_host_number(ReactionContext& context, std::size_t guest, i
   if (const std::size_t old_host = host_of(context, guest); old_host != Placement::kUnplaced)
     context.set(host_slots_[old_host].guest_count, guest_count(context, old_host) - 1);
   if (number > 0) {
-    const std::size_t host = slots_[guest].hosts[number - 1];
+    const std::size_t host = slots_[guest].hosts[static_cast<std::size_t>(number - 1)];
     context.set(host_slots_[host].guest_count, guest_count(context, host) + 1);
   }
   context.set(slots_[guest].host_number, number);
@@ -488,12 +501,6 @@ Placement HostCluster::current_placement(const StateView& state) const {
       placement.move(g, host);
   }
   return placement;
-}
-
-std::size_t pick_at_random(ReactionContext& context, const Placement::Indices& options) {
-  if (options.size() == 1) return options.front();
-  const boost::container::small_vector<double, 32> equal_weights(options.size(), 1.0);
-  return options[context.choose({equal_weights.data(), equal_weights.size()})];
 }
 
 const Reaction* compile_rescheduling(const std::shared_ptr<const HostCluster>& cluster,

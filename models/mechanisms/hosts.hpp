@@ -4,6 +4,7 @@
 
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -125,7 +126,15 @@ class HostCluster {
   /// Returns an index into `hosts`, or Placement::kUnplaced.
   std::size_t host_of(const StateView& state, std::size_t guest) const {
     const int number = state.variable(slots_[guest].host_number);
-    return number == 0 ? Placement::kUnplaced : slots_[guest].hosts[number - 1];
+    return number == 0 ? Placement::kUnplaced
+                       : slots_[guest].hosts[static_cast<std::size_t>(number - 1)];
+  }
+  /// Returns the hosts on which `guest` may run, as indices into `hosts`.
+  std::span<const std::size_t> hosts_of(std::size_t guest) const { return slots_[guest].hosts; }
+  /// Picks one of `host_count` hosts, each with the same probability. Draws only if there are
+  /// several.
+  std::size_t pick_at_random(ReactionContext& context, std::size_t host_count) const {
+    return host_count == 1 ? 0 : context.choose({equal_weights_.data(), host_count});
   }
   /// Sets the `current_host_number` of `guest`, and updates the hosts' counts of guests.
   void set_host_number(ReactionContext& context, std::size_t guest, int number) const;
@@ -166,7 +175,7 @@ class HostCluster {
 
   // What scans of all guests or hosts read, kept small.
   struct GuestSlot {
-    const std::size_t* hosts = nullptr;  ///< the guest's `hosts`; neighbours share an equal list
+    std::span<const std::size_t> hosts;  ///< the guest's `hosts`; neighbours share an equal list
     VariableId host_number{};
     SignalId waits{};
     VariableId wake_trigger{};
@@ -178,6 +187,7 @@ class HostCluster {
   };
   std::vector<GuestSlot> slots_;
   std::vector<HostSlot> host_slots_;
+  std::vector<double> equal_weights_;  ///< 1 for each host
   SignalId any_guest_waits_ = kNone<SignalId>;
   // These three count only the hosts that can be drained. An absent host is not staying either.
   SignalId staying_count_ = kNone<SignalId>;  ///< a gate of `not_leaving`; kNone: no such host
@@ -186,9 +196,6 @@ class HostCluster {
   bool has_capacity_limits_ = false;
   bool counts_give_resources_ = false;  ///< all requests are equal, or no host has a limit
 };
-
-/// Returns one of `options`, each with the same probability. Draws only if there are several.
-std::size_t pick_at_random(ReactionContext& context, const Placement::Indices& options);
 
 /// Places `component` on `hosts[first_host]`, and adds its host-up and started signals.
 HostedComponent place_on_host(CompiledComponent& component,

@@ -74,7 +74,8 @@ class Interruption final : public Reaction {
 
   /// Gives notice to members that are running and have none yet, and starts their replacements.
   void notify_members(ReactionContext& context) const {
-    std::vector<double> weights;
+    thread_local std::vector<double> weights;  // reused, so that runs do not allocate
+    weights.clear();
     weights.reserve(config_.members.size());
     for (const Member& member : config_.members) {
       const bool is_present = drain::is_present(context, member);
@@ -82,7 +83,7 @@ class Interruption final : public Reaction {
       weights.push_back(is_present && context.variable(member.phase) == kIdle ? 1.0 : 0.0);
     }
     const auto eligible = static_cast<int>(std::ranges::count(weights, 1.0));
-    drain::select_members(context, config_, std::move(weights),
+    drain::select_members(context, config_, weights,
                           std::min(config_.members_per_rollout, eligible),
                           [&](std::size_t m) { notify(context, config_.members[m]); });
   }

@@ -265,7 +265,7 @@ class PlacementQueue final : public Reaction {
     const Placement::Indices best = destinations(context, placement, g);
     if (best.empty()) return false;
     const Need need = need_of(context, g);
-    const std::size_t host = guests_[g].hosts[pick_at_random(context, best)];
+    const std::size_t host = guests_[g].hosts[best[cluster_.pick_at_random(context, best.size())]];
     if (need == Need::room_held) {
       placement.hold_room(g, host);
       return true;

@@ -228,7 +228,8 @@ class RollingUpdate final : public Reaction {
   }
 
   void select_members_to_update(ReactionContext& context) const {
-    std::vector<double> weights;
+    thread_local std::vector<double> weights;  // reused, so that runs do not allocate
+    weights.clear();
     for (const Member& member : config_.members) {
       if (context.variable(member.phase) == kPending) set_phase(context, member, kOverdue);
       if (!drain::is_present(context, member)) drain::reset_age_and_resize(context, member);
@@ -248,7 +249,7 @@ class RollingUpdate final : public Reaction {
       weights[m] = 0.0;
       --left;
     }
-    drain::select_members(context, config_, std::move(weights), left, make_pending);
+    drain::select_members(context, config_, weights, left, make_pending);
   }
 
   void on_release_event(ReactionContext& context, BadReleaseModel::ReleaseEvent event) const {

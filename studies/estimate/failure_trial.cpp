@@ -50,9 +50,7 @@ std::string current_wait_reason(const CompiledService& service, const StateView&
 bool has_unplaced_component(const CompiledService& service, const StateView& state) {
   return std::ranges::any_of(
       *service.hosted_or_scaled_components, [&](const CompiledComponent* component) {
-        const auto is_true = [&](SignalId signal) { return state.value(signal); };
-        return !component->placed_on_host_signals.empty() &&
-               std::ranges::none_of(component->placed_on_host_signals, is_true) &&
+        return !component->candidate_hosts.empty() && component->current_host(state) == nullptr &&
                (component->is_provisioned == kNone<SignalId> ||
                 state.value(component->is_provisioned));
       });

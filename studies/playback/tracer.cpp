@@ -96,14 +96,6 @@ const char* loss_format_string(bool is_writes, double amount) {
   return is_writes ? "{} acknowledged writes are lost in {}" : "{} sessions are lost in {}";
 }
 
-/// Returns null while `guest` is not placed.
-const CompiledComponent* host_of_guest(const CompiledComponent& guest, const StateView& state) {
-  for (std::size_t h = 0; h < guest.candidate_hosts.size(); ++h) {
-    if (state.value(guest.placed_on_host_signals[h])) return guest.candidate_hosts[h];
-  }
-  return nullptr;
-}
-
 }  // namespace
 
 std::string downtime_phase_label(const std::string& phase) {
@@ -142,7 +134,7 @@ void Tracer::on_run_begin(const ObserverRunView& snapshot) {
   guests_.clear();
   for (const CompiledComponent& component : system_->components) {
     if (component.candidate_hosts.empty()) continue;
-    const CompiledComponent* const host = host_of_guest(component, snapshot.state);
+    const CompiledComponent* const host = component.current_host(snapshot.state);
     guests_.push_back({&component, host, host});
   }
   untraced_lost_writes_and_sessions_.clear();
@@ -309,7 +301,7 @@ void Tracer::trace_failure_or_repair(double t_s, std::size_t i, const StateView&
 }
 
 void Tracer::trace_host_change(double t_s, GuestState& g, const StateView& state) const {
-  const CompiledComponent* const host = host_of_guest(*g.guest, state);
+  const CompiledComponent* const host = g.guest->current_host(state);
   const CompiledComponent* const old_host = std::exchange(g.host, host);
   if (g.guest->is_provisioned != kNone<SignalId> && !state.value(g.guest->is_provisioned)) {
     g.last_host = nullptr;
