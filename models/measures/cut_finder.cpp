@@ -42,9 +42,10 @@ struct CutFinder::ServiceInputs {
   WhatIfSignals::Target availability;
   std::size_t availability_list = 0;              ///< holds only `availability.signal`
   const WatchedLeaves* leaves = nullptr;          ///< null until `watch_leaves` is called
-  std::array<std::size_t, 3> subscriptions = {};  ///< to phases, components and availability
+  std::array<std::size_t, 2> subscriptions = {};  ///< to components and availability
+  std::size_t phase_subscription = 0;
   std::size_t leaf_subscription = 0;
-  CutSetList cut_sets = {};  ///< the last result of `current_cut_sets`
+  FoundCutSets found = {};  ///< the last result of `current_cut_sets`
 
   // Filled on first use, for single points of failure.
   ComponentBitset may_fail = ComponentBitset();
@@ -104,8 +105,8 @@ CutFinder::ServiceInputs& CutFinder::updated_inputs(std::size_t service, const S
                       input_lists_.components_of(compiled),
                       {availability.signal},
                       actual_signals_.add_list({&availability, 1})});
-    inputs->subscriptions = {actual_signals_.add_subscription(inputs->phases.list, service),
-                             actual_signals_.add_subscription(inputs->components.list, service),
+    inputs->phase_subscription = actual_signals_.add_subscription(inputs->phases.list, service);
+    inputs->subscriptions = {actual_signals_.add_subscription(inputs->components.list, service),
                              actual_signals_.add_subscription(inputs->availability_list, service)};
   }
   actual_signals_.follow(state);
@@ -178,7 +179,7 @@ void CutFinder::assume_healthy(std::uint32_t component, bool healthy) {
 
 const CutSetList& CutFinder::current_cut_sets(std::size_t service, const StateView& state) {
   ServiceInputs& inputs = updated_inputs(service, state);
-  if (!actual_signals_.take_notification(inputs.service_index)) return inputs.cut_sets;
+  if (!actual_signals_.take_notification(inputs.service_index)) return inputs.found.cut_sets;
   for (const std::size_t subscription : inputs.subscriptions) actual_signals_.renew(subscription);
   // A polled mode can change without a notification, so look again next time.
   if (!inputs.components.modes_without_signal.empty()) actual_signals_.notify(inputs.service_index);
@@ -189,7 +190,9 @@ const CutSetList& CutFinder::current_cut_sets(std::size_t service, const StateVi
     actual_signals_.renew(inputs.leaf_subscription);
     find_or_look_up_cut_sets(inputs, state);
   }
-  return inputs.cut_sets;
+  // In a zone outage, a thousand members may be detected one by one without changing the cut sets.
+  if (inputs.found.depends_on_phases) actual_signals_.renew(inputs.phase_subscription);
+  return inputs.found.cut_sets;
 }
 
 void CutFinder::find_or_look_up_cut_sets(ServiceInputs& inputs, const StateView& state) {
@@ -198,8 +201,8 @@ void CutFinder::find_or_look_up_cut_sets(ServiceInputs& inputs, const StateView&
   bool has_key = true;
   for (const std::size_t list : {inputs.leaves->list, inputs.phases.list, inputs.components.list})
     has_key = has_key && actual_signals_.abnormal(list).append_key(key_, kMaxCutSetKeySize);
-  if (const CutSetList* const cached = has_key ? cut_set_cache_.find(key_) : nullptr) {
-    inputs.cut_sets = *cached;
+  if (const FoundCutSets* const cached = has_key ? cut_set_cache_.find(key_) : nullptr) {
+    inputs.found = *cached;
     return;
   }
   has_read_served_load_ = false;
@@ -208,14 +211,16 @@ void CutFinder::find_or_look_up_cut_sets(ServiceInputs& inputs, const StateView&
     actual_signals_.notify(inputs.service_index);
   } else if (has_key) {
     if (cut_set_cache_.size() == kMaxCachedCutSetStates) cut_set_cache_.clear();
-    cut_set_cache_[key_] = inputs.cut_sets;
+    cut_set_cache_[key_] = inputs.found;
   }
 }
 
 void CutFinder::find_current_cut_sets(ServiceInputs& inputs, const StateView& state) {
   down_.clear();
   append_down_components(inputs, down_);
-  find_minimal_cuts(inputs, down_, state, inputs.cut_sets);
+  has_read_phases_ = false;
+  find_minimal_cuts(inputs, down_, state, inputs.found.cut_sets);
+  inputs.found.depends_on_phases = has_read_phases_;
 }
 
 bool CutFinder::list_services_with_new_cut_sets(const StateView& state,
@@ -287,6 +292,7 @@ void CutFinder::find_minimal_cut(ServiceInputs& inputs, const CutSet& down, cons
     if (cut.empty()) explain_by_non_running_members(inputs, down, state, cut);
   }
   if (!cut.empty()) return;
+  has_read_phases_ = true;
   const std::size_t phase = actual_signals_.abnormal(inputs.phases.list).next(0);
   if (phase != PositionSet::kEnd) {
     cut.push_back(kFirstPhaseElement + inputs.phases.phases[phase].first_with_label);
@@ -316,6 +322,7 @@ void CutFinder::add_members_in_maintenance(const ServiceInputs& inputs, CutSet& 
     is_restoring = is_restoring || phases[i].is_restore;
   for (std::size_t i = abnormal.next(0); i < phases.size(); i = abnormal.next(i + 1)) {
     const CompiledService::DowntimePhase& phase = inputs.service.downtime_phases[i];
+    if (phases[i].is_resync) has_read_phases_ = true;
     if (!phase.is_member_absence || (is_restoring && phases[i].is_resync)) continue;
     what_if_.assume(phase.signal, true);
     if (!what_if_.evaluate(inputs.availability)) continue;

@@ -111,6 +111,11 @@ class CutFinder {
   /// Why a member is not running although it has not failed itself.
   enum class NotRunningReason : std::uint8_t { without_host, without_host_or_not_started };
   struct ServiceInputs;
+  struct FoundCutSets {
+    CutSetList cut_sets;
+    /// False: only the down components and the inputs of the availability signal matter.
+    bool depends_on_phases = true;
+  };
 
   /// Returns the inputs of the service, after reading their values from `state`.
   ServiceInputs& updated_inputs(std::size_t service, const StateView& state);
@@ -155,9 +160,10 @@ class CutFinder {
   /// By representative. Filled on first use, since few services ever go down.
   std::vector<std::unique_ptr<ServiceInputs>> inputs_by_service_;
   /// By service and abnormal signals: the result of `current_cut_sets`.
-  SequenceMap<CutSetList> cut_set_cache_;
+  SequenceMap<FoundCutSets> cut_set_cache_;
   /// Set when a cut set depends on the served load, which the cache's key does not determine.
   bool has_read_served_load_ = false;
+  bool has_read_phases_ = false;
   /// By service and non-failure state: component sets that alone keep the service up.
   std::map<std::vector<std::uint32_t>, std::vector<ComponentBitset>> path_set_cache_;
   std::uint64_t minimisation_count_ = 0;

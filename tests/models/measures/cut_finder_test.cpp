@@ -167,8 +167,8 @@ TEST(CutFinder, AgreesWithANewFinderWhileManyPodsMoveBetweenHosts) {
       "nines: 1\n"
       "components:\n  u: {kind: client}\n"
       "  h-[1..3]: {kind: node, failures: {f: {mttf: 9h, mttr: 3h}}}\n"
-      "  p-[1..18]: {kind: node, runs_on: {hosts: h-*, evicted_after: 1h, start: 5min}}\n"
-      "groups: {g: {policy: active_active, members: p-*, need: 14}}\n"
+      "  p-[1..36]: {kind: node, runs_on: {hosts: h-*, evicted_after: 1h, start: 5min}}\n"
+      "groups: {g: {policy: active_active, members: p-*, need: 28}}\n"
       "services: {s: {from: u, through: g}}\n"));
   CutSetFollower follower(*system);
   Simulator simulator(*system->model, {});
@@ -181,6 +181,24 @@ TEST(CutFinder, AgreesWithANewFinderWhileManyPodsMoveBetweenHosts) {
     }
   }
   EXPECT_GT(outage_instants, 20);
+}
+
+TEST(CutFinder, DoesNotMinimiseAgainWhileTheMembersInAFailedZoneAreDetected) {
+  const auto system = compile(topology_from_yaml(
+      "nines: 1\n"
+      "domains: {zone: {}}\n"
+      "components:\n  u: {kind: client}\n  w-[1..40]: {kind: node, domain: zone}\n"
+      "groups:\n  g: {policy: active_active, members: w-*,\n"
+      "      detection: {delay: {down: uniform(7s 9s)}}}\n"
+      "services: {s: {from: u, through: g, workload: {reads: 90/s}}}\n"
+      "faults: [{at: 1h, component: zone, for: 1h}]\n"));
+  CutSetFollower follower(*system);
+  Simulator simulator(*system->model, {});
+  simulator.begin_run(0);
+  while (simulator.process_next_instant(1.5 * kHour_s))
+    ASSERT_EQ(find_disagreement(*system, follower, simulator), "");
+  EXPECT_GT(simulator.event_count(), 40U);
+  EXPECT_EQ(follower.finder().minimisation_count(), 1U);
 }
 
 TEST(CutFinder, MinimisesOnceForAllShardsOnTheSameRoute) {
