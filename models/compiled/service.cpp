@@ -6,6 +6,7 @@
 #include <memory>
 #include <optional>
 #include <set>
+#include <tuple>
 
 #include <fmt/format.h>
 
@@ -299,6 +300,42 @@ void compile_simple_services(
   }
 }
 
+/// Returns, by spec, an earlier sub-service of the same parent with the same paths and load.
+std::vector<std::optional<std::size_t>> find_equal_sub_services(
+    const std::vector<ServiceSpec>& specs) {
+  using PathKey = std::tuple<bool, double, std::vector<ServiceSpec::Step>>;
+  std::map<std::pair<std::size_t, PathKey>, std::size_t> first_by_path;
+  std::vector<std::optional<std::size_t>> equal(specs.size());
+  for (std::size_t i = 0; i < specs.size(); ++i) {
+    const ServiceSpec& spec = specs[i];
+    if (!spec.parent_service_index || spec.starts_at_queue || spec.paths.size() != 1) continue;
+    const ServiceSpec::Path& path = spec.paths.front();
+    const auto [first, is_new] = first_by_path.try_emplace(
+        {*spec.parent_service_index, {path.is_read, path.offered_per_s, path.steps}}, i);
+    if (!is_new) equal[i] = first->second;
+  }
+  return equal;
+}
+
+/// Fills in the sub-services that equal an earlier one, whose request rates they share.
+void copy_equal_sub_services(const std::vector<ServiceSpec>& specs,
+                             const std::vector<std::optional<std::size_t>>& equal,
+                             std::vector<CompiledService>& services, ModelBuilder& model) {
+  std::optional<std::size_t> parent_with_copies;
+  for (std::size_t i = 0; i < specs.size(); ++i) {
+    if (equal[i]) {
+      services[i] = services[*equal[i]];
+      services[i].name = specs[i].name;
+      services[i].equal_service_index = equal[i];
+      parent_with_copies = specs[i].parent_service_index;
+    }
+    if (!parent_with_copies || specs[i].parent_service_index != parent_with_copies) continue;
+    // Observers tell services apart by this signal, and hear of them in the order of the signals.
+    services[i].available =
+        model.add_gate("service/" + specs[i].name, 1, std::vector{services[i].available});
+  }
+}
+
 }  // namespace
 
 std::vector<CompiledService> compile_services(const std::vector<ServiceSpec>& specs,
@@ -328,7 +365,9 @@ std::vector<CompiledService> compile_services(const std::vector<ServiceSpec>& sp
 
   std::map<std::size_t, std::size_t> builder_of;  ///< by id of the shared-capacity set
   std::vector<std::vector<std::size_t>> specs_of_builder;
+  const std::vector<std::optional<std::size_t>> equal = find_equal_sub_services(specs);
   for (std::size_t i = 0; i < specs.size(); ++i) {
+    if (equal[i]) continue;
     if (!graph.has_network && !specs[i].has_load && !tracks_active_members(specs[i])) {
       services[i] = compile_service_as_gates(specs[i], model);
       continue;
@@ -357,6 +396,7 @@ std::vector<CompiledService> compile_services(const std::vector<ServiceSpec>& sp
       services[specs_of_builder[b][k]] = std::move(compiled[k]);
     }
   }
+  copy_equal_sub_services(specs, equal, services, model);
   for (const CompiledService& service : services) {
     model.mark_observed(service.available);
     if (service.available_and_not_overloaded != kNone<SignalId>)

@@ -114,6 +114,9 @@ class RelevantComponents {
 struct CompiledService {
   std::string name;
   std::optional<std::size_t> parent_service_index;
+  /// An earlier sub-service that always has the same availability and request rates, such as a
+  /// shard with the same replicas.
+  std::optional<std::size_t> equal_service_index;
   SignalId available{};
   /// Ignores failover delays. Cut sets are minimised against this signal.
   SignalId available_with_instant_failover{};
@@ -155,6 +158,7 @@ struct CompiledService {
   struct CrewJobState {
     FailureModeId repaired_mode = kNone<FailureModeId>;  ///< kNone: the job is not a repair
     VariableId phase{};
+    bool operator==(const CrewJobState&) const = default;
   };
   std::vector<CrewJobState> crew_jobs;
   /// Signals that a member is active or in rotation, or a group unpaused. Cut sets assume all true.

@@ -86,10 +86,11 @@ void OutageObserver::on_numeric_outputs_change(const ObserverRunView& snapshot,
   }
   std::int32_t previous = kNoService;
   for (const std::uint32_t output : changed) {
-    const std::int32_t service = service_of_numeric_output_[index(evaluation)][output];
-    if (service != kNoService && service != previous)
+    std::int32_t service = service_of_numeric_output_[index(evaluation)][output];
+    if (std::exchange(previous, service) == service) continue;
+    for (; service != kNoService;
+         service = next_with_same_numbers_[static_cast<std::size_t>(service)])
       update_request_rates(snapshot, static_cast<std::uint32_t>(service), numbers);
-    previous = service;
   }
 }
 

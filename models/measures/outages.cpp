@@ -12,6 +12,14 @@ namespace {
 const std::string kDowntimeByCategoryKey = kDowntimeByCategory;
 const std::string kDowntimeByCrewPhaseKey = kDowntimeByCrewPhase;
 
+/// Returns the first service that has the same results as service `i` in every run.
+std::uint32_t representative_of(std::size_t i, const std::vector<CompiledService>& services) {
+  const std::size_t equal = services[i].equal_service_index.value_or(i);
+  const bool is_equal =
+      services[i].in_flight_failures.empty() && services[i].crew_jobs == services[equal].crew_jobs;
+  return static_cast<std::uint32_t>(is_equal ? equal : i);
+}
+
 }  // namespace
 
 ServiceObjectives MeasureOptions::objectives_for(const std::string& service) const {
@@ -31,6 +39,7 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
       request_states_(services.size()),
       services_by_metrics_source_(model.signal_functions.size()),
       service_of_numeric_output_(model.signal_functions.size()),
+      next_with_same_numbers_(services.size(), kNoService),
       last_outage_cause_(services.size(), kNoCause),
       cut_finder_(model, services),
       cause_finder_(model, services, cut_finder_),
@@ -38,11 +47,14 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
       rto_violations_(options_.slo_period_s),
       last_run_costed_downtime_s_(services.size(), 0.0) {
   for (std::size_t i = 0; i < services.size(); ++i) {
-    service_of_signal_[index(services[i].available)] = static_cast<std::int32_t>(i);
     top_level_service_count_ += services[i].parent_service_index ? 0 : 1;
     objectives_.push_back(services[i].parent_service_index
                               ? ServiceObjectives{}
                               : options_.objectives_for(services[i].name));
+    representatives_.push_back(representative_of(i, services));
+    if (representatives_.back() != i) continue;
+    recorded_services_.push_back(representatives_.back());
+    service_of_signal_[index(services[i].available)] = static_cast<std::int32_t>(i);
     if (!services[i].has_load) continue;
     if (!services[i].in_flight_failures.empty())
       services_with_in_flight_failures_.push_back(static_cast<std::uint32_t>(i));
@@ -52,9 +64,11 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
     const std::size_t function = index(services[i].metrics_source);
     std::vector<std::int32_t>& by_output = service_of_numeric_output_[function];
     by_output.resize(model.signal_functions[function].numeric_output_count, kNoService);
+    next_with_same_numbers_[i] = by_output[services[i].metrics_offset];
     std::fill_n(by_output.begin() + services[i].metrics_offset, ServiceStateMetrics::kFieldCount,
                 static_cast<std::int32_t>(i));
   }
+  if (recorded_services_.size() == services.size()) representatives_.clear();
   counts_violations_per_service_ =
       std::ranges::any_of(objectives_, &ServiceObjectives::any_set) &&
       (top_level_service_count_ > 1 || !options_.service_objectives.empty() ||
@@ -71,9 +85,10 @@ OutageObserver::OutageObserver(const Model& model, const std::vector<CompiledSer
 std::unique_ptr<RunsSummary> OutageObserver::take_summary() {
   auto summary = std::make_unique<RunsSummary>();
   summary->services.resize(services_.size());
-  for (ServiceSummary& service : summary->services) {
-    service.runs_down_at_sample_time.resize(options_.point_availability_times_s.size());
-  }
+  summary->representatives = representatives_;
+  for (const std::uint32_t i : recorded_services_)
+    summary->services[i].runs_down_at_sample_time.resize(
+        options_.point_availability_times_s.size());
   std::swap(summary, summary_);
   return summary;
 }
@@ -110,7 +125,7 @@ void OutageObserver::start_counting(const ObserverRunView& snapshot, std::uint32
     request_states_[i] = fresh;
     breakdowns_[i].failed_requests_by_cause.clear();
   }
-  for (std::size_t i = 0; i < services_.size(); ++i) {
+  for (const std::uint32_t i : recorded_services_) {
     if (!snapshot.state.value(services_[i].available)) {
       begin_outage(snapshot, i, last_outage_cause_[i], false);
     }

@@ -185,6 +185,9 @@ struct RunsSummary final : BlockSummary {
   std::uint64_t event_count = 0;
   std::uint64_t runs_with_state_measures = 0;
   std::vector<ServiceSummary> services;
+  /// If not empty: by service, the entry of `services` that holds its totals. Of equal shards, only
+  /// the first is then filled in. Only the summary of a block can be in this form.
+  std::vector<std::uint32_t> representatives;
   std::vector<GroupSummary> groups;
   VariableCostSummary costs;
   std::vector<ServiceRunTotals> outcomes;  ///< by run and service; only with `record_each_run`
@@ -197,6 +200,11 @@ struct RunsSummary final : BlockSummary {
     visit(s.services...), visit(s.groups...), visit(s.costs...);
     if (visit.format_version > 2) visit(s.runs_with_state_measures...);
   }
+  const ServiceSummary& service(std::size_t i) const {
+    return services[representatives.empty() ? i : representatives[i]];
+  }
+  /// Gives each service its own entry, and empties `representatives`.
+  void copy_equal_services();
   void merge(const RunsSummary& other);
 };
 
@@ -219,11 +227,14 @@ class OutageObserver final : public Observer {
   }
   /// Returns the number of failed requests in the last finished run, by service.
   const std::vector<double>& last_run_failed_requests() const { return last_run_failed_requests_; }
-  /// Returns the totals since the previous call, and resets them.
+  /// Returns the totals since the previous call, and resets them. They may have `representatives`.
   std::unique_ptr<RunsSummary> take_summary();
   const RunsSummary& summary() const { return *summary_; }
 
   void on_run_begin(const ObserverRunView&) override;
+  bool wants_signal(SignalId signal) const override {
+    return service_of_signal_[index(signal)] != kNoService;
+  }
   void on_signal_change(const ObserverRunView&, SignalId, bool value,
                         EventSourceId origin) override;
   void on_numeric_outputs_change(const ObserverRunView&, SignalFunctionId,
@@ -317,11 +328,15 @@ class OutageObserver final : public Observer {
   std::vector<RunBreakdown> breakdowns_;               ///< by service
   AmountsById by_root_fault_, by_category_;            ///< buffers for the end of a run
   std::vector<RequestRatesAndTotals> request_states_;  ///< by service
+  std::vector<std::uint32_t> representatives_;         ///< as in `RunsSummary`
+  std::vector<std::uint32_t> recorded_services_;       ///< those that represent themselves
   std::vector<std::uint32_t> services_with_load_;
   std::vector<std::uint32_t> services_with_in_flight_failures_;
   std::vector<std::vector<std::uint32_t>> services_by_metrics_source_;
   /// By signal function, then by numeric output: the service that it describes, or kNoService.
   std::vector<std::vector<std::int32_t>> service_of_numeric_output_;
+  /// By service: another recorded service that the same outputs describe, or kNoService.
+  std::vector<std::int32_t> next_with_same_numbers_;
   std::vector<std::uint32_t> services_with_downtime_;
   std::vector<std::uint32_t> last_outage_cause_;  ///< by service; updated during warm-up too
   CutFinder cut_finder_;

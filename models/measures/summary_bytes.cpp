@@ -4,6 +4,7 @@
 #include <type_traits>
 
 #include "engine/base/bytes.hpp"
+#include "engine/base/check.hpp"
 #include "models/compiled/serving.hpp"
 
 namespace nines {
@@ -176,12 +177,24 @@ struct SummaryMerger {
 
 }  // namespace
 
+void RunsSummary::copy_equal_services() {
+  for (std::size_t i = 0; i < representatives.size(); ++i) {
+    if (representatives[i] != i) services[i] = service(i);
+  }
+  representatives.clear();
+}
+
 void RunsSummary::merge(const RunsSummary& other) {
+  copy_equal_services();
   visit_fields(SummaryMerger{}, *this, other);
+  for (std::size_t i = 0; i < other.representatives.size(); ++i) {
+    if (other.representatives[i] != i) SummaryMerger{}(services[i], other.service(i));
+  }
   outcomes.insert(outcomes.end(), other.outcomes.begin(), other.outcomes.end());
 }
 
 std::string serialize_summary(const RunsSummary& summary) {
+  CHECK(summary.representatives.empty(), "a summary without the totals of equal services");
   ByteWriter bytes;
   bytes.write_varint(kSummaryFormatVersion);
   SummaryWriter{bytes}(summary);

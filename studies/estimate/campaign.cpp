@@ -5,10 +5,12 @@
 #include <cmath>
 #include <limits>
 #include <stdexcept>
+#include <utility>
 
 #include <fmt/format.h>
 
 #include "engine/base/deadline.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/statistics/confidence_interval.hpp"
 #include "models/measures/state_measures.hpp"
 #include "models/measures/tallies.hpp"
@@ -43,9 +45,11 @@ double cancellation_check_interval_s(const Model& model) {
 
 class PlainRunWorker final : public BlockWorker {
  public:
-  PlainRunWorker(const System& system, const Campaign& campaign, const WarmUp& warm_up)
+  PlainRunWorker(const System& system, const Campaign& campaign, const WarmUp& warm_up,
+                 EqualServices equal_services)
       : campaign_(campaign),
         warm_up_(warm_up),
+        equal_services_(equal_services),
         group_count_(system.groups.size()),
         service_count_(system.services.size()),
         outage_observer_(*system.model, system.services, campaign.measure_options),
@@ -63,17 +67,24 @@ class PlainRunWorker final : public BlockWorker {
   SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
                                 const std::atomic<bool>& cancelled) override {
     block_totals_ = {};
-    block_totals_.services.resize(service_count_);
-    block_totals_.groups.resize(group_count_);
+    if (has_totals_besides_outages() || state_observer_ != nullptr) {
+      block_totals_.services.resize(service_count_);
+      block_totals_.groups.resize(group_count_);
+    }
     block_event_count_ = 0;
     // A cancelled run leaves partial data in the sums, so they are checkpointed between runs: at
     // most every 50 ms, and rarely enough that copying takes under 2 % of the time.
     using Clock = std::chrono::steady_clock;
     constexpr Clock::duration kMinCheckpointInterval = std::chrono::milliseconds(50);
+    constexpr std::uint64_t kEventsPerClockCheck = 1000;
+    std::uint64_t next_clock_check = 0;
     SimulatedBlock checkpoint;
     Clock::time_point next_checkpoint = Clock::now() + kMinCheckpointInterval;
     for (std::uint32_t i = 0; i < count; ++i) {
       if (!simulate_run(first_run + i, cancelled)) return checkpoint;
+      // Reading the clock takes as long as a few events do.
+      if (block_event_count_ + i < next_clock_check) continue;
+      next_clock_check = block_event_count_ + i + kEventsPerClockCheck;
       const Clock::time_point now = Clock::now();
       if (now < next_checkpoint || i + 1 == count) continue;
       checkpoint = {with_block_totals(std::make_unique<RunsSummary>(outage_observer_.summary())),
@@ -113,11 +124,10 @@ class PlainRunWorker final : public BlockWorker {
                                 tally_observer_.last_run_lost_writes(), block_totals_);
     }
     // Follow outages that are open at the horizon until they either end or exceed the RTO.
-    const double rto_deadline_s =
-        std::nextafter(outage_observer_.latest_open_outage_rto_deadline_s(), 1e300);
-    if (rto_deadline_s > simulator_.current_state().now_s &&
-        !advance_cancellably(simulator_, rto_deadline_s, cancellation_check_interval_s_,
-                             cancelled)) {
+    const double rto_deadline_s = outage_observer_.latest_open_outage_rto_deadline_s();
+    if (rto_deadline_s >= simulator_.current_state().now_s &&
+        !advance_cancellably(simulator_, std::nextafter(rto_deadline_s, 1e300),
+                             cancellation_check_interval_s_, cancelled)) {
       return false;
     }
     simulator_.end_run();
@@ -125,10 +135,16 @@ class PlainRunWorker final : public BlockWorker {
     return true;
   }
 
+  bool has_totals_besides_outages() const {
+    return !tally_observer_.has_nothing_to_count() || !cost_meter_.has_nothing_to_price();
+  }
   std::unique_ptr<RunsSummary> with_block_totals(std::unique_ptr<RunsSummary> summary) const {
-    if (!tally_observer_.has_nothing_to_count() || !cost_meter_.has_nothing_to_price() ||
-        block_totals_.runs_with_state_measures > 0)
+    // The block totals hold nothing for sub-services, so equal ones stay equal.
+    std::vector<std::uint32_t> representatives = std::exchange(summary->representatives, {});
+    if (has_totals_besides_outages() || block_totals_.runs_with_state_measures > 0)
       summary->merge(block_totals_);
+    summary->representatives = std::move(representatives);
+    if (equal_services_ == EqualServices::copied) summary->copy_equal_services();
     summary->event_count = block_event_count_;
     return summary;
   }
@@ -149,6 +165,7 @@ class PlainRunWorker final : public BlockWorker {
 
   const Campaign& campaign_;
   WarmUp warm_up_;
+  EqualServices equal_services_;
   std::size_t group_count_;
   std::size_t service_count_;
   OutageObserver outage_observer_;
@@ -347,8 +364,7 @@ double longest_failure_cycle_to_settle_s(const Model& model) {
     cycles_s.emplace_back(cycle_s, &mode);
     failures_per_s += 1.0 / cycle_s;
   }
-  std::ranges::stable_sort(cycles_s, std::greater<>(),
-                           [](const auto& entry) { return entry.first; });
+  sort_stably(cycles_s, std::greater<>(), [](const auto& entry) { return entry.first; });
   double longest_s = 0.0;
   double rarer_per_s = 0.0;
   for (const auto& [cycle_s, mode] : cycles_s) {
@@ -564,8 +580,9 @@ WarmUp check_campaign_and_find_warm_up(const System& system, const Campaign& cam
 }
 
 std::unique_ptr<BlockWorker> make_plain_run_worker(const System& system, const Campaign& campaign,
-                                                   const WarmUp& warm_up) {
-  return std::make_unique<PlainRunWorker>(system, campaign, warm_up);
+                                                   const WarmUp& warm_up,
+                                                   EqualServices equal_services) {
+  return std::make_unique<PlainRunWorker>(system, campaign, warm_up, equal_services);
 }
 
 }  // namespace nines

@@ -89,7 +89,7 @@ struct Progress {
   std::uint64_t runs_done = 0;
   std::uint64_t max_runs = 0;
   const RunsSummary* summary_so_far = nullptr;
-  const RunsSummary* last_block_summary = nullptr;
+  const RunsSummary* last_block_summary = nullptr;  ///< may have `representatives`
   /// Runs of rare-event sampling so far. nullopt during plain runs; 0 if no failure can be forced.
   std::optional<std::uint64_t> rare_event_runs = {};
 };
@@ -107,10 +107,14 @@ bool can_never_go_down(const System& system, std::size_t service);
 /// Target half-width of a confidence interval, relative to the estimate.
 inline constexpr double kDefaultPrecision = 0.1;
 
+/// Whether the summary of a block may have `RunsSummary::representatives`.
+enum class EqualServices : std::uint8_t { copied, represented };
+
 /// Returns a worker that simulates blocks of plain runs, each into a `RunsSummary`. `system` and
 /// `campaign` must outlive the worker.
-std::unique_ptr<BlockWorker> make_plain_run_worker(const System& system, const Campaign& campaign,
-                                                   const WarmUp& warm_up);
+std::unique_ptr<BlockWorker> make_plain_run_worker(
+    const System& system, const Campaign& campaign, const WarmUp& warm_up,
+    EqualServices equal_services = EqualServices::copied);
 
 /// Returns how many leading values of `series` belong to the initial transient: a multiple of 5, or
 /// nullopt if the transient fills half of the series. Uses MSER-5 (White, Cobb, Spratt, "A

@@ -108,7 +108,7 @@ void append_block_means(const System& system, const RunsSummary& block,
   const double lost = block_lost_writes(system, block);
   series.resize(block.services.size() * kComparedMeasureCount);
   for (std::size_t s = 0; s < block.services.size(); ++s) {
-    const ServiceSummary& service = block.services[s];
+    const ServiceSummary& service = block.service(s);
     const std::array<double, kCostMeasureIndex> values{
         service.downtime_and_outage_sums.x / block.total_simulated_s,
         service.downtime_and_outage_sums.y / years, lost / years,
@@ -442,7 +442,8 @@ Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Ca
     std::vector<std::unique_ptr<BlockWorker>> workers;
     for (std::size_t i = 0; i < designs.size(); ++i) {
       workers.push_back(make_plain_run_worker(*designs[i].system, rounded,
-                                              comparison.designs[i].outcome.warm_up));
+                                              comparison.designs[i].outcome.warm_up,
+                                              EqualServices::represented));
     }
     return std::make_unique<ComparisonWorker>(std::move(workers));
   };

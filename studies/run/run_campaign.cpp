@@ -223,11 +223,14 @@ class CampaignRunner {
       merge_block(*partial_block);
       partial_block.reset();
     };
-    outcome_.stop_reason =
-        run_blocks(
-            options, [&] { return make_plain_run_worker(system_, campaign_, outcome_.warm_up); },
-            merge_task, [&](std::uint64_t) { return should_stop(); })
-            .stop_reason;
+    outcome_.stop_reason = run_blocks(
+                               options,
+                               [&] {
+                                 return make_plain_run_worker(system_, campaign_, outcome_.warm_up,
+                                                              EqualServices::represented);
+                               },
+                               merge_task, [&](std::uint64_t) { return should_stop(); })
+                               .stop_reason;
     if (partial_block) merge_block(*partial_block);  // cut short by an interrupt or the time limit
   }
 

@@ -53,7 +53,8 @@ void measure_warm_runs(benchmark::State& state, const std::string& yaml,
   const PreparedTopologyPtr topology = load_yaml(yaml);
   const Campaign campaign = default_campaign(*topology);
   const WarmUp warm_up;
-  const auto worker = make_plain_run_worker(topology->system(), campaign, warm_up);
+  const auto worker =
+      make_plain_run_worker(topology->system(), campaign, warm_up, EqualServices::represented);
   const std::atomic<bool> cancelled = false;
   worker->simulate_block(0, runs_per_block, cancelled);
 
