@@ -1,5 +1,4 @@
-// A stable sort whose algorithm is compiled once. Each use of std::stable_sort generates 6 kB of
-// code.
+// A stable sort that is compiled once. Each use of std::stable_sort would add 6 kB of code.
 #pragma once
 
 #include <cstddef>

@@ -272,7 +272,7 @@ class Simulator final : public ReactionContext {
   bool wake_timer_dispatcher(DistributionId distribution, WakeReason::Kind why, TimerId timer);
   void set_clock_speed(EventSourceId source, double speed);
   void flip_signal(std::uint32_t signal, bool value);
-  /// Flips the signal of a component or failure mode.
+  /// Flips the signal of a component, unless a replayed transition will.
   void flip_source_signal(std::uint32_t signal, bool value) {
     if (!is_replaying_) flip_signal(signal, value);
   }
@@ -310,7 +310,6 @@ class Simulator final : public ReactionContext {
   void record_transition(EventSourceId source, std::uint64_t key);
   void replay(EventSourceId source, const TransitionCache::Entry& entry);
   void perform(const RecordedAction& action);
-  void perform_inline(const RecordedAction& action);
 
   const Model& model_;
   SimulatorOptions options_;
@@ -336,7 +335,8 @@ class Simulator final : public ReactionContext {
   std::vector<FastPathMode> fast_path_modes_;
   std::vector<SignalInfo> signals_;
   std::vector<VariableInfo> variables_;
-  /// By signal: the gates that read it. A gate whose guard is false is left out of its other list.
+  /// By signal: the gates that read it. A guarded gate is listed under its second input only while
+  /// its guard is true.
   std::vector<Signal::GateLink> gate_links_;
   std::vector<GateInfo> gates_;
   std::vector<DistributionInfo> distributions_;
@@ -385,7 +385,7 @@ class Simulator final : public ReactionContext {
   std::vector<std::vector<std::uint64_t>> initial_function_inputs_;  ///< by signal function
   std::vector<std::uint32_t> stale_functions_;  ///< a heap with the lowest index first
   std::vector<std::uint32_t> flipped_signals_with_listeners_;  ///< once per flip
-  /// Signal functions, watched by a reaction, whose numbers the current change has changed.
+  /// Signal functions, watched by a reaction, that have new numbers after the current change.
   std::vector<std::uint32_t> recomputed_watched_functions_;
   std::vector<ReactionId> watchers_to_wake_;
 

@@ -1,5 +1,4 @@
-// How the Simulator runs an event and the reactions that it wakes, or repeats a recorded
-// transition.
+// How the Simulator runs an event and its reactions, or repeats what they did in the same state.
 #include <bit>
 
 #include "engine/run/simulator.hpp"
@@ -7,7 +6,7 @@
 
 namespace nines {
 
-[[gnu::always_inline]] inline void Simulator::perform_inline(const RecordedAction& action) {
+void Simulator::perform(const RecordedAction& action) {
   using Kind = RecordedAction::Kind;
   const auto [first, second, third] = action.ids;
   const double number = action.numbers[0];
@@ -62,8 +61,6 @@ namespace nines {
       try_reset_periodically(FluidId(first), number);
   }
 }
-
-void Simulator::perform(const RecordedAction& action) { perform_inline(action); }
 
 void Simulator::queue_wake(ReactionId reaction, WakeReason why) {
   WakeCoalescing& coalescing = wake_coalescing_by_reaction_[index(reaction)];
@@ -152,7 +149,7 @@ void Simulator::replay(EventSourceId source, const TransitionCache::Entry& entry
   if (source != kNone<EventSourceId>) apply_event(source);
   for (const RecordedAction& action : transition_cache_.actions_of(entry)) {
     current_reaction_ = action.reaction;
-    perform_inline(action);
+    perform(action);
   }
   for (const auto [i, amount] : transition_cache_.changes_of(entry, StateChange::kVariable))
     state_.variables[i] += amount;

@@ -86,9 +86,10 @@ std::unique_ptr<RunsSummary> OutageObserver::take_summary() {
   auto summary = std::make_unique<RunsSummary>();
   summary->services.resize(services_.size());
   summary->representatives = representatives_;
-  for (const std::uint32_t i : recorded_services_)
+  for (const std::uint32_t i : recorded_services_) {
     summary->services[i].runs_down_at_sample_time.resize(
         options_.point_availability_times_s.size());
+  }
   std::swap(summary, summary_);
   return summary;
 }
