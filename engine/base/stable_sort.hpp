@@ -12,8 +12,7 @@ namespace nines {
 /// Says whether the item at position `a` belongs before the one at `b`.
 using PositionLess = bool (*)(const void* context, std::size_t a, std::size_t b);
 
-/// Returns `swaps` such that swapping item i with item `swaps[i]`, for each i in turn, sorts
-/// stably.
+/// Returns `swaps` such that swapping items i and `swaps[i]`, for each i in turn, sorts stably.
 std::vector<std::size_t> swaps_for_stable_sort(std::size_t size, PositionLess less,
                                                const void* context);
 

@@ -131,8 +131,7 @@ class HostCluster {
   }
   /// Returns the hosts on which `guest` may run, as indices into `hosts`.
   std::span<const std::size_t> hosts_of(std::size_t guest) const { return slots_[guest].hosts; }
-  /// Picks one of `host_count` hosts, each with the same probability. Draws only if there are
-  /// several.
+  /// Picks one of `host_count` hosts with equal probabilities. Draws only if there are several.
   std::size_t pick_at_random(ReactionContext& context, std::size_t host_count) const {
     return host_count == 1 ? 0 : context.choose({equal_weights_.data(), host_count});
   }
