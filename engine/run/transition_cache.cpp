@@ -7,7 +7,7 @@ namespace {
 
 // The cache starts again at this size, not counting the spare capacity of its vectors.
 constexpr std::size_t kMaxTransitionCacheBytes = std::size_t{16} << 20U;
-// At least this many, so that a look-up seldom needs a second probe.
+// Limits the table's load factor to 1/4, so that most look-ups need only one probe.
 constexpr std::size_t kSlotsPerEntry = 4;
 // The cache is reviewed after this many misses. From the second review on, it is switched off if it
 // has too few hits, because recording a transition costs about what two hits save.
@@ -40,8 +40,9 @@ void TransitionCache::disable() {
 bool TransitionCache::review() {
   const bool is_full = byte_count_ >= kMaxTransitionCacheBytes;
   if (++miss_count_ < kMissesPerReview && !is_full) return false;
-  const bool pays = std::exchange(hit_count_, 0) >= kMinHitsPerMiss * std::exchange(miss_count_, 0);
-  if (!pays && (is_full || review_count_ > 0)) {
+  const bool has_enough_hits =
+      std::exchange(hit_count_, 0) >= kMinHitsPerMiss * std::exchange(miss_count_, 0);
+  if (!has_enough_hits && (is_full || review_count_ > 0)) {
     disable();
     return true;
   }

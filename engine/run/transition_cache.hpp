@@ -153,7 +153,7 @@ class TransitionCache {
       i = (i + 1) & position_mask_;
     return i;
   }
-  /// Empties or disables the cache if it is full or does not pay. Returns true if it did either.
+  /// Clears a full cache, and disables one with a low hit rate. Returns true if it did either.
   bool review();
   void insert(const Entry& entry);
 

@@ -330,7 +330,7 @@ void copy_equal_sub_services(const std::vector<ServiceSpec>& specs,
       parent_with_copies = specs[i].parent_service_index;
     }
     if (!parent_with_copies || specs[i].parent_service_index != parent_with_copies) continue;
-    // Observers tell services apart by this signal, and hear of them in the order of the signals.
+    // Observers identify a service by this signal, and are notified in the order of signal ids.
     services[i].available =
         model.add_gate("service/" + specs[i].name, 1, std::vector{services[i].available});
   }

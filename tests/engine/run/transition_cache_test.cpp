@@ -76,7 +76,7 @@ TEST(TransitionCache, StaysValidInLoadedAndForkedStates) {
   }
 }
 
-TEST(TransitionCache, DrawsEachRandomChoiceAnewWithoutCallingTheReaction) {
+TEST(TransitionCache, StillDrawsRandomChoicesWithoutCallingTheReaction) {
   ModelBuilder b;
   const SignalId up = b.up_signal(b.add_component("c", {{"f", exponential(5), exponential(5)}}));
   const MeasureId outcome = b.add_measure("outcome");
