@@ -494,6 +494,7 @@ void TopologyBuilder::place_shard(TopologyGroup& group) {
   const auto replicas =
       static_cast<std::size_t>(group.settings.number_or("replicas", static_cast<double>(size)));
   group.members.clear();
+  if (size == 0) return;  // the missing members have been reported
   if (replicas > size) {
     diagnostics_.add_error(group.settings.at("replicas").value_span,
                            fmt::format("'replicas' is {}; group '{}' has {} member{}", replicas,
