@@ -1,6 +1,8 @@
 #include "engine/solve/minimal_sets.hpp"
 
 #include <algorithm>
+#include <deque>
+#include <iterator>
 #include <map>
 #include <set>
 #include <utility>
@@ -134,13 +136,16 @@ class BlockSymmetry {
     }
   }
 
-  /// Adds all symmetric images of `sets`; returns false on reaching `max_sets`. Swaps of
-  /// neighbouring blocks generate every permutation.
-  bool add_symmetric_sets(std::set<ElementSet>& sets, std::size_t max_sets) const {
-    std::vector<ElementSet> stack(sets.begin(), sets.end());
-    while (!stack.empty()) {
-      const ElementSet set = std::move(stack.back());
-      stack.pop_back();
+  /// Adds the symmetric images of the sets with `size` elements; returns false if some do not fit
+  /// in `max_sets`. Swaps of neighbouring blocks generate every permutation. The search is
+  /// breadth-first, so that a set with very many images does not crowd out those of the others.
+  bool add_symmetric_sets(std::set<ElementSet>& sets, std::size_t size,
+                          std::size_t max_sets) const {
+    std::deque<ElementSet> queue;
+    std::ranges::copy_if(sets, std::back_inserter(queue),
+                         [&](const ElementSet& set) { return set.size() == size; });
+    for (; !queue.empty(); queue.pop_front()) {
+      const ElementSet& set = queue.front();
       for (const std::uint32_t element : set) {
         for (const BlockPosition& position : block_positions_by_element_[element]) {
           for (const std::uint32_t neighbour : {position.block - 1, position.block + 1}) {
@@ -148,9 +153,8 @@ class BlockSymmetry {
             if (neighbour >= symmetries_[position.symmetry].size()) continue;
             ElementSet swapped = swap_blocks(set, symmetries_[position.symmetry][position.block],
                                              symmetries_[position.symmetry][neighbour]);
-            if (!sets.insert(swapped).second) continue;
-            if (sets.size() >= max_sets) return false;
-            stack.push_back(std::move(swapped));
+            if (sets.size() >= max_sets && !sets.contains(swapped)) return false;
+            if (sets.insert(swapped).second) queue.push_back(std::move(swapped));
           }
         }
       }
@@ -200,13 +204,14 @@ class CutSetSearch {
     MinimalCutOrPathSets result;
     try {
       search(result.max_size_fully_searched);
-      if (!symmetry_.add_symmetric_sets(cut_sets_, max_sets_)) is_complete_ = false;
+      result.is_truncated = result.max_size_fully_searched < max_order_;
+      add_symmetric_sets(result);
       result.is_complete =
-          is_complete_ || (cut_sets_.size() < max_sets_ &&
-                           is_cut_set_list_complete(element_up_.size(), is_available_,
+          !result.is_truncated &&
+          (is_complete_ || is_cut_set_list_complete(element_up_.size(), is_available_,
                                                     {cut_sets_.begin(), cut_sets_.end()}));
     } catch (const Interrupted&) {
-      symmetry_.add_symmetric_sets(cut_sets_, max_sets_);
+      add_symmetric_sets(result);
       result.is_complete = false;
       result.was_interrupted = true;
     }
@@ -216,6 +221,18 @@ class CutSetSearch {
   }
 
  private:
+  /// Completes the smallest sets first. Sets of one element are listed whatever the limit.
+  void add_symmetric_sets(MinimalCutOrPathSets& result) {
+    std::set<std::size_t> sizes;
+    for (const ElementSet& set : cut_sets_) sizes.insert(set.size());
+    for (const std::size_t size : sizes) {
+      if (symmetry_.add_symmetric_sets(cut_sets_, size, size == 1 ? SIZE_MAX : max_sets_)) continue;
+      result.is_truncated = true;
+      result.max_size_fully_searched = std::min(result.max_size_fully_searched, size - 1);
+      return;
+    }
+  }
+
   /// Searches breadth-first by order. A candidate is a set that is not yet a cut; any cut set that
   /// contains it also contains an element of each surviving path.
   void search(std::size_t& searched_order) {

@@ -24,6 +24,7 @@ struct MinimalCutOrPathSets {
   std::vector<ElementSet> sets;  ///< sorted by size, then lexicographically
   bool is_complete = true;       ///< false if sets beyond `max_order` or `max_sets` may exist
   std::size_t max_size_fully_searched = 0;
+  bool is_truncated = false;     ///< `max_sets` was reached, so larger sets than that are missing
   bool was_interrupted = false;  ///< the structure function threw `Interrupted`
 };
 

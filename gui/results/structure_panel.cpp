@@ -219,6 +219,10 @@ void StructurePanel::update_table() {
     note += "  " + tr("Cannot compute importance: %1.")
                        .arg(translate_message(s->why_no_probabilities.front()));
   }
+  if (overlay_ == StructureOverlay::cut_sets && s->cut_sets.is_truncated) {
+    note += "  " + tr("Too many cut sets to list; complete up to size %1.")
+                       .arg(s->cut_sets.max_size_fully_searched);
+  }
   note_label_->setText(note);
   if (table_->rowCount() > 0 && overlay_ == StructureOverlay::cut_sets)
     table_->setCurrentCell(0, 0);

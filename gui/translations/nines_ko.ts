@@ -4676,6 +4676,10 @@
         <translation>장애 조치에 시간이 들지 않는다면 %1 나인입니다.</translation>
     </message>
     <message>
+        <source>Too many cut sets to list; complete up to size %1.</source>
+        <translation>절단 집합이 너무 많아 크기 %1까지만 빠짐없이 표시합니다.</translation>
+    </message>
+    <message>
         <source>Not analysed: %1.</source>
         <translation>분석에서 제외: %1.</translation>
     </message>

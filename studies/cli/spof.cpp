@@ -82,7 +82,8 @@ Json service_json(const StructuralAnalysis& s) {
     cuts.push_back(cut);
   }
   json["minimal_cuts_complete"] = s.cut_sets.is_complete;
-  if (s.cut_sets.was_interrupted) json["searched_order"] = s.cut_sets.max_size_fully_searched;
+  if (s.cut_sets.was_interrupted || s.cut_sets.is_truncated)
+    json["searched_order"] = s.cut_sets.max_size_fully_searched;
   if (s.path_sets) {
     Json& paths = json["minimal_paths"] = Json::array();
     for (const ElementSet& path : s.path_sets->sets) paths.push_back(element_names_json(s, path));
@@ -170,6 +171,25 @@ std::string format_element_set(const StructuralAnalysis& s, const ElementSet& se
   });
 }
 
+std::string cut_set_list_remark(const StructuralAnalysis& s) {
+  const MinimalCutOrPathSets& cuts = s.cut_sets;
+  if (cuts.was_interrupted || cuts.is_truncated) {
+    return fmt::format("  {}; complete up to size {}",
+                       cuts.was_interrupted ? "search stopped" : "too many to list",
+                       cuts.max_size_fully_searched);
+  }
+  if (!s.outage_causes_outside_analysis.empty()) return "  among the causes that were analysed";
+  if (s.basic_events.size() > s.events_with_failure_data_count)
+    return "  among the components that have failure modes";
+  return cuts.is_complete ? "  complete list" : "  larger cut sets were not searched for";
+}
+
+std::string more_sets_line(const MinimalCutOrPathSets& list, const report::AnsiStyle& style) {
+  return style.and_n_more_line(
+      list.sets.size(), kMaxRows,
+      list.is_truncated ? " in --json; the list is truncated" : "; --json lists all");
+}
+
 std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& s,
                             const report::AnsiStyle& style) {
   const bool has_probability = s.why_no_probabilities.empty();
@@ -180,15 +200,9 @@ std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& 
       return s.cut_probability[a] > s.cut_probability[b];
     });
   }
-  std::string out = style.heading(
-      fmt::format("minimal cut sets up to size {}", result.options.max_cut_order),
-      s.cut_sets.was_interrupted ? fmt::format("  search stopped; complete up to size {}",
-                                               s.cut_sets.max_size_fully_searched)
-      : !s.outage_causes_outside_analysis.empty() ? "  among the causes that were analysed"
-      : s.basic_events.size() > s.events_with_failure_data_count
-          ? "  among the components that have failure modes"
-      : s.cut_sets.is_complete ? "  complete list"
-                               : "  larger cut sets were not searched for");
+  std::string out =
+      style.heading(fmt::format("minimal cut sets up to size {}", result.options.max_cut_order),
+                    cut_set_list_remark(s));
   if (!order.empty()) {
     out +=
         "  " +
@@ -202,7 +216,7 @@ std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& 
                             : std::string("  ")) +
            format_element_set(s, s.cut_sets.sets[i]) + "\n";
   }
-  out += style.and_n_more_line(order.size(), kMaxRows, "; --json lists all");
+  out += more_sets_line(s.cut_sets, style);
   if (order.empty()) out += "  none\n";
   return out;
 }
@@ -363,7 +377,7 @@ std::string format_service(const SpofResult& result, const StructuralAnalysis& s
                          "  the service is up if all components in any one row are up");
     for (const ElementSet& path : first_n(s.path_sets->sets, kMaxRows))
       out += "  " + format_element_set(s, path, ", ") + "\n";
-    out += style.and_n_more_line(s.path_sets->sets.size(), kMaxRows, "; --json lists all");
+    out += more_sets_line(*s.path_sets, style);
   }
   if (!s.importance.empty()) out += format_importance(s, style);
   return out;

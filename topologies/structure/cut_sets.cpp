@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <map>
+#include <numeric>
 #include <optional>
 #include <set>
 #include <string>
@@ -9,6 +10,7 @@
 #include <vector>
 
 #include "engine/base/interrupted.hpp"
+#include "engine/base/stable_sort.hpp"
 #include "engine/solve/loss_cut_sets.hpp"
 #include "topologies/structure/interchangeable.hpp"
 #include "topologies/structure/pool.hpp"
@@ -118,16 +120,41 @@ std::optional<MinimalCutOrPathSets> find_cuts_of_pool(Pool pool, const IsAvailab
       cuts.max_size_fully_searched = order;
       if (cuts.sets.size() >= options.max_cut_or_path_sets) break;
     }
-    const bool is_truncated =
-        !cuts.sets.empty() && cuts.sets.size() >= options.max_cut_or_path_sets;
-    if (is_truncated) cuts.max_size_fully_searched = cuts.sets.back().size() - 1;
-    cuts.is_complete = !is_truncated &&
+    cuts.is_truncated = !cuts.sets.empty() && cuts.sets.size() >= options.max_cut_or_path_sets;
+    if (cuts.is_truncated) cuts.max_size_fully_searched = cuts.sets.back().size() - 1;
+    cuts.is_complete = !cuts.is_truncated &&
                        (max_order == program->element_count ||
                         is_cut_set_list_complete(program->element_count, is_available, cuts.sets));
   } catch (const Interrupted&) {
     cuts.was_interrupted = true;
   }
   return cuts;
+}
+
+/// A truncated list is filled by size, not by probability. Adds the cut sets among the elements
+/// that are down most often, since the most probable of the missing sets consist of those.
+void add_cuts_of_least_reliable(const std::vector<BasicEvent>& elements,
+                                const IsAvailableFn& is_available, std::size_t max_order,
+                                MinimalCutOrPathSets& cuts) {
+  constexpr std::size_t kMaxElements = 16;
+  const auto down_probability = [&](std::uint32_t e) { return elements[e].down_probability; };
+  ElementSet worst(elements.size());
+  std::iota(worst.begin(), worst.end(), 0U);
+  sort_stably(worst, std::greater<>(), down_probability);
+  if (down_probability(worst.front()) == down_probability(worst.back())) return;
+  worst.resize(std::min(worst.size(), kMaxElements));
+  std::ranges::sort(worst);
+  std::vector<std::uint8_t> up(elements.size(), 1);
+  const auto is_available_with_others_up = [&](const std::vector<std::uint8_t>& worst_up) {
+    for (std::size_t i = 0; i < worst.size(); ++i) up[worst[i]] = worst_up[i];
+    return is_available(up);
+  };
+  for (ElementSet& set :
+       find_minimal_cuts(worst.size(), is_available_with_others_up, max_order).sets) {
+    for (std::uint32_t& element : set) element = worst[element];
+    const auto at = std::ranges::lower_bound(cuts.sets, set, is_smaller_set);
+    if (at == cuts.sets.end() || *at != set) cuts.sets.insert(at, std::move(set));
+  }
 }
 
 }  // namespace
@@ -153,6 +180,8 @@ void find_minimal_sets(const StructureFunction& function, const StructuralAnalys
                            : find_minimal_cuts(n, is_available, std::min(options.max_cut_order, n),
                                                options.max_cut_or_path_sets,
                                                find_interchangeable_events(function, elements));
+  if (analysis.cut_sets.is_truncated)
+    add_cuts_of_least_reliable(elements, is_available, options.max_cut_order, analysis.cut_sets);
   analysis.was_interrupted = analysis.cut_sets.was_interrupted;
   std::map<std::int64_t, std::string> reasons;
   for (const ElementSet& cut : analysis.cut_sets.sets) {
