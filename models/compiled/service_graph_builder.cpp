@@ -97,10 +97,15 @@ void ServingGraphBuilder::add_routes(const ServiceSpec& spec, std::vector<int>& 
   std::map<std::pair<bool, std::vector<ServiceSpec::Step>>, int> route_by_steps;
   for (const ServiceSpec::Path& path : spec.paths) {
     const int new_route = static_cast<int>(graph_->routes.size());
-    const int route =
-        path.miss_path
-            ? new_route
-            : route_by_steps.try_emplace({path.is_read, path.steps}, new_route).first->second;
+    int route = new_route;
+    if (path.miss_path) {
+      // Hits are merged exactly as their misses are, so that one `request_share` fits both.
+      int& hit_route = route_at(route_by_path[*path.miss_path]).hit_route;
+      if (hit_route < 0) hit_route = new_route;
+      route = hit_route;
+    } else {
+      route = route_by_steps.try_emplace({path.is_read, path.steps}, new_route).first->second;
+    }
     route_by_path.push_back(route);
     if (route != new_route) {
       route_at(route).offered_per_s += path.offered_per_s;
@@ -108,7 +113,6 @@ void ServingGraphBuilder::add_routes(const ServiceSpec& spec, std::vector<int>& 
     }
     graph_->routes.push_back(make_route(spec, path, route));
     route_sources_.emplace_back(&spec, &path);
-    if (path.miss_path) route_at(route_by_path[*path.miss_path]).hit_route = route;
     service.routes.push_back(route);
     service.is_read.push_back(path.is_read ? 1 : 0);
   }
