@@ -136,7 +136,7 @@ class DynamicQuorum final : public Reaction {
     for (const VoterSet partition : partitions(state)) {
       if (partition == 0) break;
       if ((partition & voters) != 0 &&
-          config_.rule.votes_of(partition) > config_.rule.votes_of(largest))
+          (largest == 0 || config_.rule.votes_of(partition) > config_.rule.votes_of(largest)))
         largest = partition;
     }
     return largest;

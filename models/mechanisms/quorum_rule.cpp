@@ -18,12 +18,17 @@ int QuorumRule::votes_of(VoterSet voters) const {
 }
 
 bool QuorumRule::has_majority(VoterSet present, VoterSet view) const {
-  const int surplus = 2 * votes_of(present & view) - votes_of(view);
+  // Only a forced quorum leaves a view without votes. Its members then have one vote each.
+  const bool is_forced = votes_of(view) == 0;
+  const auto count_votes = [&](VoterSet voters) {
+    return is_forced ? std::popcount(voters & ~witness) : votes_of(voters);
+  };
+  const int surplus = 2 * count_votes(present & view) - count_votes(view);
   if (surplus != 0 || !breaks_ties) return surplus > 0;
   if ((view & witness) != 0) return (present & witness) != 0;
   for (; view != 0; view &= view - 1) {
     const std::size_t voter = first_voter_of(view);
-    if (votes[voter] > 0) return (present & voter_bit(voter)) != 0;
+    if (is_forced || votes[voter] > 0) return (present & voter_bit(voter)) != 0;
   }
   return false;
 }

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include "tests/models/campaigns.hpp"
+#include "tests/models/mechanisms/failover_scenario.hpp"
 #include "tests/models/quorum_fixtures.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
@@ -338,6 +339,21 @@ TEST(DynamicQuorum, OnlyTheTieBreakerOfAPairIsASinglePointOfFailure) {
   };
   EXPECT_EQ(spofs_of(kWindows), "n-1");
   EXPECT_EQ(spofs_of(kGalera), "n-1n-2");
+}
+
+TEST(ForcedQuorum, NeedsNoMemberWithAVote) {
+  FailoverScenario run(R"(nines: 1
+domains: {main: {}}
+components: {users: {kind: client}, "n-[1..3]": {kind: node, domain: main}, remote: {kind: node}}
+groups:
+  g: {policy: quorum, members: [n-*, remote], votes: [1, 1, 1, 0], election: none,
+      dynamic_quorum: windows, recovery: 30min}
+services: {s: {from: users, through: g}}
+faults: [{of: main, when: {at: 1h}, for: 12h}, {of: remote, when: {at: 20h}, for: 1h}]
+)");
+  EXPECT_FALSE(run.at(89 * 60).is_up());
+  EXPECT_TRUE(run.at(91 * 60).is_up());
+  EXPECT_TRUE(run.at(20 * 3600 + 1).is_up());
 }
 
 }  // namespace
