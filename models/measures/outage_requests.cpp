@@ -118,7 +118,14 @@ void OutageObserver::update_request_rates(const ObserverRunView& snapshot, std::
 
 void OutageObserver::flush_request_totals(double t_s, std::uint32_t i) {
   accumulate_requests(t_s, i);
-  const RequestRatesAndTotals& requests = request_states_[i];
+  RequestRatesAndTotals& requests = request_states_[i];
+  // A long request may be cut off by several tasks or in several tiers, but it fails only once.
+  if (requests.has_in_flight_failures && requests.failed > requests.offered) {
+    AmountsById& by_cause = breakdowns_[i].failed_requests_by_cause;
+    for (const auto& [cause, failed] : by_cause)
+      by_cause[cause] *= requests.offered / requests.failed;
+    requests.failed = requests.offered;
+  }
   ServiceSummary& sums = summary_->services[i];
   sums.offered_requests += requests.offered;
   last_run_failed_requests_[i] = requests.failed;

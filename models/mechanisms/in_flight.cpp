@@ -4,6 +4,10 @@
 
 #include <fmt/format.h>
 
+#include "engine/random/arithmetic.hpp"
+#include "engine/random/numerics.hpp"
+#include "models/mechanisms/schedule.hpp"
+
 namespace nines {
 namespace {
 
@@ -14,6 +18,29 @@ constexpr double kProbeErrorShare = 1.0 / 1024;
 auto find_probe(const CompiledComponent& component) {
   return std::ranges::find(component.bad_release_errors, kProbeName,
                            &CompiledComponent::BadReleaseErrors::release);
+}
+
+/// Returns the requests that one stop cuts off, for each request per second. A request is no older
+/// than the time since its member last stopped, which is exponential for a random schedule.
+double mean_overrun_s(const Settings& settings, double rollouts_per_stop) {
+  // New requests keep arriving until the clients have followed.
+  const double time_to_finish_s =
+      std::max(0.0, settings.number("grace") - settings.number("clients_follow"));
+  const auto older_than = [&](double age_s) {
+    return settings.distribution("request_duration")->tail_integral(time_to_finish_s + age_s);
+  };
+  const Schedule schedule = schedule_of(settings);
+  if (schedule.is_one_off()) return older_than(0.0);
+  const double uptime_s = rollouts_per_stop * schedule.interval->mean();
+  if (!schedule.is_random()) return older_than(0.0) - older_than(uptime_s);
+  // Integrate over the logarithm of the age, because requests can be far shorter than the uptime.
+  constexpr double kLogOfOldest = 3.0;
+  constexpr double kLogRange = 24.0;
+  const auto at_log_distance = [&](double distance) {
+    const double age = arithmetic::exp(kLogOfOldest - distance);
+    return older_than(age * uptime_s) * age * arithmetic::exp(-age);
+  };
+  return older_than(0.0) - integrate_piecewise(at_log_distance, kLogRange);
 }
 
 }  // namespace
@@ -38,12 +65,9 @@ InFlightRequests::Probe InFlightRequests::probe_of(const CompiledComponent& comp
 }
 
 InFlightRequests::InFlightRequests(const std::string& name, const Settings& settings,
-                                   TimerId start_timer, std::vector<CompiledService>& services,
-                                   ModelBuilder& model) {
-  // New requests keep arriving until the clients have followed.
-  const double time_to_finish_s =
-      std::max(0.0, settings.number("grace") - settings.number("clients_follow"));
-  mean_overrun_s_ = settings.distribution("request_duration")->tail_integral(time_to_finish_s);
+                                   double rollouts_per_stop, TimerId start_timer,
+                                   std::vector<CompiledService>& services, ModelBuilder& model)
+    : mean_overrun_s_(mean_overrun_s(settings, rollouts_per_stop)) {
   for (CompiledService& service : services) {
     if (!service.has_load) continue;
     const MeasureId failed = model.add_measure(fmt::format("{}/cut off by {}", service.name, name));

@@ -34,8 +34,10 @@ class InFlightRequests {
                         const ModelBuilder& model);
 
   /// Adds a measure to each of the `services` that has a workload. `start_timer` starts the task.
-  InFlightRequests(const std::string& name, const Settings& settings, TimerId start_timer,
-                   std::vector<CompiledService>& services, ModelBuilder& model);
+  /// `rollouts_per_stop` exceeds 1 if each rollout stops only some of the members.
+  InFlightRequests(const std::string& name, const Settings& settings, double rollouts_per_stop,
+                   TimerId start_timer, std::vector<CompiledService>& services,
+                   ModelBuilder& model);
 
   /// Counts the requests of the probed components that will outlast the grace period. Call when
   /// their drain begins, while they still get their share of the requests.
@@ -48,7 +50,7 @@ class InFlightRequests {
     MeasureId failed_requests{};
   };
   std::vector<Service> services_;
-  double mean_overrun_s_ = 0.0;  ///< mean of max(0, request duration - time left to finish)
+  double mean_overrun_s_ = 0.0;  ///< requests that a stop cuts off, divided by the request rate
 };
 
 }  // namespace nines

@@ -58,6 +58,7 @@ void RequestMetricsAccumulator::add_in_flight_failures(const CompiledService& se
 
 ExactService::LoadMetrics RequestMetricsAccumulator::metrics() const {
   ExactService::LoadMetrics result = sums_;
+  result.failed_requests_per_s = std::min(result.failed_requests_per_s, offered_per_s_);
   result.unserved_fraction =
       offered_per_s_ > 0 ? result.failed_requests_per_s / offered_per_s_ : 0.0;
   if (finite_response_requests_per_s_ > 0)

@@ -137,5 +137,14 @@ TEST(RequestsInFlight, AreCountedByTheMarkovChain) {
   EXPECT_NEAR(failed_per_s * 100 * 86400, 200 * 15, 1.0);
 }
 
+/// With exponential times between stops, a request of duration D meets one with 1 - exp(-D / mean).
+TEST(RequestsInFlight, FailOnlyOnceHoweverLongTheyTake) {
+  const std::string yaml =
+      restarted_servers_yaml("request_duration: 300d", "policy: active_active", "{mean: 100d}");
+  const auto system = compile(topology_from_yaml(yaml), DistributionForm::memoryless);
+  EXPECT_NEAR(solve_exact(*system, {}).services[0].load->failed_requests_per_s,
+              200 * (1 - std::exp(-3.0)), 0.5);
+}
+
 }  // namespace
 }  // namespace nines::test::in_flight_test
