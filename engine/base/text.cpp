@@ -103,6 +103,12 @@ std::string normalize_text(std::string bytes) {
   return out;
 }
 
+std::string without_control_characters(std::string text) {
+  std::ranges::replace_if(
+      text, [](unsigned char c) { return c < ' ' || c == 0x7F; }, ' ');
+  return text;
+}
+
 std::string double_quoted(std::string_view text) {
   std::string out = "\"";
   for (const char c : text) {

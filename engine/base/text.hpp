@@ -12,6 +12,9 @@ namespace nines {
 /// (Python's `json.dump`). Invalid bytes are left for the parser to report.
 std::string normalize_text(std::string bytes);
 
+/// Replaces each control character with a space, so that `text` is safe in a terminal and in XML.
+std::string without_control_characters(std::string text);
+
 /// Returns `text` in double quotes, escaped for YAML and Graphviz.
 std::string double_quoted(std::string_view text);
 

@@ -158,7 +158,8 @@ class HomeworkGrader {
         "{}{}: {} of {}\n", style_.bold(file),
         homework.student_name.empty()
             ? ""
-            : " (" + report::truncate_text(replace_control_chars(homework.student_name), 60) + ")",
+            : " (" + report::truncate_text(without_control_characters(homework.student_name), 60) +
+                  ")",
         score.points, score.max_points);
     for (std::size_t i = 0; i < grades.size(); ++i) {
       const std::optional<Grade>& grade = grades[i];
@@ -178,13 +179,6 @@ class HomeworkGrader {
   const std::vector<Row>& csv_rows() const { return csv_rows_; }
 
  private:
-  /// Replaces control characters, so that a student's text cannot send terminal escape sequences.
-  static std::string replace_control_chars(std::string text) {
-    std::ranges::replace_if(
-        text, [](unsigned char c) { return c < ' '; }, ' ');
-    return text;
-  }
-
   std::string format_step_grade(std::size_t step_index, const StudentStepAttempt& attempt,
                                 const Grade& grade, bool is_single_step) const {
     const LessonStep& step = lesson_.steps[step_index];
@@ -193,7 +187,7 @@ class HomeworkGrader {
     const std::string effort = is_single_step ? "" : step_text.checks_and_hints_text(attempt);
     const std::string line =
         fmt::format("{}. {}: {}{}", step_index + 1, step.title,
-                    answer.empty() ? "not answered" : replace_control_chars(answer),
+                    answer.empty() ? "not answered" : without_control_characters(answer),
                     effort.empty() ? "" : " (" + effort + ")");
     return "  " + with_pass_fail_mark(style_, earns_point(attempt, grade), line) + "\n" +
            (step.action == StepAction::design_exercise && !answer.empty()

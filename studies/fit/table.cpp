@@ -597,7 +597,7 @@ class LifetimeReader {
 
   LifetimeGroup& find_or_add_group(std::string_view name) {
     const auto [it, inserted] = group_index_by_name_.emplace(name, result_.groups.size());
-    if (inserted) result_.groups.push_back({std::string(name), {}, {}});
+    if (inserted) result_.groups.push_back({without_control_characters(std::string(name)), {}, {}});
     return result_.groups[it->second];
   }
 
