@@ -96,7 +96,8 @@ class WorstSingleFailureCollector {
                outcome.downtime_s > self_recovering_outages_[element.name].duration_s) {
       self_recovering_outages_[element.name] = {
           element.name, outcome.downtime_s,
-          ended_by_for_recovery_step(outcome.awaited_recovery_step)};
+          ended_by_for_recovery_step(outcome.awaited_recovery_step),
+          outcome.awaited_recovery_step == "newest copy"};
     }
   }
 

@@ -20,6 +20,7 @@ struct SelfRecoveringOutage {
   /// Outage length for the worst failure mode, with mean delays and the likeliest random outcomes.
   double duration_s = 0.0;
   EndedBy ended_by = EndedBy::recovery;
+  bool waits_for_stale_promotion = false;  ///< only replicas with missing writes are left
 };
 const char* name_of(SelfRecoveringOutage::EndedBy ended_by);
 

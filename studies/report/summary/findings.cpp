@@ -73,8 +73,10 @@ std::vector<std::string> describe_transient_outages(const Localiser& i18n,
                                                     std::size_t max_phrases) {
   std::vector<std::pair<std::string, std::vector<std::string>>> components_by_phrase;
   for (const SelfRecoveringOutage& pause : pauses) {
-    const std::string phrase = i18n("{0} {1}", "{1} {0}", i18n.rough_duration(pause.duration_s),
-                                    outage_end_reason_text(i18n, pause.ended_by));
+    std::string phrase = i18n("{0} {1}", "{1} {0}", i18n.rough_duration(pause.duration_s),
+                              outage_end_reason_text(i18n, pause.ended_by));
+    if (pause.waits_for_stale_promotion)
+      phrase += i18n(" (delayed by `stale_promotion`)", "(`stale_promotion` 대기)");
     auto match = std::ranges::find(components_by_phrase, phrase,
                                    [](const auto& entry) { return entry.first; });
     if (match == components_by_phrase.end())
