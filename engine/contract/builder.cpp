@@ -145,6 +145,12 @@ VariableId ModelBuilder::add_variable(VariableSpec spec) {
   return VariableId(static_cast<std::uint32_t>(model_.variables.size() - 1));
 }
 
+VariableId ModelBuilder::add_bookkeeping_variable(VariableSpec spec) {
+  const VariableId id = add_variable(std::move(spec));
+  model_.variables.back().is_bookkeeping = true;
+  return id;
+}
+
 SignalId ModelBuilder::find_or_add_flag_signal(VariableId id, std::optional<int> required_value,
                                                std::string name) {
   StateVariable& variable = model_.variables[index(id)];

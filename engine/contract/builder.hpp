@@ -99,6 +99,7 @@ class ModelBuilder {
   SignalId all_of(std::string name, const std::vector<SignalId>& inputs);
   SignalId any_of(std::string name, const std::vector<SignalId>& inputs);
   VariableId add_variable(VariableSpec spec);
+  VariableId add_bookkeeping_variable(VariableSpec spec);  ///< see `StateVariable`
   SignalId nonzero_signal(VariableId);
   SignalId equals_signal(VariableId, int value);
   VariableId variable_tested_by(SignalId flag) const;

@@ -304,6 +304,9 @@ struct StateVariable {
   }
   /// For a variable whose value identifies a failure mode: value i is entry i - 1 here; 0 is none.
   std::vector<FailureModeId> failure_mode_by_value;
+  /// True if the value only repeats other variables, or is overwritten before it matters again.
+  /// Rare-event sampling then ignores it when it compares states.
+  bool is_bookkeeping = false;
 };
 
 /// Derives signals and numbers that a gate cannot express, such as reachability or served load.

@@ -959,6 +959,10 @@
    <translation>규칙이 비교하는 장애 도메인(예: `zone-*`, Kubernetes의 `topologyKey`). 각 호스트는 이 가운데 정확히 하나에 속해야 합니다. 기본값: 호스트끼리 비교합니다.</translation>
   </message>
   <message>
+   <source>Members that never take the virtual IP from a running master, although `preempt` is on (keepalived.conf(5), `nopreempt`).</source>
+   <translation>`preempt`가 켜져 있어도 동작 중인 마스터에게서 가상 IP를 가져오지 않는 구성원(keepalived.conf(5), `nopreempt`).</translation>
+  </message>
+  <message>
    <source>How long a higher-priority member waits before it takes the virtual IP from a running master. It does not wait if there is no master. Default: 0 (keepalived.conf(5), `preempt_delay`).</source>
    <translation>우선순위가 더 높은 구성원이 동작 중인 마스터에게서 가상 IP를 가져오기 전에 기다리는 시간. 마스터가 없으면 기다리지 않습니다. 기본값: 0(keepalived.conf(5), `preempt_delay`).</translation>
   </message>

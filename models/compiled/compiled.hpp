@@ -72,6 +72,8 @@ struct CompiledComponent {
       placed_on_host_signals;  ///< by candidate host: true while placed on that host
   std::vector<const CompiledComponent*> candidate_hosts;  ///< as in `placed_on_host_signals`
   VariableId host_number = kNone<VariableId>;  ///< 1 + index into `candidate_hosts`; 0: not placed
+  /// Change when its host stops it in an orderly way, even if that host was not usable before.
+  std::vector<SignalId> stopped_by_host_signals;
   /// Returns null if the component is not placed, or does not run on hosts.
   const CompiledComponent* current_host(const StateView& state) const {
     const int number = host_number == kNone<VariableId> ? 0 : state.variable(host_number);

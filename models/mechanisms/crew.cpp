@@ -253,8 +253,8 @@ std::vector<VariableId> compile_queueing_crew(const std::string& prefix, const S
     job_config.affected_services_up = job.affected_services_up;
     job_config.phase = model.add_variable(
         {job_name + "/state", 0, static_cast<int>(IncidentPhase::in_progress), 0});
-    job_config.next_in_queue =
-        model.add_variable({job_name + "/next", 0, job_count, 0, watches.failure_modes});
+    job_config.next_in_queue = model.add_bookkeeping_variable(
+        {job_name + "/next", 0, job_count, 0, watches.failure_modes});
     job_config.queue_index = queue_by_urgency.at(urgency(job));
     states.push_back(job_config.phase);
     config.jobs.push_back(job_config);
@@ -262,8 +262,10 @@ std::vector<VariableId> compile_queueing_crew(const std::string& prefix, const S
   for (std::size_t q = 0; q < queue_count; ++q) {
     const std::string queue_name = prefix + "/queue-" + std::to_string(q + 1);
     config.queues_by_urgency.push_back(
-        {model.add_variable({queue_name + "/head", 0, job_count, 0, watches.failure_modes}),
-         model.add_variable({queue_name + "/tail", 0, job_count, 0, watches.failure_modes})});
+        {model.add_bookkeeping_variable(
+             {queue_name + "/head", 0, job_count, 0, watches.failure_modes}),
+         model.add_bookkeeping_variable(
+             {queue_name + "/tail", 0, job_count, 0, watches.failure_modes})});
   }
   add_spare_stock(prefix, crew, job_count, config, model);
   add_on_call_delays(prefix, crew, jobs, config, model);

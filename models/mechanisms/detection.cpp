@@ -269,6 +269,9 @@ Parameter vrrp_option() {
        boolean("preempt",
                "Whether a higher-priority member takes the virtual IP back when it recovers.")
            .by_default("true", "RFC 5798, section 6.1"),
+       names("nopreempt", "member",
+             "Members that never take the virtual IP from a running master, although `preempt` is "
+             "on (keepalived.conf(5), `nopreempt`)."),
        quantity("preempt_delay", Dimension::duration,
                 "How long a higher-priority member waits before it takes the virtual IP from a "
                 "running master. It does not wait if there is no master. Default: 0 "
@@ -461,6 +464,8 @@ void configure_vrrp(const Settings& settings, std::size_t member_count,
   vrrp.preempt_delay_s = detection.vrrp_preempt_delay_s = settings.number_or("preempt_delay", 0.0);
   detection.is_by_peers = true;
   detection.vrrp_preempts = settings.boolean("preempt");
+  for (const LocatedName& name : settings.names("nopreempt"))
+    detection.vrrp_members_without_preemption.push_back(name.name);
   if (settings.has("tracks")) {
     detection.vrrp_tracked_modes.emplace();
     for (const LocatedName& name : settings.names("tracks"))

@@ -115,6 +115,7 @@ struct DetectionConfig {
   /// Longest extra delay of a returning VRRP member, whose tracked script must succeed first.
   double max_track_script_delay_s = 0.0;
   bool vrrp_preempts = false;
+  std::vector<std::string> vrrp_members_without_preemption;
   /// With VRRP: the failure modes that a tracked script detects. Other failures that leave the host
   /// alive go undetected. nullopt: any failure stops the advertisements.
   std::optional<std::vector<std::string>> vrrp_tracked_modes;

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/lists.hpp"
 #include "models/mechanisms/detection.hpp"
 
 namespace nines {
@@ -46,7 +47,7 @@ DetectionTimerRescaler::DetectionTimerRescaler(
   }
   if (delays_differ) {
     symptom_at_timer_start_ =
-        model.add_variable({name + "/began", 0, static_cast<int>(kSymptomCount), 0});
+        model.add_bookkeeping_variable({name + "/began", 0, static_cast<int>(kSymptomCount), 0});
   }
 }
 
@@ -125,7 +126,9 @@ ObservedSymptom SymptomClassifier::classify(const StateView& state, bool usable)
 std::vector<SignalId> SymptomClassifier::domain_and_host_signals() const {
   std::vector<SignalId> signals;
   if (domains_up_ != kNone<SignalId>) signals.push_back(domains_up_);
-  if (guest_ != nullptr) signals.push_back(guest_->host_usable);
+  if (guest_ == nullptr) return signals;
+  signals.push_back(guest_->host_usable);
+  append(signals, guest_->stopped_by_host_signals);
   return signals;
 }
 

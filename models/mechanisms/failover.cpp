@@ -3,10 +3,14 @@
 #include <algorithm>
 #include <utility>
 
+#include "engine/base/check.hpp"
+#include "engine/base/hash.hpp"
 #include "models/mechanisms/failover_choices.hpp"
 
 namespace nines {
 namespace {
+
+constexpr int kMaxPasses = 10'000;
 
 class Failover final : public Reaction, private FailoverChoices {
  public:
@@ -31,22 +35,11 @@ class Failover final : public Reaction, private FailoverChoices {
     }
     Demotion demotion;
     if (why.kind == WakeReason::Kind::timer) demotion = on_timer(context, why);
-    if (config_.has_fence_devices) advance_fencing(context, demotion);
-    abort_failovers_to_unready_standbys(context);
-    if (config_.has_mark_up_delay) {
-      for (const Member& member : config_.members)
-        update_recovery_detection(context, member, demotion.member);
+    if (config_.settles_in_one_pass) {
+      update_roles(context, demotion);
+    } else {
+      settle_roles(context, demotion);
     }
-    if (config_.uses_fencing) {
-      for (const Member& member : config_.members) update_has_heard_peer(context, member);
-    }
-    if (config_.requires_quorum) rejoin_if_quorum_regained(context);
-    cancel_manual_failover_if_recovered(context);
-    if (config_.has_promotion_rules) cancel_needless_manual_failovers(context, demotion);
-    if (config_.switchover_count != kNone<MeasureId>) start_switchover(context);
-    fill_active_roles(context, demotion);
-    resolve_split_brain(context);
-    if (config_.has_promotion_rules) remember_role_holders(context);
     for (const Member& member : config_.members) update_detection(context, member);
     if (config_.has_failback) {
       for (const Member& member : config_.members) update_failback_timer(context, member);
@@ -251,6 +244,47 @@ class Failover final : public Reaction, private FailoverChoices {
   }
 
   // ---- Role changes that need no timer ----
+
+  /// Repeats `update_roles` until it changes nothing, since a later rule can enable an earlier one.
+  void settle_roles(ReactionContext& context, Demotion demotion) const {
+    std::uint64_t roles = hash_roles(context);
+    for (int pass = 0;; ++pass) {
+      CHECK(pass < kMaxPasses, "the roles do not settle");
+      update_roles(context, std::exchange(demotion, {}));
+      const std::uint64_t before = std::exchange(roles, hash_roles(context));
+      if (roles == before) return;
+    }
+  }
+  std::uint64_t hash_roles(const StateView& state) const {
+    std::uint64_t hash = 0;
+    for (const Member& member : config_.members) {
+      int bits = failover_state_of(state, member);
+      for (const VariableId flag :
+           {member.is_active, member.is_superseded, member.is_marked_up, member.has_heard_peer})
+        bits = 2 * bits + state.variable(flag);
+      hash = hash_mix(hash, static_cast<std::uint64_t>(bits));
+    }
+    return hash;
+  }
+
+  void update_roles(ReactionContext& context, Demotion demotion) const {
+    if (config_.has_fence_devices) advance_fencing(context, demotion);
+    abort_failovers_to_unready_standbys(context);
+    if (config_.has_mark_up_delay) {
+      for (const Member& member : config_.members)
+        update_recovery_detection(context, member, demotion.member);
+    }
+    if (config_.uses_fencing) {
+      for (const Member& member : config_.members) update_has_heard_peer(context, member);
+    }
+    if (config_.requires_quorum) rejoin_if_quorum_regained(context);
+    cancel_manual_failover_if_recovered(context);
+    if (config_.has_promotion_rules) cancel_needless_manual_failovers(context, demotion);
+    if (config_.switchover_count != kNone<MeasureId>) start_switchover(context);
+    fill_active_roles(context, demotion);
+    resolve_split_brain(context);
+    if (config_.has_promotion_rules) remember_role_holders(context);
+  }
 
   void abort_failovers_to_unready_standbys(ReactionContext& context) const {
     for (const Member& member : config_.members) {

@@ -70,6 +70,7 @@ struct FailoverConfig {
     DetectionTimerRescaler detection_rescaler;
     DistributionId failover_time{};
     DistributionId vacancy_fill_time{};  ///< replaces `failover_time` in kFillingVacancy
+    bool may_preempt = true;             ///< false: it never takes the role from a running member
     DistributionId failback_delay{};     ///< wait before the member gets its role back
     std::vector<SignalId> can_reach;
     SignalId can_reach_witness = kNone<SignalId>;
@@ -108,6 +109,7 @@ struct FailoverConfig {
   double fail_on_demand_probability = 0.0;
   bool has_promotion_rules = false;  ///< `failover_to` or `failover_depends_on` is set
   bool has_failback = false;
+  bool settles_in_one_pass = false;  ///< no rule of a role change can enable an earlier rule
   bool failback_is_manual = false;
   DistributionId failback_outage_time{};
   DistributionId false_alarm_interval = kNone<DistributionId>;

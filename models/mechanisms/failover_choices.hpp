@@ -96,7 +96,7 @@ class FailoverChoices : protected FailoverQueries {
   /// True if `other` is active and has a lower priority than `member`. With peer detection, both
   /// must also hear each other's heartbeats.
   bool can_fail_back_from(const StateView& state, const Member& other, const Member& member) const {
-    if (!holds_role(state, other)) return false;
+    if (!member.may_preempt || !holds_role(state, other)) return false;
     // Preempting a master whose tracking script has failed is a failover, not a failback.
     if (!is_usable_with_data(state, other) &&
         (!is_failed_but_advertising(state, other) || has_weighted_script_failed(state, other)))
@@ -140,7 +140,7 @@ class FailoverChoices : protected FailoverQueries {
     for (const Member& member : config_.members) {
       if (failover_state_of(state, member) == kStandby && can_become_active(state, member) &&
           is_not_leaving(state, member) && seems_able_to_serve(state, member) &&
-          priority_of(state, member) > priority_of(state, master)) {
+          member.may_preempt && priority_of(state, member) > priority_of(state, master)) {
         return &member;
       }
     }

@@ -372,6 +372,13 @@ HostedComponent place_on_host(CompiledComponent& component,
     runs_on_host.push_back(model.add_gate("on usable host", 2, {is_on_host, hosts[h]->usable}));
     component.depends_on.push_back(hosts[h]);
   }
+  component.stopped_by_host_signals = {model.equals_signal(hosted.current_host_number, 0)};
+  // Only a component that cannot move stays on a host that is out of service.
+  if (const CompiledComponent& host = *hosts[first_host]; host.in_service != kNone<SignalId>) {
+    for (const SignalId signal : {host.in_service, host.up, host.domains_up}) {
+      if (signal != kNone<SignalId>) component.stopped_by_host_signals.push_back(signal);
+    }
+  }
   hosted.candidate_hosts = std::move(hosts);
   component.host_number = hosted.current_host_number;
   component.placed_on_host_signals = hosted.is_on_host;
@@ -427,10 +434,10 @@ void HostCluster::add_counters(const std::vector<std::size_t>& first_hosts, Mode
     const bool shares_hosts = g > 0 && candidates == problem.guests[g - 1].hosts;
     slots_.push_back({shares_hosts ? slots_.back().hosts : std::span(candidates),
                       guests[g].current_host_number, waits[g],
-                      model.add_variable({component.name + "/wake", 0, 1, 0})});
+                      model.add_bookkeeping_variable({component.name + "/wake", 0, 1, 0})});
   }
   for (std::size_t h = 0; h < hosts.size(); ++h) {
-    const VariableId count = model.add_variable(
+    const VariableId count = model.add_bookkeeping_variable(
         {hosts[h]->name + "/guests", 0, static_cast<int>(guests.size()), initial_counts[h]});
     host_slots_.push_back({count, hosts[h]->usable, hosts[h]->not_leaving});
   }

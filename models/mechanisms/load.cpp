@@ -65,6 +65,7 @@ class LoadGrowth final : public Reaction {
         month_length_(month_length) {}
 
   void wake(ReactionContext& context, WakeReason why) const override {
+    if (context.is_pending(month_timer_)) return;
     for (std::size_t d = 0; why.is(month_timer_) && d < month_counter_bits_.size(); ++d) {
       const int bit = context.variable(month_counter_bits_[d]);
       context.set(month_counter_bits_[d], 1 - bit);

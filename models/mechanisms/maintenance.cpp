@@ -385,9 +385,9 @@ void add_rollout_phase_counters(RollingUpdateConfig& config, const std::string& 
   const auto member_count = static_cast<int>(config.members.size());
   for (int phase = RollingUpdateConfig::kIdle; phase <= RollingUpdateConfig::kUpdating; ++phase) {
     const int initial_count = phase == RollingUpdateConfig::kIdle ? member_count : 0;
-    config.phase_count[static_cast<std::size_t>(phase)] = model.add_variable(
+    config.phase_count[static_cast<std::size_t>(phase)] = model.add_bookkeeping_variable(
         {fmt::format("{}/count {}", prefix, phase), 0, member_count, initial_count});
-    config.first_member_in_phase[static_cast<std::size_t>(phase)] = model.add_variable(
+    config.first_member_in_phase[static_cast<std::size_t>(phase)] = model.add_bookkeeping_variable(
         {fmt::format("{}/from {}", prefix, phase), 0, member_count, member_count - initial_count});
   }
 }
@@ -424,8 +424,8 @@ void add_member_selection(RollingUpdateConfig& config, const std::string& prefix
                  : order == "declared" ? RollingUpdateConfig::UpdateOrder::declared
                                        : RollingUpdateConfig::UpdateOrder::failed_first;
   if (config.members_per_rollout < static_cast<int>(member_count) && order != "random") {
-    config.next_member_index =
-        model.add_variable({prefix + "/next", 0, static_cast<int>(member_count) - 1, 0});
+    config.next_member_index = model.add_bookkeeping_variable(
+        {prefix + "/next", 0, static_cast<int>(member_count) - 1, 0});
   }
 }
 
@@ -476,8 +476,12 @@ std::optional<NoticeAndRollbackTimers> compile_maintenance(
                            settings.has("bad") ? "releases" : "planned work");
   config.waits_for_standby = settings.boolean("waits");
   config.announce_drain = settings.boolean("announced");
-  if (settings.has("request_duration"))
-    config.in_flight.emplace(name, settings, config.rollout_start_timer, services, model);
+  if (settings.has("request_duration")) {
+    const double rollouts_per_stop =
+        static_cast<double>(member_count) / members_per_rollout(settings, member_count);
+    config.in_flight.emplace(name, settings, rollouts_per_stop, config.rollout_start_timer,
+                             services, model);
+  }
   if (settings.has("deadline")) add_drain_deadline(config, settings.map("deadline"), model);
   if (has_notice(settings)) {
     // Interruptions can overlap, and so cause an outage even if nothing ever fails.

@@ -52,7 +52,7 @@ class OverloadTracker final : public Reaction {
         config_.breaker_timer != kNone<TimerId> && why.is(config_.breaker_timer);
     if (breaker_closes || why.is(config_.timeouts_end_timer) || why.is(config_.queue_empty_timer))
       mark_responses_in_time(context);
-    if (config_.is_running != kNone<VariableId>) update_overload_restart(context, why);
+    if (config_.is_running != kNone<VariableId>) restart_if_due(context, why);
     const GroupUsage usage =
         GroupUsage::read_from_state(context, config_.usage_source, config_.usage_offset);
     set_serving_member_count(context, static_cast<int>(usage.up_member_count));
@@ -77,6 +77,7 @@ class OverloadTracker final : public Reaction {
     update_queue_delay_timer(
         context, config_.queue_empty_timer, 0.0,
         context.variable(config_.has_backlog) != 0 && !breaker_open && delay_growth_rate < 0);
+    if (config_.is_running != kNone<VariableId>) update_restart_timer(context);
   }
 
   void declare_randomness(DeclaredRandomness& sources) const override {
@@ -132,7 +133,7 @@ class OverloadTracker final : public Reaction {
   }
 
   /// Restarts all members after `restart_delay` of overload, which discards the queued requests.
-  void update_overload_restart(ReactionContext& context, WakeReason why) const {
+  void restart_if_due(ReactionContext& context, WakeReason why) const {
     if (why.is(config_.restart_done_timer)) context.set(config_.is_running, 1);
     if (why.is(config_.restart_timer)) {
       context.set(config_.is_running, 0);
@@ -141,6 +142,8 @@ class OverloadTracker final : public Reaction {
       context.set_level(config_.queue_delay, 0.0);
       context.start(config_.restart_done_timer, config_.restart_time);
     }
+  }
+  void update_restart_timer(ReactionContext& context) const {
     if (context.variable(config_.answers_in_time) != 0 ||
         context.variable(config_.has_backlog) == 0) {
       context.cancel(config_.restart_timer);

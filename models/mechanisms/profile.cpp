@@ -47,6 +47,7 @@ class WeeklyProfileStepper final : public Reaction {
       context.set(current_step_, next);
       context.set(current_level_index_, steps_[static_cast<std::size_t>(next)].level_index);
     }
+    if (context.is_pending(step_timer_)) return;
     context.start(step_timer_,
                   steps_[static_cast<std::size_t>(context.variable(current_step_))].duration);
   }
@@ -190,7 +191,7 @@ VariableId compile_weekly_profile(const std::string& prefix, const WeeklyProfile
   const int step_count = static_cast<int>(profile.segments.size());
   const int level_count = static_cast<int>(profile.distinct_levels.size());
   const VariableId step =
-      model.add_variable({prefix + "/profile/step", 0, std::max(1, step_count - 1), 0});
+      model.add_bookkeeping_variable({prefix + "/profile/step", 0, std::max(1, step_count - 1), 0});
   const VariableId level =
       model.add_variable({prefix + "/profile", 0, std::max(1, level_count - 1), 0});
   if (step_count == 1) return level;

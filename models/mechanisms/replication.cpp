@@ -425,11 +425,8 @@ class Replication final : public Reaction, private ReplicationQueries {
           disconnect(c, m);
         } else if (uses_snapshots(m)) {
           if (!connected) c.cancel(replica.transfer_timer);
-        } else if (connected && replica.mode != SyncMode::synchronous &&
-                   write_rates(c).primary_per_s > replica.max_writes_per_s) {
-          add_unreceived_writes_to_backlog(c, m);
-          mark_behind(c, m);
-          c.set(replica.sync_state, Config::kCatchingUp);
+        } else if (connected) {
+          fall_behind_if_too_slow(c, m);
         }
         break;
       case Config::kCatchingUp:
@@ -448,7 +445,18 @@ class Replication final : public Reaction, private ReplicationQueries {
       c.set(replica.sync_state, Config::kCatchingUp);
     } else {
       mark_in_sync(c, m);
+      if (!uses_snapshots(m)) fall_behind_if_too_slow(c, m);
     }
+  }
+
+  void fall_behind_if_too_slow(ReactionContext& c, Size m) const {
+    const Member& replica = member(m);
+    if (replica.mode == SyncMode::synchronous ||
+        write_rates(c).primary_per_s <= replica.max_writes_per_s)
+      return;
+    add_unreceived_writes_to_backlog(c, m);
+    mark_behind(c, m);
+    c.set(replica.sync_state, Config::kCatchingUp);
   }
 
   void update_can_acknowledge(ReactionContext& c) const {

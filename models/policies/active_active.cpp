@@ -251,8 +251,8 @@ SignalId add_member_rotation_reaction(const CompiledGroup& group, const PolicyIn
   config.no_undetected_failure = model.variable_tested_by(group.downtime_phases[2 * i].first);
   config.no_undetected_recovery = model.variable_tested_by(group.downtime_phases[2 * i + 1].first);
   config.detection_count = group.failover_measures.monitored[i].detections;
-  config.last_symptom =
-      model.add_variable({group.name + "/looked/" + member.name(), 0, kAnnouncedDrainSymptom, 0});
+  config.last_symptom = model.add_bookkeeping_variable(
+      {group.name + "/looked/" + member.name(), 0, kAnnouncedDrainSymptom, 0});
   config.detection_timer = model.add_timer(prefix + "/notice");
   config.mark_up_timer = model.add_timer(prefix + "/back");
   for (std::size_t k = 0; k < kSymptomCount; ++k) {

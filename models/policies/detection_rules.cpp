@@ -131,8 +131,14 @@ void GroupValidator::check_vrrp(const Settings& vrrp) const {
              fmt::format("write priorities: [{}]", fmt::join(descending, ", ")));
     }
   }
-  if (vrrp.has("preempt") && !vrrp.boolean("preempt"))
-    report_no_effect(vrrp, "preempt_delay", "'preempt' is false", "write preempt: true");
+  if (vrrp.has("preempt") && !vrrp.boolean("preempt")) {
+    for (const char* key : {"preempt_delay", "nopreempt"})
+      report_no_effect(vrrp, key, "'preempt' is false", "write preempt: true");
+  }
+  for (const LocatedName& name : vrrp.names("nopreempt")) {
+    if (!group_.has_member(name.name))
+      report(name.span, fmt::format("'{}' is not a member of group '{}'", name.name, group_.name));
+  }
   if (!vrrp.has("tracks") || vrrp_tracks_nothing(vrrp)) {
     for (const char* key : {"script_interval", "script_fall", "script_weight"}) {
       report_no_effect(vrrp, key, vrrp.has("tracks") ? "'tracks' is none" : "'tracks' is not set",

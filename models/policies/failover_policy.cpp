@@ -7,6 +7,7 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/lists.hpp"
 #include "models/mechanisms/failover.hpp"
 #include "models/mechanisms/maintenance.hpp"
 #include "models/policies/failover_rules.hpp"
@@ -202,7 +203,8 @@ void add_member_timers_and_variables(const CompiledGroup& group,
   }
   member_config.has_heard_peer = model.add_variable({prefix + "/joined", 0, 1, 1});
   member_config.is_marked_up = model.add_variable({prefix + "/known", 0, 1, 1});
-  member_config.last_symptom = model.add_variable({prefix + "/looked", 0, kFalseAlarmSymptom, 0});
+  member_config.last_symptom =
+      model.add_bookkeeping_variable({prefix + "/looked", 0, kFalseAlarmSymptom, 0});
   if (config.has_mark_up_delay) member_config.mark_up_timer = model.add_timer(prefix + "/back");
   if (config.requires_quorum && !settings.boolean("goes_on")) {
     member_config.step_down_timer = model.add_timer(prefix + "/step down");
@@ -295,10 +297,10 @@ void add_shard_votes(const PolicyInputs& inputs, FailoverConfig& config, WatchLi
   }
 }
 
-/// True if one call of the reaction handles any number of simultaneous changes. Otherwise a second
-/// call may act on the end of a split brain, on an unreachable successor that was just marked down,
+/// True if one pass over the rules handles any number of simultaneous changes. Otherwise a second
+/// pass may act on the end of a split brain, on an unreachable successor that was just marked down,
 /// or on a promotion rule; or the reaction must know that a planned stop has ended.
-bool settles_in_one_wake(const CompiledGroup& group, const FailoverConfig& config) {
+bool settles_in_one_pass(const CompiledGroup& group, const FailoverConfig& config) {
   return !config.detection_by_peers && !(config.has_mark_up_delay && group.has_network) &&
          !config.has_promotion_rules &&
          std::ranges::all_of(config.members, [](const FailoverConfig::Member& member) {
@@ -353,6 +355,8 @@ void add_failover_reaction(CompiledGroup& group, const PolicyInputs& inputs,
   for (std::size_t i = 0; i < group.members.size(); ++i) {
     config.members.push_back(make_failover_member(group, inputs, settings, options, detection,
                                                   config, i, watches, model));
+    config.members.back().may_preempt =
+        !contains(detection.vrrp_members_without_preemption, group.members[i].name());
     group.add_crew_task(settings.crew_name_at("manual_failover"),
                         config.members.back().activation_timer, config.manual_failover_time);
   }
@@ -362,7 +366,7 @@ void add_failover_reaction(CompiledGroup& group, const PolicyInputs& inputs,
   if (group.members_may_be_drained()) {
     config.switchover_count = group.add_measure(kSwitchovers, model);
   }
-  watches.coalesce_wakes = settles_in_one_wake(group, config);
+  watches.coalesce_wakes = config.settles_in_one_pass = settles_in_one_pass(group, config);
   model.add_reaction(group.name + "#roles", make_failover(std::move(config)), std::move(watches));
 }
 

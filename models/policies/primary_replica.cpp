@@ -250,7 +250,7 @@ void apply_stale_promotion_setting(ReplicationConfig& config, const Settings& se
 void add_replication_variables(ReplicationConfig& config, const std::string& group,
                                ModelBuilder& model) {
   const int members = static_cast<int>(config.members.size());
-  config.primary_index = model.add_variable({group + "/head", 0, members - 1, 0});
+  config.primary_index = model.add_bookkeeping_variable({group + "/head", 0, members - 1, 0});
   config.primary_alive = model.add_variable({group + "/head alive", 0, 1, 1});
   config.handover_target_number = model.add_variable({group + "/handed to", 0, members, 0});
   config.has_rival_primary = model.add_variable({group + "/old acts", 0, 1, 0});

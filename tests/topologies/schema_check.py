@@ -198,6 +198,9 @@ for path in sorted((root / "topologies/library").glob("*.yaml")):
     good += 1
     if errors:
         wrong.append(f"{path.name} is good, the schema says: {errors[0][:200]}")
+with_alias = (root / "topologies/library/sticky-clusters.yaml").read_text().replace("{replicas:", "{copies:")
+if "{copies:" not in with_alias or not validator.is_valid(yaml.load(with_alias, Loader)):
+    wrong.append("the schema refuses an alias among keys that exclude each other")
 refused = 0
 for path in sorted((root / "tests/topologies/bad").glob("*.yaml")):
     if path.stem in NOT_YAML_FOR_PYTHON:

@@ -182,7 +182,11 @@ Json to_json_schema(const MapSchema& map_schema) {
   add_key_aliases(schema, map_schema);
   for (const auto& alternatives : map_schema.exactly_one_of_keys) {
     Json choices = Json::array();
-    for (const std::string& key : alternatives) choices.push_back({{"required", {key}}});
+    for (const std::string& key : alternatives) {
+      choices.push_back({{"required", {key}}});
+      const std::string alias(old_key(key, level_of_keys_in(map_schema)));
+      if (alias != key) choices.push_back({{"required", {alias}}});
+    }
     schema["allOf"].push_back({{"oneOf", choices}});
   }
   return schema;

@@ -90,11 +90,14 @@ class ConfigFileCollector {
     for (const std::filesystem::path& entry : entries) {
       if (entry.filename().string().starts_with('.')) continue;
       const std::filesystem::file_status status = std::filesystem::status(entry, error);
-      // A broken link is an error, like a missing file. A pipe or a device could block.
       if (std::filesystem::is_directory(status)) {
         add_folder(entry);
-      } else if (may_be_configuration(entry) && !std::filesystem::is_other(status)) {
+      } else if (!may_be_configuration(entry) || std::filesystem::is_other(status)) {
+        continue;  // a pipe or a device could block
+      } else if (std::filesystem::exists(status)) {
         add_file(entry.string(), true);
+      } else {
+        result_.broken_links.push_back(entry.filename());
       }
     }
   }

@@ -20,6 +20,7 @@ struct ConfigFiles {
   /// The file or folder that exceeded a limit, and the error; both are empty if none did.
   std::string oversized_path = {};
   std::string size_error = {};
+  std::vector<std::string> broken_links = {};  ///< symbolic links in a folder that lead nowhere
 };
 
 /// The limit on all files of one import together. `kubectl get -o json` prints about 15 kB per pod.

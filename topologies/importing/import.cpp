@@ -148,7 +148,13 @@ ImportResult import_files(const std::vector<std::string>& paths, const ImportOpt
     return failed_import(paths.front(), "the folder has no configuration to import",
                          "to use a topology in it, name the file");
   }
-  return import_config_files(std::move(read.files), options);
+  ImportResult result = import_config_files(std::move(read.files), options);
+  if (!read.broken_links.empty()) {
+    result.summary.not_read.push_back(bilingual("{} (a broken symbolic link)",
+                                                "{} (깨진 심볼릭 링크)",
+                                                short_name_list(read.broken_links)));
+  }
+  return result;
 }
 
 LoadResult load_imported_topology(const ImportResult& imported,

@@ -324,18 +324,28 @@ void ReferenceSimulator::run(std::uint32_t run_number, double horizon_s) {
 
   while (!queue_.empty() && queue_.top().time_s < horizon_s && !run_control_.stop_requested) {
     state_.now_s = queue_.top().time_s;
-    bool any_fired = false;
-    while (!queue_.empty() && queue_.top().time_s == state_.now_s) {
-      const QueueEntry entry = queue_.top();
-      queue_.pop();
-      if (entry.version != version_by_event_source_[entry.source]) continue;
-      fire_event(entry.source);
-      any_fired = true;
-    }
-    if (any_fired) notify_observers();
+    if (fire_due_events()) notify_observers();
   }
   if (!run_control_.stop_requested) state_.now_s = horizon_s;
   for (Observer* observer : observers_) observer->on_run_end(snapshot());
+}
+
+bool ReferenceSimulator::fire_due_events() {
+  bool any_fired = false;
+  while (!queue_.empty() && queue_.top().time_s == state_.now_s) {
+    const QueueEntry entry = queue_.top();
+    queue_.pop();
+    if (entry.version != version_by_event_source_[entry.source]) continue;
+    fire_event(entry.source);
+    any_fired = true;
+  }
+  return any_fired;
+}
+
+void ReferenceSimulator::wake_again(ReactionId reaction, WakeReason why) {
+  wake_queue_.push_back({reaction, why});
+  run_reactions();
+  fire_due_events();
 }
 
 void ReferenceSimulator::start(TimerId timer, DistributionId distribution) {

@@ -23,6 +23,8 @@ class ReferenceSimulator final : public ReactionContext {
 
   /// Simulates one run from time 0 to `horizon_s`, or until an observer asks to stop.
   void run(std::uint32_t run_number, double horizon_s);
+  /// Calls a reaction although none of its inputs has changed, and finishes the instant.
+  void wake_again(ReactionId reaction, WakeReason why);
   const State& current_state() const { return state_; }
   ObserverRunView snapshot() {
     return {state_.now_s, *this, run_control_, causal_chain_.root_cause,
@@ -75,6 +77,7 @@ class ReferenceSimulator final : public ReactionContext {
   void start_timer(TimerId timer, DistributionId distribution, std::optional<double> uniform);
   void start_lifetime_or_repair(std::size_t mode);
   void apply_aging_speed(ComponentId);
+  bool fire_due_events();  ///< returns false if there was none
   void fire_event(std::size_t source);
   void apply_failure(std::size_t mode);
   void apply_repair(std::size_t mode);

@@ -116,7 +116,8 @@ TEST(GeneratedTopologies, HaveConsistentDowntimeRequestAndCostTotals) {
     if (const auto& costs = estimates.costs) {
       errors += describe_mismatch("costs", costs->total.value,
                                   costs->capital + costs->operating + costs->repairs.value +
-                                      costs->downtime.value + costs->lost_writes.value);
+                                      costs->downtime.value + costs->lost_writes.value +
+                                      costs->data_losses.value_or(Estimate{}).value);
     }
     return errors;
   });

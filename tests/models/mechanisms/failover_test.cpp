@@ -3,6 +3,7 @@
 
 #include "engine/run/simulator.hpp"
 #include "tests/models/campaigns.hpp"
+#include "tests/models/mechanisms/failover_scenario.hpp"
 
 namespace nines::test::failover_test {
 namespace {
@@ -617,6 +618,26 @@ TEST(DowntimeAttribution, FalseAlarmsAreASeparateCause) {
   EXPECT_NEAR(false_alarm_share, group.false_alarms_per_year.value / group.failovers_per_year.value,
               0.01);
   EXPECT_GT(false_alarm_share, 0.8);
+}
+
+TEST(FailoverToACutOffStandby, IsGivenUpWhateverElseFails) {
+  const std::string yaml = R"(nines: 1
+components: {users: {kind: client}, sw: {kind: switch}, a: {kind: node}, b: {kind: node},
+             "c-[1..2]": {kind: node}}
+links: {in: {between: [users, sw]}, to-a: {between: [sw, a]}, to-b: {between: [sw, b]},
+        to-c: {between: [sw, c-*]}}
+groups:
+  g: {policy: active_standby, members: [a, b, c-*], detection: {delay: {down: 5s}}, failover: 30min}
+services: {s: {from: users, through: g}}
+faults:
+  - {of: a, when: {at: 60min}, for: 10h}
+  - {of: to-b, when: {at: 70min}, for: 10h}
+)";
+  for (const char* unrelated : {"", "  - {of: c-2, when: {at: 75min}, for: 10h}\n"}) {
+    FailoverScenario run(yaml + unrelated);
+    EXPECT_FALSE(run.at(99 * 60).is_up());
+    EXPECT_TRUE(run.at(101 * 60).is_up());
+  }
 }
 
 }  // namespace

@@ -124,5 +124,14 @@ TEST(ScriptWeight, ThatIsTooSmallLeavesTheUnavailabilityOfOneRouter) {
               0.01, 1e-9);
 }
 
+TEST(Nopreempt, HoldsBackOnlyTheListedRouter) {
+  FailoverScenario run(
+      routers("priorities: [150, 100], tracks: proxy, script_weight: -60, nopreempt: r-1",
+              fails("r-1", "proxy", 100, 100) + fails("r-2", "proxy", 1000, 100)));
+  EXPECT_EQ(run.at(110).active(), "r-2");
+  EXPECT_EQ(run.at(900).active(), "r-2");
+  EXPECT_FALSE(run.at(1090).is_up());
+}
+
 }  // namespace
 }  // namespace nines::test::vrrp_priorities_test

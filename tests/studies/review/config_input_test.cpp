@@ -112,5 +112,14 @@ TEST_F(ConfigInput, AHundredMegabytesAreRefusedFromAFileAndFromAPipe) {
     EXPECT_TRUE(has_text(output_of(command, 3), "too large")) << command;
 }
 
+TEST(ConfigFolder, ListsABrokenLinkAsNotRead) {
+  const TempDir folder;
+  std::ofstream(folder / "haproxy.cfg") << "listen web\n  bind :80\n  server a 10.0.0.1:80 check\n";
+  std::filesystem::create_symlink("nowhere", folder / "gone.yaml");
+  const CommandResult result = run_nines_cli("import " + folder.path().string());
+  EXPECT_EQ(result.exit_code, 0) << result.stderr_text;
+  EXPECT_NE(result.stderr_text.find("gone.yaml"), std::string::npos) << result.stderr_text;
+}
+
 }  // namespace
 }  // namespace nines::test::config_commands

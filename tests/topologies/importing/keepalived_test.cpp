@@ -251,7 +251,7 @@ TEST(KeepalivedImport, AStandbyWithNopreemptIgnoresTheWeight) {
   EXPECT_TRUE(
       writes(import_hosts({script("weight -50") + instance(120, "state MASTER\n" + settings),
                            script("weight -50") + instance(110, settings)}),
-             "preempt: true tracks: none"));
+             "preempt: true nopreempt: [host-2]"));
 }
 
 TEST(KeepalivedImport, ModelsOneOfSeveralScriptsAndAddsTheWeightsOfTheOthers) {
@@ -291,11 +291,8 @@ TEST(KeepalivedImport, TranslatesVirtualServersWithTheirDefaults) {
   EXPECT_TRUE(writes(import_with("lb_algo rr\nquorum 4\nsorry_server 10.0.0.9 80", "weight 3"),
                      "min_healthy: 2 backup: [server-10.0.0.9] detection: {delay: {down: never}}"));
   const ImportResult glued = import_with("", "TCP_CHECK{\n}");
-  EXPECT_TRUE(writes(glued, "down: never"));
-  EXPECT_TRUE(says(glued, "skipped 'TCP_CHECK': without a space"));
-  const ImportResult alone = import_hosts({virtual_server("", "")});
-  EXPECT_TRUE(writes(alone, "through: [directors, vs-192.0.2.7-80]"));
-  EXPECT_TRUE(says(alone, "without failover"));
+  EXPECT_FALSE(writes(glued, "down: never"));
+  EXPECT_FALSE(says(glued, "skipped"));
 }
 
 TEST(KeepalivedImport, PutsHaproxyOnTheHostsOfTheAddressThatItBinds) {
@@ -329,8 +326,6 @@ TEST(KeepalivedImport, EachChangeGivesTheTopologyOfTheSameEditByHand) {
       {"script-defined-too-late", import_pair("", kTracksScript, script("weight -2")),
        import_pair(script())},
       {"script-not-tracked", import_pair(script("fall 3"), ""), import_pair(script("fall 3"))},
-      {"script-block-skipped", import_pair(script(), "track_script{\nalive\n}"),
-       import_pair(script())},
       {"no-script", import_pair("", ""),
        import_pair(script("fall 2", "chk_process"), "track_script { chk_process }")},
       {"script-weight", import_pair(script("weight 2")), import_pair(script())},
@@ -385,6 +380,24 @@ TEST(KeepalivedImport, WarnsOfServersThatRunOnTheKeepalivedHosts) {
   EXPECT_TRUE(has_text(told("10.0.0.2", kHaproxy, true), "servers of 'pages' have " + warning));
   EXPECT_TRUE(has_text(told("10.0.0.2", virtual_server("", ""), false), warning));
   EXPECT_FALSE(has_text(told("10.0.0.9", kHaproxy, true), warning));
+}
+
+/// Measured with keepalived 2.2.7: the address moves in both of the next two tests.
+TEST(KeepalivedImport, ABraceNeedsNoSpace) {
+  for (const char* block : {"track_script{\nalive\n}", "track_script{alive}"}) {
+    const ImportResult result = import_pair(script(), block);
+    EXPECT_TRUE(writes(result, "tracks: process")) << block;
+    EXPECT_EQ(change_ids(result), "") << block;
+  }
+}
+
+TEST(KeepalivedImport, NopreemptOnTheMasterDoesNotKeepTheStandbyFromTakingOver) {
+  const ImportResult result = import_hosts(
+      {script("weight -60") + instance(150, std::string("nopreempt\n") + kTracksScript),
+       script("weight -60") + instance(100)});
+  EXPECT_TRUE(writes(result, "preempt: true nopreempt: [host-1]"));
+  EXPECT_TRUE(writes(result, "script_weight: -60"));
+  EXPECT_FALSE(says(result, "stays with a failed process"));
 }
 
 }  // namespace

@@ -25,7 +25,6 @@ const char* tracking_state_name(TrackingState state) {
       return "not tracked";
     case TrackingState::defined_too_late:
       return "defined too late";
-    case TrackingState::touches_brace:
     case TrackingState::weight_ignored:
       return "ignored";
     case TrackingState::no_tracker:

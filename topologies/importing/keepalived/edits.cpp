@@ -35,9 +35,6 @@ void run_script_on_every_host(Deployment& deployment, std::size_t router) {
         candidate.tracking == TrackingState::not_referenced) {
       host.instances[candidate.member->instances.front()].tracked.push_back({.key = key});
     }
-    for_each_reference(host, [&](TrackerReference& reference) {
-      if (reference.key == key) reference.touches_brace = false;
-    });
   }
 }
 
@@ -60,7 +57,8 @@ bool make_addresses_move(Deployment& deployment, const std::vector<std::size_t>&
   for (const std::size_t router : routers) run_script_on_every_host(deployment, router);
   bool has_removed_weight = false;
   for (const std::size_t router : routers) {
-    if (hold_election(deployment, deployment.routers[router]).moves_on_process_failure()) continue;
+    if (hold_election(deployment, deployment.routers[router]).moves_on_every_process_failure())
+      continue;
     remove_weight(deployment, router);
     has_removed_weight = true;
   }
@@ -94,12 +92,6 @@ CandidateChange tracking_change(const Candidate& master, bool has_haproxy) {
               .title = bilingual("moving the script up", "스크립트를 위로 옮기기"),
               .edit = bilingual("the {} above the block that tracks it, on every host",
                                 "모든 호스트에서 {} 블록을 추적하는 블록 위에", definition)};
-    case TrackingState::touches_brace:
-      return {.id = "script-block-skipped",
-              .title = bilingual("a space before the brace", "중괄호 앞의 공백"),
-              .edit = bilingual("`{0} {{` with a space, and the {1} above it, on every host",
-                                "모든 호스트에서 공백을 넣어 `{0} {{` ({1} 블록은 그 위에)", block,
-                                definition)};
     case TrackingState::active:
     case TrackingState::weight_ignored:
       break;
@@ -143,8 +135,10 @@ class EditFinder {
       const BilingualText reason = why_address_stays(election, router.name);
       if (!topology_.has_process[r] || reason.empty()) continue;
       CandidateChange first = tracking_change(election.master(), deployment_.haproxy.has_value());
-      first.finding = bilingual("{}; a host whose process is dead keeps the address",
-                                "{}. 프로세스가 죽은 호스트가 주소를 계속 가집니다", reason);
+      first.finding = election.moves_on_process_failure()
+                          ? reason
+                          : bilingual("{}; a host whose process is dead keeps the address",
+                                      "{}. 프로세스가 죽은 호스트가 주소를 계속 가집니다", reason);
       auto& [change, routers] = by_id.try_emplace(first.id, first, 0).first->second;
       routers.push_back(r);
       for (const Candidate& candidate : election.candidates) {

@@ -37,8 +37,6 @@ ResolvedReference resolve_reference(const HostConfig& host, const TrackerReferen
   resolved.is_reversed = reference.is_reversed.value_or(tracker != nullptr && tracker->is_reversed);
   if (tracker == nullptr && (kind == TrackerKind::script || kind == TrackerKind::process)) {
     resolved.state = TrackingState::no_tracker;
-  } else if (reference.touches_brace) {
-    resolved.state = TrackingState::touches_brace;
   } else if (tracker != nullptr && tracker->order > reference.order) {
     resolved.state = TrackingState::defined_too_late;
   } else if (resolved.weight != 0 && !allows_weight) {
@@ -200,18 +198,30 @@ bool behave_alike(const Deployment& deployment, const Candidate& a, const Candid
         is_active, is_active ? it.weight : 0, tracker.interval_s, tracker.fall, tracker.delay_s,
         advert_interval_s(deployment.hosts[it.member->host], deployment.instance_of(*it.member)));
   };
-  // Without a weight, only the master's `nopreempt` matters to a pair.
-  return behaviour(a) == behaviour(b) && (a.weight == 0 || a.preempts == b.preempts);
+  return behaviour(a) == behaviour(b);
+}
+
+/// Returns the host that takes the address from `failed`, whose weighted script fails, or null.
+const Candidate* find_preemptor(const Election& election, const Candidate& failed) {
+  for (const Candidate& other : election.candidates) {
+    if (&other != &failed && other.preempts && other.healthy_priority > failed.failed_priority)
+      return &other;
+  }
+  return nullptr;
 }
 
 }  // namespace
 
-bool Election::standby_preempts() const { return candidates.size() > 1 && candidates[1].preempts; }
-
 bool Election::moves_on_process_failure() const {
   if (candidates.size() < 2 || master().tracking != TrackingState::active) return false;
-  return master().weight == 0 || (master().preempts && standby_preempts() &&
-                                  candidates[1].healthy_priority > master().failed_priority);
+  return master().weight == 0 || find_preemptor(*this, master()) != nullptr;
+}
+
+bool Election::moves_on_every_process_failure() const {
+  if (!moves_on_process_failure()) return false;
+  // A master that preempts takes the address back, so its successor does not keep it.
+  return master().weight == 0 || master().preempts ||
+         find_preemptor(*this, *find_preemptor(*this, master())) != nullptr;
 }
 
 Election hold_election(const Deployment& deployment, const VirtualRouter& router) {
@@ -230,7 +240,7 @@ void warn_about_election(const Deployment& deployment, const VirtualRouter& rout
     warn_about_member(deployment, candidate, router.name, messages);
     if (behave_alike(deployment, election.master(), candidate)) continue;
     messages.warn(deployment.instance_of(*candidate.member).at,
-                  "the hosts of {} differ in their scripts, timings or 'nopreempt': the model uses "
+                  "the hosts of {} differ in their scripts or timings: the model uses "
                   "those of the host with the highest priority",
                   router.name);
   }
@@ -271,7 +281,7 @@ void warn_about_election(const Deployment& deployment, const VirtualRouter& rout
 }
 
 BilingualText why_address_stays(const Election& election, const std::string& router_name) {
-  if (election.candidates.size() < 2 || election.moves_on_process_failure()) return {};
+  if (election.candidates.size() < 2 || election.moves_on_every_process_failure()) return {};
   const Candidate& master = election.master();
   const std::string name = printable_name(master.tracker_key.second);
   switch (master.tracking) {
@@ -285,9 +295,6 @@ BilingualText why_address_stays(const Election& election, const std::string& rou
       return bilingual(
           "{} is defined below the instance that tracks it, so keepalived never runs it",
           "{}: 추적하는 인스턴스보다 아래에 정의되어 keepalived가 실행하지 않습니다", name);
-    case TrackingState::touches_brace:
-      return bilingual("keepalived skips the block that tracks {}, which has no space before {{",
-                       "{}: 추적 블록의 {{ 앞에 공백이 없어 keepalived가 블록을 건너뜁니다", name);
     case TrackingState::weight_ignored:
       return bilingual(
           "{} has a weight, so keepalived ignores it in a sync group or at priority 255",
@@ -295,7 +302,15 @@ BilingualText why_address_stays(const Election& election, const std::string& rou
     case TrackingState::active:
       break;
   }
-  if (!master.preempts || !election.standby_preempts()) {
+  if (election.moves_on_process_failure()) {
+    return bilingual(
+        "{} moves the address only once, because the first host has nopreempt and does not take it "
+        "back when the second fails later",
+        "{}: 주소가 한 번만 옮겨집니다. 첫 호스트에 nopreempt가 있어 나중에 두 번째 호스트가 고장 "
+        "나도 되찾지 않습니다",
+        name);
+  }
+  if (!election.candidates[1].preempts) {
     return bilingual("{} only lowers the priority, and a standby with nopreempt never takes over",
                      "{}: 우선순위만 낮추므로 nopreempt에서는 스탠바이가 이어받지 않습니다", name);
   }

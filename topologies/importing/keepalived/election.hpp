@@ -14,7 +14,6 @@ enum class TrackingState : unsigned char {
   no_tracker,
   not_referenced,    ///< a script exists, but no `track_script` names it
   defined_too_late,  ///< the script is below the block that names it
-  touches_brace,     ///< "track_script{"
   weight_ignored,    ///< the script has a weight, in a sync group or at priority 255
 };
 
@@ -36,10 +35,10 @@ struct Election {
   std::vector<Candidate> candidates = {};  ///< by falling priority
 
   const Candidate& master() const { return candidates.front(); }
-  /// True if a standby that outranks the master takes the address from it.
-  bool standby_preempts() const;
   /// True if the address moves to a standby when the master's process fails.
   bool moves_on_process_failure() const;
+  /// True if it also leaves that standby again, when the process fails there later.
+  bool moves_on_every_process_failure() const;
 };
 
 Election hold_election(const Deployment& deployment, const VirtualRouter& router);

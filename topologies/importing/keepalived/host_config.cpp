@@ -170,10 +170,7 @@ class HostConfigParser {
     if (!kind) return false;
     reader_.has_readable_block(statement);
     for (const Statement& entry : statement.block) {
-      TrackerReference reference{.at = entry.at,
-                                 .order = order_,
-                                 .key = {*kind, entry.keyword()},
-                                 .touches_brace = statement.touches_brace};
+      TrackerReference reference{.at = entry.at, .order = order_, .key = {*kind, entry.keyword()}};
       if (entry.word(1) == "weight") {
         reference.weight = reader_.integer(entry, -kMaxWeight, kMaxWeight, 2);
         if (entry.words.size() > 3) reference.is_reversed = entry.word(3) == "reverse";

@@ -38,7 +38,6 @@ struct TrackerReference {
   TrackerKey key = {};
   std::optional<int> weight = {};  ///< overrides that of the tracker
   std::optional<bool> is_reversed = {};
-  bool touches_brace = false;  ///< see `Statement::touches_brace`
 };
 
 struct Instance {

@@ -68,17 +68,9 @@ std::optional<double> StatementReader::seconds(const Statement& statement, doubl
 }
 
 bool StatementReader::has_readable_block(const Statement& statement) {
-  if (statement.touches_brace) {
-    messages_.warn(
-        statement.at,
-        "skipped {}: without a space before the brace, keepalived does not recognise the "
-        "keyword, and may misread the lines after its block",
-        statement.keyword(), "write a space before the brace");
-  } else if (!statement.has_block) {
-    messages_.warn(statement.at, "skipped {}: expected a block, with spaces around its braces",
-                   statement.keyword());
-  }
-  return statement.has_block && !statement.touches_brace;
+  if (!statement.has_block)
+    messages_.warn(statement.at, "skipped {}: expected a block", statement.keyword());
+  return statement.has_block;
 }
 
 void StatementReader::skip(const Statement& statement, std::string_view harmless) {

@@ -63,27 +63,17 @@ class StatementParser {
     }
   }
 
-  /// Splits braces off the ends of a word, unless they are part of it, as in "${NAME}".
+  /// A brace needs no blanks around it (keepalived 1.4.2 and later, lib/parser.c). An undefined
+  /// parameter such as "${NAME}" stays one word.
   void add_word_with_braces(std::string_view word) {
-    const bool has_opening = word.find('{') != std::string_view::npos;
-    const bool has_closing = word.find('}') != std::string_view::npos;
-    if (word == "{}") {
-      open_block();
-      close_block();
-    } else if (!has_closing && word.starts_with('{')) {
-      open_block();
-      if (word.size() > 1) add_word(word.substr(1));
-    } else if (!has_closing && word.ends_with('{')) {
-      const bool is_keyword = starts_statement_;
-      add_word(word.substr(0, word.size() - 1));
-      open_.back().block.back().touches_brace = is_keyword;
-      open_block();
-    } else if (!has_opening && word.ends_with('}')) {
-      const std::size_t length = word.find_last_not_of('}') + 1;
-      if (length > 0) add_word(word.substr(0, length));
-      for (std::size_t i = length; i < word.size(); ++i) close_block();
-    } else {
-      add_word(word);
+    while (!word.empty() && !messages_.has_errors()) {
+      std::size_t brace = word.find_first_of("{}");
+      while (brace != std::string_view::npos && word.substr(0, brace + 1).ends_with("${"))
+        brace = word.find_first_of("{}", std::min(word.find('}', brace), word.size()) + 1);
+      if (brace > 0) add_word(word.substr(0, brace));
+      if (brace == std::string_view::npos) return;
+      word[brace] == '{' ? open_block() : close_block();
+      word.remove_prefix(brace + 1);
     }
   }
 

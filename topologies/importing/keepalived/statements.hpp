@@ -14,9 +14,6 @@ struct Statement {
   std::vector<std::string> words = {};  ///< at least one
   std::vector<Statement> block = {};
   bool has_block = false;
-  /// There is no blank before the brace, as in "TCP_CHECK{". keepalived then does not recognise the
-  /// keyword (lib/parser.c, `alloc_strvec_r`).
-  bool touches_brace = false;
 
   const std::string& keyword() const { return words.front(); }
   /// Returns the word at `index`, or "" if there is none.

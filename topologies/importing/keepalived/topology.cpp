@@ -62,14 +62,12 @@ void add_tracker_timings(const Candidate& master, VrrpKeys& keys) {
 
 /// `process` is the name of the failure mode of the process; empty if there is none.
 std::string format_vrrp(const Deployment& deployment, const Election& election,
-                        const std::string& process) {
+                        const std::vector<std::string>& members, const std::string& process) {
   const Candidate& master = election.master();
   const HostConfig& host = deployment.hosts[master.member->host];
   const Instance& instance = deployment.instance_of(*master.member);
-  // `preempt` applies to all members, so it cannot describe a standby that alone has `nopreempt`.
   const bool has_idle_weight =
-      master.weight != 0 && (master.failed_priority == master.healthy_priority ||
-                             (master.preempts && !election.standby_preempts()));
+      master.weight != 0 && master.failed_priority == master.healthy_priority;
   const bool is_tracked =
       !process.empty() && master.tracking == TrackingState::active && !has_idle_weight;
   const auto [priorities, weight] =
@@ -79,10 +77,19 @@ std::string format_vrrp(const Deployment& deployment, const Election& election,
   keys.add("version", vrrp_version(host, instance), "vrrp_version");
   keys.add("priorities", fmt::format("[{}]", fmt::join(priorities, ", ")),
            priorities.front() == base_priority(instance) ? "priority" : "priority, plus weights");
-  keys.add("preempt", master.preempts, master.preempts ? "the default" : "nopreempt");
+  // Without a weight, the host with the lowest priority never outranks a master.
+  const std::size_t contenders = members.size() - (weight == 0 ? 1 : 0);
+  std::vector<std::string> nopreempt;
+  for (std::size_t i = 0; i < contenders; ++i) {
+    if (!election.candidates[i].preempts) nopreempt.push_back(members[i]);
+  }
+  const bool preempts = nopreempt.size() < contenders;
+  keys.add("preempt", preempts, preempts ? "the default" : "nopreempt");
+  if (preempts && !nopreempt.empty())
+    keys.add("nopreempt", fmt::format("[{}]", fmt::join(nopreempt, ", ")), "on these hosts only");
   // A failover by weight waits for the standby's delay, which matters more than that of a failback.
   const double preempt_delay_s = (weight != 0 ? election.candidates[1] : master).preempt_delay_s;
-  if (master.preempts && preempt_delay_s > 0)
+  if (preempts && preempt_delay_s > 0)
     keys.add("preempt_delay", format_exact_duration(preempt_delay_s), "preempt_delay");
   if (is_tracked) {
     keys.add("tracks", process, printable_name(master.tracker_key.second));
@@ -302,7 +309,7 @@ class TopologyGenerator {
     const BilingualText weakness = why_address_stays(election, name);
     if (has_process && !weakness.empty()) group.comment += "\n" + weakness.english;
     if (has_peers) {
-      group.settings = {{"detection", format_vrrp(deployment_, election, process)}};
+      group.settings = {{"detection", format_vrrp(deployment_, election, group.members, process)}};
     } else {
       group.policy = "active_active";
     }
