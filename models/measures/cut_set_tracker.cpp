@@ -21,7 +21,7 @@ void CutSetTracker::begin_outage(double t_s) {
 void CutSetTracker::accumulate_downtime(double t_s, DowntimeByCutSet& downtime, double weight) {
   const double share_s = (t_s - accumulated_until_s_) /
                          static_cast<double>(std::max<std::size_t>(1, current_cut_sets_.size()));
-  if (share_s > 0) {
+  if (weight * share_s > 0) {
     current_cut_sets_.for_each(
         [&](std::span<const std::uint32_t> cut) { downtime[cut] += weight * share_s; });
   }

@@ -6,18 +6,22 @@ namespace nines {
 
 void WriteRateHistory::reset(double t_s) {
   rate_changes_.clear();
-  ++reset_count_;
+  ++version_;
+  source_ = nullptr;
   split_brain_writes_per_s_ = 0.0;
   reset_split_brain_writes(t_s);
 }
 
 void WriteRateHistory::copy_from(const WriteRateHistory& other) {
-  rate_changes_.resize(reset_count_ == other.reset_count_ ? immutable_prefix_size_ : 0);
+  const bool continues = source_ == &other && source_version_ == other.version_;
+  rate_changes_.resize(continues ? immutable_prefix_size_ : 0);
   rate_changes_.insert(rate_changes_.end(), other.rate_changes_.begin() + std::ssize(rate_changes_),
                        other.rate_changes_.end());
   // The last entry is not final, because `set_write_rate` may replace it.
   immutable_prefix_size_ = rate_changes_.empty() ? 0 : rate_changes_.size() - 1;
-  reset_count_ = other.reset_count_;
+  source_ = &other;
+  source_version_ = other.version_;
+  ++version_;
   split_brain_writes_ = other.split_brain_writes_;
   split_brain_counted_until_s_ = other.split_brain_counted_until_s_;
   split_brain_writes_per_s_ = other.split_brain_writes_per_s_;

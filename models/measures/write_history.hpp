@@ -32,7 +32,9 @@ class WriteRateHistory {
     double writes_per_s;  ///< applies from `t_s` on
   };
   std::vector<RateChange> rate_changes_;
-  std::uint64_t reset_count_ = 0;  ///< calls of `reset`; tells `copy_from` when to copy all
+  std::uint64_t version_ = 0;  ///< changes whenever earlier entries may have been replaced
+  const WriteRateHistory* source_ = nullptr;  ///< of the last `copy_from`; only compared
+  std::uint64_t source_version_ = 0;
   std::size_t immutable_prefix_size_ =
       0;  ///< leading entries of `rate_changes_` that the next `copy_from` need not copy again
   double split_brain_writes_ = 0.0;

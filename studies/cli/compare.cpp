@@ -97,7 +97,8 @@ Comparison simulate_designs(const CompareOptions& options, const LoadedDesigns& 
     status.show(fmt::format("{} topologies", inputs.designs.size()), fraction_done);
   };
   Comparison comparison =
-      compare_designs(inputs.designs, campaign, show_progress, runs_per_replication);
+      compare_designs(inputs.designs, campaign, show_progress, runs_per_replication,
+                      options.runs == 0 ? parse_regression_tolerance(options) : std::nullopt);
   status.clear();
   return comparison;
 }
@@ -169,8 +170,7 @@ int check_comparison(const Comparison& comparison, const LoadedDesigns& inputs, 
       report::find_regressions(comparison, inputs.invalid_designs, inputs.origins, tolerance);
   for (const std::string& message : regressions) report::print_stderr("--check: {}\n", message);
   if (regressions.empty()) {
-    for (const std::string& message :
-         report::find_undecided_regressions(comparison, inputs.origins, tolerance))
+    for (const std::string& message : report::find_undecided_regressions(comparison, tolerance))
       report::print_stderr("--check: warning: {}\n", message);
     return kSuccess;
   }
@@ -250,7 +250,8 @@ void add_compare_command(Command& program) {
       .excludes("--table");
   command.add_flag("--check", options->regression_tolerance,
                    "Exit with 1 if a topology is significantly worse than the first by more than "
-                   "this margin, as in --check 25%. Default: 10%");
+                   "this margin, as in --check 25%. Default: 10%. Without --runs, simulates until "
+                   "that is decided");
   add_time_limit_option(command);
   command.set_action([options] { return execute_compare(*options); });
 }

@@ -27,6 +27,7 @@ struct StoreCommandOptions {
   std::uint64_t design_number = 0;
   unsigned result_archive_number = 0;  ///< 0 if `--archive` was not given
   bool omit_charts = false;
+  bool recompute = false;
   report::OutputOptions output;
 };
 
@@ -134,7 +135,8 @@ int execute_export(const StoreCommandOptions& options) {
     check_archive_exists(current, options.result_archive_number);
   const Store store = current.open_archive(options.result_archive_number);
   report::check_output_path(options.output_path, store_and_study_paths(store));
-  const LoadedStudy loaded = load_stored_study(store);
+  LoadedStudy loaded = load_stored_study(store);
+  if (options.recompute) loaded.study->campaign.splits_frequent_and_rare_impact = true;
   if (options.design_number != 0) {
     if (options.design_number > loaded.study->designs.size()) {
       throw report::UsageError(fmt::format("--design is {}; the study has {}",
@@ -152,7 +154,9 @@ int execute_export(const StoreCommandOptions& options) {
     return kSuccess;
   }
   DesignCache designs(loaded);
-  const StudyEstimates estimates = estimate_study(designs, store);
+  const StudyEstimates estimates = estimate_study(
+      designs, store, {},
+      options.recompute ? FinishedEstimates::recomputed : FinishedEstimates::as_saved);
   report::write_output(options.output_path,
                        options.output.csv || options.output.dataframe_csv
                            ? report::study_csv(loaded, estimates, options.output.dataframe_csv)
@@ -303,6 +307,11 @@ void add_store_commands(Command& study) {
       .in_range(std::uint64_t{1}, std::uint64_t{kMaxDesigns})
       .excludes("--json")
       .excludes("--csv");
+  export_command
+      .add_flag("--recompute", options->recompute,
+                "Estimate from the saved runs with the methods of this version, instead of "
+                "printing the saved estimates")
+      .excludes("--design");
   add_archive_option(export_command, *options,
                      "Export the archived results with this number; `status` lists the archives");
   export_command.add_option("-o,--output", options->output_path,

@@ -18,6 +18,7 @@
 #include "studies/report/output.hpp"
 #include "studies/report/study_output.hpp"
 #include "studies/study/resume.hpp"
+#include "studies/study/study_identity.hpp"
 #include "studies/study/study_update.hpp"
 
 namespace nines::cli {
@@ -149,10 +150,15 @@ bool is_revision_of_stored_study(const StudyOptions& options, const std::string&
   try {
     const Store store = Store::open(path, Store::Access::read);
     const LoadedStudy stored = load_stored_study(store);
-    if (stored.texts.study_text != loaded.texts.study_text ||
-        !have_same_inputs(stored.texts, loaded.texts)) {
-      if (shard == StoreShard{} && store.shard() == StoreShard{} && is_revision_of(loaded, stored))
-        return true;
+    const StudyChange change = change_since(stored.texts, loaded);
+    if (change == StudyChange::topology) {
+      reason = fmt::format(
+          "; it holds the results of a different study: the topology {} is not the one that they "
+          "were simulated with\n"
+          "hint: to continue with the stored topology, run nines study resume {}",
+          loaded.base_topology->topology->name, shell_quote_path(path));
+    } else if (change != StudyChange::none) {
+      if (shard == store.shard() && is_revision_of(loaded, stored)) return true;
       reason = "; it holds the results of a different study";
     } else if (options.monte_carlo_only && !stored.texts.rare_event_sampling_disabled) {
       reason = "\nit was started without --no-rare-events";

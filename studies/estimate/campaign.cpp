@@ -10,10 +10,12 @@
 #include <fmt/format.h>
 
 #include "engine/base/deadline.hpp"
+#include "engine/base/hash.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "engine/statistics/confidence_interval.hpp"
 #include "models/measures/state_measures.hpp"
 #include "models/measures/tallies.hpp"
+#include "studies/estimate/state_counters.hpp"
 
 namespace nines {
 namespace {
@@ -338,15 +340,69 @@ void find_end_of_transient(const System& system, const Campaign& campaign, doubl
                5.0 * system.longest_mean_recovery_s);
 }
 
-/// Returns the longest time that a `ride_through` reserve takes to refill, or 0.
-double longest_recharge_s(const Model& model) {
+/// Lengthens the warm-up until roles and placement have settled, which can take several lifetimes
+/// of a sturdy server. Compares the state of pilot runs, at doubling times, with their final state.
+void wait_for_slow_state_changes(const System& system, const Campaign& campaign, WarmUp& warm_up) {
+  constexpr double kMinRuns = 48.0;
+  const Model& model = *system.model;
+  double span_s = 0.0;
+  for (const FailureMode& mode : model.failure_modes) {
+    const double lifetime_s = model.distribution(mode.lifetime).mean();
+    if (std::isfinite(lifetime_s)) span_s = std::max(span_s, 6.0 * lifetime_s);
+  }
+  const double first_s = std::max(warm_up.length_s, 0.5 * kYear_s);
+  if (model.variables.empty() || span_s < 4.0 * first_s) return;
+  const double total_s =
+      0.1 * pilot_event_limit(model, campaign) / pilot_event_rate(model, campaign, span_s);
+  span_s = std::min(span_s, total_s / kMinRuns);
+  if (span_s < 4.0 * first_s) return;
+  const auto runs = static_cast<std::uint32_t>(std::min(total_s / span_s, 1024.0));
+  const StateCounters counters(system);
+  std::vector<std::vector<int>> counts(static_cast<std::size_t>(std::log2(span_s / first_s)));
+  std::vector changes(counts.size(), std::vector<BivariateRunSums>(counters.kind_count()));
+  const auto time_s = [&](std::size_t step) {
+    return first_s * std::exp2(static_cast<double>(step));
+  };
+  Simulator simulator(model, {campaign.seed, StartCondition::equilibrium, campaign.simd_width});
+  for (std::uint32_t run = 0; run < runs; ++run) {
+    simulator.begin_run(kFirstPilotRunNumber + run);
+    for (std::size_t step = 0; step < counts.size(); ++step) {
+      // A random time, so that the calendar makes no difference.
+      simulator.advance(time_s(step) * (1.0 + to_uniform(hash_mix(hash_mix(run), step))));
+      counts[step] = counters.highest_counts(model, simulator.current_state());
+    }
+    for (std::size_t step = 0; step < counts.size(); ++step) {
+      for (std::size_t kind = 0; kind < counters.kind_count(); ++kind)
+        changes[step][kind].add(counts.back()[kind] - counts[step][kind], 0.0);
+    }
+  }
+  const auto is_significant = [](const BivariateRunSums& s) {
+    return std::abs(s.x) > 4.0 * std::sqrt(s.xx);
+  };
+  for (std::size_t step = 0; step < counts.size(); ++step) {
+    if (std::ranges::none_of(changes[step], is_significant)) continue;
+    warm_up.length_s = 10.0 * time_s(step);
+    if (step + 2 == counts.size()) warm_up.transient_end_found = false;
+  }
+}
+
+/// Returns the longest mean time for which a reserve refills, or a slow timer such as that of a
+/// manual failback runs. Returns 0 if there is neither.
+double longest_aftermath_s(const Model& model) {
+  constexpr double kSlowTimer_s = 7 * 86400.0;
   double longest_s = 0.0;
   for (const Model::NamedReaction& named : model.reactions) {
-    if (named.name.find("#ride_through") == std::string::npos) continue;
     DeclaredRandomness sources;
     named.reaction->declare_randomness(sources);
+    const auto consider = [&](DistributionId time, double above_s) {
+      const double mean_s = model.distribution(time).mean();
+      if (mean_s > above_s && std::isfinite(mean_s)) longest_s = std::max(longest_s, mean_s);
+    };
+    const bool is_reserve = named.name.find("#ride_through") != std::string::npos;
     for (const DeclaredRandomness::SpareStock& stock : sources.spare_stocks)
-      longest_s = std::max(longest_s, model.distribution(stock.resupply_time).mean());
+      consider(stock.resupply_time, is_reserve ? 0.0 : kSlowTimer_s);
+    for (const DeclaredRandomness::RandomDuration& timer : sources.random_durations)
+      consider(timer.distribution, kSlowTimer_s);
   }
   return longest_s;
 }
@@ -405,7 +461,8 @@ WarmUp find_warm_up(const System& system, const Campaign& campaign) {
   const double longest_cycle_s = longest_failure_cycle_to_settle_s(model);
   if (longest_cycle_s > 0) find_end_of_transient(system, campaign, longest_cycle_s, warm_up);
   // The pilot watches only components, so it cannot see a reserve run down.
-  warm_up.length_s = std::max(warm_up.length_s, 5.0 * longest_recharge_s(model));
+  warm_up.length_s = std::max(warm_up.length_s, 5.0 * longest_aftermath_s(model));
+  wait_for_slow_state_changes(system, campaign, warm_up);
   constexpr double kWeek_s = 7 * 86400.0;
   const bool follows_calendar =
       std::ranges::any_of(model.reactions, &Model::NamedReaction::follows_calendar);

@@ -49,6 +49,8 @@ struct Campaign {
   /// Stop at the precision even if a cause is undersampled. Only to resume an older release's
   /// study.
   bool stops_despite_undersampling = false;
+  /// See rare_events/tail_splice.hpp. False only for a study that an older release finished.
+  bool splits_frequent_and_rare_impact = true;
   /// Blocks of runs of rare-event sampling; 0: as many as needed.
   std::uint64_t rare_event_blocks = 0;
   double confidence = 0.95;
@@ -72,8 +74,15 @@ struct WarmUp {
 
 struct BranchPlan;
 
+/// The largest totals of one kind of impact among the plain runs.
+struct WorstRuns {
+  double threshold = 0.0;
+  std::vector<double> totals;  ///< of exactly the runs that exceed `threshold`
+};
+
 struct CampaignOutcome {
   RunsSummary summary;
+  std::vector<WorstRuns> worst_runs = {};         ///< by impact index; see `merge_plain_block`
   std::optional<RunsSummary> rare_event_summary;  ///< sums of rare-event sampling, if any
   std::uint64_t rare_event_blocks = 0;
   /// The plan for rare-event sampling. nullopt: none was made; null: nothing can be forced.

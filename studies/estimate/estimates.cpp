@@ -19,7 +19,7 @@ constexpr double kWarningSafetyFactor = 3.0;
 }  // namespace
 
 const char* name_of(SamplingWarning::Reason reason) {
-  constexpr std::array kNames{"undersampled", "not_sampled", "disagreement"};
+  constexpr std::array kNames{"undersampled", "not_sampled", "disagreement", "cut_short"};
   return kNames.at(static_cast<std::size_t>(reason));
 }
 
@@ -57,8 +57,10 @@ double undersampling_margin(const std::vector<SamplingWarning>& warnings, const 
   for (const SamplingWarning& warning : warnings) {
     // Unless the reason is `undersampled`, the upper limit already includes the missed impact.
     const bool is_in_limit = warning.reason != SamplingWarning::Reason::undersampled;
-    const double missed_impact = value.value * warning.cause_share_of_estimate /
-                                 std::max(1e-9, 1.0 - warning.cause_share_of_estimate);
+    const double share = warning.cause_share_of_estimate;
+    const double missed_impact = warning.impact_per_upper_limit
+                                     ? *warning.impact_per_upper_limit * value.high
+                                     : value.value * share / std::max(1e-9, 1.0 - share);
     margin = std::max(
         margin, is_in_limit ? value.high - value.value : kWarningSafetyFactor * missed_impact);
   }

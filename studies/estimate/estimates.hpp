@@ -39,15 +39,26 @@ struct SamplingWarning {
     /// No sampling method covered the cause well; the upper limit includes its worst case.
     not_sampled,
     disagreement,  ///< plain runs and rare-event sampling disagree; the interval spans both
+    cut_short,     ///< a lasting state outlived its branch; the upper limit includes its further
+                   ///< impact
   };
   std::vector<std::string> cause_names;  ///< one cause ("web-1/hardware") or overlapping failures
   double mean_time_between_occurrences_s = 0.0;
   double cause_share_of_estimate = 0.0;  ///< the cause's approximate share of the estimate
   Reason reason = Reason::undersampled;
   std::string measure_key = "unavailability";  ///< key of the measure whose estimate is unreliable
+  /// The impact of the cause, if it was measured, as a multiple of the upper confidence limit.
+  std::optional<double> impact_per_upper_limit = {};
 };
 
 const char* name_of(SamplingWarning::Reason reason);
+
+/// What rare-event sampling adds to the mean of the plain runs, found in two ways.
+struct MissedByPlainRuns {
+  double beyond_worst_run = 0.0;  ///< from events that are larger than any that the runs saw
+  double standard_error = 0.0;    ///< of `beyond_worst_run`
+  double of_rare_causes = 0.0;    ///< negative if the runs happened to see too much of them
+};
 
 /// Losses of acknowledged writes in a group. Without a write rate, only their frequency and their
 /// recovery point are known.
@@ -68,6 +79,7 @@ struct LossEstimates {
   /// Lost writes that plain Monte Carlo probably missed.
   double unsampled_lost_writes_per_year = 0.0;
   double unsampled_data_losses_per_year = 0.0;
+  MissedByPlainRuns missed_lost_writes, missed_data_losses;
   std::vector<SamplingWarning> warnings;
 };
 
@@ -171,6 +183,7 @@ struct ServiceEstimates {
   /// rare-event sampling. Zero unless the estimate comes from the plain runs.
   double unsampled_unavailability = 0.0;
   double unsampled_failed_requests_per_year = 0.0;
+  MissedByPlainRuns missed_unavailability, missed_failed_requests;
 };
 
 /// Returns the yearly downtime to which `downtime_cost` applies.
@@ -293,6 +306,7 @@ struct Estimates {
   /// Outage duration that upper limits assume if no outage was observed: the longest mean repair
   /// time in the topology, capped at the horizon.
   double assumed_unobserved_outage_length_s = 0.0;
+  bool has_missed_impacts = false;  ///< every `MissedByPlainRuns` has been measured
 };
 
 /// Makes all designs report per run if any of them does, so that they can be shown side by side.

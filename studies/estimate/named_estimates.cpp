@@ -1,10 +1,14 @@
 #include "studies/estimate/named_estimates.hpp"
 
+#include <cmath>
+#include <functional>
 #include <limits>
+#include <map>
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "engine/base/stable_sort.hpp"
 #include "studies/estimate/measures.hpp"
 
 namespace nines {
@@ -12,79 +16,115 @@ namespace nines {
 namespace {
 
 constexpr double kUnbounded = std::numeric_limits<double>::infinity();
+constexpr std::string_view kCauseKeyPrefix = "blame:";
 
 /// True if tables show only the mean of this measure.
 bool omits_quantiles(const Measure& measure) {
   return measure.key == "time_between_outages_s" || measure.key == "time_to_first_outage_s";
 }
 
-void append_estimates(std::vector<NamedEstimate>& out, const std::string& subject,
-                      const Measure& measure, const MeasureFieldPointers& fields) {
-  if (!fields.estimate()) return;
+using EstimateVisitor = std::function<void(const std::string& subject, std::string key, Estimate&)>;
+
+void visit_estimates(const EstimateVisitor& visit, const std::string& subject,
+                     const Measure& measure, const MeasureFieldPointers& fields) {
+  std::optional<Estimate> mean = fields.estimate();
+  if (!mean) return;
   const std::string key(measure.key);
-  out.push_back({subject, key, *fields.estimate()});
+  if (fields.state == MeasureFieldPointers::State::deterministic) {
+    visit(subject, key, *mean);
+    *fields.max_or_fixed_value = mean->value;
+  } else {
+    visit(subject, key, *fields.mean);
+  }
   if (fields.quantiles == nullptr || omits_quantiles(measure)) return;
-  out.push_back({subject, key + "_p50", fields.quantiles->p50});
-  out.push_back({subject, key + "_p95", fields.quantiles->p95});
-  out.push_back({subject, key + "_p99", fields.quantiles->p99});
+  visit(subject, key + "_p50", fields.quantiles->p50);
+  visit(subject, key + "_p95", fields.quantiles->p95);
+  visit(subject, key + "_p99", fields.quantiles->p99);
 }
 
-void append_estimates(std::vector<NamedEstimate>& out, const std::string& subject,
-                      const std::vector<MeasureEstimate>& extras) {
-  for (const MeasureEstimate& extra : extras) {
+void visit_estimates(const EstimateVisitor& visit, const std::string& subject,
+                     std::vector<MeasureEstimate>& extras) {
+  for (MeasureEstimate& extra : extras) {
     const std::string key(extra.measure->key);
-    out.push_back({subject, key, extra.estimate});
-    for (const auto& [component, e] : extra.by_component) {
-      out.push_back({subject, fmt::format("{}:{}", key, component), e});
-    }
+    visit(subject, key, extra.estimate);
+    for (auto& [component, e] : extra.by_component)
+      visit(subject, fmt::format("{}:{}", key, component), e);
   }
 }
 
-void append_estimates(std::vector<NamedEstimate>& out, const std::string& subject,
-                      const std::vector<SamplingWarning>& warnings) {
-  for (const SamplingWarning& warning : warnings) {
-    out.push_back({subject,
-                   fmt::format("{}:{}", kSamplingWarningKey, fmt::join(warning.cause_names, " + ")),
-                   {warning.cause_share_of_estimate, -kUnbounded, kUnbounded}});
+void visit_estimates(const EstimateVisitor& visit, const std::string& subject,
+                     std::vector<SamplingWarning>& warnings) {
+  for (SamplingWarning& warning : warnings) {
+    Estimate share{warning.cause_share_of_estimate, -kUnbounded, kUnbounded};
+    visit(subject, fmt::format("{}:{}", kSamplingWarningKey, fmt::join(warning.cause_names, " + ")),
+          share);
+    warning.cause_share_of_estimate = share.value;
   }
 }
 
-std::vector<NamedEstimate> flatten_yearly_estimates(const Estimates& estimates) {
-  std::vector<NamedEstimate> out;
-  for (const ServiceEstimates& s : estimates.services) {
-    std::vector<NamedEstimate> response;  // response times come after the other measures
-    for (const ServiceMeasure& measure : service_measures()) {
-      append_estimates(measure.key == "response_time_s" ? response : out, s.name, measure,
-                       measure.read_fields(s));
-      if (measure.key != "time_to_first_outage_s") continue;
-      for (const auto& [t_s, available] : s.point_availability) {
-        out.push_back({s.name, fmt::format("available_at_{}s", t_s), available});
-      }
+void visit_estimates(const EstimateVisitor& visit, ServiceEstimates& s) {
+  const ServiceMeasure* response_time = nullptr;  // comes after the other measures
+  for (const ServiceMeasure& measure : service_measures()) {
+    if (measure.key == "response_time_s") {
+      response_time = &measure;
+      continue;
     }
-    out.insert(out.end(), response.begin(), response.end());
-    append_estimates(out, s.name, s.extra_measures);
-    for (const CauseShare& b : s.downtime_by_cause) {
-      out.push_back({s.name, "blame:" + b.names.front(), b.share});
-    }
-    append_estimates(out, s.name, s.warnings);
+    visit_estimates(visit, s.name, measure, measure.get_fields(s));
+    if (measure.key != "time_to_first_outage_s") continue;
+    for (auto& [t_s, available] : s.point_availability)
+      visit(s.name, fmt::format("available_at_{}s", t_s), available);
   }
-  for (const GroupEstimates& g : estimates.groups) {
-    for (const GroupMeasure& measure : group_measures()) {
-      append_estimates(out, g.name, measure, measure.read_fields(g));
-    }
-    append_estimates(out, g.name, g.extra_measures);
-    append_estimates(out, g.name, sampling_warnings_of(g));
+  if (response_time != nullptr)
+    visit_estimates(visit, s.name, *response_time, response_time->get_fields(s));
+  visit_estimates(visit, s.name, s.extra_measures);
+  for (CauseShare& cause : s.downtime_by_cause)
+    visit(s.name, std::string(kCauseKeyPrefix) + cause.names.front(), cause.share);
+  visit_estimates(visit, s.name, s.warnings);
+}
+
+/// Visits the yearly estimates in display order.
+void visit_estimates(const EstimateVisitor& visit, Estimates& estimates) {
+  for (ServiceEstimates& s : estimates.services) visit_estimates(visit, s);
+  for (GroupEstimates& g : estimates.groups) {
+    for (const GroupMeasure& measure : group_measures())
+      visit_estimates(visit, g.name, measure, measure.get_fields(g));
+    visit_estimates(visit, g.name, g.extra_measures);
+    if (g.losses) visit_estimates(visit, g.name, g.losses->warnings);
   }
   if (estimates.costs) {
-    for (const auto& measure : cost_measures()) {
-      append_estimates(out, "", measure, measure.read_fields(*estimates.costs));
-    }
+    for (const auto& measure : cost_measures())
+      visit_estimates(visit, "", measure, measure.get_fields(*estimates.costs));
   }
-  for (const ObjectiveEstimate& o : estimates.objectives) {
+  for (ObjectiveEstimate& o : estimates.objectives) {
     const std::string suffix = o.subject.empty() ? "" : ":" + o.subject;
-    out.push_back({"", fmt::format("objective_{}_met{}", o.name, suffix), o.met_probability});
+    visit("", fmt::format("objective_{}_met{}", o.name, suffix), o.met_probability);
   }
+}
+
+std::vector<NamedEstimate> flatten_yearly_estimates(Estimates estimates) {
+  std::vector<NamedEstimate> out;
+  visit_estimates(
+      [&](const std::string& subject, std::string key, const Estimate& e) {
+        out.push_back({subject, std::move(key), e});
+      },
+      estimates);
   return out;
+}
+
+using EstimatesByKey = std::map<std::string, Estimate>;
+
+/// Replaces the list of causes as a whole, so that its shares still add up.
+void restore_causes(const EstimatesByKey& saved, std::vector<CauseShare>& causes) {
+  std::erase_if(causes, [&](const CauseShare& cause) {
+    return !saved.contains(std::string(kCauseKeyPrefix) + cause.names.front());
+  });
+  for (const auto& [key, share] : saved) {
+    if (!key.starts_with(kCauseKeyPrefix)) continue;
+    const std::vector<std::string> names{key.substr(kCauseKeyPrefix.size())};
+    if (std::ranges::count(causes, names, &CauseShare::names) == 0)
+      causes.push_back({names, share});
+  }
+  sort_stably(causes, std::greater<>(), [](const CauseShare& cause) { return cause.share.value; });
 }
 
 }  // namespace
@@ -117,6 +157,30 @@ std::vector<NamedEstimate> flatten_estimates(const Estimates& estimates) {
     }
   }
   return out;
+}
+
+void restore_estimates(const std::vector<NamedEstimate>& saved, Estimates& estimates) {
+  std::map<std::string, EstimatesByKey> by_subject;
+  for (const NamedEstimate& named : saved)
+    by_subject[named.service_or_group][named.measure] = named.estimate;
+  // A store does not tell one number that is not finite from another.
+  const auto restore = [](double from, double& to) {
+    if (std::isfinite(from) || std::isfinite(to)) to = from;
+  };
+  visit_estimates(
+      [&](const std::string& subject, const std::string& key, Estimate& e) {
+        const auto found = by_subject[subject].find(key);
+        if (found == by_subject[subject].end()) return;
+        const auto [value, low, high] = found->second;
+        restore(value, e.value);
+        restore(std::isinf(low) && std::isfinite(value) ? -kUnbounded : low, e.low);
+        restore(high, e.high);
+      },
+      estimates);
+  for (ServiceEstimates& service : estimates.services) {
+    if (!by_subject[service.name].empty())
+      restore_causes(by_subject[service.name], service.downtime_by_cause);
+  }
 }
 
 const std::vector<std::string>& known_measure_keys() {

@@ -30,6 +30,10 @@ Row to_dataframe_row(NamedEstimate named);
 /// followed by its per-run value, such as "outages_per_run".
 std::vector<NamedEstimate> flatten_estimates(const Estimates& estimates);
 
+/// Writes a list from `flatten_estimates` back into `estimates`. Measures that the list lacks keep
+/// their values.
+void restore_estimates(const std::vector<NamedEstimate>& saved, Estimates& estimates);
+
 /// Returns the keys of all measures and objectives, without quantiles, causes and sample times.
 const std::vector<std::string>& known_measure_keys();
 

@@ -4,7 +4,8 @@
 
 #include <fmt/format.h>
 
-#include "studies/study/study_update.hpp"
+#include "engine/base/text.hpp"
+#include "studies/study/study_identity.hpp"
 
 namespace nines {
 
@@ -39,7 +40,7 @@ void ResumablePlanScheduler::accept_simulated_blocks(std::vector<SerializedBlock
 
 Store open_plan_store(const std::string& path, const LoadedStudy& loaded) {
   if (!std::filesystem::exists(path)) return Store::create(path, loaded, {});
-  const auto refuse = [&](const char* reason) {
+  const auto refuse = [&](const std::string& reason) {
     throw StoreError(fmt::format("{}: already exists; {}\nhint: use --store to choose another file",
                                  path, reason));
   };
@@ -48,10 +49,16 @@ Store open_plan_store(const std::string& path, const LoadedStudy& loaded) {
     const StudySourceTexts stored_texts = existing.study_source_texts();
     const StudySourceTexts& current_texts = loaded.texts;
     if (!stored_texts.plan_seed) refuse("it holds the results of a study, not a plan");
-    if (stored_texts.study_text != current_texts.study_text ||
-        !have_same_inputs(stored_texts, current_texts)) {
-      refuse("it holds the results of a different plan");
+    const StudyChange change = change_since(stored_texts, loaded);
+    if (change == StudyChange::topology) {
+      refuse(
+          fmt::format("it holds the results of a different plan: the topology {} is not the one "
+                      "that they were simulated with\n"
+                      "hint: to continue, write 'topology: stored.yaml' in the plan, after sqlite3 "
+                      "{} \"select value from study where key = 'topology'\" > stored.yaml",
+                      loaded.base_topology->topology->name, shell_quote_path(path)));
     }
+    if (change == StudyChange::simulation) refuse("it holds the results of a different plan");
     if (stored_texts.plan_seed != current_texts.plan_seed) refuse("its plan used a different seed");
     if (stored_texts.rare_event_sampling_disabled != current_texts.rare_event_sampling_disabled)
       refuse("its plan used a different --no-rare-events setting");

@@ -122,7 +122,8 @@ class RareEventEstimateReplacer {
                          campaign_.confidence);
   }
   Estimate estimate_per_year(const BivariateRunSums& sums) const {
-    return scaled(estimate_per_run(sums), kYear_s / campaign_.horizon_s);
+    return scaled(estimate_per_run(sums), kYear_s / (branch_summary_.total_simulated_s /
+                                                     static_cast<double>(branch_summary_.runs)));
   }
 
   void replace_outage_estimates(const KeyedSums& keyed_sums, const ServiceEstimates& from,
@@ -196,7 +197,8 @@ void set_unavailability(const Estimate& unavailability, ServiceEstimates& servic
 
 void set_failed_requests(const Estimate& failed_per_year, double offered_per_year,
                          ServiceEstimates& service) {
-  service.failed_requests_per_year = failed_per_year;
+  service.failed_requests_per_year = map_increasing(
+      failed_per_year, [&](double failed) { return std::min(failed, offered_per_year); });
   service.request_availability = complement_of(scaled(failed_per_year, 1.0 / offered_per_year));
 }
 

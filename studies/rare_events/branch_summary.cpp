@@ -92,6 +92,25 @@ std::uint32_t impact_size_class_of(double amount) {
                                     kClassOfOne);
 }
 
+std::vector<ImpactSizeClass> impact_size_classes(const RunsSummary& branches,
+                                                 std::size_t impact_index, CountedBy counted_by) {
+  const KeyedSums& keyed_sums = branches.services.front().extra_measure_sums;
+  const auto entry = keyed_sums.find(kImpactBySizeKey);
+  if (entry == keyed_sums.end()) return {};
+  std::vector<ImpactSizeClass> classes;
+  const std::uint32_t first = impact_size_key(impact_index, counted_by, 0);
+  for (auto it = entry->second.lower_bound(first);
+       it != entry->second.end() && it->first < first + kImpactSizeClassCount; ++it) {
+    // By chance, the negative weights of a class with few events can outweigh the others.
+    if (!(it->second.x > 0 && it->second.y > 0)) continue;
+    classes.push_back(
+        {std::exp2(static_cast<double>(it->first - first) - impact_size_class_of(1.0) + 1.0),
+         it->second});
+  }
+  std::ranges::reverse(classes);
+  return classes;
+}
+
 BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
                               std::uint32_t sub_key) {
   const auto entry = keyed_sums.find(std::string(key));
@@ -99,23 +118,41 @@ BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
                                                                       : BivariateRunSums{};
 }
 
-BranchSummarizer::BranchSummarizer(const DowntimeAndLossLedger& ledger)
-    : ledger_(ledger), branch_impact_totals_(ledger.impact_indexer.index_count()) {}
+BranchSummarizer::BranchSummarizer(const DowntimeAndLossLedger& ledger, const Campaign& campaign)
+    : ledger_(ledger),
+      uses_mean_weights_(!campaign.splits_frequent_and_rare_impact),
+      branch_impact_totals_(ledger.impact_indexer.index_count()) {}
 
-void BranchSummarizer::add_branch() {
-  for (const BranchImpact& branch_impact : ledger_.branch_impacts) {
+void BranchSummarizer::add_excursion(const char* key, std::span<const BranchImpact> impacts,
+                                     double scale, double weighted_runs) {
+  for (const BranchImpact& impact : impacts)
+    excursions_[key][static_cast<std::uint32_t>(impact.impact_index)].add(
+        scale * impact.weighted_amount, weighted_runs);
+}
+
+void BranchSummarizer::add_branch(std::span<const BranchImpact> impacts) {
+  for (const BranchImpact& branch_impact : impacts) {
     branch_impact_totals_[branch_impact.impact_index] += branch_impact.weighted_amount;
-    const std::uint32_t key = impact_size_key(branch_impact.impact_index, CountedBy::branch,
-                                              impact_size_class_of(branch_impact.amount));
-    auto size_total = std::ranges::lower_bound(size_class_totals_, key, {}, &SizeClassTotal::key);
-    if (size_total == size_class_totals_.end() || size_total->key != key)
-      size_total = size_class_totals_.insert(size_total, {key});
-    size_total->weighted_impact += branch_impact.weighted_amount;
-    size_total->frequency += branch_impact.weighted_amount / branch_impact.amount;
+    add_to_size_class(branch_impact);
   }
 }
 
+void BranchSummarizer::add_to_size_class(const BranchImpact& impact) {
+  const std::uint32_t key =
+      impact_size_key(impact.impact_index, CountedBy::branch, impact_size_class_of(impact.amount));
+  auto size_total = std::ranges::lower_bound(size_class_totals_, key, {}, &SizeClassTotal::key);
+  if (size_total == size_class_totals_.end() || size_total->key != key)
+    size_total = size_class_totals_.insert(size_total, {key});
+  const double weighted =
+      uses_mean_weights_ ? impact.weighted_amount : impact.weight * impact.amount;
+  size_total->weighted_impact += weighted;
+  size_total->frequency += weighted / impact.amount;
+}
+
 void BranchSummarizer::add_impact_by_size_class(RunsSummary& summary) {
+  if (!uses_mean_weights_) {
+    for (const BranchImpact& impact : ledger_.impacts_at_weight_changes) add_to_size_class(impact);
+  }
   for (std::size_t impact_index = 0; impact_index < branch_impact_totals_.size(); ++impact_index) {
     const double trunk_impact =
         ledger_.impact_totals[impact_index] - branch_impact_totals_[impact_index];
@@ -152,7 +189,13 @@ void BranchSummarizer::end_run(std::uint32_t run, RunsSummary* summary) {
       if (violations > 0) shared_sums[kFirstViolationsKey][i].add(violations, 0.0);
     }
     add_impact_by_size_class(*summary);
+    if (added_time_s_ != 0) shared_sums[kExcursionTimeKey][0].add(added_time_s_, excursion_time_s_);
+    for (const auto& [key, by_impact] : excursions_) {
+      for (const auto& [impact_index, sums] : by_impact) shared_sums[key][impact_index].merge(sums);
+    }
   }
+  added_time_s_ = excursion_time_s_ = 0.0;
+  excursions_.clear();
   std::ranges::fill(branch_impact_totals_, 0.0);
   size_class_totals_.clear();
 }
@@ -166,6 +209,9 @@ void merge_branch_block(CampaignOutcome& outcome, const RunsSummary& block) {
   if (!outcome.rare_event_summary) outcome.rare_event_summary.emplace();
   outcome.rare_event_summary->merge(block);
   ++outcome.rare_event_blocks;
+  // Excursions past the horizon add time as well as impact, so the estimates are ratios.
+  outcome.rare_event_summary->total_simulated_s +=
+      sums_for_key(block.services.front().extra_measure_sums, kExcursionTimeKey).x;
   // Rare failures are forced, so no allowance is needed for an unobserved long outage.
   for (ServiceSummary& service : outcome.rare_event_summary->services)
     service.assumed_unobserved_outage_s = 0.0;

@@ -29,6 +29,15 @@ inline constexpr const char* kUndiscoveredOutageShareKey = "still_missing";
 inline constexpr const char* kImpactBySizeKey = "harm_by_size";
 /// Runs after which every random source has been forced often enough. Stored under service 0.
 inline constexpr const char* kRunsToCoverAllSourcesKey = "runs_to_check";
+// The next four keys are stored under service 0; all but the second only in steady state.
+/// Weighted time in followed excursions (y), and that minus the trunk's own time in excursions (x).
+inline constexpr const char* kExcursionTimeKey = "excursion_time";
+/// By impact index: what excursions and their branches counted.
+inline constexpr const char* kAllExcursionsKey = "excursion_impact";
+/// By impact index: the impact (x) and the length in runs (y) of the excursions that reached the
+/// limit of their length, and of those that reached half of it.
+inline constexpr const char* kCutShortExcursionsKey = "cut_short";
+inline constexpr const char* kHalfFollowedExcursionsKey = "half_followed";
 
 /// Amounts of downtime or loss are grouped into size classes, one per power of two.
 inline constexpr std::uint32_t kImpactSizeClassCount = 256;
@@ -41,6 +50,15 @@ inline std::uint32_t impact_size_key(std::size_t impact_index, CountedBy counted
          size_class;
 }
 
+struct ImpactSizeClass {
+  double upper_bound = 0.0;
+  BivariateRunSums sums;  ///< x: weighted downtime or loss; y: weighted number of events
+};
+
+/// Returns the non-empty size classes of one kind of downtime or loss, largest first.
+std::vector<ImpactSizeClass> impact_size_classes(const RunsSummary& branches,
+                                                 std::size_t impact_index, CountedBy counted_by);
+
 /// Returns `keyed_sums[key][sub_key]`, or zeros if there is no such entry.
 BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
                               std::uint32_t sub_key = 0);
@@ -48,16 +66,26 @@ BivariateRunSums sums_for_key(const KeyedSums& keyed_sums, std::string_view key,
 /// Turns the totals of each run and its branches into one sample of a `RunsSummary`.
 class BranchSummarizer {
  public:
-  explicit BranchSummarizer(const DowntimeAndLossLedger& ledger);
+  BranchSummarizer(const DowntimeAndLossLedger& ledger, const Campaign& campaign);
   /// Records the downtime and losses of the branch that has just ended.
-  void add_branch();
+  void add_branch(std::span<const BranchImpact> impacts);
+  /// Records the weighted time that is added to the run's length, and that spent in excursions.
+  void add_excursion_time(double added_s, double in_excursion_s) {
+    added_time_s_ += added_s;
+    excursion_time_s_ += in_excursion_s;
+  }
+  /// Records an excursion of `weighted_runs` under `key`, with its impacts multiplied by `scale`.
+  void add_excursion(const char* key, std::span<const BranchImpact> impacts, double scale,
+                     double weighted_runs);
   /// Adds the finished run to `summary`, or discards it if `summary` is null.
   void end_run(std::uint32_t run, RunsSummary* summary);
 
  private:
+  void add_to_size_class(const BranchImpact& impact);
   void add_impact_by_size_class(RunsSummary& summary);
 
   const DowntimeAndLossLedger& ledger_;
+  bool uses_mean_weights_;  ///< as in older stores; overstates how often events are large
   /// By `ImpactIndexer` index: total of the current run's branches.
   std::vector<double> branch_impact_totals_;
   struct SizeClassTotal {
@@ -66,6 +94,9 @@ class BranchSummarizer {
     double frequency = 0.0;
   };
   std::vector<SizeClassTotal> size_class_totals_;  ///< totals of the current run, sorted by key
+  double added_time_s_ = 0.0;
+  double excursion_time_s_ = 0.0;
+  KeyedSums excursions_;
 };
 
 /// Returns whether `block` was stored by an older release, which did not force rare draws.

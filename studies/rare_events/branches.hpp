@@ -16,7 +16,8 @@
 // forces candidate failure i with probability a_i. p_i is the unforced probability that i occurs in
 // its time window; I_i is 1 if i is now scheduled in that window, else 0. Biased times and outcomes
 // contribute their own ratios (biased_draws.hpp). Each impact is counted either by the trunk or by
-// the branches of one split, never twice (attribution/ledger.hpp). combine.hpp merges the result
+// the branches of one split, never twice (attribution/ledger.hpp). A branch that leaves an unusual
+// state behind continues as a trunk (attribution/excursions.hpp). combine.hpp merges the result
 // with that of the plain runs.
 //
 // [1] Nicola, Shahabuddin and Nakayama, "Techniques for fast simulation of models of highly

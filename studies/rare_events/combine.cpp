@@ -8,6 +8,8 @@
 #include "studies/rare_events/branch_estimates.hpp"
 #include "studies/rare_events/branch_summary.hpp"
 #include "studies/rare_events/cross_check.hpp"
+#include "studies/rare_events/metrics.hpp"
+#include "studies/rare_events/tail_splice.hpp"
 #include "studies/rare_events/worst_case_impact.hpp"
 
 namespace nines {
@@ -17,121 +19,10 @@ namespace {
 constexpr double kMinIntervalGrowthToWiden = 1.15;
 constexpr double kMinIntervalGrowthToWarn = 1.5;
 constexpr std::size_t kMaxWarningsPerMetric = 2;
-
-/// The downtime, failed requests or losses of one service or group, and where `Estimates` has it.
-class DowntimeOrLossMetric {
- public:
-  enum class Kind : std::uint8_t { downtime, failed_requests, lost_writes, data_losses };
-  Kind kind{};
-  std::size_t impact_index = 0;            ///< see `ImpactIndexer`
-  std::size_t service_or_group_index = 0;  ///< in `Estimates::services` or `Estimates::groups`
-  std::string service_or_group_name;
-  double per_run_to_metric_unit = 1.0;    ///< factor from an amount per run to the metric's unit
-  double requests_or_writes_per_s = 1.0;  ///< 1 for the downtime metric
-
-  bool is_service_metric() const { return kind <= Kind::failed_requests; }
-  const char* measure_key() const {
-    constexpr std::array kKeys{"unavailability", "failed_requests_per_year", "lost_writes_per_year",
-                               "data_losses_per_year"};
-    return kKeys.at(static_cast<std::size_t>(kind));
-  }
-
-  Estimate estimate_in(const Estimates& estimates) const {
-    if (kind == Kind::downtime) return estimates.services[service_or_group_index].unavailability;
-    if (kind == Kind::failed_requests)
-      return *estimates.services[service_or_group_index].failed_requests_per_year;
-    const LossEstimates& losses = *estimates.groups[service_or_group_index].losses;
-    return kind == Kind::lost_writes ? losses.lost_writes_per_year : losses.data_losses_per_year;
-  }
-
-  void widen_interval(Estimates& estimates, double low, double high) const {
-    const Estimate previous = estimate_in(estimates);
-    const Estimate wider{previous.value, std::min(previous.low, low),
-                         std::max(previous.high, high)};
-    if (kind == Kind::downtime) {
-      ServiceEstimates& service = estimates.services[service_or_group_index];
-      set_unavailability({wider.value, wider.low, std::min(1.0, wider.high)}, service);
-      if (auto& priced = service.priced_downtime_per_year_s)
-        priced->high += (wider.high - previous.high) * kYear_s;
-    } else if (kind == Kind::failed_requests) {
-      set_failed_requests(wider, requests_or_writes_per_s * kYear_s,
-                          estimates.services[service_or_group_index]);
-    } else {
-      LossEstimates& losses = *estimates.groups[service_or_group_index].losses;
-      (kind == Kind::lost_writes ? losses.lost_writes_per_year : losses.data_losses_per_year) =
-          wider;
-    }
-  }
-
-  void set_unsampled_impact(Estimates& estimates, double amount) const {
-    if (kind == Kind::downtime)
-      estimates.services[service_or_group_index].unsampled_unavailability = amount;
-    if (kind == Kind::failed_requests)
-      estimates.services[service_or_group_index].unsampled_failed_requests_per_year = amount;
-    if (kind == Kind::lost_writes)
-      estimates.groups[service_or_group_index].losses->unsampled_lost_writes_per_year = amount;
-    if (kind == Kind::data_losses)
-      estimates.groups[service_or_group_index].losses->unsampled_data_losses_per_year = amount;
-  }
-
-  /// Adds a warning, unless the same service or group already has one for the same causes.
-  void add_warning(Estimates& estimates, SamplingWarning warning) const {
-    std::vector<SamplingWarning>& warnings =
-        is_service_metric() ? estimates.services[service_or_group_index].warnings
-                            : estimates.groups[service_or_group_index].losses->warnings;
-    warning.measure_key = measure_key();
-    if (std::ranges::count(warnings, warning.cause_names, &SamplingWarning::cause_names) == 0)
-      warnings.push_back(std::move(warning));
-  }
-};
-using RelatedMetrics = std::vector<DowntimeOrLossMetric>;
-
-double writes_per_s(const CompiledGroup::ReplicationMeasures& replication) {
-  double total_per_s = 0.0;
-  for (const WriteSource& writes : replication.writes)
-    total_per_s += writes.offered_per_s * writes.write_share;
-  return total_per_s;
-}
-
-std::vector<RelatedMetrics> group_related_metrics(const System& system, const Campaign& campaign,
-                                                  const RunsSummary& summary,
-                                                  const Estimates& plain) {
-  using Kind = DowntimeOrLossMetric::Kind;
-  const ImpactIndexer impact_indexer(system);
-  const double runs_per_year = kYear_s / campaign.horizon_s;
-  std::vector<RelatedMetrics> related_metrics(system.services.size());
-  for (std::size_t s = 0; s < system.services.size(); ++s) {
-    const std::string& name = system.services[s].name;
-    RelatedMetrics& related = related_metrics[system.services[s].parent_service_index.value_or(s)];
-    related.push_back(
-        {Kind::downtime, ImpactIndexer::downtime_index(s), s, name, 1.0 / campaign.horizon_s});
-    if (!plain.services[s].failed_requests_per_year) continue;
-    related.push_back({Kind::failed_requests, impact_indexer.failed_requests_index(s), s, name,
-                       runs_per_year,
-                       summary.services[s].offered_requests / summary.total_simulated_s});
-  }
-  for (std::size_t g = 0, service_or_group_index = 0; g < system.groups.size(); ++g) {
-    const CompiledGroup& group = system.groups[g];
-    if (!group.has_measures()) continue;
-    if (const auto& losses = plain.groups[service_or_group_index].losses) {
-      RelatedMetrics& related = related_metrics.emplace_back();
-      // Without a workload, losses are counted as if there were one write per second.
-      const double write_rate_per_s =
-          losses->has_write_rate ? writes_per_s(*group.replication_measures) : 1.0;
-      if (losses->tracks_write_losses) {
-        related.push_back({Kind::lost_writes, impact_indexer.lost_writes_index(g),
-                           service_or_group_index, group.name, runs_per_year, write_rate_per_s});
-      }
-      if (losses->can_lose_all_data) {
-        related.push_back({Kind::data_losses, impact_indexer.data_loss_index(g),
-                           service_or_group_index, group.name, runs_per_year});
-      }
-    }
-    ++service_or_group_index;
-  }
-  std::erase_if(related_metrics, [](const RelatedMetrics& related) { return related.empty(); });
-  return related_metrics;
-}
+constexpr double kMaxSplicedWidthRatio = 0.9;
+constexpr double kMinShareOfLastingStates = 0.005;
+// If the branches give less of an estimate than this, the plain runs give its causes.
+constexpr double kMinTailShareInBreakdown = 0.02;
 
 /// Returns the factor by which raising the upper limit to `high` widens the upper half of `e`.
 double upper_interval_growth_factor(const Estimate& e, double high) {
@@ -161,17 +52,10 @@ void copy_related_estimates(const RelatedMetrics& related, const Estimates& from
   }
 }
 
-/// Uses the outage count of the plain runs, which are more numerous, if it is much more precise.
-/// The mean duration then follows from that count and the rare-event downtime, so the three agree.
-void prefer_plain_outage_count(const ServiceEstimates& plain, ServiceEstimates& service) {
-  const Estimate& count = plain.outages_per_year;
+/// Derives the mean duration of outages from their number and the downtime, so the three agree.
+void derive_outage_duration(ServiceEstimates& service) {
+  const Estimate& count = service.outages_per_year;
   const Estimate& down_s = service.downtime_per_year_s;
-  if (service.rare_event_runs == 0 || count.high < service.outages_per_year.low) return;
-  if (!(relative_half_width(count) <
-        0.5 * std::min(1.0, relative_half_width(service.outages_per_year))))
-    return;
-  service.outages_per_year = count;
-  service.time_between_outages_s = plain.time_between_outages_s;
   // For independent estimates, the variances of the logarithms add up.
   const auto combine_factors = [](double a, double b) {
     return std::exp(std::hypot(std::log(a), std::log(b)));
@@ -180,6 +64,20 @@ void prefer_plain_outage_count(const ServiceEstimates& plain, ServiceEstimates& 
   service.outage_duration_s = {
       duration_s, duration_s / combine_factors(down_s.value / down_s.low, count.high / count.value),
       duration_s * combine_factors(down_s.high / down_s.value, count.value / count.low)};
+}
+
+/// Uses the outage count of the plain runs, which are more numerous, if its relative error is below
+/// `max_error_ratio` times that of the branches.
+void prefer_plain_outage_count(const ServiceEstimates& plain, double max_error_ratio,
+                               ServiceEstimates& service) {
+  const Estimate& count = plain.outages_per_year;
+  if (service.rare_event_runs == 0 || count.high < service.outages_per_year.low) return;
+  if (!(relative_half_width(count) <
+        max_error_ratio * std::min(1.0, relative_half_width(service.outages_per_year))))
+    return;
+  service.outages_per_year = count;
+  service.time_between_outages_s = plain.time_between_outages_s;
+  derive_outage_duration(service);
 }
 
 /// Warns if a plain estimate is imprecise and undersampled events are a large share of its value.
@@ -202,8 +100,8 @@ void warn_if_imprecise(const System& system, const CampaignOutcome& outcome,
 }
 
 /// Chooses plain or rare-event estimates for related metrics. On entry, `combined` must hold the
-/// estimates of the plain runs.
-void choose_estimator(const System& system, const CampaignOutcome& outcome,
+/// estimates of the plain runs. Returns false if the two estimators disagree.
+bool choose_estimator(const System& system, const CampaignOutcome& outcome,
                       const RelatedMetrics& related, const PlainAndRareEventEstimates& separate,
                       Estimates& combined) {
   bool uses_branches = squared_relative_error(related, separate.from_rare_events) <
@@ -248,10 +146,10 @@ void choose_estimator(const System& system, const CampaignOutcome& outcome,
   }
   for (const DowntimeOrLossMetric& metric : related) {
     if (metric.kind != DowntimeOrLossMetric::Kind::downtime) continue;
-    prefer_plain_outage_count(separate.plain.services[metric.service_or_group_index],
+    prefer_plain_outage_count(separate.plain.services[metric.service_or_group_index], 0.5,
                               combined.services[metric.service_or_group_index]);
   }
-  if (disagreements.empty()) return;
+  if (disagreements.empty()) return true;
   for (const DowntimeOrLossMetric& metric : related) {
     const Estimate plain = metric.estimate_in(separate.plain);
     const Estimate from_rare_events = metric.estimate_in(separate.from_rare_events);
@@ -263,6 +161,153 @@ void choose_estimator(const System& system, const CampaignOutcome& outcome,
     metric->add_warning(combined, warning);
     // Warn on the first metric too, because the intervals of all related metrics were widened.
     related.front().add_warning(combined, warning);
+  }
+  return false;
+}
+
+double width_of(const Estimate& e) { return e.high - e.low; }
+
+/// Makes the measures that follow from the downtime agree with a new estimate of it.
+void replace_downtime(const Estimate& unavailability, ServiceEstimates& service) {
+  const double ratio = unavailability.value / service.unavailability.value;
+  set_unavailability(unavailability, service);
+  if (auto& priced = service.priced_downtime_per_year_s) priced = scaled(*priced, ratio);
+  if (auto& duration = service.outage_duration_s) duration = scaled(*duration, ratio);
+  for (MeasureEstimate& extra : service.extra_measures) {
+    if (extra.measure != &kAvailabilityInServiceHours) continue;
+    extra.estimate = map_increasing(
+        extra.estimate, [&](double up) { return std::max(0.0, 1.0 - ratio * (1.0 - up)); });
+  }
+  // The sample size at which a mean of equal events has this relative error.
+  service.effective_runs = std::max(
+      service.effective_runs,
+      std::min(service.plain_runs, std::pow(2.0 / relative_half_width(unavailability), 2)));
+}
+
+/// Replaces each metric whose interval is narrower with frequent impact from the plain runs.
+void prefer_spliced_estimates(const CampaignOutcome& outcome, double confidence,
+                              const RelatedMetrics& related,
+                              const PlainAndRareEventEstimates& separate, const Estimates& chosen,
+                              Estimates& combined) {
+  using Kind = DowntimeOrLossMetric::Kind;
+  double max_width_ratio = kMaxSplicedWidthRatio;
+  for (const DowntimeOrLossMetric& metric : related) {
+    const Estimate current = metric.estimate_in(chosen);
+    const Estimate rare = metric.estimate_in(separate.from_rare_events);
+    const std::optional<SplicedEstimate> spliced =
+        splice_tail(outcome, metric.impact_index, confidence);
+    Estimate e = spliced ? scaled(spliced->per_run, metric.per_run_to_metric_unit) : Estimate{};
+    const Estimate plain = metric.estimate_in(separate.plain);
+    const bool is_plain_too_low = e.value - plain.value > plain.value - plain.low;
+    if (!is_plain_too_low && kMaxSplicedWidthRatio * width_of(plain) <= width_of(e)) e = plain;
+    const bool is_better = width_of(e) < max_width_ratio * width_of(current) ||
+                           (is_plain_too_low && current.value == plain.value);
+    if (!spliced || !is_better || 2.0 * rare.low - rare.value > e.high) {
+      // Its service may have got the breakdown of the other estimator.
+      if (metric.estimate_in(combined).high != current.high) metric.set_estimate(combined, current);
+      continue;
+    }
+    // Downtime and failed requests should come from the same estimator, even if it is no better.
+    max_width_ratio = 1.0 / kMaxSplicedWidthRatio;
+    const bool needs_rare_causes = spliced->tail_share >= kMinTailShareInBreakdown;
+    if (metric.kind != Kind::downtime) {
+      if (needs_rare_causes && &metric == &related.front())
+        copy_related_estimates({metric}, separate.from_rare_events, combined);
+      metric.set_estimate(combined, e);
+      continue;
+    }
+    copy_related_estimates({metric}, needs_rare_causes ? separate.from_rare_events : separate.plain,
+                           combined);
+    ServiceEstimates& service = combined.services[metric.service_or_group_index];
+    replace_downtime(e, service);
+    prefer_plain_outage_count(separate.plain.services[metric.service_or_group_index], 1.0, service);
+  }
+}
+
+/// Raises the upper limit for harmful excursions that were cut short, and adds a warning. They are
+/// taken to go on ending at the rate of the second half of their time, which may be never.
+void widen_for_cut_short_excursions(const CampaignOutcome& outcome,
+                                    const DowntimeOrLossMetric& metric, Estimates& estimates) {
+  const RunsSummary& branches = *outcome.rare_event_summary;
+  const KeyedSums& keyed_sums = branches.services.front().extra_measure_sums;
+  const auto impact_index = static_cast<std::uint32_t>(metric.impact_index);
+  const BivariateRunSums cut = sums_for_key(keyed_sums, kCutShortExcursionsKey, impact_index);
+  const BivariateRunSums half = sums_for_key(keyed_sums, kHalfFollowedExcursionsKey, impact_index);
+  if (!(cut.x > 0)) return;
+  const Estimate e = metric.estimate_in(estimates);
+  const Estimate in_excursion = scaled(estimate_ratio(cut, 0.999), metric.per_run_to_metric_unit);
+  if (in_excursion.value <= e.high) return;
+  const double survival = std::min(1.0, 0.5 * cut.y / half.y);
+  const double time_share =
+      1.0 / (1.0 - std::log(survival) * static_cast<double>(branches.runs) / (0.5 * cut.y));
+  const double high =
+      std::lerp(e.high, std::min(in_excursion.high, 2.0 * in_excursion.value), time_share);
+  if (upper_interval_growth_factor(e, high) < kMinIntervalGrowthToWarn) return;
+  metric.widen_interval(estimates, e.low, high);
+  metric.add_warning(estimates, {{"lasting state"},
+                                 branches.total_simulated_s / cut.y,
+                                 1.0 - e.value / high,
+                                 SamplingWarning::Reason::cut_short});
+}
+
+/// Excursions are few and of very unequal impact, so their variance is usually underestimated. As
+/// in Fay and Feuer's interval, the upper limit allows for one more like the largest.
+void allow_for_another_excursion(const RunsSummary& branches, const DowntimeOrLossMetric& metric,
+                                 Estimates& estimates) {
+  const double largest =
+      sums_for_key(branches.services.front().extra_measure_sums, kAllExcursionsKey,
+                   static_cast<std::uint32_t>(metric.impact_index))
+          .max_x;
+  if (largest == 0) return;
+  const Estimate e = metric.estimate_in(estimates);
+  metric.widen_interval(
+      estimates, e.low,
+      e.high + largest * metric.per_run_to_metric_unit / static_cast<double>(branches.runs));
+}
+
+/// True if lasting states change a steady-state metric. The warm-up of plain runs is too short for
+/// such states to become as frequent as they are in the long run.
+bool depends_on_lasting_states(const RunsSummary& branches, const DowntimeOrLossMetric& metric,
+                               const PlainAndRareEventEstimates& separate) {
+  const KeyedSums& sums = branches.services.front().extra_measure_sums;
+  const double in_excursions =
+      sums_for_key(sums, kAllExcursionsKey, static_cast<std::uint32_t>(metric.impact_index)).x *
+      metric.per_run_to_metric_unit / static_cast<double>(branches.runs);
+  const double time_share = sums_for_key(sums, kExcursionTimeKey).y / branches.total_simulated_s;
+  return in_excursions > (2.0 * time_share + kMinShareOfLastingStates) *
+                             metric.estimate_in(separate.from_rare_events).value;
+}
+
+/// Combines the estimators for all metrics. On entry, `combined` must hold the plain estimates.
+void combine_estimators(const System& system, const Campaign& campaign,
+                        const CampaignOutcome& outcome, const PlainAndRareEventEstimates& separate,
+                        Estimates& combined) {
+  const std::vector<RelatedMetrics> all =
+      group_related_metrics(system, campaign, outcome.summary, combined);
+  std::vector<const RelatedMetrics*> agreeing;
+  for (const RelatedMetrics& related : all) {
+    if (campaign.steady_state &&
+        std::ranges::any_of(related, [&](const DowntimeOrLossMetric& metric) {
+          return depends_on_lasting_states(*outcome.rare_event_summary, metric, separate);
+        })) {
+      copy_related_estimates(related, separate.from_rare_events, combined);
+    } else if (choose_estimator(system, outcome, related, separate, combined)) {
+      agreeing.push_back(&related);
+    }
+  }
+  if (!campaign.splits_frequent_and_rare_impact ||
+      is_legacy_block_without_forced_draws(*outcome.rare_event_summary))
+    return;
+  const Estimates chosen = combined;
+  for (const RelatedMetrics* related : agreeing)
+    prefer_spliced_estimates(outcome, campaign.confidence, *related, separate, chosen, combined);
+  combined.has_missed_impacts = true;
+  for (const RelatedMetrics& related : all) {
+    for (const DowntimeOrLossMetric& metric : related) {
+      metric.missed_impact_in(combined) =
+          measure_missed_impact(outcome, metric.impact_index, metric.per_run_to_metric_unit);
+      widen_for_cut_short_excursions(outcome, metric, combined);
+    }
   }
 }
 
@@ -309,6 +354,7 @@ PlainAndRareEventEstimates estimate_separately(const System& system, const Campa
     for (const DowntimeOrLossMetric& metric : related) {
       const UndersampledDowntimeOrLoss undersampled = measure_undersampled_impact(
           *outcome.rare_event_summary, metric.impact_index, outcome.summary.runs);
+      allow_for_another_excursion(*outcome.rare_event_summary, metric, separate.from_rare_events);
       const Estimate plain = metric.estimate_in(separate.plain);
       const double high = widened_upper_limit(plain, undersampled, metric.per_run_to_metric_unit,
                                               campaign.confidence);
@@ -351,7 +397,10 @@ void warn_of_undersampled_causes(const System& system, const Campaign& campaign,
                                            metric.service_or_group_name)},
                   campaign.horizon_s / undersampled.events_per_run,
                   std::min(1.0, undersampled.total_amount_per_run * metric.per_run_to_metric_unit /
-                                    metric.estimate_in(from_rare_events).value)});
+                                    metric.estimate_in(from_rare_events).value),
+                  SamplingWarning::Reason::undersampled,
+                  metric.measure_key(),
+                  undersampled.total_amount_per_run * metric.per_run_to_metric_unit / e.high});
     }
   }
 }
@@ -365,12 +414,13 @@ Estimates estimate(const System& system, const Campaign& campaign, const Campaig
   const std::vector<UnsampledSourceWorstCase> uncovered =
       worst_cases_of_unsampled_sources(system, campaign, outcome);
   if (!separate && uncovered.empty()) return estimates;
+  if (separate && outcome.summary.runs > 0)
+    combine_estimators(system, campaign, outcome, *separate, estimates);
   bool is_changed = separate.has_value();
   for (const RelatedMetrics& related :
        outcome.summary.runs > 0
            ? group_related_metrics(system, campaign, outcome.summary, estimates)
            : std::vector<RelatedMetrics>()) {
-    if (separate) choose_estimator(system, outcome, related, *separate, estimates);
     for (const DowntimeOrLossMetric& metric : related) {
       if (uncovered.empty() ||
           (metric.is_service_metric() && can_never_go_down(system, metric.service_or_group_index)))

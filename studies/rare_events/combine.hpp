@@ -4,7 +4,8 @@
 // service and its request classes; or the losses of a group. The estimator with the narrower
 // confidence intervals is used, after the plain intervals are widened for undersampled events. If
 // the two disagree significantly, the higher one is used, its interval spans both, and a warning is
-// added.
+// added. If they agree, frequent and rare impact are spliced where that is more precise
+// (tail_splice.hpp).
 #pragma once
 
 #include "studies/estimate/estimates.hpp"

@@ -18,29 +18,6 @@ constexpr double kFalseAlarmProbability = 1e-3;
 // many half-widths of the rare-event confidence interval.
 constexpr double kMinExcessInHalfWidths = 0.5;
 
-struct ImpactSizeClass {
-  double upper_bound = 0.0;
-  BivariateRunSums sums;  ///< x: weighted downtime or loss; y: weighted number of events
-};
-
-/// Returns the non-empty size classes of one kind of downtime or loss, largest first.
-std::vector<ImpactSizeClass> impact_size_classes(const RunsSummary& branches,
-                                                 std::size_t impact_index, CountedBy counted_by) {
-  const KeyedSums& keyed_sums = branches.services.front().extra_measure_sums;
-  const auto entry = keyed_sums.find(kImpactBySizeKey);
-  if (entry == keyed_sums.end()) return {};
-  std::vector<ImpactSizeClass> classes;
-  const std::uint32_t first = impact_size_key(impact_index, counted_by, 0);
-  for (auto it = entry->second.lower_bound(first);
-       it != entry->second.end() && it->first < first + kImpactSizeClassCount; ++it) {
-    classes.push_back(
-        {std::exp2(static_cast<double>(it->first - first) - impact_size_class_of(1.0) + 1.0),
-         it->second});
-  }
-  std::ranges::reverse(classes);
-  return classes;
-}
-
 Estimate mean_per_run(const BivariateRunSums& sums, std::uint64_t runs, double confidence) {
   if (!(sums.x > 0)) return {0.0, 0.0, 0.0};
   return estimate_mean(sums.x, sums.xx, sums.max_x, std::min(sums.runs_added, runs), runs,

@@ -127,7 +127,7 @@ double FailureSets::failure_set_probability(const Set& set, ModeFilter filter) c
 
 FailureSets::ModeFilter FailureSets::mode_filter_for_impact(std::size_t impact_index) const {
   return impact_index >= impact_indexer_.data_loss_index(0) &&
-                 impact_index < impact_indexer_.replica_colocation_index()
+                 impact_index < impact_indexer_.lasting_state_index()
              ? ModeFilter::data_destroying
              : ModeFilter::all;
 }
@@ -163,16 +163,23 @@ bool FailureSets::shares_set_with_cause(std::uint32_t element, const ImpairedEle
   return false;
 }
 
+bool FailureSets::share_set(std::uint32_t a, std::uint32_t b) const {
+  return std::ranges::any_of(sets_by_element_[a], [&](std::uint32_t i) {
+    return std::ranges::binary_search(sets_[i].elements, b);
+  });
+}
+
 void FailureSets::add(std::size_t impact_index, const CutSet& elements) {
   if (elements.size() == 1) single_element_impacts_.emplace(impact_index, elements.front());
   if (elements.size() < 2 || elements.size() > kMaxSetSize) return;
   auto entry = set_index_by_elements_.find(elements);
   if (entry != set_index_by_elements_.end() && causes_impact(sets_[entry->second], impact_index))
     return;
-  // Only a set that causes downtime and holds no load surge is known to be minimal. Any other set
-  // is skipped if it contains a known set.
+  // A set is known to be minimal only if it leaves a lasting state, or causes downtime without a
+  // load surge. Any other set is skipped if it contains a known set.
   const bool is_minimal =
-      impact_indexer_.is_downtime(impact_index) && elements.back() < component_count_;
+      impact_index == impact_indexer_.lasting_state_index() ||
+      (impact_indexer_.is_downtime(impact_index) && elements.back() < component_count_);
   if (!is_minimal && mode_filter_for_impact(impact_index) == ModeFilter::all &&
       is_superset_of_known_set(impact_index, elements))
     return;
@@ -220,6 +227,9 @@ void FailureSets::update_importance() {
           importance, priority_by_impact_[impact_index] / (impact_probabilities_[impact_index] > 0
                                                                ? impact_probabilities_[impact_index]
                                                                : 1.0));
+      // More failures leave a worse state, so a smaller set that is down must not end the forcing.
+      if (impact_index == impact_indexer_.lasting_state_index())
+        importance *= 0.5 * static_cast<double>(set.elements.size());
     }
   }
   // Maintenance of each component.

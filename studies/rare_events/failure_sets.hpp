@@ -67,6 +67,7 @@ class FailureSets {
   /// Returns whether `element` shares a failure set with an impaired element of this `cause_time`.
   bool shares_set_with_cause(std::uint32_t element, const ImpairedElements& impaired,
                              CauseTime cause_time) const;
+  bool share_set(std::uint32_t a, std::uint32_t b) const;
   std::size_t set_count(std::size_t impact_index) const {
     return set_count_by_impact_[impact_index];
   }

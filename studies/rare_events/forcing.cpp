@@ -41,12 +41,13 @@ constexpr std::size_t kMaxBlamedFailuresToForceFrom = 2;
 
 FailureForcer::FailureForcer(const Model& model, const RareEventSourceList& sources,
                              const FailureSets& sets, Simulator& branch,
-                             ImpactAttribution& attribution)
+                             ImpactAttribution& attribution, std::function<double()> on_excursion)
     : model_(model),
       random_sources_(sources),
       failure_sets_(sets),
       branch_simulator_(branch),
       attribution_(attribution),
+      on_excursion_(std::move(on_excursion)),
       impaired_elements_(attribution.impaired_elements()),
       candidates_(model, sets, branch),
       biased_draws_(model, sources, sets, branch, attribution),
@@ -90,7 +91,8 @@ void FailureForcer::run_branch(std::uint64_t seed, double end_s,
   rng_state_ = seed;
   branch_cause_time_ = attribution_.counted_cause_time();
   branch_end_s_ = end_s;
-  has_forced_colocation_host_failure_ = false;
+  has_reported_excursion_ = false;
+  report_new_excursion();
   blamed_failure_count_ = 0;
   spare_orders_at_last_forcing_ = 0;
   previous_impaired_ = impaired_elements_.all();
@@ -102,16 +104,17 @@ void FailureForcer::run_branch(std::uint64_t seed, double end_s,
   force_failures_to_deplete_spares();
   rescan_sets_and_force_failure(0.0);
   while (attribution_.may_count_more_impact() && !cancelled.load(std::memory_order_relaxed)) {
-    if (branch_simulator_.process_next_instant(std::min(forcing_window_end_s_, end_s))) {
+    if (branch_simulator_.process_next_instant(std::min(forcing_window_end_s_, branch_end_s_))) {
       biased_draws_.apply_likelihood_ratio();
       attribution_.end_instant(branch_simulator_.snapshot());
+      report_new_excursion();
       force_again_if_needed();
       // The forcing window was a guess and proved too short.
-    } else if (forcing_window_end_s_ < end_s) {
+    } else if (forcing_window_end_s_ < branch_end_s_) {
       branch_simulator_.advance(forcing_window_end_s_);
       rescan_sets_and_force_failure(0.0);
     } else {
-      return attribution_.end_run(end_s);
+      return attribution_.end_run(branch_end_s_);
     }
   }
 }
@@ -380,7 +383,9 @@ void FailureForcer::force_next_failure(double min_unforced_probability) {
                               : kNever;
   const bool is_down = attribution_.outage_attribution().is_counting_outage();
   // Further failures would only prolong the outage.
-  if (is_down && max_fully_failed_set_importance_ >= max_partly_failed_set_importance_) return;
+  waits_for_end_of_outage_ =
+      is_down && max_fully_failed_set_importance_ >= max_partly_failed_set_importance_;
+  if (waits_for_end_of_outage_) return;
   if (!(cause_remaining_impairment_s_ > 0) || forcing_steps_left_ == 0) return;
   candidates_.clear();
   dormant_pick_weight_ = 0.0;
@@ -429,19 +434,11 @@ void FailureForcer::rescan_sets_and_force_failure(double min_unforced_probabilit
   force_next_failure(min_unforced_probability);
 }
 
-/// Forces the host that runs all replicas to fail. How long they stay on that host is unknown, so
-/// the failure is placed either in the rest of the branch or in the first tenth of that time.
-void FailureForcer::force_colocation_host_failure() {
-  const double now_s = branch_simulator_.current_state().now_s;
-  candidates_.clear();
-  for (const std::uint32_t m :
-       failure_sets_.mode_indices_of(attribution_.replica_colocation().host_with_all_replicas())) {
-    const ForcibleFailure& mode = failure_sets_.modes()[m];
-    for (const double fraction : {1.0, 0.1})
-      candidates_.add(mode, fraction * (branch_end_s_ - now_s), mode.rate_per_s);
-  }
-  attribution_.reweight(
-      now_s, candidates_.force_at_most_one(kUnforcedProbabilityAfterImpact, next_seed()));
+void FailureForcer::report_new_excursion() {
+  if (has_reported_excursion_ || !attribution_.excursions().is_in_excursion_of(branch_cause_time_))
+    return;
+  has_reported_excursion_ = true;
+  branch_end_s_ = std::max(branch_end_s_, on_excursion_());
 }
 
 /// Returns whether this branch has ordered a spare and no repair waits for one yet. A stockout can
@@ -511,11 +508,6 @@ void FailureForcer::force_failures_to_deplete_spares() {
 /// only within its own window; the earlier step still covers the time after that.
 void FailureForcer::force_again_if_needed() {
   force_failures_to_deplete_spares();
-  if (!has_forced_colocation_host_failure_ &&
-      attribution_.replica_colocation().colocation_cause_time() == branch_cause_time_) {
-    has_forced_colocation_host_failure_ = true;
-    force_colocation_host_failure();
-  }
   const std::vector<ImpairedElements::Impairment>& current = impaired_elements_.all();
   const auto has_woken = [&](const auto& dormant) {
     return branch_simulator_.current_state().clock_speeds[index(dormant.first)] > dormant.second;
@@ -524,7 +516,14 @@ void FailureForcer::force_again_if_needed() {
     previous_impaired_ = current;
     return rescan_sets_and_force_failure(0.0);
   }
-  if (current == previous_impaired_) return;
+  if (current == previous_impaired_) {
+    // A failover has ended the outage, so a further failure can cause another.
+    if (waits_for_end_of_outage_ && max_partly_failed_set_importance_ > 0 &&
+        !attribution_.outage_attribution().is_counting_outage())
+      rescan_sets_and_force_failure(0.0);
+    return;
+  }
+  waits_for_end_of_outage_ = false;
   const auto changed = std::find_if(
       current.begin(), current.end(), [&](const ImpairedElements::Impairment& element) {
         return element.cause_time >= branch_cause_time_ && !contains(previous_impaired_, element) &&

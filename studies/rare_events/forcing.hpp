@@ -3,6 +3,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <vector>
 
 #include "studies/rare_events/forcing_candidates.hpp"
@@ -12,9 +13,12 @@ namespace nines {
 
 class FailureForcer {
  public:
-  /// `branch` and its observer `attribution` are reused for every branch.
+  /// `branch` and its observer `attribution` are reused for every branch. `on_excursion` is called
+  /// at the instant at which the cause of a branch is over but leaves a lasting state. It returns
+  /// the time until which the branch may then go on.
   FailureForcer(const Model& model, const RareEventSourceList& sources, const FailureSets& sets,
-                Simulator& branch, ImpactAttribution& attribution);
+                Simulator& branch, ImpactAttribution& attribution,
+                std::function<double()> on_excursion);
 
   /// Simulates a branch that was split off just after an impairment began, until no more downtime
   /// or loss can be attributed to that impairment, or until `end_s`.
@@ -24,6 +28,7 @@ class FailureForcer {
   void run_from_rare_draw(const RareDraw& draw, double end_s, const std::atomic<bool>& cancelled);
   /// Returns the number of elements and modes examined so far, which is used to estimate CPU time.
   std::uint64_t scanned_element_count() const { return scanned_element_count_; }
+  bool has_begun_excursion() const { return has_reported_excursion_; }
 
  private:
   /// The failure sets that need the same number of further failures within the same time window.
@@ -44,7 +49,7 @@ class FailureForcer {
   void rescan_sets_and_force_failure(double min_unforced_probability);
   void scan_failure_sets(std::optional<std::uint32_t> required_element);
   void force_next_failure(double min_unforced_probability);
-  void force_colocation_host_failure();
+  void report_new_excursion();
   bool may_run_out_of_spares() const;
   bool will_stock_consumer_be_repaired_soon(const DeclaredRandomness::SpareStock& stock,
                                             double window_s) const;
@@ -72,6 +77,7 @@ class FailureForcer {
   const FailureSets& failure_sets_;
   Simulator& branch_simulator_;
   ImpactAttribution& attribution_;
+  std::function<double()> on_excursion_;
   const ImpairedElements& impaired_elements_;
   ForcingCandidates candidates_;
   ImportanceSamplingDrawHook biased_draws_;
@@ -89,7 +95,8 @@ class FailureForcer {
   /// End of the period in which the last forcing step could place a failure.
   double forcing_window_end_s_ = 0.0;
   double branch_end_s_ = 0.0;
-  bool has_forced_colocation_host_failure_ = false;
+  bool waits_for_end_of_outage_ = false;  ///< the last forcing step was left out for that reason
+  bool has_reported_excursion_ = false;
   std::uint64_t rng_state_ = 0;
   std::vector<ImpairedElements::Impairment> previous_impaired_;
   /// `expected_impact_` after the last scan of all failure sets.

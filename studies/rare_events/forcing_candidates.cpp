@@ -92,6 +92,15 @@ inline double ForcingCandidates::inverse_likelihood_ratio_term(const Candidate& 
   return is_in_window ? candidate.pick_weight / p : 0.0;
 }
 
+void ForcingCandidates::redraw_all_lifetimes(std::uint64_t seed) {
+  for (const ForcibleFailure& mode : failure_sets_.modes()) {
+    seed = hash_mix(seed, 1);
+    if (!can_fail_now(mode)) continue;
+    simulator_.set_remaining_time(mode.failure_event,
+                                  lifetime_of(mode).draw_residual(age_s(mode), to_uniform(seed)));
+  }
+}
+
 double ForcingCandidates::force_at_most_one(double unforced_probability, std::uint64_t seed) {
   if (!(total_pick_weight_ > 0)) return 1.0;
   if (const double excess = to_uniform(hash_mix(seed, 1)) - unforced_probability; excess > 0) {

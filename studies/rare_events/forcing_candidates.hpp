@@ -30,6 +30,8 @@ class ForcingCandidates {
   /// Forces nothing with `unforced_probability`, and otherwise one candidate. Returns 1 / L, where
   /// L is the likelihood ratio defined in branches.hpp.
   double force_at_most_one(double unforced_probability, std::uint64_t seed);
+  /// Draws every pending failure again, given its age. This forces nothing, and changes no weight.
+  void redraw_all_lifetimes(std::uint64_t seed);
 
  private:
   struct Candidate {

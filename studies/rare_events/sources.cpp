@@ -225,8 +225,24 @@ class RareEventSourceList::Builder {
                   .name = subject + stock.name,
                   .rate_per_s = rate_per_s,
                   .impact_duration_s = capped_mean_s(model_.distribution(stock.resupply_time))});
-      list_.spare_stocks_.push_back(stock);
+      if (!would_hide_rare_failure(stock, rate_per_s)) list_.spare_stocks_.push_back(stock);
     }
+  }
+
+  /// A failure that finds a stock empty is blamed on the oldest order, whose branches force mostly
+  /// frequent failures. If these often empty the stock, a much rarer one would seldom be sampled.
+  bool would_hide_rare_failure(const DeclaredRandomness::SpareStock& stock,
+                               double total_rate_per_s) const {
+    constexpr double kSmallShare = 0.01;
+    const double mean_orders =
+        total_rate_per_s * capped_mean_s(model_.distribution(stock.resupply_time));
+    double empty_share = 1.0;
+    for (int n = 1; n <= stock.spares; ++n) empty_share *= mean_orders / n;
+    return empty_share > kSmallShare &&
+           std::ranges::any_of(stock.consuming_modes, [&](FailureModeId mode) {
+             return failure_rate_per_s(mode) * static_cast<double>(stock.consuming_modes.size()) <
+                    kSmallShare * total_rate_per_s;
+           });
   }
 
   void assign_similarity_classes() {

@@ -13,10 +13,6 @@ namespace {
 
 constexpr std::size_t kMaxCommentRows = 60;  // GitHub limits a comment to 65,536 characters
 
-bool is_top_level_service(const DesignDifference& d) {
-  return d.service.find('/') == std::string::npos;
-}
-
 std::string measure_label_markdown(const DesignDifference& d, const RateReportingPeriod& basis) {
   return DesignDifferenceFormatter(basis).measure_name(d.measure) +
          (d.service.empty() ? "" : " of " + markdown_code_span(d.service));
@@ -34,7 +30,7 @@ std::string headline_markdown(const ComparedDesign& design) {
     return std::pair(d.is_significant(), std::fabs(d.difference.value));
   };
   for (const DesignDifference& d : design.differences) {
-    if (d.measure == ComparedMeasure::unavailability && is_top_level_service(d) &&
+    if (d.measure == ComparedMeasure::unavailability && d.is_of_whole_service() &&
         (largest == nullptr || magnitude(d) > magnitude(*largest)))
       largest = &d;
   }
@@ -66,7 +62,7 @@ std::string table_markdown(const ComparedDesign& baseline, const ComparedDesign&
   const DesignDifferenceFormatter formatter(basis);
   std::vector<const DesignDifference*> rows;
   for (const DesignDifference& d : design.differences) {
-    if (is_top_level_service(d)) rows.push_back(&d);
+    if (d.is_of_whole_service()) rows.push_back(&d);
   }
   if (rows.size() > kMaxCommentRows) {
     std::stable_partition(rows.begin(), rows.end(),
@@ -115,11 +111,7 @@ std::vector<std::string> find_regressions(const Comparison& comparison,
                                         markdown_code_span(s.name)));
     }
     for (const DesignDifference& d : design.differences) {
-      const bool is_checked_measure = d.measure != ComparedMeasure::cost_per_year &&
-                                      d.measure != ComparedMeasure::outages_per_year;
-      if (!is_checked_measure || !is_top_level_service(d) ||
-          !(d.difference.low > tolerance * d.baseline.value))
-        continue;
+      if (judge_regression(d, tolerance) != RegressionVerdict::worse) continue;
       regressions.push_back(fmt::format("{} is worse in {}: {}", markdown_code_span(design.name),
                                         measure_label_markdown(d, design.estimates.rate_basis),
                                         before_and_after_text(d, design.estimates.rate_basis)));
@@ -129,20 +121,17 @@ std::vector<std::string> find_regressions(const Comparison& comparison,
 }
 
 std::vector<std::string> find_undecided_regressions(const Comparison& comparison,
-                                                    const DesignOrigins& origins,
                                                     double tolerance) {
   std::vector<std::string> sentences;
-  for (std::size_t i = 1; i < origins.size(); ++i) {
-    const ComparedDesign& design = comparison.designs[i];
+  for (const ComparedDesign& design : comparison.designs) {
+    const RateReportingPeriod& basis = design.estimates.rate_basis;
     for (const DesignDifference& d : design.differences) {
-      const double margin = tolerance * d.baseline.value;
-      if (!origins[i].difference || d.measure != ComparedMeasure::failed_requests_per_year ||
-          !is_top_level_service(d) || d.difference.value <= margin || d.difference.low > margin)
-        continue;
-      sentences.push_back(fmt::format("{} may be worse in {}: {}; more `--runs` would tell",
-                                      markdown_code_span(design.name),
-                                      measure_label_markdown(d, design.estimates.rate_basis),
-                                      before_and_after_text(d, design.estimates.rate_basis)));
+      if (judge_regression(d, tolerance) != RegressionVerdict::undecided) continue;
+      sentences.push_back(fmt::format(
+          "{} may be worse in {}: {}; undecided after {}, with a difference of {}",
+          markdown_code_span(design.name), measure_label_markdown(d, basis),
+          before_and_after_text(d, basis), format_count(design.outcome.summary.runs, "run"),
+          DesignDifferenceFormatter(basis).interval_text(d.measure, d.difference)));
     }
   }
   return sentences;
@@ -163,17 +152,17 @@ std::string comparison_markdown(const Comparison& comparison,
   }
   const std::vector<std::string> regressions =
       find_regressions(comparison, skipped, origins, tolerance.value_or(kNever));
-  if (tolerance) {
-    out += regressions.empty()
-               ? fmt::format(
-                     "**Check passed**: no statistically significant regression of more than "
-                     "{:.4g} %.\n\n",
-                     100.0 * *tolerance)
-               : fmt::format("**Check failed** (allowed: {:.4g} % worse):\n\n", 100.0 * *tolerance);
-  }
   const std::vector<std::string> sentences =
-      regressions.empty() && tolerance ? find_undecided_regressions(comparison, origins, *tolerance)
+      regressions.empty() && tolerance ? find_undecided_regressions(comparison, *tolerance)
                                        : regressions;
+  if (tolerance && sentences.empty()) {
+    out += fmt::format(
+        "**Check passed**: no statistically significant regression of more than {:.4g} %.\n\n",
+        100.0 * *tolerance);
+  } else if (tolerance) {
+    out += fmt::format("**Check {}** (allowed: {:.4g} % worse):\n\n",
+                       regressions.empty() ? "undecided" : "failed", 100.0 * *tolerance);
+  }
   for (const std::string& sentence : first_n(sentences, kMaxCommentRows))
     out += "- " + sentence + "\n";
   if (!sentences.empty()) out += "\n";

@@ -16,10 +16,8 @@ std::vector<std::string> find_regressions(const Comparison& comparison,
                                           const std::vector<SkippedInvalidDesign>& skipped,
                                           const DesignOrigins& origins, double tolerance);
 
-/// Returns one sentence for each service of an imported design whose failed requests are estimated
-/// to exceed the margin, but too imprecisely for `find_regressions`.
-std::vector<std::string> find_undecided_regressions(const Comparison& comparison,
-                                                    const DesignOrigins& origins, double tolerance);
+/// Returns a sentence for each measure whose confidence interval includes the margin.
+std::vector<std::string> find_undecided_regressions(const Comparison& comparison, double tolerance);
 
 /// Returns the summary as GitHub Flavored Markdown. `tolerance` is that of `--check`, if given.
 std::string comparison_markdown(const Comparison& comparison,

@@ -4,18 +4,10 @@
 #include <array>
 #include <cmath>
 
-#include "engine/base/check.hpp"
-#include "studies/estimate/cpu_time.hpp"
 #include "studies/estimate/data_loss.hpp"
-#include "studies/estimate/undersampled.hpp"
-#include "studies/rare_events/combine.hpp"
-#include "studies/run/run_campaign.hpp"
 
 namespace nines {
 namespace {
-
-// A paired confidence interval needs at least this many blocks in which the designs differ.
-constexpr std::size_t kMinBlocksForPairedInterval = 20;
 
 constexpr std::array<ComparedMeasure, kComparedMeasureCount> kAllComparedMeasures{
     ComparedMeasure::unavailability, ComparedMeasure::outages_per_year,
@@ -215,53 +207,53 @@ void widen_for_unsampled_impact(const DesignResultView& baseline, std::size_t ba
                        design_undersampling_margin(alternative, alternative_service, d.measure);
 }
 
-/// The summaries of the same block of runs in every design.
-struct BlockOfAllDesigns final : BlockSummary {
-  std::vector<std::unique_ptr<BlockSummary>> summaries;
-};
+/// Returns one part of what the plain runs of a design missed, in the unit of `measure`.
+double missed_impact(const DesignResultView& design, std::size_t service, ComparedMeasure measure,
+                     double MissedByPlainRuns::*part) {
+  const auto service_term = [&](const ServiceEstimates& s, ComparedMeasure kind) {
+    if (kind == ComparedMeasure::unavailability) return s.missed_unavailability.*part;
+    return kind == ComparedMeasure::failed_requests_per_year ? s.missed_failed_requests.*part : 0.0;
+  };
+  return sum_over_services_and_groups(
+      design, service, measure, service_term,
+      [&](const LossEstimates& l) { return l.missed_lost_writes.*part; },
+      [&](const LossEstimates& l) { return l.missed_data_losses.*part; });
+}
 
-class ComparisonWorker final : public BlockWorker {
- public:
-  explicit ComparisonWorker(std::vector<std::unique_ptr<BlockWorker>> workers)
-      : workers_(std::move(workers)) {}
-
-  /// Simulates the block in all designs. A cancelled block is dropped, because it cannot be paired.
-  SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
-                                const std::atomic<bool>& cancelled) override {
-    auto blocks = std::make_unique<BlockOfAllDesigns>();
-    for (const std::unique_ptr<BlockWorker>& worker : workers_) {
-      SimulatedBlock block = worker->simulate_block(first_run, count, cancelled);
-      if (block.finished_run_count < count) return {};
-      blocks->summaries.push_back(std::move(block.summary));
-    }
-    return {std::move(blocks), count};
-  }
-
- private:
-  std::vector<std::unique_ptr<BlockWorker>> workers_;
-};
-
-/// Follows the plain runs of a design with rare-event sampling, if the campaign allows it, and
-/// computes the design's estimates.
-void estimate_compared_design(const DesignToCompare& input, const Campaign& campaign,
-                              const std::function<void(double share)>& progress,
-                              BlockMeanSeries& blocks, ComparedDesign& design) {
-  const System& system = *input.system;
-  blocks.prefer_rare_event_blocks();
-  design.outcome.needs_rare_cause_check =
-      samples_rare_events(campaign.sampling) && campaign.rare_event_blocks == 0;
-  if (design.outcome.stop_reason == StopReason::run_limit &&
-      samples_rare_events(campaign.sampling)) {
-    add_rare_event_sampling(system, campaign, input.topology, design.outcome,
-                            [&](const Progress& p) {
-                              if (p.last_block_summary->runs > 0)
-                                blocks.add_rare_event_block(system, *p.last_block_summary);
-                              if (progress) progress(1.0);
-                            });
-  }
-  design.estimates = estimate(system, campaign, design.outcome);
-  if (input.topology != nullptr && design.outcome.stop_reason != StopReason::interrupt)
-    warn_of_rare_causes(*input.topology, system, campaign, design.outcome, design.estimates);
+/// Replaces `d` if the paired plain runs, plus the difference in what they missed, are more
+/// precise. Causes that both designs share cancel in paired runs, but not in their branches.
+void prefer_paired_plain_runs(const DesignResultView& baseline, std::size_t baseline_service,
+                              const DesignResultView& alternative, std::size_t alternative_service,
+                              double confidence, DesignDifference& d) {
+  DesignDifference paired = d;
+  set_paired_interval(paired, baseline.blocks.plain_means(baseline_service, d.measure),
+                      alternative.blocks.plain_means(alternative_service, d.measure), confidence);
+  if (paired.uses_separate_intervals) return;
+  const auto of_baseline = [&](auto part) {
+    return missed_impact(baseline, baseline_service, d.measure, part);
+  };
+  const auto of_alternative = [&](auto part) {
+    return missed_impact(alternative, alternative_service, d.measure, part);
+  };
+  const auto shift_of = [&](auto part) { return of_alternative(part) - of_baseline(part); };
+  const double by_size = shift_of(&MissedByPlainRuns::beyond_worst_run);
+  const double by_cause = shift_of(&MissedByPlainRuns::of_rare_causes);
+  const double error = std::hypot(of_baseline(&MissedByPlainRuns::standard_error),
+                                  of_alternative(&MissedByPlainRuns::standard_error));
+  Estimate& e = paired.difference;
+  const double half_width = std::hypot(
+      e.high - e.value, t_critical_value(confidence, kMinBlocksForPairedInterval) * error);
+  if (d.measure == ComparedMeasure::cost_per_year)
+    e.value += fixed_cost_per_year(alternative.system) - fixed_cost_per_year(baseline.system);
+  e = {e.value + by_size,
+       e.value + std::min(by_size, by_cause) - half_width -
+           design_undersampling_margin(baseline, baseline_service, d.measure),
+       e.value + std::max(by_size, by_cause) + half_width +
+           design_undersampling_margin(alternative, alternative_service, d.measure)};
+  const Estimate& other = d.difference;
+  const double width = other.high - other.low;
+  const bool agree = e.low <= other.high + 0.5 * width && e.high >= other.low - 0.5 * width;
+  if (agree && e.high - e.low < width) d = paired;
 }
 
 }  // namespace
@@ -395,88 +387,15 @@ std::vector<DesignDifference> compute_measure_differences(const DesignResultView
       }
       if (from_rare_events) set_rare_event_interval(d);
       widen_for_unsampled_impact(baseline, s, alternative, o, d);
+      if (baseline.estimates.has_missed_impacts || alternative.estimates.has_missed_impacts)
+        prefer_paired_plain_runs(baseline, s, alternative, o, confidence, d);
+      if (measure == ComparedMeasure::unavailability)
+        d.difference =
+            map_increasing(d.difference, [](double x) { return std::clamp(x, -1.0, 1.0); });
       result.push_back(std::move(d));
     }
   }
   return result;
-}
-
-std::uint32_t fit_comparison_to_cpu_budget(const std::vector<DesignToCompare>& designs,
-                                           double budget_s, Campaign& campaign) {
-  Campaign pilot = campaign;
-  pilot.runs = 1;
-  pilot.sampling = Sampling::fixed_run_count;
-  double cpu_per_run_s = 0.0;
-  for (const DesignToCompare& design : designs)
-    cpu_per_run_s += estimated_cpu_s(*design.system, run_campaign(*design.system, pilot).summary);
-  if (cpu_per_run_s * static_cast<double>(campaign.runs) <= budget_s) return kRunsPerBlock;
-  const auto blocks = static_cast<std::uint64_t>(budget_s / cpu_per_run_s) / kRunsPerBlock;
-  campaign.runs = std::max<std::uint64_t>(1, blocks) * kRunsPerBlock;
-  // Leave room for replications in which the designs do not differ.
-  std::uint32_t runs_per_replication = kRunsPerBlock;
-  while (campaign.runs / runs_per_replication < 2 * kMinBlocksForPairedInterval)
-    runs_per_replication /= 2;
-  if (runs_per_replication < kRunsPerBlock) campaign.sampling = Sampling::fixed_run_count;
-  return runs_per_replication;
-}
-
-Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
-                           const std::function<void(double share)>& progress,
-                           std::uint32_t runs_per_replication) {
-  CHECK(!campaign.precision, "designs that are compared have equally many runs");
-  CHECK(runs_per_replication == kRunsPerBlock || !samples_rare_events(campaign.sampling),
-        "rare-event sampling is paired with whole blocks");
-  Campaign rounded = campaign;
-  rounded.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
-  Comparison comparison;
-  comparison.designs.resize(designs.size());
-  for (std::size_t i = 0; i < designs.size(); ++i) {
-    const System& system = *designs[i].system;
-    ComparedDesign& design = comparison.designs[i];
-    design.name = designs[i].name;
-    design.outcome.warm_up = check_campaign_and_find_warm_up(system, rounded);
-    design.outcome.summary.services.resize(system.services.size());
-    design.outcome.summary.groups.resize(system.groups.size());
-  }
-  const auto make_workers = [&] {
-    std::vector<std::unique_ptr<BlockWorker>> workers;
-    for (std::size_t i = 0; i < designs.size(); ++i) {
-      workers.push_back(make_plain_run_worker(*designs[i].system, rounded,
-                                              comparison.designs[i].outcome.warm_up,
-                                              EqualServices::represented));
-    }
-    return std::make_unique<ComparisonWorker>(std::move(workers));
-  };
-  std::vector<BlockMeanSeries> blocks(designs.size());
-  const auto merge = [&](const BlockSummary& summary, std::uint32_t) {
-    const auto& per_design = static_cast<const BlockOfAllDesigns&>(summary);
-    for (std::size_t i = 0; i < designs.size(); ++i) {
-      const auto& runs = static_cast<const RunsSummary&>(*per_design.summaries[i]);
-      comparison.designs[i].outcome.summary.merge(runs);
-      blocks[i].add_plain_block(*designs[i].system, runs);
-    }
-    const auto done = static_cast<double>(comparison.designs.front().outcome.summary.runs);
-    if (progress) progress(done / static_cast<double>(rounded.runs));
-  };
-  RunBlocksOptions plan;
-  plan.max_runs = rounded.runs;
-  plan.threads = rounded.threads;
-  plan.runs_per_task = runs_per_replication;
-  plan.interrupted = rounded.interrupted;
-  plan.time_limit_s = rounded.time_limit_s;
-  const RunBlocksResult outcome =
-      run_blocks(plan, make_workers, merge, [](std::uint64_t) { return false; });
-  for (std::size_t i = 0; i < designs.size(); ++i) {
-    comparison.designs[i].outcome.stop_reason = outcome.stop_reason;
-    estimate_compared_design(designs[i], rounded, progress, blocks[i], comparison.designs[i]);
-  }
-  for (std::size_t i = 1; i < designs.size(); ++i) {
-    comparison.designs[i].differences = compute_measure_differences(
-        {*designs[0].system, comparison.designs[0].estimates, blocks[0]},
-        {*designs[i].system, comparison.designs[i].estimates, blocks[i]}, rounded.confidence);
-  }
-  use_same_rate_basis(comparison.designs);
-  return comparison;
 }
 
 }  // namespace nines

@@ -20,6 +20,9 @@ enum class ComparedMeasure : unsigned char {
 inline constexpr std::size_t kComparedMeasureCount = 5;
 const char* name_of(ComparedMeasure measure);
 
+/// A paired confidence interval needs at least this many blocks in which the designs differ.
+inline constexpr std::size_t kMinBlocksForPairedInterval = 20;
+
 /// Returns the yearly capital and running costs, which do not depend on failures.
 double fixed_cost_per_year(const System& system);
 
@@ -71,7 +74,13 @@ struct DesignDifference {
   /// intervals of the two designs.
   bool uses_separate_intervals = false;
   bool is_significant() const { return difference.low > 0 || difference.high < 0; }
+  bool is_of_whole_service() const { return service.find('/') == std::string::npos; }
 };
+
+enum class RegressionVerdict : unsigned char { within_margin, undecided, worse };
+/// Tells whether the downtime, failed requests or lost writes grow by more than `margin`, a share
+/// of the baseline. Other measures, and request classes, are always `within_margin`.
+RegressionVerdict judge_regression(const DesignDifference& d, double margin);
 
 struct ComparedDesign {
   std::string name;
@@ -123,9 +132,11 @@ std::uint32_t fit_comparison_to_cpu_budget(const std::vector<DesignToCompare>& d
 ///
 /// `campaign` must have no precision; its runs are rounded up to whole blocks. `progress` receives
 /// the fraction of the runs that are done. `runs_per_replication` must divide a block, and may be
-/// smaller only without rare-event sampling.
+/// smaller only without rare-event sampling. With a `margin`, sampling continues until
+/// `judge_regression` decides, for up to a minute of estimated CPU time.
 Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
                            const std::function<void(double share)>& progress = {},
-                           std::uint32_t runs_per_replication = kRunsPerBlock);
+                           std::uint32_t runs_per_replication = kRunsPerBlock,
+                           std::optional<double> margin = {});
 
 }  // namespace nines

@@ -10,6 +10,7 @@
 #include "studies/rare_events/branch_summary.hpp"
 #include "studies/rare_events/branches.hpp"
 #include "studies/rare_events/combine.hpp"
+#include "studies/rare_events/tail_splice.hpp"
 #include "studies/run/background_task.hpp"
 #include "studies/run/stopping.hpp"
 
@@ -206,7 +207,7 @@ class CampaignRunner {
     options.runs_per_task = plain_runs_per_task(system_, campaign_);
     const std::uint64_t end_run = options.first_run + extra_runs;
     const auto merge_block = [&](const RunsSummary& block) {
-      outcome_.summary.merge(block);
+      merge_plain_block(outcome_, block);
       if (progress_) progress_({outcome_.summary.runs, end_run, &outcome_.summary, &block});
     };
     std::optional<RunsSummary> partial_block;

@@ -6,29 +6,28 @@
 #include <fmt/format.h>
 
 #include "studies/study/resume.hpp"
+#include "studies/study/study_identity.hpp"
 
 namespace nines {
 namespace {
 
-void check_same_study(const StudySourceTexts& first, const Store& shard) {
+void check_same_study(const LoadedStudy& first, const Store& shard) {
   const StudySourceTexts texts = shard.study_source_texts();
-  const char* const mismatch = texts.study_text != first.study_text           ? "study"
-                               : texts.topology_text != first.topology_text   ? "topology"
-                               : texts.catalogue_text != first.catalogue_text ? "catalogue"
-                               : texts.plan_seed                              ? "store type (plan)"
-                                                                              : nullptr;
-  if (mismatch != nullptr) {
-    throw StoreError(fmt::format(
-        "{}: has a different {} from the first shard; only shards of the same study can be merged",
-        shard.path(), mismatch));
-  }
-  for (const auto& [name, content] : first.data_files.contents) {
+  const StudyChange change = change_since(texts, first);
+  if (change <= StudyChange::presentation && !texts.plan_seed) return;
+  for (const auto& [name, content] : first.texts.data_files.contents) {
     const auto it = texts.data_files.contents.find(name);
     if (it == texts.data_files.contents.end() || *it->second == *content) continue;
     throw StoreError(
         fmt::format("{}: was started with a different version of '{}' than the first shard",
                     shard.path(), name));
   }
+  const char* mismatch = texts.catalogue_text == first.texts.catalogue_text ? "study" : "catalogue";
+  if (change == StudyChange::topology) mismatch = "topology";
+  if (texts.plan_seed) mismatch = "store type (plan)";
+  throw StoreError(fmt::format(
+      "{}: has a different {} from the first shard; only shards of the same study can be merged",
+      shard.path(), mismatch));
 }
 
 /// Returns whether the shards were run without rare-event sampling, or nullopt if all predate it.
@@ -141,7 +140,7 @@ StoreMergeResult merge_stores(const std::string& path, const std::vector<Store>&
   const Store* const single_build_shard = representative_shard_if_builds_match(shards);
   LoadedStudy loaded =
       load_stored_study(single_build_shard != nullptr ? *single_build_shard : shards.front());
-  const StudySourceTexts first = shards.front().study_source_texts();
+  const LoadedStudy first = load_stored_study(shards.front());
   for (const Store& shard : shards) check_same_study(first, shard);
   const std::optional<bool> plain = is_rare_event_sampling_disabled(shards);
   if (single_build_shard == nullptr) {

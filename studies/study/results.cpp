@@ -6,6 +6,7 @@
 #include "models/measures/summary_bytes.hpp"
 #include "studies/rare_events/branch_summary.hpp"
 #include "studies/rare_events/combine.hpp"
+#include "studies/rare_events/tail_splice.hpp"
 #include "studies/run/stopping.hpp"
 
 namespace nines {
@@ -100,7 +101,7 @@ void DesignResultAccumulator::merge_ready_blocks() {
   const System& system = *compiled_design_->system;
   while (!is_done_) {
     if (const auto monte_carlo_block = pop_next_block(monte_carlo_blocks_)) {
-      outcome_.summary.merge(*monte_carlo_block);
+      merge_plain_block(outcome_, *monte_carlo_block);
       per_block_means_.add_plain_block(system, *monte_carlo_block);
     } else if (const auto rare_event_block = pop_next_block(rare_event_blocks_)) {
       add_rare_event_block(*rare_event_block);

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 
 #include "engine/base/lists.hpp"
+#include "engine/base/text.hpp"
 #include "models/declarations/title.hpp"
 #include "models/measures/service_hours.hpp"
 #include "studies/estimate/measures.hpp"
@@ -21,16 +22,6 @@
 
 namespace nines {
 namespace {
-
-std::string format_inline_yaml(const YamlValue& node) {
-  if (node.kind == YamlValue::Kind::scalar) return node.text;
-  if (node.kind == YamlValue::Kind::sequence)
-    return "[" + join(node.items, ", ", format_inline_yaml) + "]";
-  const auto entry_text = [](const MapEntry& e) {
-    return e.key.text + ": " + format_inline_yaml(e.value);
-  };
-  return "{" + join(node.entries, ", ", entry_text) + "}";
-}
 
 /// Shifts the source positions of YAML from another file, so that none falls in the study file.
 void shift_source_spans_past_study_file(YamlValue& node) {
@@ -264,7 +255,7 @@ class StudyReader {
 
   void read_factor(Study& study, const MapEntry& entry, const Settings& s) {
     Factor factor;
-    factor.name = entry.key.text;
+    factor.name = without_control_characters(entry.key.text);
     factor.span = entry.key.span;
     if (!s.invalid_values.empty()) return;
     factor.title = read_title(entry.value, diagnostics_);
@@ -307,7 +298,8 @@ class StudyReader {
     if (s.has("choices")) read_choices_factor(factor, *entry.value.find("choices"));
     if (diagnostics_.size() != errors_before) return;
     std::set<std::string> labels;
-    for (const FactorLevel& level : factor.levels) {
+    for (FactorLevel& level : factor.levels) {
+      level.label = without_control_characters(level.label);
       if (labels.insert(level.label).second) continue;
       diagnostics_.add_error(
           factor.span, fmt::format("factor '{}' has the level {} twice", factor.name, level.label));
@@ -546,6 +538,7 @@ class StudyReader {
   void read_simulation_settings(Study& study) {
     Campaign& campaign = study.campaign;
     campaign = default_campaign(*base_topology());
+    campaign.splits_frequent_and_rare_impact = loaded_study_.texts.splits_frequent_and_rare_impact;
     campaign.stops_despite_undersampling = loaded_study_.texts.stops_despite_sampling_warnings;
     const Settings& s = settings_;
     if (!loaded_study_.texts.rare_event_sampling_disabled && !s.has("runs") &&

@@ -31,6 +31,7 @@ struct MeasureBound {
   std::string service_name = {};  ///< set only in an entry of `service_overrides`
   std::vector<MeasureBound> service_overrides = {};  ///< for services with their own limit
 
+  bool operator==(const MeasureBound&) const = default;
   const MeasureBound& for_service(const std::string& name) const {
     const auto it = std::ranges::find(service_overrides, name, &MeasureBound::service_name);
     return it == service_overrides.end() ? *this : *it;
@@ -52,6 +53,7 @@ struct PlanSettings {
   std::string cost_tolerance_text;       ///< as written, with its currency
   std::uint64_t max_runs_per_design = 0;
   std::optional<double> horizon_s;  ///< nullopt: `PlanHorizon` chooses the length of a run
+  bool operator==(const PlanSettings&) const = default;
 };
 
 /// One combination of levels: a level index for each factor, or nullopt to keep the base value.
@@ -95,6 +97,7 @@ struct StudySourceTexts {
   /// Undersampled causes widen the confidence intervals of differences between designs. False in
   /// old stores, so that their exports do not change.
   bool undersampling_widens_differences = true;
+  bool splits_frequent_and_rare_impact = true;  ///< see `Campaign`; likewise false in old stores
   /// The seed of `nines plan`. Set only in a plan's store, whose runs `nines study` must not reuse.
   std::optional<std::uint64_t> plan_seed;
 };

@@ -33,7 +33,8 @@ Estimates without_warnings(Estimates estimates) {
 
 StudyEstimates estimate_study(
     DesignCache& designs, const Store& store,
-    const std::function<void(const EstimatedDesign&, const DesignResultAccumulator&)>& on_design) {
+    const std::function<void(const EstimatedDesign&, const DesignResultAccumulator&)>& on_design,
+    FinishedEstimates finished) {
   if (const StoreShard shard = store.shard(); shard.count > 1) {
     throw StoreError(
         fmt::format("{}: holds only shard {} of {} of its study\n"
@@ -43,7 +44,8 @@ StudyEstimates estimate_study(
   // Larger studies skip the check for rare causes, which takes tenths of a second per design at
   // every export.
   constexpr std::size_t kMaxDesignsForRareCauseCheck = 16;
-  const bool keeps_warnings = store.study_source_texts().undersampling_widens_differences;
+  const bool keeps_warnings = finished == FinishedEstimates::recomputed ||
+                              store.study_source_texts().undersampling_widens_differences;
   StudyEstimates study_estimates;
   std::unique_ptr<DesignResultAccumulator> reference;
   Estimates reference_estimates;
@@ -76,6 +78,8 @@ StudyEstimates estimate_study(
         warn_of_undersampled_cut_sets(*compiled.topology, *compiled.system, compiled.campaign,
                                       result->summary(), design.estimates);
       }
+      if (stored.stop_reason && finished == FinishedEstimates::as_saved)
+        restore_estimates(store.saved_estimates(stored.index), design.estimates);
     }
     const Estimates compared =
         keeps_warnings ? design.estimates : without_warnings(design.estimates);

@@ -32,12 +32,16 @@ struct StudyEstimates {
   std::string format_other_simulator_versions() const;
 };
 
+/// Where the estimates of a finished design come from. They differ if another version saved them.
+enum class FinishedEstimates : unsigned char { as_saved, recomputed };
+
 /// Merges the blocks of each design in a store. Calls `on_design` while that design's
 /// `DesignResultAccumulator` still exists. Throws `StoreError` if the store holds only one shard.
 StudyEstimates estimate_study(
     DesignCache& designs, const Store& store,
     const std::function<void(const EstimatedDesign&, const DesignResultAccumulator&)>& on_design =
-        {});
+        {},
+    FinishedEstimates finished = FinishedEstimates::as_saved);
 
 /// True if the study is to report `measure`. Selecting a measure includes its quantiles.
 bool reports_measure(const Study& study, const std::string& measure);

@@ -76,9 +76,10 @@ void StudyScheduler::start_design(std::uint32_t d) {
     design.is_block_stored.resize(
         std::max<std::size_t>(design.is_block_stored.size(), block.block_index + 1));
     design.is_block_stored[block.block_index] = true;
+    if (!is_in_shard(d, block.block_index)) return;  // kept from before the study was edited
     ++progress_.blocks_done;
     progress_.runs_done += block.runs;
-    if (is_sharded_by_block_) design.blocks_left -= is_in_shard(d, block.block_index) ? 1 : 0;
+    if (is_sharded_by_block_) --design.blocks_left;
   });
   if (design.result ? design.result->is_done() : design.blocks_left == 0) finish_design(d);
 }

@@ -6,55 +6,16 @@
 
 #include "engine/run/blocks.hpp"
 #include "studies/study/resume.hpp"
+#include "studies/study/study_identity.hpp"
 
 namespace nines {
 namespace {
 
-void append_canonical_text(const YamlValue& node, std::string& text) {
-  text += static_cast<char>('0' + static_cast<int>(node.kind)) + node.text + "\n";
-  for (const YamlValue& item : node.items) append_canonical_text(item, text);
-  for (const MapEntry& entry : node.entries) {
-    append_canonical_text(entry.key, text);
-    append_canonical_text(entry.value, text);
-  }
-  text += "\n";
-}
-
-/// Returns a canonical text of the design's changes to the topology. Equal keys mean equal designs.
-std::string canonical_design_key(const Study& study, std::size_t design) {
-  std::vector<std::string> changes;
-  for (std::size_t f = 0; f < study.factors.size(); ++f) {
-    const auto& level = study.designs[design].level_index_by_factor[f];
-    if (!level) continue;
-    for (const DocumentChange& change : study.factors[f].levels[*level].topology_changes) {
-      std::string text;
-      for (const std::string& segment : change.path) text += segment + "\n";
-      text += change.rename_last_key_to + "\n";
-      append_canonical_text(change.value, text);
-      changes.push_back(std::move(text));
-    }
-  }
-  std::ranges::sort(changes);
-  std::string key;
-  for (const std::string& change : changes) key += change;
-  return key;
-}
-
-/// True if equal designs of the two studies produce identical blocks.
-bool have_compatible_blocks(const LoadedStudy& a, const LoadedStudy& b) {
-  const Campaign& campaign_a = a.study->campaign;
-  const Campaign& campaign_b = b.study->campaign;
-  return have_same_inputs(a.texts, b.texts) && campaign_a.seed == campaign_b.seed &&
-         campaign_a.horizon_s == campaign_b.horizon_s &&
-         campaign_a.steady_state == campaign_b.steady_state &&
-         a.study->event_selection == b.study->event_selection;
-}
-
-/// Returns the indices of a study's designs, keyed by `canonical_design_key`.
-std::multimap<std::string, std::uint32_t> designs_by_key(const Study& study) {
+/// Returns the indices of a study's designs, keyed as in `design_keys`.
+std::multimap<std::string, std::uint32_t> designs_by_key(const LoadedStudy& study) {
   std::multimap<std::string, std::uint32_t> designs;
-  for (std::uint32_t d = 0; d < study.designs.size(); ++d)
-    designs.emplace(canonical_design_key(study, d), d);
+  for (std::string& key : design_keys(study))
+    designs.emplace(std::move(key), static_cast<std::uint32_t>(designs.size()));
   return designs;
 }
 
@@ -69,12 +30,6 @@ BlockFilter make_block_filter(const Campaign& campaign) {
   };
 }
 
-bool have_same_stopping_rule(const Campaign& a, const Campaign& b) {
-  return a.runs == b.runs && a.precision == b.precision &&
-         a.precision_measure == b.precision_measure && a.sampling == b.sampling &&
-         a.confidence == b.confidence;
-}
-
 /// Stored results that a design of the new study might reuse.
 struct ResultReuseCandidate {
   StoredDesignLocation results;
@@ -86,7 +41,7 @@ struct ResultReuseCandidate {
 std::vector<ResultReuseCandidate> find_reusable_results(const Store& store,
                                                         const LoadedStudy& study) {
   const Campaign& campaign = study.study->campaign;
-  const auto new_designs = designs_by_key(*study.study);
+  const auto new_designs = designs_by_key(study);
   const BlockFilter filter = make_block_filter(campaign);
   std::vector<Store> sources{store};
   for (const std::uint32_t number : store.archive_numbers())
@@ -95,6 +50,7 @@ std::vector<ResultReuseCandidate> find_reusable_results(const Store& store,
   for (const Store& source : sources) {
     const LoadedStudy original = load_stored_study(source);
     if (!have_compatible_blocks(original, study)) continue;
+    const std::vector<std::string> original_keys = design_keys(original);
     for (const StoredDesignMetadata& design : source.designs()) {
       const auto blocks =
           static_cast<std::size_t>(std::ranges::count_if(source.list_blocks(design.index), filter));
@@ -102,8 +58,7 @@ std::vector<ResultReuseCandidate> find_reusable_results(const Store& store,
       const bool stays_finished = design.stop_reason &&
                                   have_same_stopping_rule(original.study->campaign, campaign) &&
                                   is_design_verified_by_this_build(source, design, study);
-      const auto [first, last] =
-          new_designs.equal_range(canonical_design_key(*original.study, design.index));
+      const auto [first, last] = new_designs.equal_range(original_keys[design.index]);
       for (auto it = first; it != last; ++it) {
         candidates.push_back(
             {{source, design.index, it->second, filter}, blocks, stays_finished, stays_finished});
@@ -155,24 +110,14 @@ std::optional<Store> archive_all_results(Store& store) {
 
 }  // namespace
 
-bool have_same_inputs(const StudySourceTexts& a, const StudySourceTexts& b) {
-  // Ignore a data file that only one study has: it belongs to designs that the other study lacks.
-  const auto is_same = [&](const auto& file) {
-    const auto other = b.data_files.contents.find(file.first);
-    return other == b.data_files.contents.end() || *other->second == *file.second;
-  };
-  return a.topology_text == b.topology_text && a.catalogue_text == b.catalogue_text &&
-         std::ranges::all_of(a.data_files.contents, is_same);
-}
-
 bool is_revision_of(const LoadedStudy& revised, const LoadedStudy& original) {
   if (!have_compatible_blocks(original, revised)) return false;
   if (std::ranges::equal(revised.study->factors, original.study->factors, {}, &Factor::name,
                          &Factor::name)) {
     return true;
   }
-  const auto original_designs = designs_by_key(*original.study);
-  return std::ranges::any_of(designs_by_key(*revised.study), [&](const auto& design) {
+  const auto original_designs = designs_by_key(original);
+  return std::ranges::any_of(designs_by_key(revised), [&](const auto& design) {
     return original_designs.contains(design.first);
   });
 }
@@ -202,7 +147,7 @@ StudyUpdateResult update_stored_study(Store& store, const LoadedStudy& study,
       Store& source = candidate.results.store;
       if (source.archive_number() == 0) source = change.archive_of_old_results.value();
     }
-    store.set_study(study, {});
+    store.set_study(study, store.shard());
     for (const auto& [design, candidate] : best) {
       const StoredDesignLocation& results = candidate->results;
       store.copy_design(results.store, results.stored_design_index, design, results.block_filter);

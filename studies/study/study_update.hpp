@@ -5,9 +5,6 @@
 
 namespace nines {
 
-/// True if two studies have the same topology, catalogue and data files.
-bool have_same_inputs(const StudySourceTexts& a, const StudySourceTexts& b);
-
 /// True if `revised` is an edited version of `original`: it has the same inputs, seed and horizon,
 /// and either the same factors or a design in common.
 bool is_revision_of(const LoadedStudy& revised, const LoadedStudy& original);

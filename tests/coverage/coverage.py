@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Checks that the confidence intervals of `nines run` cover the exact values of `nines solve`.
 
-    tests/coverage/coverage.py PROGRAM GRAMMAR            30 topologies; 500 with NINES_LONG=1
+    tests/coverage/coverage.py PROGRAM GRAMMAR            30 topologies; 300 or 500 with NINES_LONG=1
     tests/coverage/coverage.py PROGRAM GRAMMAR --cases N  so many
     tests/coverage/coverage.py PROGRAM GRAMMAR --show N   prints one topology and its options
 
@@ -12,10 +12,12 @@ run in the steady state, for which the solver also gives lost writes and failed 
 import argparse
 import collections
 import concurrent.futures
+import itertools
 import json
 import math
 import os
 import pathlib
+import statistics
 import subprocess
 import sys
 import tempfile
@@ -34,6 +36,7 @@ class Case(NamedTuple):
     text: str
     run_options: list[str]
     solve_options: list[str]
+    closed_form: str  # of the steady-state unavailability; empty: ask the solver
 
 
 class Interval(NamedTuple):
@@ -46,6 +49,10 @@ class Interval(NamedTuple):
     def covers(self):
         high = self.estimate["high"]
         return self.estimate["low"] <= self.exact <= (math.inf if high is None else high)
+
+    def relative_half_width(self):
+        high = self.estimate["high"]
+        return math.inf if high is None else (high - self.estimate["low"]) / (2 * self.exact)
 
     def standard_errors(self):
         if self.estimate["high"] is None:
@@ -70,7 +77,7 @@ def case_of(grammar, number):
     for section in SECTIONS:
         if entries[section]:
             text += f"{section}:\n" + "".join(f"  {entry}\n" for entry in entries[section])
-    service = ["from: users", f"through: [{', '.join(entries['path'] or ['f', 'r', *entries['through']])}]",
+    service = ["from: users", f"through: [{', '.join((entries['path'] or ['f', 'r']) + entries['through'])}]",
                f"workload: {{{', '.join(['reads: 100/s', 'writes: 10/s', *entries['workload']])}}}",
                "serves_at_least: 95 %", *entries["service"]]
     if entries["surges"]:
@@ -79,7 +86,8 @@ def case_of(grammar, number):
     laws = ["--memoryless"] if "memoryless" in entries["laws"] else []
     return Case(number, " + ".join(entries["name"]), text,
                 [*laws, "--seed", str(number)],
-                [*laws, *(["--horizon", "1y"] if number % 2 == 1 and not entries["start"] else [])])
+                [*laws, *(["--horizon", "1y"] if number % 2 == 1 and not entries["start"] else [])],
+                "".join(entries["exact"]))
 
 
 def has_warning(subject):
@@ -98,7 +106,10 @@ def intervals_of(program, case):
                 raise RuntimeError(f"case {case.number} ({case.name}): {done.stderr}")
             return json.loads(done.stdout)
 
-        exact = result_of("solve", *case.solve_options)
+        if case.closed_form:
+            exact = {"services": {"s": {"unavailability": {"value": eval(case.closed_form, {})}}}}
+        else:
+            exact = result_of("solve", *case.solve_options)
         has_horizon = "horizon" in exact["services"]["s"]  # some chains are too stiff for it
         run = result_of("run", "--threads", "1", *case.run_options, *([] if has_horizon else ["--steady-state"]))
     service = run["services"]["s"]
@@ -112,34 +123,47 @@ def intervals_of(program, case):
             if theirs.get(measure, {}).get("value")]
 
 
+def report(title, intervals):
+    """Returns the shares of the intervals that cover and that warn, and their median half-width."""
+    covered = sum(interval.covers() for interval in intervals)
+    warned = sum(interval.has_warning for interval in intervals)
+    width = statistics.median(interval.relative_half_width() for interval in intervals)
+    ratio = statistics.median(interval.estimate["value"] / interval.exact for interval in intervals)
+    print(f"{title}: {covered} of {len(intervals)} cover ({covered / len(intervals):.1%}), {warned} warn, "
+          f"median {ratio:.2f} of the exact value, ±{width:.0%}")
+    return covered / len(intervals), warned / len(intervals), width
+
+
 def judge(intervals, cases):
-    """Returns whether the intervals pass. Below 500 cases, chance alone leaves 92 to 98 %."""
+    """Returns whether the intervals pass. Below 300 cases, chance alone leaves 92 to 98 %."""
     passes = True
     for interval in intervals:
         if abs(interval.standard_errors()) > 3:
             print(interval)
         passes &= interval.has_warning or abs(interval.standard_errors()) <= 5
-    for measure in (*MEASURES, "all"):
-        some = [interval for interval in intervals if measure in (interval.measure, "all")]
-        covered = sum(interval.covers() for interval in some)
-        warned = sum(interval.has_warning for interval in some)
-        print(f"{measure}: {covered} of {len(some)} cover ({covered / max(1, len(some)):.1%}), {warned} with a warning")
-    share = covered / len(some)
-    return passes and (0.92 <= share <= 0.98 if cases >= 500 else share >= 0.95 - 3 * math.sqrt(0.05 * 0.95 / cases))
+    for title_of in (lambda interval: interval.case.name.split(" + ")[-1], lambda interval: interval.measure):
+        for title, some in itertools.groupby(sorted(intervals, key=title_of), title_of):
+            report(title, list(some))
+    covered, warned, width = report("all", intervals)
+    if cases < 300:
+        return passes and width <= 0.25 and covered >= 0.95 - 3 * math.sqrt(0.05 * 0.95 / cases)
+    return passes and width <= 0.25 and 0.92 <= covered <= 0.98 and warned <= 0.1
 
 
 def main():
     parser = argparse.ArgumentParser()
     parser.add_argument("program")
     parser.add_argument("grammar", type=pathlib.Path)
-    parser.add_argument("--cases", type=int, default=500 if os.environ.get("NINES_LONG") else 30)
+    parser.add_argument("--cases", type=int)
     parser.add_argument("--show", type=int)
     options = parser.parse_args()
     if options.show:
         case = case_of(options.grammar, options.show)
         print(f"# {case.name}: nines run {' '.join(case.run_options)}\n{case.text}", end="")
         return 0
-    cases = [case_of(options.grammar, number) for number in range(1, options.cases + 1)]
+    long_count = int(rules_in(options.grammar).get("long-cases", [500])[0])
+    count = options.cases or (long_count if os.environ.get("NINES_LONG") else 30)
+    cases = [case_of(options.grammar, number) for number in range(1, count + 1)]
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
         found = pool.map(lambda case: intervals_of(options.program, case), cases)
         return 0 if judge([interval for some in found for interval in some], len(cases)) else 1

@@ -93,3 +93,18 @@ sbatch --wait --array=1-3 --output=part-%a.log "$scripts/array.sbatch" "$name.ya
 "$nines" study export all.db >all.json || exit 1
 cmp plain.json all.json || { echo "as an array of three: other bytes"; exit 1; }
 echo "as an array of three: the same bytes"
+
+# An edited study: one more level before the others, and more runs.
+edit_study() {
+  printf 'nines-study: 1\ntopology: web-shop\nruns: %s\nfactors:\n  need: {path: groups.web.min_healthy, values: [%s]}\n' \
+    "$1" "$2" >edited.yaml
+  sbatch --wait --ntasks="$tasks" --output=edited.log "$scripts/study.sbatch" edited.yaml &&
+    sbatch --wait --array=1-2 --output=edited-%a.log "$scripts/array.sbatch" edited.yaml
+}
+{ edit_study 128 '2, 3' && edit_study 256 '1, 2, 3'; } || { cat edited*.log; exit 1; }
+"$nines" study run edited.yaml --store fresh.db --quiet || exit 1
+"$nines" study merge merged.db edited-part-*.db || exit 1
+for store in edited.db merged.db; do
+  cmp <("$nines" study export fresh.db) <("$nines" study export "$store") || { echo "$store: not the edited study"; exit 1; }
+done
+echo "after an edit: the same bytes"

@@ -645,6 +645,7 @@ std::unique_ptr<System> compile(const Topology& topology, DistributionForm distr
   ModelBuilder model;
   if (distribution_form == DistributionForm::memoryless) make_memoryless(model);
   TopologyCompiler(topology, manual_faults, overload, *system, model).compile(network_thresholds);
+  system->member_classes = classify_members(topology);
   system->costs = compile_costs(topology, *system);
   if (distribution_form != DistributionForm::memoryless)
     compile_end_of_life_renewals(topology, *system, model);

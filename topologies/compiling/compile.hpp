@@ -9,6 +9,7 @@
 
 #include "models/compiled/service.hpp"
 #include "models/measures/costs.hpp"
+#include "topologies/compiling/member_classes.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines {
@@ -44,6 +45,7 @@ struct System {
   DistributionForm distribution_form = DistributionForm::as_written;
   CompiledCosts costs;
   std::vector<MemberPairConnectivity> member_connectivity;
+  std::vector<MemberClass> member_classes;  ///< by component, then by group of the topology
   /// True if there are scripted faults, load growth, scheduled scale-outs or one-off events, such
   /// as the replacement of a worn part at the end of its lifetime.
   bool has_scripted_faults_growth_or_one_offs = false;

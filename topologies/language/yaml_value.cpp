@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/text.hpp"
 #include "engine/base/utf8.hpp"
 
 namespace nines {
@@ -71,6 +72,16 @@ std::string YamlValue::describe() const {
   }
   constexpr std::size_t kMaxLength = 60;
   return text.size() <= kMaxLength ? "\"" + text + "\"" : "\"" + text.substr(0, kMaxLength) + "…\"";
+}
+
+std::string format_inline_yaml(const YamlValue& node) {
+  if (node.kind == YamlValue::Kind::scalar) return node.text;
+  if (node.kind == YamlValue::Kind::sequence)
+    return "[" + join(node.items, ", ", format_inline_yaml) + "]";
+  const auto entry_text = [](const MapEntry& e) {
+    return e.key.text + ": " + format_inline_yaml(e.value);
+  };
+  return "{" + join(node.entries, ", ", entry_text) + "}";
 }
 
 }  // namespace nines

@@ -77,6 +77,9 @@ inline bool is_explicit_null(const YamlValue& node) {
   return node.kind == YamlValue::Kind::null && node.span.end > node.span.begin;
 }
 
+/// Returns `node` on one line, for a label. Nothing is quoted.
+std::string format_inline_yaml(const YamlValue& node);
+
 /// The keys that lead from the document root to a value: {"components", "web-1", "capacity"}. A
 /// list item is identified by its index: {"faults", "0", "at"}.
 using KeyPath = std::vector<std::string>;

@@ -15,8 +15,5 @@ parts=${study%.yaml}-parts
 echo "$SLURM_ARRAY_TASK_COUNT" >"$parts.$SLURM_ARRAY_TASK_ID"
 ln "$parts.$SLURM_ARRAY_TASK_ID" "$parts" 2>/dev/null || true  # keeps an existing file
 rm "$parts.$SLURM_ARRAY_TASK_ID"
-if [ -e "$part" ]; then
-  exec "${NINES:-nines}" study resume "$part" --threads "$SLURM_CPUS_PER_TASK" --quiet
-fi
 exec "${NINES:-nines}" study run "$study" --store "$part" --threads "$SLURM_CPUS_PER_TASK" --quiet \
   --shard "$SLURM_ARRAY_TASK_ID/$(cat "$parts")"

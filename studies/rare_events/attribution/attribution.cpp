@@ -9,7 +9,7 @@ ImpactAttribution::ImpactAttribution(DowntimeAndLossLedger& ledger)
     : ledger_(ledger),
       impaired_elements_(ledger.system, ledger.sources),
       episodes_(*ledger.system.model, ledger.sources, ledger.rules, impaired_elements_),
-      replica_colocation_(ledger, counting_, impaired_elements_),
+      excursions_(ledger, counting_, impaired_elements_, episodes_),
       outage_attribution_(ledger, counting_, impaired_elements_, episodes_),
       request_attribution_(ledger, counting_, impaired_elements_, episodes_),
       loss_attribution_(ledger, counting_, impaired_elements_, episodes_) {}
@@ -48,7 +48,7 @@ void ImpactAttribution::begin_trunk(Simulator& simulator, StartCondition start) 
                    start == StartCondition::equilibrium ? kAttributedToTrunk : snapshot.time_s};
   impaired_elements_.begin_run(snapshot.state);
   episodes_.begin_run(simulator, counting_.attribution_start_s);
-  replica_colocation_.begin_run();
+  excursions_.begin_run(simulator);
   loss_attribution_.begin_trunk(snapshot);
   outage_attribution_.begin_trunk(snapshot);
   request_attribution_.copy_from(request_attribution_);
@@ -60,6 +60,11 @@ void ImpactAttribution::start_counting_impact(double t_s, double horizon_s) {
   // Flushes the warm-up's downtime and failed requests, which `clear` then discards.
   reweight(t_s, 1.0);
   ledger_.clear();
+  begin_period(t_s, horizon_s);
+}
+
+void ImpactAttribution::begin_period(double t_s, double horizon_s) {
+  own_impacts_.clear();
   outage_attribution_.restart_counting(t_s);
   counting_.warm_up_end_s = t_s;
   counting_.horizon_s = horizon_s;
@@ -69,14 +74,15 @@ void ImpactAttribution::start_counting_impact(double t_s, double horizon_s) {
 void ImpactAttribution::begin_branch(const ImpactAttribution& trunk, Simulator& branch,
                                      CauseTime cause_time, double weight) {
   const ObserverRunView snapshot = branch.snapshot();
-  ledger_.branch_impacts.clear();
+  own_impacts_.clear();
   ledger_.cause_finder.on_run_begin();  // forgets the faults of the previous branch
   counting_ = trunk.counting_;
   counting_.counted_cause_time = cause_time;
   counting_.sampling_weight = weight;
+  counting_.own_impacts = &own_impacts_;
   impaired_elements_.copy_from(trunk.impaired_elements_);
   episodes_.copy_from(trunk.episodes_, branch);
-  replica_colocation_.copy_from(trunk.replica_colocation_);
+  excursions_.copy_from(trunk.excursions_, branch);
   loss_attribution_.copy_from(trunk.loss_attribution_);
   outage_attribution_.copy_from(trunk.outage_attribution_, snapshot);
   request_attribution_.copy_from(trunk.request_attribution_);
@@ -87,17 +93,19 @@ void ImpactAttribution::end_instant(const ObserverRunView& snapshot) {
   if (std::exchange(are_write_rates_stale_, false)) loss_attribution_.update_write_rates(snapshot);
   episodes_.end_instant(snapshot, impaired_elements_.add_newly_impaired(snapshot));
   loss_attribution_.end_instant(snapshot.time_s);
+  excursions_.update_deviations(snapshot.root_cause);
   impaired_elements_.remove_recovered(snapshot.state);
-  outage_attribution_.end_instant(snapshot, replica_colocation_.colocation_cause_time());
-  replica_colocation_.end_instant(snapshot.state);
+  outage_attribution_.end_instant(snapshot);
   request_attribution_.end_instant(snapshot.time_s, outage_attribution_);
   episodes_.remove_finished_episodes_and_spare_orders();
+  excursions_.update_excursions(outage_attribution_.has_open_outage() ||
+                                request_attribution_.has_failing_requests());
 }
 
-void ImpactAttribution::reweight(double t_s, double inverse_likelihood_ratio) {
+void ImpactAttribution::set_weight(double t_s, double weight) {
   outage_attribution_.accumulate_downtime(t_s);
   request_attribution_.accumulate_failed_requests(t_s);
-  counting_.sampling_weight /= inverse_likelihood_ratio;
+  counting_.sampling_weight = weight;
 }
 
 void ImpactAttribution::end_run(double t_s) {
@@ -109,7 +117,6 @@ void ImpactAttribution::end_run(double t_s) {
 bool ImpactAttribution::may_count_more_impact() const {
   const CauseTime cause_time = counting_.counted_cause_time;
   return outage_attribution_.is_counting_outage() || loss_attribution_.may_count_later_loss() ||
-         replica_colocation_.colocation_cause_time() == cause_time ||
          std::ranges::count(impaired_elements_.all(), cause_time,
                             &ImpairedElements::Impairment::cause_time) > 0 ||
          episodes_.has_episode_or_spare_order(cause_time) ||

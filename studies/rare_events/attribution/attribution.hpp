@@ -4,7 +4,7 @@
 #pragma once
 
 #include "engine/run/simulator.hpp"
-#include "studies/rare_events/attribution/crowding.hpp"
+#include "studies/rare_events/attribution/excursions.hpp"
 #include "studies/rare_events/attribution/losses.hpp"
 #include "studies/rare_events/attribution/requests.hpp"
 
@@ -22,6 +22,8 @@ class ImpactAttribution final : public Observer {
   void begin_trunk(Simulator& simulator, StartCondition start);
   /// Clears the ledger, and counts the impact attributed to the unbiased run from `t_s` on.
   void start_counting_impact(double t_s, double horizon_s);
+  /// Judges objectives afresh from `t_s` on, as for a new run.
+  void begin_period(double t_s, double horizon_s);
   /// Starts observing a branch that has just been copied from the trunk.
   void begin_branch(const ImpactAttribution& trunk, Simulator& branch, CauseTime cause_time,
                     double weight);
@@ -29,7 +31,10 @@ class ImpactAttribution final : public Observer {
   void end_instant(const ObserverRunView& snapshot);
   /// Divides the weight of all later downtime and losses by `inverse_likelihood_ratio`, the factor
   /// by which importance sampling has made this path more likely.
-  void reweight(double t_s, double inverse_likelihood_ratio);
+  void reweight(double t_s, double inverse_likelihood_ratio) {
+    set_weight(t_s, counting_.sampling_weight / inverse_likelihood_ratio);
+  }
+  void set_weight(double t_s, double weight);
   /// Counts the outages, failing requests and losses still in progress, up to the horizon `t_s`.
   void end_run(double t_s);
   bool may_count_more_impact() const;
@@ -38,7 +43,10 @@ class ImpactAttribution final : public Observer {
   const ImpairedElements& impaired_elements() const { return impaired_elements_; }
   RareDrawAftermathTracker& episodes() { return episodes_; }
   const OutageAttribution& outage_attribution() const { return outage_attribution_; }
-  const ReplicaColocationTracker& replica_colocation() const { return replica_colocation_; }
+  const ExcursionTracker& excursions() const { return excursions_; }
+  double sampling_weight() const { return counting_.sampling_weight; }
+  /// Returns what has been counted since `begin_branch` or `begin_period`.
+  const std::vector<BranchImpact>& own_impacts() const { return own_impacts_; }
 
   void on_run_begin(const ObserverRunView& snapshot) override;
   void on_signal_change(const ObserverRunView& snapshot, SignalId signal, bool value,
@@ -52,10 +60,11 @@ class ImpactAttribution final : public Observer {
   ImpactCountingState counting_;
   ImpairedElements impaired_elements_;
   RareDrawAftermathTracker episodes_;
-  ReplicaColocationTracker replica_colocation_;
+  ExcursionTracker excursions_;
   OutageAttribution outage_attribution_;
   FailedRequestAttribution request_attribution_;
   DataLossAttribution loss_attribution_;
+  std::vector<BranchImpact> own_impacts_;
   bool counts_only_losses_ = false;
   bool are_write_rates_stale_ = false;  ///< a signal or number has changed in this instant
 };

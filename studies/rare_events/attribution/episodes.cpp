@@ -346,6 +346,17 @@ double RareDrawAftermathTracker::remaining_blame_window_s(CauseTime cause_time) 
   if (episode == episodes_.end() ||
       !episode_rules_->by_random_source[episode->source].is_blamed_for_later_failures)
     return 0.0;
+  return remaining_episode_s(cause_time).value_or(0.0);
+}
+
+double RareDrawAftermathTracker::episode_frequency_per_run(CauseTime cause_time) const {
+  const auto episode = std::ranges::find(episodes_, cause_time, &RareDrawEpisode::cause_time);
+  return episode == episodes_.end() ? kNever : episode->frequency_per_run;
+}
+
+std::optional<double> RareDrawAftermathTracker::remaining_episode_s(CauseTime cause_time) const {
+  const auto episode = std::ranges::find(episodes_, cause_time, &RareDrawEpisode::cause_time);
+  if (episode == episodes_.end()) return std::nullopt;
   double longest_s = 0.0;
   for (const EventSourceId event : episode->pending_events) {
     const double end_s =

@@ -90,6 +90,8 @@ class RareDrawAftermathTracker final : public DrawHook {
     return opening_draw() && !random_sources_[opening_draw()->source].is_repair_redrawn_in_branches;
   }
   std::uint32_t draws_in_instant() const { return current_instant_.draw_count; }
+  /// Returns the episode from which the current events follow, or `kAttributedToTrunk`.
+  CauseTime current_episode() const { return current_instant_.cause_time; }
   /// Returns whether the current events follow from the episode that began at `cause_time`.
   bool is_in_episode_of(CauseTime cause_time) const {
     return current_instant_.cause_time == cause_time;
@@ -98,6 +100,10 @@ class RareDrawAftermathTracker final : public DrawHook {
   /// Returns whether a current impairment makes the sampler force rare failures more often.
   bool is_failure_forcing_boosted() const;
   bool has_episode_or_spare_order(CauseTime cause_time) const;
+  /// Returns the time until the last pending event of this cause's episode, if it has an episode.
+  std::optional<double> remaining_episode_s(CauseTime cause_time) const;
+  /// Returns how often per run the episode of this cause occurs; infinity if it has none.
+  double episode_frequency_per_run(CauseTime cause_time) const;
   /// Returns how much longer the episode is blamed for new failures, judging by its pending events.
   double remaining_blame_window_s(CauseTime cause_time) const;
 

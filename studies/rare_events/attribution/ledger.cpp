@@ -44,18 +44,30 @@ void DowntimeAndLossLedger::clear() {
   std::ranges::fill(impact_totals, 0.0);
   std::ranges::fill(service_totals, WeightedServiceTotals{});
   std::ranges::fill(group_losses, WeightedGroupLosses{});
+  impacts_at_weight_changes.clear();
   weighted_violating_runs_by_objective = {};
   has_single_failure_outage = has_single_failure_loss = false;
 }
 
 void DowntimeAndLossLedger::add_impact(std::size_t impact_index,
                                        const ImpactCountingState& counting, double amount) {
-  impact_totals[impact_index] += counting.sampling_weight * amount;
-  if (counting.counted_cause_time == kAttributedToTrunk || !(amount > 0)) return;
-  auto entry = std::ranges::find(branch_impacts, impact_index, &BranchImpact::impact_index);
-  if (entry == branch_impacts.end()) entry = branch_impacts.insert(entry, {impact_index});
-  entry->amount += amount;
-  entry->weighted_amount += counting.sampling_weight * amount;
+  const double weight = counting.sampling_weight;
+  impact_totals[impact_index] += weight * amount;
+  if (counting.own_impacts == nullptr || !(weight * amount > 0)) return;
+  for (const BranchImpact& so_far : *counting.own_impacts) {
+    if (so_far.impact_index == impact_index && so_far.weight != weight)
+      impacts_at_weight_changes.push_back(
+          {impact_index, so_far.amount, 0.0, so_far.weight - weight});
+  }
+  add_branch_impact({impact_index, amount, weight * amount, weight}, *counting.own_impacts);
+}
+
+void add_branch_impact(const BranchImpact& impact, std::vector<BranchImpact>& totals) {
+  auto entry = std::ranges::find(totals, impact.impact_index, &BranchImpact::impact_index);
+  if (entry == totals.end()) entry = totals.insert(entry, {impact.impact_index});
+  entry->weight = impact.weight;
+  entry->amount += impact.amount;
+  entry->weighted_amount += impact.weighted_amount;
 }
 
 CutSet DowntimeAndLossLedger::members_of_most_impaired_group(

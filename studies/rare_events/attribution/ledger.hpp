@@ -29,8 +29,9 @@ struct ImpactIndexer {
   std::size_t data_loss_index(std::size_t group) const {
     return 2 * service_count + group_count + group;
   }
-  std::size_t replica_colocation_index() const { return 2 * (service_count + group_count); }
-  std::size_t index_count() const { return replica_colocation_index() + 1; }
+  /// Not an impact: marks the failure sets that leave a lasting state; see excursions.hpp.
+  std::size_t lasting_state_index() const { return 2 * (service_count + group_count); }
+  std::size_t index_count() const { return lasting_state_index() + 1; }
   bool is_downtime(std::size_t impact_index) const { return impact_index < service_count; }
 };
 
@@ -76,9 +77,13 @@ struct BranchImpact {
   std::size_t impact_index = 0;
   double amount = 0.0;
   double weighted_amount = 0.0;
+  double weight = 0.0;  ///< when the amount last grew
 };
 
+void add_branch_impact(const BranchImpact& impact, std::vector<BranchImpact>& totals);
+
 struct ImpactCountingState;
+struct UsualStates;
 
 /// Downtime and loss totals, and lookup tables, shared by a run and its branches. One per thread.
 struct DowntimeAndLossLedger {
@@ -110,6 +115,8 @@ struct DowntimeAndLossLedger {
   std::function<bool(const CutSet&)> is_planned_failure_set;
   /// Returns whether the given elements, or a subset of them, are known to cause this impact.
   std::function<bool(std::size_t impact_index, const CutSet&)> contains_known_failure_set;
+  const UsualStates* usual_states = nullptr;  ///< null: no excursions are tracked
+  std::function<bool(std::uint32_t, std::uint32_t)> share_failure_set;  ///< set with `usual_states`
 
   /// Indexed by group, then by component or surge. An extra last row marks members of any group.
   std::vector<std::vector<bool>> is_group_member;
@@ -124,8 +131,9 @@ struct DowntimeAndLossLedger {
 
   /// Weighted downtime (s), failed requests, lost writes and data losses, by `ImpactIndexer`.
   std::vector<double> impact_totals;
-  /// The current branch's contribution to `impact_totals`.
-  std::vector<BranchImpact> branch_impacts;
+  /// If a branch counts more at a new weight, the difference of the weights stands for events that
+  /// ended at the amount so far. It can be negative.
+  std::vector<BranchImpact> impacts_at_weight_changes;
   std::vector<WeightedServiceTotals> service_totals;
   std::vector<WeightedGroupLosses> group_losses;
   bool has_single_failure_outage = false;  ///< some outage needed no second failure
@@ -138,7 +146,8 @@ struct DowntimeAndLossLedger {
 struct ImpactCountingState {
   /// Only impact attributed to the cause that began at this time is counted.
   CauseTime counted_cause_time = kAttributedToTrunk;
-  double sampling_weight = 1.0;
+  double sampling_weight = 1.0;  ///< 0 while a trunk is in an excursion that it does not count
+  std::vector<BranchImpact>* own_impacts = nullptr;  ///< also receives what is counted, unless null
   /// No impact is attributed to elements impaired at or before this time.
   double attribution_start_s = 0.0;
   double warm_up_end_s = 0.0;

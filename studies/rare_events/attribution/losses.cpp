@@ -152,7 +152,7 @@ void DataLossAttribution::count_loss(GroupLossState& group, double t_s) {
   }
   const double recovery_point_s =
       lost_writes > 0 ? group.write_history.recovery_point_s(lost_writes, t_s) : 0.0;
-  if (cause_time == counting_.counted_cause_time) {
+  if (cause_time == counting_.counted_cause_time && counting_.sampling_weight > 0) {
     ledger_.add_impact(lost_writes_index, counting_, lost_writes);
     ledger_.add_impact(data_loss_index, counting_, data_losses);
     if (lost_writes > 0) {

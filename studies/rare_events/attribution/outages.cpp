@@ -88,16 +88,16 @@ void OutageAttribution::open_outage(Outage outage) {
   open_outages_.push_back(std::move(outage));
 }
 
-void OutageAttribution::apply_availability_changes(double t_s, CauseTime default_cause_time) {
+void OutageAttribution::apply_availability_changes(double t_s) {
   if (availability_changes_.empty()) return;
   for (const auto& [service, value] : availability_changes_) {
     if (!value) {
-      open_outage({.service = service,
-                   .start_s = t_s,
-                   .cause = last_cause_by_service_[service],
-                   .has_observed_start = true,
-                   .is_first_in_run = !std::exchange(history_by_service_[service].had_outage, true),
-                   .cause_time = default_cause_time});
+      open_outage(
+          {.service = service,
+           .start_s = t_s,
+           .cause = last_cause_by_service_[service],
+           .has_observed_start = true,
+           .is_first_in_run = !std::exchange(history_by_service_[service].had_outage, true)});
     } else if (outage_by_service_[service] != kNoOutage) {
       end_outage(open_outages_[std::exchange(outage_by_service_[service], kNoOutage)], t_s);
     }
@@ -113,8 +113,8 @@ void OutageAttribution::apply_availability_changes(double t_s, CauseTime default
   open_outages_.resize(kept);
 }
 
-void OutageAttribution::end_instant(const ObserverRunView& snapshot, CauseTime default_cause_time) {
-  apply_availability_changes(snapshot.time_s, default_cause_time);
+void OutageAttribution::end_instant(const ObserverRunView& snapshot) {
+  apply_availability_changes(snapshot.time_s);
   const bool may_have_cut_set = impaired_elements_.all().size() > 1 || ledger_.on_failure_set_found;
   const auto update = [&](Outage& outage) {
     if (!outage.is_multi_failure && may_have_cut_set && !take_over_cause_of_parent(outage))
@@ -309,7 +309,7 @@ void OutageAttribution::end_outage(Outage& outage, double t_s) {
   accumulate_downtime(outage, t_s);
   if (!outage.is_multi_failure) ledger_.has_single_failure_outage = true;
   const double duration_s = t_s - outage.start_s;
-  if (outage.is_counted_by_this_run && outage.has_observed_start) {
+  if (outage.is_counted_by_this_run && outage.has_observed_start && counting_.sampling_weight > 0) {
     ledger_.service_totals[outage.service].outage_durations_s.push_back(
         {duration_s, counting_.sampling_weight, outage.is_censored});
   }

@@ -28,8 +28,8 @@ class OutageAttribution {
   /// Restarts the counting of outages at `t_s`, the end of the warm-up.
   void restart_counting(double t_s);
   void copy_from(const OutageAttribution& trunk, const ObserverRunView& snapshot);
-  /// Opens and ends this instant's outages. New single-failure ones get `default_cause_time`.
-  void end_instant(const ObserverRunView& snapshot, CauseTime default_cause_time);
+  /// Opens and ends this instant's outages.
+  void end_instant(const ObserverRunView& snapshot);
   /// Adds the downtime up to `t_s` to the ledger. Call it before the sampling weight changes.
   void accumulate_downtime(double t_s);
   /// Ends the outages in progress at the horizon, and marks them as censored.
@@ -37,6 +37,7 @@ class OutageAttribution {
 
   /// Returns whether an outage that is attributed to this run or branch is in progress.
   bool is_counting_outage() const;
+  bool has_open_outage() const { return !open_outages_.empty(); }
   /// Returns when the cause of the service's outage began, or null if the service is available.
   const CauseTime* outage_cause_time(std::size_t service) const;
 
@@ -67,7 +68,7 @@ class OutageAttribution {
     bool had_outage = false;
   };
   void open_outage(Outage outage);
-  void apply_availability_changes(double t_s, CauseTime default_cause_time);
+  void apply_availability_changes(double t_s);
   bool take_over_cause_of_parent(Outage& outage) const;
   CutSet elements_causing_recovery_delay(std::size_t service, const CutSet& delay);
   CutSet elements_causing_outage(const Outage& outage, const StateView& state_view);

@@ -104,13 +104,18 @@ void FailedRequestAttribution::accumulate_failed_requests(double t_s) {
   const double elapsed_s = t_s - std::exchange(counted_until_s_, t_s);
   for (const FailingRequests& load : failing_requests_by_service_) {
     const double requests = load.counted_failures_per_s * elapsed_s;
-    if (!(requests > 0)) continue;
+    if (!(counting_.sampling_weight * requests > 0)) continue;
     ledger_.add_impact(ledger_.impact_indexer.failed_requests_index(load.service), counting_,
                        requests);
     WeightedServiceTotals& totals = ledger_.service_totals[load.service];
     totals.failed_requests_by_cause[load.counted_cause] += counting_.sampling_weight * requests;
     if (load.is_degraded) totals.degraded_time_s += counting_.sampling_weight * elapsed_s;
   }
+}
+
+bool FailedRequestAttribution::has_failing_requests() const {
+  return std::ranges::any_of(failing_requests_by_service_,
+                             [](const FailingRequests& load) { return load.failing_per_s > 0; });
 }
 
 bool FailedRequestAttribution::may_count_failed_requests() const {

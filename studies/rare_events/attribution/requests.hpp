@@ -30,6 +30,7 @@ class FailedRequestAttribution {
   void reset_cause_times();
   /// Returns whether requests are failing that are, or may again be, blamed on this branch's cause.
   bool may_count_failed_requests() const;
+  bool has_failing_requests() const;
 
  private:
   /// The failing requests of one service that has a workload.

@@ -29,6 +29,14 @@ std::string warning_text(const Localiser& i18n, const SamplingWarning& warning) 
     return i18n("too few samples of {}; the confidence interval of the {} was widened for it",
                 "표본이 부족함: {}. {}의 범위에 가능한 피해를 포함함", cause, measure_name);
   }
+  if (warning.reason == SamplingWarning::Reason::cut_short) {
+    return i18n(
+        "a rare failure leaves a weaker state for longer than was simulated; the upper limit of "
+        "the {} allows for it",
+        "드문 고장 뒤의 취약한 상태가 시뮬레이션한 기간보다 오래 지속됨. {}의 상한에 가능한 피해를 "
+        "포함함",
+        measure_name);
+  }
   if (warning.reason == SamplingWarning::Reason::disagreement) {
     return i18n(
         "plain Monte Carlo and rare-event sampling disagree on {}; the confidence interval of the "

@@ -4,7 +4,9 @@
 #include <cctype>
 #include <cerrno>
 #include <cmath>
+#include <cstdlib>
 #include <cstring>
+#include <filesystem>
 #include <limits>
 #include <utility>
 
@@ -22,6 +24,23 @@
 
 namespace nines::store {
 namespace {
+
+std::string resolve_links(const std::string& path) {
+  std::error_code error;
+  if (!std::filesystem::is_symlink(path, error)) return path;
+  const std::filesystem::path target = std::filesystem::canonical(path, error);
+  return error ? path : target.string();
+}
+
+[[noreturn]] void throw_locked_by_another_writer(const std::string& path) {
+  // Without an MPI plugin, srun starts its tasks as unrelated processes.
+  const char* const tasks = std::getenv("SLURM_STEP_NUM_TASKS");
+  const bool has_sibling_tasks = tasks != nullptr && std::string_view(tasks) != "1";
+  throw StoreError(fmt::format(
+      "{}: another process is writing to it{}", path,
+      has_sibling_tasks ? "\nhint: to run the tasks as one MPI job, start them with srun --mpi=pmix"
+                        : ""));
+}
 
 /// True on a network file system, where WAL mode does not work because it needs memory shared by
 /// all connections (SQLite, "Write-Ahead Logging", "Overview").
@@ -105,7 +124,8 @@ void Statement::throw_on_sqlite_error(int code) {
   if (code != SQLITE_OK) throw_last_error(database_, path_);
 }
 
-WriterLock::WriterLock(const std::string& store_path) : lock_file_path_(store_path + ".lock") {
+WriterLock::WriterLock(const std::string& store_path)
+    : lock_file_path_(resolve_links(store_path) + ".lock") {
   for (;;) {
     fd_ = ::open(lock_file_path_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0666);
     if (fd_ < 0) {
@@ -114,7 +134,7 @@ WriterLock::WriterLock(const std::string& store_path) : lock_file_path_(store_pa
     }
     if (flock(fd_, LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
       ::close(fd_);
-      throw StoreError(fmt::format("{}: another process is writing to it", store_path));
+      throw_locked_by_another_writer(store_path);
     }
     // The lock's previous holder may have removed the lock file between our open and our flock.
     struct stat opened {};
@@ -127,7 +147,21 @@ WriterLock::WriterLock(const std::string& store_path) : lock_file_path_(store_pa
   }
 }
 
+void WriterLock::lock_store(const std::string& store_path) {
+  store_fd_ = ::open(store_path.c_str(), O_RDWR | O_CLOEXEC);
+  if (store_fd_ < 0) return;  // SQLite reports why
+  // The byte is apart from those that SQLite locks ("Database File Format", "The Lock-Byte Page"),
+  // and past the end of any store, because SMB forbids access to a locked byte.
+  struct flock range {};
+  range.l_type = F_WRLCK;
+  range.l_start = off_t{1} << 62;
+  range.l_len = 1;
+  if (fcntl(store_fd_, F_OFD_SETLK, &range) != 0 && (errno == EAGAIN || errno == EACCES))
+    throw_locked_by_another_writer(store_path);
+}
+
 WriterLock::~WriterLock() {
+  if (store_fd_ >= 0) ::close(store_fd_);
   ::unlink(lock_file_path_.c_str());
   ::close(fd_);
 }

@@ -56,8 +56,9 @@ class Statement {
   sqlite3_stmt* statement_ = nullptr;
 };
 
-/// Excludes other writers of a store; readers are not affected. The lock is on a separate file,
-/// because over NFS flock(2) and SQLite's own locks would exclude each other.
+/// Excludes other writers of a store; readers are not affected. It locks a separate file, which
+/// earlier releases also do and which covers a store that is still being created. It also locks the
+/// store itself, which covers hard links and a store that was renamed.
 class WriterLock {
  public:
   /// Throws StoreError if another process has the lock.
@@ -66,9 +67,13 @@ class WriterLock {
   WriterLock(const WriterLock&) = delete;
   WriterLock& operator=(const WriterLock&) = delete;
 
+  /// Locks the store itself. Throws StoreError if another process has done so under any name.
+  void lock_store(const std::string& store_path);
+
  private:
   std::string lock_file_path_;
   int fd_ = -1;
+  int store_fd_ = -1;  ///< must outlive the connection: closing it drops SQLite's own locks
 };
 
 /// A connection to an SQLite file. All errors are thrown as `StoreError`.

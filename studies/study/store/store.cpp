@@ -126,6 +126,7 @@ Store Store::create(const std::string& path, const LoadedStudy& study, const Sto
       });
     }
     throw_if_exists(path);
+    lock->lock_store(temporary_path);
     // SQLite would replay the journal of a deleted store of this name into the new one.
     store::remove_journals(path);
     // Use rename, not link(2), which FAT, exFAT and some shared folders do not support.
@@ -148,8 +149,9 @@ Store Store::open(const std::string& path, Access access) {
     file->design_table_sql = store::design_table_sql(file->database);
     return {std::move(file), 0};
   }
-  auto file = std::make_shared<SharedFile>(std::make_shared<store::WriterLock>(path), path,
-                                           Database::OpenMode::write);
+  const auto lock = std::make_shared<store::WriterLock>(path);
+  lock->lock_store(path);
+  auto file = std::make_shared<SharedFile>(lock, path, Database::OpenMode::write);
   store::migrate_schema(file->database);
   file->database.choose_journal_mode();
   return {std::move(file), 0};
@@ -211,6 +213,7 @@ StudySourceTexts Store::study_source_texts() const {
   texts.stops_despite_sampling_warnings = !find_setting("precise");
   texts.rare_event_sampling_disabled = !find_setting("copies");
   texts.undersampling_widens_differences = find_setting("differences").has_value();
+  texts.splits_frequent_and_rare_impact = find_setting("frequent impact").has_value();
   if (const auto seed = find_setting("plan")) {
     texts.plan_seed = std::strtoull(seed->c_str(), nullptr, 10);
   }
@@ -249,6 +252,7 @@ void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
     set_setting("shard", fmt::format("{}/{}", shard.number, shard.count));
     if (!texts.stops_despite_sampling_warnings) set_setting("precise", "past doubt");
     if (texts.undersampling_widens_differences) set_setting("differences", "widened by warnings");
+    if (texts.splits_frequent_and_rare_impact) set_setting("frequent impact", "from plain runs");
     if (texts.plan_seed ? !texts.rare_event_sampling_disabled
                         : samples_rare_events(study.campaign.sampling)) {
       set_setting("copies", "where outages are rare");
@@ -358,6 +362,18 @@ void Store::finish_design(std::uint32_t index, const std::string& stop_reason,
   });
 }
 
+std::vector<NamedEstimate> Store::saved_estimates(std::uint32_t design) const {
+  Statement query = file_->database.prepare("SELECT subject, measure, value, low, high FROM " +
+                                            table_sql("estimate") + " WHERE design = ?");
+  std::vector<NamedEstimate> estimates;
+  for (query.bind_all(design + 1); query.step();) {
+    estimates.push_back({query.column_text(0),
+                         query.column_text(1),
+                         {query.column_double(2), query.column_double(3), query.column_double(4)}});
+  }
+  return estimates;
+}
+
 void Store::mark_design_verified_and_unfinished(std::uint32_t index) {
   StoredDesignMetadata reopened = find_design(index).value();
   reopened.stop_reason.reset();
@@ -447,16 +463,8 @@ void Store::copy_design(const Store& source, std::uint32_t source_index, std::ui
     source.for_each_response_time_distribution(source_index, [&](const std::string& content) {
       add_response_time_distributions(target_index, content);
     });
-    Statement query =
-        source.file_->database.prepare("SELECT subject, measure, value, low, high FROM " +
-                                       source.table_sql("estimate") + " WHERE design = ?");
-    Statement estimate = database.prepare(insert_sql("REPLACE", "estimate", "?, ?, ?, ?, ?, ?"));
-    for (query.bind_all(source_index + 1); query.step();) {
-      estimate
-          .bind_all(target_index + 1, query.column_text(0), query.column_text(1),
-                    query.column_double(2), query.column_double(3), query.column_double(4))
-          .step();
-    }
+    if (source_design.stop_reason)
+      finish_design(target_index, *source_design.stop_reason, source.saved_estimates(source_index));
   });
 }
 

@@ -108,9 +108,11 @@ class Store {
   std::size_t count_finished_designs() const;
   /// Adds blocks that this program has simulated, in one transaction.
   void add_blocks(const std::vector<SerializedBlockResult>& blocks);
-  /// Marks a design as finished, and stores its estimates for SQL queries.
+  /// Marks a design as finished, and stores its estimates.
   void finish_design(std::uint32_t design, const std::string& stop_reason,
                      const std::vector<NamedEstimate>& estimates);
+  /// Returns what `finish_design` stored. A number that was not finite is read as infinity.
+  std::vector<NamedEstimate> saved_estimates(std::uint32_t design) const;
   /// Records that this build reproduces a design's blocks, and marks the design as not finished.
   void mark_design_verified_and_unfinished(std::uint32_t design);
   /// Calls `callback` with each encoded set of response-time distributions that a design uses.

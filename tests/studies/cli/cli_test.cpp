@@ -401,4 +401,12 @@ TEST(Cli, CompareRejectsMixedCurrencies) {
   EXPECT_EQ(run_nines_cli("compare " + usd.string() + " one-server --runs 1280").exit_code, 0);
 }
 
+TEST(Cli, FitPrintsNoControlCharacterOfAGroupName) {
+  const auto table = write_temp_file(
+      "groups.csv", "model,hours\nx\x1by,10\nx\x1by,25\nx\x1by,31\nx\x1by,47\nx\x1by,90\n");
+  const CommandResult result = run_nines_cli("fit --by model " + table.string());
+  EXPECT_EQ(result.exit_code, 0) << result.stderr_text;
+  EXPECT_EQ((result.stdout_text + result.stderr_text).find('\x1b'), std::string::npos);
+}
+
 }  // namespace

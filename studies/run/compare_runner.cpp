@@ -1,0 +1,229 @@
+// Simulates the designs of a comparison side by side, and decides when a check has enough runs.
+#include <algorithm>
+
+#include "engine/base/check.hpp"
+#include "studies/estimate/cpu_time.hpp"
+#include "studies/rare_events/combine.hpp"
+#include "studies/rare_events/tail_splice.hpp"
+#include "studies/run/compare.hpp"
+#include "studies/run/run_campaign.hpp"
+
+namespace nines {
+namespace {
+
+constexpr double kRegressionCheckCpuBudget_s = 60.0;
+// A check looks at its intervals repeatedly, so it stops only if they would decide even when this
+// much wider. For ten looks at 95 %, that is Pocock's boundary (Biometrika 64, 1977).
+constexpr double kRepeatedLookWidening = 1.3;
+
+/// The summaries of the same block of runs in every design.
+struct BlockOfAllDesigns final : BlockSummary {
+  std::vector<std::unique_ptr<BlockSummary>> summaries;
+};
+
+class ComparisonWorker final : public BlockWorker {
+ public:
+  explicit ComparisonWorker(std::vector<std::unique_ptr<BlockWorker>> workers)
+      : workers_(std::move(workers)) {}
+
+  /// Simulates the block in all designs. A cancelled block is dropped, because it cannot be paired.
+  SimulatedBlock simulate_block(std::uint32_t first_run, std::uint32_t count,
+                                const std::atomic<bool>& cancelled) override {
+    auto blocks = std::make_unique<BlockOfAllDesigns>();
+    for (const std::unique_ptr<BlockWorker>& worker : workers_) {
+      SimulatedBlock block = worker->simulate_block(first_run, count, cancelled);
+      if (block.finished_run_count < count) return {};
+      blocks->summaries.push_back(std::move(block.summary));
+    }
+    return {std::move(blocks), count};
+  }
+
+ private:
+  std::vector<std::unique_ptr<BlockWorker>> workers_;
+};
+
+class ComparisonRunner {
+ public:
+  ComparisonRunner(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
+                   const std::function<void(double share)>& progress,
+                   std::uint32_t runs_per_replication)
+      : inputs_(designs),
+        campaign_(campaign),
+        progress_(progress),
+        runs_per_replication_(runs_per_replication),
+        designs_(designs.size()),
+        blocks_(designs.size()) {
+    campaign_.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;
+    for (std::size_t i = 0; i < designs.size(); ++i) {
+      const System& system = *designs[i].system;
+      CampaignOutcome& outcome = designs_[i].outcome;
+      designs_[i].name = designs[i].name;
+      outcome.warm_up = check_campaign_and_find_warm_up(system, campaign_);
+      outcome.summary.services.resize(system.services.size());
+      outcome.summary.groups.resize(system.groups.size());
+      outcome.needs_rare_cause_check =
+          samples_rare_events(campaign.sampling) && campaign.rare_event_blocks == 0;
+      blocks_[i].prefer_rare_event_blocks();
+    }
+  }
+
+  Comparison run(std::optional<double> margin) {
+    add_plain_runs(campaign_.runs);
+    for (std::size_t i = 0; i < designs_.size() && samples_rare_events(campaign_.sampling); ++i)
+      add_rare_event_blocks(i, campaign_.rare_event_blocks);
+    update_estimates();
+    while (margin && needs_more_runs(*margin) && double_cheaper_sampler()) update_estimates();
+    use_same_rate_basis(designs_);
+    return {std::move(designs_)};
+  }
+
+ private:
+  void add_plain_runs(std::uint64_t runs) {
+    const auto make_workers = [&] {
+      std::vector<std::unique_ptr<BlockWorker>> workers;
+      for (std::size_t i = 0; i < designs_.size(); ++i) {
+        workers.push_back(make_plain_run_worker(*inputs_[i].system, campaign_,
+                                                designs_[i].outcome.warm_up,
+                                                EqualServices::represented));
+      }
+      return std::make_unique<ComparisonWorker>(std::move(workers));
+    };
+    const RunsSummary& done = designs_.front().outcome.summary;
+    const RunBlocksOptions options{runs,
+                                   done.runs,
+                                   campaign_.threads,
+                                   campaign_.interrupted,
+                                   campaign_.time_limit_s,
+                                   runs_per_replication_};
+    const auto merge = [&](const BlockSummary& summary, std::uint32_t) {
+      const auto& per_design = static_cast<const BlockOfAllDesigns&>(summary);
+      for (std::size_t i = 0; i < designs_.size(); ++i) {
+        const auto& block = static_cast<const RunsSummary&>(*per_design.summaries[i]);
+        merge_plain_block(designs_[i].outcome, block);
+        blocks_[i].add_plain_block(*inputs_[i].system, block);
+      }
+      if (progress_)
+        progress_(static_cast<double>(done.runs) / static_cast<double>(options.first_run + runs));
+    };
+    const RunBlocksResult result =
+        run_blocks(options, make_workers, merge, [](std::uint64_t) { return false; });
+    for (ComparedDesign& design : designs_) design.outcome.stop_reason = result.stop_reason;
+  }
+
+  /// A `block_count` of 0 leaves the number to the stopping rules.
+  void add_rare_event_blocks(std::size_t i, std::uint64_t block_count) {
+    if (designs_[i].outcome.stop_reason != StopReason::run_limit) return;
+    Campaign campaign = campaign_;
+    campaign.rare_event_blocks = block_count;
+    const System& system = *inputs_[i].system;
+    add_rare_event_sampling(system, campaign, inputs_[i].topology, designs_[i].outcome,
+                            [&](const Progress& p) {
+                              if (p.last_block_summary->runs > 0)
+                                blocks_[i].add_rare_event_block(system, *p.last_block_summary);
+                              if (progress_) progress_(1.0);
+                            });
+  }
+
+  void update_estimates() {
+    for (std::size_t i = 0; i < designs_.size(); ++i) {
+      const System& system = *inputs_[i].system;
+      ComparedDesign& design = designs_[i];
+      design.estimates = estimate(system, campaign_, design.outcome);
+      if (inputs_[i].topology != nullptr && design.outcome.stop_reason != StopReason::interrupt)
+        warn_of_rare_causes(*inputs_[i].topology, system, campaign_, design.outcome,
+                            design.estimates);
+      if (i == 0) continue;
+      design.differences =
+          compute_measure_differences({*inputs_[0].system, designs_[0].estimates, blocks_[0]},
+                                      {system, design.estimates, blocks_[i]}, campaign_.confidence);
+    }
+  }
+
+  /// One regression decides the check, whatever the other measures do.
+  bool needs_more_runs(double margin) const {
+    bool is_undecided = false;
+    for (const ComparedDesign& design : designs_) {
+      if (design.outcome.stop_reason != StopReason::run_limit) return false;
+      for (DesignDifference d : design.differences) {
+        const double value = d.difference.value;
+        d.difference = map_increasing(
+            d.difference, [&](double x) { return value + kRepeatedLookWidening * (x - value); });
+        const RegressionVerdict verdict = judge_regression(d, margin);
+        if (verdict == RegressionVerdict::worse) return false;
+        is_undecided |= verdict == RegressionVerdict::undecided;
+      }
+    }
+    return is_undecided;
+  }
+
+  /// Doubles the plain runs or the branches, whichever have had less CPU time. Returns false if
+  /// that would exceed the budget.
+  bool double_cheaper_sampler() {
+    double plain_s = 0.0;
+    double rare_s = 0.0;
+    for (std::size_t i = 0; i < designs_.size(); ++i) {
+      const CampaignOutcome& outcome = designs_[i].outcome;
+      plain_s += estimated_cpu_s(*inputs_[i].system, outcome.summary);
+      if (outcome.rare_event_summary)
+        rare_s += 1e-6 * static_cast<double>(outcome.rare_event_summary->event_count);
+    }
+    const bool doubles_plain_runs = rare_s == 0 || plain_s <= rare_s;
+    if (plain_s + rare_s + (doubles_plain_runs ? plain_s : rare_s) > kRegressionCheckCpuBudget_s)
+      return false;
+    if (doubles_plain_runs) add_plain_runs(designs_.front().outcome.summary.runs);
+    for (std::size_t i = 0; i < designs_.size() && !doubles_plain_runs; ++i)
+      add_rare_event_blocks(i, designs_[i].outcome.rare_event_blocks);
+    return true;
+  }
+
+  const std::vector<DesignToCompare>& inputs_;
+  Campaign campaign_;
+  const std::function<void(double share)>& progress_;
+  std::uint32_t runs_per_replication_;
+  std::vector<ComparedDesign> designs_;
+  std::vector<BlockMeanSeries> blocks_;
+};
+
+}  // namespace
+
+RegressionVerdict judge_regression(const DesignDifference& d, double margin) {
+  const bool is_checked = d.measure != ComparedMeasure::cost_per_year &&
+                          d.measure != ComparedMeasure::outages_per_year && d.is_of_whole_service();
+  // Equal values mean that the change did not affect the measure in any run or branch.
+  if (!is_checked || d.alternative.value == d.baseline.value)
+    return RegressionVerdict::within_margin;
+  const double allowed = margin * d.baseline.value;
+  if (d.difference.low > allowed) return RegressionVerdict::worse;
+  return d.difference.high <= allowed ? RegressionVerdict::within_margin
+                                      : RegressionVerdict::undecided;
+}
+
+std::uint32_t fit_comparison_to_cpu_budget(const std::vector<DesignToCompare>& designs,
+                                           double budget_s, Campaign& campaign) {
+  Campaign pilot = campaign;
+  pilot.runs = 1;
+  pilot.sampling = Sampling::fixed_run_count;
+  double cpu_per_run_s = 0.0;
+  for (const DesignToCompare& design : designs)
+    cpu_per_run_s += estimated_cpu_s(*design.system, run_campaign(*design.system, pilot).summary);
+  if (cpu_per_run_s * static_cast<double>(campaign.runs) <= budget_s) return kRunsPerBlock;
+  const auto blocks = static_cast<std::uint64_t>(budget_s / cpu_per_run_s) / kRunsPerBlock;
+  campaign.runs = std::max<std::uint64_t>(1, blocks) * kRunsPerBlock;
+  // Leave room for replications in which the designs do not differ.
+  std::uint32_t runs_per_replication = kRunsPerBlock;
+  while (campaign.runs / runs_per_replication < 2 * kMinBlocksForPairedInterval)
+    runs_per_replication /= 2;
+  if (runs_per_replication < kRunsPerBlock) campaign.sampling = Sampling::fixed_run_count;
+  return runs_per_replication;
+}
+
+Comparison compare_designs(const std::vector<DesignToCompare>& designs, const Campaign& campaign,
+                           const std::function<void(double share)>& progress,
+                           std::uint32_t runs_per_replication, std::optional<double> margin) {
+  CHECK(!campaign.precision, "designs that are compared have equally many runs");
+  CHECK(runs_per_replication == kRunsPerBlock || !samples_rare_events(campaign.sampling),
+        "rare-event sampling is paired with whole blocks");
+  return ComparisonRunner(designs, campaign, progress, runs_per_replication).run(margin);
+}
+
+}  // namespace nines

@@ -1,0 +1,64 @@
+// Tests rare events that leave a weaker state behind. tests/coverage has many generated cases.
+#include "tests/program_json.hpp"
+
+namespace nines::test::lasting_states_test {
+namespace {
+
+/// After both large servers have been down, the small one stays active. It never fails.
+std::string small_standby(const std::string& load) {
+  return R"(components:
+  users: {kind: client}
+  big-[1..2]: {kind: node, failures: {hardware: {mttf: 4y, mttr: 6h}}}
+  small: {kind: node, capacity: 110/s}
+groups: {g: {policy: active_standby, members: [big-*, small], detection: {delay: {down: 0s}}}}
+services:
+  s: {from: users, through: g, workload: {reads: 100/s}, serves_at_least: 95 %, )" +
+         load + "}\n";
+}
+constexpr const char* kDailyPeak = "profile: {peak: {hours: 10:00-16:00, load: 150 %}}";
+
+void expect_estimate(const nlohmann::json& service, double exact) {
+  const nlohmann::json& estimate = service.at("unavailability");
+  const double width = estimate.at("high").get<double>() - estimate.at("low").get<double>();
+  EXPECT_NEAR(estimate.at("value").get<double>(), exact, width);
+  EXPECT_LT(width, 0.3 * exact);
+  EXPECT_FALSE(service.contains("seldom_seen"));
+}
+
+TEST(LastingState, IsFollowedToTheEndOfTheRun) {
+  const double double_failures_per_year = 2 * 0.25 * 0.25 * 6 / 8760;
+  // The small server then serves for half a year on average, and fails a quarter of each day.
+  expect_estimate(services_in_result("run", small_standby(kDailyPeak)).at("s"),
+                  double_failures_per_year * 0.5 * 0.25);
+}
+
+TEST(LastingState, IsFollowedForDecadesInSteadyState) {
+  const std::string yaml = R"(components:
+  users: {kind: client}
+  host-[1..3]: {kind: node, failures: {hardware: {mttf: 15y, mttr: 8h}}}
+  pod-[1..2]: {kind: node, runs_on: {hosts: host-*, evicted_after: exponential(mean=1min),
+               start: exponential(mean=2min), anti_affinity: preferred}}
+groups: {g: {policy: active_active, members: pod-*}}
+services: {s: {from: users, through: g}}
+)";
+  expect_estimate(services_in_result("run", yaml, "--steady-state").at("s"),
+                  services_in_result("solve", yaml).at("s").at("unavailability").at("value"));
+}
+
+TEST(LastingState, ThatNeverEndsRaisesTheUpperLimitInSteadyState) {
+  const std::string yaml =
+      small_standby("surges: {batch: {when: {mean: 100d}, load: 150 %, lasts: 1d}}");
+  const nlohmann::json service = services_in_result("run", yaml, "--steady-state").at("s");
+  EXPECT_GT(service.at("unavailability").at("high").get<double>(), 0.0099);
+  EXPECT_EQ(service.at("seldom_seen").at(0).at("reason"), "cut_short");
+}
+
+TEST(LastingState, GivesTheSameResultOnAnyNumberOfThreads) {
+  const std::string yaml =
+      small_standby("surges: {batch: {when: {mean: 100d}, load: 150 %, lasts: 1d}}");
+  EXPECT_EQ(services_in_result("run", yaml, "--threads 1"),
+            services_in_result("run", yaml, "--threads 3"));
+}
+
+}  // namespace
+}  // namespace nines::test::lasting_states_test

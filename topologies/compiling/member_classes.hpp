@@ -1,0 +1,25 @@
+// Sorts components and groups into classes of equal members, whatever their names and order.
+//
+// Unlike symmetry.hpp, this ignores the order of members, so it is no exact symmetry. It only
+// decides which states rare-event sampling takes for the same.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "topologies/document/topology.hpp"
+
+namespace nines {
+
+struct MemberClass {
+  /// Equal if the settings, and the kinds of everything related, are equal.
+  std::uint64_t kind = 0;
+  /// Equal if they also are in the very same groups and failure domains.
+  std::uint64_t peers = 0;
+};
+
+/// Returns the class of each component, then of each group. Uses colour refinement (Weisfeiler and
+/// Leman, 1968) on the graph of their relations.
+std::vector<MemberClass> classify_members(const Topology& topology);
+
+}  // namespace nines
