@@ -20,6 +20,9 @@ mapfile -t typed_files < <(printf '%s\n' "${python_files[@]}" | grep -v '^tests/
 flake8 --max-line-length=100 "${python_files[@]}"
 mypy --strict --no-error-summary --cache-dir=build/mypy "${typed_files[@]}"
 
+mapfile -t shell_files < <(list_files '*.sh' '*.sbatch' '.ci/*' | grep -vxFf scripts/lint_exempt.txt)
+shellcheck --shell=bash --external-sources "${shell_files[@]}"
+
 if [ $# -gt 0 ]; then cpp_files=("$@"); fi
 quietly "configuring" cmake -B build/lint -G Ninja -DCMAKE_CXX_COMPILER=clang++ \
   -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON -DNINES_FUZZ=ON

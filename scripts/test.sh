@@ -1,16 +1,19 @@
 #!/usr/bin/env bash
-# Installs what the tests need, builds, and runs every test: ./scripts/test.sh [--long]
-# --long: with the whole sample of each test, all generated cases, the coverage of intervals, studies,
-# commands and GUI under sanitizers, the sanitizer of undefined behaviour, and a fuzzer.
+# Installs what the tests need, builds, and runs the tests.
+#   ./scripts/test.sh                the quick tests
+#   ./scripts/test.sh --long PART…   parts of the long tests, each within 20 minutes on two cores
+#   ./scripts/test.sh --long         the quick tests, then every part
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-long=no
-for argument in "$@"; do
-  case $argument in
-    --long) long=yes ;;
-    *) echo "usage: scripts/test.sh [--long]" >&2; exit 2 ;;
-  esac
-done
-if [ "$long" = yes ]; then export NINES_LONG=1; fi
+all_parts=(models statistics commands intervals mechanisms combinations lasting_states
+  lasting_combinations regression_check install ubsan_engine ubsan_studies ubsan_gui threads fuzz)
+usage() {
+  echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
+  exit 2
+}
+[ "${1:---long}" = --long ] || usage
+parts=("${@:2}")
+for part in "${parts[@]}"; do [[ " ${all_parts[*]} " == *" $part "* ]] || usage; done
+if [ $# -eq 1 ]; then parts=("${all_parts[@]}"); fi
 need run gui test
 export CTEST_OUTPUT_ON_FAILURE=1
 # Sanitizers end the program at the first finding, so that it cannot be overlooked.
@@ -75,31 +78,62 @@ fuzz() {
   return $status
 }
 
-timed "build: optimised" build release "nines nines-gui nines-figures nines_library nines_python nines_generated_files exact_tests agreement_tests
-  reference_tests solver_tests models_tests estimate_tests purchase_tests lesson_tests survival_tests gui_tests nines_driven report_tests
-  verdict_tests review_tests editing_tests source_layout_tests study_tests cli_tests nines_bench nines_gui_bench
-  $([ "$long" = no ] || echo coverage_tests)" --preset release
-timed "statistics, studies, commands, GUI, installation" suite build/release \
-  -L 'exact|agreement|reference|solver|models|experiments|survival|slurm|bench|reports|install|tidy|studies|cli|gui'
-if [ "$long" = yes ]; then timed "coverage of the intervals" suite build/release -L long; fi
+build_optimised() {
+  build release "nines nines-gui nines-figures nines_library nines_python nines_generated_files
+    optimised_tests nines_bench nines_gui_bench" --preset release
+}
+
 # With sanitizers: the engine, which handles memory itself, and the reader, which meets any file.
-watched=debug programs="engine_tests blocks_tests topologies_tests" labels='engine|topologies'
-if [ "$long" = yes ]; then
-  watched=undefined labels+='|studies|cli|gui'
-  programs+=" nines nines-gui editing_tests study_tests cli_tests gui_tests lesson_tests"
-fi
-# That of threads is mostly one file: by itself it would leave a core idle.
-build tsan "blocks_tests $([ "$long" = no ] || echo study_tests)" --preset tsan &
-of_threads=$!
-timed "build: sanitizers" build $watched "$programs" --preset $watched
-wait $of_threads
-timed "engine and language with sanitizers" suite build/$watched -L "$labels" -LE clock
-if [ "$long" = yes ]; then
-  timed "lessons with sanitizers" one build/undefined/tests/lesson_tests --gtest_brief=1
-  timed "build: fuzzer" build fuzz reader_fuzz --preset fuzz
-  timed "fuzzing the reader for ten minutes" one fuzz
-fi
-timed "thread sanitizer" suite build/tsan -R 'Blocks|ResumesAfterRepeatedInterruptions|Plan.DoesNot'
+sanitized='engine|topologies'
+
+quick_tests() {
+  timed "build: optimised" build_optimised
+  timed "statistics, studies, commands, GUI, installation" \
+    suite build/release -LE "$sanitized|long" -E _NOT_BUILT
+  # That of threads is mostly one file: by itself it would leave a core idle.
+  build tsan blocks_tests --preset tsan &
+  local of_threads=$!
+  timed "build: sanitizers" build debug sanitized_tests --preset debug
+  wait $of_threads
+  timed "engine and language with sanitizers" suite build/debug -L "$sanitized"
+  timed "thread sanitizer" suite build/tsan -L engine -R Blocks
+}
+
+optimised() {
+  build_optimised
+  suite build/release -E _NOT_BUILT "$@"
+}
+
+# with_ubsan TARGETS LABELS
+with_ubsan() {
+  build undefined "$1" --preset undefined
+  suite build/undefined -L "$2" -LE clock
+}
+
+long_part() {
+  local statistics='exact|agreement|solver|experiments'
+  case $1 in
+    models) optimised -L models ;;
+    statistics) optimised -L "$statistics" ;;
+    commands) optimised -LE "$sanitized|$statistics|models|long|coverage|install" ;;
+    intervals) optimised -L long; optimised -R coverage.library_precision ;;
+    install) optimised -L install ;;
+    ubsan_engine) with_ubsan sanitized_tests "$sanitized" ;;
+    ubsan_studies)
+      with_ubsan "study_tests cli_tests lesson_tests" 'studies|cli'
+      one build/undefined/tests/lesson_tests --gtest_brief=1 ;;
+    ubsan_gui) with_ubsan "editing_tests gui_tests" gui ;;
+    threads)
+      build tsan "blocks_tests study_tests" --preset tsan
+      suite build/tsan -R 'Blocks|ResumesAfterRepeatedInterruptions|Plan.DoesNot' ;;
+    fuzz) build fuzz reader_fuzz --preset fuzz; one fuzz ;;
+    *) optimised -R "^coverage.$1\$" ;;
+  esac
+}
+
+if [ $# -le 1 ]; then quick_tests; fi
+export NINES_LONG=1
+for part in "${parts[@]}"; do timed "long: $part" long_part "$part"; done
 
 echo "$table"
 echo "$passed passed, $failed failed"

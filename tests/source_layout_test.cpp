@@ -193,9 +193,21 @@ TEST(SizeLimits, HoldForFilesAndFunctions) {
   // These functions are flat tables or switches, which would be no clearer if split.
   const std::set<std::string> exempt{"service_measures", "group_measures", "make_study_schema",
                                      "parse_distribution_call"};
+  // These files are older than the limits. Do not add to this list.
+  const std::set<std::string> older_files{
+      "engine/contract/builder.cpp",     "engine/run/blocks.cpp",
+      "engine/solve/combine.cpp",        "engine/solve/explorer_state.cpp",
+      "engine/solve/steady_state.cpp",   "engine/solve/transient.cpp",
+      "gui/compare/compare_page.cpp",    "gui/editing/document_edit.cpp",
+      "gui/forms/property_sheet.cpp",    "gui/main_window_actions.cpp",
+      "gui/main_window_lists.cpp",       "gui/main_window_pages.cpp",
+      "gui/playback/playback_panel.cpp", "gui/playback/timeline.cpp",
+      "gui/results/estimates_table.cpp", "gui/results/exact_view.cpp",
+      "gui/results/structure_panel.cpp"};
   std::size_t checked = 0;
-  for (const char* folder : {"models", "topologies", "studies"}) {
+  for (const char* folder : kLayers) {
     for (const fs::path& path : source_files(folder)) {
+      if (older_files.contains(fs::relative(path, kSourceRoot).string())) continue;
       const std::vector<std::string> text = read_lines(path);
       EXPECT_LE(text.size(), 700u) << path;
       for (std::size_t i = 0; i < text.size(); ++i) {

@@ -3,10 +3,11 @@
 an export, the text of a result.
 
     tests/snapshots/commands.py PROGRAM            compares, and exits with 1 if something differs
-    tests/snapshots/commands.py PROGRAM --record   writes commands.txt anew, for its commands ("$ nines …")
+    tests/snapshots/commands.py PROGRAM --record   records new commands and wording; --record-figures: figures too
 
 The commands run one after the other in a folder with the files of inputs/.
 """
+import argparse
 import difflib
 import os
 import pathlib
@@ -15,6 +16,8 @@ import shutil
 import subprocess
 import sys
 import tempfile
+
+from digests import add_record_options, digest, may_record
 
 HERE = pathlib.Path(__file__).resolve().parent
 SAID = HERE / "commands.txt"
@@ -45,13 +48,23 @@ def said(program: str, command: str, folder: str) -> str:
     return f"$ {command}\n{printed(program, command, folder)}\n"
 
 
+def digests_in(text: str) -> dict[str, str]:
+    """By numbered command. A new command has no output yet, and so no digest."""
+    entries = [entry.partition("\n") for entry in re.split(r"^\$ ", text, flags=re.MULTILINE)]
+    return {f"{i}: {command}": digest(output) for i, (command, _, output) in enumerate(entries) if output.strip()}
+
+
 def main() -> int:
+    parser = argparse.ArgumentParser()
+    parser.add_argument("program")
+    add_record_options(parser)
+    asked = parser.parse_args()
     expected = SAID.read_text(encoding="utf-8")
     with tempfile.TemporaryDirectory() as folder:
         shutil.copytree(HERE / "inputs", folder, dirs_exist_ok=True)
-        now = "".join(said(sys.argv[1], command, folder)
+        now = "".join(said(asked.program, command, folder)
                       for command in re.findall(r"^\$ (.*)$", expected, re.MULTILINE))
-    if "--record" in sys.argv:
+    if may_record(asked.record, digests_in(expected), digests_in(now)):
         SAID.write_text(now, encoding="utf-8")
     elif now != expected:
         for old, new in zip(*(re.split(r"^(?=\$ )", text, flags=re.MULTILINE) for text in (expected, now))):

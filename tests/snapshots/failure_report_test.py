@@ -7,6 +7,8 @@ import sys
 import tempfile
 import unittest
 
+from digests import digest, may_record
+
 HERE = pathlib.Path(__file__).resolve().parent
 PROGRAM = pathlib.Path(sys.argv.pop(1)).resolve()
 
@@ -44,6 +46,15 @@ class FailureReport(unittest.TestCase):
         report = self.run_script("results.py", changed, "active-active", 1)
         self.assertIn("policy: active_active", report)
         self.assertRegex(report, r"(?m)^-(.*seed) 1\n\+\1 2$")
+
+    def test_recording_a_new_wording_does_not_record_a_changed_figure(self):
+        old = {"case": digest("web-1 is down +5 min a year\nexit code 1")}
+        reworded = "Yearly downtime of web-1: +5\n  min\nexit code 1"
+        self.assertTrue(may_record("wording", old, {"case": digest(reworded)}))
+        for before, after in (("5", "6"), ("min", "h"), ("+", "−"), ("code 1", "code 2")):
+            new = {"case": digest(reworded.replace(before, after))}
+            self.assertFalse(may_record("wording", old, new), after)
+            self.assertTrue(may_record("figures", old, new))
 
 
 if __name__ == "__main__":

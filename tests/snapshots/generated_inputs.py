@@ -3,7 +3,7 @@
 configurations, tables, studies, command lines, and what people do in the window.
 
     tests/snapshots/generated_inputs.py PROGRAM [NAME…]           compares, and exits with 1 if something differs
-    tests/snapshots/generated_inputs.py PROGRAM --record [NAME…]  writes these lines of generated_inputs.txt anew
+    tests/snapshots/generated_inputs.py PROGRAM --record [NAME…]  records new wording; --record-figures: figures too
     tests/snapshots/generated_inputs.py PROGRAM --against OTHER   every line that two programs print differently
     tests/snapshots/generated_inputs.py PROGRAM --show NAME…      the commands, and what they print
 
@@ -15,7 +15,6 @@ import argparse
 import concurrent.futures
 import difflib
 import functools
-import hashlib
 import os
 import pathlib
 import re
@@ -24,6 +23,7 @@ import tempfile
 
 import output_cache
 from commands import printed
+from digests import add_record_options, digest, may_record
 from grammar import Luck, Rules, rules_in, text_of
 from results import HERE, SOURCE, texts_of_topologies
 from yaml_edits import changed
@@ -31,6 +31,7 @@ from yaml_edits import changed
 RECORDED = HERE / "generated_inputs.txt"
 CHANGED = 12  # copies of a topology
 REPORTED = 3  # mismatches that are explained in full
+PRINT_EXIT_CODES = "trap 'echo exit code $?' ERR; "
 # No input excuses these.
 BROKEN = re.compile(r"Segmentation fault|Aborted|terminate called|CHECK\(|command not found|: syntax error|Traceback|"
                     r"out of memory|basic_string|std::|map::at|vector::|\bstod\b|\bsto[il]\b|bad_variant|bad optional|\bnan\b")
@@ -75,7 +76,7 @@ def said_of(program: str, case: str) -> str:
         os.symlink(HERE / "inputs", f"{folder}/in")
         for name, text in files.items():
             pathlib.Path(folder, name).write_text(text, encoding="utf-8")
-        return f"{script}\n----\n{printed(program, script, folder)}".replace(folder, "~")
+        return f"{script}\n----\n{printed(program, PRINT_EXIT_CODES + script, folder)}".replace(folder, "~")
 
 
 def report(case: str, recorded_digest: str | None, text: str) -> str:
@@ -85,10 +86,6 @@ def report(case: str, recorded_digest: str | None, text: str) -> str:
         diff = difflib.unified_diff(inputs["t.yaml"].splitlines(), inputs[name].splitlines(), lineterm="", n=0)
         inputs[name] = "\n".join(list(diff)[2:])
     return output_cache.explain(case, recorded_digest, inputs, text.split("\n----\n", 1)[1])
-
-
-def digest(text: str) -> str:
-    return hashlib.sha256(text.encode()).hexdigest()[:6]
 
 
 def recorded() -> dict[str, str]:
@@ -109,7 +106,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
     parser.add_argument("names", nargs="*")
-    parser.add_argument("--record", action="store_true")
+    add_record_options(parser)
     parser.add_argument("--show", action="store_true")
     parser.add_argument("--against", metavar="OTHER")
     asked = parser.parse_intermixed_args()
@@ -124,7 +121,7 @@ def main() -> int:
     digests = {case: digest(text) for case, text in now.items()}
     if asked.show:
         print("\n".join(f"==== {case}\n{text}" for case, text in now.items()))
-    elif asked.record and not broken:
+    elif not before and not broken and may_record(asked.record, recorded(), digests):
         record({**recorded(), **digests})
     expected = {case: digest(text) for case, text in before.items()} or recorded()
     differ = [case for case in chosen if digests[case] != expected.get(case)]

@@ -3,15 +3,14 @@
 topologies that together have nearly all keys of the language and pairs of mechanisms that may meet.
 
     tests/snapshots/results.py PROGRAM [TOPOLOGY…]      compares, and exits with 1 if some differ
-    tests/snapshots/results.py PROGRAM --record         writes results.txt anew
+    tests/snapshots/results.py PROGRAM --record         records new wording; --record-figures: figures too
     tests/snapshots/results.py PROGRAM --against OTHER  every figure that two programs give differently
 
-results.txt has a line for each answer: the topology, the command, a digest of all figures, and the
+results.txt has a line for each answer: the topology, the command, its digests (digests.py), and the
 values that people look at first. A line that changes belongs into the commit that changes it.
 """
 import argparse
 import concurrent.futures
-import hashlib
 import json
 import os
 import pathlib
@@ -21,6 +20,7 @@ import sys
 import tempfile
 import time
 
+import digests
 import output_cache
 
 HERE = pathlib.Path(__file__).resolve().parent
@@ -68,7 +68,11 @@ def figures(program: str, command: list[str], file: pathlib.Path, limit_s: float
 
 
 def digest(found: Figures) -> str:
-    return hashlib.sha256("\n".join(f"{key} {value}" for key, value in found.items()).encode()).hexdigest()[:8]
+    return digests.digest("\n".join(f"{key} {value}" for key, value in found.items()))
+
+
+def digests_in(lines) -> dict[str, str]:
+    return {key: rest.split()[0] for key, rest in (text.rsplit(" | ", 1) for text in lines)}
 
 
 def first_values(found: Figures) -> dict[str, str]:
@@ -167,7 +171,7 @@ def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("program")
     parser.add_argument("topologies", nargs="*")
-    parser.add_argument("--record", action="store_true")
+    digests.add_record_options(parser)
     parser.add_argument("--against", metavar="OTHER")
     asked = parser.parse_args()
     with tempfile.TemporaryDirectory() as folder, concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as pool:
@@ -182,6 +186,8 @@ def main() -> int:
             lines = [line(answer, all_of_it) for answer, all_of_it in found if len(all_of_it) > 1]
             if without := sorted(set(files) - {text.split(" | ")[0] for text in lines}):
                 sys.exit(f"without any answer: {', '.join(without)}; `nines validate` says why")
+            if not digests.may_record(asked.record, digests_in(recorded().values()), digests_in(lines)):
+                return 1
             RECORDED.write_text("\n".join(lines) + "\n", encoding="utf-8")
             return 0
         lines = recorded()

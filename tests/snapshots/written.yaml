@@ -395,3 +395,8 @@ maintenance:
   expire: {of: h-*, when: {every: 7d}, takes: 10min, grace: 30s, request_duration: exponential(mean=20s), deadline: {force_after: 1h}}
   patch: {of: h-*, when: {every: 5d, hours: 22:00-23:00}, takes: 10min, deadline: {abort_after: 15min}}
   spot: {of: h-*, when: {mean: 3d}, members: 1, order: random, takes: exponential(mean=4min), deadline: {notice: 2min}}
+--- # vrrp-with-one-nopreempt
+nines: 1
+components: {users: {kind: client}, "lb-[1..2]": {kind: load_balancer, failures: {proxy: {mttf: 50h, mttr: 1h}, host: {effect: silent, mttf: 200h, mttr: 5h}}}}
+groups: {g: {policy: active_standby, members: lb-*, detection: {vrrp: {priorities: [120, 100], tracks: proxy, script_weight: -30, nopreempt: lb-1}}}}
+services: {s: {from: users, through: g}}
