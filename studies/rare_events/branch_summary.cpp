@@ -125,9 +125,10 @@ BranchSummarizer::BranchSummarizer(const DowntimeAndLossLedger& ledger, const Ca
 
 void BranchSummarizer::add_excursion(const char* key, std::span<const BranchImpact> impacts,
                                      double scale, double weighted_runs) {
-  for (const BranchImpact& impact : impacts)
+  for (const BranchImpact& impact : impacts) {
     excursions_[key][static_cast<std::uint32_t>(impact.impact_index)].add(
         scale * impact.weighted_amount, weighted_runs);
+  }
 }
 
 void BranchSummarizer::add_branch(std::span<const BranchImpact> impacts) {

@@ -259,9 +259,10 @@ class RareEventBlockWorker final : public BlockWorker {
     const CauseTime excursion = branch_attribution_.counted_cause_time();
     start.deviations.clear();
     for (const auto& [counter, count, cause_time] : branch_attribution_.excursions().deviations()) {
-      if (cause_time == excursion)
+      if (cause_time == excursion) {
         add_unique(start.deviations,
                    std::pair(ledger_.usual_states->counters.kind_of(counter), count));
+      }
     }
     const double weight = branch_attribution_.sampling_weight();
     if (!(weight > 0)) return;
@@ -321,12 +322,14 @@ class RareEventBlockWorker final : public BlockWorker {
       trunk.attribution.begin_period(trunk.now_s(), trunk.now_s() + campaign_.horizon_s);
       weighted_runs += trunk.weight;
       const double scale = period * trunk.weight / weighted_runs;
-      if (period == kMaxExcursionPeriods / 2)
+      if (period == kMaxExcursionPeriods / 2) {
         summarizer_.add_excursion(kHalfFollowedExcursionsKey, trunk.impacts, scale,
                                   period * trunk.weight);
-      if (period == kMaxExcursionPeriods)
+      }
+      if (period == kMaxExcursionPeriods) {
         return summarizer_.add_excursion(kCutShortExcursionsKey, trunk.impacts, scale,
                                          period * trunk.weight);
+      }
       if (period < next_thinning) continue;
       next_thinning *= kHarmlessExcursionThinning;
       if (excursion_budget_.is_harmful(trunk.impacts, weighted_runs)) continue;
@@ -439,9 +442,10 @@ class RareEventBlockWorker final : public BlockWorker {
     if (!forcer_.has_begun_excursion() || runs < 1.0) return;
     const std::vector<BranchImpact>& impacts = branch_attribution_.own_impacts();
     summarizer_.add_excursion(kAllExcursionsKey, impacts, 1.0, 0.0);
-    if (is_cut_short)
+    if (is_cut_short) {
       summarizer_.add_excursion(kCutShortExcursionsKey, impacts, 1.0,
                                 runs * branch_attribution_.sampling_weight());
+    }
   }
 
   void end_branch(std::uint32_t stratum, double survival, std::uint64_t cpu_before_ns) {

@@ -188,9 +188,10 @@ void raise_usual_counts(DowntimeAndLossLedger& ledger, const Campaign& campaign,
   for (std::uint32_t run = 0; run == 0 || (run < kMaxUsualStateRuns && may_continue()); ++run) {
     simulator.set_draw_hook(nullptr);
     simulator.begin_run(kFirstLastingStateRunNumber + run);
-    if (usual.max_count_by_kind.empty())
+    if (usual.max_count_by_kind.empty()) {
       usual.max_count_by_kind =
           usual.counters.highest_counts(*system.model, simulator.current_state());
+    }
     attribution.begin_trunk(simulator, StartCondition::all_components_new);
     simulator.set_draw_hook(&attribution.episodes());
     simulate_until(warm_up.length_s, [] {});

@@ -389,9 +389,10 @@ std::vector<DesignDifference> compute_measure_differences(const DesignResultView
       widen_for_unsampled_impact(baseline, s, alternative, o, d);
       if (baseline.estimates.has_missed_impacts || alternative.estimates.has_missed_impacts)
         prefer_paired_plain_runs(baseline, s, alternative, o, confidence, d);
-      if (measure == ComparedMeasure::unavailability)
+      if (measure == ComparedMeasure::unavailability) {
         d.difference =
             map_increasing(d.difference, [](double x) { return std::clamp(x, -1.0, 1.0); });
+      }
       result.push_back(std::move(d));
     }
   }

@@ -129,9 +129,10 @@ class ComparisonRunner {
       const System& system = *inputs_[i].system;
       ComparedDesign& design = designs_[i];
       design.estimates = estimate(system, campaign_, design.outcome);
-      if (inputs_[i].topology != nullptr && design.outcome.stop_reason != StopReason::interrupt)
+      if (inputs_[i].topology != nullptr && design.outcome.stop_reason != StopReason::interrupt) {
         warn_of_rare_causes(*inputs_[i].topology, system, campaign_, design.outcome,
                             design.estimates);
+      }
       if (i == 0) continue;
       design.differences =
           compute_measure_differences({*inputs_[0].system, designs_[0].estimates, blocks_[0]},

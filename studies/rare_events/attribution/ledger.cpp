@@ -55,9 +55,10 @@ void DowntimeAndLossLedger::add_impact(std::size_t impact_index,
   impact_totals[impact_index] += weight * amount;
   if (counting.own_impacts == nullptr || !(weight * amount > 0)) return;
   for (const BranchImpact& so_far : *counting.own_impacts) {
-    if (so_far.impact_index == impact_index && so_far.weight != weight)
+    if (so_far.impact_index == impact_index && so_far.weight != weight) {
       impacts_at_weight_changes.push_back(
           {impact_index, so_far.amount, 0.0, so_far.weight - weight});
+    }
   }
   add_branch_impact({impact_index, amount, weight * amount, weight}, *counting.own_impacts);
 }

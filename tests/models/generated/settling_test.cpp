@@ -61,9 +61,10 @@ class SettlingChecker final : public Observer {
       simulator_.wake_again(ReactionId(r), {WakeReason::Kind::signal_function, 0});
       const std::string changed =
           first_difference(model_, before, simulator_.current_state()) + rewarded_;
-      if (!changed.empty())
+      if (!changed.empty()) {
         violation_ =
             fmt::format("{} changes '{}' at {} s", model_.reactions[r].name, changed, view.time_s);
+      }
     }
     if (!violation_.empty() || --instants_left_ == 0) view.control.stop_requested = true;
   }
