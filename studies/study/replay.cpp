@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <future>
 #include <mutex>
+#include <stdexcept>
 
 #include <fmt/format.h>
 
@@ -38,13 +39,20 @@ std::vector<SerializedBlockResult> blocks_to_replay(const StoredDesignLocation& 
 }
 
 /// Returns a block's summary as it was stored before the costs of autoscaled members were itemised.
-std::string without_member_costs(const std::string& serialized_summary) {
-  RunsSummary summary = deserialize_summary(serialized_summary);
+std::string without_member_costs(RunsSummary summary) {
   for (GroupSummary& group : summary.groups) {
     for (const char* key : {kMemberRunningCost, kMemberPurchases, kMemberPayments})
       group.extra_measure_sums.erase(key);
   }
   return serialize_summary(summary);
+}
+
+std::uint64_t event_count_of(const SerializedBlockResult& block) {
+  try {
+    return deserialize_summary(block.serialized_summary).event_count;
+  } catch (const std::runtime_error&) {
+    return 0;  // a corrupt block matches no replay anyway
+  }
 }
 
 bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
@@ -57,9 +65,11 @@ bool replay_matches_stored_block(DesignCache& designs, std::uint32_t design,
     const std::vector<SerializedBlockResult> replayed =
         StudyWorker(designs).simulate_blocks(design, stored.block_index, 1, interrupted);
     if (replayed.empty() || replayed.front().runs != stored.runs) return false;
-    const std::string& summary = replayed.front().serialized_summary;
-    return summary == stored.serialized_summary ||
-           without_member_costs(summary) == stored.serialized_summary;
+    RunsSummary summary = deserialize_summary(replayed.front().serialized_summary);
+    // Another build may need more or fewer events for the same results.
+    summary.event_count = event_count_of(stored);
+    return serialize_summary(summary) == stored.serialized_summary ||
+           without_member_costs(std::move(summary)) == stored.serialized_summary;
   } catch (const InvalidDesignError&) {
     return false;
   }

@@ -1,6 +1,7 @@
 // Tests that a store recognises its inputs by their meaning, and its file under any name.
 #include <sqlite3.h>
 
+#include "models/measures/summary_bytes.hpp"
 #include "studies/study/store/store.hpp"
 #include "tests/program.hpp"
 
@@ -72,6 +73,25 @@ TEST_F(StoreIdentity, PrintsNoControlCharacterOfAFactorName) {
   const std::string text = run("study run").stdout_text;
   EXPECT_NE(text.find("pair"), std::string::npos);
   EXPECT_EQ(text.find('\x1b'), std::string::npos);
+}
+
+TEST_F(StoreIdentity, KeepsABlockThatDiffersOnlyInItsNumberOfEvents) {
+  ASSERT_EQ(run("study run").exit_code, 0);
+  const auto archives_after = [&](const auto& edit) {
+    {
+      Store store = Store::open(folder_ / "a.db", Store::Access::write);
+      SerializedBlockResult block = store.find_block(0, 0).value();
+      RunsSummary summary = deserialize_summary(block.serialized_summary);
+      edit(summary);
+      block.serialized_summary = serialize_summary(summary);
+      store.delete_design_results(0);
+      store.add_blocks({block});
+    }
+    EXPECT_EQ(run("study run").exit_code, 0);
+    return Store::open(folder_ / "a.db", Store::Access::read).archive_numbers().size();
+  };
+  EXPECT_EQ(archives_after([](RunsSummary& s) { ++s.event_count; }), 0U);
+  EXPECT_EQ(archives_after([](RunsSummary& s) { ++s.services[0].downtime_and_outage_sums.x; }), 1U);
 }
 
 }  // namespace
