@@ -43,7 +43,7 @@ def with_server(text, mttf_y, mttr_s):
     mode = f"{{mttf: {mttf_y:f}y, mttr: {mttr_s:f}s}}"
     return (text.replace("components:\n",
                          f"components:\n  x: {{kind: node, failures: {{fault: {mode}}}}}\n")
-            .replace("links:\n", "links:\n  x-link: {between: [lan, x]}\n")
+            .replace("links:\n", "links:\n  x-link: {between: [users, x]}\n")
             .replace("from: users,", "from: users, depends_on: x,"))
 
 
