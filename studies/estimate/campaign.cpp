@@ -340,49 +340,71 @@ void find_end_of_transient(const System& system, const Campaign& campaign, doubl
                5.0 * system.longest_mean_recovery_s);
 }
 
+/// Advances from `from_s` to nearly twice that time, and returns the mean count of each kind.
+std::vector<double> average_state_counts(const Model& model, const StateCounters& counters,
+                                         double from_s, std::uint64_t seed, Simulator& simulator) {
+  constexpr std::uint64_t kSamples = 8;
+  std::vector<double> means(counters.kind_count());
+  for (std::uint64_t i = 0; i < kSamples; ++i) {
+    // A random time, so that the calendar makes no difference.
+    const double share = (static_cast<double>(i) + to_uniform(hash_mix(seed, i))) / kSamples;
+    simulator.advance(from_s * (1.0 + share));
+    const std::vector<int> counts = counters.highest_counts(model, simulator.current_state());
+    for (std::size_t kind = 0; kind < means.size(); ++kind)
+      means[kind] += static_cast<double>(counts[kind]) / kSamples;
+  }
+  return means;
+}
+
 /// Lengthens the warm-up until roles and placement have settled, which can take several lifetimes
 /// of a sturdy server. Compares the state of pilot runs, at doubling times, with their final state.
 void wait_for_slow_state_changes(const System& system, const Campaign& campaign, WarmUp& warm_up) {
   constexpr double kMinRuns = 48.0;
+  constexpr double kFirstTime_s = 0.5 * kYear_s;  // early, because the drift is then easiest to see
   const Model& model = *system.model;
   double span_s = 0.0;
   for (const FailureMode& mode : model.failure_modes) {
     const double lifetime_s = model.distribution(mode.lifetime).mean();
     if (std::isfinite(lifetime_s)) span_s = std::max(span_s, 6.0 * lifetime_s);
   }
-  const double first_s = std::max(warm_up.length_s, 0.5 * kYear_s);
-  if (model.variables.empty() || span_s < 4.0 * first_s) return;
+  const double min_span_s = std::max(warm_up.length_s, 4.0 * kFirstTime_s);
+  if (model.variables.empty() || span_s < min_span_s) return;
   const double total_s =
       0.1 * pilot_event_limit(model, campaign) / pilot_event_rate(model, campaign, span_s);
   span_s = std::min(span_s, total_s / kMinRuns);
-  if (span_s < 4.0 * first_s) return;
+  if (span_s < min_span_s) return;
   const auto runs = static_cast<std::uint32_t>(std::min(total_s / span_s, 1024.0));
   const StateCounters counters(system);
-  std::vector<std::vector<int>> counts(static_cast<std::size_t>(std::log2(span_s / first_s)));
+  std::vector<std::vector<double>> counts(
+      static_cast<std::size_t>(std::log2(span_s / kFirstTime_s)));
   std::vector changes(counts.size(), std::vector<BivariateRunSums>(counters.kind_count()));
   const auto time_s = [&](std::size_t step) {
-    return first_s * std::exp2(static_cast<double>(step));
+    return kFirstTime_s * std::exp2(static_cast<double>(step));
   };
   Simulator simulator(model, {campaign.seed, StartCondition::equilibrium, campaign.simd_width});
   for (std::uint32_t run = 0; run < runs; ++run) {
     simulator.begin_run(kFirstPilotRunNumber + run);
     for (std::size_t step = 0; step < counts.size(); ++step) {
-      // A random time, so that the calendar makes no difference.
-      simulator.advance(time_s(step) * (1.0 + to_uniform(hash_mix(hash_mix(run), step))));
-      counts[step] = counters.highest_counts(model, simulator.current_state());
+      counts[step] = average_state_counts(model, counters, time_s(step),
+                                          hash_mix(hash_mix(run), step), simulator);
     }
     for (std::size_t step = 0; step < counts.size(); ++step) {
       for (std::size_t kind = 0; kind < counters.kind_count(); ++kind)
         changes[step][kind].add(counts.back()[kind] - counts[step][kind], 0.0);
     }
   }
-  const auto is_significant = [](const BivariateRunSums& s) {
-    return std::abs(s.x) > 4.0 * std::sqrt(s.xx);
-  };
-  for (std::size_t step = 0; step < counts.size(); ++step) {
-    if (std::ranges::none_of(changes[step], is_significant)) continue;
-    warm_up.length_s = 10.0 * time_s(step);
-    if (step + 2 == counts.size()) warm_up.transient_end_found = false;
+  for (std::size_t step = 0; step + 1 < counts.size(); ++step) {
+    for (std::size_t kind = 0; kind < counters.kind_count(); ++kind) {
+      const BivariateRunSums& change = changes[step][kind];
+      // The variance allows for one more run in a rare state.
+      if (std::abs(change.x) <= 4.0 * std::sqrt(change.xx - change.x * change.x / runs + 1.0))
+        continue;
+      // Later changes may be too small to be significant, so wait for several half-lives.
+      std::size_t halved = step;
+      while (changes[halved][kind].x / change.x > 0.5) ++halved;
+      warm_up.length_s = std::max(warm_up.length_s, 5.0 * time_s(halved));
+      if (step + 2 == counts.size()) warm_up.transient_end_found = false;
+    }
   }
 }
 

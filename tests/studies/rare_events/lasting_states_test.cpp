@@ -60,5 +60,23 @@ TEST(LastingState, GivesTheSameResultOnAnyNumberOfThreads) {
             services_in_result("run", yaml, "--threads 3"));
 }
 
+TEST(LastingState, IsWaitedForByTheWarmUpWithAnySeed) {
+  const std::string yaml = R"(components:
+  users: {kind: client}
+  main: {kind: node, failures: {wear: {mttf: 30y, mttr: 38h}}}
+  spare: {kind: node, capacity: 150/s,
+          failures: {wear: {mttf: 11y, mttr: 8h}, hot: {mttf: 237d, mttr: 8h, degraded: 50 %}}}
+groups: {r: {policy: primary_replica, members: [main, spare], detection: {delay: {down: 17s}}}}
+services: {s: {from: users, through: r, workload: {reads: 100/s}, serves_at_least: 95 %}}
+)";
+  const double time_constant_s = 365 * 86400.0 / (1.0 / 30 + 1.0 / 11);
+  for (int seed = 1; seed <= 20; ++seed) {
+    const CommandResult result =
+        run_on_topology("run", yaml, fmt::format("--steady-state --runs 1 --json --seed {}", seed));
+    const nlohmann::json json = nlohmann::json::parse(result.stdout_text);
+    EXPECT_GT(json.at("steady_state").at("warm_up_s").get<double>(), 4.0 * time_constant_s) << seed;
+  }
+}
+
 }  // namespace
 }  // namespace nines::test::lasting_states_test
