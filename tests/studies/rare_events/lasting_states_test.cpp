@@ -66,7 +66,7 @@ TEST(LastingState, IsWaitedForByTheWarmUpWithAnySeed) {
   main: {kind: node, failures: {wear: {mttf: 30y, mttr: 38h}}}
   spare: {kind: node, capacity: 150/s,
           failures: {wear: {mttf: 11y, mttr: 8h}, hot: {mttf: 237d, mttr: 8h, degraded: 50 %}}}
-groups: {r: {policy: primary_replica, members: [main, spare], detection: {delay: {down: 17s}}}}
+groups: {r: {policy: primary_replica, members: [main, spare], replication: {lag: 1s}}}
 services: {s: {from: users, through: r, workload: {reads: 100/s}, serves_at_least: 95 %}}
 )";
   const double time_constant_s = 365 * 86400.0 / (1.0 / 30 + 1.0 / 11);
