@@ -77,6 +77,14 @@ void add_rules_and_initial_allocation(const System& system, const Campaign& camp
       system, plan.sources, plan.rules, plan.failure_sets, campaign, warm_up, cancelled));
 }
 
+/// A steady-state excursion can cost as much as ten runs, so the first blocks may follow none.
+void require_runs_for_long_excursions(BranchPlan& plan) {
+  constexpr double kMinRuns = 640.0;
+  constexpr double kMaxBlocks = 24.0;
+  double& runs = plan.allocation.runs_to_cover_all_sources;
+  runs = std::max(runs, std::min(kMinRuns, kMaxBlocks * plan.runs_per_block));
+}
+
 /// Copies the tuned branch counts of `known`. Inputs can change which random sources exist and
 /// which are rare, so sources are matched by name, and the others keep their initial counts.
 void copy_branch_counts(const BranchPlan& known, BranchPlan& plan) {
@@ -144,6 +152,8 @@ std::shared_ptr<const BranchPlan> plan_branches(const System& system, const Camp
     plan.failure_sets.update_importance();
     plan.allocation = allocator.allocate(plan.failure_sets, plan.runs_per_block);
   }
+  if (campaign.steady_state && plan.excursion_budget.has_seen_deviations())
+    require_runs_for_long_excursions(plan);
   allocator.adjust_impact_priorities(plan.failure_sets);
   plan.failure_sets.update_importance();
   return std::make_shared<BranchPlan>(std::move(plan));

@@ -38,6 +38,7 @@ class ExcursionBudget {
   void add_run(std::span<const double> impact_totals, double cpu_us);
   /// True if `impacts`, counted over a weighted time of `runs`, exceed twice those of usual states.
   bool is_harmful(std::span<const BranchImpact> impacts, double runs) const;
+  bool has_seen_deviations() const { return !strata_.empty(); }
 
  private:
   struct Stratum {
