@@ -153,6 +153,7 @@ BEYOND_A_SCHEMA = {
     "mixture-of-one", "argument-twice", "duplicate-by-range", "empirical-missing-file", "empty-workload",
     "from-a-node", "from-nobody", "member-twice", "need-above-active",
     "need-too-large", "pattern-without-match", "priority-without-effect", "two-standby-roles",
+    "shards-of-unknown-members",
     "unknown-crew", "unknown-group", "unknown-member", "unknown-type", "zero-mean", "afr-of-all",
     # The inside of a name or a law.
     "bad-name", "bad-range", "comma-in-block", "empty-range", "erlang-fraction", "huge-range",
