@@ -153,8 +153,8 @@ bool is_revision_of_stored_study(const StudyOptions& options, const std::string&
     const StudyChange change = change_since(stored.texts, loaded);
     if (change == StudyChange::topology) {
       reason = fmt::format(
-          "; it holds the results of a different study: the topology {} is not the one that they "
-          "were simulated with\n"
+          "; it holds the results of a different study: the topology {} differs from the stored "
+          "topology\n"
           "hint: to continue with the stored topology, run nines study resume {}",
           loaded.base_topology->topology->name, shell_quote_path(path));
     } else if (change != StudyChange::none) {

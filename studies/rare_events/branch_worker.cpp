@@ -15,7 +15,7 @@ namespace {
 
 // In steady state, an excursion is followed for at most this many run lengths.
 constexpr int kMaxExcursionPeriods = 256;
-// One that has been harmless goes on with probability 1/4 after 4, 16 and 64 run lengths.
+// Russian roulette keeps a quarter of the harmless excursions after 4, 16 and 64 run lengths.
 constexpr int kHarmlessExcursionThinning = 4;
 // Excursions within more than this many others are thinned tenfold for each further level.
 constexpr std::size_t kMaxFullySampledDepth = 2;

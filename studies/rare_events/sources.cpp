@@ -230,7 +230,7 @@ class RareEventSourceList::Builder {
   }
 
   /// A failure that finds a stock empty is blamed on the oldest order, whose branches force mostly
-  /// frequent failures. If these often empty the stock, a much rarer one would seldom be sampled.
+  /// frequent failures. If these often empty the stock, much rarer failures are undersampled.
   bool would_hide_rare_failure(const DeclaredRandomness::SpareStock& stock,
                                double total_rate_per_s) const {
     constexpr double kSmallShare = 0.01;
