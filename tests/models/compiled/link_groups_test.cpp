@@ -79,8 +79,9 @@ TEST(LinkGroup, MarkovChainMatchesTheSimulation) {
   const auto system = compile(topology);
   ExactSolverOptions options;
   options.interchangeable_sets = find_interchangeable_components(topology, *system);
-  expect_agrees(run_topology(text, fixed_runs(kYear_s, 64)).service().unavailability,
-                solve_exact(*system, options).services[0].unavailability, "unavailability");
+  expect_agrees(
+      run_topology(text, fixed_runs(kYear_s, quick_or_long(64U, 256U))).service().unavailability,
+      solve_exact(*system, options).services[0].unavailability, "unavailability");
 }
 
 TEST(LinkGroup, IsNoSinglePointOfFailure) {

@@ -117,7 +117,8 @@ groups:
     backup: {every: 12h, restore: 1h, by: maker}
 services: {s: {from: users, through: db, workload: {writes: 1/s}}}
 )";
-  const SimulatedTopology result = run_topology(text, fixed_runs(100 * kYear_s, 64));
+  const SimulatedTopology result =
+      run_topology(text, fixed_runs(100 * kYear_s, quick_or_long(64U, 256U)));
   const auto& recovery_point = result.estimates.groups[0].losses->recovery_point_s;
   ASSERT_TRUE(recovery_point);
   expect_agrees(recovery_point->mean_s, 6 * kHour_s + 0.25 * 10 * kDay_s,

@@ -144,9 +144,10 @@ TEST(FenceDevice, AddsTheDowntimeOfTheClosedForm) {
       "fencing: true, failback: automatic}}\nservices: {s: {from: users, through: g}}\n";
   const double expected = (0.1 * 2.0 + 6.35 / kHour_s) / 104;
   EXPECT_NEAR(markov_unavailability(text), expected, 1e-3 * expected);
-  expect_agrees(
-      run_topology(text, one_year_steady_state_campaign(400)).service().downtime_per_year_s,
-      expected * kYear_s, "simulation");
+  expect_agrees(run_topology(text, one_year_steady_state_campaign(quick_or_long(400U, 1600U)))
+                    .service()
+                    .downtime_per_year_s,
+                expected * kYear_s, "simulation");
 }
 
 TEST(FenceDevice, MakesTheSharedPowerFeedASinglePointOfFailure) {

@@ -42,8 +42,9 @@ TEST(PlacementAgreement, SimulationAndTheMarkovChainAgreeWithAndWithoutLumping) 
                          ", priority: 1, preempt: true", ", min_healthy: 2")}) {
     const double exact = exact_unavailability(text, false);
     EXPECT_NEAR(exact_unavailability(text, true), exact, 1e-9 * exact) << text;
-    expect_agrees(run_topology(text, fixed_runs(kYear_s, 150)).service().unavailability, exact,
-                  text);
+    expect_agrees(
+        run_topology(text, fixed_runs(kYear_s, quick_or_long(150U, 600U))).service().unavailability,
+        exact, text);
   }
 }
 

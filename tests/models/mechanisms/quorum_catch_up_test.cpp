@@ -90,7 +90,7 @@ TEST(QuorumLog, AgreesWithTheExactSolutionWithAndWithoutLumping) {
   EXPECT_LT(lumped.state_count, plain.state_count);
   EXPECT_NEAR(lumped.services[0].unavailability / plain.services[0].unavailability, 1.0, 1e-8);
   const auto system = compile(topology_from_yaml(scenario.yaml()), DistributionForm::memoryless);
-  const Campaign campaign = fixed_runs(kYear_s, 64);
+  const Campaign campaign = fixed_runs(kYear_s, quick_or_long(64U, 256U));
   expect_agrees(
       estimate(*system, campaign, run_campaign(*system, campaign)).services[0].unavailability,
       plain.services[0].unavailability, "unavailability", true);

@@ -83,7 +83,7 @@ services: {site: {from: users, through: app}}
 TEST(RideThrough, MatchesTheClosedFormForRandomPowerCuts) {
   const auto result =
       run_topology(ups_yaml("failures: {cut: {mttf: 100h, mttr: 1h}}", "ride_through: 2h"),
-                   one_year_steady_state_campaign(400));
+                   one_year_steady_state_campaign(quick_or_long(400U, 1600U)));
   expect_agrees(result.service().unavailability, std::exp(-2.0) / 101.0, "unavailability");
   const auto& causes = result.service().downtime_by_cause;
   EXPECT_EQ(causes.front().names, std::vector<std::string>{"domain:mains/cut"});
@@ -406,7 +406,7 @@ services: {{site: {{from: users, through: app}}}}
 
 TEST(Recharge, ReachesItsSteadyStateBeforeMeasuring) {
   // Cuts take 1/61 of the time, and recharging covers 60/61 × 1/100 of it.
-  Campaign campaign = one_year_steady_state_campaign(256);
+  Campaign campaign = one_year_steady_state_campaign(quick_or_long(256U, 1024U));
   campaign.horizon_s = 48 * kHour_s;
   const std::string text =
       ups_yaml("failures: {cut: {mttf: 1h, mttr: 1min}}", "ride_through: 1h, recharge: 100h");
