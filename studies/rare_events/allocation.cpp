@@ -32,6 +32,9 @@ constexpr double kCoverageBranchesPerSimilarityClass = 400.0;
 constexpr double kMinCoverageBranchesPerSimilarityClass = 30.0;
 constexpr double kMinCoverageBranchesPerSource = 3.0;
 constexpr double kCoverageCpuBudget_us = 1e5;
+constexpr double kCoverageOrdersPerStock = 2000.0;
+constexpr double kCoverageBranchesPerOrder = 8.0;
+constexpr double kStockCpuBudget_us = 5e5;  // for the trunks, and again for the branches
 // Approximate share of importance-sampling draws that exceed the tail threshold.
 constexpr double kProposalShareInTail = 0.2;
 
@@ -342,6 +345,30 @@ double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
   return runs;
 }
 
+/// An outage for lack of spares needs several late deliveries and failures in a row, so the pilot
+/// usually underestimates its variance. The trunk draws the first delivery time, so this takes many
+/// runs as well as many branches.
+void BranchBudgetAllocator::cover_spare_stocks(BranchAllocation& allocation) const {
+  const auto& stocks = random_sources_.spare_stocks();
+  const double budget_us = kStockCpuBudget_us / std::max(1.0, static_cast<double>(stocks.size()));
+  double& runs = allocation.runs_to_cover_all_sources;
+  for (std::uint32_t stock = 0; stock < stocks.size(); ++stock) {
+    const std::uint32_t order = random_sources_.spare_order_impairment_type(stock);
+    double orders = strata_[order].occurrences;
+    double cpu_us = strata_[order].cpu_us;
+    for (const FailureModeId mode : stocks[stock].consuming_modes) {
+      orders += strata_[index(mode)].occurrences;
+      cpu_us += strata_[index(mode)].cpu_us;
+    }
+    if (!(cpu_us > 0)) continue;
+    runs = std::max(runs, pilot_run_count_ * std::min(kCoverageOrdersPerStock / orders,
+                                                      budget_us / total_trunk_cpu_us_));
+    double& count = allocation.mean_branch_counts[order];
+    count = std::max(
+        count, std::min(kCoverageBranchesPerOrder, budget_us * pilot_run_count_ / (runs * cpu_us)));
+  }
+}
+
 BranchAllocation BranchBudgetAllocator::allocate(const FailureSets& sets,
                                                  std::uint32_t runs_per_block) const {
   PilotVariances pilot_variances = compute_variances(sets);
@@ -361,6 +388,7 @@ BranchAllocation BranchBudgetAllocator::allocate(const FailureSets& sets,
     count =
         std::max(count, kBranchesPerBlamedTimeShare * mode.rate_per_s * sets.impaired_time_s(mode));
   }
+  cover_spare_stocks(allocation);
   // Frequent failures just before a scheduled disruption need many branches to keep weights small.
   for (const std::uint32_t source : random_sources_.pre_disruption_failure_sources()) {
     double& count = branches[impairment_type_count_ + source];

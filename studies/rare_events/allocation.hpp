@@ -69,6 +69,7 @@ class BranchBudgetAllocator {
                                    double other_cpu_us,
                                    std::vector<double>& mean_branch_counts) const;
   std::vector<std::vector<std::uint32_t>> group_similar_strata(const FailureSets& sets) const;
+  void cover_spare_stocks(BranchAllocation& allocation) const;
   double add_minimum_branches(const FailureSets& sets, std::uint32_t runs_per_block,
                               std::vector<double>& mean_branch_counts) const;
   bool is_arrival_stratum(std::uint32_t stratum) const;
