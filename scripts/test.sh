@@ -4,8 +4,9 @@
 #   ./scripts/test.sh --long PART…   parts of the long tests, each within 20 minutes on two cores
 #   ./scripts/test.sh --long         the quick tests, then every part
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-all_parts=(models statistics commands intervals mechanisms combinations lasting_states
-  lasting_combinations regression_check install ubsan_engine ubsan_studies ubsan_gui threads fuzz)
+all_parts=(models statistics commands intervals mechanisms combinations_1 combinations_2
+  lasting_states_1 lasting_states_2 lasting_combinations regression_check install
+  ubsan_engine ubsan_studies ubsan_gui threads fuzz)
 usage() {
   echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
   exit 2
@@ -110,6 +111,13 @@ with_ubsan() {
   suite build/undefined -L "$2" -LE clock
 }
 
+# cached_coverage GRAMMAR [OPTION…]: a second part judges all cases, and reuses those of the first.
+cached_coverage() {
+  build_optimised
+  one tests/coverage/coverage.py build/release/studies/nines "tests/coverage/$1.rules" "${@:2}" \
+    --cache build/release/coverage_cache
+}
+
 long_part() {
   local statistics='exact|agreement|solver|experiments'
   case $1 in
@@ -117,6 +125,9 @@ long_part() {
     statistics) optimised -L "$statistics" ;;
     commands) optimised -LE "$sanitized|$statistics|models|long|coverage|install" ;;
     intervals) optimised -L long; optimised -R coverage.library_precision ;;
+    combinations_1) cached_coverage combinations --cases 250 ;;
+    lasting_states_1) cached_coverage lasting_states --cases 150 ;;
+    combinations_2 | lasting_states_2) cached_coverage "${1%_2}" ;;
     install) optimised -L install ;;
     ubsan_engine) with_ubsan sanitized_tests "$sanitized" ;;
     ubsan_studies)

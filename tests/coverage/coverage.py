@@ -5,6 +5,8 @@
     tests/coverage/coverage.py PROGRAM GRAMMAR --cases N  so many
     tests/coverage/coverage.py PROGRAM GRAMMAR --show N   prints one topology and its options
 
+With --cache FOLDER, it reuses what the same program computed there, so a long test can run in parts.
+
 The grammar (see ../snapshots/grammar.py) makes topologies that combine a frequent, harmless cause with
 a rare, severe one. Odd cases run for a year from new, and only their downtime is judged. Even cases
 run in the steady state, for which the solver also gives lost writes and failed requests.
@@ -12,6 +14,7 @@ run in the steady state, for which the solver also gives lost writes and failed 
 import argparse
 import collections
 import concurrent.futures
+import hashlib
 import itertools
 import json
 import math
@@ -94,16 +97,25 @@ def has_warning(subject):
     return "seldom_seen" in subject or subject.get("unlisted_share", {}).get("value", 0) > 0.01
 
 
-def intervals_of(program, case):
+def digest(data):
+    return hashlib.sha256(data).hexdigest()
+
+
+def intervals_of(program, case, cache):
     with tempfile.NamedTemporaryFile("w", suffix=".yaml") as file:
         file.write(case.text)
         file.flush()
 
         def result_of(*arguments):
+            cached = cache and cache / digest(repr((arguments, case.text)).encode())
+            if cached and cached.exists():
+                return json.loads(cached.read_text())
             done = subprocess.run([program, *arguments, file.name, "--json"], capture_output=True, text=True,
                                   check=False)
             if done.returncode != 0:
                 raise RuntimeError(f"case {case.number} ({case.name}): {done.stderr}")
+            if cached:
+                cached.write_text(done.stdout)
             return json.loads(done.stdout)
 
         if case.closed_form:
@@ -156,6 +168,7 @@ def main():
     parser.add_argument("grammar", type=pathlib.Path)
     parser.add_argument("--cases", type=int)
     parser.add_argument("--show", type=int)
+    parser.add_argument("--cache", type=pathlib.Path)
     options = parser.parse_args()
     if options.show:
         case = case_of(options.grammar, options.show)
@@ -164,8 +177,11 @@ def main():
     long_count = int(rules_in(options.grammar).get("long-cases", [500])[0])
     count = options.cases or (long_count if os.environ.get("NINES_LONG") else 30)
     cases = [case_of(options.grammar, number) for number in range(1, count + 1)]
+    cache = options.cache and options.cache / digest(pathlib.Path(options.program).read_bytes())
+    if cache:
+        cache.mkdir(parents=True, exist_ok=True)
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
-        found = pool.map(lambda case: intervals_of(options.program, case), cases)
+        found = pool.map(lambda case: intervals_of(options.program, case, cache), cases)
         return 0 if judge([interval for some in found for interval in some], len(cases)) else 1
 
 
