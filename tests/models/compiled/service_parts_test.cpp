@@ -175,6 +175,7 @@ class TieredTopology {
   std::string add_group(int size, const std::string& keys, bool has_capacity = false) {
     std::string name = fmt::format("g{}", group_names_.size());
     group_names_.push_back(name);
+    can_depend_on_last_group_ = !keys.starts_with("policy: cache");
     components_ += fmt::format(
         "  {}-[1..{}]: {{kind: node, failures: {{f: {{mttf: 60h, mttr: 3h{}}}{}}}{}}}\n", name,
         size, one_of({"", ", effect: silent"}),
@@ -199,7 +200,7 @@ class TieredTopology {
                       ", scaling: {min: 2, target: 70 %, start: 10min}"});
     }
     if (has_calls_ && chance(40)) {
-      const bool is_on_path = chance(30) && !group_names_.empty();
+      const bool is_on_path = chance(30) && can_depend_on_last_group_;
       keys += ", depends_on: " +
               (is_on_path ? group_names_.back() + one_of({"", "-1"}) : add_tier(false));
     }
@@ -251,6 +252,7 @@ class TieredTopology {
   std::mt19937_64 random_;
   bool has_capacities_ = false;
   bool has_calls_ = false;
+  bool can_depend_on_last_group_ = false;
   std::vector<std::string> group_names_;
   std::string components_;
   std::string groups_;

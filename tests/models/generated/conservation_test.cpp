@@ -15,10 +15,13 @@
 namespace nines::test::conservation_test {
 namespace {
 
-std::string format_estimates(const Estimates& estimates) {
+constexpr int kAllDigits = 17;
+
+std::string format_estimates(const Estimates& estimates, int digits = kAllDigits) {
   std::string lines;
   for (const NamedEstimate& named : flatten_estimates(estimates)) {
-    lines += fmt::format("{} {} {}\n", named.service_or_group, named.measure, named.estimate.value);
+    lines += fmt::format("{} {} {:.{}g}\n", named.service_or_group, named.measure,
+                         named.estimate.value, digits);
   }
   return lines;
 }
@@ -157,12 +160,26 @@ TEST(GeneratedTopologies, GiveTheSameResultsInOtherTimeUnits) {
   });
 }
 
+/// True if more load changes the course of events in a way that can help.
+bool can_benefit_from_load(const Topology& topology) {
+  const std::string text = to_expanded_yaml_text(topology);
+  const auto has = [&](const char* part) { return text.find(part) != std::string::npos; };
+  const bool adds_capacity = topology.groups.front().settings.has("scaling");
+  const bool detects_sooner = has("observed_errors:");
+  // A deployment waits for each replica to catch up.
+  const bool delays_bad_version = has(" bad:") && has("bandwidth:");
+  // A member that the consumers need is more often the one that holds the backlog.
+  const bool moves_backlog =
+      has("policy: queue") && (has("depends_on: a-") || has("depends_on: [a-"));
+  return adds_capacity || detects_sooner || delays_bad_version || moves_backlog;
+}
+
 /// With 50 % more load, the fraction of requests that are served must not rise.
 TEST(GeneratedTopologies, NeverServeALargerFractionUnderHigherLoad) {
   const std::regex rates("\\b((?:reads|writes): [0-9]+)/s");
   int compared = 0;
   check_property([&](const Topology& topology) -> std::string {
-    if (topology.groups.front().settings.has("scaling")) return "";  // autoscaling adds capacity
+    if (can_benefit_from_load(topology)) return "";
     const std::string text =
         replace_matches(to_expanded_yaml_text(topology), rates, [](const std::string& rate) {
           const std::size_t value_at = rate.find(' ') + 1;
@@ -197,8 +214,16 @@ TEST(GeneratedTopologies, NeverServeALargerFractionUnderHigherLoad) {
 /// A study of one design on two threads gives the same estimates as a single-threaded simulation.
 TEST(GeneratedTopologies, GiveTheSameResultsViaTheStudySchedulerAsInADirectRun) {
   const auto find_violation = [](const Topology& topology) -> std::string {
+    const auto system = compile(topology);
+    Campaign campaign = short_test_campaign(topology);
+    campaign.runs = 64;
+    campaign.horizon_s = std::max(2 * kDay_s, campaign.measure_options.slo_window_s.value_or(0.0));
+    // A direct run splits a block of long runs into tasks, so it adds them up in another order.
+    const bool splits_block = system->model->expected_events_per_s() * campaign.horizon_s > 1024;
+    const int digits = splits_block ? 10 : kAllDigits;
     StudySourceTexts texts;
-    texts.study_text = "nines-study: 1\ntopology: base.yaml\nruns: 64\nhorizon: 2d\n";
+    texts.study_text = fmt::format("nines-study: 1\ntopology: base.yaml\nruns: 64\nhorizon: {}s\n",
+                                   campaign.horizon_s);
     texts.topology_path = "base.yaml";
     texts.topology_text = to_expanded_yaml_text(topology);
     const LoadedStudy loaded = load_study(std::move(texts));
@@ -207,16 +232,12 @@ TEST(GeneratedTopologies, GiveTheSameResultsViaTheStudySchedulerAsInADirectRun) 
     std::string study_results;
     StudyScheduler scheduler(designs, nullptr, {}, {},
                              [&](std::size_t, std::unique_ptr<DesignResultAccumulator> result) {
-                               study_results = format_estimates(result->estimates());
+                               study_results = format_estimates(result->estimates(), digits);
                              });
     const std::atomic<bool> not_cancelled{false};
     run_on_threads(scheduler, designs, 2, not_cancelled);
-    const auto system = compile(topology);
-    Campaign campaign = short_test_campaign(topology);
-    campaign.runs = 64;
-    campaign.horizon_s = 2 * kDay_s;
     const std::string direct_results =
-        format_estimates(estimate(*system, campaign, run_campaign(*system, campaign)));
+        format_estimates(estimate(*system, campaign, run_campaign(*system, campaign)), digits);
     return study_results == direct_results
                ? ""
                : fmt::format("a study says\n{}and a run\n{}", study_results, direct_results);
@@ -224,13 +245,18 @@ TEST(GeneratedTopologies, GiveTheSameResultsViaTheStudySchedulerAsInADirectRun) 
   check_property(find_violation, quick_or_long(100U, 5000U));
 }
 
-/// Two identical services that share their components must have identical estimates. Services with
-/// load surges are skipped, because each service draws its surges independently.
+bool has_random_reserve(const Settings& service) {
+  return service.has("ride_through") && service.distribution("ride_through")->cv() > 0;
+}
+
+/// Two identical services that share their components must have identical estimates. That excludes
+/// surges and reserves of random length, because each service draws its own.
 TEST(GeneratedTopologies, GiveIdenticalServicesIdenticalEstimates) {
   int compared = 0;
   check_property(
       [&](const Topology& topology) -> std::string {
-        if (topology.services.front().settings.has("surges")) return "";
+        const Settings& service = topology.services.front().settings;
+        if (service.has("surges") || has_random_reserve(service)) return "";
         std::string text = to_expanded_yaml_text(topology);
         const std::size_t begin = text.find("\nservices:\n  s:\n") + 11;
         std::size_t end = begin;

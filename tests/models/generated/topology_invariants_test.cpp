@@ -95,6 +95,11 @@ class OpenIncidentTracker final : public Observer {
   std::map<std::string, double> incident_start_times_s_;
 };
 
+bool has_hourly_false_alarms(const TopologyAlert& alert) {
+  return alert.settings.has("false_alarms") &&
+         alert.settings.distribution("false_alarms")->mean() <= kHour_s;
+}
+
 /// Generated repairs take weeks at most. Skips topologies where `repair_starts` can delay one.
 TEST(GeneratedTopologies, EventuallyResolveEveryIncidentThatOperatorsKnowOf) {
   check_property([](const Topology& topology) -> std::string {
@@ -107,6 +112,8 @@ TEST(GeneratedTopologies, EventuallyResolveEveryIncidentThatOperatorsKnowOf) {
           return "";
       }
     }
+    // False alarms overload a crew too, if they arrive faster than it can diagnose them.
+    if (std::ranges::any_of(topology.alerts, has_hourly_false_alarms)) return "";
     for (const PlannedWork& experiment :
          topology.chaos_experiments) {  // skip back-to-back experiments
       const Settings& when = experiment.settings.map("when");
@@ -138,11 +145,14 @@ Topology with_permanent_faults(const Topology& topology, bool all_members) {
   return topology_from_yaml(text);
 }
 
-/// Returns true if the only maintenance takes one member at a time and waits for failed members.
+/// Returns true if the only maintenance takes one member of a group at a time and waits for failed
+/// members. With `failed_first`, it takes any number of members that are down anyway.
 bool maintenance_waits_for_failed_members(const Topology& topology) {
-  return topology.planned_work.size() == 1 && topology.planned_work[0].settings.boolean("waits") &&
-         topology.planned_work[0].settings.count_or_share("at_a_time").value == 1 &&
-         !topology.planned_work[0].settings.has("rolling");
+  if (topology.planned_work.size() != 1) return false;
+  const PlannedWork& work = topology.planned_work[0];
+  return work.components_by_target.size() > 1 && work.settings.boolean("waits") &&
+         work.settings.count_or_share("at_a_time").value == 1 && !work.settings.has("rolling") &&
+         work.settings.text("order") != "failed_first";
 }
 
 TEST(GeneratedTopologies, NeverTreatAPermanentlyFailedMemberAsUsable) {
