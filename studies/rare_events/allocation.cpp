@@ -346,8 +346,7 @@ double BranchBudgetAllocator::add_minimum_branches(const FailureSets& sets,
 }
 
 /// An outage for lack of spares needs several late deliveries and failures in a row, so the pilot
-/// usually underestimates its variance. The trunk draws the first delivery time, so this takes many
-/// runs as well as many branches.
+/// usually underestimates its variance.
 void BranchBudgetAllocator::cover_spare_stocks(BranchAllocation& allocation) const {
   const auto& stocks = random_sources_.spare_stocks();
   const double budget_us = kStockCpuBudget_us / std::max(1.0, static_cast<double>(stocks.size()));

@@ -12,6 +12,8 @@ namespace {
 constexpr double kLongRepairProbability = 0.85;
 // For the repair of the failure that completes a cut set.
 constexpr double kLongLastRepairProbability = 0.5;
+// While a spare is on order. A stockout needs no long repair, so short ones must not weigh much.
+constexpr double kLongRepairProbabilityAfterOrder = 0.35;
 constexpr double kFirstRepairFarTailProbability = 0.25;  // for the repair that follows a rare draw
 // For a light-tailed repair that does not directly follow a rare draw.
 constexpr double kRepairFarTailProbability = 0.03;
@@ -21,6 +23,7 @@ constexpr double kHeavyTailProposalProbability = 0.4;
 constexpr double kLightTailProposalProbability = 0.15;
 constexpr std::size_t kMaxBiasedDrawsPerBranch = 8;  // biased repair times do not count
 constexpr std::ptrdiff_t kMaxBiasedDrawsPerSource = 2;
+constexpr std::ptrdiff_t kMaxBiasedResupplyTimes = 4;
 
 }  // namespace
 
@@ -97,7 +100,30 @@ void ImportanceSamplingDrawHook::begin_after_impairment(std::uint64_t seed) {
     branch_simulator_.set_remaining_time(
         event, draw_long_repair_s(FailureModeId(element.impairment_type)));
   }
+  for (const RareDrawAftermathTracker::SpareOrder& order : attribution_.episodes().spare_orders()) {
+    if (order.cause_time == attribution_.counted_cause_time()) redraw_first_resupply(order);
+  }
   apply_likelihood_ratio();
+}
+
+/// A stockout needs all further failures before this order arrives, so it gets the strongest bias.
+/// Times in the rare tail have branches of their own, and are not drawn here.
+void ImportanceSamplingDrawHook::redraw_first_resupply(
+    const RareDrawAftermathTracker::SpareOrder& order) {
+  const DistributionId id = random_sources_.spare_stocks()[order.stock].resupply_time;
+  const Distribution& distribution = model_.distribution(id);
+  if (!distribution.has_density() || distribution.cdf(0.0) > 0 ||
+      distribution.depends_on_start_time()) {
+    return;
+  }
+  double u = next_uniform();
+  if (next_uniform() < kLongResupplyProbability) u *= next_uniform() * next_uniform();
+  const double log_u = std::log(u);
+  inverse_likelihood_ratio_ *=
+      1.0 - kLongResupplyProbability + kLongResupplyProbability * 0.5 * log_u * log_u;
+  const double survival = std::lerp(attribution_.episodes().rare_tail_probability(id), 1.0, u);
+  branch_simulator_.set_remaining_time(order.delivery_timer,
+                                       distribution.inverse_survival(survival));
 }
 
 void ImportanceSamplingDrawHook::begin_before_rare_draw(std::uint64_t seed,
@@ -139,7 +165,10 @@ bool ImportanceSamplingDrawHook::can_add_to_branch_impact(std::uint32_t componen
 bool ImportanceSamplingDrawHook::try_reserve_biased_draw(std::uint32_t source,
                                                          EventSourceId root_cause) {
   if (source == kNoSource || biased_sources_.size() == kMaxBiasedDrawsPerBranch) return false;
-  if (std::ranges::count(biased_sources_, source) == kMaxBiasedDrawsPerSource) return false;
+  const std::ptrdiff_t limit = is_resupply_time(random_sources_[source].distribution)
+                                   ? kMaxBiasedResupplyTimes
+                                   : kMaxBiasedDrawsPerSource;
+  if (std::ranges::count(biased_sources_, source) == limit) return false;
   if (random_sources_.is_failure_mode(root_cause) &&
       !attribution_.episodes().is_in_episode_of(attribution_.counted_cause_time()) &&
       !can_add_to_branch_impact(
@@ -148,6 +177,17 @@ bool ImportanceSamplingDrawHook::try_reserve_biased_draw(std::uint32_t source,
   }
   biased_sources_.push_back(source);
   return true;
+}
+
+bool ImportanceSamplingDrawHook::has_ordered_spare() const {
+  return std::ranges::count(attribution_.episodes().spare_orders(),
+                            attribution_.counted_cause_time(),
+                            &RareDrawAftermathTracker::SpareOrder::cause_time) > 0;
+}
+
+bool ImportanceSamplingDrawHook::is_resupply_time(DistributionId distribution) const {
+  return std::ranges::count(random_sources_.spare_stocks(), distribution,
+                            &DeclaredRandomness::SpareStock::resupply_time) > 0;
 }
 
 bool ImportanceSamplingDrawHook::should_lengthen_repair(EventSourceId event) {
@@ -190,8 +230,9 @@ double ImportanceSamplingDrawHook::draw_long_repair_s(FailureModeId mode) {
       random_sources_.long_tail_source(model_.failure_modes[index(mode)].repair_time) != kNoSource;
   const double far_share =
       has_far_tail ? std::exchange(far_tail_probability_, kRepairFarTailProbability) : 0.0;
-  const double long_share =
-      (1.0 - far_share) * (elements_left > 1 ? kLongRepairProbability : kLongLastRepairProbability);
+  double long_share = elements_left > 1 ? kLongRepairProbability : kLongLastRepairProbability;
+  if (has_ordered_spare()) long_share = kLongRepairProbabilityAfterOrder;
+  long_share *= 1.0 - far_share;
   double u = next_uniform();
   if (const double selector = next_uniform(); selector < far_share) {
     u = draw_tail_probability(rng_state_ = hash_mix(rng_state_));
@@ -225,9 +266,7 @@ double ImportanceSamplingDrawHook::override_duration_s(const DrawContext& site,
     drawn_s = draw_long_repair_s(FailureModeId(static_cast<std::uint32_t>(site.event_source)));
   } else if (try_reserve_biased_draw(tail, site.root_cause)) {
     const bool is_heavy = random_sources_[tail].is_heavy_tailed;
-    const auto& stocks = random_sources_.spare_stocks();
-    drawn_s = !is_heavy && std::ranges::count(stocks, distribution,
-                                              &DeclaredRandomness::SpareStock::resupply_time) > 0
+    drawn_s = !is_heavy && is_resupply_time(distribution)
                   ? draw_long_resupply_s(model_.distribution(distribution))
                   : draw_tail_mixture_s(
                         model_.distribution(distribution),

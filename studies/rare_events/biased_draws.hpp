@@ -43,6 +43,9 @@ class ImportanceSamplingDrawHook final : public DrawHook {
   std::size_t override_choice(const DrawContext& site, ReactionId reaction,
                               std::span<const double> weights, std::size_t drawn) override;
 
+  /// Returns whether an order of a spare that this branch caused is pending.
+  bool has_ordered_spare() const;
+
  private:
   /// Sizes of the failure sets (cut sets) that contain one component or load surge.
   struct FailureSetSizes {
@@ -60,6 +63,8 @@ class ImportanceSamplingDrawHook final : public DrawHook {
   bool should_lengthen_repair(EventSourceId event);
   double draw_long_repair_s(FailureModeId mode);
   double draw_long_resupply_s(const Distribution& distribution);
+  bool is_resupply_time(DistributionId distribution) const;
+  void redraw_first_resupply(const RareDrawAftermathTracker::SpareOrder& order);
   double draw_tail_mixture_s(const Distribution& distribution, double proposal_probability,
                              Tail tail);
   double next_uniform() { return to_uniform(rng_state_ = hash_mix(rng_state_)); }

@@ -36,6 +36,9 @@ constexpr double kUnforcedProbabilityForSpares = 0.3;
 constexpr std::size_t kMaxModesPerStockToAwaitRepair = 20;
 // Limit on later failures, blamed on the branch's cause, that get forcing steps of their own.
 constexpr std::size_t kMaxBlamedFailuresToForceFrom = 2;
+// The limit for failures that wait for a spare. It is higher, because a stock can run out several
+// times while its oldest order is pending.
+constexpr std::size_t kMaxStockoutFailuresToForceFrom = 8;
 
 }  // namespace
 
@@ -444,8 +447,7 @@ void FailureForcer::report_new_excursion() {
 /// Returns whether this branch has ordered a spare and no repair waits for one yet. A stockout can
 /// then cause downtime even in a branch in which no known failure set is down.
 bool FailureForcer::may_run_out_of_spares() const {
-  return std::ranges::count(attribution_.episodes().spare_orders(), branch_cause_time_,
-                            &RareDrawAftermathTracker::SpareOrder::cause_time) > 0 &&
+  return biased_draws_.has_ordered_spare() &&
          std::ranges::none_of(impaired_elements_.all(),
                               &ImpairedElements::Impairment::is_blamed_on_earlier_cause);
 }
@@ -535,7 +537,13 @@ void FailureForcer::force_again_if_needed() {
       std::ranges::count(previous_impaired_, changed->id, &ImpairedElements::Impairment::id) == 0;
   previous_impaired_ = current;
   if (is_newly_blamed) {
-    if (++blamed_failure_count_ > kMaxBlamedFailuresToForceFrom) return;
+    const bool waits_for_spare =
+        random_sources_.is_failure_mode(EventSourceId(changed->impairment_type)) &&
+        attribution_.episodes().stockout_cause_time(changed->impairment_type);
+    if (++blamed_failure_count_ >
+        (waits_for_spare ? kMaxStockoutFailuresToForceFrom : kMaxBlamedFailuresToForceFrom)) {
+      return;
+    }
     forcing_steps_left_ = std::max(forcing_steps_left_, max_set_size_by_element_[changed->id]);
     return rescan_sets_and_force_failure(kUnforcedProbabilityIfWindowGuessed);
   }

@@ -169,6 +169,13 @@ double RareDrawAftermathTracker::override_duration_s(const DrawContext& site,
   return drawn_s;
 }
 
+double RareDrawAftermathTracker::rare_tail_probability(DistributionId distribution) const {
+  const std::uint32_t source = random_sources_.long_tail_source(distribution);
+  if (source == kNoSource || !episode_rules_->by_random_source[source].is_rare) return 0.0;
+  return model_.distribution(distribution)
+      .survival(episode_rules_->by_random_source[source].tail_threshold_s);
+}
+
 std::size_t RareDrawAftermathTracker::override_choice(const DrawContext& site, ReactionId reaction,
                                                       std::span<const double> weights,
                                                       std::size_t drawn) {

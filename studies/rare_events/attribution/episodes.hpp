@@ -115,6 +115,8 @@ class RareDrawAftermathTracker final : public DrawHook {
   const std::vector<SpareOrder>& spare_orders() const { return spare_orders_; }
   /// If the repair of `mode` must wait for a spare, returns the cause time of the oldest order.
   std::optional<CauseTime> stockout_cause_time(std::uint32_t mode) const;
+  /// Returns the probability that a time is long enough to open an episode.
+  double rare_tail_probability(DistributionId distribution) const;
 
  private:
   using EventIdList = boost::container::small_vector<EventSourceId, 6>;

@@ -78,5 +78,19 @@ services: {s: {from: users, through: r, workload: {reads: 100/s}, serves_at_leas
   }
 }
 
+/// Most downtime needs four failures before the first of four deliveries.
+TEST(LastingState, OfAnEmptyStockIsFollowedUntilAllServersWait) {
+  const std::string yaml = R"(crews: {ops: {size: 1, spares: 1, resupply: exponential(mean=27d)}}
+components:
+  users: {kind: client}
+  r-[1..3]: {kind: node, failures: {crash: {mttf: 36d, mttr: 75s},
+                                    board: {mttf: 3y, mttr: 4h, repair: {crew: ops}}}}
+groups: {r: {policy: active_active, members: r-*}}
+services: {s: {from: users, through: r}}
+)";
+  expect_estimate(services_in_result("run", yaml, "--steady-state").at("s"),
+                  services_in_result("solve", yaml).at("s").at("unavailability").at("value"));
+}
+
 }  // namespace
 }  // namespace nines::test::lasting_states_test
