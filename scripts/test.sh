@@ -4,8 +4,8 @@
 #   ./scripts/test.sh --long PART…   parts of the long tests, each within 20 minutes on two cores
 #   ./scripts/test.sh --long         the quick tests, then every part
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-all_parts=(models statistics commands intervals mechanisms combinations_1 combinations_2
-  lasting_states_1 lasting_states_2 lasting_combinations regression_check install
+all_parts=(models statistics agreement rare_events commands intervals mechanisms combinations_1
+  combinations_2 lasting_states_1 lasting_states_2 lasting_combinations regression_check install
   ubsan_engine ubsan_studies ubsan_gui threads fuzz)
 usage() {
   echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
@@ -122,7 +122,9 @@ long_part() {
   local statistics='exact|agreement|solver|experiments'
   case $1 in
     models) optimised -L models ;;
-    statistics) optimised -L "$statistics" ;;
+    statistics) optimised -L "$statistics" -LE agreement -E '_NOT_BUILT|^RareEvent' ;;
+    agreement) optimised -L agreement ;;
+    rare_events) optimised -L experiments -R ^RareEvent ;;
     commands) optimised -LE "$sanitized|$statistics|models|long|coverage|install" ;;
     intervals) optimised -L long; optimised -R coverage.library_precision ;;
     combinations_1) cached_coverage combinations --cases 250 ;;
