@@ -30,7 +30,10 @@ class IntervalCoverageTally {
  public:
   void record(const Estimate& e, double exact, const std::string& label) {
     if (!(e.high > e.low)) {
-      EXPECT_NEAR(e.value, exact, 1e-9 * std::abs(exact) + 1e-300) << label;
+      if (std::abs(e.value - exact) <= 1e-9 * std::abs(exact) + 1e-300) return;
+      // All runs were equal. They may lack an outcome of one in a million, which counts as a miss.
+      EXPECT_NEAR(e.value, exact, 1e-6 * std::abs(exact)) << label;
+      missed_interval_messages_.push_back(fmt::format("{}: {}, exact {}", label, e.value, exact));
       return;
     }
     ++interval_count_;

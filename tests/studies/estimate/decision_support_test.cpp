@@ -56,7 +56,7 @@ TEST(Objectives, PerServiceProbabilitiesMatchThePoissonDistribution) {
   const LoadResult loaded = load_or_throw(kThreeServicesYaml);
   const System& system = loaded.topology->system();
   Campaign campaign = default_campaign(*loaded.topology);
-  campaign.runs = 20'000;
+  campaign.runs = quick_or_long(20'000U, 80'000U);
   const Estimates estimates = estimate(system, campaign, run_campaign(system, campaign));
   const double at_most_two_outages = 2.5 * std::exp(-1.0);  // 99.995 % allows 26 min a year
   expect_agrees(met_probability(estimates, "availability", "a"), at_most_two_outages,
