@@ -4,8 +4,9 @@
 #   ./scripts/test.sh --long PART…   parts of the long tests, each within 20 minutes on two cores
 #   ./scripts/test.sh --long         the quick tests, then every part
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
-all_parts=(models statistics agreement rare_events commands intervals mechanisms combinations_1
-  combinations_2 lasting_states_1 lasting_states_2 lasting_combinations regression_check install
+all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
+  rare_events rare_intervals mechanisms combinations_1 combinations_2 lasting_states_1
+  lasting_states_2 lasting_combinations regression_check
   ubsan_engine ubsan_studies ubsan_gui threads fuzz)
 usage() {
   echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
@@ -119,14 +120,20 @@ cached_coverage() {
 }
 
 long_part() {
-  local statistics='exact|agreement|solver|experiments'
+  local statistics='exact|agreement|solver|experiments' slow_examples='capacity|ceph'
   case $1 in
     models) optimised -L models ;;
     statistics) optimised -L "$statistics" -LE agreement -E '_NOT_BUILT|^RareEvent' ;;
     agreement) optimised -L agreement ;;
     rare_events) optimised -L experiments -R ^RareEvent ;;
-    commands) optimised -LE "$sanitized|$statistics|models|long|coverage|install" ;;
-    intervals) optimised -L long; optimised -R coverage.library_precision ;;
+    commands) optimised -LE "$sanitized|$statistics|models|long|coverage|install|survival" ;;
+    stores) optimised -L survival ;;
+    intervals)
+      optimised -L long -E '_NOT_BUILT|RareEventCoverage|UndersampledCoverage'
+      optimised -R coverage.library_precision ;;
+    rare_intervals) optimised -R RareEventCoverage ;;
+    warnings_1) optimised -R "UndersampledCoverage.*/($slow_examples)" ;;
+    warnings_2) optimised -R UndersampledCoverage -E "/($slow_examples)" ;;
     combinations_1) cached_coverage combinations --cases 250 ;;
     lasting_states_1) cached_coverage lasting_states --cases 150 ;;
     combinations_2 | lasting_states_2) cached_coverage "${1%_2}" ;;
