@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "models/compiled/relevant_components.hpp"
 
@@ -415,11 +416,20 @@ ServingGraph::Member ServingGraphBuilder::make_member(const CompiledGroup* group
   } else {
     m.group = add_group(member.group);
   }
-  for (const SignalId signal :
-       condition_gates_.shorten(group->name + "/" + member.name(), member.conditions)) {
-    m.conditions.push_back(input_bit(signal));
-  }
   const auto position = static_cast<std::size_t>(&member - group->members.data());
+  std::vector<SignalId> conditions;
+  std::vector<SignalId> commit_conditions;
+  for (const SignalId signal : member.conditions) {
+    const bool is_only_for_writes =
+        member.active != kNone<VariableId> && group->group_for_reads &&
+        !contains(group->group_for_reads->members[position].conditions, signal);
+    (is_only_for_writes ? commit_conditions : conditions).push_back(signal);
+  }
+  const std::string name = group->name + "/" + member.name();
+  for (const SignalId signal : condition_gates_.shorten(name, conditions))
+    m.conditions.push_back(input_bit(signal));
+  for (const SignalId signal : condition_gates_.shorten(name + "/commit", commit_conditions))
+    m.commit_conditions.push_back(input_bit(signal));
   const CompiledGroup::LoadBalancing& balance = group->balancing;
   if (!balance.weights.empty()) m.weight = balance.weights[position];
   if (!balance.is_backup.empty()) m.is_backup = balance.is_backup[position] != 0;

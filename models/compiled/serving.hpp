@@ -141,6 +141,9 @@ class ServingGraph {
     int vertex = -1;  ///< -1 for a nested group
     int group = -1;   ///< -1 for a component
     std::vector<Bit> conditions;
+    /// What an active member needs only to commit writes, such as a synchronous replica. A member
+    /// that lacks it can still be promoted, and is not replaced.
+    std::vector<Bit> commit_conditions;
     Bit active = kAlwaysOnBit;        ///< on while active, or in rotation at the load balancer
     bool may_fail_checks = false;     ///< it can fail its health checks although it works
     Bit not_held_out = kAlwaysOnBit;  ///< off while a deep health check keeps it out of rotation

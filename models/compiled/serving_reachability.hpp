@@ -208,6 +208,7 @@ struct ReachabilityPass {
   std::size_t set_leaf_liveness(int g, const std::uint8_t* ignores_roles, std::size_t first_leaf) {
     const Group& group = group_at(g);
     const bool by_role = serves_by_role(g, ignores_roles);
+    const bool judges_candidates = ignores_roles != nullptr && ignores_roles[g] != 0;
     std::size_t leaf = first_leaf;
     for (const Member& member : group.members) {
       // Even an instant failover does not bring back a member that a deep health check holds out,
@@ -215,7 +216,7 @@ struct ReachabilityPass {
       const bool serves =
           (respects_roles || is_on(member.not_held_out)) &&
           (!by_role || (is_on(member.active) && is_non_backup_or_serving_backup(group, member))) &&
-          are_on(member.conditions);
+          are_on(member.conditions) && (judges_candidates || are_on(member.commit_conditions));
       if (member.vertex >= 0) {
         is_live[leaf++] = serves && is_up(member.vertex) ? 1 : 0;
       } else if (serves) {
