@@ -5,8 +5,8 @@
 #   ./scripts/test.sh --long         the quick tests, then every part
 source "$(dirname "${BASH_SOURCE[0]}")/common.sh"
 all_parts=(models statistics agreement intervals warnings_1 warnings_2 commands stores install
-  rare_events rare_intervals mechanisms combinations_1 combinations_2 lasting_states_1
-  lasting_states_2 lasting_combinations regression_check
+  rare_events rare_intervals_1 rare_intervals_2 mechanisms combinations_1 combinations_2
+  lasting_states_1 lasting_states_2 lasting_combinations regression_check
   ubsan_engine ubsan_studies ubsan_gui threads fuzz)
 usage() {
   echo "usage: scripts/test.sh [--long [PART…]]; the parts are: ${all_parts[*]}" >&2
@@ -120,7 +120,7 @@ cached_coverage() {
 }
 
 long_part() {
-  local statistics='exact|agreement|solver|experiments' slow_examples='capacity|ceph'
+  local statistics='exact|agreement|solver|experiments' slow_examples='capacity|ceph|glusterfs|raid'
   case $1 in
     models) optimised -L models ;;
     statistics) optimised -L "$statistics" -LE agreement -E '_NOT_BUILT|^RareEvent' ;;
@@ -131,7 +131,8 @@ long_part() {
     intervals)
       optimised -L long -E '_NOT_BUILT|RareEventCoverage|UndersampledCoverage'
       optimised -R coverage.library_precision ;;
-    rare_intervals) optimised -R RareEventCoverage ;;
+    rare_intervals_1) optimised -R "RareEventCoverage.*/($slow_examples)" ;;
+    rare_intervals_2) optimised -R RareEventCoverage -E "/($slow_examples)" ;;
     warnings_1) optimised -R "UndersampledCoverage.*/($slow_examples)" ;;
     warnings_2) optimised -R UndersampledCoverage -E "/($slow_examples)" ;;
     combinations_1) cached_coverage combinations --cases 250 ;;
