@@ -132,28 +132,31 @@ TEST(ReplicationExact, SimulationAgreesWithTheMarkovChain) {
   }
 }
 
-TEST(ReplicationExact, APerfectNetworkChangesNoFailoverIfThereAreOnlyWrites) {
+TEST(ReplicationExact, APerfectNetworkChangesNoFailoverIfOnlyWritesNeedThePrimary) {
   for (const char* const replication :
        {"mode: synchronous", "mode: synchronous, degrade_after: 10s", "mode: semi_synchronous",
         "mode: in_sync_set, min_replicas: 1", "lag: 1s, min_replicas: 1"}) {
-    const auto unavailability = [&](const char* network) {
+    const auto unavailability = [&](const char* reads, const char* network) {
       const std::string yaml = fmt::format(R"(nines: 1
 groups:
   p: {{policy: primary_replica, members: d-*, replication: {{{}}}, failover: 1min,
-      detection: {{delay: {{down: 9s}}}}}}
-services: {{s: {{from: users, through: p, workload: {{writes: 10/s}}}}}}
+      detection: {{delay: {{down: 9s}}}}, reads: any}}
+services: {{s: {{from: users, through: p, workload: {{{}writes: 10/s}}}}}}
 components:
   users: {{kind: client}}
   d-[1..2]: {{kind: node, failures: {{f: {{mttf: 80h, mttr: 1h}}}}}}
 {})",
-                                           replication, network);
+                                           replication, reads, network);
       const auto system = compile(topology_from_yaml(yaml), DistributionForm::memoryless);
       return solve_exact(*system, ExactSolverOptions{}).services[0].unavailability;
     };
-    EXPECT_NEAR(unavailability("  sw: {kind: switch}\n"
-                               "links: {a: {between: [sw, users]}, b: {between: [sw, d-*]}}\n"),
-                unavailability(""), 1e-10)
-        << replication;
+    for (const char* const reads : {"", "reads: 10/s, "}) {
+      EXPECT_NEAR(unavailability(reads,
+                                 "  sw: {kind: switch}\n"
+                                 "links: {a: {between: [sw, users]}, b: {between: [sw, d-*]}}\n"),
+                  unavailability(reads, ""), 1e-10)
+          << reads << replication;
+    }
   }
 }
 
