@@ -146,7 +146,7 @@ long_part() {
     ubsan_gui) with_ubsan "editing_tests gui_tests" gui ;;
     threads)
       build tsan "blocks_tests study_tests" --preset tsan
-      suite build/tsan -R 'Blocks|ResumesAfterRepeatedInterruptions|Plan.DoesNot' ;;
+      suite build/tsan -R 'Blocks|ResumesAfterRepeatedInterruptions|Plan.*NumberOfThreads' ;;
     fuzz) build fuzz reader_fuzz --preset fuzz; one fuzz ;;
     *) optimised -R "^coverage.$1\$" ;;
   esac
