@@ -133,7 +133,8 @@ void MainWindow::make_actions() {
   retranslator_.add_text_setter(update_undo_labels);
   const auto canvas_handler = [this](void (CanvasView::*handler)()) {
     return [this, handler] {
-      if (!canvas_view_->is_read_only()) (canvas_view_->*handler)();
+      // GCC 12 miscompiles `->*` on a captured object with -fsanitize=undefined.
+      if (!canvas_view_->is_read_only()) std::invoke(handler, canvas_view_);
     };
   };
   // These shortcuts apply only while the canvas has focus, so that text fields keep their own.
