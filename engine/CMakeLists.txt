@@ -1,7 +1,7 @@
 # Time, chance, events, statistics. Knows nothing of high availability.
 add_library(nines_engine STATIC
   base/check.cpp base/cores.cpp base/deadline.cpp
-  base/json.cpp base/stable_sort.cpp
+  base/json.cpp base/message.cpp base/stable_sort.cpp
   base/text.cpp base/utf8.cpp
   random/arithmetic.cpp
   random/composed.cpp random/derived.cpp random/distribution.cpp random/empirical.cpp

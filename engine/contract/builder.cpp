@@ -229,7 +229,7 @@ MeasureId ModelBuilder::add_measure(std::string name) {
 
 void ModelBuilder::mark_observed(SignalId id) { model_.signals[index(id)].is_observed = true; }
 
-TimerId ModelBuilder::add_timer(std::string name, std::string description, TimerRole role) {
+TimerId ModelBuilder::add_timer(std::string name, Message description, TimerRole role) {
   const auto id = next_id<TimerId>(model_.timers);
   const std::uint64_t stream = stable_hash(name);
   model_.timers.push_back({std::move(name), stream, next_id<ReactionId>(model_.reactions),

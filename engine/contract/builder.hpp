@@ -112,7 +112,7 @@ class ModelBuilder {
 
   /// Adds a timer that belongs to the next reaction added. `description` tells users what its
   /// firing means: "disk-1 of array is rebuilt".
-  TimerId add_timer(std::string name, std::string description = {}, TimerRole role = {});
+  TimerId add_timer(std::string name, Message description = {}, TimerRole role = {});
   /// Gives `role` to all timers that have been added for the next reaction.
   void set_role_of_new_timers(TimerRole role);
   /// Makes the timer's firing a root cause of the given category, whatever started the timer.

@@ -26,6 +26,7 @@
 #include <vector>
 
 #include "engine/base/ids.hpp"
+#include "engine/base/message.hpp"
 #include "engine/contract/incremental_evaluator.hpp"
 #include "engine/contract/random_sources.hpp"
 #include "engine/contract/state.hpp"
@@ -343,7 +344,7 @@ struct Timer {
   std::string name;
   std::uint64_t random_stream = 0;
   ReactionId owner{};
-  std::string description;  ///< shown to users when it fires: "disk-1 of array is rebuilt"
+  Message description;  ///< shown to users when it fires: "disk-1 of array is rebuilt"
   /// True if the firing is a root cause itself (a false alarm), whatever started the timer.
   bool is_root_cause = false;
   TimerRole role{};

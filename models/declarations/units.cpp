@@ -86,7 +86,7 @@ std::span<const UnitDefinition> units_of(Dimension dimension) {
 
 std::span<const std::string_view> currencies() { return kCurrencies; }
 
-std::string_view describe_dimension(Dimension dimension) {
+const char* describe_dimension(Dimension dimension) {
   switch (dimension) {
     case Dimension::duration:
       return "a duration";
@@ -105,10 +105,10 @@ std::string_view describe_dimension(Dimension dimension) {
     case Dimension::money_rate:
       return "an amount of money per unit of time";
   }
-  return {};
+  return "";
 }
 
-std::string_view example_values(Dimension dimension) {
+const char* example_values(Dimension dimension) {
   switch (dimension) {
     case Dimension::duration:
       return "30s, 4h or 90d";
@@ -127,7 +127,7 @@ std::string_view example_values(Dimension dimension) {
     case Dimension::money_rate:
       return "90 USD/month or 5000 USD/h";
   }
-  return {};
+  return "";
 }
 
 }  // namespace nines

@@ -26,11 +26,11 @@ struct UnitDefinition {
 /// year.
 std::span<const UnitDefinition> units_of(Dimension dimension);
 /// Returns a phrase for messages, such as "a duration" or "a percentage".
-std::string_view describe_dimension(Dimension dimension);
+const char* describe_dimension(Dimension dimension);
 /// Returns the supported currencies. There is no conversion: a document must use only one.
 std::span<const std::string_view> currencies();
 /// Returns sample values for hints, such as "30s, 4h or 90d".
-std::string_view example_values(Dimension dimension);
+const char* example_values(Dimension dimension);
 
 inline constexpr double kYear_s = 365.0 * 86400.0;
 

@@ -4,8 +4,6 @@
 #include <cmath>
 #include <memory>
 
-#include <fmt/format.h>
-
 #include "models/compiled/phase_flags.hpp"
 #include "models/mechanisms/hosting/provisioning.hpp"
 #include "models/mechanisms/load/fail_open.hpp"
@@ -266,8 +264,9 @@ SignalId add_member_rotation_reaction(const CompiledGroup& group, const PolicyIn
   if (retries_same_member(spec)) config.retries = make_retry_config(group, member, spec, model);
   config.false_alarm_timer = kNone<TimerId>;
   if (detection.time_to_false_alarm) {
-    config.false_alarm_timer = model.add_timer(
-        prefix + "/false alarm", group.name + " marks " + member.name() + " as down by mistake");
+    config.false_alarm_timer =
+        model.add_timer(prefix + "/false alarm",
+                        Message("{} marks {} as down by mistake", group.name, member.name()));
     model.mark_as_root_cause(config.false_alarm_timer, "false alarms");
     config.false_alarm_interval = add_distribution_if_set(detection.time_to_false_alarm, model);
     config.false_alarm_duration = add_distribution_if_set(detection.false_alarm_duration, model);
@@ -332,12 +331,12 @@ void check_detection_by_request_errors(const GroupValidator& validator, Detectio
     if (!traffic.arrives_without_queue || !(traffic.offered_per_s > 0)) continue;
     has_traffic = true;
     if (traffic.load_profile->empty() && !traffic.has_surges_or_growth) continue;
-    validator.report(
-        setting,
-        fmt::format(
-            "'detection' by request errors needs a constant request rate, but service '{}' has {}",
-            traffic.service,
-            traffic.load_profile->empty() ? "surges or growth" : "a load profile"));
+    validator.report(setting, Message({traffic.load_profile->empty(),
+                                       "'detection' by request errors needs a constant request "
+                                       "rate, but service '{}' has surges or growth",
+                                       "'detection' by request errors needs a constant request "
+                                       "rate, but service '{}' has a load profile"},
+                                      traffic.service));
     return;
   }
   const bool is_round_robin = s.balance.is(BalanceMethod::round_robin) && !s.backup_members;
@@ -350,7 +349,7 @@ void check_detection_by_request_errors(const GroupValidator& validator, Detectio
   if (!has_traffic) {
     validator.report(
         setting,
-        fmt::format(
+        Message(
             "'detection' relies on failed requests, but no service with a workload uses group '{}'",
             validator.group().name),
         missing_workload_hint(validator.group()));
@@ -372,7 +371,7 @@ void check_backup_members(const GroupValidator& validator) {
       ++backup_count;
     } else {
       validator.report(name.span,
-                       fmt::format("'{}' is not a member of group '{}'", name.name, group.name));
+                       Message("'{}' is not a member of group '{}'", name.name, group.name));
     }
   }
   if (backup_count >= group.members.size()) {
@@ -380,10 +379,11 @@ void check_backup_members(const GroupValidator& validator) {
                      "every member is listed in 'backup'; at least one must be a regular member");
   } else if (const std::size_t regular_count = group.members.size() - backup_count;
              s.min_healthy && *s.min_healthy > static_cast<double>(regular_count)) {
-    validator.report(
-        s.min_healthy.value_span,
-        fmt::format("'min_healthy' is {}, but the group has only {} non-backup member{}",
-                    *s.min_healthy, regular_count, regular_count == 1 ? "" : "s"));
+    validator.report(s.min_healthy.value_span,
+                     Message({regular_count == 1,
+                              "'min_healthy' is {}, but the group has only {} non-backup member",
+                              "'min_healthy' is {}, but the group has only {} non-backup members"},
+                             *s.min_healthy, regular_count));
   }
   if (s.failover.is_explicit()) {
     validator.report(s.failover,
@@ -394,7 +394,7 @@ void check_backup_members(const GroupValidator& validator) {
 
 void check_balancing(const GroupValidator& validator) {
   const GroupSpec& s = validator.spec();
-  const std::string reason = fmt::format("'balance' is {}", s.balance ? s.balance.text : "");
+  const Message reason = Message("'balance' is {}", s.balance ? s.balance.text : "");
   if (!s.balance.is(BalanceMethod::weighted)) {
     validator.report_no_effect(s.weights, reason, "write balance: weighted");
   } else if (!s.weights.has_value_or_is_invalid()) {
@@ -414,8 +414,9 @@ void check_fail_open_threshold(const GroupValidator& validator) {
   if (threshold.is_share || regular == 0 || threshold.value <= static_cast<double>(regular)) return;
   validator.report(
       s.fail_open_below.value_span,
-      fmt::format("'fail_open_below' is {}, but the group has only {} {}member{}", threshold.value,
-                  regular, regular < members ? "non-backup " : "", regular == 1 ? "" : "s"),
+      Message("'fail_open_below' is {}, but the group has only {}", threshold.value,
+              regular < members ? counted(regular, "{} non-backup member", "{} non-backup members")
+                                : counted(regular, "{} member", "{} members")),
       "write fail_open_below: 50 %");
 }
 
@@ -434,15 +435,15 @@ void check_deep_health_check(const GroupValidator& validator, DetectionMethod me
   for (const LocatedName& name : s.check_depends_on) {
     if (name.name == group.name || std::ranges::count(group.parent_groups, name.name) > 0) {
       validator.report(name.span,
-                       fmt::format("the health checks of group '{}' cannot depend on '{}', which "
-                                   "is up only if they pass",
-                                   group.name, name.name));
+                       Message("the health checks of group '{}' cannot depend on '{}', which "
+                               "is up only if they pass",
+                               group.name, name.name));
     } else if (std::ranges::count(s.dependencies.depends_on, name.name, &LocatedName::name) > 0 &&
                !s.dependencies.reserve.has_value_or_is_invalid()) {
       validator.report(name.span,
-                       fmt::format("'{}' is also in 'depends_on', so the members already fail "
-                                   "their checks while it is down",
-                                   name.name));
+                       Message("'{}' is also in 'depends_on', so the members already fail "
+                               "their checks while it is down",
+                               name.name));
     }
   }
 }
@@ -454,9 +455,9 @@ void check_active_active(const GroupValidator& validator) {
   if (detects_by_peers(s)) {
     validator.report(
         s.detection,
-        fmt::format("'{}' is for members that monitor each other, as in an active_standby group; "
-                    "expected health_check, dns, delay or perfect",
-                    s.detection->method.text));
+        Message("'{}' is for members that monitor each other, as in an active_standby group; "
+                "expected health_check, dns, delay or perfect",
+                s.detection->method.text));
   }
   check_balancing(validator);
   if (s.backup_members) check_backup_members(validator);
@@ -518,7 +519,7 @@ GroupCutSetModel active_active_cut_set_model(const GroupFacts& group) {
     structure.effects_outside_cut_sets.emplace_back("the group can be overloaded");
   if (group.spec->scaling) {
     structure.effects_outside_cut_sets.emplace_back(
-        fmt::format("autoscaling can reduce the group's size to {}", *group.spec->scaling->min));
+        Message("autoscaling can reduce the group's size to {}", *group.spec->scaling->min));
   }
   return structure;
 }

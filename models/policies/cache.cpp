@@ -83,7 +83,7 @@ Policy cache_policy() {
       config.members.push_back(
           {member.usable, member.cache_warm,
            model.add_timer(group.name + "/" + member.name() + "/warming",
-                           member.name() + " of " + group.name + " has warmed up")});
+                           Message("{} of {} has warmed up", member.name(), group.name))});
       watches.add_signal(member.usable);
     }
     model.add_reaction(group.name + "#cache", std::make_unique<CacheWarmUp>(std::move(config)),

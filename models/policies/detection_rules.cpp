@@ -23,7 +23,7 @@ void GroupValidator::check_detection() const {
   for (const MemberFacts& member : group_.members) {
     if (!member.is_group()) continue;
     report(s.members.value_span,
-           fmt::format(
+           Message(
                "member '{}' is a group; with {}, members monitor each other and must be components",
                member.name, s.detection->method.text));
     break;
@@ -34,11 +34,10 @@ void GroupValidator::check_failover() const {
   const GroupSpec& s = spec();
   const bool takes_time = s.failover.is_explicit() && s.failover->mean() > 0;
   if (takes_time && !s.detection.is_explicit()) {
-    report(
-        s.failover,
-        fmt::format("group '{}' has a 'failover' time, but no 'detection' to trigger the failover",
-                    group_.name),
-        "write detection: {health_check: {interval: 2s}}, or detection: perfect");
+    report(s.failover,
+           Message("group '{}' has a 'failover' time, but no 'detection' to trigger the failover",
+                   group_.name),
+           "write detection: {health_check: {interval: 2s}}, or detection: perfect");
   }
   const bool always_automatic = !s.automatic || *s.automatic == 1.0;
   if (!always_automatic && !s.manual_failover.has_value_or_is_invalid()) {
@@ -59,7 +58,7 @@ void GroupValidator::check_health_check(const HealthCheckSpec& health_check) con
   const int observed_layer = health_check.observed_layer.value_or(7);
   if (observed_layer == 5 || observed_layer == 6) {
     report(health_check.observed_layer.value_span,
-           fmt::format("'observed_layer' is {}; expected 4 or 7", observed_layer));
+           Message("'observed_layer' is {}; expected 4 or 7", observed_layer));
   }
   if (!health_check.observed_errors) {
     report_no_effect(health_check.observed_layer, "'observed_errors' is not set",
@@ -81,8 +80,8 @@ void GroupValidator::check_health_check(const HealthCheckSpec& health_check) con
     report(health_check.layer.is_explicit() ? health_check.layer.value_span
            : is_shorthand                   ? detection.value_span
                                             : health_check.span,
-           fmt::format("'{}' is a {}; it cannot answer a layer 7 health check", member.name,
-                       member.kind->schema.name),
+           Message("'{}' is a {}; it cannot answer a layer 7 health check", member.name,
+                   Message(member.kind->schema.name)),
            is_shorthand ? "write {health_check: {layer: 4}}" : "write layer: 4");
     break;
   }
@@ -91,13 +90,13 @@ void GroupValidator::check_health_check(const HealthCheckSpec& health_check) con
 namespace {
 
 /// Returns a hint with a descending list of VRRP priorities.
-std::string vrrp_priorities_hint(std::size_t members) {
+Message vrrp_priorities_hint(std::size_t members) {
   const std::size_t step = members < 4 ? 50 : members < 15 ? 10 : 1;
   std::string numbers;
   for (std::size_t m = 0; m < members; ++m) {
     numbers += fmt::format("{}{}", m == 0 ? "" : ", ", 150 - std::min<std::size_t>(149, m * step));
   }
-  return fmt::format("write priorities: [{}]", numbers);
+  return Message("write priorities: [{}]", numbers);
 }
 
 }  // namespace
@@ -106,12 +105,12 @@ void GroupValidator::check_vrrp(const VrrpSpec& vrrp) const {
   const GroupSpec& s = spec();
   if (s.active && *s.active != 1) {
     report(s.active.value_span,
-           fmt::format("'active' is {}, but a VRRP address has only one master", *s.active),
+           Message("'active' is {}, but a VRRP address has only one master", *s.active),
            "write active: 1; use a separate group for each address");
   }
   const int version = vrrp.version.value_or(2);
   if (version != 2 && version != 3) {
-    report(vrrp.version.value_span, fmt::format("'version' is {}; expected 2 or 3", version));
+    report(vrrp.version.value_span, Message("'version' is {}; expected 2 or 3", version));
   }
   check_one_number_per_member(vrrp.priorities);
   if (!vrrp.priorities && group_.members.size() > 99) {
@@ -124,7 +123,7 @@ void GroupValidator::check_vrrp(const VrrpSpec& vrrp) const {
       report(vrrp.priorities.value_span,
              "'priorities' must be in descending order, since the first member is the master; "
              "reorder 'members' to match",
-             fmt::format("write priorities: [{}]", fmt::join(descending, ", ")));
+             Message("write priorities: [{}]", fmt::to_string(fmt::join(descending, ", "))));
     }
   }
   if (vrrp.preempt.is(false)) {
@@ -133,7 +132,7 @@ void GroupValidator::check_vrrp(const VrrpSpec& vrrp) const {
   }
   for (const LocatedName& name : vrrp.nopreempt) {
     if (!group_.has_member(name.name))
-      report(name.span, fmt::format("'{}' is not a member of group '{}'", name.name, group_.name));
+      report(name.span, Message("'{}' is not a member of group '{}'", name.name, group_.name));
   }
   if (!vrrp.tracks || vrrp_tracks_nothing(vrrp)) {
     for (const SpecKey& key :
@@ -163,12 +162,12 @@ void GroupValidator::check_vrrp_tracked_mode(const LocatedName& mode) const {
         return;
     }
   }
-  report(mode.span, mode_exists
-                        ? fmt::format("failure mode '{}' leaves no running host for a track script "
-                                      "to detect it; expected a mode with effect crash or hang",
-                                      mode.name)
-                        : fmt::format("no member of group '{}' has a failure mode '{}'",
-                                      group_.name, mode.name));
+  report(mode.span,
+         mode_exists
+             ? Message("failure mode '{}' leaves no running host for a track script "
+                       "to detect it; expected a mode with effect crash or hang",
+                       mode.name)
+             : Message("no member of group '{}' has a failure mode '{}'", group_.name, mode.name));
 }
 
 void note_failover_caveats(const GroupSpec& spec, GroupCutSetModel& structure) {

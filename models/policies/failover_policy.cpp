@@ -38,8 +38,8 @@ void check_failback(const GroupValidator& validator, bool is_vrrp) {
     for (const SpecKey& key : SpecKeys{s.failback, s.failback_after, s.failback_takes}) {
       if (!key.is_explicit()) continue;
       const char* const vrrp_key = &key == &s.failback_after ? "preempt_delay" : "preempt";
-      validator.report(key, fmt::format("'{}' does not apply to vrrp; expected '{}' under 'vrrp'",
-                                        key.key_name, vrrp_key));
+      validator.report(key, Message("'{}' does not apply to vrrp; expected '{}' under 'vrrp'",
+                                    key.key_name, vrrp_key));
     }
   } else if (failback == FailbackMode::none) {
     for (const SpecKey& key : SpecKeys{s.failback_after, s.failback_takes}) {
@@ -195,7 +195,7 @@ void add_member_timers_and_variables(const CompiledGroup& group,
   member_config.failback_timer = model.add_timer(prefix + "/failback");
   if (config.false_alarm_interval != kNone<DistributionId>) {
     member_config.false_alarm_timer = model.add_timer(
-        prefix + "/false alarm", group.name + " wrongly declares " + member.name() + " dead");
+        prefix + "/false alarm", Message("{} wrongly declares {} dead", group.name, member.name()));
     model.mark_as_root_cause(member_config.false_alarm_timer, "false alarms");
   }
   member_config.has_heard_peer = model.add_variable({prefix + "/joined", 0, 1, 1});
@@ -416,9 +416,8 @@ void check_active_role_keys(const GroupValidator& validator) {
   check_failback(validator, method == DetectionMethod::vrrp);
   if (method != DetectionMethod::heartbeat) {
     for (const SpecKey& key : SpecKeys{s.fencing, s.quorum, s.witness}) {
-      validator.report_no_effect(key,
-                                 fmt::format("it needs heartbeat detection, but 'detection' is {}",
-                                             s.detection->method.text));
+      validator.report_no_effect(key, Message("it needs heartbeat detection, but 'detection' is {}",
+                                              s.detection->method.text));
     }
   }
   const bool needs_quorum = s.quorum.is(true) || s.witness ||
@@ -445,7 +444,7 @@ void check_active_role_keys(const GroupValidator& validator) {
       if (!member.failure_modes().empty()) continue;
       validator.report(
           s.fails_on_demand,
-          fmt::format("'fails_on_demand' needs a failure mode, but '{}' has none", member.name));
+          Message("'fails_on_demand' needs a failure mode, but '{}' has none", member.name));
       break;
     }
   }

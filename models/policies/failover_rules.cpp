@@ -39,9 +39,9 @@ void check_initially_active_members(const GroupValidator& validator) {
       static_cast<double>(first - group.members.begin()) >= s.active.value_or(1))
     return;
   validator.report(s.failover_to->never.value_span,
-                   fmt::format("'{}' is listed under 'never', but starts as active in group '{}'; "
-                               "list it later in 'members'",
-                               first->name, group.name));
+                   Message("'{}' is listed under 'never', but starts as active in group '{}'; "
+                           "list it later in 'members'",
+                           first->name, group.name));
 }
 
 /// Reports a `failback` if the rules keep every member from taking the role back.
@@ -106,7 +106,7 @@ void compile_fence_devices(CompiledGroup& group, const PolicyInputs& inputs, con
     if (level_count > 1) {
       devices.level_timer =
           model.add_timer(prefix + "/fence timeout",
-                          fmt::format("{} tries the next fence device of {}", group.name, name));
+                          Message("{} tries the next fence device of {}", group.name, name));
     }
     if (level_count > 1 && config.fence_timeout == kNone<DistributionId>) {
       config.fence_timeout = model.add_distribution(
@@ -115,7 +115,7 @@ void compile_fence_devices(CompiledGroup& group, const PolicyInputs& inputs, con
     if (level_count == 0 || config.manual_failover_time == kNone<DistributionId>) continue;
     devices.confirmation_timer = model.add_timer(
         prefix + "/fence confirmation",
-        fmt::format("an operator confirms that {} of {} is powered off", name, group.name));
+        Message("an operator confirms that {} of {} is powered off", name, group.name));
     group.add_crew_task(spec.manual_failover.crew, devices.confirmation_timer,
                         config.manual_failover_time);
   }
@@ -147,7 +147,7 @@ void check_failover_rules(const GroupValidator& validator) {
   const GroupFacts& group = validator.group();
   if (static_cast<double>(group.members.size()) <= s.active.value_or(1)) {
     for (const SpecKey& key : SpecKeys{s.failover_to, s.failover_depends_on})
-      validator.report_no_effect(key, fmt::format("group '{}' has no standby", group.name));
+      validator.report_no_effect(key, Message("group '{}' has no standby", group.name));
   } else {
     check_failover_targets(validator);
     check_initially_active_members(validator);

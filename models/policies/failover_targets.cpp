@@ -4,8 +4,6 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 namespace nines {
 namespace {
 
@@ -54,26 +52,24 @@ void check_failover_targets(const GroupValidator& validator) {
   if (!lists.manual.has_value_or_is_invalid() && !lists.never.has_value_or_is_invalid()) {
     validator.report_no_effect(
         s.failover_to, "it lists no members",
-        fmt::format("write failover_to: {{never: {}}}", group.members.back().name));
+        Message("write failover_to: {{never: {}}}", group.members.back().name));
   }
   for (const LocatedName& name : lists.never) {
     if (!is_promoted_manually(s, name.name)) continue;
     validator.report(
         name.span,
-        fmt::format("'{}' is listed under both 'manual' and 'never'; expected one of them",
-                    name.name));
+        Message("'{}' is listed under both 'manual' and 'never'; expected one of them", name.name));
     break;
   }
   const auto is_excluded = [&](const MemberFacts& m) { return is_never_promoted(s, m.name); };
   if (std::ranges::all_of(group.members, is_excluded)) {
     validator.report(lists.never.value_span,
-                     s.shards
-                         ? fmt::format("every replica of one shard of group '{}' is listed under "
-                                       "'never'; each shard needs one that can lead",
-                                       group.name)
-                         : fmt::format("every member of group '{}' is listed under 'never'; at "
-                                       "least one must be able to lead",
-                                       group.name));
+                     s.shards ? Message("every replica of one shard of group '{}' is listed under "
+                                        "'never'; each shard needs one that can lead",
+                                        group.name)
+                              : Message("every member of group '{}' is listed under 'never'; at "
+                                        "least one must be able to lead",
+                                        group.name));
   }
 }
 

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 namespace nines {
 
 const std::vector<FailureSpec>& MemberFacts::failure_modes() const {
@@ -25,28 +23,27 @@ bool GroupFacts::has_member(const std::string& member_name) const {
                              [&](const MemberFacts& member) { return member.name == member_name; });
 }
 
-void GroupValidator::report_no_effect(const SpecKey& key, const std::string& reason,
-                                      std::string hint) const {
+void GroupValidator::report_no_effect(const SpecKey& key, const Message& reason,
+                                      Message hint) const {
   if (!key.is_explicit()) return;
-  report(key, fmt::format("'{}' has no effect: {}", key.key_name, reason), std::move(hint));
+  report(key, Message("'{}' has no effect: {}", key.key_name, reason), std::move(hint));
 }
 
 void GroupValidator::check_one_number_per_member(const ListField<double>& numbers) const {
   const std::size_t count = numbers.size();
   if (!numbers || count == group_.members.size()) return;
-  report(numbers.value_span,
-         fmt::format("'{}' has {} number{}; group '{}' has {} member{}", numbers.key_name, count,
-                     count == 1 ? "" : "s", group_.name, group_.members.size(),
-                     group_.members.size() == 1 ? "" : "s"));
+  report(numbers.value_span, Message("'{}' has {}; group '{}' has {}", numbers.key_name,
+                                     counted(count, "{} number", "{} numbers"), group_.name,
+                                     counted(group_.members.size(), "{} member", "{} members")));
 }
 
 bool GroupValidator::require_component_members() const {
   for (const MemberFacts& member : group_.members) {
     if (!member.is_group()) continue;
     report(spec().members.value_span,
-           fmt::format("group '{}' cannot be a member of '{}', whose members store data and must "
-                       "be components",
-                       member.name, group_.name));
+           Message("group '{}' cannot be a member of '{}', whose members store data and must "
+                   "be components",
+                   member.name, group_.name));
     return false;
   }
   return true;
@@ -64,13 +61,13 @@ void GroupValidator::check_witness() const {
   const MemberFacts& witness = *group_.witness;
   if (group_.has_member(witness.name)) {
     report(spec().witness.value_span,
-           fmt::format("'{}' is a member of group '{}' and already has a vote", witness.name,
-                       group_.name));
+           Message("'{}' is a member of group '{}' and already has a vote", witness.name,
+                   group_.name));
   }
   if (witness.kind != nullptr && !witness.has_network_role(NetworkRole::end_point) &&
       !witness.has_network_role(NetworkRole::storage)) {
-    report(spec().witness.value_span,
-           fmt::format("'{}' is a {}; it cannot vote", witness.name, witness.kind->schema.name));
+    report(spec().witness.value_span, Message("'{}' is a {}; it cannot vote", witness.name,
+                                              Message(witness.kind->schema.name)));
   }
 }
 

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/message.hpp"
 #include "models/components/kind.hpp"
 #include "models/specs/component_spec.hpp"
 #include "models/specs/group_spec.hpp"
@@ -70,7 +71,7 @@ struct GroupFacts {
 /// Checks the settings of one group, and passes each error to a handler.
 class GroupValidator {
  public:
-  using ErrorHandler = std::function<void(SourceSpan, std::string message, std::string hint)>;
+  using ErrorHandler = std::function<void(SourceSpan, Message message, Message hint)>;
   GroupValidator(const GroupFacts& group, ErrorHandler on_error)
       : group_(group), on_error_(std::move(on_error)) {}
 
@@ -78,15 +79,15 @@ class GroupValidator {
 
   const GroupSpec& spec() const { return *group_.spec; }
 
-  void report(SourceSpan location, std::string message, std::string hint = {}) const {
+  void report(SourceSpan location, Message message, Message hint = {}) const {
     on_error_(location, std::move(message), std::move(hint));
   }
   /// Reports an error at the key rather than at its value.
-  void report(const SpecKey& key, std::string message, std::string hint = {}) const {
+  void report(const SpecKey& key, Message message, Message hint = {}) const {
     on_error_(key.key_span, std::move(message), std::move(hint));
   }
   /// Reports that `key` has no effect, if the document sets it explicitly.
-  void report_no_effect(const SpecKey& key, const std::string& reason, std::string hint = {}) const;
+  void report_no_effect(const SpecKey& key, const Message& reason, Message hint = {}) const;
 
   // Checks that several policies share.
   void check_one_number_per_member(const ListField<double>& numbers) const;
@@ -122,11 +123,11 @@ struct GroupCutSetModel {
   std::size_t min_healthy = 1;  ///< members, or votes, that must be available
   std::size_t min_healthy_for_reads = 1;
   /// Descriptions of effects that may take the group down but appear in no cut set.
-  std::vector<std::string> effects_outside_cut_sets = {};
+  std::vector<Message> effects_outside_cut_sets = {};
   /// Descriptions of delays and other effects that make component states depend on each other.
-  std::vector<std::string> independence_violations = {};
+  std::vector<Message> independence_violations = {};
   /// Descriptions of outage causes that neither cut sets nor simulating one failure would reveal.
-  std::vector<std::string> untested_outage_causes = {};
+  std::vector<Message> untested_outage_causes = {};
   /// Votes that a serving member must reach, its own and the witness's included; 0: no quorum.
   std::size_t majority_votes = 0;
   /// True if a serving member must reach `min_healthy` members; false if the client must.

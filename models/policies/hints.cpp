@@ -6,30 +6,29 @@
 
 namespace nines {
 
-std::string missing_workload_hint(const GroupFacts& group) {
+Message missing_workload_hint(const GroupFacts& group) {
   if (group.traffic.empty()) return {};
-  return fmt::format("write workload: {{reads: 100/s}} in service '{}'",
-                     group.traffic.front().service);
+  return Message("write workload: {{reads: 100/s}} in service '{}'", group.traffic.front().service);
 }
 
-std::string destroys_data_hint(const GroupFacts& group) {
+Message destroys_data_hint(const GroupFacts& group) {
   const bool has_failure_modes =
       std::any_of(group.members.begin(), group.members.end(),
                   [](const MemberFacts& m) { return !m.failure_modes().empty(); });
   return has_failure_modes ? "write destroys_data: true in a failure mode" : "";
 }
 
-std::string number_list_hint(const char* key, std::size_t members, int first, int others) {
+Message number_list_hint(const char* key, std::size_t members, int first, int others) {
   std::string numbers = fmt::format("{}", first);
   for (std::size_t m = 1; m < members; ++m) numbers += fmt::format(", {}", others);
-  return fmt::format("write {}: [{}]", key, numbers);
+  return Message("write {}: [{}]", key, numbers);
 }
 
-std::string vrrp_tracked_mode_hint(const GroupFacts& group) {
+Message vrrp_tracked_mode_hint(const GroupFacts& group) {
   for (const MemberFacts& member : group.members) {
     for (const FailureSpec& mode : member.failure_modes()) {
       if (mode.effect.is(FailureEffectKind::crash) || mode.effect.is(FailureEffectKind::hang))
-        return "write tracks: " + mode.name.name;
+        return Message("write tracks: {}", mode.name.name);
     }
   }
   return {};

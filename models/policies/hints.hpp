@@ -8,15 +8,15 @@
 namespace nines {
 
 /// Returns "write workload: {reads: 100/s} in service 'shop'", or "" if no service uses the group.
-std::string missing_workload_hint(const GroupFacts& group);
+Message missing_workload_hint(const GroupFacts& group);
 
 /// Returns "write destroys_data: true in a failure mode", or "" if no member has a failure mode.
-std::string destroys_data_hint(const GroupFacts& group);
+Message destroys_data_hint(const GroupFacts& group);
 
 /// Returns a hint such as "write weights: [3, 1, 1]": `first`, then `others` for each other member.
-std::string number_list_hint(const char* key, std::size_t members, int first, int others);
+Message number_list_hint(const char* key, std::size_t members, int first, int others);
 
 /// Returns "write tracks: web" for a failure mode that leaves the host up, or "" if there is none.
-std::string vrrp_tracked_mode_hint(const GroupFacts& group);
+Message vrrp_tracked_mode_hint(const GroupFacts& group);
 
 }  // namespace nines

@@ -2,8 +2,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/load/profile.hpp"
 #include "models/mechanisms/load/scaling_keys.hpp"
 #include "models/policies/group_validator.hpp"
@@ -16,9 +14,9 @@ void GroupValidator::check_capacity_and_workload_given(const SpecKey& key) const
   for (const MemberFacts& member : group_.members) {
     if (member.spec->capacity_per_s.has_value_or_is_invalid()) continue;
     report(key,
-           fmt::format("'{}' depends on the utilisation of the members, but '{}' has no 'capacity'",
-                       key.key_name, member.name),
-           fmt::format("write capacity: 100/s in component '{}'", member.name));
+           Message("'{}' depends on the utilisation of the members, but '{}' has no 'capacity'",
+                   key.key_name, member.name),
+           Message("write capacity: 100/s in component '{}'", member.name));
     break;
   }
   const auto has_load = [](const ServiceTrafficFacts& traffic) {
@@ -26,8 +24,8 @@ void GroupValidator::check_capacity_and_workload_given(const SpecKey& key) const
   };
   if (std::ranges::any_of(group_.traffic, has_load)) return;
   report(key,
-         fmt::format("'{}' needs traffic, but no service with a workload uses group '{}'",
-                     key.key_name, group_.name),
+         Message("'{}' needs traffic, but no service with a workload uses group '{}'", key.key_name,
+                 group_.name),
          missing_workload_hint(group_));
 }
 
@@ -42,11 +40,11 @@ void GroupValidator::check_overload() const {
                members.front().spec->capacity_per_s.value_or(0.0);
       });
   if (different_size != members.end()) {
-    report(s.overload,
-           fmt::format(
-               "'overload' needs all members to have the same capacity, but '{}' and '{}' differ",
-               members.front().name, different_size->name),
-           "make a group for each size, and write through: [{any: [large, small]}]");
+    report(
+        s.overload,
+        Message("'overload' needs all members to have the same capacity, but '{}' and '{}' differ",
+                members.front().name, different_size->name),
+        "make a group for each size, and write through: [{any: [large, small]}]");
   }
   const auto degradable =
       std::find_if(members.begin(), members.end(), [](const MemberFacts& member) {
@@ -54,10 +52,9 @@ void GroupValidator::check_overload() const {
                            [](const FailureSpec& mode) { return mode.degraded.has_value(); });
       });
   if (degradable != members.end()) {
-    report(
-        s.overload,
-        fmt::format("'overload' cannot be used because member '{}' has a 'degraded' failure mode",
-                    degradable->name));
+    report(s.overload,
+           Message("'overload' cannot be used because member '{}' has a 'degraded' failure mode",
+                   degradable->name));
   }
   const OverloadSpec& overload = *s.overload;
   if (overload.tries_again && *overload.tries_again == 0) {
@@ -85,9 +82,9 @@ void GroupValidator::check_scheduled_scaling(const ScalingSpec& scaling) const {
   if (max_scheduled >= members || scaling.replaces_after.has_value_or_is_invalid() || !scaling.min)
     return;
   report(scaling.by.value_span,
-         fmt::format("group '{}' lists {} members, but its schedule never uses more than {}; a "
-                     "stage without 'min' scales up to all of them",
-                     group_.name, members, max_scheduled));
+         Message("group '{}' lists {} members, but its schedule never uses more than {}; a "
+                 "stage without 'min' scales up to all of them",
+                 group_.name, members, max_scheduled));
 }
 
 void GroupValidator::check_scaling_stages(const ScalingSpec& scaling) const {
@@ -104,15 +101,16 @@ void GroupValidator::check_scaling_stages(const ScalingSpec& scaling) const {
       return different_size.start_s <= *stage.at_s && different_size.min_members >= min_members;
     };
     if (min_members > members) {
-      report(location, fmt::format("'min' is {}, but group '{}' has {} member{}", min_members,
-                                   group_.name, members, members == 1 ? "" : "s"));
+      report(location, Message({members == 1, "'min' is {}, but group '{}' has {} member",
+                                "'min' is {}, but group '{}' has {} members"},
+                               min_members, group_.name, members));
     } else if (min_members > max_members) {
-      report(location, fmt::format("'min' is {}, but 'max' is {}", min_members, max_members));
+      report(location, Message("'min' is {}, but 'max' is {}", min_members, max_members));
     } else if (min_members <= scaling.min.value_or(0) ||
                std::ranges::count_if(stages, covers) > 1) {
-      report(location, fmt::format("stage '{}' has no effect: the group already has {} or more "
-                                   "members by then; 'min' is the total size, not the increase",
-                                   stage.name.name, min_members));
+      report(location, Message("stage '{}' has no effect: the group already has {} or more "
+                               "members by then; 'min' is the total size, not the increase",
+                               stage.name.name, min_members));
     }
   }
 }
@@ -131,8 +129,8 @@ void GroupValidator::check_scaling() const {
   const auto members = static_cast<int>(group_.members.size());
   for (const MemberFacts& member : group_.members) {
     if (!member.earlier_group_with_same_policy.empty()) {
-      report(setting, fmt::format("'scaling' can remove '{}', but group '{}' also uses it",
-                                  member.name, member.earlier_group_with_same_policy));
+      report(setting, Message("'scaling' can remove '{}', but group '{}' also uses it", member.name,
+                              member.earlier_group_with_same_policy));
     }
   }
   const bool by_utilisation = scaling.by.is(ScalingMetric::use);
@@ -143,33 +141,33 @@ void GroupValidator::check_scaling() const {
            "target, so no member would ever be added",
            "write target: 80 % or by: requests");
   }
-  const auto check_at_most = [&](const Field<int>& size, int limit, const std::string& reason) {
+  const auto check_at_most = [&](const Field<int>& size, int limit, const Message& reason) {
     if (size && *size > limit)
-      report(size.value_span, fmt::format("'{}' is {}, but {}", size.key_name, *size, reason));
+      report(size.value_span, Message("'{}' is {}, but {}", size.key_name, *size, reason));
   };
-  const std::string size_text = fmt::format("group '{}' has {} member{}", group_.name, members,
-                                            group_.members.size() == 1 ? "" : "s");
+  const Message size_text({members == 1, "group '{}' has {} member", "group '{}' has {} members"},
+                          group_.name, members);
   check_at_most(scaling.max, members, size_text);
   check_at_most(scaling.min, members, size_text);
   if (scaling.max && scaling.min) {
-    check_at_most(scaling.min, *scaling.max, fmt::format("'max' is {}", *scaling.max));
+    check_at_most(scaling.min, *scaling.max, Message("'max' is {}", *scaling.max));
   }
   const std::vector<ScheduledSizeSpec>& schedule = scaling.schedule;
   std::optional<ProfileOverlap> overlap;
   weekly_min_members(scaling, &overlap);
   if (overlap) {
-    report(schedule[overlap->second_entry_index].name.span,
-           fmt::format(
-               "'{}' and '{}' overlap on {}; the schedule must give only one number for each hour",
-               schedule[overlap->first_entry_index].name.name,
-               schedule[overlap->second_entry_index].name.name, overlap->start_time_text));
+    report(
+        schedule[overlap->second_entry_index].name.span,
+        Message("'{}' and '{}' overlap on {}; the schedule must give only one number for each hour",
+                schedule[overlap->first_entry_index].name.name,
+                schedule[overlap->second_entry_index].name.name, overlap->start_time_text));
   }
   for (const ScheduledSizeSpec& entry : schedule) check_at_most(entry.min, members, size_text);
   if (s.min_healthy && scaling.min && *s.min_healthy > *scaling.min) {
     report(!scaling.min.is_explicit() ? setting.value_span : scaling.min.value_span,
-           fmt::format("'min_healthy' is {}, but autoscaling can reduce the group's size to {}",
-                       *s.min_healthy, *scaling.min),
-           fmt::format("write min: {}", *s.min_healthy));
+           Message("'min_healthy' is {}, but autoscaling can reduce the group's size to {}",
+                   *s.min_healthy, *scaling.min),
+           Message("write min: {}", *s.min_healthy));
   }
 }
 

@@ -3,8 +3,6 @@
 // Network Partitions, `cluster_partition_handling = pause_minority`.
 #include <memory>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/failover/detection.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -161,7 +159,7 @@ void add_pause_minority_reaction(CompiledGroup& group, const PolicyInputs& input
           model.add_variable({prefix + "/sees " + other.name(), 0, 1, 1}));
       member_config.silence_timers.push_back(
           model.add_timer(prefix + "/silence of " + other.name(),
-                          member.name() + " loses contact with " + other.name()));
+                          Message("{} loses contact with {}", member.name(), other.name())));
     }
     watches.add_signal(member_config.usable);
     for (const SignalId signal : member_config.can_reach) watches.add_signal(signal);
@@ -179,8 +177,8 @@ void check_pause_minority(const GroupValidator& validator) {
   const std::size_t members = validator.group().members.size();
   if (!validator.require_component_members() || members <= kMaxPauseMinorityMembers) return;
   validator.report(validator.spec().members.value_span,
-                   fmt::format("group '{}' has {} members; pause_minority allows at most {}",
-                               validator.group().name, members, kMaxPauseMinorityMembers));
+                   Message("group '{}' has {} members; pause_minority allows at most {}",
+                           validator.group().name, members, kMaxPauseMinorityMembers));
 }
 
 GroupCutSetModel pause_minority_cut_set_model(const GroupFacts& group) {

@@ -390,17 +390,19 @@ void add_replication_timers(CompiledGroup& group, const GroupSpec& spec, Replica
   config.end_of_instant_timer = model.add_timer(group.name + "/copies settle");
   config.zero_delay = model.add_distribution(deterministic(0.0));
   if (config.async_fallback_delay != kNone<DistributionId>) {
-    config.async_fallback_timer = model.add_timer(
-        group.name + "/degrade", group.name + " stops waiting for its synchronous replicas");
+    config.async_fallback_timer =
+        model.add_timer(group.name + "/degrade",
+                        Message("{} stops waiting for its synchronous replicas", group.name));
   }
   if (config.stale_promotion == StalePromotion::after) {
-    config.stale_promotion_timer = model.add_timer(
-        group.name + "/allow stale", "a lagging replica of " + group.name + " may now be promoted");
+    config.stale_promotion_timer =
+        model.add_timer(group.name + "/allow stale",
+                        Message("a lagging replica of {} may now be promoted", group.name));
   }
   config.backups.add_timer_and_watches(group.name, watches, model);
   if (config.backup_restore_time != kNone<DistributionId>) {
-    config.restore_timer =
-        model.add_timer(group.name + "/restored", group.name + " is restored from backup");
+    config.restore_timer = model.add_timer(group.name + "/restored",
+                                           Message("{} is restored from backup", group.name));
     const std::string crew = spec.backup ? spec.backup->restore.crew : "";
     group.add_crew_task(crew, config.restore_timer, config.backup_restore_time);
   }
@@ -422,7 +424,7 @@ void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs, con
     const CompiledGroup::Member& member = group.members[m];
     ReplicationConfig::Member& member_config = config.members[m];
     const std::string prefix = group.name + "/" + member.name();
-    const std::string label = member.name() + " of " + group.name;
+
     member_config.could_serve = inputs.member_could_serve[m];
     member_config.is_active = member.active;
     member_config.failover_state = member.failover_state;
@@ -439,22 +441,25 @@ void add_replica_reactions(CompiledGroup& group, const PolicyInputs& inputs, con
     for (const FailureModeId mode : member_config.data_loss_modes)
       watches.failure_modes.push_back(mode);
     if (std::isfinite(member_config.max_writes_per_s)) {
-      member_config.catch_up_timer =
-          model.add_timer(prefix + "/caught up", label + " has caught up");
+      member_config.catch_up_timer = model.add_timer(
+          prefix + "/caught up", Message("{} of {} has caught up", member.name(), group.name));
     }
     if (member_config.is_fresh != kNone<VariableId>) {
-      member_config.staleness_timer =
-          model.add_timer(prefix + "/too stale", label + " is too far behind to serve reads");
+      member_config.staleness_timer = model.add_timer(
+          prefix + "/too stale",
+          Message("{} of {} is too far behind to serve reads", member.name(), group.name));
     }
     if (member_config.lag_exceeded != kNone<VariableId>) {
-      member_config.lag_limit_timer =
-          model.add_timer(prefix + "/grows old", label + " is too far behind to be promoted");
+      member_config.lag_limit_timer = model.add_timer(
+          prefix + "/grows old",
+          Message("{} of {} is too far behind to be promoted", member.name(), group.name));
     }
-    member_config.resync_timer = model.add_timer(prefix + "/copied", label + " is resynchronised");
+    member_config.resync_timer = model.add_timer(
+        prefix + "/copied", Message("{} of {} is resynchronised", member.name(), group.name));
     if (member_config.mode == SyncMode::periodic) {
       member_config.snapshot_timer = model.add_timer(prefix + "/snapshot");
       member_config.transfer_timer = model.add_timer(
-          prefix + "/shipped", "a snapshot of " + group.name + " reaches " + member.name());
+          prefix + "/shipped", Message("a snapshot of {} reaches {}", group.name, member.name()));
     }
     options.log_replay_s.push_back(stream_of(member, spec).replay_s.value_or(0.0));
     options.is_promotable.push_back(model.nonzero_signal(member_config.is_promotable));

@@ -3,8 +3,6 @@
 #include <cmath>
 #include <map>
 
-#include <fmt/format.h>
-
 #include "models/policies/failover_policy.hpp"
 #include "models/policies/failover_rules.hpp"
 #include "models/policies/failover_targets.hpp"
@@ -98,7 +96,7 @@ class ReplicationStreamValidator {
     const auto require_mode = [&](ReplicationMode required_mode, SpecKeys keys) {
       if (mode == required_mode) return;
       for (const SpecKey& key : keys)
-        validator_.report_no_effect(key, fmt::format("the stream is {}", keyword_of(mode)));
+        validator_.report_no_effect(key, Message("the stream is {}", keyword_of(mode)));
     };
     require_mode(ReplicationMode::asynchronous, {s.lag, s.delay_s});
     require_mode(ReplicationMode::periodic, {s.every, s.ship});
@@ -119,7 +117,7 @@ class ReplicationStreamValidator {
   }
 
   /// Returns a hint to change the group's mode, or "" if the member's stream sets its own.
-  static std::string switch_to_async_hint_text(const MemberFacts& member) {
+  static Message switch_to_async_hint_text(const MemberFacts& member) {
     return has_own_mode(member) ? "" : "write replication: {mode: asynchronous}";
   }
 
@@ -138,7 +136,7 @@ class ReplicationStreamValidator {
       if (!stream.is_synchronous()) continue;
       validator_.report(
           s.promotion,
-          fmt::format("'promotion: none' cannot be combined with {} replication", stream.mode.text),
+          Message("'promotion: none' cannot be combined with {} replication", stream.mode.text),
           switch_to_async_hint_text(member));
       return;
     }
@@ -162,8 +160,8 @@ class ReplicationStreamValidator {
         continue;
       validator_.report(
           s.max_staleness_s.value_span,
-          fmt::format("'max_staleness' must be longer than the mean replication lag, {:.10g}s",
-                      stream.lag->mean()));
+          Message("'max_staleness' must be longer than the mean replication lag, {:.10g}s",
+                  stream.lag->mean()));
       return;
     }
   }
@@ -179,13 +177,13 @@ class ReplicationStreamValidator {
         return !member.is_group() && member.name == name.name;
       });
       if (found == members.end()) {
-        validator_.report(
-            name.span, fmt::format("'{}' is not a member of group '{}'", name.name, group_.name));
+        validator_.report(name.span,
+                          Message("'{}' is not a member of group '{}'", name.name, group_.name));
         continue;
       }
       const auto source = static_cast<std::size_t>(found - members.begin());
       if (source == m) {
-        validator_.report(name.span, fmt::format("'{}' cannot replicate from itself", name.name));
+        validator_.report(name.span, Message("'{}' cannot replicate from itself", name.name));
         continue;
       }
       check_cascade_is_asynchronous(
@@ -199,32 +197,30 @@ class ReplicationStreamValidator {
       if (upstream_of.count(current) == 0) continue;
       validator_.report(members[m].stream->from.value_span,
                         "these replication streams form a cycle",
-                        fmt::format("write {}; it is the initial primary", members.front().name));
+                        Message("write {}; it is the initial primary", members.front().name));
       return;
     }
   }
   void check_cascade_is_asynchronous(
       const LocatedName& from,
-      const std::vector<std::pair<const char*, const MemberFacts*>>& replicas) {
+      const std::vector<std::pair<Message, const MemberFacts*>>& replicas) {
     for (const auto& [label, replica] : replicas) {
       const StreamSpec stream = stream_of(*replica);
       if (!stream.mode.is(ReplicationMode::asynchronous)) {
         validator_.report(
             from.span,
-            fmt::format("{} is {}, but cascading replication must be asynchronous", label,
-                        stream.mode.text),
+            Message("{} is {}, but cascading replication must be asynchronous", label,
+                    stream.mode.text),
             has_own_mode(*replica)
                 ? ""
-                : fmt::format("write replication: {{mode: asynchronous}} in group '{}'",
-                              group_.name));
+                : Message("write replication: {{mode: asynchronous}} in group '{}'", group_.name));
         return;
       }
       if (!stream.bandwidth_bytes_per_s) continue;
       validator_.report(
           from.span,
-          fmt::format(
-              "{} has a 'bandwidth' limit, which cannot be combined with cascading replication",
-              label));
+          Message("{} has a 'bandwidth' limit, which cannot be combined with cascading replication",
+                  label));
       return;
     }
   }
@@ -252,14 +248,15 @@ class ReplicationStreamValidator {
     // One of the synchronous members may be the primary.
     const int replicas = static_cast<int>(group_.members.size()) - 1;
     const int max_acks = std::min(static_cast<int>(synchronous), replicas);
-    const auto copy_noun = [](int n) { return n == 1 ? "replica" : "replicas"; };
+
     if (synchronous > 0 && replication_.acknowledged_by.value_or(0) > max_acks) {
-      validator_.report(
-          replication_.acknowledged_by.value_span,
-          fmt::format(
-              "'acknowledged_by' is {}, but there {} only {} synchronous {} besides the primary",
-              *replication_.acknowledged_by, max_acks == 1 ? "is" : "are", max_acks,
-              copy_noun(max_acks)));
+      validator_.report(replication_.acknowledged_by.value_span,
+                        Message({max_acks == 1,
+                                 "'acknowledged_by' is {}, but there is only {} synchronous "
+                                 "replica besides the primary",
+                                 "'acknowledged_by' is {}, but there are only {} synchronous "
+                                 "replicas besides the primary"},
+                                *replication_.acknowledged_by, max_acks));
     }
     if (any_stream_in_mode(ReplicationMode::in_sync_set)) {
       check_in_sync_minimum(std::min(max_acks, replication_.acknowledged_by.value_or(max_acks)));
@@ -269,8 +266,10 @@ class ReplicationStreamValidator {
     } else if (*replication_.min_replicas > replicas) {
       validator_.report(
           replication_.min_replicas.value_span,
-          fmt::format("'min_replicas' is {}, but group '{}' has only {} {} besides the primary",
-                      *replication_.min_replicas, group_.name, replicas, copy_noun(replicas)));
+          Message({replicas == 1,
+                   "'min_replicas' is {}, but group '{}' has only {} replica besides the primary",
+                   "'min_replicas' is {}, but group '{}' has only {} replicas besides the primary"},
+                  *replication_.min_replicas, group_.name, replicas));
     }
   }
 
@@ -278,13 +277,11 @@ class ReplicationStreamValidator {
     if (replication_.min_replicas.value_or(0) <= largest_set) return;
     validator_.report(
         replication_.min_replicas.value_span,
-        fmt::format(
-            "'min_replicas' is {}, but the in-sync set holds at most {} besides the primary",
-            *replication_.min_replicas, largest_set),
+        Message("'min_replicas' is {}, but the in-sync set holds at most {} besides the primary",
+                *replication_.min_replicas, largest_set),
         largest_set > 0
-            ? fmt::format(
-                  "write {}; unlike Kafka's min.insync.replicas, it does not count the primary",
-                  largest_set)
+            ? Message("write {}; unlike Kafka's min.insync.replicas, it does not count the primary",
+                      largest_set)
             : "");
   }
 
@@ -299,8 +296,7 @@ class ReplicationStreamValidator {
         continue;
       validator_.report(
           mode.value_span,
-          fmt::format("'mode: {}' cannot be combined with 'mode: in_sync_set' in one group",
-                      mode.text),
+          Message("'mode: {}' cannot be combined with 'mode: in_sync_set' in one group", mode.text),
           "write in_sync_set");
       return;
     }
@@ -359,9 +355,9 @@ class ReplicationStreamValidator {
       const double write_size = s.write_size_bytes.value_or(0.0);
       if (*s.bandwidth_bytes_per_s >= peak_writes_per_s * write_size) continue;
       validator_.report(s.bandwidth_bytes_per_s,
-                        fmt::format("the 'bandwidth' of a {} stream must cover the peak load of "
-                                    "{:.10g} writes/s; throttling of writes is not modelled",
-                                    s.mode.text, peak_writes_per_s));
+                        Message("the 'bandwidth' of a {} stream must cover the peak load of "
+                                "{:.10g} writes/s; throttling of writes is not modelled",
+                                s.mode.text, peak_writes_per_s));
       return;
     }
   }
@@ -453,9 +449,9 @@ void check_shard_failover_voters(const GroupValidator& validator) {
                        "surviving primaries are never a majority, so no replica is promoted");
     }
     if (s.detection && !s.detects_by(DetectionMethod::heartbeat)) {
-      validator.report_no_effect(s.voters,
-                                 fmt::format("it needs heartbeat detection, but 'detection' is {}",
-                                             s.detection->method.text));
+      validator.report_no_effect(
+          s.voters,
+          Message("it needs heartbeat detection, but 'detection' is {}", s.detection->method.text));
     }
     for (const SpecKey& key : SpecKeys{s.quorum, s.witness}) {
       validator.report_no_effect(key, "the primaries of all shards vote instead",
@@ -492,7 +488,7 @@ void check_primary_replica(const GroupValidator& validator) {
   }
   if (!validator.group().can_lose_data()) {
     const char* const reason = "no member has a failure mode that destroys data";
-    const std::string hint = destroys_data_hint(validator.group());
+    const Message hint = destroys_data_hint(validator.group());
     validator.report_no_effect(s.backup, reason, hint);
     if (s.replication) validator.report_no_effect(s.replication->empty_primary, reason, hint);
   }

@@ -107,7 +107,7 @@ void add_drop_timers(const CompiledGroup& group, std::size_t m, const Replicatio
     replica.drop_delays[k] = delay ? model.add_distribution(delay) : kNone<DistributionId>;
   }
   const std::string prefix = fmt::format("{}/{}", group.name, member.name());
-  const std::string description = fmt::format("{} stops waiting for {}", group.name, member.name());
+  const Message description("{} stops waiting for {}", group.name, member.name());
   replica.failure_timer = model.add_timer(prefix + "/dropped", description);
   if (set.max_lag != kNone<DistributionId>)
     replica.lag_timer = model.add_timer(prefix + "/dropped for lag", description);
@@ -206,7 +206,7 @@ void add_write_condition_timers(const CompiledGroup& group, ReplicationConfig& c
     const std::string& name = group.members[m].name();
     config.members[m].log_retention_timer = model.add_timer(
         fmt::format("{}/{}/log retention", group.name, name),
-        fmt::format("{} of {} has missed as many writes as the log holds", name, group.name));
+        Message("{} of {} has missed as many writes as the log holds", name, group.name));
   }
 }
 

@@ -5,8 +5,6 @@
 #include <limits>
 #include <memory>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/load/profile.hpp"
 #include "models/mechanisms/write_rate.hpp"
 #include "models/policies/policy.hpp"
@@ -201,9 +199,9 @@ void add_queue_reaction(CompiledGroup& group, const PolicyInputs& inputs, const 
   }
   if (std::isfinite(config.capacity)) {
     config.has_space = model.variable_tested_by(group.availability_conditions.front());
-    config.full_timer = model.add_timer(group.name + "/full", group.name + " is full");
+    config.full_timer = model.add_timer(group.name + "/full", Message("{} is full", group.name));
     config.resume_timer =
-        model.add_timer(group.name + "/freed", group.name + " accepts writes again");
+        model.add_timer(group.name + "/freed", Message("{} accepts writes again", group.name));
   }
   model.add_reaction(group.name + "#queue", std::make_unique<WriteQueue>(std::move(config)),
                      std::move(watches));
@@ -228,25 +226,25 @@ void check_queue(const GroupValidator& validator) {
         continue;
       validator.report(
           location,
-          fmt::format(
+          Message(
               "'drains' is {:.10g}/s, but the consumer group '{}' has a capacity of only {:.10g}/s",
               drain_per_s, consumer.group, *consumer.capacity_per_s),
-          fmt::format("write drains: {:.10g}/s", *consumer.capacity_per_s));
+          Message("write drains: {:.10g}/s", *consumer.capacity_per_s));
     }
     if (downstream != nullptr && *downstream != *traffic.queue_consumers) {
       validator.report(traffic.location,
-                       fmt::format("services put different groups after queue '{}'; all services "
-                                   "must use the same consumers",
-                                   validator.group().name));
+                       Message("services put different groups after queue '{}'; all services "
+                               "must use the same consumers",
+                               validator.group().name));
     }
     downstream = &*traffic.queue_consumers;
   }
   if (drain_per_s > arrivals_per_s) return;
   validator.report(location,
-                   fmt::format("queue '{}' can never keep up: on average {:.10g} writes/s arrive, "
-                               "but it drains only {:.10g}/s",
-                               validator.group().name, arrivals_per_s, drain_per_s),
-                   fmt::format("write drains: {:.10g}/s", std::ceil(2 * arrivals_per_s)));
+                   Message("queue '{}' can never keep up: on average {:.10g} writes/s arrive, "
+                           "but it drains only {:.10g}/s",
+                           validator.group().name, arrivals_per_s, drain_per_s),
+                   Message("write drains: {:.10g}/s", std::ceil(2 * arrivals_per_s)));
 }
 
 GroupCutSetModel queue_cut_set_model(const GroupFacts& group) {

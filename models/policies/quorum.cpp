@@ -124,7 +124,7 @@ void add_raft_timing(const CompiledGroup& group, const RaftSpec& raft, ElectionC
   const double window_s = *raft.vote_window_s;
   config.step_down_timer =
       model.add_timer(group.name + "/step down",
-                      "the leader of " + group.name + " steps down after losing the majority");
+                      Message("the leader of {} steps down after losing the majority", group.name));
   config.step_down_delay = model.add_distribution(deterministic(timeout_s));
   config.time_to_earliest_timeout =
       model.add_distribution(uniform(timeout_s - heartbeat_s, timeout_s));
@@ -406,18 +406,19 @@ void add_quorum_durability_reaction(CompiledGroup& group, const PolicyInputs& in
     watches.add_signal(member_config.in_quorum);
     member_config.resync_timer =
         model.add_timer(group.name + "/" + member.name() + "/copied",
-                        member.name() + " of " + group.name + " is resynchronised");
+                        Message("{} of {} is resynchronised", member.name(), group.name));
   }
   config.backups.add_timer_and_watches(group.name, watches, model);
   config.backup_restore_timer =
-      model.add_timer(group.name + "/restored", group.name + " is restored");
+      model.add_timer(group.name + "/restored", Message("{} is restored", group.name));
   if (spec.backup || !has_dynamic_quorum(spec)) {
     group.add_crew_task(spec.backup ? spec.backup->restore.crew : spec.recovery.crew,
                         config.backup_restore_timer, config.backup_restore_time);
   }
   if (config.manual_quorum_recovery_time != kNone<DistributionId>) {
-    config.manual_quorum_recovery_timer = model.add_timer(
-        group.name + "/recovered", group.name + " is re-formed from the surviving members");
+    config.manual_quorum_recovery_timer =
+        model.add_timer(group.name + "/recovered",
+                        Message("{} is re-formed from the surviving members", group.name));
     group.add_crew_task(spec.recovery.crew, config.manual_quorum_recovery_timer,
                         config.manual_quorum_recovery_time);
   }
@@ -491,8 +492,9 @@ void add_missed_writes_reaction(CompiledGroup& group, const PolicyInputs& inputs
     for (const SignalId signal : member_config.can_reach) watches.add_signal(signal);
     if (config.hinted_handoff_window != kNone<DistributionId>)
       member_config.hint_timer = model.add_timer(prefix + "/hint window");
-    member_config.catch_up_timer = model.add_timer(
-        prefix + "/caught up", group.members[m].name() + " of " + group.name + " has caught up");
+    member_config.catch_up_timer =
+        model.add_timer(prefix + "/caught up",
+                        Message("{} of {} has caught up", group.members[m].name(), group.name));
   }
   model.add_reaction(group.name + "#missed", make_missed_write_tracker(std::move(config)),
                      std::move(watches));

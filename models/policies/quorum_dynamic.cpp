@@ -129,40 +129,38 @@ void check_dynamic_quorum(const GroupValidator& validator) {
   const QuorumProduct product = *s.dynamic_quorum->product;
   if (validator.require_component_members() && group.members.size() > QuorumRule::kMaxMembers) {
     validator.report(s.dynamic_quorum,
-                     fmt::format("group '{}' has {} members; 'dynamic_quorum' allows at most {}",
-                                 group.name, group.members.size(), QuorumRule::kMaxMembers));
+                     Message("group '{}' has {} members; 'dynamic_quorum' allows at most {}",
+                             group.name, group.members.size(), QuorumRule::kMaxMembers));
   }
   for (const SpecKey& key : SpecKeys{s.write_quorum, s.shards}) {
     if (!key) continue;
-    validator.report(key,
-                     fmt::format("'{}' cannot be combined with 'dynamic_quorum', in which every "
-                                 "current member stores every write; remove one of them",
-                                 key.key_name));
+    validator.report(key, Message("'{}' cannot be combined with 'dynamic_quorum', in which every "
+                                  "current member stores every write; remove one of them",
+                                  key.key_name));
   }
   if (product == QuorumProduct::galera && elects_leader(s)) {
     validator.report(s.election, "Galera elects no leader; remove 'election'");
   } else if (product != QuorumProduct::galera && !s.election.is_explicit() &&
              !s.election.is_invalid()) {
     validator.report(s.dynamic_quorum,
-                     fmt::format("'dynamic_quorum: {}' requires 'election': the time from losing "
-                                 "the leader until another member serves, or none if all serve",
-                                 s.dynamic_quorum->product.text),
+                     Message("'dynamic_quorum: {}' requires 'election': the time from losing "
+                             "the leader until another member serves, or none if all serve",
+                             s.dynamic_quorum->product.text),
                      "write election: {delay: {takes: 12s}}");
   }
   for (const SpecKey& key : SpecKeys{s.witness, s.votes}) {
     if (!key || product == QuorumProduct::galera || product == QuorumProduct::windows) continue;
-    validator.report(key,
-                     fmt::format("with 'dynamic_quorum: {}', only members vote, and each has one "
-                                 "vote; remove '{}'",
-                                 s.dynamic_quorum->product.text, key.key_name));
+    validator.report(key, Message("with 'dynamic_quorum: {}', only members vote, and each has one "
+                                  "vote; remove '{}'",
+                                  s.dynamic_quorum->product.text, key.key_name));
   }
   if (!s.recovery.has_value_or_is_invalid() &&
       (product == QuorumProduct::group_replication || group.can_lose_data())) {
     validator.report(
         s.dynamic_quorum,
-        fmt::format("'{}' may never regain a lost quorum by itself; expected 'recovery', the time "
-                    "an operator needs to re-form the group",
-                    group.name),
+        Message("'{}' may never regain a lost quorum by itself; expected 'recovery', the time "
+                "an operator needs to re-form the group",
+                group.name),
         "write recovery: 30min");
   }
 }

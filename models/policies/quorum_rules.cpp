@@ -2,8 +2,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/replication/missed_writes.hpp"
 #include "models/mechanisms/replication/quorum_durability.hpp"
 #include "models/policies/failover_targets.hpp"
@@ -64,10 +62,9 @@ void check_replica_placement(const GroupValidator& validator) {
   if (elects_leader(s))
     validator.report_no_effect(s.placement, "with a leader, each shard has a fixed set of members");
   if (s.votes && s.placement && *s.placement != KeyPlacementMode::neighbours) {
-    validator.report(
-        s.placement,
-        fmt::format("'placement: {}' cannot be combined with 'votes'", s.placement.text),
-        "write placement: neighbours");
+    validator.report(s.placement,
+                     Message("'placement: {}' cannot be combined with 'votes'", s.placement.text),
+                     "write placement: neighbours");
   }
 }
 
@@ -105,8 +102,8 @@ void check_election(const GroupValidator& validator) {
   for (const auto* time_s : {&election.raft->heartbeat_s, &election.raft->vote_window_s}) {
     if (**time_s < *timeout_s) continue;
     validator.report(time_s->is_explicit() ? *time_s : timeout_s,
-                     fmt::format("'{}' is {}s; it must be less than the election timeout, {}s",
-                                 time_s->key_name, **time_s, *timeout_s));
+                     Message("'{}' is {}s; it must be less than the election timeout, {}s",
+                             time_s->key_name, **time_s, *timeout_s));
   }
 }
 
@@ -139,20 +136,20 @@ void check_quorum_network(const GroupValidator& validator) {
   if (nested_group != members.end()) {
     validator.report(
         validator.spec().members,
-        fmt::format("'{}' is a group; members that exchange messages over the network must "
-                    "be components",
-                    nested_group->name));
+        Message("'{}' is a group; members that exchange messages over the network must "
+                "be components",
+                nested_group->name));
   }
   const auto dependent =
       std::find_if(members.rbegin(), members.rend(),
                    [](const MemberFacts& member) { return member.has_network_dependency; });
   if (dependent == members.rend() && !group.has_network_dependency) return;
-  validator.report(group.location,
-                   fmt::format("quorum group '{}' is in a topology with links, so {} cannot have "
-                               "dependencies that are reached over the network",
-                               group.name,
-                               dependent != members.rend() ? fmt::format("'{}'", dependent->name)
-                                                           : "the group"));
+  validator.report(
+      group.location,
+      Message("quorum group '{}' is in a topology with links, so {} cannot have "
+              "dependencies that are reached over the network",
+              group.name,
+              dependent != members.rend() ? Message("'{}'", dependent->name) : "the group"));
 }
 
 /// Checks that the members are components, and few enough to track which of them hold a write.
@@ -165,9 +162,8 @@ void check_size_for_write_tracking(const GroupValidator& validator) {
     return;
   validator.report(
       validator.spec().members.value_span,
-      fmt::format(
-          "group '{}' has {} members; a quorum group that can lose writes can have at most {}",
-          group.name, group.members.size(), QuorumDurabilityConfig::kMaxMembers));
+      Message("group '{}' has {} members; a quorum group that can lose writes can have at most {}",
+              group.name, group.members.size(), QuorumDurabilityConfig::kMaxMembers));
 }
 
 /// Checks the `replication` keys of a group with a leader or a dynamic quorum.
@@ -178,9 +174,9 @@ void check_log_catch_up(const GroupValidator& validator) {
     const SpecKey& key = first_present(replication.hint_window_s, replication.repair);
     validator.report(
         key,
-        fmt::format("'{}' applies only to a leaderless group with a fixed quorum; the members of "
-                    "'{}' catch up from a log, which is kept for 'log_retention'",
-                    key.key_name, validator.group().name),
+        Message("'{}' applies only to a leaderless group with a fixed quorum; the members of "
+                "'{}' catch up from a log, which is kept for 'log_retention'",
+                key.key_name, validator.group().name),
         has_window ? "did you mean 'log_retention'?" : "");
     return;
   }
@@ -215,7 +211,7 @@ void check_replica_catch_up(const GroupValidator& validator) {
                                       : is_window ? " and repair: uniform(0d 7d)"
                                                   : " and hint_window: 3h";
       validator.report_no_effect(key, "'catch_up' is not set",
-                                 fmt::format("write catch_up: 2min{}", hint_suffix));
+                                 Message("write catch_up: 2min{}", hint_suffix));
     }
     return;
   }
@@ -231,8 +227,8 @@ void check_replica_catch_up(const GroupValidator& validator) {
   const std::size_t members = validator.group().members.size();
   if (members > MissedWritesConfig::kMaxMembers) {
     validator.report(setting,
-                     fmt::format("group '{}' has {} members; 'catch_up' allows at most {}",
-                                 validator.group().name, members, MissedWritesConfig::kMaxMembers));
+                     Message("group '{}' has {} members; 'catch_up' allows at most {}",
+                             validator.group().name, members, MissedWritesConfig::kMaxMembers));
   }
   if (s.votes) {
     validator.report(setting, "'catch_up' cannot be combined with 'votes'");
@@ -240,10 +236,10 @@ void check_replica_catch_up(const GroupValidator& validator) {
              !validator.group().can_lose_data()) {
     validator.report(
         setting,
-        fmt::format("'catch_up' has no effect: write_quorum + read_quorum is greater than the "
-                    "group size, {}, so every read reaches an up-to-date member",
-                    members),
-        fmt::format("write read_quorum: 1 in group '{}'", validator.group().name));
+        Message("'catch_up' has no effect: write_quorum + read_quorum is greater than the "
+                "group size, {}, so every read reaches an up-to-date member",
+                members),
+        Message("write read_quorum: 1 in group '{}'", validator.group().name));
   }
 }
 
@@ -253,7 +249,7 @@ void check_keys_without_data_loss(const GroupValidator& validator) {
   const char* const reason = "no member has a failure mode that destroys data";
   // Suggest `destroys_data` only if adding it is valid: it may also need `recovery`.
   const bool hint_suffices = !(elects_leader(s) || has_dynamic_quorum(s)) || s.recovery;
-  const std::string hint = hint_suffices ? destroys_data_hint(validator.group()) : "";
+  const Message hint = hint_suffices ? destroys_data_hint(validator.group()) : "";
   validator.report_no_effect(s.backup, reason, hint);
   if (!has_dynamic_quorum(s)) validator.report_no_effect(s.recovery, reason, hint);
   if (!s.replication) return;
@@ -284,16 +280,16 @@ void check_data_loss_keys(const GroupValidator& validator) {
   if (has_leader && !s.recovery.has_value_or_is_invalid()) {
     validator.report(
         s.members.value_span,
-        fmt::format("'{}' can lose data on so many members that the rest cannot elect a leader; "
-                    "expected 'recovery', the time an operator needs to re-form the group",
-                    group.name),
+        Message("'{}' can lose data on so many members that the rest cannot elect a leader; "
+                "expected 'recovery', the time an operator needs to re-form the group",
+                group.name),
         "write recovery: lognormal(mean=2h cv=1)");
   }
   if (!has_leader && group.is_networked) {
     validator.report(s.members.value_span,
-                     fmt::format("leaderless group '{}' has members that can lose their data, "
-                                 "which cannot be modelled in a topology with links",
-                                 group.name));
+                     Message("leaderless group '{}' has members that can lose their data, "
+                             "which cannot be modelled in a topology with links",
+                             group.name));
   }
 }
 
@@ -317,9 +313,8 @@ void check_quorum(const GroupValidator& validator) {
     if (!quorum_needs_separate_read_group(s, validator.group().members.size())) break;
     validator.report(
         s.election.is_explicit() ? s.election.key_span : s.members.key_span,
-        fmt::format(
-            "group '{}' has different read and write quorums, so it cannot be a member of '{}'",
-            validator.group().name, parent));
+        Message("group '{}' has different read and write quorums, so it cannot be a member of '{}'",
+                validator.group().name, parent));
   }
   check_replica_catch_up(validator);
   check_data_loss_keys(validator);

@@ -10,8 +10,6 @@
 #include <memory>
 #include <span>
 
-#include <fmt/format.h>
-
 #include "models/policies/hints.hpp"
 #include "models/policies/policy.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -217,7 +215,8 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const GroupSpe
   }
   config.rebuild_time = model.add_distribution(*spec.rebuild);
   config.restore_time = model.add_distribution(*spec.restore);
-  config.restore_timer = model.add_timer(group.name + "/restore", group.name + " is restored");
+  config.restore_timer =
+      model.add_timer(group.name + "/restore", Message("{} is restored", group.name));
   group.add_crew_task(spec.restore.crew, config.restore_timer, config.restore_time);
   config.is_data_lost = model.variable_tested_by(group.availability_conditions.front());
   config.data_losses = group.replication_measures->data_losses;
@@ -228,7 +227,7 @@ void add_raid_reaction(CompiledGroup& group, const PolicyInputs&, const GroupSpe
                          {},
                          model.variable_tested_by(member.conditions.front()),
                          model.add_timer(group.name + "/rebuild/" + member.name(),
-                                         "the rebuild of " + member.name() + " finishes")};
+                                         Message("the rebuild of {} finishes", member.name()))};
     for (const CompiledFailureMode& mode : member.component->failure_modes) {
       if (!mode.destroys_data) continue;
       disk.data_loss_modes.push_back(mode.id);
@@ -253,31 +252,30 @@ void check_striped_sets(const GroupValidator& validator, int level) {
   if (s.set_size.is_invalid()) return;
   const std::size_t disks = group.members.size();
   const std::size_t min_size = min_set_size(level);
-  const std::string size_hint = fmt::format("write set_size: {}", std::max(min_size, disks / 2));
+  const Message size_hint = Message("write set_size: {}", std::max(min_size, disks / 2));
   if (level != 10 && !s.set_size) {
     return validator.report(
         s.level.value_span,
-        fmt::format("RAID-{} needs 'set_size', the number of disks in each parity set", level),
+        Message("RAID-{} needs 'set_size', the number of disks in each parity set", level),
         size_hint);
   }
   const std::size_t size = raid_layout(s, disks).set_size;
   if (size < min_size) {
     validator.report(s.set_size.value_span,
-                     fmt::format("'set_size' is {}; expected {} or more", size, min_size));
+                     Message("'set_size' is {}; expected {} or more", size, min_size));
   } else if (disks < 2 * size) {
-    validator.report(group.location,
-                     fmt::format("RAID-{} needs at least {} disks; group '{}' has {}", level,
-                                 2 * size, group.name, disks));
+    validator.report(group.location, Message("RAID-{} needs at least {} disks; group '{}' has {}",
+                                             level, 2 * size, group.name, disks));
   } else if (disks % size != 0) {
     validator.report(
         group.location,
-        fmt::format("RAID-{} needs a multiple of {} disks; group '{}' has {}", level, size,
-                    group.name, disks),
-        fmt::format("use {} or {} disks", disks - disks % size, disks - disks % size + size));
+        Message("RAID-{} needs a multiple of {} disks; group '{}' has {}", level, size, group.name,
+                disks),
+        Message("use {} or {} disks", disks - disks % size, disks - disks % size + size));
   } else if (s.min_healthy.value_or(1) > static_cast<double>(size)) {
     validator.report(s.min_healthy.value_span,
-                     fmt::format("'min_healthy' is {}, but it applies to each set of {} disks",
-                                 *s.min_healthy, size));
+                     Message("'min_healthy' is {}, but it applies to each set of {} disks",
+                             *s.min_healthy, size));
   }
 }
 
@@ -289,9 +287,11 @@ void check_disk_count(const GroupValidator& validator) {
   if (s.parity && *s.parity >= static_cast<double>(disks)) {
     validator.report(
         s.parity.value_span,
-        fmt::format(
-            "'parity' is {}, but group '{}' has only {} member{} and at least one must hold data",
-            *s.parity, group.name, disks, disks == 1 ? "" : "s"));
+        Message(
+            {disks == 1,
+             "'parity' is {}, but group '{}' has only {} member and at least one must hold data",
+             "'parity' is {}, but group '{}' has only {} members and at least one must hold data"},
+            *s.parity, group.name, disks));
   }
   const auto level = s.level.value_or(1);
   if (is_striped_raid(s)) return check_striped_sets(validator, level);
@@ -300,11 +300,10 @@ void check_disk_count(const GroupValidator& validator) {
   const std::size_t min_disks = min_set_size(level);
   if (level != 1 && level != 5 && level != 6) {
     validator.report(s.level.value_span,
-                     fmt::format("'level' is {}; expected 1, 5, 6, 10, 50 or 60", level));
+                     Message("'level' is {}; expected 1, 5, 6, 10, 50 or 60", level));
   } else if (disks < min_disks) {
-    validator.report(group.location,
-                     fmt::format("RAID-{} needs at least {} disks; group '{}' has {}", level,
-                                 min_disks, group.name, disks));
+    validator.report(group.location, Message("RAID-{} needs at least {} disks; group '{}' has {}",
+                                             level, min_disks, group.name, disks));
   }
 }
 
@@ -321,7 +320,7 @@ void check_raid(const GroupValidator& validator) {
   if (s.detection.is_explicit() && *s.detection->method != DetectionMethod::perfect) {
     validator.report(
         s.detection,
-        fmt::format(
+        Message(
             "'detection: {}' has no effect: a RAID controller detects disk failures immediately",
             s.detection->method.text));
   }
@@ -329,19 +328,19 @@ void check_raid(const GroupValidator& validator) {
     if (disk.is_group()) {
       validator.report(
           s.members.value_span,
-          fmt::format(
+          Message(
               "group '{}' cannot be a member of RAID group '{}'; RAID members must be components",
               disk.name, group.name));
     } else if (!disk.can_lose_data()) {
       validator.report(
           s.members.value_span,
-          fmt::format("'{}' never loses data, so there is nothing to rebuild in group '{}'",
-                      disk.name, group.name),
+          Message("'{}' never loses data, so there is nothing to rebuild in group '{}'", disk.name,
+                  group.name),
           destroys_data_hint(group));
       break;  // one error is enough
     } else if (!disk.earlier_group_with_same_policy.empty()) {
-      validator.report(group.location, fmt::format("'{}' is already in RAID group '{}'", disk.name,
-                                                   disk.earlier_group_with_same_policy));
+      validator.report(group.location, Message("'{}' is already in RAID group '{}'", disk.name,
+                                               disk.earlier_group_with_same_policy));
       break;
     }
   }

@@ -159,10 +159,10 @@ std::string design_name(const std::vector<ComparedSide>& sides, std::size_t i) {
 
 std::string reason_for_invalid_side(const LoadedInput& input) {
   if (!input.imported || !input.imported->topology_yaml.empty())
-    return summarise_errors(input.loaded);
+    return summarise_errors(input.loaded).english();
   const std::vector<ImportDiagnostic>& diagnostics = input.imported->diagnostics;
   const auto error = std::ranges::find(diagnostics, false, &Diagnostic::is_warning);
-  return error == diagnostics.end() ? "it cannot be imported" : error->message;
+  return error == diagnostics.end() ? "it cannot be imported" : error->message.english();
 }
 
 report::DesignOrigin origin_of(const std::vector<ComparedSide>& sides, std::size_t i) {
@@ -182,15 +182,16 @@ report::DesignOrigin origin_of(const std::vector<ComparedSide>& sides, std::size
 void print_import_warnings(std::vector<ComparedSide>& sides, bool only_new) {
   std::set<std::string> known;
   const auto remember = [&](const ImportResult& imported) {
-    for (const Diagnostic& warning : imported.diagnostics) known.insert(warning.message);
+    for (const Diagnostic& warning : imported.diagnostics) known.insert(warning.message.english());
   };
   if (const auto& baseline = sides.front().input.imported; baseline && only_new)
     remember(*baseline);
   for (auto side = sides.rbegin(); side != sides.rend(); ++side) {
     std::optional<ImportResult>& imported = side->input.imported;
     if (!imported) continue;
-    std::erase_if(imported->diagnostics,
-                  [&](const Diagnostic& warning) { return known.contains(warning.message); });
+    std::erase_if(imported->diagnostics, [&](const Diagnostic& warning) {
+      return known.contains(warning.message.english());
+    });
     remember(*imported);
     report::print_stderr("{}", format_diagnostics(*imported));
   }

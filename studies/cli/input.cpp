@@ -89,7 +89,7 @@ void check_import_options(const ImportOptions& options, const ImportResult* impo
       imported == nullptr ? InputFormat::topology : detect_format(imported->sources.front().text());
   const auto reject = [&](const char* option, const char* inputs) {
     throw report::UsageError(fmt::format("{} has no effect on {}; it applies to {}", option,
-                                         format_name(format).english, inputs));
+                                         format_name(format).english(), inputs));
   };
   if (format == InputFormat::kubernetes) return;
   if (options.node_count != 0) reject("--nodes", "Kubernetes manifests");

@@ -40,8 +40,8 @@ int report_not_markovian(const NotMarkovian& error, const LoadedInput& input) {
             ? ""
             : fmt::format(" and {} more", problem.process_names.size() - 1);
     diagnostics.add_error(problem.span,
-                          fmt::format("cannot be solved as a Markov chain: '{}'{}: {}",
-                                      problem.process_names.front(), more_text, problem.message));
+                          Message("cannot be solved as a Markov chain: '{}'{}: {}",
+                                  problem.process_names.front(), more_text, problem.message));
   }
   report::print_stderr(
       "{}", input.imported

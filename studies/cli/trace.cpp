@@ -49,21 +49,13 @@ std::string describe_phase_start(const TraceLine& line) {
   return {};
 }
 
-/// Fills in the English format string of `line`, and colours the text as good or bad news.
+/// Formats the sentence of `line`, and colours the text as good or bad news.
 std::string format_trace_message(const TraceLine& line, const report::AnsiStyle& style) {
   std::string text = line.is_effect_of_previous_event ? "  " : "";
-  std::size_t next_argument = 0;
-  for (std::size_t i = 0; i < line.format_string.size(); ++i) {
-    if (line.format_string.compare(i, 2, "{}") != 0) {
-      text += line.format_string[i];
-      continue;
-    }
-    const TraceLine::Argument& argument = line.arguments[next_argument++];
-    text += argument.duration_s ? report::format_duration(*argument.duration_s)
-            : argument.count    ? report::format_number(*argument.count)
-                                : argument.text;
-    ++i;
-  }
+  text += line.sentence.format({.format_figure = [](Message::Figure figure) {
+    return figure.unit == Message::Figure::Unit::seconds ? report::format_duration(figure.value)
+                                                         : report::format_number(figure.value);
+  }});
   if (const std::string phase = describe_phase_start(line); !phase.empty())
     text = "  " + line.subject + ": " + phase;
   text = report::strip_failure_domain_prefix(text);
@@ -85,7 +77,7 @@ void print_trace_line(const TraceLine& line, bool as_json, const report::AnsiSty
     Json out{{"t_s", line.t_s}, {"event", line.event_type}, {"name", line.subject}};
     if (!line.detail.empty()) out["detail"] = line.detail;
     fmt::print("{}\n", out.dump());
-  } else if (!line.format_string.empty()) {
+  } else if (!line.sentence.empty()) {
     fmt::print("{}  {}\n", style.faint(format_simulated_time(line.t_s)),
                format_trace_message(line, style));
   }

@@ -12,12 +12,14 @@ void ProblemCellTally::add(SourceSpan span, const SourceText& source) {
     first_line_numbers.push_back(source.position(span.begin).line);
 }
 
-void TableDiagnostics::add_error(SourceSpan span, std::string message, std::string hint) {
-  errors_.add_error(span, std::move(message), std::move(hint));
+void TableDiagnostics::add_error(SourceSpan span, const std::string& message,
+                                 const std::string& hint) {
+  errors_.add_error(span, verbatim(message), verbatim(hint));
 }
 
-void TableDiagnostics::add_warning(SourceSpan span, std::string message, std::string hint) {
-  warnings_.add_warning(span, std::move(message), std::move(hint));
+void TableDiagnostics::add_warning(SourceSpan span, const std::string& message,
+                                   const std::string& hint) {
+  warnings_.add_warning(span, verbatim(message), verbatim(hint));
 }
 
 void TableDiagnostics::add_warning(const ProblemCellTally& cells, const std::string& message,
@@ -43,9 +45,9 @@ void TableDiagnostics::add_error(const ProblemCellTally& cells, const std::strin
 void TableDiagnostics::add_all(const Diagnostics& others) {
   for (const Diagnostic& diagnostic : others.sorted()) {
     if (diagnostic.is_warning) {
-      add_warning(diagnostic.span, diagnostic.message, diagnostic.hint);
+      warnings_.add_warning(diagnostic.span, diagnostic.message, diagnostic.hint);
     } else {
-      add_error(diagnostic.span, diagnostic.message, diagnostic.hint);
+      errors_.add_error(diagnostic.span, diagnostic.message, diagnostic.hint);
     }
   }
 }

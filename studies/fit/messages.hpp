@@ -27,8 +27,8 @@ class TableDiagnostics {
  public:
   explicit TableDiagnostics(const SourceText& source) : source_(source) {}
 
-  void add_error(SourceSpan span, std::string message, std::string hint = {});
-  void add_warning(SourceSpan span, std::string message, std::string hint = {});
+  void add_error(SourceSpan span, const std::string& message, const std::string& hint = {});
+  void add_warning(SourceSpan span, const std::string& message, const std::string& hint = {});
   /// Adds the warning "<message>: lines 3, 4, 5 and 7 more", unless `cells` is empty.
   void add_warning(const ProblemCellTally& cells, const std::string& message,
                    const std::string& hint = {});

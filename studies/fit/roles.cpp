@@ -145,7 +145,7 @@ class ColumnRoleFinder {
       if (fold_text(columns_[i].name) == fold_text(name)) return i;
       names.push_back(columns_[i].name);
     }
-    diagnostics_.add_error(columns_[0].header_cell.span, fmt::format("no column named '{}'", name),
+    diagnostics_.add_error(columns_[0].header_cell.span, Message("no column named '{}'", name),
                            suggestion_for(name, names));
     return std::nullopt;
   }
@@ -260,9 +260,8 @@ class ColumnRoleFinder {
                              std::ranges::none_of(columns_, is_censoring_status);
     diagnostics_.add_warning(
         columns_[*begin].header_cell.span,
-        fmt::format("the periods from '{}' to '{}' are read as {}", columns_[*begin].name,
-                    columns_[*end].name,
-                    are_outages ? "outages, because they are short" : "lifetimes"),
+        Message("the periods from '{}' to '{}' are read as {}", columns_[*begin].name,
+                columns_[*end].name, are_outages ? "outages, because they are short" : "lifetimes"),
         are_outages ? "add --periods lifetimes if they are times to failure"
                     : "add --periods outages if they are times to repair");
     return are_outages;
@@ -345,7 +344,7 @@ class ColumnRoleFinder {
       if (options_.delayed_entry_column.empty()) return;
       diagnostics_.add_error(
           c.header_cell.span,
-          fmt::format("column '{}' cannot be used as the start of observation", c.name),
+          Message("column '{}' cannot be used as the start of observation", c.name),
           "the table needs lifetimes, and also installation dates if this column holds dates");
       return;
     }
@@ -361,9 +360,9 @@ class ColumnRoleFinder {
       if (has_assigned_role(i) || !may_be_entry) continue;
       diagnostics_.add_warning(
           c.header_cell.span,
-          fmt::format("column '{}' is not used, but may show when observation began", c.name),
+          Message("column '{}' is not used, but may show when observation began", c.name),
           is_number
-              ? fmt::format(
+              ? Message(
                     "add --entry {} if it is the age at the start of observation, or --entry none",
                     shell_quote(c.name))
               : "add a column named entry with the age at the start of observation, or add --entry "
@@ -460,14 +459,14 @@ class ColumnRoleFinder {
     const bool is_time_of_day = has_times_of_day(start_column) && has_times_of_day(end_column);
     diagnostics_.add_error(
         start_column.header_cell.span,
-        fmt::format(
+        Message(
             "columns '{}' and '{}' {}", start_column.name, end_column.name,
             is_time_of_day ? "contain times of day without dates" : "contain numbers, not dates"),
         is_time_of_day
             ? "write each time with its date, such as 2024-03-01 23:30"
-            : fmt::format("add --entry {} {} if they are ages; otherwise add a column with their "
-                          "difference, such as age_days",
-                          shell_quote(start_column.name), format_time_option_hint(end_column)));
+            : Message("add --entry {} {} if they are ages; otherwise add a column with their "
+                      "difference, such as age_days",
+                      shell_quote(start_column.name), format_time_option_hint(end_column)));
     return true;
   }
 
@@ -478,15 +477,13 @@ class ColumnRoleFinder {
       const CsvColumnProfile& b = columns_[candidates[i]];
       if (are_proportional(a, b)) continue;
       if (fold_text(a.name) == fold_text(b.name)) {
-        diagnostics_.add_error(b.header_cell.span,
-                               fmt::format("two columns are named '{}'", b.name),
+        diagnostics_.add_error(b.header_cell.span, Message("two columns are named '{}'", b.name),
                                "save each table in a separate file");
       } else {
         diagnostics_.add_error(
             b.header_cell.span,
-            fmt::format("cannot tell whether column '{}' or '{}' holds the lifetimes", a.name,
-                        b.name),
-            fmt::format("add {} or {}", format_time_option_hint(a), format_time_option_hint(b)));
+            Message("cannot tell whether column '{}' or '{}' holds the lifetimes", a.name, b.name),
+            Message("add {} or {}", format_time_option_hint(a), format_time_option_hint(b)));
       }
       return;
     }
@@ -515,7 +512,7 @@ class ColumnRoleFinder {
         columns_[0].header_cell.span, "found no column with lifetimes or repair times",
         hint.empty()
             ? "the table needs a column such as age_days, or installation and removal dates"
-            : hint);
+            : verbatim(hint));
   }
 
   // ---- Status columns ----
@@ -589,9 +586,9 @@ class ColumnRoleFinder {
       const std::string& used = columns_[*roles_.status].name;
       diagnostics_.add_warning(
           c.header_cell.span,
-          fmt::format("column '{}' looks like a second status column and is not used", c.name),
-          fmt::format("add --status {} to use it instead of {}", shell_quote(c.name),
-                      shell_quote(used)));
+          Message("column '{}' looks like a second status column and is not used", c.name),
+          Message("add --status {} to use it instead of {}", shell_quote(c.name),
+                  shell_quote(used)));
     }
     return false;
   }
@@ -605,9 +602,9 @@ class ColumnRoleFinder {
         !c.is_row_number && name_match_rank(ColumnRole::lifetime, c.name_words) == 0) {
       diagnostics_.add_error(
           c.header_cell.span,
-          fmt::format("column '{}' contains numbers instead of a status, so a row may not be a "
-                      "single lifetime",
-                      c.name),
+          Message("column '{}' contains numbers instead of a status, so a row may not be a "
+                  "single lifetime",
+                  c.name),
           "add --status none if each row is one failed unit; otherwise use one row per unit");
       return true;
     }
@@ -619,9 +616,9 @@ class ColumnRoleFinder {
         c.distinct_value_count <= kMaxDistinctStatusWords) {
       diagnostics_.add_warning(
           c.header_cell.span,
-          fmt::format("column '{}' is not used, but may show which units failed", c.name),
-          fmt::format("add --status {} --failed {} if only that value means a failure", name,
-                      shell_quote(c.first_non_status_cell_text)));
+          Message("column '{}' is not used, but may show which units failed", c.name),
+          Message("add --status {} --failed {} if only that value means a failure", name,
+                  shell_quote(c.first_non_status_cell_text)));
     }
     return false;
   }
@@ -641,11 +638,10 @@ class ColumnRoleFinder {
     }
     diagnostics_.add_error(
         candidates[0]->header_cell.span,
-        candidates.size() == 1
-            ? fmt::format("cannot tell whether column '{}' shows which units failed",
-                          candidates[0]->name)
-            : "cannot tell which column shows which units failed",
-        hint + " to use that column, or --status none if all units failed");
+        candidates.size() == 1 ? Message("cannot tell whether column '{}' shows which units failed",
+                                         candidates[0]->name)
+                               : "cannot tell which column shows which units failed",
+        Message("{} to use that column, or --status none if all units failed", hint));
   }
 
   const std::vector<CsvColumnProfile>& columns_;

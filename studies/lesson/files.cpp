@@ -68,16 +68,15 @@ LessonAssetLoader::LessonAssetLoader(const SourceText& source, const YamlValue* 
   if (embedded_files == nullptr) return;
   if (embedded_files->kind != YamlValue::Kind::map) {
     diagnostics.add_error(embedded_files->span,
-                          fmt::format("'files' is {}; expected a map of file names to contents",
-                                      embedded_files->describe()));
+                          Message("'files' is {}; expected a map of file names to contents",
+                                  embedded_files->describe()));
   }
   for (const auto& [name, value] : embedded_files->entries) {
     if (value.kind == YamlValue::Kind::scalar) continue;
     diagnostics.add_error(
         name.span,
-        fmt::format("file '{}' is {}; expected its contents as a string", name.text,
-                    value.describe()),
-        fmt::format("write {}: |; then put the contents on the indented lines below", name.text));
+        Message("file '{}' is {}; expected its contents as a string", name.text, value.describe()),
+        Message("write {}: |; then put the contents on the indented lines below", name.text));
   }
 }
 
@@ -111,8 +110,8 @@ LessonTopologyPtr LessonAssetLoader::load_design(const LocatedName& name) {
     const std::string suggestion = closest_name(stem, available_topology_names());
     diagnostics_.add_error(
         name.span,
-        fmt::format("topology '{}' was not found in the library or the lesson's folder", name.name),
-        suggestion.empty() ? "" : fmt::format("did you mean '{}'?", suggestion));
+        Message("topology '{}' was not found in the library or the lesson's folder", name.name),
+        suggestion.empty() ? "" : Message("did you mean '{}'?", suggestion));
     return nullptr;
   }
   if (embedded != nullptr && embedded->kind != YamlValue::Kind::scalar) return nullptr;
@@ -143,7 +142,7 @@ bool LessonAssetLoader::check_design(const LessonTopologyPtr& design, SourceSpan
   if (!design || design->topology) return design != nullptr;
   if (const auto unreported = unreported_design_errors_.extract(design.get())) {
     diagnostics_.add_error(reference_span,
-                           fmt::format("the topology '{}' has errors", design->file_name));
+                           Message("the topology '{}' has errors", design->file_name));
     design_errors_ += unreported.mapped();
   }
   return false;
@@ -153,7 +152,7 @@ std::optional<std::string> LessonAssetLoader::load_image(const std::string& name
   static const std::map<std::string, std::string> kImageSubtypes{
       {".png", "png"}, {".jpg", "jpeg"}, {".jpeg", "jpeg"}, {".gif", "gif"}, {".svg", "svg+xml"}};
   const auto reject = [&](const std::string& reason) {
-    diagnostics_.add_error(span, fmt::format("image '{}' {}", name, reason));
+    diagnostics_.add_error(span, Message("image '{}' {}", name, reason));
     return std::nullopt;
   };
   if (const YamlValue* const embedded = find_embedded_file(name)) {

@@ -15,7 +15,7 @@ struct Grade {
   LessonStepResult result = {};
   bool is_correct = false;
   // The next three members apply only to design exercises.
-  std::string load_error = {};  ///< first error in the submitted YAML; empty if it is valid
+  Message load_error = {};  ///< first error in the submitted YAML; empty if it is valid
   std::optional<DesignExerciseViolation> rule_violation = {};
   std::map<std::string, bool> is_met_by_goal =
       {};  ///< keys: "availability", "parts", "points", "price"

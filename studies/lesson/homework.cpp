@@ -105,8 +105,7 @@ HomeworkSubmission read_homework(const Lesson& lesson, const std::string& path) 
   if (diagnostics.empty() && s.text("tasks") != hash_tasks(lesson)) {
     diagnostics.add_error(
         s.at("lesson").value_span,
-        fmt::format("this homework does not match the steps or answers of lesson '{}'",
-                    lesson.title));
+        Message("this homework does not match the steps or answers of lesson '{}'", lesson.title));
   }
   HomeworkSubmission homework{s.has("name") ? s.text("name") : "",
                               std::vector<StudentStepAttempt>(lesson.steps.size())};

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "studies/lesson/lesson.hpp"
 #include "topologies/language/names.hpp"
@@ -30,15 +28,15 @@ void report_unknown_name(const Topology& topology, const LocatedName& name, Name
   for (const TopologyComponent& c : topology.components) {
     if (!c.has_network_role(NetworkRole::client)) add_unique(suggestions, c.declared_name());
   }
-  diagnostics.add_error(
-      name.span, fmt::format("topology '{}' has nothing named '{}'", topology.name, name.name),
-      suggestion_for(name.name, suggestions));
+  diagnostics.add_error(name.span,
+                        Message("topology '{}' has nothing named '{}'", topology.name, name.name),
+                        suggestion_for(name.name, suggestions));
 }
 
 std::vector<ComponentOrGroupRef> resolve_refs(const Topology& topology, const LocatedName& name,
                                               NameList suggestions, Diagnostics& diagnostics) {
   std::vector<ComponentOrGroupRef> refs;
-  std::string range_error;
+  Message range_error;
   const NameList expanded = expand_name_range(name.name, range_error);
   if (expanded.empty()) diagnostics.add_error(name.span, range_error);
   for (const TopologyGroup& group : topology.groups) add_unique(suggestions, group.declared_name());
@@ -67,8 +65,8 @@ std::string resolve_single_component(const Topology& topology, const LocatedName
     report_unknown_name(topology, name, {}, diagnostics);
   } else {
     diagnostics.add_error(
-        name.span, fmt::format("'{}' matches {} components; expected one", name.name, found.size()),
-        "write " + topology.components[found.front()].name);
+        name.span, Message("'{}' matches {} components; expected one", name.name, found.size()),
+        Message("write {}", topology.components[found.front()].name));
   }
   return {};
 }
@@ -88,7 +86,7 @@ NameList resolve_failure_targets(const Topology& topology, const std::vector<Loc
     }
     if (!is_handled) {
       diagnostics.add_error(name.span,
-                            fmt::format("'{}' is a client, and clients cannot fail", name.name));
+                            Message("'{}' is a client, and clients cannot fail", name.name));
     }
   }
   return targets;

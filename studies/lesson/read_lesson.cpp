@@ -4,8 +4,6 @@
 #include <filesystem>
 #include <stdexcept>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
@@ -46,9 +44,9 @@ void report_unquoted_commas(YamlValue& node, const SourceText& source, Diagnosti
     if (end == entry + 1 || entry->value.kind != YamlValue::Kind::scalar || entry->value.is_quoted)
       continue;
     const SourceSpan full_span{entry->value.span.begin, std::prev(end)->key.span.end};
-    diagnostics.add_error(
-        full_span, fmt::format("an unquoted comma cuts off the value of '{}'", entry->key.text),
-        "write " + double_quoted(source.text_at(full_span)));
+    diagnostics.add_error(full_span,
+                          Message("an unquoted comma cuts off the value of '{}'", entry->key.text),
+                          Message("write {}", double_quoted(source.text_at(full_span))));
     node.entries.erase(entry + 1, end);
   }
 }
@@ -140,8 +138,8 @@ class LessonStepReader {
       if (step_.action != StepAction::none) {
         diagnostics_.add_error(
             settings_.at(key).key_span,
-            fmt::format("a step can have only one action; expected '{}' or '{}', not both",
-                        action_yaml_key(step_.action), key),
+            Message("a step can have only one action; expected '{}' or '{}', not both",
+                    action_yaml_key(step_.action), key),
             "write two steps");
       }
       step_.action = action;
@@ -157,7 +155,7 @@ class LessonStepReader {
     for (const LocatedName& block : settings_.names("show")) {
       add_unique(step_.shown_result_blocks, block.name);
       if (contains(result_block_names(), block.name)) continue;
-      diagnostics_.add_error(block.span, fmt::format("the results have no block '{}'", block.name),
+      diagnostics_.add_error(block.span, Message("the results have no block '{}'", block.name),
                              suggestion_for(block.name, result_block_names()));
     }
   }
@@ -180,9 +178,9 @@ class LessonStepReader {
                                           *step_.comparison_or_solution_design->topology)
             .size() < topology_->services.size())
       return;
-    diagnostics_.add_error(
-        name.span, fmt::format("'{}' has no service '{}', so the topologies cannot be compared",
-                               name.name, topology_->services.front().name));
+    diagnostics_.add_error(name.span,
+                           Message("'{}' has no service '{}', so the topologies cannot be compared",
+                                   name.name, topology_->services.front().name));
   }
 
   void read_find_exercise_targets() {
@@ -205,7 +203,7 @@ class LessonStepReader {
                                                       : standard_key(key.text, KeyLevel::nested));
       if (!contains(keys, name)) {
         diagnostics_.add_error(
-            key.span, fmt::format("no component, group or service has a key '{}'", key.text),
+            key.span, Message("no component, group or service has a key '{}'", key.text),
             closest_name(key.text, keys).empty() ? "" : suggestion_for(key.text, keys));
       }
       return step_.goals.editable_keys.emplace_back(EditableKey{name});
@@ -222,8 +220,8 @@ class LessonStepReader {
       editable.max_value = high.value_or(0.0);
       if (low && high && *low <= *high) continue;
       diagnostics_.add_error(
-          range.span, fmt::format("'{}' is {}; expected a range such as 4h..24h or 1..3", key.text,
-                                  range.describe()));
+          range.span, Message("'{}' is {}; expected a range such as 4h..24h or 1..3", key.text,
+                              range.describe()));
     }
   }
 
@@ -244,9 +242,10 @@ class LessonStepReader {
         diagnostics_.add_ineffective_key_error(s, "budget", "the topology has no prices",
                                                "leave it out");
       } else if (s.at("budget").source_text.find(currency) == std::string::npos) {
-        diagnostics_.add_error(s.at("budget").value_span,
-                               "the budget must be in the topology's currency, " + currency,
-                               fmt::format("write {:.0f} {}", s.number("budget"), currency));
+        diagnostics_.add_error(
+            s.at("budget").value_span,
+            Message("the budget must be in the topology's currency, {}", currency),
+            Message("write {:.0f} {}", s.number("budget"), currency));
       }
     }
     if (s.has("may_change")) read_editable_keys(*node.find("may_change"));
@@ -261,7 +260,7 @@ class LessonStepReader {
     if (metric == nullptr) {
       if (settings_.has_or_invalid("judged_by")) return;
       diagnostics_.add_error(answer.at(key).key_span,
-                             fmt::format("'{}' has no effect without 'judged_by'", key),
+                             Message("'{}' has no effect without 'judged_by'", key),
                              "write judged_by: downtime, or right: true");
       return;
     }
@@ -274,7 +273,7 @@ class LessonStepReader {
     if (parsed.value) return;
     diagnostics_.add_error(
         answer.at(key).value_span,
-        fmt::format("'{}' is \"{}\"; expected {}", key, text, parsed.expected_description),
+        Message("'{}' is \"{}\"; expected {}", key, text, parsed.expected_description),
         parsed.hint);
   }
 
@@ -291,8 +290,8 @@ class LessonStepReader {
         !may_have_invalid_action_key()) {
       diagnostics_.add_error(
           settings_.at("judged_by").value_span,
-          fmt::format("'{}' is only available in a step with '{}'", step_.grading_metric,
-                      action_yaml_key(metric->producing_actions.front())));
+          Message("'{}' is only available in a step with '{}'", step_.grading_metric,
+                  action_yaml_key(metric->producing_actions.front())));
     }
     bool has_correct_answer = false;
     for (const TableEntry& entry : settings_.table("answers")) {
@@ -336,7 +335,7 @@ class LessonStepReader {
         check_images_and_placeholders("hints", {hint.text, hint.span});
       } else {
         diagnostics_.add_error(hint.span,
-                               fmt::format("a hint is {}; expected a string", hint.describe()),
+                               Message("a hint is {}; expected a string", hint.describe()),
                                "put it in quotes; an unquoted colon starts a map");
       }
     }
@@ -354,14 +353,14 @@ class LessonStepReader {
       if (key != "explanation") {
         if (metric == nullptr) continue;
         diagnostics_.add_error(text.span,
-                               fmt::format("{{{}}} has no value until the step has run", word),
+                               Message("{{{}}} has no value until the step has run", word),
                                "write it in the explanation");
       } else if (!contains(available_metrics, word) && !may_have_invalid_action_key()) {
         diagnostics_.add_error(
             text.span,
-            metric == nullptr ? fmt::format("{{{}}} is not a known metric", word)
-                              : fmt::format("{{{}}} is only available in a step with '{}'", word,
-                                            action_yaml_key(metric->producing_actions.front())),
+            metric == nullptr ? Message("{{{}}} is not a known metric", word)
+                              : Message("{{{}}} is only available in a step with '{}'", word,
+                                        action_yaml_key(metric->producing_actions.front())),
             available_metrics.empty() ? "" : suggestion_for(word, available_metrics));
       }
     }

@@ -61,7 +61,7 @@ struct OverloadCause {
 
 struct DesignAssessment {
   std::size_t design_index = 0;
-  std::string invalid_reason;  ///< empty if the design is valid
+  Message invalid_reason;  ///< empty if the design is valid
   std::uint64_t runs = 0;
   DesignVerdict verdict = DesignVerdict::undecided;
   Estimates estimates;

@@ -16,7 +16,7 @@ namespace nines {
 struct PlanScheduler::DesignState {
   std::size_t design_index = 0;
   std::unique_ptr<DesignResultAccumulator> result;  ///< null if the design is invalid
-  std::string invalid_reason;                       ///< empty if the design is valid
+  Message invalid_reason;                           ///< empty if the design is valid
   DesignVerdict verdict = DesignVerdict::undecided;
   double fixed_cost_per_year = 0.0;            ///< the yearly cost that is not random
   double yearly_fixed_cost_at_max_size = 0.0;  ///< yearly, if autoscaling buys every member it may

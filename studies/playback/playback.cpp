@@ -213,7 +213,7 @@ void Playback::perform_next_action() {
   action.is_notable = status_changes_.size() > action.status_change_count_before ||
                       action.kind != Action::Kind::event;
   for (std::size_t i = action.trace_size_before; i < trace_.size(); ++i) {
-    action.is_notable = action.is_notable || !trace_[i].format_string.empty();
+    action.is_notable = action.is_notable || !trace_[i].sentence.empty();
   }
   if (performed_action_count_ % kActionsPerCheckpoint == 0) save_checkpoint();
 }

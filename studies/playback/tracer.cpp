@@ -11,13 +11,23 @@ namespace nines {
 namespace {
 
 using Tone = TraceLine::Tone;
-using Argument = TraceLine::Argument;
+using Figure = Message::Figure;
 
-constexpr const char* kDetectionFormat = "{} detects that {} is down, {} after it failed";
+Figure duration(double seconds) { return {seconds, Figure::Unit::seconds}; }
 
-Argument text_argument(std::string text) { return {std::move(text), std::nullopt, std::nullopt}; }
-Argument duration_argument(double duration_s) { return {{}, duration_s, std::nullopt}; }
-Argument count_argument(double count) { return {{}, std::nullopt, count}; }
+Message describe_detection(const std::string& group, const std::string& member, double delay_s) {
+  return {"{} detects that {} is down, {} after it failed", group, member, duration(delay_s)};
+}
+
+/// Only the failure modes that nines adds have names with spaces, and only those are translated.
+Message describe_failure_mode(std::string_view name) {
+  if (name == kManualFaultMode) return "injected fault";
+  const std::size_t space = name.rfind(' ');
+  if (name.starts_with("experiment ")) return {"experiment {}", name.substr(name.find(' ') + 1)};
+  if (name.starts_with("mistake in ")) return {"mistake in {}", name.substr(space + 1)};
+  if (name.ends_with(" replaced")) return {"{} replaced", name.substr(0, space)};
+  return verbatim(name);
+}
 
 /// True if `signal` marks a bad release on a member. The trace shows only the errors that follow.
 bool is_bad_release_signal(const CompiledGroup& group, SignalId signal) {
@@ -58,42 +68,32 @@ bool awaits_fence_device(const CompiledGroup& group, const CompiledGroup::Member
          });
 }
 
-TraceLine detection_line(double t_s, const std::string& group, const std::string& member,
-                         double delay_s) {
-  return {t_s,
-          "detected",
-          member,
-          group,
-          Tone::plain,
-          true,
-          kDetectionFormat,
-          {text_argument(group), text_argument(member), duration_argument(delay_s)}};
-}
-
-/// Completes the `line` about a member that a load balancer adds or removes. `changed_at_s` is when
-/// the member last failed or recovered.
-void describe_rotation_change(TraceLine& line, bool is_added, bool is_usable,
-                              double& changed_at_s) {
-  const auto elapsed = duration_argument(line.t_s - changed_at_s);
+/// Describes that the load balancer of `group` adds or removes `member`. `changed_at_s` is when the
+/// member last failed or recovered.
+Message describe_rotation_change(const std::string& group, const std::string& member, double t_s,
+                                 bool is_added, bool is_usable, double& changed_at_s) {
+  const Figure elapsed = duration(t_s - changed_at_s);
   if (is_added) {
-    line.format_string = "{} puts {} back in rotation";
-    if (is_usable && changed_at_s > 0) {
-      line.format_string += ", after {}";
-      line.arguments.push_back(elapsed);
-    }
-  } else if (is_usable) {
-    changed_at_s = 0.0;  // false alarm: there is no recovery to measure a delay from
-    line.format_string = "{} takes {} out of rotation although it is healthy";
-  } else {
-    line.format_string = "{} takes {} out of rotation, {} after it failed";
-    line.arguments.push_back(elapsed);
+    return {{is_usable && changed_at_s > 0, "{} puts {} back in rotation, after {}",
+             "{} puts {} back in rotation"},
+            group,
+            member,
+            elapsed};
   }
+  if (!is_usable)
+    return {"{} takes {} out of rotation, {} after it failed", group, member, elapsed};
+  changed_at_s = 0.0;  // false alarm: there is no recovery to measure a delay from
+  return {"{} takes {} out of rotation although it is healthy", group, member};
 }
 
-const char* loss_format_string(bool is_writes, double amount) {
-  if (std::round(amount) == 1.0)
-    return is_writes ? "{} acknowledged write is lost in {}" : "{} session is lost in {}";
-  return is_writes ? "{} acknowledged writes are lost in {}" : "{} sessions are lost in {}";
+Message describe_loss(bool is_writes, double amount, const std::string& name) {
+  const Figure count{std::round(amount), Figure::Unit::count};
+  const bool is_one = count.value == 1.0;
+  if (!is_writes)
+    return {{is_one, "{} session is lost in {}", "{} sessions are lost in {}"}, count, name};
+  return {{is_one, "{} acknowledged write is lost in {}", "{} acknowledged writes are lost in {}"},
+          count,
+          name};
 }
 
 }  // namespace
@@ -137,27 +137,16 @@ void Tracer::on_event(double t_s, EventSourceId event, const StateView& after) {
     const ComponentId restarted = model.restartable_components[i - model.failure_modes.size()];
     const std::string& component = model.components[index(restarted)].name;
     if (has_power(restarted, after)) {  // otherwise it restarts when power returns
-      emit_line({t_s,
-                 "restarted",
-                 component,
-                 "",
-                 Tone::plain,
-                 false,
-                 "{} has restarted",
-                 {text_argument(component)}});
+      emit_line({t_s, "restarted", component, "", Tone::plain, false,
+                 Message("{} has restarted", component)});
     }
   } else {
     // A timer with no description gets no sentence in the trace; only its effects are shown.
-    const std::string& description =
+    const Message& description =
         model.timers[i - model.failure_modes.size() - model.restartable_components.size()]
             .description;
-    TraceLine line{t_s, "timer", model.event_source_name(event), description, Tone::plain, true,
-                   "",  {}};
-    if (!description.empty()) {
-      line.format_string = "{}";
-      line.arguments = {text_argument(description)};
-    }
-    emit_line(line);
+    emit_line({t_s, "timer", model.event_source_name(event), description.english(), Tone::plain,
+               true, description});
   }
   for (auto& [mode, failed] : mode_failed_) {
     const bool is_failed = after.has_failed(FailureModeId(static_cast<std::uint32_t>(mode)));
@@ -169,14 +158,9 @@ void Tracer::on_event(double t_s, EventSourceId event, const StateView& after) {
   for (MemberState& member : members_) trace_member_role_change(t_s, member, after);
   for (const auto& [loss, amount] : untraced_lost_writes_and_sessions_) {
     const auto& [is_writes, name] = loss;
-    emit_line({t_s,
-               is_writes ? "writes_lost" : "sessions_lost",
-               name,
-               fmt::format("{:.0f}", amount),
-               Tone::warning,
-               true,
-               loss_format_string(is_writes, amount),
-               {count_argument(std::round(amount)), text_argument(name)}});
+    emit_line({t_s, is_writes ? "writes_lost" : "sessions_lost", name,
+               fmt::format("{:.0f}", amount), Tone::warning, true,
+               describe_loss(is_writes, amount, name)});
   }
   untraced_lost_writes_and_sessions_.clear();
 }
@@ -188,50 +172,29 @@ void Tracer::on_signal_change(const ObserverRunView& snapshot, SignalId signal, 
     const std::string& name = system_->services[i].name;
     if (!up) {
       service_down_since_s_[i] = snapshot.time_s;
-      emit_line({snapshot.time_s,
-                 "service_down",
-                 name,
-                 "",
-                 Tone::bad,
-                 true,
-                 "service {} is down",
-                 {text_argument(name)}});
+      emit_line({snapshot.time_s, "service_down", name, "", Tone::bad, true,
+                 Message("service {} is down", name)});
     } else {
-      emit_line(
-          {snapshot.time_s,
-           "service_up",
-           name,
-           "",
-           Tone::good,
-           true,
-           "service {} is back up after {}",
-           {text_argument(name), duration_argument(snapshot.time_s - service_down_since_s_[i])}});
+      emit_line({snapshot.time_s, "service_up", name, "", Tone::good, true,
+                 Message("service {} is back up after {}", name,
+                         duration(snapshot.time_s - service_down_since_s_[i]))});
     }
   }
   for (const CompiledGroup& group : system_->groups) {
     if (group.failover_measures.no_split_brain == signal) {
-      emit_line({snapshot.time_s,
-                 up ? "split_brain_ends" : "split_brain",
-                 group.name,
-                 "",
-                 up ? Tone::plain : Tone::bad,
-                 true,
-                 up ? "{}: split brain is resolved" : "{}: split brain, two members are active",
-                 {text_argument(group.name)}});
+      emit_line(
+          {snapshot.time_s, up ? "split_brain_ends" : "split_brain", group.name, "",
+           up ? Tone::plain : Tone::bad, true,
+           Message({up, "{}: split brain is resolved", "{}: split brain, two members are active"},
+                   group.name)});
     }
     for (const auto& [wait, phase, deployment] : group.downtime_phases) {
       if (wait != signal || up || phase == DowntimePhase::detection ||
           phase == DowntimePhase::return_to_service)
         continue;
       if (is_bad_release_signal(group, signal)) continue;
-      emit_line({snapshot.time_s,
-                 "waits",
-                 group.name,
-                 key_of(phase),
-                 Tone::plain,
-                 true,
-                 "{}: {}",
-                 {text_argument(group.name), text_argument(label_of(phase))}});
+      emit_line({snapshot.time_s, "waits", group.name, key_of(phase), Tone::plain, true,
+                 Message("{}: {}", group.name, Message(label_of(phase)))});
     }
   }
 }
@@ -268,20 +231,18 @@ void Tracer::trace_failure_or_repair(double t_s, std::size_t i, const StateView&
       !fails && after.is_restarting(mode.component) && has_power(mode.component, after);
   const bool is_induced = origin == FailureOrigin::induced;
   const bool is_injected = name.starts_with("scripted") || name.starts_with("experiment ");
-  const char* const failure_format = !is_induced   ? "{} fails: {}"
-                                     : is_injected ? "{} fails: {} (fault injected)"
-                                                   : "{} fails: {} (triggered by another event)";
-  emit_line({t_s,
-             fails ? "fails" : "repaired",
-             component,
-             name,
-             fails ? Tone::warning : Tone::plain,
-             false,
-             fails      ? failure_format
-             : restarts ? "{} is repaired ({}) and restarts"
-                        : "{} is repaired ({})",
-             {text_argument(component),
-              text_argument(name == kManualFaultMode ? "injected fault" : name)}});
+  const Message mode_name = describe_failure_mode(name);
+  Message sentence({restarts, "{} is repaired ({}) and restarts", "{} is repaired ({})"}, component,
+                   mode_name);
+  if (fails && is_induced) {
+    sentence = Message(
+        {is_injected, "{} fails: {} (fault injected)", "{} fails: {} (triggered by another event)"},
+        component, mode_name);
+  } else if (fails) {
+    sentence = Message("{} fails: {}", component, mode_name);
+  }
+  emit_line({t_s, fails ? "fails" : "repaired", component, name,
+             fails ? Tone::warning : Tone::plain, false, sentence});
 }
 
 void Tracer::trace_host_change(double t_s, GuestState& g, const StateView& state) const {
@@ -292,34 +253,27 @@ void Tracer::trace_host_change(double t_s, GuestState& g, const StateView& state
     return;
   }
   if (host == old_host) return;
-  const Argument name = text_argument(g.guest->name);
+  const std::string& name = g.guest->name;
   if (host == nullptr) {
     const bool is_draining =
         old_host->not_leaving != kNone<SignalId> && !state.value(old_host->not_leaving);
     if (!is_draining && !state.value(old_host->usable)) return;  // the eviction has its own line
-    emit_line({t_s,
-               "leaves_host",
-               name.text,
-               old_host->name,
-               Tone::plain,
-               true,
-               "{} leaves {}",
-               {name, text_argument(old_host->name)}});
+    emit_line({t_s, "leaves_host", name, old_host->name, Tone::plain, true,
+               Message("{} leaves {}", name, old_host->name)});
     return;
   }
   TraceLine line{t_s,
                  "placed",
-                 name.text,
+                 name,
                  host->name,
                  Tone::plain,
                  true,
-                 "{} is placed on {}",
-                 {name, text_argument(host->name)}};
+                 Message("{} is placed on {}", name, host->name)};
   const CompiledComponent* const from = std::exchange(g.last_host, host);
   if (from != nullptr && from != host) {
-    line.format_string = state.value(g.guest->started_on_host) ? "{} migrates live from {} to {}"
-                                                               : "{} moves from {} to {}";
-    line.arguments = {name, text_argument(from->name), text_argument(host->name)};
+    line.sentence = Message({state.value(g.guest->started_on_host),
+                             "{} migrates live from {} to {}", "{} moves from {} to {}"},
+                            name, from->name, host->name);
   }
   emit_line(line);
 }
@@ -338,54 +292,54 @@ void Tracer::trace_member_role_change(double t_s, MemberState& m, const StateVie
   const bool active = state.variable(m.member->active) != 0;
   const bool was_awaiting_fence = m.is_awaiting_fence;
   m.is_awaiting_fence = active && awaits_fence_device(*m.group, *m.member, state);
-  if (m.is_awaiting_fence && !was_awaiting_fence)
-    emit_line(detection_line(t_s, m.group->name, m.member->name(), t_s - m.usability_changed_at_s));
+  const std::string& name = m.member->name();
+  const std::string& group = m.group->name;
+  if (m.is_awaiting_fence && !was_awaiting_fence) {
+    emit_line({t_s, "detected", name, group, Tone::plain, true,
+               describe_detection(group, name, t_s - m.usability_changed_at_s)});
+  }
   if (active == m.is_active) return;
   m.is_active = active;
   // Skip members that scaling adds or removes: the scaling decision has its own trace line.
   const bool is_absent = is_signal_off(*m.member, &CompiledComponent::is_provisioned, state);
   if (std::exchange(m.is_scaled_in, is_absent) || is_absent) return;
-  const Argument name = text_argument(m.member->name());
-  const Argument group = text_argument(m.group->name);
-  const Argument elapsed = duration_argument(t_s - m.usability_changed_at_s);
+  emit_line({t_s, active ? "becomes_active" : "becomes_inactive", name, group, Tone::plain, true,
+             describe_role_change(t_s, m, was_awaiting_fence, state)});
+}
+
+Message Tracer::describe_role_change(double t_s, MemberState& m, bool was_awaiting_fence,
+                                     const StateView& state) {
+  const std::string& name = m.member->name();
+  const std::string& group = m.group->name;
   // A group without roles only tracks which members are in rotation.
   const bool has_roles = m.group->roles.active_count > 0;
   const bool is_elected = has_roles && m.group->failover_measures.monitored.empty();
-  TraceLine line{t_s,         active ? "becomes_active" : "becomes_inactive",
-                 name.text,   group.text,
-                 Tone::plain, true,
-                 "",          {name, group}};
-  if (has_roles && active) {
-    line.format_string = is_elected ? "{} becomes the leader of {}" : "{} becomes active in {}";
-    if (const auto vacancy = failed_role_holder_by_group_.find(m.group);
-        vacancy != failed_role_holder_by_group_.end()) {
-      line.format_string += ", {} after {} failed";
-      line.arguments.push_back(duration_argument(t_s - vacancy->second.second));
-      line.arguments.push_back(text_argument(vacancy->second.first));
-      failed_role_holder_by_group_.erase(vacancy);
-    }
-  } else if (is_leaving && !active) {
-    line.format_string = has_roles ? "{} hands over its role in {} (planned switchover)"
-                                   : "{} takes {} out of rotation for maintenance";
-    if (!has_roles) line.arguments = {group, name};
-  } else if (is_elected) {
-    line.format_string = "{} is no longer the leader of {}";
-  } else if (was_awaiting_fence ||
-             (m.usability_changed_at_s == t_s && m.group->roles.has_fencing)) {
-    line.format_string = "{} is fenced (powered off) by {}";
-  } else if (has_roles && (usable || m.usability_changed_at_s == t_s)) {
-    line.format_string = "{} steps down in {}";
-  } else if (lacks_only_a_dependency(*m.member, state)) {
-    line.format_string = "{} stops using {}, which has lost a dependency";
-    line.arguments = {group, name};
-  } else if (has_roles) {
-    line.format_string = kDetectionFormat;
-    line.arguments = {group, name, elapsed};
-  } else {
-    line.arguments = {group, name};
-    describe_rotation_change(line, active, usable, m.usability_changed_at_s);
+  if (has_roles && m.is_active) {
+    const auto vacancy = failed_role_holder_by_group_.extract(m.group);
+    if (!vacancy)
+      return {{is_elected, "{} becomes the leader of {}", "{} becomes active in {}"}, name, group};
+    const auto& [holder, failed_at_s] = vacancy.mapped();
+    return {{is_elected, "{} becomes the leader of {}, {} after {} failed",
+             "{} becomes active in {}, {} after {} failed"},
+            name,
+            group,
+            duration(t_s - failed_at_s),
+            holder};
   }
-  emit_line(line);
+  if (!m.is_active && is_signal_off(*m.member, &CompiledComponent::not_leaving, state)) {
+    return has_roles ? Message("{} hands over its role in {} (planned switchover)", name, group)
+                     : Message("{} takes {} out of rotation for maintenance", group, name);
+  }
+  if (is_elected) return {"{} is no longer the leader of {}", name, group};
+  const bool has_just_changed = m.usability_changed_at_s == t_s;
+  if (was_awaiting_fence || (has_just_changed && m.group->roles.has_fencing))
+    return {"{} is fenced (powered off) by {}", name, group};
+  if (has_roles && (m.is_usable || has_just_changed)) return {"{} steps down in {}", name, group};
+  if (lacks_only_a_dependency(*m.member, state))
+    return {"{} stops using {}, which has lost a dependency", group, name};
+  if (has_roles) return describe_detection(group, name, t_s - m.usability_changed_at_s);
+  return describe_rotation_change(group, name, t_s, m.is_active, m.is_usable,
+                                  m.usability_changed_at_s);
 }
 
 }  // namespace nines

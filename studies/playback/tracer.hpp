@@ -3,7 +3,7 @@
 
 #include <functional>
 #include <map>
-#include <optional>
+
 #include <string>
 #include <utility>
 #include <vector>
@@ -13,22 +13,17 @@
 
 namespace nines {
 
-/// One sentence of a trace. The arguments are kept apart, so that the sentence can be translated.
+/// One sentence of a trace.
 struct TraceLine {
   enum class Tone : unsigned char { plain, good, warning, bad };
-  struct Argument {
-    std::string text;  ///< a name; used if neither optional is set
-    std::optional<double> duration_s;
-    std::optional<double> count;
-  };
+
   double t_s = 0.0;
   std::string event_type;  ///< machine-readable type, such as "fails" or "service_down"
   std::string subject;     ///< name of the component, group or service
   std::string detail;      ///< for example the mode of a failure, or the group of a role
   Tone tone = Tone::plain;
   bool is_effect_of_previous_event = false;  ///< shown indented in the trace
-  std::string format_string;  ///< English, with a {} per argument; empty: not shown to users
-  std::vector<Argument> arguments;
+  Message sentence;  ///< durations and counts are `Message::Figure`s; empty: not shown to users
 };
 
 /// Reports each event of a run to a listener. Copy the tracer together with the state of the run to
@@ -64,6 +59,9 @@ class Tracer final : public EventObserver, public Observer {
   void trace_failure_or_repair(double t_s, std::size_t mode, const StateView& after,
                                FailureOrigin origin);
   void trace_member_role_change(double t_s, MemberState& m, const StateView& state);
+  /// Describes the change that made `m.is_active` what it is now.
+  Message describe_role_change(double t_s, MemberState& m, bool was_awaiting_fence,
+                               const StateView& state);
   void trace_host_change(double t_s, GuestState& g, const StateView& state) const;
   void emit_line(const TraceLine& line) const { listener_(line); }
 

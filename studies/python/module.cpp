@@ -150,8 +150,7 @@ class PyTopology {
       const auto text = key.cast<std::string>();
       const auto [paths, error, is_outside_range] = find_document_paths(root, text);
       if (paths.empty()) {
-        throw std::invalid_argument(error.message +
-                                    (error.hint.empty() ? "" : "\nhint: " + error.hint));
+        throw Error<std::invalid_argument>(error.message, error.hint);
       }
       for (const DocumentPath& path : paths) apply_changes({{path.keys, to_yaml(value), {}}}, root);
     }

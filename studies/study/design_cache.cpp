@@ -11,16 +11,15 @@
 
 namespace nines {
 
-std::string summarise_errors(const LoadResult& loaded) {
-  std::string reason = loaded.errors.front().message;
+Message summarise_errors(const LoadResult& loaded) {
+  Message reason = loaded.errors.front().message;
   const auto worst =
       loaded.is_down_when_healthy ? find_bottleneck(*loaded.partial_topology, 0.0) : std::nullopt;
   if (worst && worst->load_per_s > worst->capacity_per_s) {
-    reason = "overloaded even with no failures: " + worst->describe();
+    reason = Message("overloaded even with no failures: {}", worst->describe());
   }
   const std::size_t more_errors = loaded.errors.size() - 1;
-  if (more_errors > 0) reason += fmt::format(", and {} more", more_errors);
-  return reason;
+  return more_errors > 0 ? Message("{}, and {} more", reason, more_errors) : reason;
 }
 
 LazilyCompiledTopologyPtr DesignCache::load_design(std::size_t design) const {
@@ -36,7 +35,7 @@ LazilyCompiledTopologyPtr DesignCache::load_design(std::size_t design) const {
        services_missing_from_alternative(base_topology(), *loaded.topology)) {
     const std::string reason =
         fmt::format("it has no service '{}', unlike the other designs", missing);
-    throw InvalidDesignError(reason, fmt::format("{}: {}", name, reason));
+    throw InvalidDesignError(verbatim(reason), fmt::format("{}: {}", name, reason));
   }
   return filter_topology_events(loaded.topology, study().event_selection);
 }

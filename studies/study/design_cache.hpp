@@ -25,23 +25,23 @@ struct CompiledDesign {
 /// Thrown for a design that is not a valid topology, or that cannot be simulated.
 class InvalidDesignError : public std::invalid_argument {
  public:
-  InvalidDesignError(std::string reason, const std::string& full_message,
+  InvalidDesignError(Message reason, const std::string& full_message,
                      bool is_never_available = false)
       : std::invalid_argument(full_message),
         reason_(std::move(reason)),
         is_never_available_(is_never_available) {}
   /// Returns the reason in one line, without the name of the design.
-  const std::string& reason() const { return reason_; }
+  const Message& reason() const { return reason_; }
   /// True if the only error is that a service is down even with all components up.
   bool is_never_available() const { return is_never_available_; }
 
  private:
-  std::string reason_;
+  Message reason_;
   bool is_never_available_;
 };
 
 /// Returns one line that says why a document is not a valid topology.
-std::string summarise_errors(const LoadResult& loaded);
+Message summarise_errors(const LoadResult& loaded);
 
 /// Compiles each design on first use, and shares it while it is in use. Thread-safe. The study must
 /// outlive the cache.

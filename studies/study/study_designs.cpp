@@ -36,7 +36,7 @@ std::vector<std::string> removed_names(const std::vector<DocumentChange>& change
       if (!other.rename_last_key_to.empty() && other.path == change.path)
         key = other.rename_last_key_to;
     }
-    std::string problem;
+    Message problem;
     for (const std::string& name : expand_name_range(key, problem)) {
       names.push_back(change.path.front() + "." + name);
     }
@@ -209,12 +209,12 @@ std::optional<Diagnostic> find_non_capacity_design_error(const Study& study, con
                               &Diagnostic::message) > 0;
   };
   // A per-member list of the wrong length is an input error, even if another member count fits it.
-  const bool is_list_length_error = error->message.find(" number") != std::string::npos;
+  const bool is_list_length_error = error->message.english().find(" number") != std::string::npos;
   if (!is_list_length_error && is_valid_with_other_component_count(study, base, design))
     return std::nullopt;
   Diagnostic diagnostic{study.factors.empty() ? SourceSpan{} : study.factors.front().span,
-                        fmt::format("design {} ({}) is not a valid topology: {}", design + 1,
-                                    study.design_label(design), error->message),
+                        Message("design {} ({}) is not a valid topology: {}", design + 1,
+                                study.design_label(design), error->message),
                         error->hint};
   std::size_t next = 0;
   for (std::size_t f = 0; f < study.factors.size(); ++f) {
@@ -229,7 +229,8 @@ std::optional<Diagnostic> find_non_capacity_design_error(const Study& study, con
       const bool is_in_factor = change.rename_last_key_to.empty() &&
                                 !(change.path.size() == 2 && change.path[0] == "types");
       diagnostic.span = is_in_factor ? change.value.span : factor.span;
-      if (error->message.find(change.value.text) != std::string::npos && !change.value.text.empty())
+      if (error->message.english().find(change.value.text) != std::string::npos &&
+          !change.value.text.empty())
         return diagnostic;
     }
   }

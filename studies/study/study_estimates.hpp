@@ -13,7 +13,7 @@ namespace nines {
 struct EstimatedDesign {
   std::size_t index = 0;  ///< zero-based index in the study
   std::uint64_t runs = 0;
-  std::string invalid_reason;  ///< empty if the design is valid
+  Message invalid_reason;  ///< empty if the design is valid
   std::string
       other_simulator_versions;  ///< empty if only this version of nines simulated the design
   bool is_complete = false;

@@ -66,10 +66,9 @@ LoadedStudy load_study_file(const std::string& path) {
     if (is_bare_name && !std::filesystem::exists(resolved_path, error)) {
       resolved_path = library_topology_path(topology->text);
       if (resolved_path.empty()) {
-        diagnostics.add_error(
-            topology->span,
-            fmt::format("no file or bundled topology is named '{}'", topology->text),
-            suggestion_for(topology->text, library_topology_names()));
+        diagnostics.add_error(topology->span,
+                              Message("no file or bundled topology is named '{}'", topology->text),
+                              suggestion_for(topology->text, library_topology_names()));
       }
     }
     if (!resolved_path.empty()) {
@@ -80,7 +79,7 @@ LoadedStudy load_study_file(const std::string& path) {
             std::filesystem::absolute(resolved_path).parent_path().string();
       } catch (const std::runtime_error& failure) {
         diagnostics.add_error(topology->span,
-                              fmt::format("the topology cannot be read: {}", failure.what()));
+                              Message("the topology cannot be read: {}", failure.what()));
       }
     }
   }
@@ -91,7 +90,7 @@ LoadedStudy load_study_file(const std::string& path) {
     } catch (const std::runtime_error& failure) {
       texts.catalogue_path.clear();
       diagnostics.add_error(catalogue->span,
-                            fmt::format("the catalogue cannot be read: {}", failure.what()));
+                            Message("the catalogue cannot be read: {}", failure.what()));
     }
   }
   if (!diagnostics.empty()) {
@@ -118,7 +117,7 @@ LoadedStudy load_study(StudySourceTexts texts, std::optional<LoadResult> base) {
       diagnostics.add_error(root.span,
                             root.kind == YamlValue::Kind::null
                                 ? "the file is empty; expected a study"
-                                : fmt::format("the file is {}; expected a study", root.describe()),
+                                : Message("the file is {}; expected a study", root.describe()),
                             "begin with 'nines-study: 1' and see `nines schema --study`");
     }
     loaded.diagnostics = diagnostics.sorted();

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <map>
 
-#include <fmt/format.h>
-
 #include "topologies/language/standard_spellings.hpp"
 
 namespace nines {
@@ -77,7 +75,7 @@ class InputValueCollector {
       }
       warnings_.add_warning(
           key.span,
-          fmt::format("'source' refers to '{}', which is not a key in the same map", key.text),
+          Message("'source' refers to '{}', which is not a key in the same map", key.text),
           keys.empty() ? "" : suggestion_for(key.text, keys));
     }
   }

@@ -8,8 +8,6 @@
 
 #include <dlfcn.h>
 
-#include <fmt/format.h>
-
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines {
@@ -98,9 +96,9 @@ std::string resolve_topology_path(const std::string& path_or_name) {
   if (!is_bare_name || std::filesystem::exists(path_or_name, error)) return path_or_name;
   std::string path = library_topology_path(path_or_name);
   if (!path.empty()) return path;
-  throw std::runtime_error(fmt::format("no file or bundled topology is named '{}'\nhint: {}",
-                                       path_or_name,
-                                       suggestion_for(path_or_name, library_topology_names())));
+  throw Error<std::runtime_error>(
+      Message("no file or bundled topology is named '{}'", path_or_name),
+      suggestion_for(path_or_name, library_topology_names()));
 }
 
 }  // namespace nines

@@ -22,7 +22,7 @@ std::vector<PartsCatalogueEntry> parse_catalogue() {
     part.inputs = collect_inputs(keys, component_type_schema(), "parts." + name.text, errors);
     part.definition = std::move(keys);
   }
-  CHECK(errors.empty(), "parts.yaml: {}", errors.sorted().front().message);
+  CHECK(errors.empty(), "parts.yaml: {}", errors.sorted().front().message.english());
   return parts;
 }
 

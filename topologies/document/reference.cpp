@@ -42,7 +42,7 @@ std::string format_aliases(const MapSchema& schema, const Parameter& parameter) 
 /// Returns the description of a key's value, with the keywords of "one of a, b or c" in backquotes.
 std::string format_expected_value(const Parameter& parameter) {
   const std::string prefix = "one of ";
-  std::string text = describe_expected_value(parameter);
+  std::string text = describe_expected_value(parameter).english();
   if (!text.starts_with(prefix)) return text;
   std::string out = prefix + "`";
   for (std::size_t i = prefix.size(); i < text.size(); ++i) {

@@ -153,7 +153,7 @@ class YamlWriter {
       return text;
     }
     const FileReader read_cached = [&](const std::string& name,
-                                       std::string&) -> std::optional<std::string> {
+                                       Message&) -> std::optional<std::string> {
       const auto it = files_.contents.find(name);
       return it == files_.contents.end() ? std::nullopt : std::optional(*it->second);
     };

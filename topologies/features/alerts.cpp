@@ -9,8 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/operators/alerts.hpp"
 #include "topologies/features/crews.hpp"
 #include "topologies/features/hints.hpp"
@@ -92,9 +90,9 @@ void warn_about_scrape_gaps(const TopologyAlert& alert, Diagnostics& diagnostics
   const AlertSpec& s = alert.spec;
   if (!sample_expires_before_next_scrape(s) || alert_pending_duration_s(s) < *s.lookback_s) return;
   diagnostics.add_warning(s.pending_s.value_span,
-                          fmt::format("alert '{}' never fires: each sample goes stale before the "
-                                      "next scrape, which resets the 'for' timer",
-                                      alert.name),
+                          Message("alert '{}' never fires: each sample goes stale before the "
+                                  "next scrape, which resets the 'for' timer",
+                                  alert.name),
                           "write scrape: 1min");
 }
 
@@ -124,8 +122,8 @@ bool can_have_replication_lag(const TopologyGroup& group) {
 }
 
 /// Returns a hint to add a workload to `name`, or to watch a group that has `metric`.
-std::string missing_metric_hint(const Topology& topology, const std::string& name,
-                                const AlertSpec& alert, const SpecKey& metric) {
+Message missing_metric_hint(const Topology& topology, const std::string& name,
+                            const AlertSpec& alert, const SpecKey& metric) {
   const bool needs_group = watches_group_metric(alert, metric);
   const bool is_lag = &metric == &alert.lag_above_s;
   std::vector<std::string> groups;
@@ -141,7 +139,7 @@ std::string missing_metric_hint(const Topology& topology, const std::string& nam
     if (!needs_group && service.name == name)
       return hint_to_add_workload(service, "reads", "100/s");
   }
-  return needs_group ? suggestion_for(name, groups) : std::string();
+  return needs_group ? suggestion_for(name, groups) : Message();
 }
 
 /// Reports a watched component whose failure also takes the alert down, and so goes undetected.
@@ -156,10 +154,10 @@ void check_alert_dependencies(const Topology& topology, const TopologyAlert& ale
       const std::string name = component.declared_name();
       diagnostics.add_error(
           alert.spec.depends_on.value_span,
-          fmt::format("alert '{}' cannot report a failure of '{}' because that failure also takes "
-                      "the alert down, so it would never be noticed",
-                      alert.name, name),
-          fmt::format("write notices_after: 1d in crew '{}'", crew));
+          Message("alert '{}' cannot report a failure of '{}' because that failure also takes "
+                  "the alert down, so it would never be noticed",
+                  alert.name, name),
+          Message("write notices_after: 1d in crew '{}'", crew));
       return;
     }
   }
@@ -181,13 +179,15 @@ void check_alert_metric(const Topology& topology, const TopologyAlert& alert,
     has_metric = service.name == name.name && service.has_workload();
   }
   if (has_metric) return;
-  diagnostics.add_error(name.span,
-                        fmt::format("'{}' applies only to {}, and '{}' is not one", metric.key_name,
-                                    is_lag        ? "a group whose members can have replication lag"
-                                    : needs_group ? "a group with a workload"
-                                                  : "a service with a workload",
-                                    name.name),
-                        missing_metric_hint(topology, name.name, alert.spec, metric));
+  diagnostics.add_error(
+      name.span,
+      Message({is_lag,
+               "'{}' applies only to a group whose members can have replication lag, and '{}' is "
+               "not one",
+               {needs_group, "'{}' applies only to a group with a workload, and '{}' is not one",
+                "'{}' applies only to a service with a workload, and '{}' is not one"}},
+              metric.key_name, name.name),
+      missing_metric_hint(topology, name.name, alert.spec, metric));
 }
 
 void read_alert(Topology& topology, const ResolvedEntry& entry, NameResolver& names,
@@ -206,8 +206,8 @@ void read_alert(Topology& topology, const ResolvedEntry& entry, NameResolver& na
        SpecKeys{s.latency_above_s, s.failing_above, s.utilisation_above, s.lag_above_s}) {
     if (!key) continue;
     if (metric != nullptr) {
-      diagnostics.add_error(
-          key.key_span, fmt::format("alert '{}' has both '{}' and '{}'; expected only one of them",
+      diagnostics.add_error(key.key_span,
+                            Message("alert '{}' has both '{}' and '{}'; expected only one of them",
                                     alert.name, metric->key_name, key.key_name));
     }
     metric = &key;
@@ -238,7 +238,7 @@ void read_alert(Topology& topology, const ResolvedEntry& entry, NameResolver& na
     check_alert_dependencies(topology, alert, crew, diagnostics);
   if (s.timeout_s.is_explicit() && *s.timeout_s > *s.scrape_s) {
     diagnostics.add_error(s.timeout_s.value_span, "'timeout' is longer than 'scrape'",
-                          "write " + s.scrape_s.text);
+                          Message("write {}", s.scrape_s.text));
   }
   if (s.false_alarms && !(s.false_alarms->mean() > 0)) {
     diagnostics.add_error(s.false_alarms.value_span, "'false_alarms' is 0; expected more than 0");
@@ -264,9 +264,8 @@ void read_alerts(Topology& topology, NameResolver& names, Diagnostics& diagnosti
     if (alerted_crews.contains(crew.name)) continue;
     diagnostics.add_ineffective_key_error(
         s.notices_after,
-        fmt::format(
-            "no alert pages crew '{}', so it is assumed to notice every failure immediately",
-            crew.name));
+        Message("no alert pages crew '{}', so it is assumed to notice every failure immediately",
+                crew.name));
   }
 }
 
@@ -296,10 +295,9 @@ void warn_about_alerts(const Topology& topology, Diagnostics& diagnostics) {
       const std::string name = topology.components[c].declared_name();
       diagnostics.add_warning(
           first->alert->span,
-          fmt::format(
-              "a failure of '{}' may go unnoticed: on its own, it may not trigger alert '{}'", name,
-              first->alert->name),
-          fmt::format("write notices_after: 1d in crew '{}'", crew.name));
+          Message("a failure of '{}' may go unnoticed: on its own, it may not trigger alert '{}'",
+                  name, first->alert->name),
+          Message("write notices_after: 1d in crew '{}'", crew.name));
       break;
     }
   }

@@ -8,8 +8,6 @@
 #include <utility>
 #include <variant>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/failures/replacement.hpp"
 #include "topologies/document/document.hpp"
 
@@ -30,17 +28,16 @@ void check_depreciation_keys(const CostSpec& cost, const Field<double>& price,
                              Diagnostics& diagnostics) {
   if (!price.has_value_or_is_invalid()) {
     for (const SpecKey& key : SpecKeys{cost.lifetime_s, cost.salvage})
-      diagnostics.add_ineffective_key_error(key, fmt::format("'{}' is not set", price.key_name));
+      diagnostics.add_ineffective_key_error(key, Message("'{}' is not set", price.key_name));
   } else if (price && cost.salvage.value_or(0.0) > *price) {
     diagnostics.add_error(cost.salvage.value_span,
-                          fmt::format("'salvage' is {}; expected at most the purchase price, {}",
-                                      cost.salvage.text, price.text));
+                          Message("'salvage' is {}; expected at most the purchase price, {}",
+                                  cost.salvage.text, price.text));
   }
   // Each replacement is an event, so a mistyped unit would make a run endless.
   if (cost.lifetime_s && *cost.lifetime_s < kMinPartLifetime_s) {
-    diagnostics.add_error(
-        cost.lifetime_s.value_span,
-        fmt::format("'lifetime' is {}; expected at least 1d", cost.lifetime_s.text));
+    diagnostics.add_error(cost.lifetime_s.value_span,
+                          Message("'lifetime' is {}; expected at least 1d", cost.lifetime_s.text));
   }
 }
 
@@ -119,7 +116,7 @@ void resolve_currency(Topology& topology, Diagnostics& diagnostics) {
     if (first_currency == currency) return;
     diagnostics.add_error(
         setting.value_span,
-        fmt::format(
+        Message(
             "'{}' is in {}, but earlier prices are in {}; all prices must use the same currency",
             key, currency, first_currency));
   });

@@ -2,8 +2,6 @@
 
 #include <map>
 
-#include <fmt/format.h>
-
 namespace nines {
 namespace {
 
@@ -25,16 +23,16 @@ void check_crew_settings(const TopologyCrew& crew, Diagnostics& diagnostics) {
   if (s.spares && !queues) {
     diagnostics.add_error(
         s.discipline.value_span,
-        fmt::format("'spares' cannot be combined with 'discipline: {}'", s.discipline.text),
+        Message("'spares' cannot be combined with 'discipline: {}'", s.discipline.text),
         "write fcfs or priority");
   }
   const bool has_order = !s.discipline || (*s.discipline != QueueDiscipline::random &&
                                            *s.discipline != QueueDiscipline::shared);
   if (crew.is_paged_or_has_non_repair_tasks && !has_order) {
     diagnostics.add_error(s.discipline.value_span,
-                          fmt::format("'discipline: {}' cannot be used for a crew that is on call "
-                                      "or has tasks other than repairs",
-                                      s.discipline.text),
+                          Message("'discipline: {}' cannot be used for a crew that is on call "
+                                  "or has tasks other than repairs",
+                                  s.discipline.text),
                           "write fcfs or priority");
   }
 }
@@ -77,8 +75,8 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
   for (const LocatedName& crew : uses) {
     if (crews.count(crew.name) != 0) continue;
     diagnostics.add_error(
-        crew.span, fmt::format("no crew is named '{}'", crew.name),
-        names.empty() ? fmt::format("write crews: {{{}: {{size: 1}}}} in the topology", crew.name)
+        crew.span, Message("no crew is named '{}'", crew.name),
+        names.empty() ? Message("write crews: {{{}: {{size: 1}}}} in the topology", crew.name)
                       : suggestion_for(crew.name, names));
   }
   for (const TopologyComponent& component : topology.components) {
@@ -89,7 +87,7 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
       const LocatedName& name = *repair.crew;
       const auto it = crews.find(name.name);
       if (it == crews.end()) {
-        diagnostics.add_error(name.span, fmt::format("no crew is named '{}'", name.name),
+        diagnostics.add_error(name.span, Message("no crew is named '{}'", name.name),
                               suggestion_for(name.name, names));
         continue;
       }
@@ -98,9 +96,9 @@ void check_crews(const Topology& topology, Diagnostics& diagnostics) {
       if (discipline != QueueDiscipline::priority && discipline != QueueDiscipline::preemptive) {
         diagnostics.add_ineffective_key_error(
             repair.priority,
-            fmt::format("the discipline of crew '{}' is {}", name.name,
-                        it->second->spec.discipline.text),
-            fmt::format("write discipline: priority in crew '{}'", name.name));
+            Message("the discipline of crew '{}' is {}", name.name,
+                    it->second->spec.discipline.text),
+            Message("write discipline: priority in crew '{}'", name.name));
       }
     }
   }

@@ -7,8 +7,6 @@
 #include <string>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "topologies/features/hints.hpp"
 
 namespace nines {
@@ -27,7 +25,7 @@ class DependencyCycleChecker {
   }
 
  private:
-  void report(ComponentOrGroupRef ref, std::string message) {
+  void report(ComponentOrGroupRef ref, Message message) {
     const SourceSpan span =
         ref.is_group ? topology_.groups[ref.index].span : topology_.components[ref.index].span;
     diagnostics_.add_error(span, std::move(message));
@@ -40,14 +38,16 @@ class DependencyCycleChecker {
     for (auto it = std::ranges::find(stack_, ref); it != stack_.end(); ++it)
       cycle += topology_.name_of(*it) + " → ";
     if (!cycle.empty()) {
-      return report(ref, "dependency cycle: " + cycle + name +
-                             "; each one contains, belongs to or depends on the next");
+      return report(
+          ref,
+          Message("dependency cycle: {}{}; each one contains, belongs to or depends on the next",
+                  cycle, name));
     }
     if (!visited_.insert(ref).second) return;
     if (stack_.size() == kMaxDepth) {
       return report(
-          ref, fmt::format("'{}' is in a chain of nesting or dependencies more than {} levels deep",
-                           name, kMaxDepth));
+          ref, Message("'{}' is in a chain of nesting or dependencies more than {} levels deep",
+                       name, kMaxDepth));
     }
     stack_.push_back(ref);
     const auto visit_all = [&](const std::vector<AnyOfDependency>& clauses) {
@@ -101,8 +101,8 @@ std::vector<AnyOfDependency> resolve_dependencies(const NamesField& all_of,
       } else if (shards.size() > 1) {
         diagnostics.add_error(
             name.span,
-            fmt::format("'{}' has shards, so it cannot be an alternative in 'depends_on_any'",
-                        name.name));
+            Message("'{}' has shards, so it cannot be an alternative in 'depends_on_any'",
+                    name.name));
       } else {
         clauses.back().push_back(*ref);
       }
@@ -150,17 +150,17 @@ void check_storage_is_used(const Topology& topology, Diagnostics& diagnostics) {
         reported.insert(component.span.begin).second) {
       diagnostics.add_ineffective_key_error(
           component.spec->capacity_per_s,
-          fmt::format("no request goes through {} because it is not in any group",
-                      display_name(component)));
+          Message("no request goes through {} because it is not in any group",
+                  display_name(component)));
     }
     if (used.contains({false, c}) || group_members.contains({false, c})) continue;
     if (!reported.insert(component.span.begin).second) continue;
     const TopologyComponent* const node = first_server_node(topology);
     diagnostics.add_unused_entry_error(
-        component.span, fmt::format("nothing depends on {}", display_name(component)),
+        component.span, Message("nothing depends on {}", display_name(component)),
         node == nullptr
             ? ""
-            : fmt::format("write depends_on: {} in component '{}'", component.name, node->name));
+            : Message("write depends_on: {} in component '{}'", component.name, node->name));
   }
 }
 

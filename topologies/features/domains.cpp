@@ -6,8 +6,6 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/failures/domains.hpp"
 #include "topologies/features/hints.hpp"
@@ -91,10 +89,10 @@ void check_failure_domains(const Topology& topology, Diagnostics& diagnostics) {
       const TopologyComponent* const node = first_server_node(topology);
       diagnostics.add_unused_entry_error(
           domain.span,
-          fmt::format("{} has no members, and nothing depends on it", display_name(domain)),
-          node == nullptr ? ""
-                          : fmt::format("write domain: {} in component '{}'",
-                                        domain.declared_name(), node->name));
+          Message("{} has no members, and nothing depends on it", display_name(domain)),
+          node == nullptr
+              ? ""
+              : Message("write domain: {} in component '{}'", domain.declared_name(), node->name));
       continue;
     }
     for (const FailureSpec& mode : domain.failure_modes()) {
@@ -108,7 +106,7 @@ void check_failure_domains(const Topology& topology, Diagnostics& diagnostics) {
       if (!any_has_mode) {
         diagnostics.add_error(
             struck_mode.value_span,
-            fmt::format("no member of {} has a failure mode '{}'", display_name(domain), name));
+            Message("no member of {} has a failure mode '{}'", display_name(domain), name));
       }
     }
   }

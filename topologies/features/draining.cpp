@@ -5,8 +5,6 @@
 #include <set>
 #include <vector>
 
-#include <fmt/format.h>
-
 namespace nines {
 namespace {
 
@@ -92,9 +90,9 @@ void check_deadline(const MaintenanceSpec& s, const DrainTargetFacts& targets,
           "gives requests time to finish");
     } else if (s.grace_s.value_or(0.0) > *key) {
       diagnostics.add_error(s.grace_s.value_span,
-                            fmt::format("'grace' is {}, but '{}' ends the drain after {}",
-                                        s.grace_s.text, key.key_name, key.text),
-                            fmt::format("write {}", key.text));
+                            Message("'grace' is {}, but '{}' ends the drain after {}",
+                                    s.grace_s.text, key.key_name, key.text),
+                            Message("write {}", key.text));
     }
   }
   if (s.has_notice()) check_notice(s, targets, diagnostics);

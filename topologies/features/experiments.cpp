@@ -4,8 +4,6 @@
 #include <cmath>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/failures/experiment.hpp"
 #include "topologies/features/targets.hpp"
 
@@ -21,7 +19,7 @@ void read_experiments(Topology& topology, NameResolver& names, Diagnostics& diag
     if (const double mean_s = s.duration->mean(); !(mean_s > 0) || std::isinf(mean_s)) {
       diagnostics.add_error(
           s.duration.value_span,
-          fmt::format("'for' is \"{}\"; expected a finite duration above 0", s.duration.text));
+          Message("'for' is \"{}\"; expected a finite duration above 0", s.duration.text));
     }
     if (const CountOrShare victims = *s.victims; !victims.is_share && victims.value == 0) {
       diagnostics.add_error(s.victims.value_span, "'victims' is \"0\"; expected at least 1",

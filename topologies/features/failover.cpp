@@ -38,9 +38,9 @@ class FailoverNameResolver {
         for (const ComponentOrGroupRef ref : resolve_failover_dependencies(name)) {
           if (ref.is_group && &topology_.groups[ref.index] == &group) {
             diagnostics_.add_error(
-                name.span, fmt::format("the failover of group '{}' cannot depend on the group "
-                                       "itself; to require a majority of its members, use 'quorum'",
-                                       name.name));
+                name.span, Message("the failover of group '{}' cannot depend on the group "
+                                   "itself; to require a majority of its members, use 'quorum'",
+                                   name.name));
           } else {
             add_unique(group.failover_dependencies, ref);
           }
@@ -65,7 +65,7 @@ class FailoverNameResolver {
       if (component.spec->fenced_by.empty() || !used.insert(component.spec.get()).second) continue;
       diagnostics_.add_ineffective_key_error(
           component.spec->fenced_by,
-          fmt::format("'{}' is not a member of a group with 'fencing: true'", component.name));
+          Message("'{}' is not a member of a group with 'fencing: true'", component.name));
     }
   }
 
@@ -93,13 +93,12 @@ class FailoverNameResolver {
         }
         const bool is_reported = members.empty() || (is_set && in_domain.empty());
         if (expanded.size() > count_before || is_reported || &group != &first_shard) continue;
-        diagnostics_.add_error(name.span,
-                               is_set || name.name.find('*') != std::string::npos
-                                   ? fmt::format("no member of group '{}' matches '{}'",
-                                                 group.declared_name(), name.name)
-                                   : fmt::format("'{}' is not a member of group '{}'", name.name,
-                                                 group.declared_name()),
-                               suggestion_for(name.name, member_names));
+        diagnostics_.add_error(
+            name.span,
+            is_set || name.name.find('*') != std::string::npos
+                ? Message("no member of group '{}' matches '{}'", group.declared_name(), name.name)
+                : Message("'{}' is not a member of group '{}'", name.name, group.declared_name()),
+            suggestion_for(name.name, member_names));
       }
       list.value = std::move(expanded);
     }
@@ -145,11 +144,10 @@ class FailoverNameResolver {
       if (level.tag.empty() && devices.size() > 1) {
         diagnostics_.add_error(
             level.span,
-            fmt::format("'{}' matches several fence devices; expected one, or 'spread' or 'all'",
-                        level.names.front().name),
-            fmt::format(
-                "write {{spread: {}}}; each component of a name range then has its own device",
-                level.names.front().name));
+            Message("'{}' matches several fence devices; expected one, or 'spread' or 'all'",
+                    level.names.front().name),
+            Message("write {{spread: {}}}; each component of a name range then has its own device",
+                    level.names.front().name));
       }
       if (level.tag == "spread") {
         const long offset =
@@ -159,9 +157,9 @@ class FailoverNameResolver {
       }
       if (contains(devices, ComponentOrGroupRef{false, c})) {
         diagnostics_.add_error(level.span,
-                               fmt::format("'{}' cannot be its own fence device; for a device that "
-                                           "shares its power, name the domain that supplies it",
-                                           component.name));
+                               Message("'{}' cannot be its own fence device; for a device that "
+                                       "shares its power, name the domain that supplies it",
+                                       component.name));
       }
       levels.push_back(std::move(devices));
     }
@@ -305,9 +303,9 @@ void warn_about_failover_votes(const TopologyGroup& group, Diagnostics& diagnost
     if (s.voters || group.shard->index > 0) return;
     diagnostics.add_warning(
         group.span,
-        fmt::format("a replica in '{}' is promoted only if a majority of the group's primaries "
-                    "vote for it, as in Redis Cluster",
-                    group.declared_name()),
+        Message("a replica in '{}' is promoted only if a majority of the group's primaries "
+                "vote for it, as in Redis Cluster",
+                group.declared_name()),
         "write voters: primaries or voters: none; with none, each shard fails over independently");
     return;
   }
@@ -315,7 +313,7 @@ void warn_about_failover_votes(const TopologyGroup& group, Diagnostics& diagnost
   if (group.shard && group.shard->index > 0) return;
   diagnostics.add_warning(
       s.quorum.key_span,
-      fmt::format(
+      Message(
           "'{}' never fails over: if one of its two members fails, the survivor is not a majority",
           group.declared_name()),
       "write quorum: false; to keep the quorum, add a third member or a 'witness'");
@@ -337,9 +335,9 @@ void warn_about_instant_switchover(const Topology& topology, const TopologyGroup
   if (work == topology.planned_work.end()) return;
   diagnostics.add_warning(
       s.automatic.key_span,
-      fmt::format("maintenance '{}' switches '{}' over without any downtime: a planned switchover "
-                  "takes the 'failover' time, not 'manual_failover'",
-                  work->name, group.declared_name()),
+      Message("maintenance '{}' switches '{}' over without any downtime: a planned switchover "
+              "takes the 'failover' time, not 'manual_failover'",
+              work->name, group.declared_name()),
       s.detection.is_explicit() ? "write failover: 30s"
                                 : "write failover: 30s and detection: perfect");
 }

@@ -39,8 +39,8 @@ void check_self_dependent_repairs(const Topology& topology, Diagnostics& diagnos
       if (!reported.insert(span.begin).second) continue;
       diagnostics.add_error(
           span,
-          fmt::format("the repair of '{}' depends on '{}' itself, so it can never start",
-                      component.name, component.name),
+          Message("the repair of '{}' depends on '{}' itself, so it can never start",
+                  component.name, component.name),
           "write or_after: 4h; the repair then starts after that time anyway");
     }
   }
@@ -52,9 +52,9 @@ void check_failure_mode(const TopologyComponent& component, const FailureSpec& m
     const bool supports_capacity = find_parameter(component.kind->schema, "capacity") != nullptr;
     diagnostics.add_ineffective_key_error(
         mode.degraded,
-        supports_capacity ? fmt::format("'{}' has no 'capacity'", component.name)
-                          : fmt::format("a {} has no capacity", component.kind->schema.name),
-        supports_capacity ? fmt::format("write capacity: 150/s in component '{}'", component.name)
+        supports_capacity ? Message("'{}' has no 'capacity'", component.name)
+                          : Message("a {} has no capacity", Message(component.kind->schema.name)),
+        supports_capacity ? Message("write capacity: 150/s in component '{}'", component.name)
                           : "");
   }
   if (mode.degraded && mode.effect.is_explicit()) {
@@ -70,8 +70,8 @@ void check_failure_mode(const TopologyComponent& component, const FailureSpec& m
   if (!mode.strike) return;
   if (!component.has_network_role(NetworkRole::domain)) {
     diagnostics.add_error(mode.strike.key_span,
-                          fmt::format("'strike' is allowed only in a failure domain; '{}' is a {}",
-                                      component.name, component.kind->schema.name));
+                          Message("'strike' is allowed only in a failure domain; '{}' is a {}",
+                                  component.name, Message(component.kind->schema.name)));
   }
   for (const SpecKey& key :
        SpecKeys{mode.effect, mode.repair, mode.degraded, mode.destroys_data, mode.availability}) {
@@ -87,7 +87,7 @@ void check_keys_have_an_effect(const Topology& topology, const TopologyComponent
   const ComponentSpec& s = *component.spec;
   const auto index = static_cast<std::size_t>(&component - topology.components.data());
   if (component.failure_modes().empty() && !scripted_or_fenced.contains(index)) {
-    const std::string reason = fmt::format("'{}' cannot fail", component.name);
+    const Message reason = Message("'{}' cannot fail", component.name);
     if (!component_asset(s).age_limits_life())
       diagnostics.add_ineffective_key_error(s.age_s, reason);
     if (!depends_on_failure_domain(topology, component) &&
@@ -100,7 +100,7 @@ void check_keys_have_an_effect(const Topology& topology, const TopologyComponent
   }
   if (s.maxconn.is_explicit() && !s.capacity_per_s.has_value_or_is_invalid()) {
     diagnostics.add_ineffective_key_error(s.maxconn,
-                                          fmt::format("'{}' has no 'capacity'", component.name),
+                                          Message("'{}' has no 'capacity'", component.name),
                                           "write capacity: 150/s beside it");
   }
   for (const FailureSpec& mode : component.failure_modes())
@@ -198,7 +198,7 @@ void check_repairs(const Topology& topology, Diagnostics& diagnostics) {
         diagnostics.add_error(
             mode.repair.key_span,
             "the repair crew is set twice: in 'repair' and in 'time_to_repair'",
-            "write time_to_repair: " + strip_crew_wrapper(mode.time_to_repair.text));
+            Message("write time_to_repair: {}", strip_crew_wrapper(mode.time_to_repair.text)));
       }
       for (const SpecKey& key : SpecKeys{mode.repair_starts, mode.replaced}) {
         if (mode.strike) {
@@ -233,7 +233,7 @@ void check_data_loss_modes(const Topology& topology, Diagnostics& diagnostics) {
       if (!reported.insert(mode.destroys_data.value_span.begin).second) continue;
       diagnostics.add_ineffective_key_error(
           mode.destroys_data,
-          fmt::format(
+          Message(
               "'{}' is not in a group that replicates data (raid, primary_replica, quorum, queue)",
               topology.components[c].name));
     }
@@ -268,11 +268,11 @@ void warn_about_identical_fixed_lifetimes(const Topology& topology, Diagnostics&
         if (inserted) continue;
         diagnostics.add_warning(
             mode.name.span,
-            fmt::format("'{}' and '{}' always go down at the same time because failure mode '{}' "
-                        "occurs at a fixed age",
-                        topology.components[other->second].name, component.name, mode.name.name),
-            fmt::format("write age: {:g}h in component '{}'", 0.5 * lifetime->mean() / 3600.0,
-                        component.name));
+            Message("'{}' and '{}' always go down at the same time because failure mode '{}' "
+                    "occurs at a fixed age",
+                    topology.components[other->second].name, component.name, mode.name.name),
+            Message("write age: {:g}h in component '{}'", 0.5 * lifetime->mean() / 3600.0,
+                    component.name));
         break;
       }
     }

@@ -5,8 +5,6 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/failures/scripted_faults.hpp"
 #include "topologies/features/targets.hpp"
 
@@ -27,7 +25,7 @@ bool add_scripted_fault(Topology& topology, const ResolvedEntry& entry, const Fa
     if (imitated == nullptr) {
       diagnostics.add_error(
           s.mode.value_span,
-          fmt::format("'{}' has no failure mode '{}'", component.declared_name(), *s.mode),
+          Message("'{}' has no failure mode '{}'", component.declared_name(), *s.mode),
           suggestion_for(*s.mode, modes));
       return false;
     }
@@ -63,9 +61,9 @@ void read_scripted_faults(Topology& topology, NameResolver& names, Diagnostics& 
         const SpecKey& setting = s.component;
         diagnostics.add_error(
             {setting.key_span.begin, setting.value_span.end},
-            fmt::format("'{}' is a group; expected the name of a component, link or domain",
-                        setting.text),
-            "write of: " + setting.text);
+            Message("'{}' is a group; expected the name of a component, link or domain",
+                    setting.text),
+            Message("write of: {}", setting.text));
       }
     }
     if (!s.when.has_value_or_is_invalid() && !s.older_schedule.at_s.has_value_or_is_invalid() &&

@@ -7,8 +7,6 @@
 #include <string>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "models/catalogue/catalogue.hpp"
 #include "models/policies/policy_keys.hpp"
 #include "topologies/features/hints.hpp"
@@ -27,8 +25,8 @@ void add_members(const Topology& topology, TopologyGroup& group, const LocatedNa
   if (inner_group != names.group_by_name.end() && names.component_by_name.count(name.name) != 0) {
     diagnostics.add_error(
         name.span,
-        fmt::format("'{}' names both a component and a group; a member must have a unique name",
-                    name.name));
+        Message("'{}' names both a component and a group; a member must have a unique name",
+                name.name));
     return;
   }
   if (inner_group != names.group_by_name.end()) {
@@ -47,8 +45,8 @@ void add_members(const Topology& topology, TopologyGroup& group, const LocatedNa
   }
   for (const ComponentOrGroupRef member : found) {
     if (!added.insert(member).second) {
-      diagnostics.add_error(name.span, fmt::format("'{}' is listed twice as a member of group '{}'",
-                                                   topology.name_of(member), group.name));
+      diagnostics.add_error(name.span, Message("'{}' is listed twice as a member of group '{}'",
+                                               topology.name_of(member), group.name));
       continue;
     }
     group.members.push_back(member);
@@ -75,14 +73,14 @@ void check_group(const Topology& topology, const TopologyGroup& group, Diagnosti
     if (!component.is_network_node()) {
       diagnostics.add_error(
           group.spec.members.value_span,
-          fmt::format("{} is a member of group '{}'; expected components that serve requests",
-                      display_name(component), group.name));
+          Message("{} is a member of group '{}'; expected components that serve requests",
+                  display_name(component), group.name));
     }
     if (component.has_network_role(NetworkRole::client)) {
       diagnostics.add_error(
           group.spec.members.value_span,
-          fmt::format("client '{}' cannot be a member of group '{}': clients only send requests",
-                      component.name, group.name));
+          Message("client '{}' cannot be a member of group '{}': clients only send requests",
+                  component.name, group.name));
     }
   }
   if (group.members.empty()) return;  // the empty group was already reported
@@ -94,8 +92,9 @@ void check_group(const Topology& topology, const TopologyGroup& group, Diagnosti
     if (!count || *count <= max_count) continue;
     diagnostics.add_error(
         count.is_explicit() ? count.value_span : group.span,
-        fmt::format("'{}' is {}; group '{}' has {} {}{}", count.key_name, *count, group.name,
-                    max_count, has_votes ? "vote" : "member", max_count == 1 ? "" : "s"));
+        Message("'{}' is {}; group '{}' has {}", count.key_name, *count, group.name,
+                has_votes ? Message({max_count == 1, "{} vote", "{} votes"}, max_count)
+                          : Message({max_count == 1, "{} member", "{} members"}, max_count)));
   }
   if (!group.spec.shards.has_value_or_is_invalid()) {
     diagnostics.add_ineffective_key_error(group.spec.replicas,
@@ -104,9 +103,9 @@ void check_group(const Topology& topology, const TopologyGroup& group, Diagnosti
   }
   if (group.spec.min_healthy && group.spec.active && *group.spec.min_healthy > *group.spec.active) {
     diagnostics.add_error(group.spec.min_healthy.value_span,
-                          fmt::format("'min_healthy' is {}, but 'active' is only {}",
-                                      *group.spec.min_healthy, *group.spec.active),
-                          fmt::format("write active: {}", *group.spec.min_healthy));
+                          Message("'min_healthy' is {}, but 'active' is only {}",
+                                  *group.spec.min_healthy, *group.spec.active),
+                          Message("write active: {}", *group.spec.min_healthy));
   }
 }
 
@@ -145,7 +144,7 @@ void add_groups(Topology& topology, NameResolver& names) {
 
 void check_groups(const Topology& topology, const std::vector<GroupFacts>& facts,
                   Diagnostics& diagnostics) {
-  const auto report = [&](SourceSpan span, std::string message, std::string hint) {
+  const auto report = [&](SourceSpan span, Message message, Message hint) {
     diagnostics.add_error(span, std::move(message), std::move(hint));
   };
   for (std::size_t g = 0; g < facts.size(); ++g) {
@@ -163,9 +162,9 @@ void check_group_roles(const Topology& topology, Diagnostics& diagnostics) {
     const TopologyGroup& group = topology.groups[g];
     std::set<std::size_t> leaves;
     if (const auto duplicate = find_duplicate_member(topology, {true, g}, leaves)) {
-      diagnostics.add_error(group.span,
-                            fmt::format("group '{}' contains '{}' twice through a nested group",
-                                        group.name, topology.components[*duplicate].name));
+      diagnostics.add_error(
+          group.span, Message("group '{}' contains '{}' twice through a nested group", group.name,
+                              topology.components[*duplicate].name));
     }
     if (!group.policy->has_active_standby_roles) continue;
     for (const std::size_t leaf : leaves) {
@@ -175,9 +174,9 @@ void check_group_roles(const Topology& topology, Diagnostics& diagnostics) {
           group.policy->uses_replication_streams && it->second->policy == group.policy;
       if (is_new || may_share) continue;
       diagnostics.add_error(group.span,
-                            fmt::format("'{}' already has a role in group '{}'; a component can be "
-                                        "active or standby in only one group",
-                                        topology.components[leaf].name, it->second->name));
+                            Message("'{}' already has a role in group '{}'; a component can be "
+                                    "active or standby in only one group",
+                                    topology.components[leaf].name, it->second->name));
     }
   }
 }

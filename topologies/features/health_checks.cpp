@@ -147,10 +147,10 @@ void check_muted_heartbeats_are_monitored(const Topology& topology, Diagnostics&
   const auto check = [&](const KeywordField<FailureEffectKind>& effect, std::size_t c) {
     if (monitored.contains(c) || !effect.is(FailureEffectKind::mute)) return false;
     diagnostics.add_error(effect.value_span,
-                          fmt::format("'effect: mute' has no effect: '{}' is not in a group whose "
-                                      "members exchange heartbeats (vrrp, heartbeat), or in an "
-                                      "active_active group with health checks",
-                                      topology.components[c].name));
+                          Message("'effect: mute' has no effect: '{}' is not in a group whose "
+                                  "members exchange heartbeats (vrrp, heartbeat), or in an "
+                                  "active_active group with health checks",
+                                  topology.components[c].name));
     return true;
   };
   for (const TopologyScriptedFault& fault : topology.scripted_faults)
@@ -169,9 +169,9 @@ void warn_about_uncounted_probes(const TopologyGroup& group, Diagnostics& diagno
   const GroupSpec& s = group.spec;
   if (!s.detection || !s.detection->passive || s.retries.value_or(1) > 0) return;
   diagnostics.add_warning(s.retries.key_span,
-                          fmt::format("the failed requests of '{}' are too few: with 'detection: "
-                                      "passive', a failed probe is always retried",
-                                      group.declared_name()),
+                          Message("the failed requests of '{}' are too few: with 'detection: "
+                                  "passive', a failed probe is always retried",
+                                  group.declared_name()),
                           "write retries: 1; without retries, each probe fails one request");
 }
 

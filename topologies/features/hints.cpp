@@ -33,22 +33,21 @@ std::size_t calling_component(const Topology& topology, const TopologyService& s
 
 }  // namespace
 
-std::string display_name(const TopologyComponent& component) {
-  return fmt::format("{} '{}'", component.kind->schema.name, component.declared_name());
+Message display_name(const TopologyComponent& component) {
+  return {"{} '{}'", Message(component.kind->schema.name), component.declared_name()};
 }
 
-std::string hint_to_add_workload_for_group(const Topology& topology, std::size_t group,
-                                           const char* key, const char* value) {
+Message hint_to_add_workload_for_group(const Topology& topology, std::size_t group, const char* key,
+                                       const char* value) {
   for (const TopologyService& service : topology.services) {
     if (contains(service.groups(), group)) return hint_to_add_workload(service, key, value);
   }
   return {};
 }
 
-std::string hint_to_add_workload(const TopologyService& service, const char* key,
-                                 const char* value) {
-  return fmt::format("write {} in service '{}'", format_workload_with(service, key, value),
-                     service.name);
+Message hint_to_add_workload(const TopologyService& service, const char* key, const char* value) {
+  return Message("write {} in service '{}'", format_workload_with(service, key, value),
+                 service.name);
 }
 
 std::string format_workload_with(const TopologyService& service, const std::string& key,
@@ -63,11 +62,11 @@ std::string format_workload_with(const TopologyService& service, const std::stri
   return "workload: {" + keys + "}";
 }
 
-std::string missing_link_hint(const Topology& topology, const TopologyComponent& component,
-                              const TopologyService& service) {
+Message missing_link_hint(const Topology& topology, const TopologyComponent& component,
+                          const TopologyService& service) {
   const std::set<std::size_t> linked = topology.link_endpoints();
   if (linked.empty()) {  // one link is not enough: all components then need one
-    return fmt::format(
+    return Message(
         "connect every component to it, as in links: {{lan: {{between: [{}, {}]}}}}; without "
         "links, use it as a group member or dependency",
         component.name, topology.components[service.client_component].name);
@@ -87,8 +86,8 @@ std::string missing_link_hint(const Topology& topology, const TopologyComponent&
     name = std::string(name.begin(), mismatch_at.first) + "*";
     break;
   }
-  return fmt::format("write {}-link: {{between: [{}, {}]}} in links", component.name,
-                     topology.components[peer].name, name);
+  return Message("write {}-link: {{between: [{}, {}]}} in links", component.name,
+                 topology.components[peer].name, name);
 }
 
 std::string format_request_steps(const std::vector<TaggedNames>& path) {

@@ -71,8 +71,8 @@ class InitialHostPlacement {
 };
 
 /// Returns a hint with the amount to write for each resource whose demand exceeds the capacity.
-std::string hint_to_raise_host_capacity(const HostResources& demand, const HostResources& capacity,
-                                        const HostResources& suggested) {
+Message hint_to_raise_host_capacity(const HostResources& demand, const HostResources& capacity,
+                                    const HostResources& suggested) {
   constexpr std::array kKeys{"components", "cpu", "memory"};
   std::string keys;
   for (std::size_t k = 0; k < kKeys.size(); ++k) {
@@ -82,7 +82,7 @@ std::string hint_to_raise_host_capacity(const HostResources& demand, const HostR
         fmt::format("{}{}: {}", keys.empty() ? "" : " and ", kKeys[k],
                     k == 2 ? fmt::format("{:.10g}GB", amount / 1e9) : fmt::format("{}", amount));
   }
-  return keys.empty() ? keys : "write " + keys;
+  return keys.empty() ? Message() : Message("write {}", keys);
 }
 
 bool has_capacity_limits(const Topology& topology) {
@@ -99,20 +99,21 @@ void check_host_provisioning(const Topology& topology, Diagnostics& diagnostics)
     for (const ComponentOrGroupRef member : group.members) {
       if (!member.is_group && topology.components[member.index].spec->room) continue;
       diagnostics.add_error(setting.key_span,
-                            fmt::format("'provisioning' adds hosts when the existing ones are "
-                                        "full, but not all members of '{}' set 'room'",
-                                        group.name),
+                            Message("'provisioning' adds hosts when the existing ones are "
+                                    "full, but not all members of '{}' set 'room'",
+                                    group.name),
                             member.is_group
                                 ? ""
-                                : fmt::format("write room: {{components: 8}} in component '{}'",
-                                              topology.components[member.index].name));
+                                : Message("write room: {{components: 8}} in component '{}'",
+                                          topology.components[member.index].name));
       break;
     }
     if (*s.min > static_cast<double>(group.members.size())) {
       diagnostics.add_error(
           s.min.value_span,
-          fmt::format("'min' is {}, but group '{}' has {} member{}", *s.min, group.name,
-                      group.members.size(), group.members.size() == 1 ? "" : "s"));
+          Message({group.members.size() == 1, "'min' is {}, but group '{}' has {} member",
+                   "'min' is {}, but group '{}' has {} members"},
+                  *s.min, group.name, group.members.size()));
     }
   }
 }
@@ -132,7 +133,7 @@ void check_host_capacity(const Topology& topology, Diagnostics& diagnostics) {
     if (!fits && component.index_in_name_range == 0) {
       diagnostics.add_host_capacity_error(
           component.spec->runs_on.value_span,
-          fmt::format("'{}' requests more resources than any of its hosts has", component.name),
+          Message("'{}' requests more resources than any of its hosts has", component.name),
           hint_to_raise_host_capacity(
               requests_of_guest(*component.spec->runs_on),
               capacity_of_host(*topology.components[component.candidate_hosts.front()].spec),
@@ -144,15 +145,15 @@ void check_host_capacity(const Topology& topology, Diagnostics& diagnostics) {
     };
     if (std::ranges::any_of(topology.components, may_run_here)) continue;
     diagnostics.add_ineffective_key_error(component.spec->room,
-                                          fmt::format("nothing runs on '{}'", component.name));
+                                          Message("nothing runs on '{}'", component.name));
   }
   for (const auto& [host, components] : placement.guests_by_host()) {
     if (placement.fits_on(host, components)) continue;
     const TopologyComponent& host_config = topology.components[host];
     diagnostics.add_host_capacity_error(
         host_config.spec->room.value_span,
-        fmt::format("{} components start on '{}', which does not have room for all of them",
-                    components.size(), host_config.name),
+        Message("{} components start on '{}', which does not have room for all of them",
+                components.size(), host_config.name),
         hint_to_raise_host_capacity(placement.total_demand(components),
                                     capacity_of_host(*host_config.spec),
                                     placement.total_demand(components)));
@@ -175,9 +176,9 @@ void warn_about_host_headroom(const Topology& topology, Diagnostics& diagnostics
   const TopologyComponent& host = topology.components[lost_host];
   diagnostics.add_warning(
       host.span,
-      fmt::format("if '{}' fails, {} of the {} components on it cannot be rescheduled: the other "
-                  "hosts are full",
-                  host.name, max_unplaced, placement.guests_by_host().at(lost_host).size()),
+      Message("if '{}' fails, {} of the {} components on it cannot be rescheduled: the other "
+              "hosts are full",
+              host.name, max_unplaced, placement.guests_by_host().at(lost_host).size()),
       "reserve one host's worth of spare capacity, as vSphere HA admission control does");
 }
 

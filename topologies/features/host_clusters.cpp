@@ -84,7 +84,7 @@ class HostClusterFinder {
   const HostingSpec& hosting_of(std::size_t c) const {
     return *topology_.components[c].spec->runs_on;
   }
-  void report(SourceSpan span, std::string message, std::string hint = {}) {
+  void report(SourceSpan span, Message message, Message hint = {}) {
     if (diagnostics_ != nullptr && reported_offsets_.insert(span.begin).second)
       diagnostics_->add_error(span, std::move(message), std::move(hint));
   }
@@ -116,8 +116,8 @@ class HostClusterFinder {
     std::ranges::sort(found);
     if (found.empty()) {
       report(name.span,
-             is_pattern ? fmt::format("no {} matches '{}'", noun, name.name)
-                        : fmt::format("no {} is named '{}'", noun, name.name),
+             is_pattern ? Message("no {} matches '{}'", Message(noun), name.name)
+                        : Message("no {} is named '{}'", Message(noun), name.name),
              suggestion_for(name.name, known));
     }
     return found;
@@ -163,9 +163,9 @@ class HostClusterFinder {
         has_guest = has_guest || is_guest(c);
       }
       if (has_guest) continue;
-      report(name.span, fmt::format("'{}' has no 'runs_on', so a placement rule cannot count it; "
-                                    "to avoid a host, leave it out of 'hosts'",
-                                    name.name));
+      report(name.span, Message("'{}' has no 'runs_on', so a placement rule cannot count it; "
+                                "to avoid a host, leave it out of 'hosts'",
+                                name.name));
     }
     return add_peer_list(peers);
   }
@@ -183,8 +183,8 @@ class HostClusterFinder {
           domains, [&](std::size_t d) { return std::ranges::binary_search(members(d), host); });
       if (count == 1) continue;
       report(across.value_span,
-             fmt::format("host '{}' is in {} of the domains in 'across'; expected exactly one",
-                         topology_.components[host].name, count));
+             Message("host '{}' is in {} of the domains in 'across'; expected exactly one",
+                     topology_.components[host].name, count));
     }
     return in_name_order(topology_, {domains.begin(), domains.end()});
   }
@@ -205,8 +205,8 @@ class HostClusterFinder {
                       domains_of_rule(c, s.across)};
       if (diagnostics_ != nullptr && peer_lists_[named.peers] == ComponentIndices{c}) {
         diagnostics_->add_ineffective_key_error(
-            key, fmt::format("'{}' has no replicas, and 'peers' names no other component",
-                             topology_.components[c].name));
+            key, Message("'{}' has no replicas, and 'peers' names no other component",
+                         topology_.components[c].name));
       }
       rules_by_guest_[c].push_back(std::move(named));
     }
@@ -265,7 +265,7 @@ class HostClusterFinder {
       }
       if (has_host) continue;
       report(name.span,
-             fmt::format("'{}' is not among the 'hosts' of '{}'", name.name, component.name));
+             Message("'{}' is not among the 'hosts' of '{}'", name.name, component.name));
     }
     return {preferred.begin(), preferred.end()};
   }

@@ -5,8 +5,6 @@
 #include <set>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 
 namespace nines {
@@ -50,20 +48,19 @@ void check_links_of_hosts(const Topology& topology, Diagnostics& diagnostics) {
   if (!topology.has_links()) return;
   const std::set<std::size_t> linked = topology.link_endpoints();
   std::set<std::uint32_t> reported;  // source offsets, so that a name range is reported once
-  const auto report = [&](SourceSpan span, std::string message) {
+  const auto report = [&](SourceSpan span, Message message) {
     if (reported.insert(span.begin).second) diagnostics.add_error(span, std::move(message));
   };
   for (const TopologyComponent& component : topology.components) {
     for (const std::size_t end : component.link_end_components) {
       const TopologyComponent& guest = topology.components[end];
       if (guest.candidate_hosts.empty()) continue;
-      report(
-          component.span,
-          fmt::format("'{}' cannot have a link: link its hosts, whose links it uses", guest.name));
+      report(component.span,
+             Message("'{}' cannot have a link: link its hosts, whose links it uses", guest.name));
     }
     if (component.candidate_hosts.empty() || component.index_in_name_range > 0) continue;
     diagnostics.add_ineffective_key_error(component.spec->forwards,
-                                          fmt::format("'{}' has no link", component.name));
+                                          Message("'{}' has no link", component.name));
     const HostingSpec& runs_on = *component.spec->runs_on;
     if (component.scheduler_group &&
         topology.groups[*component.scheduler_group].spec.dynamic_quorum) {
@@ -76,24 +73,23 @@ void check_links_of_hosts(const Topology& topology, Diagnostics& diagnostics) {
       const TopologyComponent& host = topology.components[h];
       if (!linked.contains(h)) {
         report(host.span,
-               fmt::format("'{}' has no link, but '{}' may run on it; every host needs a link",
-                           host.name, component.name));
+               Message("'{}' has no link, but '{}' may run on it; every host needs a link",
+                       host.name, component.name));
       }
       const SpecKey& reserve =
           first_present(host.spec->dependencies.reserve, component.spec->dependencies.reserve);
       if (reserve && !dependencies_across_network(host, linked).empty()) {
         report(reserve.key_span,
-               fmt::format(
-                   "'ride_through' is not supported here: '{}' hosts '{}' and has dependencies "
-                   "across the network; move those and 'ride_through' to the hosted component",
-                   host.name, component.name));
+               Message("'ride_through' is not supported here: '{}' hosts '{}' and has dependencies "
+                       "across the network; move those and 'ride_through' to the hosted component",
+                       host.name, component.name));
       }
       if (runs_on.moves.is(true) &&
           dependencies_across_network(host, linked) != dependencies_across_network(first, linked)) {
         report(runs_on.hosts.value_span,
-               fmt::format("the hosts '{}' and '{}' depend on different components across the "
-                           "network; give all hosts the same dependencies",
-                           first.name, host.name));
+               Message("the hosts '{}' and '{}' depend on different components across the "
+                       "network; give all hosts the same dependencies",
+                       first.name, host.name));
       }
     }
   }

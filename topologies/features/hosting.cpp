@@ -7,8 +7,6 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "models/mechanisms/hosting/host_watchers.hpp"
 #include "models/mechanisms/hosting/placement_queue.hpp"
@@ -151,7 +149,7 @@ void resolve_scheduler(const Topology& topology, TopologyComponent& component,
     component.scheduler_group = group->second;
   } else if (component.index_in_name_range == 0 && !resolver.is_group_name(name.name)) {
     diagnostics.add_error(
-        name.span, fmt::format("no group is named '{}'", name.name),
+        name.span, Message("no group is named '{}'", name.name),
         suggestion_for(name.name, topology.resolved_document->declared_group_names));
   }
 }
@@ -171,8 +169,8 @@ void set_initial_host(const Topology& topology, TopologyComponent& component,
     names.push_back(topology.components[component.candidate_hosts[h]].name);
   diagnostics.add_error(
       host.span,
-      fmt::format("'first_host' is '{}'; expected one of 'hosts' that exists at the start of a run",
-                  host.name),
+      Message("'first_host' is '{}'; expected one of 'hosts' that exists at the start of a run",
+              host.name),
       suggestion_for(host.name, names));
 }
 
@@ -184,8 +182,8 @@ void check_hosts(const Topology& topology, Diagnostics& diagnostics) {
       const TopologyComponent& host = topology.components[h];
       if (host.kind == nullptr || host.has_network_role(NetworkRole::end_point)) continue;
       diagnostics.add_error(s.hosts.value_span,
-                            fmt::format("'{}' is a {}, so it cannot host other components",
-                                        host.name, host.kind->schema.name));
+                            Message("'{}' is a {}, so it cannot host other components", host.name,
+                                    Message(host.kind->schema.name)));
       break;
     }
     const bool is_pinned = s.moves.is(false);
@@ -193,7 +191,7 @@ void check_hosts(const Topology& topology, Diagnostics& diagnostics) {
                                        s.preempt, s.failback_after, s.live_migration}) {
       if (is_pinned) {
         diagnostics.add_ineffective_key_error(
-            key, fmt::format("'{}' never moves to another host ('moves: false')", component.name));
+            key, Message("'{}' never moves to another host ('moves: false')", component.name));
       }
     }
   }
@@ -266,7 +264,7 @@ void check_disruption_budgets(const Topology& topology, Diagnostics& diagnostics
     if (is_drained) continue;
     diagnostics.add_ineffective_key_error(
         group.spec.budget,
-        fmt::format("no maintenance or provisioning drains a host of '{}'", group.name));
+        Message("no maintenance or provisioning drains a host of '{}'", group.name));
   }
 }
 
@@ -290,9 +288,9 @@ void warn_about_scheduler_with_witness(const Topology& topology, Diagnostics& di
       continue;
     diagnostics.add_warning(
         s.witness.key_span,
-        fmt::format("nothing moves to another host while a member of '{}' is down: its witness "
-                    "votes, but acknowledges no writes",
-                    group.declared_name()),
+        Message("nothing moves to another host while a member of '{}' is down: its witness "
+                "votes, but acknowledges no writes",
+                group.declared_name()),
         "write dynamic_quorum: windows and election: none for a Hyper-V cluster");
   }
 }

@@ -6,8 +6,6 @@
 #include <tuple>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/hosting/hosting_keys.hpp"
 #include "topologies/features/host_clusters.hpp"
 
@@ -168,9 +166,9 @@ void check_initial_placement(const Topology& topology, const TopologyHostCluster
   if (runs_on.first_host) {
     return diagnostics.add_host_capacity_error(
         runs_on.first_host.value_span,
-        fmt::format("'{}' cannot start on '{}': that breaks a required placement rule or overfills "
-                    "the host; without 'first_host', the rules choose one",
-                    component.name, runs_on.first_host->name),
+        Message("'{}' cannot start on '{}': that breaks a required placement rule or overfills "
+                "the host; without 'first_host', the rules choose one",
+                component.name, runs_on.first_host->name),
         "");
   }
   const bool has_absent_host = std::ranges::any_of(component.candidate_hosts, [&](std::size_t h) {
@@ -178,11 +176,12 @@ void check_initial_placement(const Topology& topology, const TopologyHostCluster
   });
   diagnostics.add_host_capacity_error(
       component.spec->runs_on.key_span,
-      fmt::format(
+      Message(
           "'{}' cannot start: no host with room for it satisfies the required placement rules; {}",
           component.name,
-          has_absent_host ? "raise 'min' in 'provisioning', since a run starts with that many hosts"
-                          : "add hosts or domains, or change 'required' to 'preferred'"),
+          Message(has_absent_host
+                      ? "raise 'min' in 'provisioning', since a run starts with that many hosts"
+                      : "add hosts or domains, or change 'required' to 'preferred'")),
       "");
 }
 
@@ -202,14 +201,12 @@ void check_priorities_have_an_effect(const Topology& topology, const TopologyHos
     if (!has_contention) {
       diagnostics.add_ineffective_key_error(
           runs_on.priority,
-          fmt::format("the hosts of '{}' do not set 'room', so they are never full",
-                      component.name));
+          Message("the hosts of '{}' do not set 'room', so they are never full", component.name));
     }
     if (guests[g].preempts && guests[g].priority <= lowest) {
       diagnostics.add_ineffective_key_error(
           runs_on.preempt,
-          fmt::format("no component that can move has a lower 'priority' than '{}'",
-                      component.name));
+          Message("no component that can move has a lower 'priority' than '{}'", component.name));
     }
   }
 }
@@ -236,8 +233,8 @@ void check_planned_moves_have_an_effect(const Topology& topology,
     if (guest.migrates_live && !is_drained && !runs_on.failback_after) {
       diagnostics.add_ineffective_key_error(
           runs_on.live_migration,
-          fmt::format("no host of '{}' is ever drained, and it has no 'failback_after'",
-                      component.name));
+          Message("no host of '{}' is ever drained, and it has no 'failback_after'",
+                  component.name));
     }
   }
 }
@@ -316,9 +313,8 @@ void warn_about_blocked_live_migration(const Topology& topology, Diagnostics& di
       const TopologyComponent& guest = topology.components[cluster.guests[*stuck]];
       return diagnostics.add_warning(
           guest.spec->runs_on->live_migration.value_span,
-          fmt::format(
-              "a drain of '{}' may never finish: no other host can take '{}' by live migration",
-              topology.components[cluster.hosts[h]].name, guest.name),
+          Message("a drain of '{}' may never finish: no other host can take '{}' by live migration",
+                  topology.components[cluster.hosts[h]].name, guest.name),
           "write live_migration: false");
     }
   }

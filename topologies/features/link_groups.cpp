@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <vector>
 
-#include <fmt/format.h>
-
 namespace nines {
 namespace {
 
@@ -69,27 +67,26 @@ void check_link_group(const Topology& topology, std::size_t group_index, Diagnos
   if (group.policy->schema.name != "active_standby") {
     return diagnostics.add_error(
         spec.policy.value_span,
-        fmt::format("the members of group '{}' are links, so its policy must be active_standby; "
-                    "links that are in no group are all active",
-                    group.name));
+        Message("the members of group '{}' are links, so its policy must be active_standby; "
+                "links that are in no group are all active",
+                group.name));
   }
   if (!links_share_an_end(topology, group)) {
     diagnostics.add_error(
         spec.members.value_span,
-        fmt::format("the links of group '{}' have no end in common; list the uplinks of one device",
-                    group.name));
+        Message("the links of group '{}' have no end in common; list the uplinks of one device",
+                group.name));
   }
   if (is_sent_requests(topology, group_index)) {
     diagnostics.add_error(
-        group.span,
-        fmt::format("the links of group '{}' serve no requests; name the group only in the "
-                    "'depends_on' of a service or device",
-                    group.name));
+        group.span, Message("the links of group '{}' serve no requests; name the group only in the "
+                            "'depends_on' of a service or device",
+                            group.name));
   }
   if (spec.detection && group.policy->has_peer_traffic(spec)) {
     diagnostics.add_error(
         spec.detection.value_span,
-        fmt::format("the links of group '{}' cannot send heartbeats to each other", group.name),
+        Message("the links of group '{}' cannot send heartbeats to each other", group.name),
         "write perfect");
   }
 }

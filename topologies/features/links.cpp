@@ -8,8 +8,6 @@
 #include <utility>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "topologies/features/dependencies.hpp"
 #include "topologies/features/hints.hpp"
@@ -18,7 +16,7 @@ namespace nines {
 namespace {
 
 /// Returns the hint "write between: [a, b]", using `ends` first and then any other components.
-std::string link_ends_hint(const Topology& topology, const std::vector<LocatedName>& ends) {
+Message link_ends_hint(const Topology& topology, const std::vector<LocatedName>& ends) {
   std::vector<std::string> names;
   for (const LocatedName& end : ends) names.push_back(end.name);
   for (const TopologyComponent& other : topology.components) {
@@ -26,7 +24,7 @@ std::string link_ends_hint(const Topology& topology, const std::vector<LocatedNa
     if (other.is_network_node() && (names.empty() || other.name != names[0]))
       names.push_back(other.name);
   }
-  return names.size() < 2 ? "" : fmt::format("write between: [{}, {}]", names[0], names[1]);
+  return names.size() < 2 ? "" : Message("write between: [{}, {}]", names[0], names[1]);
 }
 
 bool check_link_end(const Topology& topology, std::size_t c, const LocatedName& name,
@@ -34,7 +32,7 @@ bool check_link_end(const Topology& topology, std::size_t c, const LocatedName& 
   const TopologyComponent& end = topology.components[c];
   if (!end.has_network_role(NetworkRole::link)) return true;
   diagnostics.add_error(
-      name.span, fmt::format("'{}' is a link; the ends of a link must be components", name.name));
+      name.span, Message("'{}' is a link; the ends of a link must be components", name.name));
   return false;
 }
 
@@ -80,13 +78,13 @@ void check_unlinked_device(const Topology& topology, std::size_t c,
   const TopologyComponent& device = topology.components[c];
   if (!topology.has_links() && is_used_as_node(topology, c)) {
     return diagnostics.add_ineffective_key_error(device.spec->latency_s,
-                                                 fmt::format("'{}' has no link", device.name));
+                                                 Message("'{}' has no link", device.name));
   }
   if (!reported.insert(device.span.begin).second) return;
   diagnostics.add_unused_entry_error(
       device.span,
-      fmt::format("{} '{}' has no link, so it cannot forward any traffic", device.kind->schema.name,
-                  device.name),
+      Message("{} '{}' has no link, so it cannot forward any traffic",
+              Message(device.kind->schema.name), device.name),
       missing_link_hint(topology, device, topology.services.front()));
 }
 
@@ -105,8 +103,9 @@ void resolve_links(Topology& topology, NameResolver& names, Diagnostics& diagnos
     const SourceSpan span = link.spec->between.value_span;
     if (ends.size() != 2) {
       diagnostics.add_error(span,
-                            fmt::format("link '{}' has {} end{}; expected two", link.name,
-                                        ends.size(), ends.size() == 1 ? "" : "s"),
+                            Message({ends.size() == 1, "link '{}' has {} end; expected two",
+                                     "link '{}' has {} ends; expected two"},
+                                    link.name, ends.size()),
                             link_ends_hint(topology, ends));
       continue;
     }
@@ -116,7 +115,7 @@ void resolve_links(Topology& topology, NameResolver& names, Diagnostics& diagnos
     if (is_multiple(ends[0]) && is_multiple(ends[1])) {
       diagnostics.add_error(
           span,
-          fmt::format(
+          Message(
               "both ends of link '{}' are patterns or domains; one end must be a single component",
               link.name));
       continue;
@@ -130,8 +129,8 @@ void resolve_links(Topology& topology, NameResolver& names, Diagnostics& diagnos
     if (!check_link_end(topology, a[0], ends[is_multiple(ends[0]) ? 1 : 0], diagnostics)) continue;
     if (!is_multiple(ends[0]) && !is_multiple(ends[1])) {
       if (a[0] == b[0]) {
-        diagnostics.add_error(ends[1].span, fmt::format("link '{}' connects '{}' to itself",
-                                                        link.name, ends[1].name));
+        diagnostics.add_error(
+            ends[1].span, Message("link '{}' connects '{}' to itself", link.name, ends[1].name));
       } else if (check_link_end(topology, b[0], ends[1], diagnostics)) {
         link.link_end_components = {a[0], b[0]};
       }
@@ -140,7 +139,7 @@ void resolve_links(Topology& topology, NameResolver& names, Diagnostics& diagnos
     for (const std::size_t other : b) {
       if (other == a[0]) continue;
       if (topology.components.size() + expanded_links.size() > kMaxComponents) {
-        diagnostics.add_error(span, fmt::format("more than {} components", kMaxComponents));
+        diagnostics.add_error(span, Message("more than {} components", kMaxComponents));
         return;
       }
       TopologyComponent copy = link;
@@ -151,7 +150,7 @@ void resolve_links(Topology& topology, NameResolver& names, Diagnostics& diagnos
   }
   for (TopologyComponent& link : expanded_links) {
     if (!names.component_by_name.emplace(link.name, topology.components.size()).second) {
-      diagnostics.add_error(link.span, fmt::format("two components are named '{}'", link.name));
+      diagnostics.add_error(link.span, Message("two components are named '{}'", link.name));
       continue;
     }
     topology.components.push_back(std::move(link));
@@ -174,7 +173,7 @@ void check_network(const Topology& topology, Diagnostics& diagnostics) {
       check_unlinked_device(topology, c, reported, diagnostics);
     if (s.forwards.is(true) && linked.count(c) == 0 && component.index_in_name_range == 0) {
       diagnostics.add_ineffective_key_error(s.forwards,
-                                            fmt::format("'{}' has no link", component.name));
+                                            Message("'{}' has no link", component.name));
     }
   }
   check_storage_is_used(topology, diagnostics);
@@ -206,10 +205,10 @@ void check_network(const Topology& topology, Diagnostics& diagnostics) {
       // direct-attached storage needs no link
       if (component.has_network_role(NetworkRole::storage) && on_the_path.count(c) == 0) continue;
       if (!reported.insert(component.span.begin).second) continue;
-      diagnostics.add_error(component.span,
-                            fmt::format("'{}' has no link, but service '{}' depends on it",
-                                        component.name, service.name),
-                            missing_link_hint(topology, component, service));
+      diagnostics.add_error(
+          component.span,
+          Message("'{}' has no link, but service '{}' depends on it", component.name, service.name),
+          missing_link_hint(topology, component, service));
     }
   }
 }

@@ -4,8 +4,6 @@
 #include <optional>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/load/load.hpp"
 #include "models/mechanisms/load/profile.hpp"
 
@@ -17,8 +15,8 @@ void add_time_varying_load(const TopologyService& service, ServiceWiring& spec,
   const std::optional<WeeklyProfile> profile = weekly_load(service.spec.profile);
   if (!profile) return;
   const WeeklyProfile& week = *profile;
-  const VariableId level =
-      compile_weekly_profile(service.name, week, "the load of " + service.name + " changes", model);
+  const VariableId level = compile_weekly_profile(
+      service.name, week, Message("the load of {} changes", service.name), model);
   spec.hourly_load_factors = week.hourly_mean_levels();
   for (std::size_t k = 0; k < week.distinct_levels.size(); ++k) {
     spec.load_profile_levels.emplace_back(model.equals_signal(level, static_cast<int>(k)),
@@ -44,7 +42,7 @@ void check_workload_settings(const TopologyService& service, Diagnostics& diagno
        SpecKeys{s.profile, s.surges, s.growth, s.serves_at_least, s.request_cost}) {
     if (service.has_workload()) continue;
     diagnostics.add_ineffective_key_error(key,
-                                          fmt::format("service '{}' has no workload", service.name),
+                                          Message("service '{}' has no workload", service.name),
                                           "write workload: {reads: 380/s, writes: 20/s}");
   }
   const std::vector<WeeklyLevelSpec>& profile = s.profile;
@@ -54,9 +52,9 @@ void check_workload_settings(const TopologyService& service, Diagnostics& diagno
   if (overlap) {
     diagnostics.add_error(
         profile[overlap->second_entry_index].name.span,
-        fmt::format("'{}' and '{}' overlap on {}; each hour can have only one load level",
-                    profile[overlap->first_entry_index].name.name,
-                    profile[overlap->second_entry_index].name.name, overlap->start_time_text));
+        Message("'{}' and '{}' overlap on {}; each hour can have only one load level",
+                profile[overlap->first_entry_index].name.name,
+                profile[overlap->second_entry_index].name.name, overlap->start_time_text));
   } else if (std::ranges::all_of(week->distinct_levels, [](double l) { return l == 0; })) {
     diagnostics.add_error(s.profile.key_span, "the load in this profile is always 0 %");
   }

@@ -5,8 +5,6 @@
 #include <set>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/failover/detection.hpp"
 #include "models/mechanisms/maintenance/in_flight.hpp"
 #include "topologies/features/draining.hpp"
@@ -83,9 +81,11 @@ void check_rollout_sizes(const PlannedWork& work, Diagnostics& diagnostics) {
     previous_share = std::max(previous_share, share);
   }
   if (!s.members || s.members->to_share(size) <= 1.0) return;
-  diagnostics.add_error(s.members.value_span,
-                        fmt::format("'members' is {}, but {}'{}' has only {}", s.members.text,
-                                    work.target_group ? "group " : "", work.target_names, size));
+  diagnostics.add_error(
+      s.members.value_span,
+      Message({work.target_group.has_value(), "'members' is {}, but group '{}' has only {}",
+               "'members' is {}, but '{}' has only {}"},
+              s.members.text, work.target_names, size));
 }
 
 /// Checks that all maintenance on a group has the same client update delay (`clients_follow`).
@@ -99,10 +99,10 @@ void check_clients_follow_delays_match(const Topology& topology, const PlannedWo
     if (s.has_notice() || other.spec.has_notice()) continue;  // these cannot have the key
     diagnostics.add_error(
         s.clients_follow_s.is_explicit() ? s.clients_follow_s.key_span : s.span,
-        fmt::format("'clients_follow' must have the same value as in maintenance '{}', which "
-                    "targets the same group",
-                    other.name),
-        fmt::format("write clients_follow: {}", other.spec.clients_follow_s.text));
+        Message("'clients_follow' must have the same value as in maintenance '{}', which "
+                "targets the same group",
+                other.name),
+        Message("write clients_follow: {}", other.spec.clients_follow_s.text));
   }
 }
 
@@ -127,9 +127,9 @@ void check_scheduled_capacity_change(const Topology& topology, const Maintenance
 bool check_policy_allows_maintenance(const TopologyGroup& group, SourceSpan span,
                                      Diagnostics& diagnostics) {
   if (group.policy->allows_maintenance) return true;
-  diagnostics.add_error(span, fmt::format("maintenance on the {} group '{}' is not supported: "
-                                          "this policy cannot take members out of service",
-                                          group.policy->schema.name, group.name));
+  diagnostics.add_error(span, Message("maintenance on the {} group '{}' is not supported: "
+                                      "this policy cannot take members out of service",
+                                      group.policy->schema.name, group.name));
   return false;
 }
 
@@ -139,9 +139,9 @@ bool check_maintainable(const Topology& topology, const TopologyGroup& group,
   if (!check_policy_allows_maintenance(group, name.span, diagnostics)) return false;
   if (const TopologyGroup* const other = find_group_blocking_maintenance(topology, group)) {
     diagnostics.add_error(name.span,
-                          fmt::format("maintenance on group '{}' is not supported because the {} "
-                                      "group '{}' shares a member with it",
-                                      name.name, other->policy->schema.name, other->name));
+                          Message("maintenance on group '{}' is not supported because the {} "
+                                  "group '{}' shares a member with it",
+                                  name.name, other->policy->schema.name, other->name));
     return false;
   }
   return true;
@@ -196,8 +196,8 @@ bool add_drainable_domain_members(const Topology& topology, PlannedWork& work, N
       if (claimed.insert(c).second) continue;
       diagnostics.add_error(
           selection.value_span,
-          fmt::format("'{}' is in two targets of maintenance '{}'; the targets must not overlap",
-                      topology.components[c].name, work.name));
+          Message("'{}' is in two targets of maintenance '{}'; the targets must not overlap",
+                  topology.components[c].name, work.name));
       return false;
     }
   }
@@ -206,9 +206,8 @@ bool add_drainable_domain_members(const Topology& topology, PlannedWork& work, N
     if (!key.is_explicit()) continue;
     diagnostics.add_error(
         key.key_span,
-        fmt::format(
-            "'{}' applies only to the members of a single group; expected a group name in 'of'",
-            key.key_name));
+        Message("'{}' applies only to the members of a single group; expected a group name in 'of'",
+                key.key_name));
   }
   return diagnostics.size() == errors_before;
 }
@@ -241,9 +240,9 @@ void check_group_maintenance(const Topology& topology, const MaintenanceSpec& s,
   check_rolling_update_limits(topology, s, group, diagnostics);
   if (!s.steps.empty() && group.spec.scaling) {
     diagnostics.add_error(s.steps.key_span,
-                          fmt::format("'steps' cannot be used on group '{}' because autoscaling "
-                                      "changes how many members it has",
-                                      group.name));
+                          Message("'steps' cannot be used on group '{}' because autoscaling "
+                                  "changes how many members it has",
+                                  group.name));
   }
   check_scheduled_capacity_change(topology, s, group, diagnostics);
   if (!has_roles && s.announced.is(false)) {
@@ -252,9 +251,9 @@ void check_group_maintenance(const Topology& topology, const MaintenanceSpec& s,
         "with 'announced: false', clients are not notified before a member goes out of service");
   }
   if (s.bad && group.shard) {
-    diagnostics.add_error(s.bad.key_span,
-                          fmt::format("'bad' cannot be used on group '{}' because it has shards",
-                                      group.declared_name()));
+    diagnostics.add_error(
+        s.bad.key_span,
+        Message("'bad' cannot be used on group '{}' because it has shards", group.declared_name()));
   } else if (s.bad) {
     const BadReleaseSpec& bad = *s.bad;
     const bool returns_errors = bad.shows.is(BadVersionSymptom::errors);
@@ -270,8 +269,8 @@ void check_group_maintenance(const Topology& topology, const MaintenanceSpec& s,
     if (returns_errors && !(topology.requests_per_s_through(g) > 0)) {
       diagnostics.add_error(
           s.bad.key_span,
-          fmt::format("'bad': no service with a workload uses group '{}', so no request can fail",
-                      group.name),
+          Message("'bad': no service with a workload uses group '{}', so no request can fail",
+                  group.name),
           hint_to_add_workload_for_group(topology, g));
     }
   }
@@ -335,9 +334,9 @@ void warn_about_max_surge_on_stateful_group(const Topology& topology, const Plan
                            group.policy->is_look_aside_cache;
   if (!is_stateful || !work.spec.has_surge() || group.policy->has_active_standby_roles) return;
   diagnostics.add_warning(work.spec.rolling.key_span,
-                          fmt::format("surge members of '{}' are assumed to start with all data "
-                                      "and roles, so this maintenance causes no disruption",
-                                      group.declared_name()),
+                          Message("surge members of '{}' are assumed to start with all data "
+                                  "and roles, so this maintenance causes no disruption",
+                                  group.declared_name()),
                           "write rolling: {max_surge: 0}; a Kubernetes StatefulSet stops a member "
                           "before it starts the replacement");
 }

@@ -66,22 +66,23 @@ void NameResolver::report_unknown_name(const LocatedName& name, const std::strin
     std::vector<std::string> matches = names();
     std::erase_if(matches, [&](const std::string& n) { return !matches_glob(name.name, n); });
     if (!matches.empty()) {
-      const std::string message =
-          fmt::format("'{}' is a pattern, but only names are allowed here", name.name);
-      if (reported_unknown_names_.emplace(name.span.begin, message).second)
+      const Message message =
+          Message("'{}' is a pattern, but only names are allowed here", name.name);
+      if (reported_unknown_names_.emplace(name.span.begin, message.english()).second)
         diagnostics_.add_error(name.span, message, list_of_choices(matches));
       return;
     }
   }
-  const std::string message = is_pattern ? fmt::format("no {} matches '{}'", noun, name.name)
-                                         : fmt::format("no {} is named '{}'", noun, name.name);
+  const Message message({is_pattern, "no {} matches '{}'", "no {} is named '{}'"}, Message(noun),
+                        name.name);
   // The members of a range share a span, so only the first unknown one is reported.
   const std::optional<NumberedName> numbered = split_at_last_number(name.name);
-  const std::string series = numbered ? fmt::format("{} {}", noun, numbered->prefix) : message;
+  const std::string series =
+      numbered ? fmt::format("{} {}", noun, numbered->prefix) : message.english();
   if (!reported_unknown_names_.emplace(name.span.begin, series).second) return;
-  std::string hint;
+  Message hint;
   if (component_by_name.contains("domain:" + name.name)) {
-    hint = fmt::format("write domain:{}; it selects all components in that domain", name.name);
+    hint = Message("write domain:{}; it selects all components in that domain", name.name);
   } else if (reported_unknown_names_.size() <= kMaxSuggestions) {
     hint = suggestion_for(name.name, is_pattern ? collapse_to_globs(names()) : names());
   }
@@ -113,13 +114,13 @@ std::vector<std::size_t> NameResolver::find_components(const LocatedName& name,
     if (found.empty()) {
       diagnostics_.add_error(
           name.span,
-          fmt::format(
+          Message(
               "domain '{}' has no members that can be used here, such as nodes or network devices",
               name.name.substr(7)));
     }
     return found;
   }
-  std::string range_error;
+  Message range_error;
   if (const std::vector<std::string> range = expand_name_range(name.name, range_error);
       !range.empty() && range.front() != name.name) {
     for (const std::string& member : range)
@@ -165,9 +166,9 @@ std::optional<ComponentOrGroupRef> NameResolver::resolve_dependency(const Locate
   if (!report_errors && matches_found.size() != 1) return std::nullopt;
   if (matches_found.size() > 1) {
     diagnostics_.add_error(name.span,
-                           fmt::format("'{}' is ambiguous; a component, domain or group that is "
-                                       "used as a dependency must have a unique name",
-                                       name.name));
+                           Message("'{}' is ambiguous; a component, domain or group that is "
+                                   "used as a dependency must have a unique name",
+                                   name.name));
     return std::nullopt;
   }
   if (matches_found.empty()) {
@@ -184,8 +185,7 @@ std::optional<ComponentOrGroupRef> NameResolver::resolve_dependency(const Locate
       topology_.components[matches_found[0].index].has_network_role(NetworkRole::client)) {
     diagnostics_.add_error(
         name.span,
-        fmt::format("'{}' is a client; clients only send requests and cannot be used here",
-                    name.name));
+        Message("'{}' is a client; clients only send requests and cannot be used here", name.name));
     return std::nullopt;
   }
   return matches_found[0];
@@ -201,8 +201,7 @@ std::optional<std::size_t> NameResolver::find_group(const LocatedName& name,
   if (is_component && topology_.has_links() &&
       topology_.components[component_by_name.at(name.name)].has_network_role(
           NetworkRole::forwarder)) {
-    diagnostics_.add_error(name.span,
-                           fmt::format("'{}' is a component; expected a group", name.name),
+    diagnostics_.add_error(name.span, Message("'{}' is a component; expected a group", name.name),
                            "remove it here; requests cross a network device over its links");
     return std::nullopt;
   }
@@ -210,17 +209,16 @@ std::optional<std::size_t> NameResolver::find_group(const LocatedName& name,
   std::erase_if(names, [&](const std::string& other) { return excluded.count(other) > 0; });
   diagnostics_.add_error(
       name.span,
-      is_component ? fmt::format("'{}' is a component; expected a group", name.name)
-                   : fmt::format("no group is named '{}'", name.name),
-      is_component
-          ? fmt::format("put it in a group: {{policy: active_active, members: {}}}", name.name)
-          : suggestion_for(name.name, names));
+      is_component ? Message("'{}' is a component; expected a group", name.name)
+                   : Message("no group is named '{}'", name.name),
+      is_component ? Message("put it in a group: {{policy: active_active, members: {}}}", name.name)
+                   : suggestion_for(name.name, names));
   return std::nullopt;
 }
 
 void NameResolver::report_sharded_group_not_allowed(const LocatedName& name) {
-  diagnostics_.add_error(
-      name.span, fmt::format("'{}' has shards; expected a group without shards", name.name));
+  diagnostics_.add_error(name.span,
+                         Message("'{}' has shards; expected a group without shards", name.name));
 }
 
 std::vector<std::size_t> NameResolver::shards_of(std::size_t g) const {

@@ -5,8 +5,6 @@
 #include <optional>
 #include <string>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "models/policies/primary_replica.hpp"
 #include "topologies/features/group_facts.hpp"
@@ -16,14 +14,14 @@ namespace nines {
 namespace {
 
 /// Returns a hint that replaces `any` by `shards` in the service's path.
-std::string hint_to_use_shards(const ServiceSpec& service) {
+Message hint_to_use_shards(const ServiceSpec& service) {
   if (!service.through) return {};
   std::vector<TaggedNames> steps = service.through;
   for (TaggedNames& step : steps) {
     if (step.tag == "any") step.tag = "shards";
   }
-  return fmt::format("write through: {}; each group then stores its own share of the keys",
-                     format_request_steps(steps));
+  return Message("write through: {}; each group then stores its own share of the keys",
+                 format_request_steps(steps));
 }
 
 /// Rejects unsupported uses of replicated groups, queues and caches, such as nesting them.
@@ -41,14 +39,15 @@ void check_stateful_group_use(const Topology& topology, const std::vector<GroupF
       if (const bool is_queue = inner.policy->buffers_writes;
           is_queue || inner.policy->is_look_aside_cache) {
         diagnostics.add_error(
-            span, fmt::format("{} '{}' is a member of '{}'; it must be a separate step of the "
-                              "request path, before the group {}",
-                              is_queue ? "queue" : "cache", inner.name, outer.name,
-                              is_queue ? "that receives its writes" : "whose reads it caches"));
+            span,
+            Message("{} '{}' is a member of '{}'; it must be a separate step of the "
+                    "request path, before the group {}",
+                    Message(is_queue ? "queue" : "cache"), inner.name, outer.name,
+                    Message(is_queue ? "that receives its writes" : "whose reads it caches")));
       } else if (is_replicated(ref.index)) {
         diagnostics.add_error(
-            span, fmt::format("'{}' replicates data, so it cannot be a member of '{}'", inner.name,
-                              outer.name));
+            span, Message("'{}' replicates data, so it cannot be a member of '{}'", inner.name,
+                          outer.name));
       }
     }
   }
@@ -62,10 +61,10 @@ void check_stateful_group_use(const Topology& topology, const std::vector<GroupF
         const auto replicated = std::ranges::find_if(step.groups, is_replicated);
         if (replicated == step.groups.end()) continue;
         diagnostics.add_error(service.spec.span,
-                              fmt::format("'{}' replicates data, so it cannot be an alternative in "
-                                          "an 'any' step that receives writes",
-                                          topology.groups[*replicated].name),
-                              path.queue ? std::string() : hint_to_use_shards(service.spec));
+                              Message("'{}' replicates data, so it cannot be an alternative in "
+                                      "an 'any' step that receives writes",
+                                      topology.groups[*replicated].name),
+                              path.queue ? Message() : hint_to_use_shards(service.spec));
       }
     }
   }
@@ -77,8 +76,8 @@ void check_stateful_group_use(const Topology& topology, const std::vector<GroupF
         const SpecKey& key = first_present(spec.depends_on, spec.depends_on_any);
         diagnostics.add_error(
             key ? key.value_span : spec.span,
-            fmt::format("cache '{}' cannot be a dependency: reads still succeed without it",
-                        topology.groups[ref.index].name));
+            Message("cache '{}' cannot be a dependency: reads still succeed without it",
+                    topology.groups[ref.index].name));
       }
     }
   };
@@ -105,20 +104,19 @@ void check_replication_streams(const Topology& topology, Diagnostics& diagnostic
     const std::string& replica_name = topology.components[*stream.replication_target].name;
     const auto group_count = group_count_of.find(*stream.replication_target);
     if (group_count == group_count_of.end()) {
-      diagnostics.add_error(span,
-                            fmt::format("'{}' is not a member of a primary_replica or "
-                                        "multi_primary group, so no stream can replicate to it",
-                                        replica_name));
+      diagnostics.add_error(span, Message("'{}' is not a member of a primary_replica or "
+                                          "multi_primary group, so no stream can replicate to it",
+                                          replica_name));
     } else if (group_count->second > 1) {
       diagnostics.add_error(
-          span, fmt::format("'{}' holds replicas of several groups or shards, so it cannot have "
-                            "its own stream; use each group's 'replication' settings instead",
-                            replica_name));
+          span, Message("'{}' holds replicas of several groups or shards, so it cannot have "
+                        "its own stream; use each group's 'replication' settings instead",
+                        replica_name));
     }
     const auto [it, is_new] = stream_of.emplace(*stream.replication_target, &stream);
     if (!is_new) {
-      diagnostics.add_error(span, fmt::format("stream '{}' already replicates to '{}'",
-                                              it->second->name, replica_name));
+      diagnostics.add_error(
+          span, Message("stream '{}' already replicates to '{}'", it->second->name, replica_name));
     }
   }
 }
@@ -156,8 +154,7 @@ void warn_about_missing_replica(const TopologyGroup& group, Diagnostics& diagnos
   if (!group.policy->uses_replication_streams || group.members.size() > 1) return;
   diagnostics.add_warning(
       group.spec.members.value_span,
-      fmt::format("group '{}' has only one member, so there is no replica", group.declared_name()),
-      "");
+      Message("group '{}' has only one member, so there is no replica", group.declared_name()), "");
 }
 
 void warn_about_unpromoted_replicas(const Topology& topology, Diagnostics& diagnostics) {
@@ -171,9 +168,9 @@ void warn_about_unpromoted_replicas(const Topology& topology, Diagnostics& diagn
     if (replica == nullptr) continue;
     diagnostics.add_warning(
         group.location,
-        fmt::format("'{}' never fails over to the asynchronous replica '{}': by default, a group "
-                    "with synchronous replication promotes only up-to-date replicas",
-                    group.name, replica->name),
+        Message("'{}' never fails over to the asynchronous replica '{}': by default, a group "
+                "with synchronous replication promotes only up-to-date replicas",
+                group.name, replica->name),
         "write stale_promotion: {after: 30min}; set it to never if the replica must not be "
         "promoted");
   }

@@ -17,31 +17,29 @@ namespace {
 
 /// Returns an error message unless the queue or cache is a step of its own, is not the last step,
 /// and is the only one of its kind on the path. Returns "" if it is placed correctly.
-std::string queue_or_cache_position_error(const std::string& service, const char* kind,
-                                          const std::string& name, const char* next_role,
-                                          bool is_alone_in_step, bool is_last_step,
-                                          bool is_second) {
+Message queue_or_cache_position_error(const std::string& service, const Message& kind,
+                                      const std::string& name, const Message& next_role,
+                                      bool is_alone_in_step, bool is_last_step, bool is_second) {
   if (!is_alone_in_step) {
-    return fmt::format(
+    return Message(
         "{} '{}' shares a step of the request path with other groups; it must be a step of its own",
         kind, name);
   }
   if (is_last_step) {
-    return fmt::format(
+    return Message(
         "{} '{}' is the last step of the request path; it must be followed by a group that {}",
         kind, name, next_role);
   }
   if (is_second) {
-    return fmt::format("service '{}' has two {}s on one request path; only one is allowed", service,
-                       kind);
+    return Message("service '{}' has two {}s on one request path; only one is allowed", service,
+                   kind);
   }
   return {};
 }
 
 /// Returns a hint that gives `group` its own step, before the last one of the request path:
 /// "write through: [web, queue, db]".
-std::string hint_to_give_group_own_step(const ListField<TaggedNames>& path,
-                                        const std::string& group) {
+Message hint_to_give_group_own_step(const ListField<TaggedNames>& path, const std::string& group) {
   std::vector<TaggedNames> steps;
   std::size_t position = 0;
   for (const TaggedNames& step : path) {
@@ -55,7 +53,7 @@ std::string hint_to_give_group_own_step(const ListField<TaggedNames>& path,
   position = std::min(position, steps.size() - 1);
   steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(position),
                TaggedNames{{}, {{group, {}}}, {}});
-  return fmt::format("write {}: {}", path.key_name, format_request_steps(steps));
+  return Message("write {}: {}", path.key_name, format_request_steps(steps));
 }
 
 bool request_path_includes(const std::vector<TaggedNames>& path, const std::string& group) {
@@ -65,45 +63,44 @@ bool request_path_includes(const std::vector<TaggedNames>& path, const std::stri
 }
 
 /// Returns a hint that inserts `group` before the last step: "write reads: [cache, db]".
-std::string hint_to_insert_request_step(const ListField<TaggedNames>& path,
-                                        const std::string& group) {
+Message hint_to_insert_request_step(const ListField<TaggedNames>& path, const std::string& group) {
   std::vector<TaggedNames> steps = path;
   if (steps.empty()) return {};
   steps.insert(steps.end() - 1, TaggedNames{{}, {{group, {}}}, {}});
-  return fmt::format("write {}: {}", path.key_name, format_request_steps(steps));
+  return Message("write {}: {}", path.key_name, format_request_steps(steps));
 }
 
 /// Returns true if `queue` belongs on `path`. Reports a misplaced or useless queue.
 bool check_queue_on_path(const TopologyService& service, const std::string& queue,
                          const RequestPath& path, bool is_alone_in_step, bool is_last_step,
                          Diagnostics& diagnostics) {
-  const auto reject = [&](std::string message, std::string hint = {}) {
+  const auto reject = [&](Message message, Message hint = {}) {
     diagnostics.add_error(service.spec.span, std::move(message), std::move(hint));
     return false;
   };
   const ServiceSpec& s = service.spec;
   const bool has_writes = s.writes_per_s() > 0;
-  const std::string error =
+  const Message error =
       queue_or_cache_position_error(service.name, "queue", queue, "receives its writes",
                                     is_alone_in_step, is_last_step, path.queue.has_value());
   if (!error.empty()) {
     return reject(error,
                   is_alone_in_step && !is_last_step
-                      ? std::string()
+                      ? Message()
                       : hint_to_give_group_own_step(s.through ? s.through : s.writes, queue));
   }
   if (!has_writes) {
-    return reject(fmt::format("queue '{}' has no effect: no workload sets a write rate", queue),
-                  "write " + format_workload_with(service, "writes", "20/s"));
+    return reject(Message("queue '{}' has no effect: no workload sets a write rate", queue),
+                  Message("write {}", format_workload_with(service, "writes", "20/s")));
   }
   if (queue == "reads" || queue == "writes") {
-    return reject(fmt::format(
-        "a queue cannot be named '{}': 'reads' and 'writes' are reserved for request types",
-        queue));
+    return reject(
+        Message("a queue cannot be named '{}': 'reads' and 'writes' are reserved for request types",
+                queue));
   }
   if (path.request_class == RequestClass::reads && !s.reads && s.writes &&
       !request_path_includes(s.writes, queue)) {
-    return reject(fmt::format("queue '{}' has no effect: it is not on the write path", queue),
+    return reject(Message("queue '{}' has no effect: it is not on the write path", queue),
                   hint_to_insert_request_step(s.writes, queue));
   }
   if (path.request_class == RequestClass::reads && s.reads) {
@@ -111,8 +108,8 @@ bool check_queue_on_path(const TopologyService& service, const std::string& queu
     std::erase_if(reads, [&](const TaggedNames& step) {
       return step.names.size() == 1 && step.names.front().name == queue;
     });
-    return reject(fmt::format("queue '{}' has no effect: reads do not go through a queue", queue),
-                  "write reads: " + format_request_steps(reads));
+    return reject(Message("queue '{}' has no effect: reads do not go through a queue", queue),
+                  Message("write reads: {}", format_request_steps(reads)));
   }
   return path.request_class == RequestClass::writes;
 }
@@ -121,25 +118,25 @@ bool check_queue_on_path(const TopologyService& service, const std::string& queu
 bool check_cache_on_path(const TopologyService& service, const std::string& cache,
                          const RequestPath& path, bool is_alone_in_step, bool is_last_step,
                          Diagnostics& diagnostics) {
-  const auto reject = [&](std::string message, std::string hint = {}) {
+  const auto reject = [&](Message message, Message hint = {}) {
     diagnostics.add_error(service.spec.span, std::move(message), std::move(hint));
     return false;
   };
   const ServiceSpec& s = service.spec;
   const bool is_read_path = path.request_class == RequestClass::reads;
-  const std::string error =
+  const Message error =
       queue_or_cache_position_error(service.name, "cache", cache, "serves cache misses",
                                     is_alone_in_step, is_last_step, path.cache.has_value());
   if (!error.empty()) {
     const auto& written = is_read_path && s.reads ? s.reads : s.through ? s.through : s.writes;
     return reject(error, is_alone_in_step && !is_last_step
-                             ? std::string()
+                             ? Message()
                              : hint_to_give_group_own_step(written, cache));
   }
   if (!(path.requests_per_s > 0)) {
     if (!is_read_path) return false;
-    return reject(fmt::format("cache '{}' has no effect: no workload sets a read rate", cache),
-                  "write " + format_workload_with(service, "reads", "400/s"));
+    return reject(Message("cache '{}' has no effect: no workload sets a read rate", cache),
+                  Message("write {}", format_workload_with(service, "reads", "400/s")));
   }
   const bool is_on_read_path =
       std::ranges::any_of(service.paths, [](const RequestPath& p) { return p.cache.has_value(); });
@@ -148,9 +145,9 @@ bool check_cache_on_path(const TopologyService& service, const std::string& cach
     const auto& read_path = s.reads ? s.reads : s.through;
     // A cache that is also on the read path gets its error when that path is checked.
     if (has_reads && request_path_includes(read_path, cache)) return false;
-    return reject(fmt::format("cache '{}' has no effect: no reads go through it", cache),
+    return reject(Message("cache '{}' has no effect: no reads go through it", cache),
                   has_reads ? hint_to_insert_request_step(read_path, cache)
-                            : "write " + format_workload_with(service, "reads", "400/s"));
+                            : Message("write {}", format_workload_with(service, "reads", "400/s")));
   }
   return is_read_path;
 }
@@ -164,8 +161,8 @@ void add_request_path_per_shard(const Topology& topology, TopologyService& servi
   if (path.queue && std::ranges::any_of(path.queue->downstream_steps, is_sharded)) {
     diagnostics.add_error(
         service.spec.span,
-        fmt::format("service '{}' has a sharded step after queue '{}', which is not supported",
-                    service.name, topology.groups[path.queue->group].name));
+        Message("service '{}' has a sharded step after queue '{}', which is not supported",
+                service.name, topology.groups[path.queue->group].name));
   }
   const auto sharded_step = std::ranges::find_if(path.steps, is_sharded);
   if (sharded_step == path.steps.end()) return service.paths.push_back(std::move(path));
@@ -173,8 +170,8 @@ void add_request_path_per_shard(const Topology& topology, TopologyService& servi
   if (std::any_of(sharded_step + 1, path.steps.end(), is_sharded)) {
     diagnostics.add_error(
         service.spec.span,
-        fmt::format("service '{}' has two sharded steps on one request path; only one is allowed",
-                    service.name));
+        Message("service '{}' has two sharded steps on one request path; only one is allowed",
+                service.name));
   }
   for (const std::size_t g : shards) {
     const TopologyGroup& group = topology.groups[g];
@@ -254,17 +251,17 @@ std::vector<RequestStep> read_request_steps(const Topology& topology,
       const std::optional<std::size_t> group = names.find_group(name, names_on_path);
       if (!group) continue;
       if (!visited.insert(*group).second) {
-        diagnostics.add_error(name.span, fmt::format("service '{}' passes through group '{}' twice",
-                                                     service.name, name.name));
+        diagnostics.add_error(name.span, Message("service '{}' passes through group '{}' twice",
+                                                 service.name, name.name));
       } else if (!topology.groups[*group].shard) {
         step.groups.push_back(*group);
       } else if (!tagged.tag.empty()) {
         diagnostics.add_error(
             name.span,
-            fmt::format("'{}' has shards, so it must be a step of its own in the request path",
-                        name.name),
-            fmt::format("{} in service '{}'", hint_to_give_group_own_step(path, name.name),
-                        service.name));
+            Message("'{}' has shards, so it must be a step of its own in the request path",
+                    name.name),
+            Message("{} in service '{}'", hint_to_give_group_own_step(path, name.name),
+                    service.name));
       } else {
         step.groups = names.shards_of(*group);
         step.kind = RequestStep::Kind::shards;
@@ -290,9 +287,8 @@ void read_request_paths(const Topology& topology, TopologyService& service, cons
   if (!has_split_paths && !s.through) {
     diagnostics.add_error(
         {s.span.begin, s.span.begin + 1},
-        fmt::format(
-            "service '{}' has no 'through'; expected the groups that a request passes through",
-            service.name));
+        Message("service '{}' has no 'through'; expected the groups that a request passes through",
+                service.name));
     return;
   }
   if (!has_split_paths) {
@@ -314,16 +310,15 @@ void read_request_paths(const Topology& topology, TopologyService& service, cons
     const char* const name = own_path.key_name;
     const double rate = requests == RequestClass::reads ? reads : writes;
     if (!own_path && !s.through) {
-      diagnostics.add_error(
-          {s.span.begin, s.span.begin + 1},
-          fmt::format("service '{}' has no path for {}; expected '{}' or 'through'", service.name,
-                      name, name));
+      diagnostics.add_error({s.span.begin, s.span.begin + 1},
+                            Message("service '{}' has no path for {}; expected '{}' or 'through'",
+                                    service.name, name, name));
       continue;
     }
     if (own_path && s.workload && !(rate > 0)) {
       diagnostics.add_error(
           own_path.key_span,
-          fmt::format("the service has a path for {}, but its workload has no {}", name, name));
+          Message("the service has a path for {}, but its workload has no {}", name, name));
     }
     add_request_path(
         topology, service, requests,
@@ -351,15 +346,15 @@ void read_services(Topology& topology, NameResolver& names, Diagnostics& diagnos
       if (it == names.component_by_name.end()) {
         if (!topology.resolved_document->has_invalid_components) {
           diagnostics.add_error(
-              from.span, fmt::format("no client is named '{}'", from.name),
+              from.span, Message("no client is named '{}'", from.name),
               suggestion_for(from.name, names.component_names_with_role(NetworkRole::client)));
         }
       } else {
         service.client_component = it->second;
         const ComponentKind* kind = topology.components[it->second].kind;
         if (kind != nullptr && kind->schema.name != "client") {
-          diagnostics.add_error(from.span, fmt::format("'{}' is a {}; 'from' must name a client",
-                                                       from.name, kind->schema.name));
+          diagnostics.add_error(from.span, Message("'{}' is a {}; 'from' must name a client",
+                                                   from.name, Message(kind->schema.name)));
         }
       }
     }

@@ -61,7 +61,7 @@ void check_ride_through_of(const std::string& name, const DependencySpec& spec,
                            Diagnostics& diagnostics) {
   if (!spec.reserve.has_value_or_is_invalid()) {
     diagnostics.add_ineffective_key_error(spec.recharge_s,
-                                          fmt::format("'{}' has no 'ride_through'", name),
+                                          Message("'{}' has no 'ride_through'", name),
                                           "write ride_through: 10min beside it");
     return;
   }
@@ -69,8 +69,7 @@ void check_ride_through_of(const std::string& name, const DependencySpec& spec,
       !spec.depends_on_any.has_value_or_is_invalid()) {
     diagnostics.add_ineffective_key_error(
         spec.reserve,
-        fmt::format("'{}' has no 'depends_on' that names what it can do without for a while",
-                    name));
+        Message("'{}' has no 'depends_on' that names what it can do without for a while", name));
   }
   if (!spec.reserve || !spec.recharge_s) return;
   const Distribution& time = **spec.reserve;
@@ -260,10 +259,10 @@ void warn_about_endless_batteries(const Topology& topology, Diagnostics& diagnos
       if (!battery.dependencies.empty() || !reported.insert(battery.span.begin).second) continue;
       diagnostics.add_warning(
           battery.span,
-          fmt::format("'{}' has no battery runtime, so it replaces '{}' for any length of time",
-                      battery.declared_name(), source_name),
-          fmt::format("write depends_on: {}, ride_through: 10min in '{}'", source_name,
-                      battery.declared_name()));
+          Message("'{}' has no battery runtime, so it replaces '{}' for any length of time",
+                  battery.declared_name(), source_name),
+          Message("write depends_on: {}, ride_through: 10min in '{}'", source_name,
+                  battery.declared_name()));
     }
   };
   for (const TopologyComponent& component : topology.components)

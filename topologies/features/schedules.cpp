@@ -4,8 +4,6 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/schedule.hpp"
 
 namespace nines {
@@ -77,8 +75,8 @@ void check_conflicting_schedule_keys(const Topology& topology, Diagnostics& diag
       return;
     diagnostics.add_error(
         when.every_s.value_span,
-        fmt::format("'{}' covers several days, which requires 'every: 1d' and a 'phase' below 1d",
-                    days.key_name),
+        Message("'{}' covers several days, which requires 'every: 1d' and a 'phase' below 1d",
+                days.key_name),
         "write 1d");
   });
 }

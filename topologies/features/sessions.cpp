@@ -7,8 +7,6 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/load/sessions.hpp"
 #include "topologies/features/hints.hpp"
 
@@ -35,11 +33,11 @@ std::set<std::size_t> path_groups_holding_sessions(const Topology& topology,
 }
 
 /// Returns a hint to put the sessions on the first group of `service` that supports them.
-std::string hint_to_add_sticky_sessions(const Topology& topology, const TopologyService& service) {
+Message hint_to_add_sticky_sessions(const Topology& topology, const TopologyService& service) {
   for (const std::size_t g : service.groups()) {
     const TopologyGroup& group = topology.groups[g];
     if (group.shard || !find_parameter(group.policy->schema, "sessions")) continue;
-    return fmt::format("write sessions: sticky in group '{}'", group.name);
+    return Message("write sessions: sticky in group '{}'", group.name);
   }
   return {};
 }
@@ -92,8 +90,7 @@ void check_sessions(const Topology& topology, Diagnostics& diagnostics) {
     if (holders.empty()) {
       diagnostics.add_error(
           workload.sessions.key_span,
-          fmt::format("service '{}' has sessions, but none of its groups stores them",
-                      service.name),
+          Message("service '{}' has sessions, but none of its groups stores them", service.name),
           hint_to_add_sticky_sessions(topology, service));
     }
     const std::set<std::size_t> steps = path_groups_holding_sessions(topology, service, holders);
@@ -104,10 +101,10 @@ void check_sessions(const Topology& topology, Diagnostics& diagnostics) {
     }
     if (steps.size() > 1) {
       diagnostics.add_error(workload.sessions.key_span,
-                            fmt::format("the sessions of service '{}' are stored in both group "
-                                        "'{}' and group '{}'; expected only one of them",
-                                        service.name, topology.groups[*steps.begin()].name,
-                                        topology.groups[*std::next(steps.begin())].name));
+                            Message("the sessions of service '{}' are stored in both group "
+                                    "'{}' and group '{}'; expected only one of them",
+                                    service.name, topology.groups[*steps.begin()].name,
+                                    topology.groups[*std::next(steps.begin())].name));
     }
   }
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
@@ -116,19 +113,20 @@ void check_sessions(const Topology& topology, Diagnostics& diagnostics) {
     if (!s.sessions) continue;
     if (used_holders.count(g) == 0) {
       diagnostics.add_ineffective_key_error(
-          s.sessions, fmt::format("no service that uses group '{}' has sessions", group.name),
+          s.sessions, Message("no service that uses group '{}' has sessions", group.name),
           hint_to_add_workload_for_group(topology, g, "sessions", "6000"));
     }
     const SessionsSpec& sessions = *s.sessions;
     if (sessions.replicas && *sessions.replicas > static_cast<double>(group.members.size())) {
       diagnostics.add_error(
           sessions.replicas.value_span,
-          fmt::format("'replicas' is {}; group '{}' has {} member{}", *sessions.replicas,
-                      group.name, group.members.size(), group.members.size() == 1 ? "" : "s"));
+          Message({group.members.size() == 1, "'replicas' is {}; group '{}' has {} member",
+                   "'replicas' is {}; group '{}' has {} members"},
+                  *sessions.replicas, group.name, group.members.size()));
     }
     if (group.session_store_group == g) {
       diagnostics.add_error(sessions.store.value_span,
-                            fmt::format("group '{}' cannot be its own session store", group.name));
+                            Message("group '{}' cannot be its own session store", group.name));
     }
   }
 }

@@ -188,24 +188,24 @@ void place_shard(const Topology& topology, TopologyGroup& group, ShardPlacement&
   if (size == 0) return;  // the missing members have been reported
   if (replicas > size) {
     diagnostics.add_error(group.spec.replicas.value_span,
-                          fmt::format("'replicas' is {}; group '{}' has {} member{}", replicas,
-                                      group.name, size, size == 1 ? "" : "s"));
+                          Message({size == 1, "'replicas' is {}; group '{}' has {} member",
+                                   "'replicas' is {}; group '{}' has {} members"},
+                                  replicas, group.name, size));
     return;
   }
   if (replicas * shard.shard_count > kMaxComponents) {
-    diagnostics.add_error(
-        group.spec.shards.value_span,
-        fmt::format("{} shards with {} replicas each exceed the limit of {} members",
-                    shard.shard_count, replicas, kMaxComponents));
+    diagnostics.add_error(group.spec.shards.value_span,
+                          Message("{} shards with {} replicas each exceed the limit of {} members",
+                                  shard.shard_count, replicas, kMaxComponents));
     return;
   }
   if (replicas * shard.shard_count < size) {
     diagnostics.add_error(
         group.spec.members.value_span,
-        fmt::format("too few shards: 'shards' ({}) times 'replicas' ({}) is less than the {} "
-                    "members of group '{}', so some would be empty",
-                    shard.shard_count, replicas, size, group.name),
-        fmt::format("write shards: {}", (size + replicas - 1) / replicas));
+        Message("too few shards: 'shards' ({}) times 'replicas' ({}) is less than the {} "
+                "members of group '{}', so some would be empty",
+                shard.shard_count, replicas, size, group.name),
+        Message("write shards: {}", (size + replicas - 1) / replicas));
     return;
   }
   const Policy& policy = *group.policy;
@@ -234,9 +234,9 @@ void assign_shard_names(Topology& topology, NameResolver& names, Diagnostics& di
     if (!group.shard) continue;
     group.name = fmt::format("{}.{}", group.shard->group_name, group.shard->index + 1);
     if (!names.is_group_name(group.name)) continue;
-    diagnostics.add_error(
-        group.span, fmt::format("the group name '{}' conflicts with the name of a shard of '{}'",
-                                group.name, group.shard->group_name));
+    diagnostics.add_error(group.span,
+                          Message("the group name '{}' conflicts with the name of a shard of '{}'",
+                                  group.name, group.shard->group_name));
   }
 }
 

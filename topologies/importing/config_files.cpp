@@ -61,11 +61,10 @@ class ConfigFileCollector {
     total_bytes_ += file.size_bytes;
     if (total_bytes_ > kMaxImportBytes) {
       result_.oversized_path = path;
-      result_.size_error =
-          result_.files.empty() || file.size_bytes > kMaxImportBytes
-              ? too_large_to_import_message(kMaxImportBytes)
-              : fmt::format("the files are too large to import (limit: {} MB in all)",
-                            kMaxImportBytes / 1'000'000);
+      result_.size_error = result_.files.empty() || file.size_bytes > kMaxImportBytes
+                               ? too_large_to_import_message(kMaxImportBytes)
+                               : Message("the files are too large to import (limit: {} MB in all)",
+                                         kMaxImportBytes / 1'000'000);
       return;
     }
     InputFormat format = detect_format(file.text);
@@ -83,7 +82,7 @@ class ConfigFileCollector {
     entry_count_ += entries.size();
     if (entry_count_ > kMaxFolderEntries) {
       result_.oversized_path = folder.string();
-      result_.size_error = fmt::format("too many files to search (limit: {})", kMaxFolderEntries);
+      result_.size_error = Message("too many files to search (limit: {})", kMaxFolderEntries);
       return;
     }
     std::ranges::sort(entries);
@@ -110,8 +109,8 @@ class ConfigFileCollector {
 
 }  // namespace
 
-std::string too_large_to_import_message(std::size_t limit_bytes) {
-  return fmt::format("the file is too large to import (limit: {} MB)", limit_bytes / 1'000'000);
+Message too_large_to_import_message(std::size_t limit_bytes) {
+  return Message("the file is too large to import (limit: {} MB)", limit_bytes / 1'000'000);
 }
 
 ConfigFiles read_config_files(const std::vector<std::string>& paths) {

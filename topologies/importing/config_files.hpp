@@ -4,6 +4,7 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/message.hpp"
 #include "topologies/importing/common/import_result.hpp"
 #include "topologies/importing/input_format.hpp"
 
@@ -19,14 +20,14 @@ struct ConfigFiles {
   std::vector<ConfigFile> files = {};
   /// The file or folder that exceeded a limit, and the error; both are empty if none did.
   std::string oversized_path = {};
-  std::string size_error = {};
+  Message size_error = {};
   std::vector<std::string> broken_links = {};  ///< symbolic links in a folder that lead nowhere
 };
 
 /// The limit on all files of one import together. `kubectl get -o json` prints about 15 kB per pod.
 inline constexpr std::size_t kMaxImportBytes = 32'000'000;
 
-std::string too_large_to_import_message(std::size_t limit_bytes);
+Message too_large_to_import_message(std::size_t limit_bytes);
 
 /// Reads each file once; "-" is standard input. Folders are searched in name order, with their
 /// subfolders, except for hidden entries and files whose extension no configuration has. Throws

@@ -4,8 +4,6 @@
 #include <filesystem>
 #include <map>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/importing/common/wording.hpp"
@@ -21,7 +19,7 @@ namespace {
 
 constexpr std::size_t kMaxHaproxyBytes = 4'000'000;  // a haproxy.cfg of 20,000 servers has 2 MB
 
-ImportResult failed_import(const std::string& path, std::string message, std::string hint = {}) {
+ImportResult failed_import(const std::string& path, Message message, Message hint = {}) {
   ImportDiagnostic error;
   error.has_location = false;
   error.message = std::move(message);
@@ -49,17 +47,17 @@ bool prevents_import(const ConfigFile& file) {
 
 /// Returns a "Not read" item for each format that was skipped and may describe part of the system.
 /// It names files without their folders, so that two checkouts of a repository give the same items.
-std::vector<BilingualText> describe_skipped_files(const std::vector<ConfigFile>& files) {
+std::vector<Message> describe_skipped_files(const std::vector<ConfigFile>& files) {
   std::map<InputFormat, std::vector<std::string>> names_by_format;
   for (const ConfigFile& file : files) {
     if (!is_importable(file.format) && file.format != InputFormat::empty &&
         file.format != InputFormat::topology)
       names_by_format[file.format].push_back(std::filesystem::path(file.source.path()).filename());
   }
-  std::vector<BilingualText> items;
+  std::vector<Message> items;
   items.reserve(names_by_format.size());
   for (const auto& [format, names] : names_by_format)
-    items.push_back(bilingual("{} ({})", "{} ({})", short_name_list(names), format_name(format)));
+    items.push_back(Message("{} ({})", short_name_list(names), format_name(format)));
   return items;
 }
 
@@ -78,11 +76,10 @@ ImportResult import_supported_files(std::vector<ConfigFile> files, const ImportO
   const InputFormat format = files.front().format;
   for (const ConfigFile& file : files) {
     if (file.format != format && !(is_balancer_format(format) && is_balancer_format(file.format))) {
-      return failed_import(
-          file.source.path(),
-          fmt::format("{} cannot be imported together with {}", format_name(file.format).english,
-                      format_name(format).english),
-          fmt::format("leave out this file or {}", files.front().source.path()));
+      return failed_import(file.source.path(),
+                           Message("{} cannot be imported together with {}",
+                                   format_name(file.format), format_name(format)),
+                           Message("leave out this file or {}", files.front().source.path()));
     }
     if (is_balancer_format(format) && file.source.text().size() > kMaxHaproxyBytes)
       return failed_import(file.source.path(), too_large_to_import_message(kMaxHaproxyBytes));
@@ -110,7 +107,7 @@ ImportResult import_config_files(std::vector<ConfigFile> files, const ImportOpti
     return refused_import(*std::ranges::max_element(files, {}, &ConfigFile::format));
   }
   accept_keepalived_fragments(files);
-  const std::vector<BilingualText> skipped = describe_skipped_files(files);
+  const std::vector<Message> skipped = describe_skipped_files(files);
   std::erase_if(files, [](const ConfigFile& file) { return !is_importable(file.format); });
   ImportResult result = import_supported_files(std::move(files), options);
   append(result.summary.not_read, skipped);
@@ -150,9 +147,8 @@ ImportResult import_files(const std::vector<std::string>& paths, const ImportOpt
   }
   ImportResult result = import_config_files(std::move(read.files), options);
   if (!read.broken_links.empty()) {
-    result.summary.not_read.push_back(bilingual("{} (a broken symbolic link)",
-                                                "{} (깨진 심볼릭 링크)",
-                                                short_name_list(read.broken_links)));
+    result.summary.not_read.push_back(
+        Message("{} (a broken symbolic link)", short_name_list(read.broken_links)));
   }
   return result;
 }

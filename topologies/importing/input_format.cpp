@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <filesystem>
 
-#include <fmt/format.h>
-
 #include "engine/base/text.hpp"
 #include "topologies/importing/common/text_outline.hpp"
 #include "topologies/importing/haproxy/config.hpp"
@@ -105,7 +103,7 @@ InputFormat detect_by_lines(std::string_view text) {
   return is_ansible_ini(text) ? ansible : unknown;
 }
 
-std::string remedy_for(InputFormat format, const std::string& path) {
+Message remedy_for(InputFormat format, const std::string& path) {
   const std::filesystem::path parent = std::filesystem::path(path).parent_path();
   const std::string folder = shell_quote_path(parent.empty() ? "." : parent.string());
   switch (format) {
@@ -113,9 +111,9 @@ std::string remedy_for(InputFormat format, const std::string& path) {
       return "give it on its own to `nines run`";
     case InputFormat::helm_chart:
     case InputFormat::helm_values:
-      return fmt::format("render the chart first: helm template {} | nines run -", folder);
+      return Message("render the chart first: helm template {} | nines run -", folder);
     case InputFormat::kustomization:
-      return fmt::format("build it first: kubectl kustomize {} | nines run -", folder);
+      return Message("build it first: kubectl kustomize {} | nines run -", folder);
     case InputFormat::terraform_source:
       return "write the plan as JSON: terraform plan -out tfplan && terraform show -json tfplan > "
              "plan.json";
@@ -144,43 +142,43 @@ bool is_importable(InputFormat format) {
   return format >= InputFormat::haproxy && format <= InputFormat::terraform;
 }
 
-BilingualText format_name(InputFormat format) {
+Message format_name(InputFormat format) {
   using enum InputFormat;
   switch (format) {
     case unknown:
-      return {"an unrecognised format", "알 수 없는 형식"};
+      return "an unrecognised format";
     case empty:
-      return {"an empty file", "빈 파일"};
+      return "an empty file";
     case topology:
-      return {"a topology", "토폴로지"};
+      return "a topology";
     case haproxy:
-      return {"an HAProxy configuration", "HAProxy 설정"};
+      return "an HAProxy configuration";
     case keepalived:
-      return {"a keepalived configuration", "keepalived 설정"};
+      return "a keepalived configuration";
     case kubernetes:
-      return {"a Kubernetes manifest", "Kubernetes 매니페스트"};
+      return "a Kubernetes manifest";
     case terraform:
-      return {"a Terraform plan or state", "Terraform 플랜 또는 상태"};
+      return "a Terraform plan or state";
     case helm_chart:
-      return {"a Helm chart", "Helm 차트"};
+      return "a Helm chart";
     case helm_values:
-      return {"a Helm values file", "Helm values 파일"};
+      return "a Helm values file";
     case kustomization:
-      return {"a kustomization", "kustomization 파일"};
+      return "a kustomization";
     case terraform_source:
-      return {"Terraform source code", "Terraform 소스 코드"};
+      return "Terraform source code";
     case ansible:
-      return {"an Ansible file", "Ansible 파일"};
+      return "an Ansible file";
     case compose:
-      return {"a Docker Compose file", "Docker Compose 파일"};
+      return "a Docker Compose file";
     case mysql:
-      return {"a MySQL option file", "MySQL 옵션 파일"};
+      return "a MySQL option file";
     case nginx:
-      return {"an nginx configuration", "nginx 설정"};
+      return "an nginx configuration";
     case nomad:
-      return {"a Nomad job", "Nomad 작업"};
+      return "a Nomad job";
     case patroni:
-      return {"a Patroni configuration", "Patroni 설정"};
+      return "a Patroni configuration";
   }
   return {};
 }
@@ -196,7 +194,7 @@ ImportDiagnostic refusal_of(InputFormat format, const std::string& path) {
         "manifests or the output of `terraform show -json`";
     error.hint = "if the file is a topology, begin it with 'nines: 1'";
   } else {
-    error.message = fmt::format("{} cannot be imported", format_name(format).english);
+    error.message = Message("{} cannot be imported", format_name(format));
     error.hint = remedy_for(format, path);
   }
   return error;

@@ -42,7 +42,7 @@ bool is_configuration(InputFormat format);
 bool is_importable(InputFormat format);
 
 /// Returns a noun phrase for messages: "a Docker Compose file".
-BilingualText format_name(InputFormat format);
+Message format_name(InputFormat format);
 
 /// Returns the error for a file that cannot be imported, with what to do instead.
 ImportDiagnostic refusal_of(InputFormat format, const std::string& path);

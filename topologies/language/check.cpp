@@ -18,12 +18,6 @@
 namespace nines {
 namespace {
 
-std::string format_list(const std::vector<std::string>& words,
-                        std::string_view last_separator = " or ") {
-  if (words.size() < 2) return join(words, "");
-  return join(first_n(words, words.size() - 1), ", ").append(last_separator).append(words.back());
-}
-
 /// Replaces each range in a selection of components or domains with its members. Returns false
 /// after an error. The ends of a link stay as they are, because a range there is one of two ends.
 bool expand_selected_ranges(std::vector<LocatedName>& names, const Parameter& p,
@@ -33,12 +27,11 @@ bool expand_selected_ranges(std::vector<LocatedName>& names, const Parameter& p,
   if (!selects || p.takes_single_name || p.key == "between") return true;
   std::vector<LocatedName> expanded;
   for (const LocatedName& name : names) {
-    std::string problem;
+    Message problem;
     for (std::string& member : expand_name_range(name.name, problem))
       expanded.push_back({std::move(member), name.span});
     if (problem.empty()) continue;
-    diagnostics.add_error(name.span,
-                          fmt::format("'{}' is not a valid name: {}", name.name, problem));
+    diagnostics.add_error(name.span, Message("'{}' is not a valid name: {}", name.name, problem));
     return false;
   }
   names = std::move(expanded);
@@ -46,13 +39,13 @@ bool expand_selected_ranges(std::vector<LocatedName>& names, const Parameter& p,
 }
 
 /// Turns "component, group or domain" into "components, groups or domains".
-std::string pluralise(const std::string& nouns) {
+Message pluralise(const std::string& nouns) {
   std::string out;
   for (std::size_t i = 0; i < nouns.size(); ++i) {
     if (nouns[i] == ',' || nouns.compare(i, 4, " or ") == 0) out += 's';
     out += nouns[i];
   }
-  return out + "s";
+  return Message(out + "s");
 }
 
 std::string format_bound(double value_si, const Parameter& p) {
@@ -83,10 +76,10 @@ YamlValue to_single_line(const YamlValue& node) {
 
 }  // namespace
 
-std::string describe_expected_value(const Parameter& p) {
+Message describe_expected_value(const Parameter& p) {
   switch (p.type) {
     case ValueType::quantity:
-      return std::string(describe_dimension(p.dimension));
+      return describe_dimension(p.dimension);
     case ValueType::distribution:
       return p.allows_crew ? "a duration, a distribution or by(…)" : "a duration or a distribution";
     case ValueType::mean_time:
@@ -100,14 +93,15 @@ std::string describe_expected_value(const Parameter& p) {
     case ValueType::numbers:
       return "a list of numbers";
     case ValueType::keyword:
-      return p.allowed_keywords.size() == 1 ? p.allowed_keywords[0]
-                                            : "one of " + format_list(p.allowed_keywords);
+      return p.allowed_keywords.size() == 1
+                 ? verbatim(p.allowed_keywords[0])
+                 : Message("one of {}", join_with_or(p.allowed_keywords));
     case ValueType::text:
       return "a string";
     case ValueType::names:
       return p.takes_single_name
-                 ? fmt::format("the name of a {}", p.referenced_kinds)
-                 : fmt::format("a name or a list of names of {}", pluralise(p.referenced_kinds));
+                 ? Message("the name of a {}", Message(p.referenced_kinds))
+                 : Message("a name or a list of names of {}", pluralise(p.referenced_kinds));
     case ValueType::boolean:
       return "true or false";
     case ValueType::hours:
@@ -115,14 +109,14 @@ std::string describe_expected_value(const Parameter& p) {
     case ValueType::days:
       return "a day or days of the week, like mon-fri";
     case ValueType::tagged_names:
-      return fmt::format("a name or a list of names of {}, or {{{}: […]}}",
-                         pluralise(p.referenced_kinds), join(p.allowed_keywords, ": […]} or {"));
+      return Message("a name or a list of names of {}, or {{{}: […]}}",
+                     pluralise(p.referenced_kinds), join(p.allowed_keywords, ": […]} or {"));
     case ValueType::map:
       return "a map";
     case ValueType::choice: {
       std::vector<std::string> words;
       for (const Parameter& choice : p.nested_schema->parameters) words.push_back(choice.key);
-      return "one of " + format_list(words);
+      return Message("one of {}", join_with_or(words));
     }
     case ValueType::list:
       return "a list of maps";
@@ -137,9 +131,9 @@ std::string describe_expected_value(const Parameter& p) {
 }
 
 bool SchemaChecker::report_invalid_value(const YamlValue& node, const std::string& key,
-                                         const std::string& expected, const std::string& hint) {
-  diagnostics_.add_error(
-      node.span, fmt::format("'{}' is {}; expected {}", key, node.describe(), expected), hint);
+                                         const Message& expected, const Message& hint) {
+  diagnostics_.add_error(node.span,
+                         Message("'{}' is {}; expected {}", key, node.describe(), expected), hint);
   return false;
 }
 
@@ -147,14 +141,12 @@ bool SchemaChecker::check_bounds(const YamlValue& node, const Parameter& p, doub
   if (value < p.min || (p.min_exclusive && value == p.min)) {
     return report_invalid_value(
         node, p.key,
-        fmt::format("{}{}", p.min_exclusive ? "more than " : "at least ", format_bound(p.min, p)),
-        {});
+        Message({p.min_exclusive, "more than {}", "at least {}"}, format_bound(p.min, p)), {});
   }
   if (value > p.max || (p.max_exclusive && value == p.max)) {
     return report_invalid_value(
         node, p.key,
-        fmt::format("{}{}", p.max_exclusive ? "less than " : "at most ", format_bound(p.max, p)),
-        {});
+        Message({p.max_exclusive, "less than {}", "at most {}"}, format_bound(p.max, p)), {});
   }
   return true;
 }
@@ -166,16 +158,16 @@ bool SchemaChecker::check_name(const YamlValue& node) {
     std::string sanitised = text.substr(0, 200);
     std::ranges::replace_if(
         sanitised, [](char c) { return kForbiddenInNames.find(c) != kForbiddenInNames.npos; }, '-');
-    diagnostics_.add_error(node.span, fmt::format("{} is not a valid name", node.describe()),
-                           sanitised.empty() ? "write db-1" : "write " + sanitised);
+    diagnostics_.add_error(node.span, Message("{} is not a valid name", node.describe()),
+                           sanitised.empty() ? "write db-1" : Message("write {}", sanitised));
     return false;
   }
   return true;
 }
 
 bool SchemaChecker::report_invalid_value(const YamlValue& node, const Parameter& p,
-                                         const std::string& hint) {
-  const std::string better_hint = hint_for_everyday_words(p, node.text);
+                                         const Message& hint) {
+  const Message better_hint = hint_for_everyday_words(p, node.text);
   return report_invalid_value(node, p.key, describe_expected_value(p),
                               better_hint.empty() ? hint : better_hint);
 }
@@ -183,7 +175,7 @@ bool SchemaChecker::report_invalid_value(const YamlValue& node, const Parameter&
 bool SchemaChecker::store_number(const YamlValue& node, const Parameter& p,
                                  const ParseResult<double>& parsed, Setting& out) {
   if (!parsed.value) {
-    const std::string better_hint = hint_for_everyday_words(p, node.text);
+    const Message better_hint = hint_for_everyday_words(p, node.text);
     return report_invalid_value(
         node, p.key,
         p.key == "rpo" ? "a duration or a number of writes" : parsed.expected_description,
@@ -203,8 +195,8 @@ bool SchemaChecker::check_quantity(const YamlValue& node, const Parameter& p, Se
     const char* const key = p.key == "mttf" ? "time_to_failure" : "time_to_repair";
     const bool is_alias = out.key_span.begin > node.span.begin;  // value is at an earlier anchor
     diagnostics_.add_error(is_alias ? node.span : SourceSpan{out.key_span.begin, node.span.end},
-                           fmt::format("'{}' is {}; expected a duration", p.key, node.describe()),
-                           fmt::format("write {}: {}", key, node.text));
+                           Message("'{}' is {}; expected a duration", p.key, node.describe()),
+                           Message("write {}: {}", key, node.text));
     return false;
   }
   if (!store_number(node, p, parsed, out)) return false;
@@ -248,9 +240,9 @@ bool SchemaChecker::check_distribution(const YamlValue& node, const Parameter& p
     diagnostics_.add_error(
         node.span,
         surplus->range_count > 1
-            ? fmt::format("'{}' has several uncertainty ranges; expected at most one", p.key)
-            : fmt::format("'{}' has an uncertainty range on a value that is not a time", p.key),
-        "write " + surplus->text_without_them);
+            ? Message("'{}' has several uncertainty ranges; expected at most one", p.key)
+            : Message("'{}' has an uncertainty range on a value that is not a time", p.key),
+        Message("write {}", surplus->text_without_them));
     return false;
   }
   ParsedDistribution& result = distribution_cache_[text];
@@ -266,13 +258,13 @@ bool SchemaChecker::check_distribution(const YamlValue& node, const Parameter& p
     out.crew = {result.crew_name, subspan(text.find(result.crew_name, 3), result.crew_name.size())};
     if (p.allows_crew) return true;
     diagnostics_.add_error(node.span,
-                           fmt::format("'{}' cannot be assigned to a crew with by(…)", p.key),
-                           "write " + strip_crew_wrapper(node.text));
+                           Message("'{}' cannot be assigned to a crew with by(…)", p.key),
+                           Message("write {}", strip_crew_wrapper(node.text)));
     return false;
   }
   if (result.error.message.empty()) return report_invalid_value(node, p, result.error.hint);
   diagnostics_.add_error(subspan(result.error.offset, result.error.length),
-                         fmt::format("'{}': {}", p.key, result.error.message), result.error.hint);
+                         Message("'{}': {}", p.key, result.error.message), result.error.hint);
   return false;
 }
 
@@ -325,7 +317,7 @@ bool SchemaChecker::check_choice(const YamlValue& node, const Parameter& p, Sett
   }
   if (map.kind != YamlValue::Kind::map) return report_invalid_value(node, p, {});
   const std::size_t error_count = diagnostics_.size();
-  out.value = check_map(map, *p.nested_schema, "'" + p.key + "'");
+  out.value = check_map(map, *p.nested_schema, Message("'{}'", p.key));
   return diagnostics_.size() == error_count;
 }
 
@@ -333,7 +325,8 @@ bool SchemaChecker::check_list(const YamlValue& node, const Parameter& p, Settin
   std::vector<TableEntry> entries;
   for (const YamlValue& item : node.items) {
     entries.push_back(
-        {{{}, item.span}, check_map(item, *p.nested_schema, "a " + p.nested_schema->name)});
+        {{{}, item.span},
+         check_map(item, *p.nested_schema, Message("a {}", Message(p.nested_schema->name)))});
   }
   out.value = std::move(entries);
   return true;
@@ -367,8 +360,9 @@ bool SchemaChecker::check_keyword(const YamlValue& node, const Parameter& p, Set
 bool SchemaChecker::check_number(const YamlValue& node, const Parameter& p, Setting& out) {
   if (node.kind != YamlValue::Kind::scalar) return report_invalid_value(node, p, {});
   if (node.is_quoted) {
-    return report_invalid_value(node, p.key, describe_expected_value(p) + " without quotes",
-                                parse_number(node.text).value ? "write " + node.text : "");
+    return report_invalid_value(
+        node, p.key, Message("{} without quotes", describe_expected_value(p)),
+        parse_number(node.text).value ? Message("write {}", node.text) : "");
   }
   return store_number(node, p, (p.type == ValueType::count ? parse_count : parse_number)(node.text),
                       out);
@@ -378,7 +372,7 @@ bool SchemaChecker::check_value(const YamlValue& node, const Parameter& p, Setti
   const bool is_scalar = node.kind == YamlValue::Kind::scalar;
   const bool is_map = node.kind == YamlValue::Kind::map;
   out.source_text = node.text;
-  const auto store_text = [&](bool is_valid, const std::string& hint) {
+  const auto store_text = [&](bool is_valid, const Message& hint) {
     if (!is_scalar || !is_valid) return report_invalid_value(node, p, hint);
     out.value = node.text;
     return true;
@@ -387,8 +381,8 @@ bool SchemaChecker::check_value(const YamlValue& node, const Parameter& p, Setti
     case ValueType::quantity:
     case ValueType::mean_time:
       return is_scalar ? check_quantity(node, p, out)
-                       : report_invalid_value(node, p,
-                                              fmt::format("write {}", example_values(p.dimension)));
+                       : report_invalid_value(
+                             node, p, Message("write {}", Message(example_values(p.dimension))));
     case ValueType::count:
     case ValueType::number:
       return check_number(node, p, out);
@@ -425,7 +419,7 @@ bool SchemaChecker::check_value(const YamlValue& node, const Parameter& p, Setti
       return check_tagged_names_list(node, p, out);
     case ValueType::map:
       if (!is_map) return report_invalid_value(node, p, {});
-      out.value = check_map(node, *p.nested_schema, "'" + p.key + "'");
+      out.value = check_map(node, *p.nested_schema, Message("'{}'", p.key));
       return true;
     case ValueType::choice:
       return check_choice(node, p, out);
@@ -477,8 +471,8 @@ ParseResult<double> SchemaChecker::parse_quantity_with_uncertainty(const YamlVal
   if (!(*low.value > 0 && *low.value <= *value.value && *value.value <= *high.value &&
         *low.value < *high.value)) {
     return {{},
-            fmt::format("{} within its uncertainty range low..high, where low is above 0",
-                        describe_dimension(dimension)),
+            Message("{} within its uncertainty range low..high, where low is above 0",
+                    Message(describe_dimension(dimension))),
             "write 90d (60d..150d)"};
   }
   uncertainty_range_by_offset_[node.span.begin] = {
@@ -501,8 +495,8 @@ bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p
   if (tag == p.allowed_keywords.end()) {
     diagnostics_.add_error(
         has_one_key ? node.entries[0].key.span : node.span,
-        fmt::format("'{}' is {}; expected {}", p.key, node.describe(), describe_expected_value(p)),
-        has_one_key ? suggestion_for(node.entries[0].key.text, p.allowed_keywords) : std::string());
+        Message("'{}' is {}; expected {}", p.key, node.describe(), describe_expected_value(p)),
+        has_one_key ? suggestion_for(node.entries[0].key.text, p.allowed_keywords) : Message());
     return false;
   }
   const YamlValue& names = node.entries[0].value;
@@ -510,14 +504,14 @@ bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p
   if (names.kind == YamlValue::Kind::scalar) tagged.names.push_back({names.text, names.span});
   for (const YamlValue& item : names.items) {
     if (item.kind != YamlValue::Kind::scalar) {
-      return report_invalid_value(item, *tag, fmt::format("the name of a {}", p.referenced_kinds),
-                                  {});
+      return report_invalid_value(item, *tag,
+                                  Message("the name of a {}", Message(p.referenced_kinds)), {});
     }
     tagged.names.push_back({item.text, item.span});
   }
   if (tagged.names.empty()) {
     return report_invalid_value(
-        names, *tag, fmt::format("a list of names of {}", pluralise(p.referenced_kinds)), {});
+        names, *tag, Message("a list of names of {}", pluralise(p.referenced_kinds)), {});
   }
   if (!expand_selected_ranges(tagged.names, p, diagnostics_)) return false;
   found.push_back(std::move(tagged));
@@ -536,14 +530,15 @@ std::optional<Setting> SchemaChecker::default_setting(const Parameter& p) {
 void SchemaChecker::check_and_store_map_entry(const YamlValue& key, const YamlValue& child,
                                               const Parameter& p, Settings& settings) {
   if (!p.unimplemented_feature.empty()) {
-    diagnostics_.add_error({key.span.begin, std::max(key.span.end, child.span.end)},
-                           fmt::format("'{}' is not supported: {}", p.key, p.unimplemented_feature),
-                           "leave it out; " + p.help);
+    diagnostics_.add_error(
+        {key.span.begin, std::max(key.span.end, child.span.end)},
+        Message("'{}' is not supported: {}", p.key, Message(p.unimplemented_feature)),
+        Message("leave it out; {}", Message(p.help)));
     return;
   }
   if (child.kind == YamlValue::Kind::null && p.type != ValueType::table) {
     diagnostics_.add_error(
-        key.span, fmt::format("'{}' has no value; expected {}", p.key, describe_expected_value(p)));
+        key.span, Message("'{}' has no value; expected {}", p.key, describe_expected_value(p)));
     settings.invalid_values.emplace(p.key, default_setting(p).value_or(Setting{}));
     return;
   }
@@ -569,31 +564,33 @@ void SchemaChecker::check_and_store_map_entry(const YamlValue& key, const YamlVa
 /// `given_keys` includes keys with invalid values, so that they are not also reported as missing.
 void SchemaChecker::check_missing_keys(const MapSchema& schema,
                                        const std::vector<std::string>& given_keys, SourceSpan span,
-                                       const std::string& label, Settings& settings) {
+                                       const Message& label, Settings& settings) {
   const auto is_given = [&](const std::string& key) { return contains(given_keys, key); };
   for (const auto& alternatives : schema.exactly_one_of_keys) {
     std::vector<std::string> given_in_set;
     std::ranges::copy_if(alternatives, std::back_inserter(given_in_set), is_given);
     if (given_in_set.empty()) {
       diagnostics_.add_error(span,
-                             fmt::format("{} needs one of {}", label, format_list(alternatives)));
+                             Message("{} needs one of {}", label, join_with_or(alternatives)));
     } else if (given_in_set.size() > 1) {
-      diagnostics_.add_error(span, fmt::format("{} has {}; expected one of them", label,
-                                               format_list(given_in_set, " and ")));
+      diagnostics_.add_error(
+          span,
+          Message("{} has {} and {}; expected one of them", label,
+                  join(first_n(given_in_set, given_in_set.size() - 1), ", "), given_in_set.back()));
     }
   }
   for (const Parameter& p : schema.parameters) {
     if (!p.replaced_by.empty() && is_given(p.key) && is_given(p.replaced_by)) {
       diagnostics_.add_error(
-          span, fmt::format("{} has {} and {}; expected one of them", label, p.replaced_by, p.key));
+          span, Message("{} has {} and {}; expected one of them", label, p.replaced_by, p.key));
     }
     const auto is_given_alias = [&](const Parameter& other) {
       return other.replaced_by == p.key && is_given(other.key);
     };
     if (!p.unimplemented_feature.empty() || is_given(p.key)) continue;
     if (p.is_required && std::ranges::none_of(schema.parameters, is_given_alias)) {
-      std::string message =
-          fmt::format("{} has no '{}'; expected {}", label, p.key, describe_expected_value(p));
+      Message message =
+          Message("{} has no '{}'; expected {}", label, p.key, describe_expected_value(p));
       p.type == ValueType::table ? diagnostics_.add_missing_section_error(span, std::move(message))
                                  : diagnostics_.add_error(span, std::move(message));
     } else if (auto setting = default_setting(p)) {
@@ -612,14 +609,13 @@ void SchemaChecker::check_citation(const YamlValue& node) {
 }
 
 Settings SchemaChecker::check_map(const YamlValue& node, const MapSchema& schema,
-                                  const std::string& label) {
+                                  const Message& label) {
   Settings settings;
   settings.span = node.span;
   if (node.kind != YamlValue::Kind::map && node.kind != YamlValue::Kind::null) {
     const std::string map = node.is_quoted ? std::string() : suggest_flow_map(node.text);
-    diagnostics_.add_error(node.span,
-                           fmt::format("{} is {}; expected a map", label, node.describe()),
-                           map.empty() ? map : "write " + map);
+    diagnostics_.add_error(node.span, Message("{} is {}; expected a map", label, node.describe()),
+                           map.empty() ? Message() : Message("write {}", map));
     return settings;
   }
   std::vector<std::string> given;
@@ -637,7 +633,7 @@ Settings SchemaChecker::check_map(const YamlValue& node, const MapSchema& schema
     if (const std::string standard = standard_key_in(schema, key.text); standard != key.text) {
       diagnostics_.add_error(
           {key.span.begin, std::max(key.span.end, child.span.end)},
-          fmt::format("'{}' is another spelling of '{}', which is also set", key.text, standard),
+          Message("'{}' is another spelling of '{}', which is also set", key.text, standard),
           "leave it out");
       continue;
     }
@@ -651,7 +647,7 @@ Settings SchemaChecker::check_map(const YamlValue& node, const MapSchema& schema
     const std::string closest = closest_name(key.text, keys);
     if (closest == "source") absent_keys = {closest};
     diagnostics_.add_error(
-        key.span, fmt::format("unknown key '{}' in {}", key.text, label),
+        key.span, Message("unknown key '{}' in {}", key.text, label),
         node.find(closest) != nullptr ? "" : suggestion_for(key.text, absent_keys));
   }
   check_missing_keys(schema, given, {node.span.begin, node.span.begin + 1}, label, settings);
@@ -664,8 +660,8 @@ std::vector<TableEntry> SchemaChecker::check_named_entries(const YamlValue& node
   std::vector<TableEntry> entries;
   if (node.kind != YamlValue::Kind::map) {
     if (node.kind != YamlValue::Kind::null) {
-      diagnostics_.add_error(node.span, fmt::format("'{}' is {}; expected a map of named entries",
-                                                    label, node.describe()));
+      diagnostics_.add_error(node.span, Message("'{}' is {}; expected a map of named entries",
+                                                label, node.describe()));
     }
     return entries;
   }
@@ -673,7 +669,7 @@ std::vector<TableEntry> SchemaChecker::check_named_entries(const YamlValue& node
     check_name(key);
     YamlValue empty;
     empty.span = key.span;
-    const std::string entry_label = fmt::format("{} '{}'", schema.name, key.text);
+    const Message entry_label("{} '{}'", Message(schema.name), key.text);
     const YamlValue& map = child.kind == YamlValue::Kind::null ? empty : child;
     entries.push_back({{key.text, key.span}, this->check_map(map, schema, entry_label)});
   }

@@ -30,7 +30,7 @@ class SchemaChecker {
 
   /// Converts a map to settings and fills in defaults. Invalid values are reported and left out.
   /// `label` names the map in messages, e.g. "component 'web-1'".
-  Settings check_map(const YamlValue& node, const MapSchema& schema, const std::string& label);
+  Settings check_map(const YamlValue& node, const MapSchema& schema, const Message& label);
   /// Converts a map whose keys are user-chosen names, and whose values each follow `schema`.
   std::vector<TableEntry> check_named_entries(const YamlValue& node, const MapSchema& schema,
                                               const std::string& label);
@@ -67,14 +67,13 @@ class SchemaChecker {
   void check_and_store_map_entry(const YamlValue& key, const YamlValue& child,
                                  const Parameter& parameter, Settings& settings);
   void check_missing_keys(const MapSchema& schema, const std::vector<std::string>& given_keys,
-                          SourceSpan span, const std::string& label, Settings& settings);
+                          SourceSpan span, const Message& label, Settings& settings);
   /// Reports that `node` is not a valid value for `parameter`. Always returns false.
-  bool report_invalid_value(const YamlValue& node, const Parameter& parameter,
-                            const std::string& hint);
+  bool report_invalid_value(const YamlValue& node, const Parameter& parameter, const Message& hint);
   bool check_tagged_names(const YamlValue& node, const Parameter& parameter,
                           std::vector<TaggedNames>& found);
-  bool report_invalid_value(const YamlValue& node, const std::string& key,
-                            const std::string& expected, const std::string& hint);
+  bool report_invalid_value(const YamlValue& node, const std::string& key, const Message& expected,
+                            const Message& hint);
   std::optional<Setting> default_setting(const Parameter& parameter);
   bool check_bounds(const YamlValue& node, const Parameter& parameter, double value);
 
@@ -87,6 +86,6 @@ class SchemaChecker {
 };
 
 /// Describes the values that `parameter` accepts, e.g. "a duration" or "a list of numbers".
-std::string describe_expected_value(const Parameter& parameter);
+Message describe_expected_value(const Parameter& parameter);
 
 }  // namespace nines

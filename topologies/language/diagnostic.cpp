@@ -40,39 +40,38 @@ std::string to_lower_ascii(std::string_view text) {
 
 }  // namespace
 
-void Diagnostics::add_error(SourceSpan span, std::string message, std::string hint) {
+void Diagnostics::add_error(SourceSpan span, Message message, Message hint) {
   diagnostics_.push_back({span, std::move(message), std::move(hint)});
 }
 
-void Diagnostics::add_warning(SourceSpan span, std::string message, std::string hint) {
+void Diagnostics::add_warning(SourceSpan span, Message message, Message hint) {
   diagnostics_.push_back({span, std::move(message), std::move(hint), true});
 }
 
-void Diagnostics::add_missing_section_error(SourceSpan span, std::string message) {
+void Diagnostics::add_missing_section_error(SourceSpan span, Message message) {
   diagnostics_.push_back({span, std::move(message), {}, false, false, true});
 }
 
-void Diagnostics::add_ineffective_key_error(const SpecKey& key, const std::string& reason,
-                                            std::string hint) {
+void Diagnostics::add_ineffective_key_error(const SpecKey& key, const Message& reason,
+                                            Message hint) {
   if (!key.is_explicit()) return;
-  add_error(key.key_span, fmt::format("'{}' has no effect: {}", key.key_name, reason),
-            std::move(hint));
+  add_error(key.key_span, Message("'{}' has no effect: {}", key.key_name, reason), std::move(hint));
 }
 
 void Diagnostics::add_ineffective_key_error(const Settings& settings, const char* key,
-                                            const std::string& reason, std::string hint) {
+                                            const Message& reason, Message hint) {
   if (!settings.is_explicit(key)) return;
-  add_error(settings.at(key).key_span, fmt::format("'{}' has no effect: {}", key, reason),
+  add_error(settings.at(key).key_span, Message("'{}' has no effect: {}", key, reason),
             std::move(hint));
 }
 
-void Diagnostics::add_host_capacity_error(SourceSpan span, std::string message, std::string hint) {
+void Diagnostics::add_host_capacity_error(SourceSpan span, Message message, Message hint) {
   const std::size_t old_size = diagnostics_.size();
   add_error(span, std::move(message), std::move(hint));
   if (diagnostics_.size() > old_size) diagnostics_.back().is_host_capacity_error = true;
 }
 
-void Diagnostics::add_unused_entry_error(SourceSpan span, std::string message, std::string hint) {
+void Diagnostics::add_unused_entry_error(SourceSpan span, Message message, Message hint) {
   diagnostics_.push_back({span, std::move(message), std::move(hint), false, true});
 }
 
@@ -94,8 +93,9 @@ std::string format_diagnostic(const Diagnostic& diagnostic, const SourceText& so
       source.is_in_cli_option(diagnostic.span)
           ? "nines"
           : fmt::format("{}:{}:{}", source.path(), position.line, position.column);
-  std::string out = fmt::format("{}: {}: {}\n", location,
-                                diagnostic.is_warning ? "warning" : "error", diagnostic.message);
+  std::string out =
+      fmt::format("{}: {}: {}\n", location, diagnostic.is_warning ? "warning" : "error",
+                  diagnostic.message.english());
   const std::string_view line = source.line(position.line);
   const bool is_printable = std::ranges::none_of(
       line, [](char c) { return static_cast<unsigned char>(c) < 0x20 && c != '\t'; });
@@ -113,7 +113,7 @@ std::string format_diagnostic(const Diagnostic& diagnostic, const SourceText& so
     if (width > 1) underline.append(width - 1, '~');
     out += fmt::format("{}\n{}\n", line, underline);
   }
-  if (!diagnostic.hint.empty()) out += fmt::format("hint: {}\n", diagnostic.hint);
+  if (!diagnostic.hint.empty()) out += fmt::format("hint: {}\n", diagnostic.hint.english());
   return out;
 }
 
@@ -153,18 +153,18 @@ std::string closest_name(std::string_view given, const std::vector<std::string>&
   return best;
 }
 
-std::string suggestion_for(std::string_view word, const std::vector<std::string>& names) {
+Message suggestion_for(std::string_view word, const std::vector<std::string>& names) {
   if (const std::string closest = closest_name(word, names); !closest.empty()) {
-    return fmt::format("did you mean '{}'?", closest);
+    return Message("did you mean '{}'?", closest);
   }
   return list_of_choices(names);
 }
 
-std::string list_of_choices(const std::vector<std::string>& names) {
+Message list_of_choices(const std::vector<std::string>& names) {
   constexpr std::size_t kMaxListed = 20;
   if (names.empty()) return {};
   const std::string list = join(first_n(names, kMaxListed), ", ");
-  return fmt::format("one of: {}{}", list, names.size() > kMaxListed ? ", …" : "");
+  return Message("one of: {}{}", list, names.size() > kMaxListed ? ", …" : "");
 }
 
 }  // namespace nines

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/base/message.hpp"
 #include "models/specs/field.hpp"
 #include "topologies/language/yaml_value.hpp"
 
@@ -12,8 +13,8 @@ namespace nines {
 
 struct Diagnostic {
   SourceSpan span;
-  std::string message;  ///< what is wrong, and what was expected
-  std::string hint;     ///< suggested fix; may be empty
+  Message message;  ///< what is wrong, and what was expected
+  Message hint;     ///< suggested fix; may be empty
   bool is_warning = false;
   bool is_unused_entry = false;         ///< nothing refers to the entry at `span`
   bool is_missing_section = false;      ///< a required section, such as `groups`, is absent
@@ -22,17 +23,16 @@ struct Diagnostic {
 
 class Diagnostics {
  public:
-  void add_error(SourceSpan span, std::string message, std::string hint = {});
-  void add_warning(SourceSpan span, std::string message, std::string hint);
-  void add_missing_section_error(SourceSpan span, std::string message);
+  void add_error(SourceSpan span, Message message, Message hint = {});
+  void add_warning(SourceSpan span, Message message, Message hint);
+  void add_missing_section_error(SourceSpan span, Message message);
   /// Reports that `key` has no effect, but only if the document sets it.
-  void add_ineffective_key_error(const SpecKey& key, const std::string& reason,
-                                 std::string hint = {});
+  void add_ineffective_key_error(const SpecKey& key, const Message& reason, Message hint = {});
   /// The same for studies and lessons, whose keys have no specs.
-  void add_ineffective_key_error(const Settings& settings, const char* key,
-                                 const std::string& reason, std::string hint = {});
-  void add_unused_entry_error(SourceSpan span, std::string message, std::string hint = {});
-  void add_host_capacity_error(SourceSpan span, std::string message, std::string hint);
+  void add_ineffective_key_error(const Settings& settings, const char* key, const Message& reason,
+                                 Message hint = {});
+  void add_unused_entry_error(SourceSpan span, Message message, Message hint = {});
+  void add_host_capacity_error(SourceSpan span, Message message, Message hint);
   bool empty() const { return diagnostics_.empty(); }
   std::size_t size() const { return diagnostics_.size(); }
   /// Returns the diagnostics in text order, without duplicates.
@@ -51,8 +51,8 @@ std::string format_diagnostics(const std::vector<Diagnostic>& diagnostics,
 /// Returns the name closest to `word` by edit distance, or "" if none is a plausible typo.
 std::string closest_name(std::string_view word, const std::vector<std::string>& names);
 /// Returns the hint "did you mean 'x'?" or, if no name is close to `word`, a list of `names`.
-std::string suggestion_for(std::string_view word, const std::vector<std::string>& names);
+Message suggestion_for(std::string_view word, const std::vector<std::string>& names);
 /// Returns the hint "one of: a, b", or "" if there are no names.
-std::string list_of_choices(const std::vector<std::string>& names);
+Message list_of_choices(const std::vector<std::string>& names);
 
 }  // namespace nines

@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/base/message.hpp"
 #include "engine/random/distribution.hpp"
 
 namespace nines {
@@ -15,13 +16,13 @@ namespace nines {
 struct DistributionParseError {
   std::size_t offset = 0;
   std::size_t length = 0;
-  std::string message;
-  std::string hint;
+  Message message;
+  Message hint;
 };
 
 /// Returns the contents of the file `name`, or sets `error` and returns nullopt.
 using FileReader =
-    std::function<std::optional<std::string>(const std::string& name, std::string& error)>;
+    std::function<std::optional<std::string>(const std::string& name, Message& error)>;
 
 struct ParsedDistribution {
   DistributionPtr distribution;  ///< null on error

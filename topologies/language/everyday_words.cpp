@@ -3,8 +3,6 @@
 #include <string_view>
 #include <utility>
 
-#include <fmt/format.h>
-
 namespace nines {
 namespace {
 
@@ -27,19 +25,19 @@ bool accepts_a_duration(const Parameter& p) {
 
 }  // namespace
 
-std::string hint_for_everyday_words(const Parameter& parameter, const std::string& value) {
+Message hint_for_everyday_words(const Parameter& parameter, const std::string& value) {
   if (parameter.key == "failover" && value == "manual")
     return "for a manual failover, replace it with automatic: 0 % and manual_failover: 30min";
   const std::string_view period = length_of_named_period(value);
-  if (!period.empty() && parameter.key == "when") return fmt::format("write {{every: {}}}", period);
-  if (!period.empty() && accepts_a_duration(parameter)) return fmt::format("write {}", period);
+  if (!period.empty() && parameter.key == "when") return Message("write {{every: {}}}", period);
+  if (!period.empty() && accepts_a_duration(parameter)) return Message("write {}", period);
   // An SLO with its window: "99.9% per quarter", "99.9 % monthly".
   const std::size_t percent = value.find('%');
   const std::string_view window = length_of_named_period(value.substr(value.rfind(' ') + 1));
   if ((parameter.key == "availability" || parameter.key == "requests") &&
       percent != std::string::npos && !window.empty()) {
-    return fmt::format("write {}; set the period of an SLO with window: {}",
-                       value.substr(0, percent + 1), window);
+    return Message("write {}; set the period of an SLO with window: {}",
+                   value.substr(0, percent + 1), window);
   }
   return {};
 }

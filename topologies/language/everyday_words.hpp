@@ -3,11 +3,12 @@
 
 #include <string>
 
+#include "engine/base/message.hpp"
 #include "models/declarations/declaration.hpp"
 
 namespace nines {
 
 /// Returns how to write `value` for `parameter`, or "" if `value` is not a known phrase.
-std::string hint_for_everyday_words(const Parameter& parameter, const std::string& value);
+Message hint_for_everyday_words(const Parameter& parameter, const std::string& value);
 
 }  // namespace nines

@@ -6,7 +6,7 @@
 
 namespace nines {
 
-std::vector<std::string> expand_name_range(const std::string& text, std::string& error) {
+std::vector<std::string> expand_name_range(const std::string& text, Message& error) {
   const std::size_t open = text.find('[');
   if (open == std::string::npos) return {text};
   const std::size_t close = text.find(']', open);
@@ -28,13 +28,13 @@ std::vector<std::string> expand_name_range(const std::string& text, std::string&
   const long first = std::stol(low);
   const long last = std::stol(high);
   if (first > last) {
-    error = fmt::format("the range [{}..{}] is empty", low, high);
+    error = Message("the range [{}..{}] is empty", low, high);
     return {};
   }
   const std::vector<std::string> suffixes = expand_name_range(text.substr(close + 1), error);
   if (suffixes.empty()) return {};
   if (static_cast<std::size_t>(last - first + 1) > kMaxComponents / suffixes.size()) {
-    error = fmt::format("more than {} components", kMaxComponents);
+    error = Message("more than {} components", kMaxComponents);
     return {};
   }
   std::vector<std::string> names;

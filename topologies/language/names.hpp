@@ -7,6 +7,8 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/base/message.hpp"
+
 namespace nines {
 
 /// Limit that protects against malicious or runaway input.
@@ -14,7 +16,7 @@ inline constexpr std::size_t kMaxComponents = 200'000;
 
 /// Returns the names that a range such as web-[1..4] stands for, or `text` itself if it has no
 /// range. Returns an empty list and sets `error` if the range is malformed or too large.
-std::vector<std::string> expand_name_range(const std::string& text, std::string& error);
+std::vector<std::string> expand_name_range(const std::string& text, Message& error);
 
 /// The parts of a name around its last number: "n", "07" and "-a" for "n07-a".
 struct NumberedName {

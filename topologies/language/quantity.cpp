@@ -47,9 +47,9 @@ double to_si_units(std::string_view number, double value, double factor) {
   return value * factor;
 }
 
-std::string digit_separator_hint(std::string_view written, const std::string& plain) {
+Message digit_separator_hint(std::string_view written, const std::string& plain) {
   const bool has_comma = written.find(',') != std::string_view::npos;
-  return fmt::format("write {}{}", plain, has_comma ? "; a comma separates values" : "");
+  return Message({has_comma, "write {}; a comma separates values", "write {}"}, plain);
 }
 
 std::string strip_leading_zeros(std::string_view number) {
@@ -65,18 +65,10 @@ const char* space_before_unit(Dimension dimension) {
 }
 
 /// Formats `number` with each unit symbol: "90s, 90h, 90d or 90y".
-std::string format_unit_choices(std::string_view number, const std::vector<std::string>& symbols,
-                                std::string_view space) {
-  std::string out;
-  for (const std::string& symbol : symbols) {
-    const bool is_last = &symbol == &symbols.back();
-    out += fmt::format("{}{}{}{}",
-                       out.empty() ? ""
-                       : is_last   ? " or "
-                                   : ", ",
-                       number, space, symbol);
-  }
-  return out;
+Message format_unit_choices(std::string_view number, std::vector<std::string> symbols,
+                            std::string_view space) {
+  for (std::string& symbol : symbols) symbol = fmt::format("{}{}{}", number, space, symbol);
+  return join_with_or(symbols);
 }
 
 /// Suggests up to four symbols for an unknown `unit`: by prefix, else the closest, else any.
@@ -108,14 +100,14 @@ std::vector<std::string> similar_unit_symbols(std::string_view unit, Dimension d
 }
 
 /// Returns the hint for "60d..120d", which lacks a nominal value: "write 90d (60d..120d)".
-std::string range_midpoint_hint(std::string_view low, std::string_view high, Dimension dimension) {
+Message range_midpoint_hint(std::string_view low, std::string_view high, Dimension dimension) {
   const ParseResult<double> from = parse_quantity(low, dimension);
   const ParseResult<double> to = parse_quantity(high, dimension);
   const std::string_view unit = trim_spaces(low.substr(number_prefix_length(low)));
   const ParseResult<double> unit_value = parse_quantity(fmt::format("1{}", unit), dimension);
   if (!from.value || !to.value || !unit_value.value) return "write 90d (60d..150d)";
-  return fmt::format("write {:.4g}{} ({}..{})", (*from.value + *to.value) / 2.0 / *unit_value.value,
-                     unit, low, high);
+  return Message("write {:.4g}{} ({}..{})", (*from.value + *to.value) / 2.0 / *unit_value.value,
+                 unit, low, high);
 }
 
 }  // namespace
@@ -146,10 +138,10 @@ ParseResult<double> parse_number(std::string_view text) {
   if (number.empty() || number_prefix_length(number) != number.size()) {
     const auto plain = normalise_digit_separators(number, false);
     const bool is_number = plain && number_prefix_length(*plain) == plain->size();
-    return {{}, "a number", is_number ? digit_separator_hint(number, *plain) : std::string()};
+    return {{}, "a number", is_number ? digit_separator_hint(number, *plain) : Message()};
   }
   if (has_leading_zero(number)) {
-    return {{}, "a number without leading zeros", "write " + strip_leading_zeros(number)};
+    return {{}, "a number without leading zeros", Message("write {}", strip_leading_zeros(number))};
   }
   const auto value = to_double(number);
   if (!value) return {{}, "a number within floating-point range", {}};
@@ -177,11 +169,11 @@ std::optional<UncertaintyRangeText> split_uncertainty_range(std::string_view tex
 }
 
 ParseResult<double> parse_quantity(std::string_view text, Dimension dimension) {
-  const std::string noun(describe_dimension(dimension));
+  const auto noun = [&] { return Message(describe_dimension(dimension)); };
   const std::string_view input = trim_spaces(text);
   const std::size_t length = number_prefix_length(input);
-  const auto failure = [&](std::string hint) {
-    return ParseResult<double>{{}, noun, std::move(hint)};
+  const auto failure = [&](Message hint) {
+    return ParseResult<double>{{}, noun(), std::move(hint)};
   };
   const std::string_view number = input.substr(0, length);
   const std::string_view unit = trim_spaces(input.substr(length));
@@ -194,34 +186,34 @@ ParseResult<double> parse_quantity(std::string_view text, Dimension dimension) {
   const auto row = std::ranges::find(units, unit, &UnitDefinition::symbol);
   if (length == 0 || (row == units.end() && !unit.empty())) {
     const std::string corrected = respell_quantity(input, dimension);
-    if (!corrected.empty()) return failure("write " + corrected);
-    if (length == 0) return failure(fmt::format("write {}", example_values(dimension)));
+    if (!corrected.empty()) return failure(Message("write {}", corrected));
+    if (length == 0) return failure(Message("write {}", Message(example_values(dimension))));
   }
   if (has_leading_zero(number)) {
     return {{},
-            noun + " without leading zeros",
-            fmt::format("write {}{}", strip_leading_zeros(number), input.substr(length))};
+            Message("{} without leading zeros", noun()),
+            Message("write {}{}", strip_leading_zeros(number), input.substr(length))};
   }
   if (unit.empty()) {
     const auto plain = to_double(number);
     if (dimension == Dimension::fraction && plain && *plain > 0 && *plain <= 1) {
       // The user who writes 0.9995 means 99.95 %, not 0.9995 %.
-      return {{}, noun + " with a unit", fmt::format("write {:.10g} %", *plain * 100.0)};
+      return {{}, Message("{} with a unit", noun()), Message("write {:.10g} %", *plain * 100.0)};
     }
     if (dimension == Dimension::duration) {
       return {{},
-              noun + " with a unit",
-              "write " + format_unit_choices(number, {"s", "h", "d", "y"}, "")};
+              Message("{} with a unit", noun()),
+              Message("write {}", format_unit_choices(number, {"s", "h", "d", "y"}, ""))};
     }
     return {{},
-            noun + " with a unit",
-            fmt::format("write {}{}{}, if that is the unit", number, space_before_unit(dimension),
-                        units.front().symbol)};
+            Message("{} with a unit", noun()),
+            Message("write {}{}{}, if that is the unit", number, space_before_unit(dimension),
+                    units.front().symbol)};
   }
   if (row != units.end()) {
     const auto value = to_double(number);
     if (!value || !std::isfinite(*value * row->si_factor)) {
-      return {{}, noun + " within floating-point range", {}};
+      return {{}, Message("{} within floating-point range", noun()), {}};
     }
     return {to_si_units(number, *value, row->si_factor), {}, {}};
   }
@@ -232,9 +224,10 @@ ParseResult<double> parse_quantity(std::string_view text, Dimension dimension) {
   const bool is_word =
       std::ranges::none_of(unit, [](char c) { return is_digit(c) || c == ' ' || c == ':'; });
   if (!is_word || number[0] == '-')
-    return failure(fmt::format("write {}", example_values(dimension)));
-  return failure("write " + format_unit_choices(number, similar_unit_symbols(unit, dimension),
-                                                space_before_unit(dimension)));
+    return failure(Message("write {}", Message(example_values(dimension))));
+  return failure(
+      Message("write {}", format_unit_choices(number, similar_unit_symbols(unit, dimension),
+                                              space_before_unit(dimension))));
 }
 
 }  // namespace nines

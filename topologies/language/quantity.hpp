@@ -5,6 +5,7 @@
 #include <string>
 #include <string_view>
 
+#include "engine/base/message.hpp"
 #include "models/declarations/units.hpp"
 
 namespace nines {
@@ -13,8 +14,8 @@ namespace nines {
 template <class T>
 struct ParseResult {
   std::optional<T> value;
-  std::string expected_description;  ///< completes "expected …", e.g. "a duration"
-  std::string hint;
+  Message expected_description;  ///< completes "expected …", e.g. "a duration"
+  Message hint;
 };
 
 /// Parses a decimal number with optional exponent. Rejects leading zeros, "inf" and "nan".

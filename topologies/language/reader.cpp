@@ -7,7 +7,6 @@
 #include <sstream>
 #include <utility>
 
-#include <fmt/format.h>
 #include <yaml-cpp/eventhandler.h>
 #include <yaml-cpp/exceptions.h>
 #include <yaml-cpp/parser.h>
@@ -66,8 +65,7 @@ class YamlTreeBuilder final : public YAML::EventHandler {
     aliased_value_count_ += it->second.value_count;
     if (aliased_value_count_ > kMaxAliasedValues) {
       throw FatalYamlError{
-          {span_at(mark),
-           fmt::format("YAML aliases expand to more than {} values", kMaxAliasedValues),
+          {span_at(mark), Message("YAML aliases expand to more than {} values", kMaxAliasedValues),
            "write ranges of components, like web-[1..1000], instead of listing each one"}};
     }
     add_value(std::move(copy), 0);
@@ -205,7 +203,7 @@ class YamlTreeBuilder final : public YAML::EventHandler {
     value_count_ += nodes;
     if (value_count_ > kMaxYamlValues) {
       throw FatalYamlError{
-          {span_at(mark), fmt::format("the file has more than {} values", kMaxYamlValues),
+          {span_at(mark), Message("the file has more than {} values", kMaxYamlValues),
            "write ranges of components, like web-[1..1000], instead of listing each one"}};
     }
   }
@@ -214,7 +212,7 @@ class YamlTreeBuilder final : public YAML::EventHandler {
                        YAML::anchor_t anchor) {
     if (open_collections_.size() >= kMaxYamlDepth) {
       throw FatalYamlError{
-          {span_at(mark), fmt::format("nested deeper than {} levels", kMaxYamlDepth), {}}};
+          {span_at(mark), Message("nested deeper than {} levels", kMaxYamlDepth), {}}};
     }
     UnfinishedMapOrList opened;
     opened.value_count_at_open = value_count_;
@@ -322,10 +320,9 @@ class YamlTreeBuilder final : public YAML::EventHandler {
         value.kind == YamlValue::Kind::sequence ? value.items : single;
     for (const YamlValue& map_value : maps) {
       if (map_value.kind != YamlValue::Kind::map) {
-        diagnostics_.add_error(
-            map.pending_key.span,
-            fmt::format("'<<' is {}; expected an alias of a map, or a list of them",
-                        map_value.describe()));
+        diagnostics_.add_error(map.pending_key.span,
+                               Message("'<<' is {}; expected an alias of a map, or a list of them",
+                                       map_value.describe()));
         return;
       }
       for (const MapEntry& entry : map_value.entries) {
@@ -350,7 +347,7 @@ class YamlTreeBuilder final : public YAML::EventHandler {
     previous.span.end = rest.span.end;
     if (count_open_parentheses(previous.text) == 0) {
       diagnostics_.add_error(previous.span, "a comma between arguments; expected a space",
-                             "write " + previous.text);
+                             Message("write {}", previous.text));
     }
     return true;
   }
@@ -368,7 +365,8 @@ class YamlTreeBuilder final : public YAML::EventHandler {
     if (!number) return false;
     previous.text = *number;
     previous.span.end = rest.span.end;
-    diagnostics_.add_error(previous.span, "a comma inside a number", "write " + previous.text);
+    diagnostics_.add_error(previous.span, "a comma inside a number",
+                           Message("write {}", previous.text));
     return true;
   }
 
@@ -393,7 +391,7 @@ class YamlTreeBuilder final : public YAML::EventHandler {
     if (key.kind != YamlValue::Kind::scalar) {
       // Trailing comma, as in {a: 1, }.
       if (key.kind == YamlValue::Kind::null && value.kind == YamlValue::Kind::null) return;
-      diagnostics_.add_error(key.span, fmt::format("a key is {}; expected a name", key.describe()));
+      diagnostics_.add_error(key.span, Message("a key is {}; expected a name", key.describe()));
       return;
     }
     if (key.text == "<<" && !key.is_quoted) return collect_merge_key_entries(map, value);
@@ -404,9 +402,8 @@ class YamlTreeBuilder final : public YAML::EventHandler {
     }
     split_unspaced_key_value(key, value);
     if (const std::optional<std::uint32_t> earlier_offset = find_key_offset(map, key.text)) {
-      diagnostics_.add_error(key.span,
-                             fmt::format("duplicate key '{}'; first defined on line {}", key.text,
-                                         source_.position(*earlier_offset).line));
+      diagnostics_.add_error(key.span, Message("duplicate key '{}'; first defined on line {}",
+                                               key.text, source_.position(*earlier_offset).line));
       return;
     }
     map.node.entries.push_back({std::move(key), std::move(value)});
@@ -505,7 +502,7 @@ class ForeignTreeBuilder final : public YAML::EventHandler {
     std::size_t bytes = sizeof(YamlValue);  ///< in memory
   };
 
-  [[noreturn]] static void fail(SourceSpan span, std::string message) {
+  [[noreturn]] static void fail(SourceSpan span, Message message) {
     throw FatalYamlError{{span, std::move(message), {}}};
   }
 
@@ -519,7 +516,7 @@ class ForeignTreeBuilder final : public YAML::EventHandler {
   void open(YamlValue::Kind kind, const YAML::Mark& mark, YAML::anchor_t anchor) {
     constexpr std::size_t kMaxDepth = 200;  // the schemas in Kubernetes CRDs reach about 40
     if (open_.size() >= kMaxDepth)
-      fail(span_at(mark), fmt::format("nested deeper than {} levels", kMaxDepth));
+      fail(span_at(mark), Message("nested deeper than {} levels", kMaxDepth));
     open_.push_back({{.kind = kind, .span = span_at(mark)}, anchor});
   }
 
@@ -560,7 +557,7 @@ class ForeignTreeBuilder final : public YAML::EventHandler {
 
   void add(Subtree subtree) {
     if (++value_count_ > kMaxYamlValues)
-      fail(subtree.node.span, fmt::format("the file has more than {} values", kMaxYamlValues));
+      fail(subtree.node.span, Message("the file has more than {} values", kMaxYamlValues));
     if (subtree.anchor != 0) {
       count_copy(subtree);
       anchors_[subtree.anchor] = subtree;
@@ -582,7 +579,7 @@ class ForeignTreeBuilder final : public YAML::EventHandler {
 };
 
 /// Rewords an error of yaml-cpp, some of whose messages quote the input.
-std::string describe_foreign_failure(const std::string& message) {
+Message describe_foreign_failure(const std::string& message) {
   namespace errors = YAML::ErrorMsg;
   if (message == errors::END_OF_MAP_FLOW || message == errors::END_OF_SEQ_FLOW)
     return "invalid YAML or JSON: a bracket is not closed, or a comma is missing";
@@ -598,14 +595,13 @@ std::string describe_foreign_failure(const std::string& message) {
 }  // namespace
 
 std::optional<Diagnostic> diagnose_unreadable_text(const std::string& text) {
-  const auto error_at = [](std::size_t offset, std::string message, std::string hint) {
+  const auto error_at = [](std::size_t offset, Message message, Message hint) {
     const auto pos = static_cast<std::uint32_t>(offset);
     return Diagnostic{{pos, pos}, std::move(message), std::move(hint)};
   };
   if (text.size() > kMaxDocumentBytes) {
     return error_at(
-        0,
-        fmt::format("the file is too large: {} bytes (limit: {})", text.size(), kMaxDocumentBytes),
+        0, Message("the file is too large: {} bytes (limit: {})", text.size(), kMaxDocumentBytes),
         {});
   }
   if (const std::size_t zero = text.find('\0'); zero != std::string::npos)

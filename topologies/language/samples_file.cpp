@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <optional>
 
-#include <fmt/format.h>
-
 #include "topologies/language/csv.hpp"
 #include "topologies/language/csv_times.hpp"
 #include "topologies/language/text_folding.hpp"
@@ -19,8 +17,7 @@ class DurationSampleReader {
 
   DurationSamples read() {
     if (const std::string other_format = detect_non_csv_format(text_); !other_format.empty()) {
-      return {
-          {}, fmt::format("the file is {}; expected plain text", other_format), "save it as CSV"};
+      return {{}, Message("the file is {}; expected plain text", other_format), "save it as CSV"};
     }
     if (table_.unclosed_quote()) {
       fail(*table_.unclosed_quote(), "a cell without a closing quote", "close the quote");
@@ -104,8 +101,8 @@ class DurationSampleReader {
                                                                           : DecimalMark::point)
                 .value_or(0.0);
         return fail(cell.span, "",
-                    fmt::format("write {0}{1} or {2}0{1}", as_thousands, rest,
-                                with_decimal_point(cell.text, rest.size())));
+                    Message("write {0}{1} or {2}0{1}", as_thousands, rest,
+                            with_decimal_point(cell.text, rest.size())));
       }
       const auto time = parse_cell_duration(cell.text, mark, column_unit_s_.value_or(0.0));
       const bool is_valid = time && time->seconds_or_bare_number >= 0 && !time->is_censored;
@@ -115,8 +112,8 @@ class DurationSampleReader {
         continue;
       }
       return fail(cell.span, "",
-                  is_valid ? fmt::format("write {}h, or the unit in a heading: hours",
-                                         with_decimal_point(cell.text, 0))
+                  is_valid ? Message("write {}h, or the unit in a heading: hours",
+                                     with_decimal_point(cell.text, 0))
                            : "put one duration on each line, such as 4.5h");
     }
   }
@@ -128,17 +125,16 @@ class DurationSampleReader {
     return number;
   }
 
-  void fail(SourceSpan span, const std::string& problem, std::string hint) {
+  void fail(SourceSpan span, const Message& problem, Message hint) {
     const auto line = 1 + std::count(text_.begin(), text_.begin() + span.begin, '\n');
     const std::size_t begin = text_.rfind('\n', span.begin == 0 ? 0 : span.begin - 1);
     std::string line_text =
         text_.substr(begin == std::string::npos || span.begin == 0 ? 0 : begin + 1);
     line_text = line_text.substr(0, std::min<std::size_t>(line_text.find_first_of("\r\n"), 40));
     samples_.values_s.clear();
-    samples_.error =
-        problem.empty()
-            ? fmt::format("line {} is \"{}\"; expected a duration with a unit", line, line_text)
-            : fmt::format("line {} has {}", line, problem);
+    samples_.error = problem.empty() ? Message("line {} is \"{}\"; expected a duration with a unit",
+                                               line, line_text)
+                                     : Message("line {} has {}", line, problem);
     samples_.hint = std::move(hint);
   }
 

@@ -4,12 +4,14 @@
 #include <string>
 #include <vector>
 
+#include "engine/base/message.hpp"
+
 namespace nines {
 
 struct DurationSamples {
   std::vector<double> values_s;
-  std::string error;  ///< says which line is wrong and why; empty on success
-  std::string hint;
+  Message error;  ///< says which line is wrong and why; empty on success
+  Message hint;
 };
 
 /// Parses one duration per line, or a single row of durations. In a table, reads the first column,

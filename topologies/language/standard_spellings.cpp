@@ -43,7 +43,7 @@ std::string key_as_written(const YamlValue& key) {
 }
 
 void name_key_as_written(Diagnostic& diagnostic, const SourceText& source) {
-  std::string& message = diagnostic.message;
+  const std::string message = diagnostic.message.english();
   const std::size_t closing_quote = message.find('\'', 1);
   if (!message.starts_with('\'') || closing_quote == std::string::npos) return;
   const std::string key = message.substr(1, closing_quote - 1);
@@ -54,7 +54,7 @@ void name_key_as_written(Diagnostic& diagnostic, const SourceText& source) {
       diagnostic.span.begin - std::min<std::size_t>(diagnostic.span.begin, alias.size() + 2);
   if (begin < source.text().size() &&
       source.text().substr(begin, 2 * alias.size() + 3).find(alias + ":") != std::string::npos)
-    message.replace(1, key.size(), alias);
+    diagnostic.message = diagnostic.message.replacing("'" + key + "'", Message("'{}'", alias));
 }
 
 const MapSchema& schema_for_entry(const YamlValue& entry, const MapSchema& table_schema) {

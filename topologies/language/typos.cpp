@@ -105,9 +105,7 @@ SourceSpan span_of_value_at(std::string_view text, std::size_t begin, bool is_in
   return {to_offset(begin), to_offset(end)};
 }
 
-std::string format_space_count(std::size_t count) {
-  return fmt::format("{} space{}", count, count == 1 ? "" : "s");
-}
+Message format_space_count(std::size_t count) { return counted(count, "{} space", "{} spaces"); }
 
 Diagnostic unclosed_quote_error(const SourceText& source, std::uint32_t begin,
                                 bool is_in_flow_style, bool is_key) {
@@ -118,7 +116,7 @@ Diagnostic unclosed_quote_error(const SourceText& source, std::uint32_t begin,
     span.end = to_offset(begin + colon);
   }
   return {span, "missing closing quote",
-          fmt::format("write {}{}", source.text_at(span), source.text()[begin])};
+          Message("write {}{}", source.text_at(span), source.text()[begin])};
 }
 
 /// Detects a quoted scalar that never ends, or that swallows later lines that start with a key.
@@ -152,7 +150,7 @@ MaybeDiagnostic diagnose_c_comment_at(const SourceText& source, std::uint32_t po
   if (line.starts_with("//")) {
     return Diagnostic{{pos, to_offset(pos + line.size())},
                       "'//' does not start a comment in YAML; expected '#'",
-                      fmt::format("write #{}", line.substr(2))};
+                      Message("write #{}", line.substr(2))};
   }
   if (!line.starts_with("/*")) return {};
   const std::size_t end = std::min(rest.find("*/"), rest.size() - 2) + 2;
@@ -160,9 +158,8 @@ MaybeDiagnostic diagnose_c_comment_at(const SourceText& source, std::uint32_t po
                                                    std::string_view::npos;
   return Diagnostic{{pos, to_offset(pos + end)},
                     "'/*' does not start a comment in YAML; expected '#'",
-                    ends_line && end <= line.size()
-                        ? fmt::format("write #{}", line.substr(2, end - 4))
-                        : "leave it out"};
+                    ends_line && end <= line.size() ? Message("write #{}", line.substr(2, end - 4))
+                                                    : "leave it out"};
 }
 
 MaybeDiagnostic diagnose_tab(const SourceText& source, const YamlSyntaxError& failure) {
@@ -178,9 +175,10 @@ MaybeDiagnostic diagnose_tab(const SourceText& source, const YamlSyntaxError& fa
     const SourceLine above = source_line(source, previous_line);
     expected = above.indent() + (above.text.ends_with(':') ? 2 : 0);
   }
-  return Diagnostic{{line.begin, to_offset(line.begin + line.indent())},
-                    "tab in indentation; YAML must be indented with spaces",
-                    expected == 0 ? "leave it out" : "write " + format_space_count(expected)};
+  return Diagnostic{
+      {line.begin, to_offset(line.begin + line.indent())},
+      "tab in indentation; YAML must be indented with spaces",
+      expected == 0 ? "leave it out" : Message("write {}", format_space_count(expected))};
 }
 
 /// Detects a C-style comment, up to two non-blank lines back: YAML fails only at the next colon.
@@ -220,7 +218,7 @@ MaybeDiagnostic diagnose_unquoted_glob(const SourceText& source, const YamlSynta
   const std::size_t end = std::min(text.find_first_of(" \t\n,]}", begin), text.size());
   return Diagnostic{{to_offset(begin), to_offset(end)},
                     "a leading '*' is a YAML alias, not a pattern",
-                    "write " + double_quoted(text.substr(begin, end - begin))};
+                    Message("write {}", double_quoted(text.substr(begin, end - begin)))};
 }
 
 MaybeDiagnostic diagnose_bad_escape(const SourceText& source, const YamlSyntaxError& failure) {
@@ -229,9 +227,8 @@ MaybeDiagnostic diagnose_bad_escape(const SourceText& source, const YamlSyntaxEr
   if (begin == std::string::npos) return {};
   const SourceSpan span{to_offset(begin), to_offset(begin + 2)};
   return Diagnostic{
-      span,
-      fmt::format("invalid escape sequence '{}' in a double-quoted string", source.text_at(span)),
-      fmt::format("write \\{}", source.text_at(span))};
+      span, Message("invalid escape sequence '{}' in a double-quoted string", source.text_at(span)),
+      Message("write \\{}", source.text_at(span))};
 }
 
 MaybeDiagnostic diagnose_reserved_char(const SourceText& source, const YamlSyntaxError& failure) {
@@ -239,8 +236,8 @@ MaybeDiagnostic diagnose_reserved_char(const SourceText& source, const YamlSynta
   if (failure.offset >= text.size() || !is_one_of(text[failure.offset], "%@`")) return {};
   const SourceSpan span =
       span_of_value_at(text, failure.offset, is_inside_brackets(source, failure.offset));
-  return Diagnostic{span, fmt::format("'{}' cannot begin a value in YAML", text[failure.offset]),
-                    "write " + double_quoted(source.text_at(span))};
+  return Diagnostic{span, Message("'{}' cannot begin a value in YAML", text[failure.offset]),
+                    Message("write {}", double_quoted(source.text_at(span)))};
 }
 
 /// Detects a quoted key without a colon, as in {"min_healthy" = 2} or {"min_healthy" 2}.
@@ -256,7 +253,7 @@ MaybeDiagnostic diagnose_missing_colon(const SourceText& source, const YamlSynta
         {failure.offset, failure.offset + 1}, "'=' after a key; expected ':'", "write :"};
   }
   return Diagnostic{failure.last_scalar.span, "missing colon after the key",
-                    fmt::format("write {}:", source.text_at(failure.last_scalar.span))};
+                    Message("write {}:", source.text_at(failure.last_scalar.span))};
 }
 
 /// Detects text right after a closing quote. Either an earlier quote was left open, or this quote
@@ -296,7 +293,8 @@ MaybeDiagnostic diagnose_text_after_quote(const SourceText& source,
     std::ranges::copy_if(written, std::back_inserter(corrected),
                          [&](char c) { return c != quoted.front(); });
   }
-  return Diagnostic{value_span, "unexpected text after the closing quote", "write " + corrected};
+  return Diagnostic{value_span, "unexpected text after the closing quote",
+                    Message("write {}", corrected)};
 }
 
 /// Detects "key:value". Also checks the lines above, as the parser fails only at the next colon.
@@ -335,7 +333,7 @@ MaybeDiagnostic diagnose_unquoted_colon_in_value(const SourceText& source,
       is_title ? span_of_value_at(source.text(), failure.last_scalar.span.begin, false)
                : SourceSpan{failure.offset, failure.offset + 1};
   return Diagnostic{span, "second colon on this line; a value that contains a colon needs quotes",
-                    is_title ? "write " + double_quoted(source.text_at(span)) : ""};
+                    is_title ? Message("write {}", double_quoted(source.text_at(span))) : ""};
 }
 
 /// Detects a name range without quotes in flow style, as in {web-[1..4]: …}.
@@ -358,7 +356,7 @@ MaybeDiagnostic diagnose_unquoted_name_range(const SourceText& source,
   }
   return Diagnostic{{to_offset(begin), to_offset(end)},
                     "a range inside {…} or […] needs quotes",
-                    "write " + double_quoted(text.substr(begin, end - begin))};
+                    Message("write {}", double_quoted(text.substr(begin, end - begin)))};
 }
 
 char closing_bracket(char bracket) { return bracket == '{' ? '}' : ']'; }
@@ -380,8 +378,8 @@ MaybeDiagnostic unclosed_bracket_error(const SourceText& source,
                          (next > last || source_line(source, next).indent() <= line.indent());
   const std::string_view written = source.text_at({open.front(), end});
   return Diagnostic{{open.front(), ends_here ? end : open.front() + 1},
-                    fmt::format("'{}' is not closed", source.text()[open.front()]),
-                    ends_here ? fmt::format("write {}{}", written, closers) : ""};
+                    Message("'{}' is not closed", source.text()[open.front()]),
+                    ends_here ? Message("write {}{}", written, closers) : ""};
 }
 
 MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxError& failure) {
@@ -396,12 +394,12 @@ MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxErro
     }
     if (open.empty()) {
       return Diagnostic{{pos, pos + 1},
-                        fmt::format("'{}' has no matching opening bracket", text[pos]),
+                        Message("'{}' has no matching opening bracket", text[pos]),
                         "leave it out"};
     }
     return Diagnostic{{pos, pos + 1},
-                      fmt::format("'{}' where '{}' is expected", text[pos], closers[0]),
-                      fmt::format("write {}{}", closers, text[pos])};
+                      Message("'{}' where '{}' is expected", text[pos], closers[0]),
+                      Message("write {}{}", closers, text[pos])};
   }
   if (failure.message.find("flow not found") == std::string::npos) return {};
   if (const OpenDelimiters end = open_delimiters_at(text, text.size()); !end.brackets.empty()) {
@@ -414,8 +412,8 @@ MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxErro
       std::max<std::size_t>(begin, std::min(text.find_first_of(" \t\n,]}:", begin), text.size()));
   const SourceSpan span{to_offset(begin), to_offset(end)};
   if (begin == end) return {};
-  return Diagnostic{span, fmt::format("missing comma before {}", source.text_at(span)),
-                    fmt::format("write ,{}", source.text_at(span))};
+  return Diagnostic{span, Message("missing comma before {}", source.text_at(span)),
+                    Message("write ,{}", source.text_at(span))};
 }
 
 MaybeDiagnostic diagnose_indent(const SourceText& source, const YamlSyntaxError& failure) {
@@ -472,7 +470,8 @@ Diagnostic diagnose_yaml_failure(const SourceText& source, const YamlSyntaxError
   for (const auto diagnose : kDiagnosers) {
     if (const MaybeDiagnostic found = diagnose(source, failure)) return *found;
   }
-  return {{failure.offset, failure.offset}, "invalid YAML: " + failure.message, {}};
+  return {
+      {failure.offset, failure.offset}, Message("invalid YAML: {}", Message(failure.message)), {}};
 }
 
 std::size_t length_of_key_missing_space_after_colon(std::string_view text) {
@@ -489,8 +488,8 @@ std::size_t length_of_key_missing_space_after_colon(std::string_view text) {
 Diagnostic missing_space_error(const SourceText& source, SourceSpan span) {
   const std::string_view text = source.text_at(span);
   const std::size_t length = length_of_key_missing_space_after_colon(text);
-  return {span, fmt::format("missing space after '{}'", text.substr(0, length)),
-          fmt::format("write {} {}", text.substr(0, length), text.substr(length))};
+  return {span, Message("missing space after '{}'", text.substr(0, length)),
+          Message("write {} {}", text.substr(0, length), text.substr(length))};
 }
 
 std::string suggest_flow_map(std::string_view text) {
@@ -527,10 +526,11 @@ std::optional<Diagnostic> diagnose_indent_at(const SourceText& source, std::uint
   const std::size_t actual = line.indent();
   if (levels.empty() || std::ranges::count(levels, actual) > 0) return {};
   if (actual < levels.back()) {  // the document's first line is the misaligned one
-    return Diagnostic{{first->begin, to_offset(first->begin + first->indent())},
-                      fmt::format("this line is indented by {}, more than the lines below it",
-                                  format_space_count(levels.back())),
-                      actual == 0 ? "leave it out" : "write " + format_space_count(actual)};
+    return Diagnostic{
+        {first->begin, to_offset(first->begin + first->indent())},
+        Message("this line is indented by {}, more than the lines below it",
+                format_space_count(levels.back())),
+        actual == 0 ? "leave it out" : Message("write {}", format_space_count(actual))};
   }
   const std::size_t last = source.position(to_offset(source.text().size())).line;
   std::size_t next = number + 1;
@@ -543,10 +543,11 @@ std::optional<Diagnostic> diagnose_indent_at(const SourceText& source, std::uint
   };
   const std::size_t expected = *std::ranges::min_element(
       levels, [&](std::size_t a, std::size_t b) { return cost(a) < cost(b); });
-  return Diagnostic{{line.begin, to_offset(line.begin + actual)},
-                    fmt::format("indented by {}; expected {} to match the surrounding lines",
-                                format_space_count(actual), expected),
-                    expected == 0 ? "leave it out" : "write " + format_space_count(expected)};
+  return Diagnostic{
+      {line.begin, to_offset(line.begin + actual)},
+      Message("indented by {}; expected {} to match the surrounding lines",
+              format_space_count(actual), expected),
+      expected == 0 ? "leave it out" : Message("write {}", format_space_count(expected))};
 }
 
 }  // namespace nines

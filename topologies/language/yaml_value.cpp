@@ -59,7 +59,7 @@ const YamlValue* YamlValue::find(std::string_view key) const {
   return nullptr;
 }
 
-std::string YamlValue::describe() const {
+Message YamlValue::describe() const {
   switch (kind) {
     case Kind::null:
       return "empty";
@@ -71,7 +71,8 @@ std::string YamlValue::describe() const {
       break;
   }
   constexpr std::size_t kMaxLength = 60;
-  return text.size() <= kMaxLength ? "\"" + text + "\"" : "\"" + text.substr(0, kMaxLength) + "…\"";
+  return text.size() <= kMaxLength ? Message("\"{}\"", text)
+                                   : Message("\"{}…\"", text.substr(0, kMaxLength));
 }
 
 std::string format_inline_yaml(const YamlValue& node) {

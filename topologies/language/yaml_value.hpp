@@ -10,6 +10,7 @@
 #include <string_view>
 #include <vector>
 
+#include "engine/base/message.hpp"
 #include "models/declarations/settings.hpp"
 
 namespace nines {
@@ -69,7 +70,7 @@ struct YamlValue {
   void shift_spans(std::uint32_t offset);
   const YamlValue* find(std::string_view key) const;
   /// Describes the value for error messages: "a map", "a list", or the text in quotes.
-  std::string describe() const;
+  Message describe() const;
 };
 
 /// Returns true for a null that is spelled out (`null` or `~`), false for an omitted value.

@@ -4,9 +4,6 @@
 #include <filesystem>
 #include <functional>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "engine/base/stable_sort.hpp"
 #include "engine/base/text.hpp"
 #include "topologies/document/document.hpp"
@@ -43,8 +40,8 @@ void break_group_cycles(Topology& topology) {
 
 /// Explains an outage in which only the standbys of a failover group are on a working route, and
 /// its initially active members are not. Returns "" if no group is in that situation.
-std::string explain_unreachable_primary(const Topology& topology, const TopologyService& service,
-                                        const StructureFunction& structure, const System& system) {
+Message explain_unreachable_primary(const Topology& topology, const TopologyService& service,
+                                    const StructureFunction& structure, const System& system) {
   for (const RequestPath& path : service.paths) {
     for (std::size_t i = 0; i < path.steps.size(); ++i) {
       for (const std::size_t g : path.steps[i].groups) {
@@ -64,12 +61,14 @@ std::string explain_unreachable_primary(const Topology& topology, const Topology
         }
         if (structure.required_votes(g) > initially_active.size() || structure.is_available(up))
           continue;
-        const bool is_single = initially_active.size() == 1;
-        return fmt::format(
-            "'{}' {} initially active in '{}' but {} not reached by any network path from {}{}",
-            fmt::join(initially_active, "' and '"), is_single ? "is" : "are", group.name,
-            is_single ? "is" : "are", i == 0 ? "the client" : "the previous group",
-            i + 1 == path.steps.size() ? "" : ", or cannot reach the next group");
+        const Message problem(
+            {initially_active.size() == 1,
+             "'{}' is initially active in '{}' but is not reached by any network path from {}",
+             "'{}' are initially active in '{}' but are not reached by any network path from {}"},
+            join(initially_active, "' and '"), group.name,
+            Message(i == 0 ? "the client" : "the previous group"));
+        return i + 1 == path.steps.size() ? problem
+                                          : Message("{}, or cannot reach the next group", problem);
       }
     }
   }
@@ -77,12 +76,12 @@ std::string explain_unreachable_primary(const Topology& topology, const Topology
 }
 
 /// Explains why `service` is down although all components are up.
-std::string explain_initial_outage(const Topology& topology, const TopologyService& service,
-                                   const StructureFunction& structure, const System& system) {
+Message explain_initial_outage(const Topology& topology, const TopologyService& service,
+                               const StructureFunction& structure, const System& system) {
   if (!structure.is_available(ComponentStates(topology.components.size(), 1))) {
     return "a group is not reached by any network path from the previous step";
   }
-  std::string reason = explain_unreachable_primary(topology, service, structure, system);
+  Message reason = explain_unreachable_primary(topology, service, structure, system);
   if (!reason.empty()) return reason;
   return service.has_workload() ? "its groups have too little capacity for its workload"
                                 : "the initially active member of a group is not reached by any "
@@ -121,8 +120,8 @@ const System* check_initial_availability(const LazilyCompiledTopology& topology,
     }
     diagnostics.add_error(
         service.span,
-        fmt::format("service '{}' is down even when all components are up: {}", service.name,
-                    explain_initial_outage(topology, service, structure, *system)));
+        Message("service '{}' is down even when all components are up: {}", service.name,
+                explain_initial_outage(topology, service, structure, *system)));
   }
   return system;
 }
@@ -151,7 +150,7 @@ LoadResult load_parsed_document(SourceText source, YamlValue node, ReferencedDat
     diagnostics.add_error(root.span,
                           root.kind == YamlValue::Kind::null
                               ? "the file is empty; expected a topology"
-                              : fmt::format("the file is {}; expected a topology", root.describe()),
+                              : Message("the file is {}; expected a topology", root.describe()),
                           "begin with 'nines: 1' and see `nines schema`");
   }
   const bool is_lesson =
@@ -215,8 +214,8 @@ LoadResult load_topology_file(const std::string& path, ComputeHash hashing) {
 
 LoadResult load_text_file(const std::string& path, TextFile file, ComputeHash hashing) {
   if (file.size_bytes > kMaxDocumentBytes) {
-    const auto message = fmt::format("the file is too large: {} bytes (limit: {})", file.size_bytes,
-                                     kMaxDocumentBytes);
+    const auto message =
+        Message("the file is too large: {} bytes (limit: {})", file.size_bytes, kMaxDocumentBytes);
     return {.source = SourceText(path, ""), .errors = {{{0, 0}, message, {}}}};
   }
   const std::string directory = std::filesystem::path(path).parent_path().string();

@@ -21,10 +21,11 @@ const TopologyExperiment& find_experiment(const Topology& topology, const std::s
     if (experiment.name == name) return experiment;
     names.push_back(experiment.name);
   }
-  throw std::invalid_argument(
-      names.empty() ? fmt::format("no experiment is named '{}'; the topology has none", name)
-                    : fmt::format("no experiment is named '{}'\nhint: {}", name,
-                                  suggestion_for(name, names)));
+  throw Error<std::invalid_argument>(
+      Message({names.empty(), "no experiment is named '{}'; the topology has none",
+               "no experiment is named '{}'"},
+              name),
+      suggestion_for(name, names));
 }
 
 /// Returns the first time from `kExperimentStart_s` on that has the day and hour given in `when`.

@@ -6,8 +6,6 @@
 #include <regex>
 #include <string>
 
-#include <fmt/format.h>
-
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "topologies/features/alerts.hpp"
 #include "topologies/features/failover.hpp"
@@ -53,20 +51,22 @@ void warn_isolated_members(const Topology& topology, const System& system,
     if (group.spec.detects_by(DetectionMethod::vrrp)) {
       diagnostics.add_warning(
           group.span,
-          fmt::format("VRRP advertisements from '{}' never reach the other members of '{}', even "
-                      "when all components are up: more than one will be active",
-                      name(m), group.name),
+          Message("VRRP advertisements from '{}' never reach the other members of '{}', even "
+                  "when all components are up: more than one will be active",
+                  name(m), group.name),
           "VRRP works only within one network segment: connect the members through a switch, not a "
           "router or firewall");
       continue;
     }
     diagnostics.add_warning(
         group.span,
-        fmt::format(
-            "'{}' is not reached by the other members of '{}', even when all components are up{}",
-            name(m), group.name, group.spec.replication ? ": it never receives a write" : ""),
-        fmt::format("write {0}-link: {{between: [{1}, {0}]}} in links", name(m),
-                    name(m == 0 ? 1 : 0)));
+        Message(
+            {group.spec.replication.has_value(),
+             "'{}' is not reached by the other members of '{}', even when all components are up: "
+             "it never receives a write",
+             "'{}' is not reached by the other members of '{}', even when all components are up"},
+            name(m), group.name),
+        Message("write {0}-link: {{between: [{1}, {0}]}} in links", name(m), name(m == 0 ? 1 : 0)));
   }
 }
 
@@ -85,10 +85,10 @@ void warn_about_ambiguous_decimal_points(const YamlValue& node, Diagnostics& dia
   while (!decimals.empty() && decimals.back() == '0') decimals.pop_back();
   diagnostics.add_warning(
       node.span,
-      fmt::format("\"{}\" is read as {}{}{}, not {}{}", node.text, match[2].str(),
-                  decimals.empty() ? "" : ".", decimals, match[2].str(), match[3].str()),
-      fmt::format("write {}{}{}{}, if the dot is a thousands separator", match.prefix().str(),
-                  match[1].str(), match[2].str() + match[3].str(), match.suffix().str()));
+      Message("\"{}\" is read as {}{}{}, not {}{}", node.text, match[2].str(),
+              decimals.empty() ? "" : ".", decimals, match[2].str(), match[3].str()),
+      Message("write {}{}{}{}, if the dot is a thousands separator", match.prefix().str(),
+              match[1].str(), match[2].str() + match[3].str(), match.suffix().str()));
 }
 
 }  // namespace

@@ -6,8 +6,6 @@
 #include <string>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "topologies/document/document.hpp"
 #include "topologies/features/alerts.hpp"
 #include "topologies/features/costs.hpp"
@@ -66,11 +64,11 @@ void add_components(Topology& topology, const std::string& section, NameResolver
     }
     const std::string noun = noun_for_kind(component.kind);
     const std::string other_noun = noun_for_kind(topology.components[entry->second].kind);
-    diagnostics.add_error(
-        map.name.span,
-        other_noun == noun
-            ? fmt::format("two {}s are named '{}'", noun, map.name.name)
-            : fmt::format("a {} and a {} are both named '{}'", other_noun, noun, map.name.name));
+    diagnostics.add_error(map.name.span,
+                          other_noun == noun
+                              ? Message("two {}s are named '{}'", Message(noun), map.name.name)
+                              : Message("a {} and a {} are both named '{}'", Message(other_noun),
+                                        Message(noun), map.name.name));
   }
 }
 
@@ -111,7 +109,7 @@ void check_layout_section_names(const Topology& topology, NameResolver& names,
     if (topology.resolved_document->has_invalid_components ||
         names.component_by_name.count(name.name) != 0)
       continue;
-    diagnostics.add_error(name.span, fmt::format("no component is named '{}'", name.name),
+    diagnostics.add_error(name.span, Message("no component is named '{}'", name.name),
                           suggestion_for(name.name, names.component_names()));
   }
 }
@@ -147,22 +145,22 @@ void check_unused_entries(const Topology& topology, Diagnostics& diagnostics) {
   for (const TopologyCrew& crew : topology.crews) {
     if (busy_crews.count(crew.name) != 0) continue;
     diagnostics.add_unused_entry_error(
-        crew.span, fmt::format("crew '{}' is not assigned to any repair or task", crew.name),
-        any_failure ? fmt::format("write repair: {{crew: {}}} in a failure mode", crew.name) : "");
+        crew.span, Message("crew '{}' is not assigned to any repair or task", crew.name),
+        any_failure ? Message("write repair: {{crew: {}}} in a failure mode", crew.name) : "");
   }
   for (std::size_t g = 0; g < topology.groups.size(); ++g) {
     if (in_use.contains({true, g}) || topology.services.empty()) continue;
     if (is_drained_host_group(topology, g)) continue;
     diagnostics.add_unused_entry_error(
         topology.groups[g].span,
-        fmt::format("group '{}' is not used by any service", topology.groups[g].name));
+        Message("group '{}' is not used by any service", topology.groups[g].name));
   }
   for (std::size_t c = 0; c < topology.components.size(); ++c) {
     const TopologyComponent& component = topology.components[c];
     if (!component.has_network_role(NetworkRole::client)) continue;
     if (in_use.contains({false, c}) || topology.services.empty()) continue;
     diagnostics.add_unused_entry_error(
-        component.span, fmt::format("client '{}' is not used by any service", component.name));
+        component.span, Message("client '{}' is not used by any service", component.name));
   }
 }
 

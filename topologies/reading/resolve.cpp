@@ -21,8 +21,7 @@ namespace {
 constexpr std::size_t kMaxSampleFileBytes = 64U << 20U;
 
 FileReader make_file_reader(ReferencedDataFiles& files) {
-  return [&files](const std::string& name,
-                  std::string& error_message) -> std::optional<std::string> {
+  return [&files](const std::string& name, Message& error_message) -> std::optional<std::string> {
     const auto cached = files.contents.find(name);
     if (cached != files.contents.end()) return *cached->second;
     if (files.directory.empty()) {
@@ -34,13 +33,14 @@ FileReader make_file_reader(ReferencedDataFiles& files) {
     try {
       TextFile file = read_text_file(path, kMaxSampleFileBytes);
       if (file.size_bytes > kMaxSampleFileBytes) {
-        error_message = fmt::format("the file is too large: {} bytes (limit: {})", file.size_bytes,
-                                    kMaxSampleFileBytes);
+        error_message = Message("the file is too large: {} bytes (limit: {})", file.size_bytes,
+                                kMaxSampleFileBytes);
         return std::nullopt;
       }
       content = std::move(file.text);
     } catch (const std::runtime_error& error) {
-      error_message = std::string(error.what()).substr(path.size() + 2);  // strip the leading path
+      error_message =
+          verbatim(std::string(error.what()).substr(path.size() + 2));  // strip the leading path
       return std::nullopt;
     }
     files.contents.emplace(name, std::make_shared<const std::string>(content));
@@ -61,16 +61,16 @@ std::string format_name_list(const YamlValue& node, const std::vector<std::strin
 }
 
 /// Returns a hint for a component, link, domain or stream whose value is not a map.
-std::string hint_to_write_component_as_map(const std::string& section, const YamlValue& value) {
+Message hint_to_write_component_as_map(const std::string& section, const YamlValue& value) {
   if (const std::string corrected = suggest_flow_map(value.text); !corrected.empty())
-    return "write " + corrected;
+    return Message("write {}", corrected);
   if (section == "components") return "write {kind: node}";
   if (section == "domains") return "write {}; an empty map declares a domain that never fails";
   if (section == "links" && value.items.size() == 2) {
-    return fmt::format("write {{between: {}}}", format_name_list(value, {}));
+    return Message("write {{between: {}}}", format_name_list(value, {}));
   }
   const bool is_stream = section == "streams" && value.kind == YamlValue::Kind::scalar;
-  return is_stream ? fmt::format("write {{to: {}}}", value.text) : "";
+  return is_stream ? Message("write {{to: {}}}", value.text) : "";
 }
 
 /// Returns the first component kind that belongs in `section`, or null if there is none.
@@ -165,12 +165,12 @@ class DocumentResolver {
       if (section == nullptr && std::string_view(key) != "services") {
         diagnostics_.add_missing_section_error(
             {root_.span.begin, root_.span.begin + 1},
-            fmt::format("a topology has no '{}'; expected a map of named entries", key));
+            Message("a topology has no '{}'; expected a map of named entries", key));
       } else if (section != nullptr && section->entries.empty() &&
                  (section->kind == YamlValue::Kind::null ||
                   section->kind == YamlValue::Kind::map)) {
         diagnostics_.add_error(section->span,
-                               fmt::format("'{}' is empty; expected a map of named entries", key));
+                               Message("'{}' is empty; expected a map of named entries", key));
       }
     }
     return top;
@@ -192,12 +192,12 @@ class DocumentResolver {
     bool& has_invalid = resolved_.has_invalid_components;
     has_invalid = has_invalid || (node.kind != YamlValue::Kind::map && kind == nullptr);
     for (const auto& [key, value] : node.entries) {
-      std::string problem;
+      Message problem;
       const std::vector<std::string> names = expand_name_range(key.text, problem);
       if (names.empty()) {
         has_invalid = true;
         diagnostics_.add_error(key.span,
-                               fmt::format("'{}' is not a valid name: {}", key.text, problem));
+                               Message("'{}' is not a valid name: {}", key.text, problem));
         continue;
       }
       has_invalid =
@@ -206,13 +206,13 @@ class DocumentResolver {
       if (names.front().empty()) continue;
       if (value.kind != YamlValue::Kind::map) {
         diagnostics_.add_error(value.kind == YamlValue::Kind::null ? key.span : value.span,
-                               fmt::format("{} '{}' is {}; expected a map", noun_for_kind(kind),
-                                           key.text, value.describe()),
+                               Message("{} '{}' is {}; expected a map",
+                                       Message(noun_for_kind(kind)), key.text, value.describe()),
                                hint_to_write_component_as_map(section, value));
         continue;
       }
       if (component_count_ + names.size() > kMaxComponents) {
-        diagnostics_.add_error(key.span, fmt::format("more than {} components", kMaxComponents));
+        diagnostics_.add_error(key.span, Message("more than {} components", kMaxComponents));
         return;
       }
       component_count_ += names.size();
@@ -234,7 +234,7 @@ class DocumentResolver {
       if (value.kind != YamlValue::Kind::map) {
         diagnostics_.add_error(
             value.kind == YamlValue::Kind::null ? key.span : value.span,
-            fmt::format("group '{}' is {}; expected a map", key.text, value.describe()),
+            Message("group '{}' is {}; expected a map", key.text, value.describe()),
             hint_to_write_group_as_map(value));
         continue;
       }
@@ -243,23 +243,23 @@ class DocumentResolver {
           policy_name != nullptr ? find_policy(policy_name->text) : nullptr;
       Settings settings =
           checker_.check_map(value, policy != nullptr ? policy->schema : group_schema(),
-                             fmt::format("group '{}'", key.text));
+                             Message("group '{}'", key.text));
       check_title(settings);
       if (policy == nullptr) continue;
       maps.push_back({{key.text, key.span}, std::make_shared<Settings>(std::move(settings))});
     }
   }
 
-  std::string hint_to_write_group_as_map(const YamlValue& value) const {
+  Message hint_to_write_group_as_map(const YamlValue& value) const {
     if (const std::string corrected = suggest_flow_map(value.text); !corrected.empty())
-      return "write " + corrected;
+      return Message("write {}", corrected);
     std::vector<std::string> members;
     for (const ResolvedEntry& map : resolved_.section_entries("components")) {
       if (map.kind == nullptr || map.kind->role != NetworkRole::client)
         members.push_back(map.name.name);
     }
-    return fmt::format("write {{policy: active_active, members: {}}}",
-                       format_name_list(value, members));
+    return Message("write {{policy: active_active, members: {}}}",
+                   format_name_list(value, members));
   }
 
   const YamlValue& root_;

@@ -2,8 +2,6 @@
 
 #include <algorithm>
 
-#include <fmt/format.h>
-
 #include "models/catalogue/catalogue.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
 #include "topologies/document/document.hpp"
@@ -141,9 +139,9 @@ ComponentTypeResolver::ComponentTypeResolver(const YamlValue* types, SchemaCheck
     types_.emplace(key.text, &type);
     if (const YamlValue* kind = value.find("kind")) {
       diagnostics_.add_error(
-          kind->span, fmt::format("type '{}' cannot have a 'kind'", key.text),
-          fmt::format("set the kind on the component: write web-1: {{kind: {}, type: {}}}",
-                      kind->kind == YamlValue::Kind::scalar ? kind->text : "node", key.text));
+          kind->span, Message("type '{}' cannot have a 'kind'", key.text),
+          Message("set the kind on the component: write web-1: {{kind: {}, type: {}}}",
+                  kind->kind == YamlValue::Kind::scalar ? kind->text : "node", key.text));
     }
   }
 }
@@ -156,15 +154,14 @@ YamlValue ComponentTypeResolver::resolve_type(const LocatedName& type,
   if (it == types_.end()) {
     std::vector<std::string> names;
     for (const auto& [name, entry] : types_) names.push_back(name);
-    diagnostics_.add_error(type.span, fmt::format("no type is named '{}'", type.name),
+    diagnostics_.add_error(type.span, Message("no type is named '{}'", type.name),
                            suggestion_for(type.name, names));
     return empty;
   }
   if (std::ranges::find(chain, type.name) != chain.end()) {
     std::string cycle;
     for (const std::string& name : chain) cycle += name + " → ";
-    diagnostics_.add_error(type.span,
-                           fmt::format("circular type inheritance: {}{}", cycle, type.name));
+    diagnostics_.add_error(type.span, Message("circular type inheritance: {}{}", cycle, type.name));
     return empty;
   }
   used_types_.insert(type.name);
@@ -189,7 +186,7 @@ YamlValue ComponentTypeResolver::merge_catalogue_part(const YamlValue& map) {
   std::vector<std::string> names;
   for (const PartsCatalogueEntry& part : catalogue_entries()) names.push_back(part.name);
   diagnostics_.add_error(name->span,
-                         fmt::format("the parts catalogue has no entry named '{}'", name->text),
+                         Message("the parts catalogue has no entry named '{}'", name->text),
                          suggestion_for(name->text, names));
   return map;
 }
@@ -209,11 +206,11 @@ ResolvedEntry ComponentTypeResolver::resolve_component(const YamlValue& key, con
     add_default_mttr(expanded);
   }
   const YamlValue& node = is_plain ? value : expanded;
-  std::string description = fmt::format("{} '{}'", noun_for_kind(kind), key.text);
+  Message description("{} '{}'", Message(noun_for_kind(kind)), key.text);
   if (const YamlValue* const kind_name = node.find("kind");
       kind == nullptr && kind_name != nullptr) {
     kind = find_component_kind(kind_name->text);
-    description = "a " + (kind != nullptr ? kind->schema.name : "component");
+    description = Message("a {}", Message(kind != nullptr ? kind->schema.name : "component"));
   }
   // Without a valid kind, use the generic schema, so that all errors are reported together.
   const MapSchema& schema = kind != nullptr ? schema_for_kind(*kind) : component_schema();

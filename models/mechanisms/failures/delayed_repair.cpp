@@ -86,7 +86,7 @@ void compile_delayed_repair(const std::string& name, FailureModeId mode,
   config.revealing_signals = std::move(revealing_signals);
   if (spec.or_after) {
     config.deadline_timer =
-        model.add_timer(name + "/repair begins", "the repair of " + name + " begins");
+        model.add_timer(name + "/repair begins", Message("the repair of {} begins", name));
     config.max_wait = model.add_distribution(*spec.or_after);
   }
   model.add_reaction(name + "#repair", std::make_unique<DelayedRepair>(std::move(config)),

@@ -222,8 +222,9 @@ void compile_experiment(const std::string& name, CompiledGroup& group,
   config.hypothesis_failed = model.add_variable({prefix + "/broken", 0, 1, 0});
   const Schedule schedule = schedule_of(*experiment.when);
   // Create the end timer first, so that it fires before a next start that is due at the same time.
-  config.end_timer = model.add_timer(prefix + "/ends", "experiment " + name + " ends");
-  config.start_timer = model.add_timer(prefix, "experiment " + name + " starts on " + group.name);
+  config.end_timer = model.add_timer(prefix + "/ends", Message("experiment {} ends", name));
+  config.start_timer =
+      model.add_timer(prefix, Message("experiment {} starts on {}", name, group.name));
   model.mark_as_root_cause(config.start_timer, "experiments");
   config.first_start = model.add_distribution(schedule.time_to_first_start);
   config.interval = model.add_distribution(schedule.interval);

@@ -106,7 +106,8 @@ void compile_end_of_life_renewal(const CompiledComponent& component,
                                  ModelBuilder& model) {
   EndOfLifeRenewal::Config config{
       std::move(modes), is_bought,
-      model.add_timer(component.name + "/end of life", component.name + " is bought again"),
+      model.add_timer(component.name + "/end of life",
+                      Message("{} is bought again", component.name)),
       model.add_distribution(deterministic(component.asset.remaining_life_s())),
       model.add_distribution(deterministic(component.asset.lifetime_s.value()))};
   WatchList watches;

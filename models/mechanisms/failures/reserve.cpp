@@ -109,8 +109,9 @@ bool has_any_reserve_run_out(const Model& model, const StateView& state) {
 
 void compile_reserve(const DependencySpec& spec, ReserveWiring wiring, ModelBuilder& model) {
   RideThroughReserve::Config config;
-  config.runs_out = model.add_timer(wiring.name + " runs out",
-                                    "the ride-through time of " + wiring.owner_name + " runs out");
+  config.runs_out =
+      model.add_timer(wiring.name + " runs out",
+                      Message("the ride-through time of {} runs out", wiring.owner_name));
   if (spec.recharge_s) {
     const double full_s = spec.reserve->mean();
     config.charge_s = model.add_fluid({wiring.name + " with recharge", 0.0, full_s, full_s});

@@ -452,8 +452,8 @@ const Reaction* compile_rescheduling(const std::shared_ptr<const HostCluster>& c
   if (hosted.scale_out_startup_time)
     config.scale_out_startup_time = model.add_distribution(hosted.scale_out_startup_time);
   config.eviction_timer =
-      model.add_timer(name + "/eviction", name + " is evicted from its failed host");
-  config.start_timer = model.add_timer(name + "/start", name + " has started");
+      model.add_timer(name + "/eviction", Message("{} is evicted from its failed host", name));
+  config.start_timer = model.add_timer(name + "/start", Message("{} has started", name));
   if (hosted.component->is_provisioned != kNone<SignalId> &&
       (cluster->has_queue || cluster->has_capacity_limits())) {
     config.initial_host_check_timer = model.add_timer(name + "/settles");

@@ -322,7 +322,7 @@ struct MoveTimer {
 };
 
 MoveTimer add_move_timer(const HostedComponent& guest, SustainedConditionTimer::Config config,
-                         const std::string& description, WatchList watches, ModelBuilder& model) {
+                         const Message& description, WatchList watches, ModelBuilder& model) {
   const std::string name = guest.component->name + "/" + config.label;
   const VariableId is_due = config.is_due = model.add_variable({name + " due", 0, 1, 0});
   config.timer = model.add_timer(name, description);
@@ -349,9 +349,10 @@ MoveTimer add_cut_off_timer(const std::shared_ptr<const HostCluster>& cluster, s
   };
   WatchList watches;
   watches.add_signal(guest.scheduler_up);
-  return add_move_timer(
-      guest, {is_cut_off, "cut off", model.add_distribution(guest.eviction_delay)},
-      guest.component->name + " is to leave its unreachable host", std::move(watches), model);
+  return add_move_timer(guest,
+                        {is_cut_off, "cut off", model.add_distribution(guest.eviction_delay)},
+                        Message("{} is to leave its unreachable host", guest.component->name),
+                        std::move(watches), model);
 }
 
 /// Times the return of a guest that runs elsewhere while one of its preferred hosts is available.
@@ -381,9 +382,10 @@ MoveTimer add_failback_timer(const std::shared_ptr<const HostCluster>& cluster, 
     }
     return is_any_available && state.value(self.component->host_usable);
   };
-  return add_move_timer(
-      guest, {can_return, "failback", model.add_distribution(guest.failback_delay)},
-      guest.component->name + " is to return to a preferred host", std::move(watches), model);
+  return add_move_timer(guest,
+                        {can_return, "failback", model.add_distribution(guest.failback_delay)},
+                        Message("{} is to return to a preferred host", guest.component->name),
+                        std::move(watches), model);
 }
 
 /// Tells the cut-off timers of the guests on a host when that host loses or regains the network.

@@ -346,8 +346,10 @@ void compile_provisioning(CompiledGroup& group, const ProvisioningSpec& spec,
   const double period_s = *spec.every_s;
   config.min_hosts = *spec.min;
   config.scale_in_threshold = *spec.removes_below;
-  config.scale_out_timer = model.add_timer(prefix + "/up", group.name + " needs more hosts");
-  config.scale_in_timer = model.add_timer(prefix + "/down", group.name + " needs fewer hosts");
+  config.scale_out_timer =
+      model.add_timer(prefix + "/up", Message("{} needs more hosts", group.name));
+  config.scale_in_timer =
+      model.add_timer(prefix + "/down", Message("{} needs fewer hosts", group.name));
   config.scan_delay = model.add_distribution(uniform(0.0, period_s));
   config.scale_in_delay = model.add_distribution(deterministic(*spec.removes_after_s));
   config.start_time = model.add_distribution(*spec.start);
@@ -355,11 +357,11 @@ void compile_provisioning(CompiledGroup& group, const ProvisioningSpec& spec,
     const CompiledComponent& host = *member.component;
     const auto h =
         static_cast<std::size_t>(std::ranges::find(cluster->hosts, &host) - cluster->hosts.begin());
-    config.hosts.push_back(
-        {host.id, host.up, host.in_service, model.variable_tested_by(host.is_provisioned),
-         host.host_still_needed,
-         model.add_timer(prefix + "/starts/" + host.name, group.name + " adds host " + host.name),
-         cluster->problem.capacities[h], h});
+    config.hosts.push_back({host.id, host.up, host.in_service,
+                            model.variable_tested_by(host.is_provisioned), host.host_still_needed,
+                            model.add_timer(prefix + "/starts/" + host.name,
+                                            Message("{} adds host {}", group.name, host.name)),
+                            cluster->problem.capacities[h], h});
     watches.add_signal(host.up);
     watches.add_signal(host.in_service);
     config.billing.add_member(host, config.hosts.back().is_present,

@@ -382,7 +382,7 @@ std::vector<std::pair<SignalId, int>> compile_scheduled_min_sizes(const std::str
   if (!schedule) return {{kNone<SignalId>, *spec.min}};
   const WeeklyProfile& week = *schedule;
   const VariableId level = compile_weekly_profile(
-      group + "/schedule", week, group + " changes its scheduled minimum size", model);
+      group + "/schedule", week, Message("{} changes its scheduled minimum size", group), model);
   std::vector<std::pair<SignalId, int>> levels;
   for (std::size_t k = 0; k < week.distinct_levels.size(); ++k) {
     levels.emplace_back(model.equals_signal(level, static_cast<int>(k)),
@@ -424,7 +424,7 @@ void add_scaling_stages(const CompiledGroup& group, const ScalingSpec& spec,
     config.stages.push_back(
         {stage.min_members,
          model.add_timer(fmt::format("{}/scaling/stage/{}", group.name, stage.min_members),
-                         fmt::format("{} grows to {} members", group.name, stage.min_members)),
+                         Message("{} grows to {} members", group.name, stage.min_members)),
          model.add_distribution(deterministic(stage.start_s))});
   }
 }
@@ -444,14 +444,15 @@ void add_scaled_members(const CompiledGroup& group, Autoscaler::Config& config, 
                         .is_hosted = component.host_usable != kNone<SignalId>};
     if (member.is_hosted && config.zero_delay == kNone<DistributionId>)
       config.zero_delay = model.add_distribution(deterministic(0.0));
-    member.start_timer = model.add_timer(prefix + "/starts/" + component.name,
-                                         config.start_failure_probability > 0 && !member.is_hosted
-                                             ? component.name + " finishes a start attempt"
-                                             : group.name + " adds member " + component.name);
+    member.start_timer =
+        model.add_timer(prefix + "/starts/" + component.name,
+                        config.start_failure_probability > 0 && !member.is_hosted
+                            ? Message("{} finishes a start attempt", component.name)
+                            : Message("{} adds member {}", group.name, component.name));
     if (config.replace_delay != kNone<DistributionId>) {
       member.replace_timer =
           model.add_timer(prefix + "/replaces/" + component.name,
-                          component.name + " is terminated and will be replaced");
+                          Message("{} is terminated and will be replaced", component.name));
     }
     append(watches.signals, std::array{member.in_service, member.up, member.domains_up});
     usable.push_back(member.usable);
@@ -499,8 +500,10 @@ void compile_scaling(CompiledGroup& group, const PolicyInputs& inputs, const Sca
   config.actual_size = model.add_variable(
       {prefix + "/size", 0, static_cast<int>(members), static_cast<int>(members)});
   config.scale_in_target = model.add_variable({prefix + "/asked", 0, static_cast<int>(members), 0});
-  config.scale_out_timer = model.add_timer(prefix + "/up", group.name + " needs more members");
-  config.scale_in_timer = model.add_timer(prefix + "/down", group.name + " needs fewer members");
+  config.scale_out_timer =
+      model.add_timer(prefix + "/up", Message("{} needs more members", group.name));
+  config.scale_in_timer =
+      model.add_timer(prefix + "/down", Message("{} needs fewer members", group.name));
   const double up_after_s = *spec.up_after_s;
   const double metrics_s = *spec.metrics_s;
   const DistributionPtr metric_age = metrics_s > 0 ? uniform(0.0, metrics_s) : deterministic(0.0);

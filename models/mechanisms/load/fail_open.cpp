@@ -194,10 +194,11 @@ void compile_fail_open(CompiledGroup& group, const std::vector<SignalId>& member
   config.threshold = *spec.fail_open_below;
   config.no_failed_member_added = phase_flag(group, DowntimePhase::fail_open, model);
   config.reported_open = model.add_variable({group.name + "/failing open", 0, 1, 0});
-  config.opens_timer = model.add_timer(
-      group.name + "/fails open", group.name + " fails open and sends requests to all members");
-  config.closes_timer =
-      model.add_timer(group.name + "/closes", group.name + " follows its health checks again");
+  config.opens_timer =
+      model.add_timer(group.name + "/fails open",
+                      Message("{} fails open and sends requests to all members", group.name));
+  config.closes_timer = model.add_timer(group.name + "/closes",
+                                        Message("{} follows its health checks again", group.name));
   config.zero_delay = model.add_distribution(deterministic(0.0));
   config.fail_opens = group.add_measure(kFailOpensPerYear, model);
   model.add_reaction(group.name + "#fail-open", std::make_unique<FailOpenRouter>(std::move(config)),

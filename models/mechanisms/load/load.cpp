@@ -128,12 +128,12 @@ std::vector<std::pair<SignalId, double>> compile_surges_and_growth(const std::st
     const Schedule schedule = schedule_of(*entry.when);
     LoadSurge::Config config;
     config.is_active = model.add_variable({name + "/lasts", 0, 1, 0});
-    config.start_timer =
-        model.add_timer(name, "load surge " + entry.name.name + " starts", TimerRole::load_surge);
+    config.start_timer = model.add_timer(name, Message("load surge {} starts", entry.name.name),
+                                         TimerRole::load_surge);
     constexpr int kMaxOverlapping = 4;
     for (int i = 1; i <= kMaxOverlapping; ++i) {
       config.end_timers.push_back(model.add_timer(name + "/ends " + std::to_string(i),
-                                                  "load surge " + entry.name.name + " ends"));
+                                                  Message("load surge {} ends", entry.name.name)));
     }
     model.mark_as_root_cause(config.start_timer, "load");
     config.first_start = model.add_distribution(schedule.time_to_first_start);
@@ -152,7 +152,7 @@ std::vector<std::pair<SignalId, double>> compile_surges_and_growth(const std::st
     factors.emplace_back(model.nonzero_signal(month_counter_bits.back()), factor);
   }
   const TimerId month_timer = model.add_timer(
-      service + "/growth", "the load on " + service + " grows", TimerRole::load_growth);
+      service + "/growth", Message("the load on {} grows", service), TimerRole::load_growth);
   const DistributionId month_length = model.add_distribution(deterministic(kYear_s / 12));
   model.add_reaction(
       service + "#growth",

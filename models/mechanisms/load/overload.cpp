@@ -241,31 +241,31 @@ void compile_overload(const CompiledGroup& group, const PolicyInputs& inputs,
       {prefix, 0.0, spec.longest_wait_s.value_or(std::numeric_limits<double>::infinity()), 0.0});
   config.answers_in_time = model.variable_tested_by(group.overload->on_time);
   config.has_backlog = model.variable_tested_by(group.overload->has_backlog);
-  config.timeouts_begin_timer =
-      model.add_timer(prefix + "/late", group.name + " is overloaded, and requests time out");
-  config.timeouts_end_timer =
-      model.add_timer(prefix + "/relieved", group.name + " responds within the timeout again");
+  config.timeouts_begin_timer = model.add_timer(
+      prefix + "/late", Message("{} is overloaded, and requests time out", group.name));
+  config.timeouts_end_timer = model.add_timer(
+      prefix + "/relieved", Message("{} responds within the timeout again", group.name));
   const auto member_count = static_cast<int>(group.members.size());
   config.serving_count = model.add_variable({prefix + "/members", 0, member_count, member_count});
-  config.queue_empty_timer =
-      model.add_timer(prefix + "/emptied", group.name + " responds within the timeout again");
+  config.queue_empty_timer = model.add_timer(
+      prefix + "/emptied", Message("{} responds within the timeout again", group.name));
   if (group.overload->queue_has_space != kNone<SignalId>) {
     config.queue_has_space = model.variable_tested_by(group.overload->queue_has_space);
     config.max_wait_s = *spec.longest_wait_s;
     config.queue_full_timer =
-        model.add_timer(prefix + "/full", "the queues of " + group.name + " are full");
+        model.add_timer(prefix + "/full", Message("the queues of {} are full", group.name));
   }
   if (spec.breaker_s) {
-    config.breaker_timer =
-        model.add_timer(prefix + "/breaker", "the circuit breaker for " + group.name + " closes");
+    config.breaker_timer = model.add_timer(
+        prefix + "/breaker", Message("the circuit breaker for {} closes", group.name));
     config.breaker_open_time = model.add_distribution(deterministic(*spec.breaker_s));
   }
   if (group.overload->not_restarting != kNone<SignalId>) {
     config.is_running = model.variable_tested_by(group.overload->not_restarting);
-    config.restart_timer =
-        model.add_timer(prefix + "/restart", "all members of " + group.name + " are restarted");
+    config.restart_timer = model.add_timer(prefix + "/restart",
+                                           Message("all members of {} are restarted", group.name));
     config.restart_done_timer =
-        model.add_timer(prefix + "/back", "all members of " + group.name + " are up again");
+        model.add_timer(prefix + "/back", Message("all members of {} are up again", group.name));
     config.restart_delay = model.add_distribution(*spec.restarts_after);
     config.restart_time = model.add_distribution(*spec.restart);
   }

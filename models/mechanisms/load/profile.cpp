@@ -150,7 +150,7 @@ double mean_load_factor(const std::vector<WeeklyLevelSpec>& profile) {
 }
 
 VariableId compile_weekly_profile(const std::string& prefix, const WeeklyProfile& profile,
-                                  std::string description, ModelBuilder& model) {
+                                  Message description, ModelBuilder& model) {
   const int step_count = static_cast<int>(profile.segments.size());
   const int level_count = static_cast<int>(profile.distinct_levels.size());
   const VariableId step =

@@ -48,6 +48,6 @@ double mean_load_factor(const std::vector<WeeklyLevelSpec>& profile);
 /// Makes the model step through `profile`. Returns the variable that indexes `distinct_levels`.
 /// `description` labels each change in event logs.
 VariableId compile_weekly_profile(const std::string& prefix, const WeeklyProfile& profile,
-                                  std::string description, ModelBuilder& model);
+                                  Message description, ModelBuilder& model);
 
 }  // namespace nines

@@ -225,7 +225,7 @@ void add_surge_startup_timers(RollingUpdateConfig& config, const std::string& pr
   for (std::size_t i = 0; surge > 0 && i < max_starting; ++i) {
     config.surge_startup_timers.push_back(
         model.add_timer(fmt::format("{}/successor {}", prefix, i + 1),
-                        "a new member started by " + prefix.substr(5) + " is ready"));
+                        Message("a new member started by {} is ready", prefix.substr(5))));
   }
   if (config.surge_startup_timers.empty()) return;
   config.starting_surge_count = model.add_variable(
@@ -242,7 +242,7 @@ void add_canary_steps(RollingUpdateConfig& config, const std::string& prefix,
   config.current_canary_step =
       model.add_variable({prefix + "/step", 0, static_cast<int>(config.canary_steps.size()), 0});
   config.canary_pause_timer =
-      model.add_timer(prefix + "/pause", prefix.substr(5) + " resumes after its pause");
+      model.add_timer(prefix + "/pause", Message("{} resumes after its pause", prefix.substr(5)));
 }
 
 void add_rollout_schedule(RollingUpdateConfig& config, const std::string& name,
@@ -252,9 +252,11 @@ void add_rollout_schedule(RollingUpdateConfig& config, const std::string& name,
   const std::string prefix = maintenance_prefix(name);
   // Maintenance of individual components or domains runs on an internal group named after it.
   const bool is_internal_group = group == name || group.starts_with(name + " on ");
-  const std::string target = is_internal_group ? "" : " on group '" + group + "'";
+
   config.rollout_start_timer =
-      model.add_timer(prefix, "maintenance '" + name + "' starts" + target);
+      model.add_timer(prefix, Message({is_internal_group, "maintenance '{}' starts",
+                                       "maintenance '{}' starts on group '{}'"},
+                                      name, group));
   config.time_to_first_rollout = model.add_distribution(schedule.time_to_first_start);
   config.rollout_interval = model.add_distribution(schedule.interval);
   if (schedule.is_random() || spec.has_notice()) return;
@@ -355,13 +357,14 @@ RollingUpdateConfig::Member make_rolling_update_member(
     member.propagation_timer = model.add_timer(prefix + "/followed/" + component.name);
   }
   member.grace_timer = model.add_timer(prefix + "/stops/" + component.name);
-  member.update_timer =
-      model.add_timer(prefix + "/returns/" + component.name,
-                      spec.has_notice() ? "the replacement of " + component.name + " is ready"
-                                        : component.name + " is back in service after " + name);
+  member.update_timer = model.add_timer(
+      prefix + "/returns/" + component.name,
+      spec.has_notice() ? Message("the replacement of {} is ready", component.name)
+                        : Message("{} is back in service after {}", component.name, name));
   if (spec.deadline) {
-    member.deadline_timer = model.add_timer(prefix + "/deadline/" + component.name,
-                                            component.name + " reaches the deadline of " + name);
+    member.deadline_timer =
+        model.add_timer(prefix + "/deadline/" + component.name,
+                        Message("{} reaches the deadline of {}", component.name, name));
   }
   return member;
 }

@@ -4,8 +4,6 @@
 #include <array>
 #include <cmath>
 
-#include <fmt/format.h>
-
 namespace nines {
 
 const Measure kReleasesRolledBack{"releases_undone_per_year",
@@ -230,10 +228,10 @@ std::optional<BadReleaseModel> compile_release(const std::string& name, Compiled
         std::max(group.longest_mean_recovery_delay_s, bad.noticed->mean() + bad.rollback->mean());
   }
   config.stage = model.add_variable({prefix + "/stage", 0, 2, 0});
-  config.rollback_timers.bad_release_notice_timer =
-      model.add_timer(prefix + "/notice", "an operator notices the bad version from " + name);
+  config.rollback_timers.bad_release_notice_timer = model.add_timer(
+      prefix + "/notice", Message("an operator notices the bad version from {}", name));
   config.rollback_timers.rollback_timer =
-      model.add_timer(prefix + "/undo", "the bad version from " + name + " is rolled back");
+      model.add_timer(prefix + "/undo", Message("the bad version from {} is rolled back", name));
   if (!bad.noticed.crew.empty()) {
     config.rollback_timers.rollout_settled = model.add_variable({prefix + "/rests", 0, 1, 1});
   }
@@ -258,7 +256,7 @@ std::optional<BadReleaseModel> compile_release(const std::string& name, Compiled
     config.members.push_back(
         {model.variable_tested_by(errors->is_ok),
          model.add_timer(prefix + "/shows/" + component.name,
-                         component.name + " fails on the bad version from " + name)});
+                         Message("{} fails on the bad version from {}", component.name, name))});
   }
   return BadReleaseModel(std::move(config));
 }

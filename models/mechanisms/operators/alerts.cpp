@@ -353,7 +353,7 @@ void set_notifier_timing(AlertNotifier::Config& notifier, const std::string& nam
                          const AlertSpec& alert, ModelBuilder& model) {
   const std::string prefix = "alert/" + name;
   notifier.group_wait_timer =
-      model.add_timer(prefix + "/notice", "alert " + name + " sends a notification");
+      model.add_timer(prefix + "/notice", Message("alert {} sends a notification", name));
   notifier.group_interval_timer = model.add_timer(prefix + "/next notice");
   notifier.group_wait = model.add_distribution(deterministic(*alert.group_wait_s));
   notifier.group_interval = model.add_distribution(deterministic(*alert.group_interval_s));
@@ -411,7 +411,7 @@ CompiledAlert compile_alert(const std::string& name, const AlertSpec& alert,
     if (times.has_sample_gaps) config.expiry_timer = model.add_timer(rule_name + "/sample expires");
     config.evaluation_timer = model.add_timer(rule_name + "/evaluation");
     config.pending_timer = model.add_timer(
-        rule_name + "/held", "alert " + name + " fires for " + config.condition.target_name);
+        rule_name + "/held", Message("alert {} fires for {}", name, config.condition.target_name));
     config.times = times;
     notifier_watches.variables.push_back(config.rule_state);
     const VariableId notification_state =
@@ -432,7 +432,7 @@ CompiledAlert compile_alert(const std::string& name, const AlertSpec& alert,
     notifier.false_alarm = compiled.false_alarm_active =
         model.add_variable({prefix + "/alarm", 0, 1, 0});
     notifier.false_alarm_timer =
-        model.add_timer(prefix + "/false alarm", "alert " + name + " raises a false alarm");
+        model.add_timer(prefix + "/false alarm", Message("alert {} raises a false alarm", name));
     notifier.false_alarm_interval = model.add_distribution(*alert.false_alarms);
   }
   model.set_role_of_new_timers(TimerRole::standalone);

@@ -168,8 +168,9 @@ void add_spare_stock(const std::string& prefix, const CrewSpec& crew, int job_co
   config.initial_spare_part_count = spares;
   config.spare_resupply_time = model.add_distribution(*crew.resupply);
   for (int i = 0; i < spares + job_count; ++i) {
-    config.spare_order_timers.push_back(model.add_timer(
-        prefix + "/order " + std::to_string(i + 1), prefix.substr(5) + " receives a spare part"));
+    config.spare_order_timers.push_back(
+        model.add_timer(prefix + "/order " + std::to_string(i + 1),
+                        Message("{} receives a spare part", prefix.substr(5))));
   }
 }
 
@@ -191,18 +192,19 @@ void add_on_call_delays(const std::string& prefix, const CrewSpec& crew,
   for (int i = 0; config.response_time != kNone<DistributionId> && i < config.crew_size; ++i) {
     config.response_timers.push_back(
         model.add_timer(prefix + "/answer " + std::to_string(i + 1),
-                        "an operator from " + prefix.substr(5) + " responds"));
+                        Message("an operator from {} responds", prefix.substr(5))));
   }
   for (std::size_t i = 0; i < jobs.size(); ++i) {
     const std::string job_name = prefix + "/" + jobs[i].name;
     if (jobs[i].alerted != kNone<SignalId> &&
         config.time_to_notice_without_alert != kNone<DistributionId>) {
-      config.jobs[i].notice_timer =
-          model.add_timer(job_name + "/found", jobs[i].name + " is noticed without an alert");
+      config.jobs[i].notice_timer = model.add_timer(
+          job_name + "/found", Message("{} is noticed without an alert", jobs[i].name));
     }
     if (config.diagnosis_time != kNone<DistributionId>) {
-      config.jobs[i].diagnosis_timer = model.add_timer(
-          job_name + "/prepared", prefix.substr(5) + " starts working on " + jobs[i].name);
+      config.jobs[i].diagnosis_timer =
+          model.add_timer(job_name + "/prepared",
+                          Message("{} starts working on {}", prefix.substr(5), jobs[i].name));
       if (jobs[i].same_fault_job_indices.empty()) continue;
       config.jobs[i].same_fault_job_indices = jobs[i].same_fault_job_indices;
       config.jobs[i].diagnosed = model.add_variable({job_name + "/explained", 0, 1, 0});

@@ -268,15 +268,16 @@ void add_dynamic_quorum_reaction(CompiledGroup& group, DynamicQuorumConfig confi
   for (DynamicQuorumConfig::Voter& voter : config.voters) {
     const std::string& name = voter.component->name;
     voter.expel_timer = model.add_timer(fmt::format("{}/{}/expelled", group.name, name),
-                                        fmt::format("{} is declared lost by {}", name, group.name));
+                                        Message("{} is declared lost by {}", name, group.name));
     watches.add_signal(voter.usable);
     watches.add_signal(voter.has_data);
     for (const SignalId signal : voter.can_reach) watches.add_signal(signal);
     if (voter.log_state != kNone<VariableId>) watches.variables.push_back(voter.log_state);
   }
   if (config.recovery_time != kNone<DistributionId>) {
-    config.recovery_timer = model.add_timer(
-        group.name + "/quorum forced", group.name + " is re-formed from the surviving members");
+    config.recovery_timer =
+        model.add_timer(group.name + "/quorum forced",
+                        Message("{} is re-formed from the surviving members", group.name));
     group.add_crew_task(recovery_crew, config.recovery_timer, config.recovery_time);
   }
   model.add_reaction(group.name + "#view", std::make_unique<DynamicQuorum>(std::move(config)),

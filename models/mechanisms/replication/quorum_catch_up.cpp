@@ -134,11 +134,10 @@ void add_quorum_catch_up_reaction(const CompiledGroup& group, QuorumCatchUpConfi
     if (config.log_retention != kNone<DistributionId>) {
       member.retention_timer = model.add_timer(
           fmt::format("{}/{}/log retention", group.name, name),
-          fmt::format("the log of {} no longer has all writes that {} missed", group.name, name));
+          Message("the log of {} no longer has all writes that {} missed", group.name, name));
     }
-    member.catch_up_timer =
-        model.add_timer(fmt::format("{}/{}/caught up", group.name, name),
-                        fmt::format("{} of {} has caught up", name, group.name));
+    member.catch_up_timer = model.add_timer(fmt::format("{}/{}/caught up", group.name, name),
+                                            Message("{} of {} has caught up", name, group.name));
     watches.add_signal(member.usable);
     watches.add_signal(member.is_connected);
     for (const SignalId signal : member.can_reach) watches.add_signal(signal);

@@ -2,8 +2,6 @@
 #include <filesystem>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "models/declarations/title.hpp"
@@ -95,7 +93,7 @@ class StudyReader {
   }
 
   static FileReader always_failing_file_reader() {
-    return [](const std::string&, std::string& error) -> std::optional<std::string> {
+    return [](const std::string&, Message& error) -> std::optional<std::string> {
       error = "a study cannot read data files";
       return std::nullopt;
     };
@@ -157,7 +155,7 @@ class StudyReader {
       if (catalogue_parts_.count(entry.key.text) == 0) continue;
       diagnostics_.add_error(
           settings_.at("catalogue").value_span,
-          fmt::format("part '{}' is in the study and in its catalogue", entry.key.text));
+          Message("part '{}' is in the study and in its catalogue", entry.key.text));
     }
     add(*table);
   }
@@ -169,9 +167,9 @@ class StudyReader {
     if (table->kind != YamlValue::Kind::map || table->entries.empty()) {
       diagnostics_.add_error(
           table->span,
-          fmt::format("'factors' is {}; expected a map of named entries",
-                      table->kind == YamlValue::Kind::map ? "empty" : table->describe()),
-          fmt::format("write {{{}}}", example_factor_yaml(loaded_study_.base_topology->root)));
+          Message("'factors' is {}; expected a map of named entries",
+                  table->kind == YamlValue::Kind::map ? "empty" : table->describe()),
+          Message("write {{{}}}", example_factor_yaml(loaded_study_.base_topology->root)));
     }
     // A factor's name becomes a column title, so it must differ from the fixed columns.
     static const std::set<std::string> reserved_names{
@@ -182,13 +180,13 @@ class StudyReader {
       if (reserved_names.count(entry.key.text) != 0) {
         diagnostics_.add_error(entry.key.span,
                                entry.key.text.empty()
-                                   ? std::string("a factor has no name")
-                                   : fmt::format("a factor cannot be named '{}': the results "
-                                                 "already have a column with that name",
-                                                 entry.key.text));
+                                   ? Message("a factor has no name")
+                                   : Message("a factor cannot be named '{}': the results "
+                                             "already have a column with that name",
+                                             entry.key.text));
       }
       const Settings factor =
-          checker_.check_map(entry.value, schema, fmt::format("factor '{}'", entry.key.text));
+          checker_.check_map(entry.value, schema, Message("factor '{}'", entry.key.text));
       read_factor(study, entry, factor);
     }
     std::map<std::string, std::string> factor_by_path;
@@ -205,8 +203,8 @@ class StudyReader {
       for (const std::string& path : changed_paths) {
         const auto [it, is_new] = factor_by_path.emplace(path, factor.name);
         if (is_new) continue;
-        diagnostics_.add_error(factor.span, fmt::format("factors '{}' and '{}' both change {}",
-                                                        it->second, factor.name, path));
+        diagnostics_.add_error(factor.span, Message("factors '{}' and '{}' both change {}",
+                                                    it->second, factor.name, path));
       }
     }
     // No factor may change a key inside a value that another factor replaces, whose level label
@@ -221,9 +219,9 @@ class StudyReader {
         if (it->second == name) continue;
         const auto factor = std::ranges::find_if(
             study.factors, [&](const Factor& f) { return f.name == it->second; });
-        diagnostics_.add_error(
-            factor->span, fmt::format("factor '{}' changes {}, but factor '{}' replaces all of {}",
-                                      it->second, it->first, name, outer));
+        diagnostics_.add_error(factor->span,
+                               Message("factor '{}' changes {}, but factor '{}' replaces all of {}",
+                                       it->second, it->first, name, outer));
       }
     }
   }
@@ -264,31 +262,30 @@ class StudyReader {
     if (kind_count != 1) return;  // the schema check has reported this error
     if (s.has("path") || s.has("count")) {
       if (!s.has("values") && !s.has("range")) {
-        diagnostics_.add_error(
-            factor.span, fmt::format("factor '{}' has neither 'values' nor 'range'", factor.name),
-            example_values_hint(s));
+        diagnostics_.add_error(factor.span,
+                               Message("factor '{}' has neither 'values' nor 'range'", factor.name),
+                               example_values_hint(s));
         return;
       }
       if (s.has("values") && s.has("range")) {
         diagnostics_.add_error(
             factor.span,
-            fmt::format("factor '{}' has both values and range; expected only one", factor.name));
+            Message("factor '{}' has both values and range; expected only one", factor.name));
         return;
       }
     }
     for (const char* key : {"values", "range"}) {
       if (!s.has(key) || s.has("path") || s.has("count")) continue;
       diagnostics_.add_error(s.at(key).key_span,
-                             fmt::format("'{}' has no effect with 'part' or 'choices'", key));
+                             Message("'{}' has no effect with 'part' or 'choices'", key));
       return;
     }
     if (s.has("of") != s.has("part")) {
       diagnostics_.add_error(
           factor.span,
-          s.has("of")
-              ? "'of' has no effect without 'part'"
-              : fmt::format("factor '{}' has no 'of'; expected a list of parts to choose from",
-                            factor.name));
+          s.has("of") ? "'of' has no effect without 'part'"
+                      : Message("factor '{}' has no 'of'; expected a list of parts to choose from",
+                                factor.name));
       return;
     }
     const std::size_t errors_before = diagnostics_.size();
@@ -302,13 +299,13 @@ class StudyReader {
       level.label = without_control_characters(level.label);
       if (labels.insert(level.label).second) continue;
       diagnostics_.add_error(
-          factor.span, fmt::format("factor '{}' has the level {} twice", factor.name, level.label));
+          factor.span, Message("factor '{}' has the level {} twice", factor.name, level.label));
       return;
     }
     study.factors.push_back(std::move(factor));
   }
 
-  std::string example_values_hint(const Settings& factor) const {
+  Message example_values_hint(const Settings& factor) const {
     const Parameter* parameter = nullptr;
     if (factor.has("path")) {
       const KeyPathMatches found =
@@ -317,7 +314,7 @@ class StudyReader {
       if (parameter == nullptr) return {};
     }
     const std::string values = example_factor_values_yaml(parameter);
-    return values.empty() ? values : "write " + values;
+    return values.empty() ? Message() : Message("write {}", values);
   }
 
   /// Returns the items of `values`, or the expanded `range`. Returns none after an error.
@@ -329,8 +326,8 @@ class StudyReader {
       if (list.kind != YamlValue::Kind::sequence || list.items.empty()) {
         diagnostics_.add_error(
             list.span,
-            fmt::format("'values' is {}; expected a list of values",
-                        list.kind == YamlValue::Kind::sequence ? "an empty list" : list.describe()),
+            Message("'values' is {}; expected a list of values",
+                    list.kind == YamlValue::Kind::sequence ? "an empty list" : list.describe()),
             example_values_hint(s));
         return {};
       }
@@ -347,16 +344,15 @@ class StudyReader {
     std::string hint;
     std::vector<std::string> texts = expand_range(level_range, problem, hint);
     if (!problem.empty()) {
-      diagnostics_.add_error(s.at("range").value_span, problem, hint);
+      diagnostics_.add_error(s.at("range").value_span, verbatim(problem), verbatim(hint));
       return {};
     }
     if (!is_latin_hypercube() && texts.size() < level_range.value_count) {
       diagnostics_.add_error(
           s.at("range").value_span,
-          fmt::format(
-              "the range from {} to {} has {} steps, but rounding to {} leaves only {} of them",
-              level_range.from, level_range.to, level_range.value_count,
-              is_integer ? "whole numbers" : "six digits", texts.size()));
+          Message("the range from {} to {} has {} steps, but rounding to {} leaves only {} of them",
+                  level_range.from, level_range.to, level_range.value_count,
+                  is_integer ? "whole numbers" : "six digits", texts.size()));
       return {};
     }
     if (is_latin_hypercube()) {
@@ -414,7 +410,7 @@ class StudyReader {
     }
     if (range_section.empty()) {
       diagnostics_.add_error(
-          name.span, fmt::format("no component range is named '{}'", name.name),
+          name.span, Message("no component range is named '{}'", name.name),
           ranges.empty() ? "a range is written web-[1..4]" : suggestion_for(name.name, ranges));
       return;
     }
@@ -423,8 +419,8 @@ class StudyReader {
           value.kind == YamlValue::Kind::scalar ? parse_count(value.text) : ParseResult<double>{};
       if (!number.value || *number.value < 1) {
         diagnostics_.add_error(
-            value.span, fmt::format("the component count is {}; expected a whole number, 1 or more",
-                                    value.describe()));
+            value.span, Message("the component count is {}; expected a whole number, 1 or more",
+                                value.describe()));
         continue;
       }
       factor.levels.push_back(
@@ -449,8 +445,7 @@ class StudyReader {
         type_paths.push_back("types." + type.key.text);
       }
       diagnostics_.add_error(
-          name.span,
-          fmt::format("'{}' is not a type; a part can only replace a whole type", name.name),
+          name.span, Message("'{}' is not a type; a part can only replace a whole type", name.name),
           suggestion_for(name.name, type_paths));
       return;
     }
@@ -463,20 +458,19 @@ class StudyReader {
       const auto it = catalogue_parts_.find(name.name);
       if (it == catalogue_parts_.end() && has_catalogue_errors_) continue;
       if (it == catalogue_parts_.end()) {
-        diagnostics_.add_error(
-            name.span, fmt::format("no part is named '{}'", name.name),
-            catalogue_parts_.empty()
-                ? fmt::format("write parts: {{{}: {{}}}} in the study", name.name)
-                : suggestion_for(name.name, unused_parts));
+        diagnostics_.add_error(name.span, Message("no part is named '{}'", name.name),
+                               catalogue_parts_.empty()
+                                   ? Message("write parts: {{{}: {{}}}} in the study", name.name)
+                                   : suggestion_for(name.name, unused_parts));
         continue;
       }
       if (const YamlValue* like = it->second->find("like");
           like != nullptr && catalogue_parts_.count(like->text) != 0 &&
           !is_type_of_base_topology(like->text)) {
         diagnostics_.add_error(name.span,
-                               fmt::format("part '{}' inherits from part '{}'; 'like' in a part "
-                                           "can only name a type in the topology",
-                                           name.name, like->text),
+                               Message("part '{}' inherits from part '{}'; 'like' in a part "
+                                       "can only name a type in the topology",
+                                       name.name, like->text),
                                "copy the keys of the other part into this one");
         continue;
       }
@@ -496,8 +490,8 @@ class StudyReader {
     if (choices.kind != YamlValue::Kind::map || choices.entries.empty()) {
       diagnostics_.add_error(
           choices.span,
-          fmt::format("'choices' is {}; expected a map from names to changes",
-                      choices.kind == YamlValue::Kind::map ? "empty" : choices.describe()),
+          Message("'choices' is {}; expected a map from names to changes",
+                  choices.kind == YamlValue::Kind::map ? "empty" : choices.describe()),
           "write {as it is: {}}");
       return;
     }
@@ -505,8 +499,8 @@ class StudyReader {
       FactorLevel level{choice.key.text, {}, std::nullopt};
       if (choice.value.kind != YamlValue::Kind::map) {
         diagnostics_.add_error(choice.value.span,
-                               fmt::format("choice '{}' is {}; expected a map from paths to values",
-                                           choice.key.text, choice.value.describe()),
+                               Message("choice '{}' is {}; expected a map from paths to values",
+                                       choice.key.text, choice.value.describe()),
                                "write {}; it leaves the topology unchanged");
         continue;
       }
@@ -526,10 +520,10 @@ class StudyReader {
   void read_measures(Study& study) {
     for (const LocatedName& name : settings_.names("measures")) {
       if (!contains(known_measure_keys(), name.name)) {
-        diagnostics_.add_error(name.span, fmt::format("there is no measure '{}'", name.name),
+        diagnostics_.add_error(name.span, Message("there is no measure '{}'", name.name),
                                suggestion_for(name.name, known_measure_keys()));
       } else if (contains(study.reported_measures, name.name)) {
-        diagnostics_.add_error(name.span, fmt::format("measure '{}' is listed twice", name.name));
+        diagnostics_.add_error(name.span, Message("measure '{}' is listed twice", name.name));
       }
       study.reported_measures.push_back(name.name);
     }
@@ -572,11 +566,8 @@ class StudyReader {
     try {
       study.campaign.horizon_s = experiment_horizon_s(
           *base_topology(), study.event_selection.only_experiment_name = name.name);
-    } catch (const std::invalid_argument& error) {
-      const std::string message = error.what();
-      const std::size_t hint = message.find("\nhint: ");
-      diagnostics_.add_error(name.span, message.substr(0, hint),
-                             hint == std::string::npos ? "" : message.substr(hint + 7));
+    } catch (const Error<std::invalid_argument>& error) {
+      diagnostics_.add_error(name.span, error.message, error.hint);
     }
     diagnostics_.add_ineffective_key_error(settings_, "horizon",
                                            "the experiment sets the length of a run");
@@ -622,9 +613,9 @@ class StudyReader {
     plan.cost_tolerance_text = plan_keys.at("cost_tolerance").source_text;
     if (plan.cost_tolerance_text.find(base.costs.currency) != std::string::npos) return;
     diagnostics_.add_error(plan_keys.at("cost_tolerance").value_span,
-                           fmt::format("'cost_tolerance' is \"{}\", but the topology's prices are "
-                                       "in {}; expected one currency",
-                                       plan.cost_tolerance_text, base.costs.currency));
+                           Message("'cost_tolerance' is \"{}\", but the topology's prices are "
+                                   "in {}; expected one currency",
+                                   plan.cost_tolerance_text, base.costs.currency));
   }
 
   bool is_latin_hypercube() const {
@@ -641,17 +632,17 @@ class StudyReader {
       if (designs <= static_cast<double>(kMaxDesigns)) return false;
       diagnostics_.add_error(
           root_.find("factors")->span,
-          fmt::format("the factors produce {:.0f} designs; the limit is {}", designs, kMaxDesigns),
+          Message("the factors produce {:.0f} designs; the limit is {}", designs, kMaxDesigns),
           "write sweep: {latin_hypercube: {designs: 200}} in the study");
       return true;
     };
     if (settings_.has("sweep") && settings_.chosen_alternative("sweep") != "full" &&
         factor_count == 0) {
-      diagnostics_.add_error(settings_.at("sweep").value_span,
-                             fmt::format("sweep '{}' needs at least one factor",
-                                         settings_.chosen_alternative("sweep")),
-                             fmt::format("write factors: {{{}}} in the study",
-                                         example_factor_yaml(loaded_study_.base_topology->root)));
+      diagnostics_.add_error(
+          settings_.at("sweep").value_span,
+          Message("sweep '{}' needs at least one factor", settings_.chosen_alternative("sweep")),
+          Message("write factors: {{{}}} in the study",
+                  example_factor_yaml(loaded_study_.base_topology->root)));
       return;
     }
     if (is_latin_hypercube()) {

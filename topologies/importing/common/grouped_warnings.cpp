@@ -3,9 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include <fmt/format.h>
-#include <fmt/ranges.h>
-
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 
@@ -15,36 +12,32 @@ namespace {
 constexpr std::size_t kMaxListedNames = 4;
 
 /// Formats names as "'a'", "'a' and 'b'" or "'a', 'b', 'c' and 15 more".
-std::string format_name_list(const std::vector<std::string>& names) {
-  const std::size_t shown_count =
-      names.size() > kMaxListedNames ? kMaxListedNames - 1 : names.size();
-  std::string list;
-  for (std::size_t i = 0; i < shown_count; ++i) {
-    const bool is_last = i > 0 && i + 1 == names.size();
-    list += fmt::format("{}'{}'", i == 0 ? "" : is_last ? " and " : ", ", names[i]);
-  }
-  return shown_count < names.size()
-             ? fmt::format("{} and {} more", list, names.size() - shown_count)
-             : list;
+Message format_name_list(const std::vector<std::string>& names) {
+  if (names.size() < 2) return {"'{}'", join(names, "")};
+  const std::size_t first_count = std::min(names.size(), kMaxListedNames) - 1;
+  const std::string first = "'" + join(first_n(names, first_count), "', '") + "'";
+  return names.size() > kMaxListedNames
+             ? Message("{} and {} more", first, names.size() - first_count)
+             : Message("{} and '{}'", first, names.back());
 }
 
-std::string substitute_names(std::string text, const std::vector<std::string>& names) {
-  const std::size_t at = text.find("{}");
-  return at == std::string::npos ? text : text.replace(at, 2, format_name_list(names));
+Message substitute_names(const Message& text, const std::vector<std::string>& names) {
+  return text.replacing("{}", format_name_list(names));
 }
 
 }  // namespace
 
-void GroupedWarnings::add(SourceSpan span, const std::string& message, const std::string& name,
-                          const std::string& hint) {
+void GroupedWarnings::add(SourceSpan span, const Message& message, const std::string& name,
+                          const Message& hint) {
   add_in_file(0, span, message, name, hint);
 }
 
-void GroupedWarnings::add_in_file(std::size_t file, SourceSpan span, const std::string& message,
-                                  const std::string& name, const std::string& hint) {
-  auto found = std::find_if(warnings_.begin(), warnings_.end(),
-                            [&](const Warning& warning) { return warning.message == message; });
-  if (found == warnings_.end()) found = warnings_.insert(found, {file, span, message, {}, {}, {}});
+void GroupedWarnings::add_in_file(std::size_t file, SourceSpan span, const Message& message,
+                                  const std::string& name, const Message& hint) {
+  const std::string english = message.english();
+  auto found = std::ranges::find(warnings_, english, &Warning::english);
+  if (found == warnings_.end())
+    found = warnings_.insert(found, {file, span, message, english, {}, {}, {}});
   if (std::pair(file, span.begin) < std::pair(found->file, found->span.begin)) {
     found->file = file;
     found->span = span;

@@ -12,11 +12,11 @@ namespace nines {
 class GroupedWarnings {
  public:
   /// Adds `name` to the warning `message`. A "{}" in `message` or `hint` becomes the list of names.
-  void add(SourceSpan span, const std::string& message, const std::string& name,
-           const std::string& hint = {});
+  void add(SourceSpan span, const Message& message, const std::string& name,
+           const Message& hint = {});
   /// The same for an import of several files. `file` is an index into `ImportResult::sources`.
-  void add_in_file(std::size_t file, SourceSpan span, const std::string& message,
-                   const std::string& name, const std::string& hint);
+  void add_in_file(std::size_t file, SourceSpan span, const Message& message,
+                   const std::string& name, const Message& hint);
   void report_to(Diagnostics& diagnostics) const;
   /// Returns the warnings in the order of files and lines. They do not quote their lines.
   std::vector<ImportDiagnostic> to_import_diagnostics() const;
@@ -25,9 +25,10 @@ class GroupedWarnings {
   struct Warning {
     std::size_t file;
     SourceSpan span;  ///< the earliest occurrence
-    std::string message;
+    Message message;
+    std::string english;  ///< of `message`
     std::vector<std::string> names;
-    std::string hint;  ///< the first non-empty hint given
+    Message hint;  ///< the first non-empty hint given
     std::vector<std::string> hinted_names;
   };
   std::vector<Warning> warnings_;

@@ -20,9 +20,9 @@ std::string format_diagnostics(const ImportResult& result) {
     out += source.path();
     if (diagnostic.has_location)
       out += fmt::format(":{}", source.position(diagnostic.span.begin).line);
-    out +=
-        fmt::format(": {}: {}\n", diagnostic.is_warning ? "warning" : "error", diagnostic.message);
-    if (!diagnostic.hint.empty()) out += fmt::format("hint: {}\n", diagnostic.hint);
+    out += fmt::format(": {}: {}\n", diagnostic.is_warning ? "warning" : "error",
+                       diagnostic.message.english());
+    if (!diagnostic.hint.empty()) out += fmt::format("hint: {}\n", diagnostic.hint.english());
   }
   return out;
 }

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "topologies/importing/common/bilingual_text.hpp"
+#include "engine/base/message.hpp"
 #include "topologies/language/diagnostic.hpp"
 
 namespace nines {
@@ -34,9 +34,9 @@ struct ImportDiagnostic : Diagnostic {
 
 /// The first lines of a report on an imported configuration.
 struct ImportSummary {
-  BilingualText read = {};  ///< "Kubernetes: 11 workloads, 11 pods, 15 dependencies; entry: web"
-  std::vector<BilingualText> assumed = {};   ///< one line each, with the way to correct it
-  std::vector<BilingualText> not_read = {};  ///< short items: "loadgenerator (no Service)"
+  Message read = {};  ///< "Kubernetes: 11 workloads, 11 pods, 15 dependencies; entry: web"
+  std::vector<Message> assumed = {};   ///< one line each, with the way to correct it
+  std::vector<Message> not_read = {};  ///< short items: "loadgenerator (no Service)"
 };
 
 /// An object of a configuration, and where to find it.
@@ -50,11 +50,11 @@ struct ConfigLocation {
 struct CandidateChange {
   std::string id = {};  ///< stable, for JSON: "second-replica"
   std::vector<ConfigLocation> locations = {};
-  BilingualText title = {};        ///< a few words: "a third replica"
-  BilingualText finding = {};      ///< what is wrong now: "10 Deployments have one pod"
-  BilingualText edit = {};         ///< what to write, exactly enough to make the change by hand
-  BilingualText rests_on = {};     ///< "a guess: a crash every 20 days"
-  BilingualText not_counted = {};  ///< a cost of the change that the model leaves out; may be empty
+  Message title = {};        ///< a few words: "a third replica"
+  Message finding = {};      ///< what is wrong now: "10 Deployments have one pod"
+  Message edit = {};         ///< what to write, exactly enough to make the change by hand
+  Message rests_on = {};     ///< "a guess: a crash every 20 days"
+  Message not_counted = {};  ///< a cost of the change that the model leaves out; may be empty
   /// The `id` of a change that this one builds on, as a third replica does on a second; or empty.
   std::string follows = {};
 };
@@ -79,7 +79,7 @@ struct ImportResult {
   /// and services keep their names, so that both topologies get the same random failures.
   std::function<std::string(const std::vector<std::string>& ids)> topology_yaml_with = {};
   /// Weak points for which there is no simple edit, such as a database of one pod.
-  std::vector<BilingualText> remaining_risks = {};
+  std::vector<Message> remaining_risks = {};
 
   /// The items of `ImportOptions::optional_dependencies` that named a dependency.
   std::vector<std::string> removed_dependencies = {};

@@ -32,7 +32,7 @@ int check_osi_layer(const EffectiveHealthCheck& effective) {
 }
 
 /// Returns a hint that suggests a check able to detect a hung server; empty if none is known.
-std::string layer7_check_hint(const HaproxyProxySection& section) {
+Message layer7_check_hint(const HaproxyProxySection& section) {
   if (!section.settings.is_tcp_mode) return "write option httpchk in {}";
   const std::string port = section.servers.empty() ? "" : section.servers.front().address.port;
   if (port == "3306") return "write option mysql-check user haproxy in {}";
@@ -115,7 +115,7 @@ const HaproxyServer& BackendToGroupTranslator::representative_health_checked_ser
                     "without 'check', HAProxy never detects a failure of {}, but the model assumes "
                     "that it does",
                     member.server->name.text,
-                    fmt::format("write check on the server lines of '{}'", section_name()));
+                    Message("write check on the server lines of '{}'", section_name()));
     }
   }
   return representative;
@@ -335,9 +335,9 @@ void BackendToGroupTranslator::warn_of_stuck_sessions(
                !member.server->options.closes_sessions_when_down;
       });
   if (!sessions_stay) return;
-  warn(fmt::format("open connections to {{}} can stay on a hung or unreachable server for up to "
-                   "{}, which is longer than the model assumes",
-                   format_exact_duration(*server_timeout_s)),
+  warn(Message("open connections to {{}} can stay on a hung or unreachable server for up to "
+               "{}, which is longer than the model assumes",
+               format_exact_duration(*server_timeout_s)),
        "write on-marked-down shutdown-sessions on the server lines of {}");
 }
 

@@ -5,8 +5,6 @@
 #include <charconv>
 #include <string_view>
 
-#include <fmt/format.h>
-
 namespace nines {
 namespace {
 
@@ -123,8 +121,10 @@ IfDirectiveResult evaluate_haproxy_condition(const ConfigLine& line) {
   }
   const ConditionValue result = ConditionParser(text, has_variable).evaluate();
   if (result.is_certain) return {result.is_true, {}};
-  return {result.is_true, fmt::format("cannot evaluate the condition '{}': assumed to be {}",
-                                      display_text, result.is_true ? "true" : "false")};
+  return {result.is_true,
+          Message({result.is_true, "cannot evaluate the condition '{}': assumed to be true",
+                   "cannot evaluate the condition '{}': assumed to be false"},
+                  display_text)};
 }
 
 }  // namespace nines

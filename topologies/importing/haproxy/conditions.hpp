@@ -1,6 +1,7 @@
 // Evaluates the conditional blocks of a haproxy.cfg: `.if feature(OPENSSL) && !defined(TEST)`.
 #pragma once
 
+#include "engine/base/message.hpp"
 #include "topologies/importing/haproxy/lexer.hpp"
 
 namespace nines {
@@ -8,7 +9,7 @@ namespace nines {
 struct IfDirectiveResult {
   bool is_true = false;
   /// A warning if the result is a guess about HAProxy's build or environment; otherwise empty.
-  std::string assumption_warning;
+  Message assumption_warning;
 };
 
 /// Evaluates the condition of a `.if` or `.elif` line.

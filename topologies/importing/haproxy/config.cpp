@@ -4,8 +4,6 @@
 #include <set>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "topologies/importing/haproxy/keywords.hpp"
 #include "topologies/importing/haproxy/placeholders.hpp"
 
@@ -103,10 +101,10 @@ class HaproxyParser {
       const char* const option = rule[0].text == "http-check" ? "httpchk" : "tcp-check";
       warnings_.add(
           rule[0].span,
-          fmt::format("skipped the '{}' rules of {{}}: HAProxy ignores them without 'option {}'",
-                      rule[0].text, option),
+          Message("skipped the '{}' rules of {{}}: HAProxy ignores them without 'option {}'",
+                  rule[0].text, option),
           section_type_ == SectionType::proxy ? config_.sections.back().name.text : "defaults",
-          fmt::format("write option {} in {{}}", option));
+          Message("write option {} in {{}}", option));
     }
     if (section_type_ == SectionType::proxy) drop_http_only_settings(config_.sections.back());
   }
@@ -130,9 +128,9 @@ class HaproxyParser {
   void drop_http_only_settings(HaproxyProxySection& section) {
     HaproxyInheritableSettings& settings = section.settings;
     if (!settings.is_tcp_mode || section.servers.empty()) return;
-    const auto warn = [&](const char* setting) {
+    const auto warn = [&](const Message& setting) {
       warnings_.add(section.name.span,
-                    fmt::format("skipped {} in {{}}: HAProxy ignores it in TCP mode", setting),
+                    Message("skipped {} in {{}}: HAProxy ignores it in TCP mode", setting),
                     section.name.text, "write mode http in {}");
     };
     if (settings.cookie != HaproxyInheritableSettings::CookieMode::none) {
@@ -164,10 +162,10 @@ class HaproxyParser {
                                                                             : "backend";
     warnings_.add(
         line[0].span,
-        fmt::format("skipped {{}} in a '{}' section: HAProxy does not use it there", section_name),
+        Message("skipped {{}} in a '{}' section: HAProxy does not use it there", section_name),
         keyword,
-        fmt::format("move {{}} to a '{}' or 'listen' section",
-                    allowed.backend ? "backend" : "frontend"));
+        Message("move {{}} to a '{}' or 'listen' section",
+                allowed.backend ? "backend" : "frontend"));
     return false;
   }
 
@@ -185,9 +183,8 @@ class HaproxyParser {
     const std::string suggestion = closest_name(line.back().text, names);
     diagnostics_.add_error(
         line.back().span,
-        fmt::format("no 'defaults' section named '{}' is defined above this line",
-                    line.back().text),
-        suggestion.empty() ? "" : "write " + suggestion);
+        Message("no 'defaults' section named '{}' is defined above this line", line.back().text),
+        suggestion.empty() ? "" : Message("write {}", suggestion));
     return {};
   }
 
@@ -273,9 +270,9 @@ class HaproxyParser {
         !value_parser_.detect_template_placeholder(line[value_index])) {
       const std::string joined = line[value_index].text + line[value_index + 1].text;
       diagnostics_.add_error({line[value_index].span.begin, line[value_index + 1].span.end},
-                             fmt::format("expected a time such as 3s, but found '{} {}'",
-                                         line[value_index].text, line[value_index + 1].text),
-                             "write " + joined);
+                             Message("expected a time such as 3s, but found '{} {}'",
+                                     line[value_index].text, line[value_index + 1].text),
+                             Message("write {}", joined));
       return;
     }
     if (const auto time_s = value_parser_.parse_time_s(line, value_index, -1.0))

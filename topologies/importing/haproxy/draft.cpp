@@ -374,7 +374,7 @@ class HaproxyDraftBuilder {
                   "the model assumes that writes to a backup server of {} are lost on failback, "
                   "because they are not replicated back to the primary",
                   section.name.text,
-                  fmt::format("write {} in the topology", alternative.to_inline_yaml()));
+                  Message("write {} in the topology", alternative.to_inline_yaml()));
   }
 
   void configure_load_balanced(const HaproxyProxySection& section,

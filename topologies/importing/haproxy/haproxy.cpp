@@ -39,7 +39,8 @@ ImportDiagnostic placeholder_error(const SourceText& source, std::size_t file, S
   ImportDiagnostic error{{span, "the file is an unrendered template", ""}, file};
   error.quotes_line = is_quotable_line(source, span);
   if (error.quotes_line)
-    error.message += fmt::format(": found the placeholder '{}'", source.text_at(span));
+    error.message = Message("the file is an unrendered template: found the placeholder '{}'",
+                            source.text_at(span));
   return error;
 }
 

@@ -5,8 +5,6 @@
 #include <charconv>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "topologies/importing/haproxy/conditions.hpp"
 
 namespace nines {
@@ -138,14 +136,14 @@ class ConditionalBlocks {
     bool is_active = false;         ///< the current branch applies
     bool any_branch_taken = false;  ///< the current branch or an earlier one applies
     /// Pending warnings about conditions whose value was guessed, with their locations.
-    std::vector<std::pair<std::string, SourceSpan>> assumptions;
+    std::vector<std::pair<IfDirectiveResult, SourceSpan>> assumptions;
   };
 
   void enter_branch(const ConfigLine& line) {
     Block& block = open_blocks_.back();
     const IfDirectiveResult condition = evaluate_haproxy_condition(line);
     if (!block.any_branch_taken && !condition.assumption_warning.empty()) {
-      block.assumptions.emplace_back(condition.assumption_warning,
+      block.assumptions.emplace_back(condition,
                                      SourceSpan{line[1].span.begin, line.back().span.end});
     }
     block.is_active = condition.is_true && !block.any_branch_taken;
@@ -155,10 +153,9 @@ class ConditionalBlocks {
   void warn_of_guessed_conditions() {
     for (Block& block : open_blocks_) {
       for (const auto& [assumption, span] : block.assumptions) {
-        const bool assumed_true = assumption.ends_with("true");
         diagnostics_.add_warning(
-            span, assumption,
-            assumed_true ? "write 0 to make it false" : "write 1 to make it true");
+            span, assumption.assumption_warning,
+            assumption.is_true ? "write 0 to make it false" : "write 1 to make it true");
       }
       block.assumptions.clear();
     }

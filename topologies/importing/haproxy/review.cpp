@@ -82,11 +82,9 @@ void add_risk_of_unseen_hangs(const HaproxyConfig& config, const ImportedBackend
   }
   if (names.empty()) return;
   result.remaining_risks.push_back(
-      bilingual("the checks of {} only connect, so a hung server still gets requests: if the "
-                "servers speak HTTP, add `option httpchk`",
-                "{}: 헬스 체크가 연결만 확인하므로 응답 없는 서버에도 요청이 갑니다. HTTP 서버라면 "
-                "`option httpchk`를 추가하세요",
-                short_name_list(names)));
+      Message("the checks of {} only connect, so a hung server still gets requests: if the "
+              "servers speak HTTP, add `option httpchk`",
+              short_name_list(names)));
 }
 
 /// Collects edits that each apply to all backends with the same weakness.
@@ -107,10 +105,9 @@ class BackendEdits {
                                   source_.position(section.name.span.begin).line});
     }
     if (selected.empty()) return;
-    const BilingualText subject = selected.size() == 1
-                                      ? bilingual("{}", "{}", change.locations.front().name)
-                                      : bilingual("{} backends", "백엔드 {}개", selected.size());
-    change.finding = bilingual("{}: {}", "{}: {}", subject, change.finding);
+    const Message subject = selected.size() == 1 ? Message("{}", change.locations.front().name)
+                                                 : Message("{} backends", selected.size());
+    change.finding = Message("{}: {}", subject, change.finding);
     edits_.push_back({std::move(change), [selected, edit](HaproxyConfig& config) {
                         for (const std::size_t index : selected) edit(config.sections[index]);
                       }});
@@ -150,31 +147,25 @@ void describe_haproxy(const HaproxyConfig& config, const ImportedBackends& backe
       single_server_backends.push_back(sanitize_name(section.name.text));
   }
   ImportSummary& summary = result.summary;
-  const BilingualText read =
-      bilingual("HAProxy: {} with {}", "HAProxy: {}, {}",
-                counted_noun(backends.sections.size(), "backend", "백엔드 {}개"),
-                counted_noun(static_cast<std::size_t>(server_count), "server", "서버 {}대"));
-  summary.read = summary.read.empty() ? read : bilingual("{}; {}", "{}; {}", summary.read, read);
+  const Message read =
+      Message("HAProxy: {} with {}", counted(backends.sections.size(), "{} backend", "{} backends"),
+              counted(static_cast<std::size_t>(server_count), "{} server", "{} servers"));
+  summary.read = summary.read.empty() ? read : Message("{}; {}", summary.read, read);
   if (backends.has_single_instance) {
-    summary.assumed.push_back(bilingual(
-        "One HAProxy: if hosts share its address, add the keepalived.conf of each",
-        "HAProxy는 한 대: 여러 호스트가 주소를 공유하면 각각의 keepalived.conf를 추가하세요"));
-    result.remaining_risks.push_back(bilingual(
-        "HAProxy runs on one host, so all requests fail while that host is down",
-        "HAProxy가 호스트 한 대에서만 실행되므로 그 호스트가 멈추면 모든 요청이 실패합니다"));
+    summary.assumed.push_back(
+        Message("One HAProxy: if hosts share its address, add the keepalived.conf of each"));
+    result.remaining_risks.push_back(
+        Message("HAProxy runs on one host, so all requests fail while that host is down"));
   }
   summary.assumed.push_back(
-      bilingual("One server of a backend can carry its whole load, and servers fail independently",
-                "서버 한 대가 백엔드의 부하를 모두 감당하고, 서버는 서로 독립적으로 고장 납니다"));
+      Message("One server of a backend can carry its whole load, and servers fail independently"));
   if (backends.assumes_failover_times) {
-    summary.assumed.push_back(bilingual(
-        "A cluster that elects its primary has the default failover times of its product",
-        "프라이머리를 스스로 선출하는 클러스터의 장애 조치 시간은 그 제품의 기본값입니다"));
+    summary.assumed.push_back(
+        Message("A cluster that elects its primary has the default failover times of its product"));
   }
   if (!single_server_backends.empty()) {
-    result.remaining_risks.push_back(bilingual("only one server in {}",
-                                               "서버가 한 대뿐인 백엔드: {}",
-                                               short_name_list(single_server_backends, 4)));
+    result.remaining_risks.push_back(
+        Message("only one server in {}", short_name_list(single_server_backends, 4)));
   }
   add_risk_of_unseen_hangs(config, backends, result);
   append(result.settings, haproxy_settings(config, backends));
@@ -183,16 +174,14 @@ void describe_haproxy(const HaproxyConfig& config, const ImportedBackends& backe
 std::vector<ConfigEdit<HaproxyConfig>> haproxy_edits(const HaproxyConfig& config,
                                                      const ImportedBackends& backends,
                                                      const SourceText& source) {
-  const BilingualText failure_guess =
-      bilingual("a guess: a crash every 2 to 4 months, a failed host every 2 to 4 years",
-                "추정치: 2~4개월마다 크래시, 2~4년마다 호스트 고장");
+  const Message failure_guess =
+      Message("a guess: a crash every 2 to 4 months, a failed host every 2 to 4 years");
   BackendEdits edits(config, source);
   edits.add(
       {.id = "haproxy-check",
-       .title = bilingual("health checks", "헬스 체크"),
-       .finding = bilingual("a server without check keeps its share of the requests when it fails",
-                            "check가 없는 서버는 고장 나도 계속 요청을 받습니다"),
-       .edit = bilingual("`check` on each server line", "각 server 줄에 `check`"),
+       .title = Message("health checks"),
+       .finding = Message("a server without check keeps its share of the requests when it fails"),
+       .edit = Message("`check` on each server line"),
        .rests_on = failure_guess},
       backends.sections,
       [](const HaproxyProxySection& section) {
@@ -205,13 +194,10 @@ std::vector<ConfigEdit<HaproxyConfig>> haproxy_edits(const HaproxyConfig& config
       });
   edits.add(
       {.id = "haproxy-http-check",
-       .title = bilingual("HTTP health checks", "HTTP 헬스 체크"),
-       .finding = bilingual("the checks only connect, so a hung server is never marked down",
-                            "헬스 체크가 연결만 확인하므로 응답 없는 서버를 찾지 못합니다"),
-       .edit = bilingual("`option httpchk GET PATH` with a path that a healthy server answers",
-                         "정상 서버가 응답하는 경로로 `option httpchk GET PATH`"),
-       .rests_on = bilingual("a guess: a hang every 120 days that lasts 15 min",
-                             "추정치: 120일마다 15분 동안 응답 없음")},
+       .title = Message("HTTP health checks"),
+       .finding = Message("the checks only connect, so a hung server is never marked down"),
+       .edit = Message("`option httpchk GET PATH` with a path that a healthy server answers"),
+       .rests_on = Message("a guess: a hang every 120 days that lasts 15 min")},
       backends.balanced_sections,
       [](const HaproxyProxySection& section) {
         return !section.settings.is_tcp_mode && has_only_connection_checks(section);
@@ -221,10 +207,9 @@ std::vector<ConfigEdit<HaproxyConfig>> haproxy_edits(const HaproxyConfig& config
       });
   edits.add(
       {.id = "haproxy-redispatch",
-       .title = bilingual("option redispatch", "option redispatch"),
-       .finding = bilingual("a failed connection is retried only on the same server",
-                            "실패한 연결을 같은 서버에만 다시 시도합니다"),
-       .edit = bilingual("`option redispatch` in the backend", "백엔드에 `option redispatch`"),
+       .title = Message("option redispatch"),
+       .finding = Message("a failed connection is retried only on the same server"),
+       .edit = Message("`option redispatch` in the backend"),
        .rests_on = failure_guess},
       backends.balanced_sections,
       [](const HaproxyProxySection& section) {

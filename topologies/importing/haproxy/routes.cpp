@@ -222,7 +222,7 @@ void HaproxyRouteFinder::follow_frontend(const HaproxyProxySection& section,
       for (const auto& [name, candidate] : backend_by_name_) names.push_back(name);
       const std::string suggestion = closest_name(rule.backend.text, names);
       warnings_.add(rule.backend.span, "unknown backend {}", rule.backend.text,
-                    suggestion.empty() ? "" : "write " + suggestion);
+                    suggestion.empty() ? "" : Message("write {}", suggestion));
       continue;
     }
     const std::optional<ServersUpAclCondition> condition =
@@ -290,9 +290,9 @@ void HaproxyRouteFinder::add_fallback(const HaproxyProxySection::BackendRule& ru
     return;
   }
   warnings_.add(rule.backend.span,
-                fmt::format("fallback backend '{}' is never used: no server of {{}} has 'check', "
-                            "so none is ever marked down",
-                            rule.backend.text),
+                Message("fallback backend '{}' is never used: no server of {{}} has 'check', "
+                        "so none is ever marked down",
+                        rule.backend.text),
                 condition.backend, "write check on the server lines of {}");
 }
 

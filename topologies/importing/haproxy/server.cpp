@@ -6,8 +6,6 @@
 #include <string_view>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "topologies/importing/haproxy/keywords.hpp"
 
 namespace nines {
@@ -185,7 +183,7 @@ std::vector<HaproxyServer> parse_servers(const ConfigLine& line, HaproxyServerOp
   const bool is_template = directive == "server-template";
   const std::size_t address_index = directive == "dispatch" ? 1 : is_template ? 3 : 2;
   if (line.size() <= address_index) {
-    diagnostics.add_error(line[0].span, fmt::format("'{}' has no address", directive));
+    diagnostics.add_error(line[0].span, Message("'{}' has no address", directive));
     return {};
   }
   HaproxyServer server;
@@ -197,9 +195,9 @@ std::vector<HaproxyServer> parse_servers(const ConfigLine& line, HaproxyServerOp
       value_parser.detect_template_placeholder(address))
     return {};
   if (server.address.is_redacted()) {
-    diagnostics.add_error(line[address_index].span,
-                          fmt::format("'{}' is not a valid address: part of it is redacted",
-                                      line[address_index].text));
+    diagnostics.add_error(
+        line[address_index].span,
+        Message("'{}' is not a valid address: part of it is redacted", line[address_index].text));
     return {};
   }
   options.parse(line, address_index + 1, value_parser, warnings);
@@ -208,9 +206,8 @@ std::vector<HaproxyServer> parse_servers(const ConfigLine& line, HaproxyServerOp
   const int count = template_server_count(line[2].text);
   warnings.add(
       line[2].span,
-      fmt::format(
-          "the model assumes that DNS fills every slot ({} in total) of server-template {{}}",
-          count),
+      Message("the model assumes that DNS fills every slot ({} in total) of server-template {{}}",
+              count),
       server.name.text);
   std::vector<HaproxyServer> servers;
   for (int i = 1; i <= count; ++i) {

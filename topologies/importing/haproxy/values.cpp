@@ -33,14 +33,14 @@ bool HaproxyValueParser::detect_template_placeholder(const ConfigToken& token) {
 bool HaproxyValueParser::check_has_value(const ConfigLine& line, std::size_t index,
                                          const char* example) {
   if (index >= line.size()) {
-    diagnostics_.add_error(line.back().span, fmt::format("'{}' has no value", line.back().text));
+    diagnostics_.add_error(line.back().span, Message("'{}' has no value", line.back().text));
     return false;
   }
   if (line[index].unset_env_variable.empty()) return !detect_template_placeholder(line[index]);
   warnings_.add(line[index].span,
                 "environment variable {} has no value in this file: the setting keeps its default",
                 line[index].unset_env_variable,
-                fmt::format("write \"${{{}-{}}}\"", line[index].unset_env_variable, example));
+                Message("write \"${{{}-{}}}\"", line[index].unset_env_variable, example));
   return false;
 }
 
@@ -52,8 +52,8 @@ std::optional<int> HaproxyValueParser::parse_integer(const ConfigLine& line, std
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error == std::errc() && end == text.data() + text.size() && value >= min_value) return value;
   diagnostics_.add_error(line[index].span,
-                         fmt::format("expected a whole number{}, but found '{}'",
-                                     min_value > 0 ? fmt::format(" >= {}", min_value) : "", text));
+                         Message("expected a whole number{}, but found '{}'",
+                                 min_value > 0 ? fmt::format(" >= {}", min_value) : "", text));
   return std::nullopt;
 }
 
@@ -79,14 +79,14 @@ std::optional<double> HaproxyValueParser::parse_time_s(const ConfigLine& line, s
   if (is_time && is_integer) {
     // Ignore extra letters after the unit, as HAProxy's `parse_time_err` does with a warning.
     const std::string interpreted = fmt::format("{}{}", digits, found->suffix);
-    warnings_.add(token.span, fmt::format("{{}} is read as {}", interpreted), token.text,
-                  "write " + interpreted);
+    warnings_.add(token.span, Message("{{}} is read as {}", interpreted), token.text,
+                  Message("write {}", interpreted));
     return value * unit_s;
   }
-  std::string hint;
-  if (is_time) hint = fmt::format("write {:.0f}ms", std::ceil(value * unit_s * 1000.0));
-  diagnostics_.add_error(token.span,
-                         fmt::format("expected a time such as 3s, but found '{}'", text), hint);
+  Message hint;
+  if (is_time) hint = Message("write {:.0f}ms", std::ceil(value * unit_s * 1000.0));
+  diagnostics_.add_error(token.span, Message("expected a time such as 3s, but found '{}'", text),
+                         hint);
   return std::nullopt;
 }
 

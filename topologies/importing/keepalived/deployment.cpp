@@ -120,9 +120,9 @@ const char* mismatched_keyword(const Deployment& deployment, const RouterMember&
 
 void report_split_brain(const Instance& instance, const char* keyword, Messages& messages) {
   messages.error(instance.at,
-                 fmt::format("the hosts of '{}' differ in '{}', so they ignore each other's "
-                             "advertisements and all hold the address; this cannot be simulated",
-                             printable_name(instance.name), keyword),
+                 Message("the hosts of '{}' differ in '{}', so they ignore each other's "
+                         "advertisements and all hold the address; this cannot be simulated",
+                         printable_name(instance.name), keyword),
                  "write the same value on every host");
 }
 

@@ -95,7 +95,7 @@ void add_settings(const Deployment& deployment, const GeneratedTopology& topolog
   }
 }
 
-BilingualText describe_contents(const Deployment& deployment, const GeneratedTopology& topology) {
+Message describe_contents(const Deployment& deployment, const GeneratedTopology& topology) {
   std::set<std::size_t> hosts;
   for (const VirtualRouter& router : deployment.routers) {
     for (const RouterMember& member : router.members) {
@@ -107,74 +107,62 @@ BilingualText describe_contents(const Deployment& deployment, const GeneratedTop
     real_count += serving_real_servers(*server).size();
   const std::size_t router_count = deployment.routers.size();
   const std::size_t virtual_count = topology.virtual_servers.size();
-  const BilingualText routers = bilingual(
-      "{} on {}", "{}, {}", counted_noun(router_count, "virtual router", "가상 라우터 {}개"),
-      counted_noun(hosts.size(), "host", "호스트 {}대"));
-  const BilingualText servers = bilingual(
-      "{} with {}", "{}, {}", counted_noun(virtual_count, "virtual server", "가상 서버 {}개"),
-      counted_noun(real_count, "real server", "실제 서버 {}대"));
-  if (router_count > 0 && virtual_count > 0)
-    return bilingual("keepalived: {}, {}", "keepalived: {}, {}", routers, servers);
-  return bilingual("keepalived: {}", "keepalived: {}", router_count > 0 ? routers : servers);
+  const Message routers =
+      Message("{} on {}", counted(router_count, "{} virtual router", "{} virtual routers"),
+              counted(hosts.size(), "{} host", "{} hosts"));
+  const Message servers =
+      Message("{} with {}", counted(virtual_count, "{} virtual server", "{} virtual servers"),
+              counted(real_count, "{} real server", "{} real servers"));
+  if (router_count > 0 && virtual_count > 0) return Message("keepalived: {}, {}", routers, servers);
+  return Message("keepalived: {}", router_count > 0 ? routers : servers);
 }
 
 void add_assumptions(const Deployment& deployment, const GeneratedTopology& topology,
-                     std::vector<BilingualText>& assumed) {
+                     std::vector<Message>& assumed) {
   if (const auto count = std::ranges::count(deployment.hosts, true, &HostConfig::is_assumed)) {
     assumed.push_back(
-        bilingual("{} with the same file and the next lower priority: add the file of each host",
-                  "같은 파일에 우선순위만 하나 낮은 {}: 각 호스트의 파일을 추가하세요",
-                  counted_noun(static_cast<std::size_t>(count), "more host", "호스트 {}대")));
+        Message("{} with the same file and the next lower priority: add the file of each host",
+                counted(static_cast<std::size_t>(count), "{} more host", "{} more hosts")));
   }
   if (deployment.haproxy && !deployment.routers.empty()) {
-    assumed.push_back(bilingual(
-        "HAProxy runs on every host; a frontend that binds all addresses is behind {}",
-        "HAProxy는 모든 호스트에서 실행되고, 모든 주소에 bind한 프런트엔드는 {} 뒤에 있습니다",
-        deployment.routers.front().name));
+    assumed.push_back(
+        Message("HAProxy runs on every host; a frontend that binds all addresses is behind {}",
+                deployment.routers.front().name));
   } else if (contains(topology.has_process, true)) {
     assumed.push_back(
-        bilingual("One process on each host serves the address: if it is HAProxy, add haproxy.cfg",
-                  "호스트마다 프로세스 하나가 주소의 요청을 처리합니다. HAProxy라면 haproxy.cfg를 "
-                  "추가하세요"));
+        Message("One process on each host serves the address: if it is HAProxy, add haproxy.cfg"));
   }
   const auto has_trackers = [](const HostConfig& host) { return !host.trackers.empty(); };
   if (contains(topology.has_process, true) && std::ranges::any_of(deployment.hosts, has_trackers)) {
-    assumed.push_back(bilingual(
-        "A script detects each crash, and neither restarts the process nor stops keepalived",
-        "스크립트는 모든 크래시를 감지하며, 프로세스를 다시 시작하거나 keepalived를 멈추지 "
-        "않습니다"));
+    assumed.push_back(Message(
+        "A script detects each crash, and neither restarts the process nor stops keepalived"));
   }
   if (std::ranges::any_of(topology.virtual_servers,
                           [](const VirtualServer* it) { return it->sorry_server.has_value(); })) {
-    assumed.push_back(bilingual("A request that a sorry_server answers counts as served",
-                                "sorry_server가 응답한 요청은 성공으로 셉니다"));
+    assumed.push_back(Message("A request that a sorry_server answers counts as served"));
   }
 }
 
 void add_remaining_risks(const Deployment& deployment, const GeneratedTopology& topology,
-                         std::vector<BilingualText>& risks) {
+                         std::vector<Message>& risks) {
   for (const VirtualRouter& router : deployment.routers) {
     if (router.members.size() > 1) continue;
-    risks.push_back(
-        bilingual("{} is on one host only", "{}: 호스트 한 대에만 있습니다", router.name));
+    risks.push_back(Message("{} is on one host only", router.name));
   }
   if (topology.has_single_director) {
-    risks.push_back(bilingual("a virtual server has no vrrp_instance, so it depends on one host",
-                              "vrrp_instance가 없는 가상 서버는 호스트 한 대에 의존합니다"));
+    risks.push_back(Message("a virtual server has no vrrp_instance, so it depends on one host"));
   }
   for (const VirtualServer* server : topology.virtual_servers) {
     const std::vector<const RealServer*> serving = serving_real_servers(*server);
     if (server->sorry_server || serving.front()->address != serving.back()->address) continue;
-    risks.push_back(bilingual("all real servers of {} are on one host",
-                              "{}: 실제 서버가 모두 호스트 한 대에 있습니다", server->name));
+    risks.push_back(Message("all real servers of {} are on one host", server->name));
   }
   constexpr std::size_t kMaxRisks = 5;
   if (risks.size() > kMaxRisks) risks.resize(kMaxRisks);
   if (deployment.routers.empty()) return;
-  risks.push_back(bilingual(
-      "the network between the hosts, which is not modelled: if it splits, each holds the "
-      "address",
-      "모델에 없는 호스트 사이의 네트워크: 분할되면 각 호스트가 주소를 가집니다"));
+  risks.push_back(
+      Message("the network between the hosts, which is not modelled: if it splits, each holds the "
+              "address"));
 }
 
 }  // namespace

@@ -73,33 +73,29 @@ CandidateChange tracking_change(const Candidate& master, bool has_haproxy) {
   switch (master.tracking) {
     case TrackingState::no_tracker:
       return {.id = "no-script",
-              .title = bilingual("a tracked script", "추적 스크립트"),
-              .edit = bilingual(
+              .title = Message("a tracked script"),
+              .edit = Message(
                   "a vrrp_script with `script \"/usr/bin/killall -0 {}\"` and `fall 2` above the "
                   "vrrp_instance, and its name in the instance's track_script, on every host",
-                  "모든 호스트에서 vrrp_instance 위에 `script \"/usr/bin/killall -0 {}\"` 및 `fall "
-                  "2` 설정의 vrrp_script, 인스턴스의 track_script에 그 이름",
                   has_haproxy ? "haproxy" : "PROCESS")};
     case TrackingState::not_referenced:
       return {.id = "script-not-tracked",
-              .title = bilingual("tracking the script", "스크립트 추적"),
-              .edit = bilingual(
+              .title = Message("tracking the script"),
+              .edit = Message(
                   "`{0} {{ {1} }}` in the vrrp_instance, with the {2} above it, on every host",
-                  "모든 호스트에서 vrrp_instance 안에 `{0} {{ {1} }}` ({2} 블록은 그 위에)", block,
-                  printable_name(master.tracker_key.second), definition)};
+                  block, printable_name(master.tracker_key.second), definition)};
     case TrackingState::defined_too_late:
       return {.id = "script-defined-too-late",
-              .title = bilingual("moving the script up", "스크립트를 위로 옮기기"),
-              .edit = bilingual("the {} above the block that tracks it, on every host",
-                                "모든 호스트에서 {} 블록을 추적하는 블록 위에", definition)};
+              .title = Message("moving the script up"),
+              .edit = Message("the {} above the block that tracks it, on every host", definition)};
     case TrackingState::active:
     case TrackingState::weight_ignored:
       break;
   }
-  return {.id = "script-weight",
-          .title = bilingual("a script without weight", "weight 없는 스크립트"),
-          .edit = bilingual("the {} and its {} line without `weight`, on every host",
-                            "모든 호스트에서 {} 블록과 {} 줄을 `weight` 없이", definition, block)};
+  return {
+      .id = "script-weight",
+      .title = Message("a script without weight"),
+      .edit = Message("the {} and its {} line without `weight`, on every host", definition, block)};
 }
 
 class EditFinder {
@@ -132,13 +128,12 @@ class EditFinder {
     for (std::size_t r = 0; r < deployment_.routers.size(); ++r) {
       const VirtualRouter& router = deployment_.routers[r];
       const Election election = hold_election(deployment_, router);
-      const BilingualText reason = why_address_stays(election, router.name);
+      const Message reason = why_address_stays(election, router.name);
       if (!topology_.has_process[r] || reason.empty()) continue;
       CandidateChange first = tracking_change(election.master(), deployment_.haproxy.has_value());
       first.finding = election.moves_on_process_failure()
                           ? reason
-                          : bilingual("{}; a host whose process is dead keeps the address",
-                                      "{}. 프로세스가 죽은 호스트가 주소를 계속 가집니다", reason);
+                          : Message("{}; a host whose process is dead keeps the address", reason);
       auto& [change, routers] = by_id.try_emplace(first.id, first, 0).first->second;
       routers.push_back(r);
       for (const Candidate& candidate : election.candidates) {
@@ -153,18 +148,15 @@ class EditFinder {
   }
 
   void add_tracking_edit(CandidateChange change, const std::vector<std::size_t>& routers) {
-    change.rests_on =
-        bilingual("a guess: the process crashes every 180 days, and is down for 5 min",
-                  "추정치: 프로세스가 180일마다 크래시되어 5분 동안 멈춤");
+    change.rests_on = Message("a guess: the process crashes every 180 days, and is down for 5 min");
     Deployment edited = deployment_;
     if (make_addresses_move(edited, routers)) {
       if (change.id != "script-weight") {
-        change.edit = bilingual("{}; also remove its `weight`, which would not move the address",
-                                "{}. 주소를 옮기지 못하는 `weight` 설정도 삭제", change.edit);
+        change.edit =
+            Message("{}; also remove its `weight`, which would not move the address", change.edit);
       }
       change.not_counted =
-          bilingual("a script that fails on all hosts, so that none holds the address",
-                    "스크립트가 모든 호스트에서 실패해 어느 호스트도 주소를 갖지 않는 경우");
+          Message("a script that fails on all hosts, so that none holds the address");
     }
     edits_.push_back({std::move(change), [routers](Deployment& deployment) {
                         make_addresses_move(deployment, routers);
@@ -174,15 +166,12 @@ class EditFinder {
   void add_faster_vrrp() {
     CandidateChange change{
         .id = "faster-vrrp",
-        .title = bilingual("intervals of 1 s", "1초 간격"),
+        .title = Message("intervals of 1 s"),
         .finding =
-            bilingual("a failover waits for scripts or advertisements that are over 1 s apart",
-                      "장애 조치가 1초보다 긴 간격의 스크립트나 VRRP 광고를 기다립니다"),
-        .edit = bilingual("`1` for each longer advert_int and vrrp_script interval, on every host",
-                          "모든 호스트에서 1보다 큰 advert_int와 vrrp_script의 interval을 `1`"),
-        .rests_on = bilingual("a guess: a crash every 180 days, a failed host every 2 years",
-                              "추정치: 180일마다 크래시, 2년마다 호스트 고장"),
-        .not_counted = bilingual("false alarms on a busy host", "부하가 높은 호스트에서의 오탐")};
+            Message("a failover waits for scripts or advertisements that are over 1 s apart"),
+        .edit = Message("`1` for each longer advert_int and vrrp_script interval, on every host"),
+        .rests_on = Message("a guess: a crash every 180 days, a failed host every 2 years"),
+        .not_counted = Message("false alarms on a busy host")};
     for (std::size_t r = 0; r < deployment_.routers.size(); ++r) {
       const VirtualRouter& router = deployment_.routers[r];
       const Election election = hold_election(deployment_, router);
@@ -216,8 +205,7 @@ class EditFinder {
       add_location(server->name, server->at, change);
     }
     if (names.empty()) return;
-    change.rests_on =
-        bilingual("a guess: a server crashes every 60 days", "추정치: 서버가 60일마다 크래시됨");
+    change.rests_on = Message("a guess: a server crashes every 60 days");
     edits_.push_back({std::move(change), [names, edit](Deployment& deployment) {
                         for (HostConfig& host : deployment.hosts) {
                           for (VirtualServer& server : host.virtual_servers) {
@@ -232,14 +220,11 @@ class EditFinder {
   void add_missing_checks() {
     add_virtual_server_edit(
         {.id = "real-server-check",
-         .title = bilingual("health checks", "헬스 체크"),
-         .finding = bilingual(
-             "a real server without a check keeps its share of the requests when it fails",
-             "헬스 체크가 없는 real_server는 고장 나도 계속 요청을 받습니다"),
-         .edit = bilingual("a TCP_CHECK block (UDP_CHECK for UDP) in each real_server, and "
-                           "`delay_loop 3` in the virtual_server, on every host",
-                           "모든 호스트에서 각 real_server에 TCP_CHECK 블록(UDP는 UDP_CHECK), "
-                           "virtual_server에 `delay_loop 3`")},
+         .title = Message("health checks"),
+         .finding =
+             Message("a real server without a check keeps its share of the requests when it fails"),
+         .edit = Message("a TCP_CHECK block (UDP_CHECK for UDP) in each real_server, and "
+                         "`delay_loop 3` in the virtual_server, on every host")},
         [](const EffectiveCheck& check) { return check.keyword.empty(); },
         [](RealServer& server) { server.check = "TCP_CHECK"; });
   }
@@ -247,11 +232,9 @@ class EditFinder {
   void add_faster_checks() {
     add_virtual_server_edit(
         {.id = "faster-real-server-check",
-         .title = bilingual("delay_loop 3", "delay_loop 3"),
-         .finding = bilingual("a failed real server gets requests until its next check",
-                              "고장 난 real_server가 다음 헬스 체크까지 요청을 받습니다"),
-         .edit = bilingual("`delay_loop 3` in the virtual_server and none inside it, on every host",
-                           "모든 호스트에서 virtual_server에 `delay_loop 3` (안쪽 블록에는 없이)")},
+         .title = Message("delay_loop 3"),
+         .finding = Message("a failed real server gets requests until its next check"),
+         .edit = Message("`delay_loop 3` in the virtual_server and none inside it, on every host")},
         [](const EffectiveCheck& check) { return check.interval_s > kFastDelayLoop_s; },
         [](RealServer& server) {
           server.timings.delay_loop_s.reset();

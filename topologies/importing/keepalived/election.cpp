@@ -137,12 +137,11 @@ void warn_about_reference(const ResolvedReference& resolved, Messages& messages)
   const FilePosition at = resolved.reference->at;
   const auto& [kind, name] = resolved.reference->key;
   if (kind == TrackerKind::interface) {
-    messages.note_unread(bilingual("track_interface (the model has no network failures)",
-                                   "track_interface(모델에 네트워크 고장이 없음)"));
+    messages.note_unread(Message("track_interface (the model has no network failures)"));
   } else if (kind == TrackerKind::file || kind == TrackerKind::bfd) {
     const char* const keyword = kind == TrackerKind::file ? "track_file" : "track_bfd";
     messages.warn(at, "skipped {}: the model assumes that it never moves the address", keyword);
-    messages.note_unread(bilingual("{}", "{}", keyword));
+    messages.note_unread(Message("{}", keyword));
   } else if (resolved.state == TrackingState::no_tracker) {
     messages.warn(at, "keepalived ignores a tracked script or process that is not defined");
   } else if (resolved.state == TrackingState::defined_too_late) {
@@ -280,43 +279,36 @@ void warn_about_election(const Deployment& deployment, const VirtualRouter& rout
   }
 }
 
-BilingualText why_address_stays(const Election& election, const std::string& router_name) {
+Message why_address_stays(const Election& election, const std::string& router_name) {
   if (election.candidates.size() < 2 || election.moves_on_every_process_failure()) return {};
   const Candidate& master = election.master();
   const std::string name = printable_name(master.tracker_key.second);
   switch (master.tracking) {
     case TrackingState::no_tracker:
-      return bilingual("{} tracks no script that tests its process",
-                       "{}: 프로세스를 확인하는 스크립트를 추적하지 않습니다", router_name);
+      return Message("{} tracks no script that tests its process", router_name);
     case TrackingState::not_referenced:
-      return bilingual("{0} is defined, but {1} does not track it",
-                       "{0}: 정의되어 있지만 {1}에서 추적하지 않습니다", name, router_name);
+      return Message("{0} is defined, but {1} does not track it", name, router_name);
     case TrackingState::defined_too_late:
-      return bilingual(
-          "{} is defined below the instance that tracks it, so keepalived never runs it",
-          "{}: 추적하는 인스턴스보다 아래에 정의되어 keepalived가 실행하지 않습니다", name);
+      return Message("{} is defined below the instance that tracks it, so keepalived never runs it",
+                     name);
     case TrackingState::weight_ignored:
-      return bilingual(
-          "{} has a weight, so keepalived ignores it in a sync group or at priority 255",
-          "{}: weight가 있어 동기화 그룹이나 우선순위 255에서는 무시됩니다", name);
+      return Message("{} has a weight, so keepalived ignores it in a sync group or at priority 255",
+                     name);
     case TrackingState::active:
       break;
   }
   if (election.moves_on_process_failure()) {
-    return bilingual(
+    return Message(
         "{} moves the address only once, because the first host has nopreempt and does not take it "
         "back when the second fails later",
-        "{}: 주소가 한 번만 옮겨집니다. 첫 호스트에 nopreempt가 있어 나중에 두 번째 호스트가 고장 "
-        "나도 되찾지 않습니다",
         name);
   }
   if (!election.candidates[1].preempts) {
-    return bilingual("{} only lowers the priority, and a standby with nopreempt never takes over",
-                     "{}: 우선순위만 낮추므로 nopreempt에서는 스탠바이가 이어받지 않습니다", name);
+    return Message("{} only lowers the priority, and a standby with nopreempt never takes over",
+                   name);
   }
-  return bilingual("when {} fails, the priority falls to {}, which is not below the standby's {}",
-                   "{}: 실패해도 우선순위가 {}까지만 내려가 스탠바이({})보다 낮아지지 않습니다",
-                   name, master.failed_priority, election.candidates[1].healthy_priority);
+  return Message("when {} fails, the priority falls to {}, which is not below the standby's {}",
+                 name, master.failed_priority, election.candidates[1].healthy_priority);
 }
 
 }  // namespace nines::keepalived

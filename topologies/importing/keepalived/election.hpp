@@ -49,6 +49,6 @@ void warn_about_election(const Deployment& deployment, const VirtualRouter& rout
                          bool has_process, Messages& messages);
 
 /// Explains why the address stays with a failed process. Returns an empty text if it moves.
-BilingualText why_address_stays(const Election& election, const std::string& router_name);
+Message why_address_stays(const Election& election, const std::string& router_name);
 
 }  // namespace nines::keepalived

@@ -163,7 +163,7 @@ class HostConfigParser {
   /// Parses a `track_…` block or notes a `notify…` line. Returns false for other statements.
   bool parse_tracking(const Statement& statement, std::vector<TrackerReference>& tracked) {
     if (statement.keyword().starts_with("notify")) {
-      messages_.note_unread(bilingual("notify scripts", "notify 스크립트"));
+      messages_.note_unread(Message("notify scripts"));
       return true;
     }
     const std::optional<TrackerKind> kind = tracked_kind(statement.keyword());

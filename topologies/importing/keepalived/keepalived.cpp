@@ -78,8 +78,7 @@ std::optional<HaproxyConfig> read_shared_haproxy(const std::vector<std::size_t>&
     messages.warn({files[i], 0},
                   "the backends differ from those of another haproxy.cfg, which the model uses for "
                   "every host");
-    messages.note_unread(bilingual("a haproxy.cfg that differs from the first",
-                                   "첫 번째와 내용이 다른 haproxy.cfg"));
+    messages.note_unread(Message("a haproxy.cfg that differs from the first"));
   }
   return first;
 }

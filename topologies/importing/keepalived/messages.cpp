@@ -8,19 +8,19 @@
 
 namespace nines::keepalived {
 
-void Messages::error(FilePosition at, std::string message, std::string hint) {
+void Messages::error(FilePosition at, Message message, Message hint) {
   if (std::ranges::count(errors_, at.file, &ImportDiagnostic::file) > 0) return;
   errors_.push_back({{{at.offset, at.offset}, std::move(message), std::move(hint)}, at.file});
 }
 
-void Messages::warn(FilePosition at, const std::string& message, const std::string& name,
-                    const std::string& hint) {
+void Messages::warn(FilePosition at, const Message& message, const std::string& name,
+                    const Message& hint) {
   constexpr int kMaxRepeats = 500;  // keeps the time linear for a file of junk
-  if (++count_by_warning_[message] > kMaxRepeats) return;
+  if (++count_by_warning_[message.english()] > kMaxRepeats) return;
   warnings_.add_in_file(at.file, {at.offset, at.offset}, message, printable_name(name), hint);
 }
 
-void Messages::note_unread(const BilingualText& item) { add_unique(unread_, item); }
+void Messages::note_unread(const Message& item) { add_unique(unread_, item); }
 
 void Messages::report_to(ImportResult& result) const {
   if (has_errors()) {

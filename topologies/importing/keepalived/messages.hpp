@@ -19,11 +19,11 @@ struct FilePosition {
 class Messages {
  public:
   /// Records the first error of each file only, since later ones often follow from it.
-  void error(FilePosition at, std::string message, std::string hint = {});
+  void error(FilePosition at, Message message, Message hint = {});
   /// A "{}" in `message` or `hint` becomes the list of all names given with that message.
-  void warn(FilePosition at, const std::string& message, const std::string& name = {},
-            const std::string& hint = {});
-  void note_unread(const BilingualText& item);
+  void warn(FilePosition at, const Message& message, const std::string& name = {},
+            const Message& hint = {});
+  void note_unread(const Message& item);
 
   bool has_errors() const { return !errors_.empty(); }
   /// Appends the errors to `result` or, if there are none, the warnings and the unread items.
@@ -33,7 +33,7 @@ class Messages {
   std::vector<ImportDiagnostic> errors_;
   GroupedWarnings warnings_;
   std::map<std::string, int> count_by_warning_;
-  std::vector<BilingualText> unread_;
+  std::vector<Message> unread_;
 };
 
 /// Returns a name from the input in a form that is safe in a topology, a message or Markdown.

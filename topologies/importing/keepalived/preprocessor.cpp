@@ -202,8 +202,7 @@ class Preprocessor {
     if (matches_by_nearness.empty()) {
       messages_.warn(at, "skipped 'include': none of the given files matches it", "",
                      "add the included files to the command line");
-      messages_.note_unread(
-          bilingual("included files (not given)", "include한 파일(주어지지 않음)"));
+      messages_.note_unread(Message("included files (not given)"));
       return;
     }
     for (const auto& [path, file] : matches_by_nearness.rbegin()->second) {

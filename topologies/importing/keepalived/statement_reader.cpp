@@ -4,8 +4,6 @@
 #include <charconv>
 #include <cmath>
 
-#include <fmt/format.h>
-
 #include "topologies/importing/haproxy/placeholders.hpp"
 
 namespace nines::keepalived {
@@ -22,7 +20,7 @@ std::optional<double> StatementReader::leading_number(const Statement& statement
     report_placeholder(statement.at, messages_);
   } else if (parsed.ec != std::errc() || !std::isfinite(value)) {
     messages_.error(statement.at,
-                    fmt::format("expected a number after '{}'", statement.words[index - 1]));
+                    Message("expected a number after '{}'", statement.words[index - 1]));
   } else {
     return value;
   }

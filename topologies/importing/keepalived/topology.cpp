@@ -306,8 +306,8 @@ class TopologyGenerator {
     }
     group.comment = fmt::format("virtual_router_id {}{}", router.id,
                                 router.members.front().sync_group ? " and its sync group" : "");
-    const BilingualText weakness = why_address_stays(election, name);
-    if (has_process && !weakness.empty()) group.comment += "\n" + weakness.english;
+    const Message weakness = why_address_stays(election, name);
+    if (has_process && !weakness.empty()) group.comment += "\n" + weakness.english();
     if (has_peers) {
       group.settings = {{"detection", format_vrrp(deployment_, election, group.members, process)}};
     } else {

@@ -70,23 +70,18 @@ void shorten_toleration(Cluster& cluster, std::size_t w) {
                      {{kUnreachableTaint, "", "NoExecute"}, true, kShortTolerationS});
 }
 
-BilingualText guess_about_hangs() {
-  return bilingual("a guess: a pod hangs every 90 days, and an operator restarts it after 30 min",
-                   "추정치: 파드가 90일마다 응답을 멈추고, 운영자가 30분 뒤에 재시작함");
+Message guess_about_hangs() {
+  return Message("a guess: a pod hangs every 90 days, and an operator restarts it after 30 min");
 }
 
-BilingualText guess_about_crashes() {
-  return bilingual("a guess: a pod crashes every 20 days", "추정치: 파드가 20일마다 비정상 종료됨");
+Message guess_about_crashes() { return Message("a guess: a pod crashes every 20 days"); }
+
+Message assumption_about_drains() {
+  return Message("an assumption: nodes are drained every 4 weeks, without a pause between them");
 }
 
-BilingualText assumption_about_drains() {
-  return bilingual("an assumption: nodes are drained every 4 weeks, without a pause between them",
-                   "가정: 4주마다 노드를 쉬지 않고 차례로 드레인함");
-}
-
-BilingualText cost_of_liveness_probes() {
-  return bilingual("restarts of a pod that is only busy or slow to start",
-                   "바쁘거나 시작이 느릴 뿐인 파드의 재시작");
+Message cost_of_liveness_probes() {
+  return Message("restarts of a pod that is only busy or slow to start");
 }
 
 class ClusterEditFinder {
@@ -140,17 +135,16 @@ class ClusterEditFinder {
   }
 
   /// Returns "web has …" or "3 Deployments have …", with `what` in place of the dots.
-  BilingualText finding(const WorkloadSet& workloads, const BilingualText& what) const {
-    if (workloads.size() == 1) return bilingual("{} has {}", "{}: {}", names_[workloads[0]], what);
+  Message finding(const WorkloadSet& workloads, const Message& what) const {
+    if (workloads.size() == 1) return Message("{} has {}", names_[workloads[0]], what);
     std::set<std::string> kinds;
     for (const std::size_t w : workloads) kinds.insert(model_.workload(w).kind);
-    const BilingualText kind =
-        kinds.size() == 1 ? bilingual("{}", "{}", *kinds.begin()) : bilingual("workload", "앱");
-    return bilingual("{0} {1}s have {2}", "{1} {0}개: {2}", workloads.size(), kind, what);
+    const Message kind = kinds.size() == 1 ? Message("{}", *kinds.begin()) : Message("workload");
+    return Message("{0} {1}s have {2}", workloads.size(), kind, what);
   }
 
   /// Returns the handler of a probe for each workload, and the container if there are several.
-  BilingualText probe_handlers(const WorkloadSet& workloads) const {
+  Message probe_handlers(const WorkloadSet& workloads) const {
     std::map<std::string, Names> names_by_command;
     bool has_sidecars = false;
     for (const std::size_t w : workloads) {
@@ -160,16 +154,15 @@ class ClusterEditFinder {
       names_by_command[probe_command_for(main)].insert(
           is_one_of_several ? fmt::format("{}/{}", names_[w], main.name) : names_[w]);
     }
-    BilingualText text;
+    Message text;
     for (const auto& [command, names] : names_by_command) {
-      BilingualText handler =
+      Message handler =
           command.empty()
-              ? bilingual("`httpGet`, `grpc` or `exec` that needs an answer from the process",
-                          "프로세스가 응답해야 통과하는 `httpGet`, `grpc` 또는 `exec`")
-              : bilingual("`exec: {{command: {}}}`", "`exec: {{command: {}}}`", command);
+              ? Message("`httpGet`, `grpc` or `exec` that needs an answer from the process")
+              : Message("`exec: {{command: {}}}`", command);
       if (names_by_command.size() > 1 || has_sidecars)
-        handler = bilingual("{} ({})", "{}({})", handler, list_names(names));
-      text = text.empty() ? handler : bilingual("{}; {}", "{}; {}", text, handler);
+        handler = Message("{} ({})", handler, list_names(names));
+      text = text.empty() ? handler : Message("{}; {}", text, handler);
     }
     return text;
   }
@@ -189,12 +182,10 @@ class ClusterEditFinder {
     add(workloads, replace_tcp_probes,
         {.id = "tcp-probes",
          .locations = std::move(locations),
-         .title = bilingual("probes that need an answer", "응답을 확인하는 프로브"),
-         .finding = finding(workloads, bilingual("probes that only connect, so they miss a hang",
-                                                 "프로브가 연결만 확인해 응답 멈춤을 놓칩니다")),
-         .edit = bilingual("{} in the liveness and readiness probes that only connect",
-                           "연결만 확인하는 livenessProbe와 readinessProbe에 {}",
-                           probe_handlers(workloads)),
+         .title = Message("probes that need an answer"),
+         .finding = finding(workloads, Message("probes that only connect, so they miss a hang")),
+         .edit = Message("{} in the liveness and readiness probes that only connect",
+                         probe_handlers(workloads)),
          .rests_on = guess_about_hangs(),
          .not_counted = cost_of_liveness_probes()});
   }
@@ -204,12 +195,9 @@ class ClusterEditFinder {
         [](std::size_t, const Workload& workload) { return !main_container(workload).liveness; });
     add(workloads, add_liveness_probe,
         {.id = "liveness-probe",
-         .title = bilingual("a livenessProbe", "livenessProbe 추가"),
-         .finding =
-             finding(workloads, bilingual("no livenessProbe, so nothing ends a hang",
-                                          "livenessProbe가 없어 멈춘 파드가 재시작되지 않습니다")),
-         .edit = bilingual("a `livenessProbe` with {}", "`livenessProbe` 추가: {}",
-                           probe_handlers(workloads)),
+         .title = Message("a livenessProbe"),
+         .finding = finding(workloads, Message("no livenessProbe, so nothing ends a hang")),
+         .edit = Message("a `livenessProbe` with {}", probe_handlers(workloads)),
          .rests_on = guess_about_hangs(),
          .not_counted = cost_of_liveness_probes()});
   }
@@ -220,12 +208,10 @@ class ClusterEditFinder {
     });
     add(workloads, add_readiness_probe,
         {.id = "readiness-probe",
-         .title = bilingual("a readinessProbe", "readinessProbe 추가"),
+         .title = Message("a readinessProbe"),
          .finding =
-             finding(workloads, bilingual("no readinessProbe, so a hung pod keeps getting requests",
-                                          "readinessProbe가 없어 멈춘 파드도 요청을 받습니다")),
-         .edit = bilingual("a `readinessProbe` with {}", "`readinessProbe` 추가: {}",
-                           probe_handlers(workloads)),
+             finding(workloads, Message("no readinessProbe, so a hung pod keeps getting requests")),
+         .edit = Message("a `readinessProbe` with {}", probe_handlers(workloads)),
          .rests_on = guess_about_hangs()});
   }
 
@@ -234,25 +220,22 @@ class ClusterEditFinder {
   }
 
   /// Returns "`replicas: 2`", or the autoscaler's field for the workloads that have one.
-  BilingualText replicas_edit(const WorkloadSet& workloads, int count) const {
+  Message replicas_edit(const WorkloadSet& workloads, int count) const {
     Names autoscaled;
     for (const std::size_t w : workloads) {
       if (model_.workload(w).autoscaler) autoscaled.insert(names_[w]);
     }
-    if (autoscaled.empty()) return bilingual("`replicas: {}`", "`replicas: {}`", count);
+    if (autoscaled.empty()) return Message("`replicas: {}`", count);
     // The API server rejects a minimum above the maximum.
     const bool raises_maximum = std::ranges::any_of(workloads, [&](std::size_t w) {
       return model_.workload(w).max_replicas.value_or(count) < count;
     });
-    const BilingualText keys = raises_maximum
-                                   ? bilingual("`minReplicas: {}` and no lower `maxReplicas`",
-                                               "`minReplicas: {}`, 그 이상의 `maxReplicas`", count)
-                                   : bilingual("`minReplicas: {}`", "`minReplicas: {}`", count);
-    if (autoscaled.size() == workloads.size())
-      return bilingual("{} in the autoscaler", "오토스케일러에 {}", keys);
-    return bilingual("`replicas: {0}` ({2} in the autoscaler of {1})",
-                     "`replicas: {0}`({1}의 오토스케일러에는 {2})", count, list_names(autoscaled),
-                     keys);
+    const Message keys = raises_maximum
+                             ? Message("`minReplicas: {}` and no lower `maxReplicas`", count)
+                             : Message("`minReplicas: {}`", count);
+    if (autoscaled.size() == workloads.size()) return Message("{} in the autoscaler", keys);
+    return Message("`replicas: {0}` ({2} in the autoscaler of {1})", count, list_names(autoscaled),
+                   keys);
   }
 
   std::vector<ConfigLocation> locate_replicas(const WorkloadSet& workloads) const {
@@ -270,22 +253,19 @@ class ClusterEditFinder {
     });
     const auto with_budget = static_cast<std::size_t>(
         std::ranges::count_if(workloads, [&](std::size_t w) { return with_budget_.contains(w); }));
-    BilingualText edit = replicas_edit(workloads, 2);
+    Message edit = replicas_edit(workloads, 2);
     if (with_budget < workloads.size()) {
-      edit = bilingual(
-          "{} and a PodDisruptionBudget with `maxUnavailable: 1`{}",
-          "{0}, 그리고{1} `maxUnavailable: 1`인 PodDisruptionBudget", edit,
-          with_budget > 0 ? bilingual(" where there is none", " 아직 없는 곳에") : BilingualText{});
+      edit = Message("{} and a PodDisruptionBudget with `maxUnavailable: 1`{}", edit,
+                     with_budget > 0 ? Message(" where there is none") : Message{});
     }
     add(workloads, add_second_replica,
         {.id = "second-replica",
          .locations = locate_replicas(workloads),
-         .title = bilingual("a second replica", "두 번째 복제본"),
-         .finding = finding(workloads, bilingual("one pod", "파드가 하나입니다")),
+         .title = Message("a second replica"),
+         .finding = finding(workloads, Message("one pod")),
          .edit = std::move(edit),
          .rests_on = guess_about_crashes(),
-         .not_counted = bilingual("the cost of the pods, and state that a pod keeps for itself",
-                                  "파드 비용, 그리고 파드가 혼자 가진 상태")});
+         .not_counted = Message("the cost of the pods, and state that a pod keeps for itself")});
     return workloads;
   }
 
@@ -296,28 +276,22 @@ class ClusterEditFinder {
                model_.pod_count({w}) > 1 && !with_budget_.contains(w);
       });
     };
-    const BilingualText edit = bilingual("a PodDisruptionBudget with `maxUnavailable: 1`",
-                                         "`maxUnavailable: 1`인 PodDisruptionBudget");
+    const Message edit = Message("a PodDisruptionBudget with `maxUnavailable: 1`");
     const WorkloadSet clusters = lack_budget(true);
     add(clusters, add_missing_budget,
         {.id = "cluster-budget",
-         .title =
-             bilingual("a PodDisruptionBudget for the cluster", "클러스터의 PodDisruptionBudget"),
-         .finding = finding(clusters, bilingual("no PodDisruptionBudget, so a node upgrade stops "
-                                                "the next member before the last one is back",
-                                                "PodDisruptionBudget이 없어 노드 업그레이드가 앞 "
-                                                "구성원이 돌아오기 전에 다음 구성원을 멈춥니다")),
+         .title = Message("a PodDisruptionBudget for the cluster"),
+         .finding = finding(clusters, Message("no PodDisruptionBudget, so a node upgrade stops "
+                                              "the next member before the last one is back")),
          .edit = edit,
          .rests_on = assumption_about_drains()});
     const WorkloadSet others = lack_budget(false);
     add(others, add_missing_budget,
         {.id = "disruption-budget",
-         .title = bilingual("a PodDisruptionBudget", "PodDisruptionBudget 추가"),
+         .title = Message("a PodDisruptionBudget"),
          .finding = finding(
              others,
-             bilingual(
-                 "no PodDisruptionBudget, so a node upgrade can stop all pods at once",
-                 "PodDisruptionBudget이 없어 노드 업그레이드가 모든 파드를 함께 멈출 수 있습니다")),
+             Message("no PodDisruptionBudget, so a node upgrade can stop all pods at once")),
          .edit = edit,
          .rests_on = assumption_about_drains()});
   }
@@ -335,17 +309,13 @@ class ClusterEditFinder {
     });
     add(workloads, add_zone_spread,
         {.id = "zone-spread",
-         .title = bilingual("spreading over zones", "존 분산"),
-         .finding = finding(workloads, bilingual("no rule that spreads the pods over zones",
-                                                 "파드를 여러 존에 분산하는 규칙이 없습니다")),
-         .edit = bilingual(
+         .title = Message("spreading over zones"),
+         .finding = finding(workloads, Message("no rule that spreads the pods over zones")),
+         .edit = Message(
              "an entry in `topologySpreadConstraints` with `topologyKey: {}`, `maxSkew: 1`, "
              "`whenUnsatisfiable: ScheduleAnyway` and the pods' labels as `labelSelector`",
-             "`topologySpreadConstraints` 추가: `topologyKey: {}`, `maxSkew: 1`, "
-             "`whenUnsatisfiable: ScheduleAnyway`, `labelSelector`에는 파드의 레이블",
              kZoneLabel),
-         .rests_on = bilingual("a guess: a zone is down for 3 h every 4 years",
-                               "추정치: 존이 4년마다 3시간 중단됨")});
+         .rests_on = Message("a guess: a zone is down for 3 h every 4 years")});
   }
 
   void find_third_replicas(const WorkloadSet& single_pods) {
@@ -356,12 +326,11 @@ class ClusterEditFinder {
     add(workloads, add_third_replica,
         {.id = "third-replica",
          .locations = locate_replicas(workloads),
-         .title = bilingual("a third replica", "세 번째 복제본"),
-         .finding =
-             finding(workloads, bilingual("fewer than three pods", "파드가 셋보다 적습니다")),
+         .title = Message("a third replica"),
+         .finding = finding(workloads, Message("fewer than three pods")),
          .edit = replicas_edit(workloads, 3),
          .rests_on = guess_about_crashes(),
-         .not_counted = bilingual("the cost of the pods", "파드 비용"),
+         .not_counted = Message("the cost of the pods"),
          .follows = single_pods.empty() ? "" : "second-replica"});
   }
 
@@ -372,19 +341,13 @@ class ClusterEditFinder {
     });
     add(workloads, shorten_toleration,
         {.id = "toleration-seconds",
-         .title = bilingual("tolerationSeconds {}", "tolerationSeconds {}", kShortTolerationS),
-         .finding =
-             finding(workloads, bilingual("pods that stay on a lost node for minutes",
-                                          "노드가 고장 나도 파드가 몇 분 동안 옮겨지지 않습니다")),
-         .edit = bilingual("`{{key: {}, operator: Exists, effect: NoExecute, tolerationSeconds: "
-                           "{}}}` first in `tolerations`",
-                           "`tolerations`의 맨 앞에 `{{key: {}, operator: Exists, effect: "
-                           "NoExecute, tolerationSeconds: {}}}`",
-                           kUnreachableTaint, kShortTolerationS),
-         .rests_on = bilingual("a guess: a node fails every 6 years, and a zone every 4",
-                               "추정치: 노드는 6년마다, 존은 4년마다 고장 남"),
-         .not_counted =
-             bilingual("evictions during a short network outage", "짧은 네트워크 장애 때의 축출")});
+         .title = Message("tolerationSeconds {}", kShortTolerationS),
+         .finding = finding(workloads, Message("pods that stay on a lost node for minutes")),
+         .edit = Message("`{{key: {}, operator: Exists, effect: NoExecute, tolerationSeconds: "
+                         "{}}}` first in `tolerations`",
+                         kUnreachableTaint, kShortTolerationS),
+         .rests_on = Message("a guess: a node fails every 6 years, and a zone every 4"),
+         .not_counted = Message("evictions during a short network outage")});
   }
 
   const SystemModel& model_;

@@ -6,8 +6,6 @@
 #include <string>
 #include <vector>
 
-#include <fmt/format.h>
-
 #include "topologies/importing/kubernetes/manifests/messages.hpp"
 #include "topologies/importing/kubernetes/topology_names.hpp"
 
@@ -17,45 +15,35 @@ namespace {
 using manifests::list_names;
 using manifests::Names;
 
-BilingualText count_in_both(std::size_t count, const char* singular, const char* plural,
-                            const char* korean) {
-  return {fmt::format("{} {}", count, count == 1 ? singular : plural),
-          fmt::format("{} {}개", korean, count)};
-}
-
-BilingualText describe_what_was_read(const SystemModel& model) {
+Message describe_what_was_read(const SystemModel& model) {
   Names entries;
   for (const EntryPath& entry : model.paths.entries) entries.insert(entry.name);
-  return bilingual(
-      "Kubernetes: {}, {}, {}; {}: {}", "Kubernetes: {0}, {1}, {2}. 진입점: {4}",
-      count_in_both(model.paths.workloads.size(), "workload", "workloads", "앱"),
-      count_in_both(model.pod_count(model.paths.workloads), "pod", "pods", "파드"),
-      count_in_both(model.cluster->dependencies.size(), "dependency", "dependencies", "의존 관계"),
-      entries.size() == 1 ? "entry" : "entries", list_names(entries));
+  return Message({entries.size() == 1, "Kubernetes: {}, {}, {}; entry: {}",
+                  "Kubernetes: {}, {}, {}; entries: {}"},
+                 counted(model.paths.workloads.size(), "{} workload", "{} workloads"),
+                 counted(model.pod_count(model.paths.workloads), "{} pod", "{} pods"),
+                 counted(model.cluster->dependencies.size(), "{} dependency", "{} dependencies"),
+                 list_names(entries));
 }
 
-BilingualText describe_node_assumptions(const NodePool& pool) {
-  const BilingualText nodes =
-      bilingual("{} in {}", "{1}에 {0}", count_in_both(pool.nodes.size(), "node", "nodes", "노드"),
-                count_in_both(pool.zones.size(), "zone", "zones", "존"));
+Message describe_node_assumptions(const NodePool& pool) {
+  const Message nodes = Message("{} in {}", counted(pool.nodes.size(), "{} node", "{} nodes"),
+                                counted(pool.zones.size(), "{} zone", "{} zones"));
   if (pool.is_assumed) {
-    return bilingual(
+    return Message(
         "{}, never full, drained every 4 weeks: add `kubectl get nodes -o json`, or --nodes, "
         "--zones",
-        "{}, 자원은 충분함, 4주마다 드레인: `kubectl get nodes -o json`의 출력을 더하거나 --nodes, "
-        "--zones를 쓰세요",
         nodes);
   }
   if (pool.has_assumed_zones) {
-    return bilingual("{} (they have no zone labels: --zones), never full, drained every 4 weeks",
-                     "{}(존 레이블 없음: --zones), 자원은 충분함, 4주마다 드레인", nodes);
+    return Message("{} (they have no zone labels: --zones), never full, drained every 4 weeks",
+                   nodes);
   }
-  return bilingual("The listed {}: never full, drained every 4 weeks",
-                   "목록의 노드({}): 자원은 충분함, 4주마다 드레인", nodes);
+  return Message("The listed {}: never full, drained every 4 weeks", nodes);
 }
 
 void add_data_assumptions(const SystemModel& model, const std::vector<std::string>& names,
-                          std::vector<BilingualText>& assumed) {
+                          std::vector<Message>& assumed) {
   Names zonal;
   bool any_waits = false;
   for (const std::size_t w : model.paths.workloads) {
@@ -64,13 +52,11 @@ void add_data_assumptions(const SystemModel& model, const std::vector<std::strin
     any_waits = any_waits || !model.can_move(w);
   }
   if (any_waits) {
-    assumed.push_back(bilingual(
+    assumed.push_back(Message(
         "A volume binds its pod to one zone. In a zone of one node, it waits out each drain: {}",
-        "볼륨이 있는 파드는 존을 옮길 수 없고, 그 존에 노드가 하나면 드레인이 끝나기를 기다림: {}",
         list_names(zonal)));
   } else if (!zonal.empty() && model.pool.zones.size() > 1) {
-    assumed.push_back(bilingual("A volume binds its pod to one zone: {}",
-                                "볼륨이 있는 파드는 존을 옮길 수 없음: {}", list_names(zonal)));
+    assumed.push_back(Message("A volume binds its pod to one zone: {}", list_names(zonal)));
   }
   std::map<ClusterProduct, Names> clusters;
   for (const PodGroup& group : model.paths.groups) {
@@ -78,20 +64,18 @@ void add_data_assumptions(const SystemModel& model, const std::vector<std::strin
   }
   clusters.erase(ClusterProduct::none);
   for (const auto& [product, members] : clusters) {
-    const BilingualText details =
+    const Message details =
         product == ClusterProduct::kafka
-            ? bilingual(", with 3 replicas of each partition and min.insync.replicas=2",
-                        ", 파티션마다 복제본 3개와 min.insync.replicas=2")
-            : BilingualText{};
-    assumed.push_back(bilingual("{}: {}, judging by the image{}",
-                                "{}: 이미지로 판단하면 {} 클러스터{}", list_names(members),
-                                cluster_product_name(product), details));
+            ? Message(", with 3 replicas of each partition and min.insync.replicas=2")
+            : Message{};
+    assumed.push_back(Message("{}: {}, judging by the image{}", list_names(members),
+                              cluster_product_name(product), details));
   }
 }
 
 /// `read_cluster` names the other workloads that no request reaches.
 void add_workloads_without_service(const SystemModel& model, const std::vector<std::string>& names,
-                                   std::vector<BilingualText>& not_read) {
+                                   std::vector<Message>& not_read) {
   std::set<std::size_t> with_service;
   for (const Service& service : model.cluster->services)
     with_service.insert(service.workloads.begin(), service.workloads.end());
@@ -100,8 +84,7 @@ void add_workloads_without_service(const SystemModel& model, const std::vector<s
     if (!model.schedule.contains(w) && !with_service.contains(w)) left_out.insert(names[w]);
   }
   if (left_out.empty()) return;
-  not_read.insert(not_read.begin(), bilingual("{} (selected by no Service)",
-                                              "{}(선택하는 Service 없음)", list_names(left_out)));
+  not_read.insert(not_read.begin(), Message("{} (selected by no Service)", list_names(left_out)));
 }
 
 /// True if a second node in the zone of its volume would let the workload leave a drained node.
@@ -116,7 +99,7 @@ bool lacks_node_in_zone(const SystemModel& model, std::size_t w) {
 
 /// Names the workloads whose requests fail for a whole drain, as no pod of theirs is elsewhere.
 void add_waits_for_drains(const SystemModel& model, const std::vector<std::string>& names,
-                          std::vector<BilingualText>& risks) {
+                          std::vector<Message>& risks) {
   Names waiting;
   for (const PodGroup& group : model.paths.groups) {
     std::set<std::size_t> nodes;
@@ -127,21 +110,16 @@ void add_waits_for_drains(const SystemModel& model, const std::vector<std::strin
     }
   }
   if (waiting.empty()) return;
-  const BilingualText remedy =
+  const Message remedy =
       model.pool.is_assumed
-          ? bilingual(
+          ? Message(
                 "These nodes are assumed: if your zones have more, add `--nodes {}` or the "
                 "output of `kubectl get nodes -o json`",
-                "이 노드 구성은 가정입니다. 존에 노드가 더 있다면 `--nodes {}` 옵션이나 "
-                "`kubectl get nodes -o json`의 출력을 더하세요",
                 2 * model.pool.zones.size())
-          : bilingual("A second node in that zone would end the wait",
-                      "그 존에 노드를 하나 더 두면 기다리지 않습니다");
-  risks.push_back(bilingual(
+          : Message("A second node in that zone would end the wait");
+  risks.push_back(Message(
       "{} {} out every node drain, because the zone of the volume has no other node to move to. "
       "That is over 2 h a year for each such node, and more if other pods slow the drain. {}",
-      "{0}: 볼륨이 있는 존에 옮겨 갈 노드가 없어 드레인이 끝날 때까지 기다립니다. 그런 노드마다 "
-      "연간 2시간이 넘고, 다른 파드 때문에 드레인이 길어지면 더 늘어납니다. {2}",
       list_names(waiting), waiting.size() == 1 ? "waits" : "wait", remedy));
 }
 
@@ -179,7 +157,7 @@ void warn_about_unknown_clusters(const SystemModel& model, Messages& messages) {
   }
 }
 
-std::vector<BilingualText> find_remaining_risks(const SystemModel& model) {
+std::vector<Message> find_remaining_risks(const SystemModel& model) {
   const std::vector<std::string> names = qualified_workload_names(*model.cluster);
   Names stores;
   Names others;
@@ -190,26 +168,23 @@ std::vector<BilingualText> find_remaining_risks(const SystemModel& model) {
         runs_data_store(workload) || workload.has_persistent_volume || workload.has_host_data;
     (has_data ? stores : others).insert(names[group.workloads.front()]);
   }
-  std::vector<BilingualText> risks;
+  std::vector<Message> risks;
   add_waits_for_drains(model, names, risks);
   if (!stores.empty()) {
-    risks.push_back(
-        bilingual(stores.size() == 1
-                      ? "{} is one pod that holds data. A second replica would split the data"
-                      : "{} are single pods that hold data. More replicas would split the data",
-                  "{}: 데이터를 가진 파드 하나입니다. 복제본만 늘리면 데이터가 나뉩니다",
-                  list_names(stores)));
+    risks.push_back(Message(
+        {stores.size() == 1, "{} is one pod that holds data. A second replica would split the data",
+         "{} are single pods that hold data. More replicas would split the data"},
+        list_names(stores)));
   }
   if (!others.empty()) {
-    risks.push_back(bilingual(
+    risks.push_back(Message(
         "{}: one pod that may hold state. More replicas help only if the program supports them",
-        "{}: 상태를 가질 수 있는 파드 하나입니다. 프로그램이 지원해야 복제본이 도움이 됩니다",
         list_names(others)));
   }
   if (model.pool.nodes.size() == 1) {
-    risks.push_back(bilingual("All pods run on one node", "모든 파드가 노드 하나에서 실행됩니다"));
+    risks.push_back(Message("All pods run on one node"));
   } else if (model.pool.zones.size() == 1) {
-    risks.push_back(bilingual("All nodes are in one zone", "모든 노드가 존 하나에 있습니다"));
+    risks.push_back(Message("All nodes are in one zone"));
   }
   return risks;
 }

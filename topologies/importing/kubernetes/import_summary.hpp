@@ -12,6 +12,6 @@ void summarise_model(const SystemModel& model, ImportSummary& summary);
 void warn_about_unknown_clusters(const SystemModel& model, Messages& messages);
 
 /// Returns the weak points that no candidate change removes.
-std::vector<BilingualText> find_remaining_risks(const SystemModel& model);
+std::vector<Message> find_remaining_risks(const SystemModel& model);
 
 }  // namespace nines::kubernetes

@@ -39,8 +39,7 @@ bool line_has_map_key(std::string_view line, std::string_view key) {
 }
 
 /// Returns why the workloads cannot be simulated, or "".
-std::string find_size_error(const Cluster& cluster, const RequestPaths& paths,
-                            const NodePool& pool) {
+Message find_size_error(const Cluster& cluster, const RequestPaths& paths, const NodePool& pool) {
   std::size_t pods = 0;
   for (const std::size_t w : paths.workloads) {
     const Workload& workload = cluster.workloads[w];
@@ -48,15 +47,14 @@ std::string find_size_error(const Cluster& cluster, const RequestPaths& paths,
                                          : static_cast<std::size_t>(workload.replicas);
   }
   if (pods <= kMaxSimulatedPods && pods * pool.nodes.size() <= kMaxPodNodePairs) return {};
-  return fmt::format("{} pods on {} nodes are too many to simulate", pods, pool.nodes.size());
+  return Message("{} pods on {} nodes are too many to simulate", pods, pool.nodes.size());
 }
 
 std::string format_import_header(const ImportSummary& summary) {
-  std::vector<std::string> paragraphs{"Imported from " + summary.read.english};
-  for (const BilingualText& line : summary.assumed)
-    paragraphs.push_back("Assumed: " + line.english);
+  std::vector<std::string> paragraphs{"Imported from " + summary.read.english()};
+  for (const Message& line : summary.assumed) paragraphs.push_back("Assumed: " + line.english());
   if (!summary.not_read.empty())
-    paragraphs.push_back("Not read: " + join(summary.not_read, "; ", &BilingualText::english));
+    paragraphs.push_back("Not read: " + join(summary.not_read, "; ", &Message::english));
   paragraphs.emplace_back(
       "Failure rates, repair times and request rates are ours: replace them with your own. "
       "Releases and capacity limits are not simulated.");
@@ -82,7 +80,7 @@ void import_cluster(const std::shared_ptr<const Cluster>& cluster, const ImportO
   Messages messages(result);
   RequestPaths paths = find_request_paths(*cluster);
   NodePool pool = make_node_pool(*cluster, options, messages);
-  if (std::string message = find_size_error(*cluster, paths, pool); !message.empty()) {
+  if (Message message = find_size_error(*cluster, paths, pool); !message.empty()) {
     messages.general_error(std::move(message), "choose fewer with --entry or --nodes");
     return;
   }

@@ -28,26 +28,20 @@ struct Proposal {
   }
 };
 
-BilingualText zone_guess() {
-  return bilingual("a guess: a zone is down for 3 h every 4 years",
-                   "추정치: 존이 4년마다 3시간 중단됨");
+Message zone_guess() { return Message("a guess: a zone is down for 3 h every 4 years"); }
+
+Message software_guess() {
+  return Message("a guess: a crash every 90 days, a hang every 180 days");
 }
 
-BilingualText software_guess() {
-  return bilingual("a guess: a crash every 90 days, a hang every 180 days",
-                   "추정치: 90일마다 비정상 종료, 180일마다 응답 멈춤");
+Message hang_guess() {
+  return Message("a guess: a hang every 180 days, 30 min until an operator ends it");
 }
 
-BilingualText hang_guess() {
-  return bilingual("a guess: a hang every 180 days, 30 min until an operator ends it",
-                   "추정치: 180일마다 응답을 멈추고, 운영자가 30분 뒤에 조치함");
-}
-
-BilingualText instance_price() { return bilingual("the price of an instance", "인스턴스 비용"); }
+Message instance_price() { return Message("the price of an instance"); }
 
 /// Words the finding for a database in one zone: how many servers in how many zones depend on it.
-BilingualText single_zone_finding(const Infrastructure& in, std::size_t database,
-                                  const BilingualText& fault) {
+Message single_zone_finding(const Infrastructure& in, std::size_t database, const Message& fault) {
   std::set<std::size_t> sets;
   std::set<std::string> zones;
   for (const Backend& backend : in.backends) {
@@ -58,9 +52,8 @@ BilingualText single_zone_finding(const Infrastructure& in, std::size_t database
   int servers = 0;
   for (const std::size_t set : sets) servers += in.server_sets[set].count;
   if (servers < 2 || zones.size() < 2) return fault;
-  return bilingual("{}: {} servers in {} zones depend on one zone",
-                   "{}. 서버 {}대가 존 {}곳에 있지만 존 하나에 의존합니다", fault, servers,
-                   std::min(zones.size(), static_cast<std::size_t>(servers)));
+  return Message("{}: {} servers in {} zones depend on one zone", fault, servers,
+                 std::min(zones.size(), static_cast<std::size_t>(servers)));
 }
 
 /// Proposes an instance in another zone for each single-zone database for which `applies` is true.
@@ -89,34 +82,29 @@ Proposal add_database_instance(const Infrastructure& in, CandidateChange change,
 
 std::vector<Proposal> database_proposals(const Infrastructure& in) {
   const auto is_aurora = [](const Database& it) { return it.kind == DatabaseKind::aurora; };
-  const BilingualText aurora_edit =
-      bilingual("another aws_rds_cluster_instance, with another zone as its `availability_zone`",
-                "`availability_zone`이 다른 aws_rds_cluster_instance 하나");
-  return {
-      add_database_instance(
-          in,
-          {.id = "second-aurora-instance",
-           .title = bilingual("a second Aurora instance", "두 번째 Aurora 인스턴스"),
-           .finding =
-               bilingual("the cluster has only one instance", "클러스터에 인스턴스가 하나뿐입니다"),
-           .edit = aurora_edit},
-          [&](const Database& it) { return is_aurora(it) && it.placement.zones.size() == 1; }),
-      add_database_instance(
-          in,
-          {.id = "aurora-instance-in-another-zone",
-           .title = bilingual("an Aurora instance in another zone", "다른 존의 Aurora 인스턴스"),
-           .finding = bilingual("all instances of the cluster are in one zone",
-                                "클러스터의 모든 인스턴스가 한 존에 있습니다"),
-           .edit = aurora_edit},
-          [&](const Database& it) { return is_aurora(it) && it.placement.zones.size() > 1; }),
-      add_database_instance(
-          in,
-          {.id = "multi-az",
-           .title = bilingual("Multi-AZ for RDS", "RDS 다중 AZ"),
-           .finding =
-               bilingual("the database has no standby", "데이터베이스에 스탠바이가 없습니다"),
-           .edit = bilingual("`multi_az = true`", "`multi_az = true`")},
-          [](const Database& it) { return it.kind == DatabaseKind::rds_instance; })};
+  const Message aurora_edit =
+      Message("another aws_rds_cluster_instance, with another zone as its `availability_zone`");
+  return {add_database_instance(
+              in,
+              {.id = "second-aurora-instance",
+               .title = Message("a second Aurora instance"),
+               .finding = Message("the cluster has only one instance"),
+               .edit = aurora_edit},
+              [&](const Database& it) { return is_aurora(it) && it.placement.zones.size() == 1; }),
+          add_database_instance(
+              in,
+              {.id = "aurora-instance-in-another-zone",
+               .title = Message("an Aurora instance in another zone"),
+               .finding = Message("all instances of the cluster are in one zone"),
+               .edit = aurora_edit},
+              [&](const Database& it) { return is_aurora(it) && it.placement.zones.size() > 1; }),
+          add_database_instance(
+              in,
+              {.id = "multi-az",
+               .title = Message("Multi-AZ for RDS"),
+               .finding = Message("the database has no standby"),
+               .edit = Message("`multi_az = true`")},
+              [](const Database& it) { return it.kind == DatabaseKind::rds_instance; })};
 }
 
 /// Calls `visit(backend, index)` for the simulated backends that are behind a load balancer. Other
@@ -139,12 +127,10 @@ void widen_balancers(Infrastructure& out, const Backend& backend, const std::str
 
 Proposal second_server(const Infrastructure& in) {
   Proposal proposal{{.id = "second-server",
-                     .title = bilingual("a second server", "두 번째 서버"),
-                     .finding = bilingual("only one server is behind the load balancer",
-                                          "로드 밸런서 뒤에 서버가 하나뿐입니다"),
+                     .title = Message("a second server"),
+                     .finding = Message("only one server is behind the load balancer"),
                      .rests_on = software_guess(),
-                     .not_counted = bilingual("its price; moving any data off the server first",
-                                              "비용, 서버에 있는 데이터를 먼저 옮기는 작업")}};
+                     .not_counted = Message("its price; moving any data off the server first")}};
   std::set<std::string> attributes;
   for_balanced_backends(in, [&](const Backend& backend, std::size_t backend_index) {
     if (in.server_count(backend) != 1) return;
@@ -162,15 +148,12 @@ Proposal second_server(const Infrastructure& in) {
   const bool has_instances = attributes.erase("count") > 0;
   const std::string settings =
       join(attributes, ", ", [](const std::string& it) { return fmt::format("`{} = 2`", it); });
-  const BilingualText instances =
-      bilingual("a second instance in another zone, behind a load balancer that is in both zones",
-                "두 존에 걸친 로드 밸런서 뒤, 다른 존의 두 번째 인스턴스");
-  proposal.change.edit =
-      bilingual("{0}, with a maximum of at least 2", "{0} (최댓값도 2 이상)", settings);
+  const Message instances =
+      Message("a second instance in another zone, behind a load balancer that is in both zones");
+  proposal.change.edit = Message("{0}, with a maximum of at least 2", settings);
   if (has_instances) {
-    proposal.change.edit = settings.empty()
-                               ? instances
-                               : bilingual("{}; {}", "{}; {}", proposal.change.edit, instances);
+    proposal.change.edit =
+        settings.empty() ? instances : Message("{}; {}", proposal.change.edit, instances);
   }
   return proposal;
 }
@@ -178,14 +161,12 @@ Proposal second_server(const Infrastructure& in) {
 Proposal second_zone(const Infrastructure& in) {
   Proposal proposal{
       {.id = "second-zone",
-       .title = bilingual("a second zone", "두 번째 존"),
-       .finding = bilingual("the servers or their load balancer are in one zone",
-                            "서버나 로드 밸런서가 한 존에만 있습니다"),
+       .title = Message("a second zone"),
+       .finding = Message("the servers or their load balancer are in one zone"),
        .edit =
-           bilingual("a subnet in another zone, for the load balancer and for every second server",
-                     "로드 밸런서와 서버 절반을 위한 다른 존의 서브넷"),
+           Message("a subnet in another zone, for the load balancer and for every second server"),
        .rests_on = zone_guess(),
-       .not_counted = bilingual("the price of traffic between zones", "존 사이의 트래픽 비용")}};
+       .not_counted = Message("the price of traffic between zones")}};
   for_balanced_backends(in, [&](const Backend& backend, std::size_t backend_index) {
     const std::size_t index = backend.server_sets.back();
     const ServerSet& set = in.server_sets[index];
@@ -211,14 +192,11 @@ Proposal second_zone(const Infrastructure& in) {
 Proposal elb_health_check_type(const Infrastructure& in) {
   Proposal proposal{
       {.id = "elb-health-check-type",
-       .title = bilingual("replacing instances that fail the health check",
-                          "헬스 체크에 실패한 인스턴스 교체"),
-       .finding = bilingual("the Auto Scaling group does not replace an instance that hangs",
-                            "Auto Scaling 그룹이 응답 없는 인스턴스를 교체하지 않습니다"),
-       .edit = bilingual("`health_check_type = \"ELB\"`", "`health_check_type = \"ELB\"`"),
+       .title = Message("replacing instances that fail the health check"),
+       .finding = Message("the Auto Scaling group does not replace an instance that hangs"),
+       .edit = Message("`health_check_type = \"ELB\"`"),
        .rests_on = hang_guess(),
-       .not_counted =
-           bilingual("replacements of instances that are only busy", "바쁠 뿐인 인스턴스의 교체")}};
+       .not_counted = Message("replacements of instances that are only busy")}};
   for_balanced_backends(in, [&](const Backend& backend, std::size_t) {
     for (const std::size_t index : backend.server_sets) {
       const ServerSet& set = in.server_sets[index];
@@ -234,13 +212,11 @@ Proposal elb_health_check_type(const Infrastructure& in) {
 Proposal http_health_check(const Infrastructure& in) {
   Proposal proposal{
       {.id = "http-health-check",
-       .title = bilingual("an HTTP health check", "HTTP 헬스 체크"),
+       .title = Message("an HTTP health check"),
        .finding =
-           bilingual("the health check only connects, so a server that hangs still gets requests",
-                     "헬스 체크가 연결만 확인하므로 응답 없는 서버에도 요청이 갑니다"),
-       .edit = bilingual(
-           "HTTP as the protocol of `health_check`, with a path that the application answers",
-           "`health_check`의 프로토콜을 HTTP로 하고, 애플리케이션이 응답하는 경로 지정"),
+           Message("the health check only connects, so a server that hangs still gets requests"),
+       .edit = Message(
+           "HTTP as the protocol of `health_check`, with a path that the application answers"),
        .rests_on = hang_guess()}};
   for_balanced_backends(in, [&](const Backend& backend, std::size_t index) {
     if (backend.health_check->finds_hangs()) return;
@@ -253,14 +229,12 @@ Proposal http_health_check(const Infrastructure& in) {
 Proposal faster_health_checks(const Infrastructure& in) {
   Proposal proposal{
       {.id = "faster-health-checks",
-       .title = bilingual("faster health checks", "더 빠른 헬스 체크"),
-       .edit = bilingual(
+       .title = Message("faster health checks"),
+       .edit = Message(
            "`interval = {0}`, `timeout = {1}` and `unhealthy_threshold = {2}` in `health_check`",
-           "`health_check`에 `interval = {0}`, `timeout = {1}`, `unhealthy_threshold = {2}`",
            kFastIntervalS, kFastTimeoutS, kFastUnhealthyThreshold),
        .rests_on = software_guess(),
-       .not_counted = bilingual("servers taken out of rotation that are only busy",
-                                "바쁠 뿐인 서버가 제외되는 경우")}};
+       .not_counted = Message("servers taken out of rotation that are only busy")}};
   int slowest_s = 0;
   for_balanced_backends(in, [&](const Backend& backend, std::size_t index) {
     if (backend.health_check->detection_s() <= kFastIntervalS * kFastUnhealthyThreshold) return;
@@ -272,8 +246,8 @@ Proposal faster_health_checks(const Infrastructure& in) {
       check.unhealthy_threshold = kFastUnhealthyThreshold;
     });
   });
-  proposal.change.finding = bilingual("a failed server gets requests for up to about {} s",
-                                      "고장 난 서버에 최대 약 {}초 동안 요청이 갑니다", slowest_s);
+  proposal.change.finding =
+      Message("a failed server gets requests for up to about {} s", slowest_s);
   return proposal;
 }
 
@@ -299,20 +273,18 @@ std::vector<ConfigEdit<Infrastructure>> terraform_edits(const Infrastructure& in
   return all;
 }
 
-std::vector<BilingualText> remaining_risks(const Infrastructure& infrastructure) {
+std::vector<Message> remaining_risks(const Infrastructure& infrastructure) {
   constexpr std::size_t kMaxListed = 3;
-  std::vector<BilingualText> risks;
+  std::vector<Message> risks;
   for (const Backend& backend : infrastructure.backends) {
     if (!backend.is_simulated || backend.health_check || infrastructure.server_count(backend) > 1 ||
         risks.size() == kMaxListed)
       continue;
-    risks.push_back(bilingual("{} is one server without a load balancer, and may hold data",
-                              "{}: 로드 밸런서가 없는 서버 한 대이며, 데이터가 있을 수 있습니다",
-                              backend.address));
+    risks.push_back(
+        Message("{} is one server without a load balancer, and may hold data", backend.address));
   }
   // The part `cloud-region` is down for 4 h every 35 years.
-  risks.push_back(bilingual("the region: 7 min a year by default, whatever is changed inside it",
-                            "리전: 그 안에서 무엇을 바꾸어도 기본값 기준 연 7분"));
+  risks.push_back(Message("the region: 7 min a year by default, whatever is changed inside it"));
   return risks;
 }
 

@@ -10,6 +10,6 @@ namespace nines::terraform {
 
 std::vector<ConfigEdit<Infrastructure>> terraform_edits(const Infrastructure& infrastructure);
 
-std::vector<BilingualText> remaining_risks(const Infrastructure& infrastructure);
+std::vector<Message> remaining_risks(const Infrastructure& infrastructure);
 
 }  // namespace nines::terraform

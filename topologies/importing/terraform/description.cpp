@@ -76,16 +76,18 @@ bool is_unsupported(const Resource& resource) {
           type.starts_with("kubernetes_deployment") || type.starts_with("kubernetes_stateful_set"));
 }
 
-/// Returns "2 ECS services of 3 tasks", or "of 2 to 5 tasks" if their sizes differ.
-BilingualText counted_with_sizes(const std::vector<std::size_t>& sizes, const char* noun,
-                                 const char* korean, const char* member) {
+using CountPattern = Message::Pattern<std::size_t>;
+
+/// Returns "3 tasks", or "2 to 5 tasks" if the `sizes` differ.
+Message describe_sizes(const std::vector<std::size_t>& sizes, bool are_tasks) {
   const auto [min, max] = std::ranges::minmax(sizes);
-  const BilingualText largest = counted_noun(max, member, "{}");
-  const BilingualText size = min == max ? largest : bilingual("{} to {}", "{}~{}", min, largest);
-  return bilingual("{} of {}", "{}(크기 {})", counted_noun(sizes.size(), noun, korean), size);
+  const Message largest = are_tasks
+                              ? counted(max, "{} task", "{} tasks").in_context("size")
+                              : counted(max, "{} instance", "{} instances").in_context("size");
+  return min == max ? largest : Message("{} to {}", min, largest).in_context("size");
 }
 
-BilingualText describe_contents(const Infrastructure& in) {
+Message describe_contents(const Infrastructure& in) {
   std::map<ServerKind, std::vector<std::size_t>> servers;
   std::map<DatabaseKind, std::vector<std::size_t>> databases;
   std::set<std::string> zones;
@@ -101,30 +103,33 @@ BilingualText describe_contents(const Infrastructure& in) {
     databases[database.kind].push_back(database.placement.zones.size());
     zones.insert(database.placement.zones.begin(), database.placement.zones.end());
   }
-  std::vector<BilingualText> parts;
-  const auto add_count = [&](auto count, const char* noun, const char* korean) {
-    if (count > 0) parts.push_back(counted_noun(static_cast<std::size_t>(count), noun, korean));
+  std::vector<Message> parts;
+  const auto add_count = [&](auto count, CountPattern one, CountPattern several) {
+    if (count > 0) parts.push_back(counted(static_cast<std::size_t>(count), one, several));
   };
-  const auto add_sizes = [&](const std::vector<std::size_t>& sizes, const char* noun,
-                             const char* korean, const char* member = "instance") {
-    if (!sizes.empty()) parts.push_back(counted_with_sizes(sizes, noun, korean, member));
+  const auto add_sizes = [&](const std::vector<std::size_t>& sizes, CountPattern one,
+                             CountPattern several, bool are_tasks = false) {
+    if (sizes.empty()) return;
+    parts.push_back(
+        Message("{} of {}", counted(sizes.size(), one, several), describe_sizes(sizes, are_tasks))
+            .in_context("size"));
   };
   add_count(std::ranges::count_if(
                 in.balancers, [](const Balancer& it) { return it.is_simulated && !it.is_outside; }),
-            "load balancer", "로드 밸런서 {}개");
-  add_count(instances, "instance", "인스턴스 {}개");
-  add_sizes(servers[ServerKind::auto_scaling_group], "Auto Scaling group",
-            "Auto Scaling 그룹 {}개");
-  add_sizes(servers[ServerKind::ecs_service], "ECS service", "ECS 서비스 {}개", "task");
-  add_count(std::ranges::count(databases[DatabaseKind::rds_instance], 1U), "RDS instance",
-            "RDS 인스턴스 {}개");
-  add_count(std::ranges::count(databases[DatabaseKind::rds_instance], 2U), "Multi-AZ RDS instance",
-            "다중 AZ RDS 인스턴스 {}개");
-  add_sizes(databases[DatabaseKind::rds_cluster], "RDS cluster", "RDS 클러스터 {}개");
-  add_sizes(databases[DatabaseKind::aurora], "Aurora cluster", "Aurora 클러스터 {}개");
-  const BilingualText list{join(parts, ", ", &BilingualText::english),
-                           join(parts, ", ", &BilingualText::korean)};
-  return bilingual("{}; {}", "{}; {}", list, counted_noun(zones.size(), "zone", "존 {}개"));
+            "{} load balancer", "{} load balancers");
+  add_count(instances, "{} instance", "{} instances");
+  add_sizes(servers[ServerKind::auto_scaling_group], "{} Auto Scaling group",
+            "{} Auto Scaling groups");
+  add_sizes(servers[ServerKind::ecs_service], "{} ECS service", "{} ECS services", true);
+  add_count(std::ranges::count(databases[DatabaseKind::rds_instance], 1U), "{} RDS instance",
+            "{} RDS instances");
+  add_count(std::ranges::count(databases[DatabaseKind::rds_instance], 2U),
+            "{} Multi-AZ RDS instance", "{} Multi-AZ RDS instances");
+  add_sizes(databases[DatabaseKind::rds_cluster], "{} RDS cluster", "{} RDS clusters");
+  add_sizes(databases[DatabaseKind::aurora], "{} Aurora cluster", "{} Aurora clusters");
+
+  return Message("{}; {}", join_messages(parts, ", "),
+                 counted(zones.size(), "{} zone", "{} zones"));
 }
 
 /// Returns the names of the simulated objects for which `test` is true.
@@ -150,21 +155,20 @@ std::vector<std::string> assumed_placements(const std::vector<Object>& objects) 
 }
 
 /// Adds a line about `names`, which replace the "{}", unless there are none.
-void add_line(std::vector<BilingualText>& lines, const std::vector<std::string>& names,
-              const char* english, const char* korean) {
-  if (!names.empty()) lines.push_back(bilingual(english, korean, short_name_list(names)));
+void add_line(std::vector<Message>& lines, const std::vector<std::string>& names,
+              Message::Pattern<Message> pattern) {
+  if (!names.empty()) lines.emplace_back(pattern, short_name_list(names));
 }
 
-std::vector<BilingualText> list_assumptions(const Reading& reading) {
+std::vector<Message> list_assumptions(const Reading& reading) {
   const Infrastructure& in = reading.infrastructure;
-  std::vector<BilingualText> lines;
+  std::vector<Message> lines;
   const auto is_balanced = [](const Service& it) { return it.balancer.has_value(); };
   const bool has_balancer = std::ranges::any_of(in.services, is_balanced);
   if (!has_balancer && reading.options.entries.empty()) {
-    lines.push_back(bilingual(
+    lines.push_back(Message(
         "No load balancer with servers was found, so requests go directly to each entry: --entry "
-        "NAME to choose",
-        "서버가 있는 로드 밸런서가 없어 요청이 각 진입점으로 바로 갑니다. 고르려면 --entry NAME"));
+        "NAME to choose"));
   }
   std::set<std::size_t> needed_backends;
   std::vector<std::string> needed;
@@ -179,40 +183,32 @@ std::vector<BilingualText> list_assumptions(const Reading& reading) {
            simulated_names(in.databases, [](const Database& it) { return !it.is_need_assumed; }));
   }
   add_line(lines, needed,
-           "Servers need what security groups let them reach ({}): --without NAME if optional",
-           "서버는 보안 그룹이 허용하는 대상({})을 필요로 합니다. 선택 사항이면 --without NAME");
+           "Servers need what security groups let them reach ({}): --without NAME if optional");
   add_line(lines,
            simulated_names(in.databases, [](const Database& it) { return it.is_need_assumed; }),
-           "Requests need {}, although no security group says so: --without NAME if not",
-           "보안 그룹에는 근거가 없지만 요청에 필요하다고 봅니다: {}. 아니라면 --without NAME");
+           "Requests need {}, although no security group says so: --without NAME if not");
   const auto is_at_minimum = [](const ServerSet& it) {
     return it.count_attribute.starts_with("min_");
   };
   add_line(lines, simulated_names(in.server_sets, is_at_minimum),
-           "Autoscaling stays at its minimum: {}", "오토스케일링은 최솟값에 머뭅니다: {}");
+           "Autoscaling stays at its minimum: {}");
   add_line(lines, assumed_placements(in.server_sets),
-           "Zones that the file does not give: {}: --zones N, or import the state",
-           "파일에 없는 존: {}. --zones N을 쓰거나 상태를 가져오세요");
-  add_line(lines, assumed_placements(in.databases), "Zones that AWS chooses: {}",
-           "AWS가 고르는 존: {}");
+           "Zones that the file does not give: {}: --zones N, or import the state");
+  add_line(lines, assumed_placements(in.databases), "Zones that AWS chooses: {}");
   add_line(lines, simulated_names(in.balancers, [](const Balancer& it) { return it.is_outside; }),
-           "Load balancers that the file does not link to these servers: {}",
-           "파일에서 이 서버와의 연결을 찾지 못한 로드 밸런서: {}");
+           "Load balancers that the file does not link to these servers: {}");
   if (has_balancer) {
-    lines.push_back(bilingual("A load balancer in several zones fails only with its region",
-                              "여러 존에 걸친 로드 밸런서는 리전과 함께만 고장 납니다"));
+    lines.push_back(Message("A load balancer in several zones fails only with its region"));
   }
   if (in.region == "us-east-1") {
     lines.push_back(
-        bilingual("us-east-1 fails as rarely as other regions; for its own record: --set "
-                  "domains.us-east-1.part=us-east-1",
-                  "us-east-1도 다른 리전만큼 드물게 고장 난다고 봅니다. 실제 기록을 쓰려면 --set "
-                  "domains.us-east-1.part=us-east-1"));
+        Message("us-east-1 fails as rarely as other regions; for its own record: --set "
+                "domains.us-east-1.part=us-east-1"));
   }
   return lines;
 }
 
-std::vector<BilingualText> list_not_read(const Reading& reading) {
+std::vector<Message> list_not_read(const Reading& reading) {
   const Infrastructure& in = reading.infrastructure;
   std::vector<std::string> empty;
   std::vector<std::string> ecs_capacity;
@@ -227,17 +223,15 @@ std::vector<BilingualText> list_not_read(const Reading& reading) {
   for (const Balancer& balancer : in.balancers) {
     if (!balancer.is_simulated && !balancer.is_outside) unneeded.push_back(balancer.address);
   }
-  std::vector<BilingualText> items;
-  add_line(items, unneeded, "{} (no entry needs it)", "{} (필요로 하는 진입점 없음)");
-  add_line(items, empty, "{} (no servers)", "{} (서버 없음)");
-  add_line(items, ecs_capacity, "{} (hosts of ECS tasks)", "{} (ECS 태스크의 호스트)");
-  add_line(items, reading.read_replicas, "{} (read replica: not promoted automatically)",
-           "{} (읽기 복제본: 자동으로 승격되지 않음)");
+  std::vector<Message> items;
+  add_line(items, unneeded, "{} (no entry needs it)");
+  add_line(items, empty, "{} (no servers)");
+  add_line(items, ecs_capacity, "{} (hosts of ECS tasks)");
+  add_line(items, reading.read_replicas, "{} (read replica: not promoted automatically)");
   for (const std::string& type : unsupported_types(reading.resources)) {
     const auto resources = reading.resources.managed(type);
-    items.push_back(resources.size() == 1
-                        ? bilingual("{}", "{}", resources.front()->address)
-                        : bilingual("{1} × {0}", "{0} {1}개", type, resources.size()));
+    items.push_back(resources.size() == 1 ? Message("{}", resources.front()->address)
+                                          : Message("{1} × {0}", type, resources.size()));
   }
   return items;
 }
@@ -314,12 +308,11 @@ void add_unsupported_settings(const Resource& resource, SettingList& list) {
 
 }  // namespace
 
-ImportSummary summarise(const Reading& reading, const BilingualText& format) {
+ImportSummary summarise(const Reading& reading, const Message& format) {
   std::vector<std::string> entries;
   for (const Service& service : reading.infrastructure.services) entries.push_back(service.name);
-  return {.read = bilingual(entries.size() == 1 ? "{}: {}; entry: {}" : "{}: {}; entries: {}",
-                            "{}: {}; 진입점: {}", format, describe_contents(reading.infrastructure),
-                            short_name_list(entries)),
+  return {.read = Message({entries.size() == 1, "{}: {}; entry: {}", "{}: {}; entries: {}"}, format,
+                          describe_contents(reading.infrastructure), short_name_list(entries)),
           .assumed = list_assumptions(reading),
           .not_read = list_not_read(reading)};
 }

@@ -11,7 +11,7 @@
 namespace nines::terraform {
 
 /// `format` begins the first line, as in "Terraform plan".
-ImportSummary summarise(const Reading& reading, const BilingualText& format);
+ImportSummary summarise(const Reading& reading, const Message& format);
 
 std::vector<ConfigSetting> list_settings(const Reading& reading);
 

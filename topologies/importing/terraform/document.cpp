@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <cstdint>
 
-#include <fmt/format.h>
-
 #include "engine/base/json_error.hpp"
 #include "topologies/importing/common/text_outline.hpp"
 #include "topologies/importing/terraform/plan.hpp"
@@ -39,10 +37,10 @@ Json parse_json(const SourceText& source) {
     if (error.cause == JsonError::Cause::too_deep) throw PlanError(error.what());
     const auto [line, column] = source.position(static_cast<std::uint32_t>(begin + error.offset));
     if (error.cause == JsonError::Cause::ends_early) {
-      throw PlanError(fmt::format("the JSON is cut off at line {}, column {}", line, column),
+      throw PlanError(Message("the JSON is cut off at line {}, column {}", line, column),
                       "write the file again with 'terraform show -json'");
     }
-    throw PlanError(fmt::format("invalid JSON at line {}, column {}", line, column),
+    throw PlanError(Message("invalid JSON at line {}, column {}", line, column),
                     "import the unedited output of 'terraform show -json'");
   }
 }

@@ -161,7 +161,7 @@ void ResourceList::sort_and_index() {
   sort_stably(resources_, is_address_before, &Resource::address);
   const auto duplicate = std::ranges::adjacent_find(resources_, {}, &Resource::address);
   if (duplicate != resources_.end()) {
-    throw PlanError(fmt::format("two resources have the address '{}'", duplicate->address),
+    throw PlanError(Message("two resources have the address '{}'", duplicate->address),
                     "import the unedited output of 'terraform show -json'");
   }
   const Resource* previous = nullptr;

@@ -26,7 +26,7 @@ struct Reading {
   }
 
   /// Adds `address` to the names that replace the "{}" in `message`.
-  void warn(const std::string& message, const std::string& address, const std::string& hint = {}) {
+  void warn(const Message& message, const std::string& address, const Message& hint = {}) {
     warnings.add({}, message, address, hint);
   }
   /// Warns if the configuration sets the attribute to a value that is known only after the apply.

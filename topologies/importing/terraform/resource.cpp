@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include <fmt/format.h>
-
 #include "topologies/importing/terraform/address.hpp"
 
 namespace nines::terraform {
@@ -102,14 +100,14 @@ std::optional<int> Resource::number(std::string_view path, int min, int max) con
   if (amount >= min && amount <= max && amount == std::floor(amount))
     return static_cast<int>(amount);
   throw PlanError(
-      fmt::format("'{}' of '{}' must be a whole number from {} to {}", path, address, min, max));
+      Message("'{}' of '{}' must be a whole number from {} to {}", path, address, min, max));
 }
 
 std::optional<bool> Resource::flag(std::string_view path) const {
   const std::vector<const Json*> found = values_at(*values, path);
   if (found.empty()) return std::nullopt;
   if (const std::optional<bool> value = flag_of(*found.front())) return value;
-  throw PlanError(fmt::format("'{}' of '{}' must be true or false", path, address));
+  throw PlanError(Message("'{}' of '{}' must be true or false", path, address));
 }
 
 }  // namespace nines::terraform

@@ -13,16 +13,12 @@
 #include <vector>
 
 #include "engine/base/json.hpp"
+#include "engine/base/message.hpp"
 
 namespace nines::terraform {
 
 /// Why a file cannot be imported.
-struct PlanError : std::runtime_error {
-  explicit PlanError(const std::string& message, std::string remedy = {})
-      : std::runtime_error(message), hint(std::move(remedy)) {}
-
-  std::string hint;
-};
+using PlanError = Error<std::runtime_error>;
 
 /// Returns a null value that lasts as long as the program.
 const Json& null_json();

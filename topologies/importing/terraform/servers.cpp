@@ -4,8 +4,6 @@
 #include <optional>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "engine/base/json_error.hpp"
 #include "engine/base/lists.hpp"
 #include "topologies/importing/terraform/reading.hpp"
@@ -41,7 +39,7 @@ class ServerReader {
     long total = 0;
     for (const ServerSet& set : sets()) total += set.count;
     if (total > kMaxServers)
-      throw PlanError(fmt::format("there are {} servers; the limit is {}", total, kMaxServers));
+      throw PlanError(Message("there are {} servers; the limit is {}", total, kMaxServers));
   }
 
  private:
@@ -322,7 +320,7 @@ class ServerReader {
 
 void Reading::warn_if_unknown(const Resource& resource, const std::string& path) {
   if (!resource.is_unknown(path) || !references.is_configured(resource, path)) return;
-  warn(fmt::format("'{}' of {{}} is known only after the apply, so a default is used", path),
+  warn(Message("'{}' of {{}} is known only after the apply, so a default is used", path),
        resource.address, "import the state after the apply");
 }
 

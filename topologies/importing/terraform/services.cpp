@@ -4,8 +4,6 @@
 #include <optional>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "topologies/importing/terraform/reading.hpp"
 #include "topologies/importing/terraform/security_groups.hpp"
@@ -88,7 +86,7 @@ class ServiceFinder {
   void count_dependencies(std::size_t count) {
     dependency_count_ += count;
     if (dependency_count_ > kMaxDependencies) {
-      throw PlanError(fmt::format("there are more than {} dependencies", kMaxDependencies),
+      throw PlanError(Message("there are more than {} dependencies", kMaxDependencies),
                       "choose the entries with --entry");
     }
   }
@@ -208,7 +206,7 @@ class ServiceFinder {
     // An entry that the plan creates must not prevent the comparison of the others.
     if (is_found || choices.empty() || reading_.side == PlanSide::before) return;
     throw PlanError(
-        fmt::format("--entry '{}' is not a load balancer, server or database of the plan", name),
+        Message("--entry '{}' is not a load balancer, server or database of the plan", name),
         suggestion_for(name, choices));
   }
 

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <set>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
 #include "topologies/importing/terraform/changes.hpp"
 #include "topologies/importing/terraform/description.hpp"
@@ -42,15 +40,15 @@ void read_resources(Reading& reading) {
   }
   if (!clouds.empty()) {
     throw PlanError(
-        fmt::format("resources of {} are not supported; nines imports only AWS from Terraform",
-                    join(clouds, ", ")),
+        Message("resources of {} are not supported; nines imports only AWS from Terraform",
+                join(clouds, ", ")),
         "write the topology by hand; 'nines list' shows examples");
   }
   throw PlanError(
       "there is nothing to simulate: no running EC2 instance, Auto Scaling group, ECS service, RDS "
       "instance or Aurora cluster",
       types.empty() ? "import the plan or state of the root module that has the servers"
-                    : fmt::format("not supported: {}", join(first_n(types, 5), ", ")));
+                    : Message("not supported: {}", join(first_n(types, 5), ", ")));
 }
 
 /// Warns of outages that the apply itself causes. The topology describes only the time after it.
@@ -162,9 +160,8 @@ void import_document(const Json& document, const ImportOptions& options, ImportR
   reading.warnings.report_to(warnings);
   for (const Diagnostic& warning : warnings.sorted()) add_diagnostic(result, warning);
 
-  BilingualText format = bilingual("Terraform state", "Terraform 상태");
-  if (is_plan(document) && &reading == &after)
-    format = bilingual("Terraform plan", "Terraform 플랜");
+  Message format = Message("Terraform state");
+  if (is_plan(document) && &reading == &after) format = Message("Terraform plan");
   result.summary = summarise(reading, format);
   result.settings = list_settings(reading);
   result.removed_dependencies = reading.removed_dependencies;
@@ -192,7 +189,7 @@ ImportResult import_terraform(std::vector<SourceText> files, const ImportOptions
     }
     terraform::import_document(terraform::parse_document(result.sources.front()), options, result);
   } catch (const terraform::PlanError& error) {
-    terraform::add_diagnostic(result, {.span = {}, .message = error.what(), .hint = error.hint});
+    terraform::add_diagnostic(result, {.span = {}, .message = error.message, .hint = error.hint});
   }
   return result;
 }

@@ -49,7 +49,7 @@ std::vector<DisruptionBudget> read_budgets(const Objects& objects, const Network
                             read_count_or_percentage(spec["maxUnavailable"])};
     if (spec["minAvailable"] && spec["maxUnavailable"]) {
       messages.error(budget.origin,
-                     fmt::format("'{}' has both minAvailable and maxUnavailable", budget.name),
+                     Message("'{}' has both minAvailable and maxUnavailable", budget.name),
                      "Kubernetes accepts only one of them");
     }
     // PodDisruptionBudgetSpec: an empty selector matches all pods in policy/v1, none in v1beta1.
@@ -59,8 +59,7 @@ std::vector<DisruptionBudget> read_budgets(const Objects& objects, const Network
       budget.workloads = pods.select(object->namespace_name, selector);
     if (budget.workloads.empty()) {
       messages.not_read(budget.name,
-                        bilingual("PodDisruptionBudget that selects no pod in the files",
-                                  "파일 안의 파드를 선택하지 않는 PodDisruptionBudget"));
+                        Message("PodDisruptionBudget that selects no pod in the files"));
     } else {
       budgets.push_back(std::move(budget));
     }
@@ -90,16 +89,16 @@ Node read_node(const Object& object, Messages& messages) {
 
 void report_no_workload(const Objects& objects, Messages& messages) {
   const Names& kinds = objects.unknown_kinds();
-  std::string hint = "add the files with the Deployments or StatefulSets";
+  Message hint = "add the files with the Deployments or StatefulSets";
   if (kinds.contains("Kustomization")) {
     hint = "run `kubectl kustomize`, and give its output to nines";
   } else if (!objects.with_role(Role::controller).empty()) {
     hint = "a workload needs a pod template and at least one replica";
   } else if (!kinds.empty()) {
-    hint = fmt::format(
+    hint = Message(
         "nines does not read {}; give it the output of `kubectl get "
         "deploy,sts,svc,pdb,hpa,pods -o json`",
-        list_names(kinds).english);
+        list_names(kinds).english());
   }
   messages.general_error("the files have no workload that runs pods", hint);
 }

@@ -75,8 +75,7 @@ class ControllerReader {
           objects_.find(Role::volume_claim, controller.workload.namespace_name, name) != nullptr)
         continue;
       messages_.not_read(name,
-                         bilingual("volume claim, not in the files; taken as a disk in one zone",
-                                   "파일에 없는 볼륨 클레임, 존 하나의 디스크로 가정"));
+                         Message("volume claim, not in the files; taken as a disk in one zone"));
     }
   }
 
@@ -96,8 +95,7 @@ class ControllerReader {
         const auto source = listed.find(
             {id.namespace_name, reference["name"].name(), reference["kind"].text("Deployment")});
         if (source == listed.end() || source->second->spec()["workloadRef"]) {
-          messages_.not_read(id.name, bilingual("its workloadRef is not in the files",
-                                                "workloadRef의 대상이 파일에 없음"));
+          messages_.not_read(id.name, Message("its workloadRef is not in the files"));
           continue;
         }
         pod_template = source->second->spec()["template"];
@@ -164,7 +162,7 @@ class ControllerReader {
       if (!controllers_.contains(id)) {
         Workload& workload = add(id, pod->root.origin(), pod->root).workload;
         if (workload.containers.empty())
-          messages_.error(workload.origin, fmt::format("Pod '{}' has no 'containers'", pod->name));
+          messages_.error(workload.origin, Message("Pod '{}' has no 'containers'", pod->name));
         // The scheduler wrote this pod's `nodeName`, and the other pods have theirs.
         if (owner) forget_node_of_pod(workload);
       }
@@ -195,8 +193,7 @@ class ControllerReader {
     if (kind == "deployment") kind = "Deployment";  // as in the examples for KEDA on Azure
     const auto found = controllers_.find({autoscaler.namespace_name, name, kind});
     if (found == controllers_.end()) {
-      return messages_.not_read(autoscaler.name, bilingual("autoscaler of nothing in the files",
-                                                           "대상이 파일에 없는 오토스케일러"));
+      return messages_.not_read(autoscaler.name, Message("autoscaler of nothing in the files"));
     }
     Workload& workload = found->second.workload;
     const bool is_keda = autoscaler.kind == "ScaledObject";

@@ -34,18 +34,18 @@ std::vector<bool> reached_from(const std::vector<Entry>& entries, const Network&
   return is_reached;
 }
 
-BilingualText describe_sign(Sign sign) {
+Message describe_sign(Sign sign) {
   switch (sign) {
     case Sign::other_namespace:
-      return bilingual("an address in another namespace", "다른 네임스페이스의 주소");
+      return Message("an address in another namespace");
     case Sign::init_container:
-      return bilingual("an init container", "초기화 컨테이너");
+      return Message("an init container");
     case Sign::shared_config_map:
-      return bilingual("a shared ConfigMap", "공유 ConfigMap");
+      return Message("a shared ConfigMap");
     case Sign::mounted_config_map:
-      return bilingual("a mounted ConfigMap", "마운트된 ConfigMap");
+      return Message("a mounted ConfigMap");
     case Sign::network_policy:
-      return bilingual("a NetworkPolicy", "NetworkPolicy");
+      return Message("a NetworkPolicy");
     case Sign::address:
       break;
   }
@@ -69,9 +69,9 @@ class DependencyChooser {
         // Leaving it out would make scaling to zero look like an improvement.
         messages_.error(
             call.origin,
-            fmt::format("'{}' calls '{}', which has 0 replicas, so every request fails",
-                        network_.workload(caller).name, target.service.name),
-            fmt::format("if requests do not need it, add --without {}", target.service.name));
+            Message("'{}' calls '{}', which has 0 replicas, so every request fails",
+                    network_.workload(caller).name, target.service.name),
+            Message("if requests do not need it, add --without {}", target.service.name));
       }
     }
     for (const auto& [workloads, equal_calls] : by_target) add_dependency(caller, equal_calls);
@@ -80,8 +80,7 @@ class DependencyChooser {
   void list_unread(std::size_t caller, const Calls& calls, const Names& own_hosts) {
     const std::string& name = network_.workload(caller).name;
     if (network_.controllers()[caller].spec["strategy"]["type"].text() == "Recreate") {
-      messages_.not_read(name, bilingual("strategy Recreate: each release is an outage",
-                                         "Recreate 전략: 배포할 때마다 중단됨"));
+      messages_.not_read(name, Message("strategy Recreate: each release is an outage"));
     }
     for (const std::string& host : calls.unknown_hosts) {
       const bool is_own_pod = network_.workload(caller).kind == "StatefulSet" &&
@@ -91,16 +90,14 @@ class DependencyChooser {
     }
     for (const std::string& place : calls.unreadable_places) {
       messages_.not_read(fmt::format("{}: {}", name, place),
-                         bilingual("an address of no known Service", "알 수 없는 서비스의 주소"));
+                         Message("an address of no known Service"));
     }
     for (const std::string& config_map : calls.missing_config_maps) {
-      messages_.not_read(config_map,
-                         bilingual("ConfigMap, not in the files", "파일에 없는 ConfigMap"));
+      messages_.not_read(config_map, Message("ConfigMap, not in the files"));
     }
     if (calls.has_secret_addresses) secret_users_.insert(name);
     for (const std::string& login : calls.login_services) {
-      messages_.not_read(login, bilingual("only a NetworkPolicy names it, and it serves logins",
-                                          "NetworkPolicy에만 나오는 로그인 서비스"));
+      messages_.not_read(login, Message("only a NetworkPolicy names it, and it serves logins"));
     }
   }
 
@@ -110,17 +107,15 @@ class DependencyChooser {
       workloads.insert(controller.workload.name);
     for (const auto& [host, callers] : callers_of_unknown_) {
       if (workloads.contains(host)) {
-        messages_.not_read(host, bilingual("named by {}, but its Service is not in the files",
-                                           "Service가 파일에 없음, 참조: {}", list_names(callers)));
+        messages_.not_read(
+            host, Message("named by {}, but its Service is not in the files", list_names(callers)));
         continue;
       }
-      messages_.not_read(host, bilingual("named by {}, not in the files", "파일에 없음, 참조: {}",
-                                         list_names(callers)));
+      messages_.not_read(host, Message("named by {}, not in the files", list_names(callers)));
     }
     if (!secret_users_.empty()) {
-      const BilingualText users = list_names(secret_users_);
-      messages_.not_read("Secrets", bilingual("never opened; may hold addresses for {}",
-                                              "열지 않음, 주소가 들어 있을 수 있는 곳: {}", users));
+      const Message users = list_names(secret_users_);
+      messages_.not_read("Secrets", Message("never opened; may hold addresses for {}", users));
     }
     if (!dependencies_.empty()) state_assumptions();
     return std::move(dependencies_);
@@ -151,18 +146,14 @@ class DependencyChooser {
 
   void state_assumptions() {
     messages_.assume(
-        bilingual("Every request needs every dependency: --without NAME for one that is optional",
-                  "모든 요청에 모든 의존 대상이 필요하다고 가정합니다. 없어도 되는 것은 --without "
-                  "NAME으로 빼세요"));
+        Message("Every request needs every dependency: --without NAME for one that is optional"));
     if (!monitoring_.empty()) {
-      messages_.assume(bilingual("That includes monitoring, which is usually optional: {}",
-                                 "보통은 없어도 되는 모니터링도 포함됩니다: {}",
-                                 list_names(monitoring_)));
+      messages_.assume(Message("That includes monitoring, which is usually optional: {}",
+                               list_names(monitoring_)));
     }
     for (const auto& [sign, targets] : uncertain_) {
-      messages_.assume(bilingual("Uncertain, as only {} shows them: calls to {}",
-                                 "불확실한 호출(근거: {})의 대상: {}", describe_sign(sign),
-                                 list_names(targets)));
+      messages_.assume(Message("Uncertain, as only {} shows them: calls to {}", describe_sign(sign),
+                               list_names(targets)));
     }
   }
 
@@ -193,22 +184,16 @@ void report_missing_calls(const Network& network, const std::vector<Calls>& call
     }
   }
   if (!has_dependency && uncalled.empty()) {
-    messages.assume(bilingual(
-        "No dependency was found: the answer is too good if requests need another service",
-        "의존 관계를 찾지 못했습니다. 요청에 다른 서비스가 필요하다면 결과가 실제보다 좋게 "
-        "나옵니다"));
+    messages.assume(Message(
+        "No dependency was found: the answer is too good if requests need another service"));
   } else if (!has_dependency) {
-    messages.assume(bilingual(
+    messages.assume(Message(
         "No dependency was found, so the answer is too good: it leaves out {}. Add each that is "
         "needed to its caller's env, as SERVICE:PORT",
-        "의존 관계를 찾지 못해 결과가 실제보다 좋게 나옵니다. 제외한 것: {}. 필요한 것은 호출하는 "
-        "쪽의 env에 SERVICE:PORT 형식으로 적으세요",
         list_names(uncalled)));
   } else if (!uncalled.empty()) {
     messages.assume(
-        bilingual("No request needs {}: otherwise the answer is too good",
-                  "요청에 필요 없다고 가정한 것: {}. 필요하다면 결과가 실제보다 좋게 나옵니다",
-                  list_names(uncalled)));
+        Message("No request needs {}: otherwise the answer is too good", list_names(uncalled)));
   }
 }
 

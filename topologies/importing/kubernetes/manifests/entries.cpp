@@ -128,9 +128,9 @@ class EntryFinder {
       }
     }
     if (entries_.empty() && stopped_entry_ != nullptr) {
-      messages_.error(stopped_entry_->origin,
-                      fmt::format("the entry '{}' has 0 replicas, so every request fails",
-                                  stopped_entry_->name));
+      messages_.error(
+          stopped_entry_->origin,
+          Message("the entry '{}' has 0 replicas, so every request fails", stopped_entry_->name));
     }
   }
 
@@ -159,21 +159,18 @@ class EntryFinder {
       add_with_its_versions(i);
     }
     messages_.assume(
-        bilingual("No entry was found, so requests enter at what nothing calls ({}): choose with "
-                  "--entry NAME",
-                  "진입점을 찾지 못해, 호출받지 않는 곳({})으로 요청이 들어온다고 가정합니다. "
-                  "--entry NAME으로 지정하세요",
-                  list_names(names_)));
+        Message("No entry was found, so requests enter at what nothing calls ({}): choose with "
+                "--entry NAME",
+                list_names(names_)));
   }
 
   std::vector<Entry> finish() {
     for (const Object* route : routes_) {
       if (takes_outside_requests(*route)) continue;
-      messages_.not_read(route->name, bilingual("{} inside a mesh", "메시 내부의 {}", route->kind));
+      messages_.not_read(route->name, Message("{} inside a mesh", route->kind));
     }
     if (has_unknown_proxy_) {
-      messages_.assume(bilingual("The ingress controller or gateway never fails",
-                                 "인그레스 컨트롤러나 게이트웨이는 고장 나지 않는다고 가정합니다"));
+      messages_.assume(Message("The ingress controller or gateway never fails"));
     }
     std::ranges::sort(entries_, {}, &Entry::name);
     return std::move(entries_);
@@ -242,8 +239,7 @@ class EntryFinder {
       if (const auto target = network_.resolve(fold_text(host), route.namespace_name)) {
         has_backend |= add_service(target->service, proxy);
       } else {
-        messages_.not_read(
-            host, bilingual("backend of a route, not in the files", "파일에 없는 라우트 백엔드"));
+        messages_.not_read(host, Message("backend of a route, not in the files"));
       }
     }
     if (has_backend && !proxy) has_unknown_proxy_ = true;
@@ -273,7 +269,7 @@ class EntryFinder {
       if (route->name != word) known.insert(route->name);
     }
     messages_.general_error(
-        fmt::format("--entry {}: no Service, Ingress or workload of this name has pods", word),
+        Message("--entry {}: no Service, Ingress or workload of this name has pods", word),
         suggestion_for(word, {known.begin(), known.end()}));
   }
 

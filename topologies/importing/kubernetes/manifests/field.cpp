@@ -39,9 +39,9 @@ std::optional<int> parse_digits(std::string_view text) {
   return std::stoi(std::string(text));
 }
 
-void Field::reject(const std::string& expected) const {
+void Field::reject(const Message& expected) const {
   if (has_text(value_->text, "{{")) return messages_->template_error(origin_);
-  messages_->error(origin_, fmt::format("'{}' is not {}", key_, expected),
+  messages_->error(origin_, Message("'{}' is not {}", key_, expected),
                    value_->text.starts_with('$')
                        ? "fill in the variables first, for example with `envsubst`"
                        : "");
@@ -116,7 +116,7 @@ std::optional<int> Field::integer(int min, int max) const {
   if (parsed.ec == std::errc{} && parsed.ptr == end && number >= min && number <= max &&
       number == std::floor(number))
     return static_cast<int>(number);
-  reject(fmt::format("a whole number from {} to {}", min, max));
+  reject(Message("a whole number from {} to {}", min, max));
   return std::nullopt;
 }
 

@@ -48,7 +48,7 @@ class Field {
   /// Compares the values, whatever the order of their keys.
   bool has_same_value(const Field& other) const;
   /// Reports "'key' is not `expected`".
-  void reject(const std::string& expected) const;
+  void reject(const Message& expected) const;
 
  private:
   bool expect(YamlValue::Kind kind, const char* expected) const;

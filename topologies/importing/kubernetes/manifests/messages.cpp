@@ -6,21 +6,21 @@
 
 namespace nines::kubernetes::manifests {
 
-BilingualText list_names(const Names& names) {
+Message list_names(const Names& names) {
   constexpr std::size_t kMaxListed = 5;
   return short_name_list({names.begin(), names.end()}, kMaxListed);
 }
 
-void Messages::error(const Origin& origin, std::string message, std::string hint) {
+void Messages::error(const Origin& origin, Message message, Message hint) {
   constexpr std::size_t kMaxErrors = 20;
   if (errors_.size() >= kMaxErrors ||
-      !errors_.emplace(origin.file, origin.span.begin, message).second)
+      !errors_.emplace(origin.file, origin.span.begin, message.english()).second)
     return;
   result_.diagnostics.push_back({{origin.span, std::move(message), std::move(hint)}, origin.file});
 }
 
-void Messages::general_error(std::string message, std::string hint) {
-  errors_.emplace(0, 0, message);
+void Messages::general_error(Message message, Message hint) {
+  errors_.emplace(0, 0, message.english());
   result_.diagnostics.push_back({{{}, std::move(message), std::move(hint)}, 0, false});
 }
 
@@ -30,20 +30,19 @@ void Messages::template_error(const Origin& origin) {
         "run `helm template` on the chart, and give its output to nines");
 }
 
-void Messages::warn(const Origin& origin, const std::string& message, const std::string& name,
-                    const std::string& hint) {
-  Warning& warning = warnings_.try_emplace(message, Warning{origin}).first->second;
+void Messages::warn(const Origin& origin, const Message& message, const std::string& name,
+                    const Message& hint) {
+  Warning& warning = warnings_.try_emplace(message.english(), Warning{origin}).first->second;
   warning.names.add(warning.origin.span, message, name, hint);
 }
 
-void Messages::not_read(const std::string& name, const BilingualText& reason) {
-  unread_.try_emplace(reason.english, UnreadNames{reason}).first->second.names.insert(name);
+void Messages::not_read(const std::string& name, const Message& reason) {
+  unread_.try_emplace(reason.english(), UnreadNames{reason}).first->second.names.insert(name);
 }
 
 void Messages::service_without_pods(const std::string& name) {
   services_without_pods_.insert(name);
-  not_read(name, bilingual("Service that selects no pod in the files",
-                           "파일 안의 파드를 선택하지 않는 Service"));
+  not_read(name, Message("Service that selects no pod in the files"));
 }
 
 void Messages::finish() {
@@ -56,8 +55,7 @@ void Messages::finish() {
     result_.diagnostics.push_back({formatted.sorted().front(), warning.origin.file});
   }
   for (const auto& [english, unread] : unread_) {
-    result_.summary.not_read.push_back(
-        bilingual("{} ({})", "{} ({})", list_names(unread.names), unread.reason));
+    result_.summary.not_read.push_back(Message("{} ({})", list_names(unread.names), unread.reason));
   }
 }
 

@@ -14,25 +14,25 @@ namespace nines::kubernetes::manifests {
 using Names = std::set<std::string>;
 
 /// Formats names as "a, b" or "a, b, c and 15 more".
-BilingualText list_names(const Names& names);
+Message list_names(const Names& names);
 
 class Messages {
  public:
   explicit Messages(ImportResult& result) : result_(result) {}
 
   /// Repeated errors, and those after the first twenty, are dropped.
-  void error(const Origin& origin, std::string message, std::string hint = {});
+  void error(const Origin& origin, Message message, Message hint = {});
   /// Reports an error that concerns no single line.
-  void general_error(std::string message, std::string hint);
+  void general_error(Message message, Message hint);
   void template_error(const Origin& origin);
   bool has_errors() const { return !errors_.empty(); }
 
   /// Adds `name` to the warning `message`, in which "{}" becomes the list of names.
-  void warn(const Origin& origin, const std::string& message, const std::string& name,
-            const std::string& hint = {});
-  void assume(BilingualText line) { result_.summary.assumed.push_back(std::move(line)); }
+  void warn(const Origin& origin, const Message& message, const std::string& name,
+            const Message& hint = {});
+  void assume(Message line) { result_.summary.assumed.push_back(std::move(line)); }
   /// Adds `name` to the item "names (reason)" of what was not read.
-  void not_read(const std::string& name, const BilingualText& reason);
+  void not_read(const std::string& name, const Message& reason);
   /// Notes that requests need a Service whose selector matches no pod.
   void service_without_pods(const std::string& name);
 
@@ -45,7 +45,7 @@ class Messages {
     GroupedWarnings names = {};
   };
   struct UnreadNames {
-    BilingualText reason = {};
+    Message reason = {};
     Names names = {};
   };
 

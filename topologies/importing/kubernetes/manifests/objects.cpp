@@ -192,7 +192,7 @@ void Objects::add(const Field& root, const std::string& list_kind,
     const std::string name = metadata["name"].text();
     unknown_kinds_.insert(kind);
     return messages_.not_read(!name.empty() && is_printable_name(name) ? name : kind,
-                              bilingual("kind {}", "{} 리소스", kind));
+                              Message("kind {}", kind));
   }
   const std::string name = metadata[metadata["name"] ? "name" : "generateName"].name();
   if (name.empty())
@@ -224,8 +224,7 @@ void Objects::fill_in_namespaces() {
   if (!counts.empty() && !counts.contains(chosen))
     chosen = std::ranges::max_element(counts, {}, [](const auto& c) { return c.second; })->first;
   if (!unplaced.empty() && counts.size() > 1) {
-    messages_.assume(bilingual("Objects without a namespace are in {}",
-                               "네임스페이스가 없는 오브젝트의 네임스페이스: {}", chosen));
+    messages_.assume(Message("Objects without a namespace are in {}", chosen));
   }
   for (Object& object : objects_) {
     if (!object.has_own_namespace && !is_cluster_scoped(object.role))
@@ -257,7 +256,7 @@ void Objects::drop_duplicates() {
   for (const Object& object : objects_) {
     if (const char* field = missing_field(object)) {
       messages_.error(object.root.origin(),
-                      fmt::format("{} '{}' has no '{}'", object.kind, object.name, field),
+                      Message("{} '{}' has no '{}'", object.kind, object.name, field),
                       kIncompleteHint);
     }
   }

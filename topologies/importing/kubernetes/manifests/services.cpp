@@ -165,7 +165,7 @@ void Network::drop_idle_controllers(const ImportOptions& options, Messages& mess
     const Workload& candidate = workload(i);
     const auto names_it = [&](const std::string& word) { return is_named(candidate, word); };
     if (candidate.replicas == 0) {
-      messages.not_read(candidate.name, bilingual("0 replicas", "복제본 0개"));
+      messages.not_read(candidate.name, Message("0 replicas"));
     } else if (candidate.kind != "DaemonSet" || is_selected[i] || has_only_daemons ||
                std::ranges::any_of(options.entries, names_it)) {
       new_index[i] = kept.size();
@@ -255,7 +255,7 @@ void Network::report_on_pods_of(std::size_t service, Messages& messages) const {
   }
   if (details.ignored_setting != nullptr && details.only_pod.empty()) {
     messages.warn(details.service.origin,
-                  fmt::format("'{}' of {{}} is ignored", details.ignored_setting), name,
+                  Message("'{}' of {{}} is ignored", details.ignored_setting), name,
                   "the answer is too good: nines sends requests to any pod that is ready");
   }
   if (!details.service.workloads.empty()) return;
@@ -263,9 +263,9 @@ void Network::report_on_pods_of(std::size_t service, Messages& messages) const {
     messages.warn(details.service.origin, "all requests to {} fail, as it has 0 replicas; left out",
                   name);
   } else if (details.service.type == "ExternalName") {
-    messages.not_read(name, bilingual("ExternalName, outside the files", "파일 밖의 ExternalName"));
+    messages.not_read(name, Message("ExternalName, outside the files"));
   } else if (!details.has_selector) {
-    messages.not_read(name, bilingual("Service without a selector", "셀렉터가 없는 Service"));
+    messages.not_read(name, Message("Service without a selector"));
   } else {
     messages.service_without_pods(name);
     if (details.has_namesake) {
