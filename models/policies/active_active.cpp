@@ -358,7 +358,7 @@ void check_detection_by_request_errors(const GroupValidator& validator, Detectio
     validator.report(setting,
                      "'detection: passive' probes a member with a real request, so a failed "
                      "request must be retried on another member",
-                     "write redispatch: each");
+                     write_hint("redispatch: each"));
   }
 }
 
@@ -396,14 +396,14 @@ void check_balancing(const GroupValidator& validator) {
   const GroupSpec& s = validator.spec();
   const Message reason = Message("'balance' is {}", s.balance ? s.balance.text : "");
   if (!s.balance.is(BalanceMethod::weighted)) {
-    validator.report_no_effect(s.weights, reason, "write balance: weighted");
+    validator.report_no_effect(s.weights, reason, write_hint("balance: weighted"));
   } else if (!s.weights.has_value_or_is_invalid()) {
     validator.report(s.balance, "'balance: weighted' needs 'weights'",
                      number_list_hint("weights", validator.group().members.size(), 3, 1));
   }
   validator.check_one_number_per_member(s.weights);
   if (!s.balance.is(BalanceMethod::source_hash) && !s.balance.is(BalanceMethod::sticky))
-    validator.report_no_effect(s.skew, reason, "write balance: source_hash");
+    validator.report_no_effect(s.skew, reason, write_hint("balance: source_hash"));
 }
 
 void check_fail_open_threshold(const GroupValidator& validator) {
@@ -417,7 +417,7 @@ void check_fail_open_threshold(const GroupValidator& validator) {
       Message("'fail_open_below' is {}, but the group has only {}", threshold.value,
               regular < members ? counted(regular, "{} non-backup member", "{} non-backup members")
                                 : counted(regular, "{} member", "{} members")),
-      "write fail_open_below: 50 %");
+      write_hint("fail_open_below: 50 %"));
 }
 
 void check_deep_health_check(const GroupValidator& validator, DetectionMethod method) {
@@ -425,12 +425,12 @@ void check_deep_health_check(const GroupValidator& validator, DetectionMethod me
   const GroupFacts& group = validator.group();
   if (method == DetectionMethod::perfect || method == DetectionMethod::passive) {
     validator.report_no_effect(s.check_depends_on, "the members get no health checks",
-                               "write detection: health_check");
+                               write_hint("detection: health_check"));
   } else if (method == DetectionMethod::health_check &&
              s.detection->health_check->layer.value_or(7) < 7) {
     validator.report(s.detection->health_check->layer.value_span,
                      "'check_depends_on' has no effect: the health check only opens a connection",
-                     "write layer: 7");
+                     write_hint("layer: 7"));
   }
   for (const LocatedName& name : s.check_depends_on) {
     if (name.name == group.name || std::ranges::count(group.parent_groups, name.name) > 0) {
@@ -463,7 +463,7 @@ void check_active_active(const GroupValidator& validator) {
   if (s.backup_members) check_backup_members(validator);
   if (s.redispatch.is(Redispatch::to_backup) && !s.backup_members.has_value_or_is_invalid()) {
     validator.report(s.redispatch, "'redispatch: to_backup' needs a 'backup' member",
-                     "write redispatch: each");
+                     write_hint("redispatch: each"));
   }
   if (s.fail_open_below) check_fail_open_threshold(validator);
   if (s.check_depends_on) check_deep_health_check(validator, method);
@@ -476,7 +476,7 @@ void check_active_active(const GroupValidator& validator) {
                                  "detection is perfect, so no request is sent to a failed member");
     } else if (retries_unused && &key != &s.redispatch) {
       validator.report_no_effect(key, "requests are never retried on another member",
-                                 "write redispatch: last");
+                                 write_hint("redispatch: last"));
     }
     // Detection by failed requests does use the loop's other keys: they set a request's duration.
     if (detects_by_failed_requests(s)) break;

@@ -44,11 +44,12 @@ void GroupValidator::check_failover() const {
     report(s.automatic,
            "'automatic' is below 100 %; expected 'manual_failover', the time an operator needs to "
            "fail over",
-           "write manual_failover: lognormal(median=20min p95=1h)");
+           write_hint("manual_failover: lognormal(median=20min p95=1h)"));
   }
   if (always_automatic && !has_rule_that_calls_an_operator(group_)) {
     report_no_effect(s.manual_failover, "every failover is automatic",
-                     "write automatic: 0 %; this is the share of failovers that need no operator");
+                     Message("write {}; this is the share of failovers that need no operator",
+                             "automatic: 0 %"));
   }
 }
 
@@ -62,7 +63,7 @@ void GroupValidator::check_health_check(const HealthCheckSpec& health_check) con
   }
   if (!health_check.observed_errors) {
     report_no_effect(health_check.observed_layer, "'observed_errors' is not set",
-                     "write observed_errors: 10");
+                     write_hint("observed_errors: 10"));
   }
   const double interval_s = health_check.interval_s.value_or(2.0);
   for (const auto* timeout_s : {&health_check.timeout_s, &health_check.connect_timeout_s}) {
@@ -82,7 +83,7 @@ void GroupValidator::check_health_check(const HealthCheckSpec& health_check) con
                                             : health_check.span,
            Message("'{}' is a {}; it cannot answer a layer 7 health check", member.name,
                    Message(member.kind->schema.name)),
-           is_shorthand ? "write {health_check: {layer: 4}}" : "write layer: 4");
+           is_shorthand ? write_hint("{health_check: {layer: 4}}") : write_hint("layer: 4"));
     break;
   }
 }
@@ -96,7 +97,7 @@ Message vrrp_priorities_hint(std::size_t members) {
   for (std::size_t m = 0; m < members; ++m) {
     numbers += fmt::format("{}{}", m == 0 ? "" : ", ", 150 - std::min<std::size_t>(149, m * step));
   }
-  return Message("write priorities: [{}]", numbers);
+  return write_hint("priorities: [{}]", numbers);
 }
 
 }  // namespace
@@ -106,7 +107,7 @@ void GroupValidator::check_vrrp(const VrrpSpec& vrrp) const {
   if (s.active && *s.active != 1) {
     report(s.active.value_span,
            Message("'active' is {}, but a VRRP address has only one master", *s.active),
-           "write active: 1; use a separate group for each address");
+           Message("write {}; use a separate group for each address", "active: 1"));
   }
   const int version = vrrp.version.value_or(2);
   if (version != 2 && version != 3) {
@@ -123,12 +124,12 @@ void GroupValidator::check_vrrp(const VrrpSpec& vrrp) const {
       report(vrrp.priorities.value_span,
              "'priorities' must be in descending order, since the first member is the master; "
              "reorder 'members' to match",
-             Message("write priorities: [{}]", fmt::to_string(fmt::join(descending, ", "))));
+             write_hint("priorities: [{}]", fmt::to_string(fmt::join(descending, ", "))));
     }
   }
   if (vrrp.preempt.is(false)) {
     for (const SpecKey& key : SpecKeys{vrrp.preempt_delay_s, vrrp.nopreempt})
-      report_no_effect(key, "'preempt' is false", "write preempt: true");
+      report_no_effect(key, "'preempt' is false", write_hint("preempt: true"));
   }
   for (const LocatedName& name : vrrp.nopreempt) {
     if (!group_.has_member(name.name))

@@ -43,13 +43,13 @@ void check_failback(const GroupValidator& validator, bool is_vrrp) {
     }
   } else if (failback == FailbackMode::none) {
     for (const SpecKey& key : SpecKeys{s.failback_after, s.failback_takes}) {
-      validator.report_no_effect(key, "'failback' is none", "write failback: automatic");
+      validator.report_no_effect(key, "'failback' is none", write_hint("failback: automatic"));
     }
   } else if (failback == FailbackMode::manual && !s.failback_after.has_value_or_is_invalid()) {
     validator.report(
         s.failback,
         "'failback: manual' needs 'failback_after', the time until an operator fails back",
-        "write failback_after: 4h");
+        write_hint("failback_after: 4h"));
   }
 }
 
@@ -426,7 +426,7 @@ void check_active_role_keys(const GroupValidator& validator) {
     for (const SpecKey& key : SpecKeys{s.goes_on, s.resets}) {
       validator.report_no_effect(
           key, "'quorum' is not enabled, so no member ever steps down for lack of votes",
-          "write quorum: true");
+          write_hint("quorum: true"));
     }
   }
   validator.check_witness();

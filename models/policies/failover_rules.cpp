@@ -156,7 +156,7 @@ void check_failover_rules(const GroupValidator& validator) {
       validator.report(s.failover_to,
                        "'failover_to' has a 'manual' list; expected 'manual_failover', the time "
                        "an operator needs to fail over",
-                       "write manual_failover: lognormal(median=20min p95=1h)");
+                       write_hint("manual_failover: lognormal(median=20min p95=1h)"));
     }
   }
   if (most_fencing_levels(group) < 2) {

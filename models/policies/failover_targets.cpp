@@ -50,9 +50,8 @@ void check_failover_targets(const GroupValidator& validator) {
   const FailoverTargetsSpec& lists = *s.failover_to;
   const GroupFacts& group = validator.group();
   if (!lists.manual.has_value_or_is_invalid() && !lists.never.has_value_or_is_invalid()) {
-    validator.report_no_effect(
-        s.failover_to, "it lists no members",
-        Message("write failover_to: {{never: {}}}", group.members.back().name));
+    validator.report_no_effect(s.failover_to, "it lists no members",
+                               write_hint("failover_to: {{never: {}}}", group.members.back().name));
   }
   for (const LocatedName& name : lists.never) {
     if (!is_promoted_manually(s, name.name)) continue;

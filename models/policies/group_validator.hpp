@@ -7,8 +7,8 @@
 #include <utility>
 #include <vector>
 
-#include "engine/base/message.hpp"
 #include "models/components/kind.hpp"
+#include "models/declarations/write_hint.hpp"
 #include "models/specs/component_spec.hpp"
 #include "models/specs/group_spec.hpp"
 #include "models/specs/service_spec.hpp"

@@ -21,14 +21,14 @@ Message destroys_data_hint(const GroupFacts& group) {
 Message number_list_hint(const char* key, std::size_t members, int first, int others) {
   std::string numbers = fmt::format("{}", first);
   for (std::size_t m = 1; m < members; ++m) numbers += fmt::format(", {}", others);
-  return Message("write {}: [{}]", key, numbers);
+  return write_hint("{}: [{}]", key, numbers);
 }
 
 Message vrrp_tracked_mode_hint(const GroupFacts& group) {
   for (const MemberFacts& member : group.members) {
     for (const FailureSpec& mode : member.failure_modes()) {
       if (mode.effect.is(FailureEffectKind::crash) || mode.effect.is(FailureEffectKind::hang))
-        return Message("write tracks: {}", mode.name.name);
+        return write_hint("tracks: {}", mode.name.name);
     }
   }
   return {};

@@ -58,15 +58,16 @@ void GroupValidator::check_overload() const {
   }
   const OverloadSpec& overload = *s.overload;
   if (overload.tries_again && *overload.tries_again == 0) {
-    report_no_effect(overload.budget, "requests are never retried", "write tries_again: 3");
+    report_no_effect(overload.budget, "requests are never retried", write_hint("tries_again: 3"));
   }
   if (!overload.budget) {
-    report_no_effect(overload.budget_extra_per_s, "no retry 'budget' is set", "write budget: 20 %");
+    report_no_effect(overload.budget_extra_per_s, "no retry 'budget' is set",
+                     write_hint("budget: 20 %"));
   }
   if (!overload.restarts_after) {
     report_no_effect(overload.restart,
                      "'restarts_after' is not set, so members are never restarted",
-                     "write restarts_after: 10min");
+                     write_hint("restarts_after: 10min"));
   }
 }
 
@@ -125,7 +126,7 @@ void GroupValidator::check_scaling() const {
   check_scaling_stages(scaling);
   if (!scaling.is_scheduled() && !scaling.down_members.has_value_or_is_invalid() &&
       !scaling.down_share.has_value_or_is_invalid())
-    report_no_effect(scaling.down_period_s, "scale-in has no limit", "write down_members: 1");
+    report_no_effect(scaling.down_period_s, "scale-in has no limit", write_hint("down_members: 1"));
   const auto members = static_cast<int>(group_.members.size());
   for (const MemberFacts& member : group_.members) {
     if (!member.earlier_group_with_same_policy.empty()) {
@@ -167,7 +168,7 @@ void GroupValidator::check_scaling() const {
     report(!scaling.min.is_explicit() ? setting.value_span : scaling.min.value_span,
            Message("'min_healthy' is {}, but autoscaling can reduce the group's size to {}",
                    *s.min_healthy, *scaling.min),
-           Message("write min: {}", *s.min_healthy));
+           write_hint("min: {}", *s.min_healthy));
   }
 }
 

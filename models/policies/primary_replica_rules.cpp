@@ -46,21 +46,22 @@ class ReplicationStreamValidator {
       for (const SpecKey& key : SpecKeys{replication_.stream.every, replication_.stream.ship}) {
         validator_.report_no_effect(key, "no stream is periodic",
                                     replication_.stream.every
-                                        ? "write mode: periodic"
+                                        ? write_hint("mode: periodic")
                                         : "write mode: periodic and every: 15min");
       }
     }
     if (!has_synchronous_member(group_)) {
       for (const SpecKey& key :
            SpecKeys{replication_.acknowledged_by, replication_.degrade_after_s}) {
-        validator_.report_no_effect(key, "no stream is synchronous", "write mode: synchronous");
+        validator_.report_no_effect(key, "no stream is synchronous",
+                                    write_hint("mode: synchronous"));
       }
     }
     if (any_stream_in_mode(ReplicationMode::in_sync_set)) {
       check_in_sync_set();
     } else if (!replication_.degrade_after_s) {
       validator_.report_no_effect(replication_.waits_for_hung, "'degrade_after' is not set",
-                                  "write degrade_after: 5s");
+                                  write_hint("degrade_after: 5s"));
     }
     const StreamSpec& shared = replication_.stream;
     check_bandwidth_keys(shared, *shared.mode,
@@ -107,10 +108,10 @@ class ReplicationStreamValidator {
     const SpecKey& bandwidth = s.bandwidth_bytes_per_s;
     if (bandwidth && !s.write_size_bytes.has_value_or_is_invalid() &&
         !replication_.stream.write_size_bytes)
-      validator_.report(bandwidth, "'bandwidth' needs 'write_size'", "write write_size: 2kB");
+      validator_.report(bandwidth, "'bandwidth' needs 'write_size'", write_hint("write_size: 2kB"));
     if (!bandwidth && !has_other_bandwidth) {
       validator_.report_no_effect(s.write_size_bytes, "no stream has a 'bandwidth' limit",
-                                  "write bandwidth: 1Gbit/s");
+                                  write_hint("bandwidth: 1Gbit/s"));
     }
     if (mode == ReplicationMode::periodic)
       validator_.report_no_effect(bandwidth, "the transfer time of a snapshot is set by 'ship'");
@@ -118,7 +119,7 @@ class ReplicationStreamValidator {
 
   /// Returns a hint to change the group's mode, or "" if the member's stream sets its own.
   static Message switch_to_async_hint_text(const MemberFacts& member) {
-    return has_own_mode(member) ? "" : "write replication: {mode: asynchronous}";
+    return has_own_mode(member) ? "" : write_hint("replication: {mode: asynchronous}");
   }
 
   /// With `promotion: none`, rejects synchronous streams and keys that only affect a promotion.
@@ -235,7 +236,7 @@ class ReplicationStreamValidator {
         validator_.report(s.every.value_span, "'every' must be greater than 0 and finite");
       } else if (!s.every.is_invalid()) {
         validator_.report(s.mode, "'mode: periodic' needs 'every', the interval between snapshots",
-                          "write every: 15min");
+                          write_hint("every: 15min"));
       }
       return;
     }
@@ -262,7 +263,7 @@ class ReplicationStreamValidator {
       check_in_sync_minimum(std::min(max_acks, replication_.acknowledged_by.value_or(max_acks)));
     } else if (!replication_.min_replicas) {
       validator_.report_no_effect(replication_.max_lag_s, "'min_replicas' is not set",
-                                  "write min_replicas: 1");
+                                  write_hint("min_replicas: 1"));
     } else if (*replication_.min_replicas > replicas) {
       validator_.report(
           replication_.min_replicas.value_span,
@@ -297,7 +298,7 @@ class ReplicationStreamValidator {
       validator_.report(
           mode.value_span,
           Message("'mode: {}' cannot be combined with 'mode: in_sync_set' in one group", mode.text),
-          "write in_sync_set");
+          write_hint("in_sync_set"));
       return;
     }
   }
@@ -305,7 +306,7 @@ class ReplicationStreamValidator {
   void check_log_retention() {
     if (!replication_.log_retention_s.has_value_or_is_invalid()) {
       validator_.report_no_effect(replication_.log_full, "'log_retention' is not set",
-                                  "write log_retention: 7d");
+                                  write_hint("log_retention: 7d"));
     } else if (!any_stream_in_mode(ReplicationMode::asynchronous) &&
                !has_synchronous_member(group_)) {
       validator_.report_no_effect(replication_.log_retention_s,
@@ -336,7 +337,7 @@ class ReplicationStreamValidator {
       return;
     validator_.report_no_effect(
         replication_.lossy_switchover, "no replica has a replication lag",
-        any_stream_in_mode(ReplicationMode::asynchronous) ? "write lag: 500ms" : "");
+        any_stream_in_mode(ReplicationMode::asynchronous) ? write_hint("lag: 500ms") : "");
   }
 
   /// Checks that every synchronous stream has the bandwidth for the peak write rate.
@@ -379,7 +380,7 @@ void check_promotion_none(const GroupValidator& validator) {
     validator.report(s.promotion,
                      "'promotion: none' needs 'failback' to be automatic or manual, so that "
                      "traffic returns to the primary",
-                     "write failback: automatic, as load balancers do");
+                     Message("write {}, as load balancers do", "failback: automatic"));
   }
   if (s.detects_by(DetectionMethod::heartbeat)) {
     validator.report(s.detection,
@@ -390,7 +391,7 @@ void check_promotion_none(const GroupValidator& validator) {
   }
   for (const SpecKey& key : SpecKeys{s.fencing, s.quorum, s.witness}) {
     if (!key.is_explicit()) continue;
-    validator.report_no_effect(key, "no member is promoted", "write promotion: failover");
+    validator.report_no_effect(key, "no member is promoted", write_hint("promotion: failover"));
     break;  // one error is enough
   }
 }
@@ -455,7 +456,7 @@ void check_shard_failover_voters(const GroupValidator& validator) {
     }
     for (const SpecKey& key : SpecKeys{s.quorum, s.witness}) {
       validator.report_no_effect(key, "the primaries of all shards vote instead",
-                                 "write voters: none");
+                                 write_hint("voters: none"));
     }
   }
 }
@@ -484,7 +485,7 @@ void check_primary_replica(const GroupValidator& validator) {
   check_shard_failover_voters(validator);
   if (s.reads && *s.reads != ReadTarget::any) {
     validator.report_no_effect(s.max_staleness_s, "all reads go to the primary",
-                               "write reads: any");
+                               write_hint("reads: any"));
   }
   if (!validator.group().can_lose_data()) {
     const char* const reason = "no member has a failure mode that destroys data";

@@ -229,7 +229,7 @@ void check_queue(const GroupValidator& validator) {
           Message(
               "'drains' is {:.10g}/s, but the consumer group '{}' has a capacity of only {:.10g}/s",
               drain_per_s, consumer.group, *consumer.capacity_per_s),
-          Message("write drains: {:.10g}/s", *consumer.capacity_per_s));
+          write_hint("drains: {:.10g}/s", *consumer.capacity_per_s));
     }
     if (downstream != nullptr && *downstream != *traffic.queue_consumers) {
       validator.report(traffic.location,
@@ -244,7 +244,7 @@ void check_queue(const GroupValidator& validator) {
                    Message("queue '{}' can never keep up: on average {:.10g} writes/s arrive, "
                            "but it drains only {:.10g}/s",
                            validator.group().name, arrivals_per_s, drain_per_s),
-                   Message("write drains: {:.10g}/s", std::ceil(2 * arrivals_per_s)));
+                   write_hint("drains: {:.10g}/s", std::ceil(2 * arrivals_per_s)));
 }
 
 GroupCutSetModel queue_cut_set_model(const GroupFacts& group) {

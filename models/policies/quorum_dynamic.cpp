@@ -146,7 +146,7 @@ void check_dynamic_quorum(const GroupValidator& validator) {
                      Message("'dynamic_quorum: {}' requires 'election': the time from losing "
                              "the leader until another member serves, or none if all serve",
                              s.dynamic_quorum->product.text),
-                     "write election: {delay: {takes: 12s}}");
+                     write_hint("election: {delay: {takes: 12s}}"));
   }
   for (const SpecKey& key : SpecKeys{s.witness, s.votes}) {
     if (!key || product == QuorumProduct::galera || product == QuorumProduct::windows) continue;
@@ -161,7 +161,7 @@ void check_dynamic_quorum(const GroupValidator& validator) {
         Message("'{}' may never regain a lost quorum by itself; expected 'recovery', the time "
                 "an operator needs to re-form the group",
                 group.name),
-        "write recovery: 30min");
+        write_hint("recovery: 30min"));
   }
 }
 

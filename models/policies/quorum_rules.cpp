@@ -57,14 +57,15 @@ void check_replica_placement(const GroupValidator& validator) {
   if (!s.shards.has_value_or_is_invalid()) {
     validator.report_no_effect(s.placement, "'shards' is not set");
   } else if (!s.replicas.has_value_or_is_invalid()) {
-    validator.report_no_effect(s.placement, "every member stores all keys", "write replicas: 3");
+    validator.report_no_effect(s.placement, "every member stores all keys",
+                               write_hint("replicas: 3"));
   }
   if (elects_leader(s))
     validator.report_no_effect(s.placement, "with a leader, each shard has a fixed set of members");
   if (s.votes && s.placement && *s.placement != KeyPlacementMode::neighbours) {
     validator.report(s.placement,
                      Message("'placement: {}' cannot be combined with 'votes'", s.placement.text),
-                     "write placement: neighbours");
+                     write_hint("placement: neighbours"));
   }
 }
 
@@ -207,11 +208,11 @@ void check_replica_catch_up(const GroupValidator& validator) {
   if (!replication.catch_up) {
     for (const SpecKey& key : SpecKeys{replication.hint_window_s, replication.repair}) {
       const bool is_window = &key == &replication.hint_window_s;
-      const char* const hint_suffix = replication.hint_window_s && replication.repair ? ""
-                                      : is_window ? " and repair: uniform(0d 7d)"
-                                                  : " and hint_window: 3h";
-      validator.report_no_effect(key, "'catch_up' is not set",
-                                 Message("write catch_up: 2min{}", hint_suffix));
+      const Message hint = replication.hint_window_s && replication.repair
+                               ? write_hint("catch_up: 2min")
+                               : Message("write {} and {}", "catch_up: 2min",
+                                         is_window ? "repair: uniform(0d 7d)" : "hint_window: 3h");
+      validator.report_no_effect(key, "'catch_up' is not set", hint);
     }
     return;
   }
@@ -283,7 +284,7 @@ void check_data_loss_keys(const GroupValidator& validator) {
         Message("'{}' can lose data on so many members that the rest cannot elect a leader; "
                 "expected 'recovery', the time an operator needs to re-form the group",
                 group.name),
-        "write recovery: lognormal(mean=2h cv=1)");
+        write_hint("recovery: lognormal(mean=2h cv=1)"));
   }
   if (!has_leader && group.is_networked) {
     validator.report(s.members.value_span,

@@ -252,7 +252,7 @@ void check_striped_sets(const GroupValidator& validator, int level) {
   if (s.set_size.is_invalid()) return;
   const std::size_t disks = group.members.size();
   const std::size_t min_size = min_set_size(level);
-  const Message size_hint = Message("write set_size: {}", std::max(min_size, disks / 2));
+  const Message size_hint = write_hint("set_size: {}", std::max(min_size, disks / 2));
   if (level != 10 && !s.set_size) {
     return validator.report(
         s.level.value_span,

@@ -66,7 +66,7 @@ std::string resolve_single_component(const Topology& topology, const LocatedName
   } else {
     diagnostics.add_error(
         name.span, Message("'{}' matches {} components; expected one", name.name, found.size()),
-        Message("write {}", topology.components[found.front()].name));
+        write_hint(topology.components[found.front()].name));
   }
   return {};
 }

@@ -46,7 +46,7 @@ void report_unquoted_commas(YamlValue& node, const SourceText& source, Diagnosti
     const SourceSpan full_span{entry->value.span.begin, std::prev(end)->key.span.end};
     diagnostics.add_error(full_span,
                           Message("an unquoted comma cuts off the value of '{}'", entry->key.text),
-                          Message("write {}", double_quoted(source.text_at(full_span))));
+                          write_hint(double_quoted(source.text_at(full_span))));
     node.entries.erase(entry + 1, end);
   }
 }
@@ -97,7 +97,7 @@ class LessonStepReader {
     if (step_.action != StepAction::none && !has_topology &&
         !settings_.has_or_invalid("topology")) {
       diagnostics_.add_error(settings_.span, "neither this step nor an earlier one has a topology",
-                             "write topology: one-server");
+                             write_hint("topology: one-server"));
     }
     const SourceSpan reference_span =
         settings_.has("topology") ? settings_.at("topology").value_span : settings_.span;
@@ -245,7 +245,7 @@ class LessonStepReader {
         diagnostics_.add_error(
             s.at("budget").value_span,
             Message("the budget must be in the topology's currency, {}", currency),
-            Message("write {:.0f} {}", s.number("budget"), currency));
+            write_hint("{:.0f} {}", s.number("budget"), currency));
       }
     }
     if (s.has("may_change")) read_editable_keys(*node.find("may_change"));
@@ -315,7 +315,7 @@ class LessonStepReader {
     } else if (!step_.answers.empty() && !has_correct_answer) {
       diagnostics_.add_error(settings_.at("answers").value_span,
                              "none of the answers can be correct",
-                             "write right: true for the correct answer");
+                             write_hint("right: true for the correct answer"));
     }
   }
 
@@ -408,7 +408,7 @@ Lesson read_lesson(const std::string& path) {
     has_topology = has_topology || entry.settings.has_or_invalid("topology");
   }
   if (lesson.steps.empty() && diagnostics.empty())
-    diagnostics.add_error(root.span, "the lesson has no steps", "write steps: [{title: …}]");
+    diagnostics.add_error(root.span, "the lesson has no steps", write_hint("steps: [{title: …}]"));
   if (!diagnostics.empty()) {
     throw std::invalid_argument(format_diagnostics(diagnostics.sorted(), source) +
                                 files.design_errors());

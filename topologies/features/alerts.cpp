@@ -93,7 +93,7 @@ void warn_about_scrape_gaps(const TopologyAlert& alert, Diagnostics& diagnostics
                           Message("alert '{}' never fires: each sample goes stale before the "
                                   "next scrape, which resets the 'for' timer",
                                   alert.name),
-                          "write scrape: 1min");
+                          write_hint("scrape: 1min"));
 }
 
 /// The components whose failure may contribute to an alert, and those that trigger it alone.
@@ -238,7 +238,7 @@ void read_alert(Topology& topology, const ResolvedEntry& entry, NameResolver& na
     check_alert_dependencies(topology, alert, crew, diagnostics);
   if (s.timeout_s.is_explicit() && *s.timeout_s > *s.scrape_s) {
     diagnostics.add_error(s.timeout_s.value_span, "'timeout' is longer than 'scrape'",
-                          Message("write {}", s.scrape_s.text));
+                          write_hint(s.scrape_s.text));
   }
   if (s.false_alarms && !(s.false_alarms->mean() > 0)) {
     diagnostics.add_error(s.false_alarms.value_span, "'false_alarms' is 0; expected more than 0");

@@ -66,7 +66,7 @@ void check_notice(const MaintenanceSpec& s, const DrainTargetFacts& targets,
   if (s.order.is(UpdateOrder::failed_first)) {
     diagnostics.add_error(s.order.value_span,
                           "an interruption with 'notice' does not prefer failed members",
-                          "write random");
+                          write_hint("random"));
   }
   if (targets.has_leader_roles && !s.request_duration.has_value_or_is_invalid()) {
     diagnostics.add_ineffective_key_error(s.grace_s,
@@ -92,7 +92,7 @@ void check_deadline(const MaintenanceSpec& s, const DrainTargetFacts& targets,
       diagnostics.add_error(s.grace_s.value_span,
                             Message("'grace' is {}, but '{}' ends the drain after {}",
                                     s.grace_s.text, key.key_name, key.text),
-                            Message("write {}", key.text));
+                            write_hint(key.text));
     }
   }
   if (s.has_notice()) check_notice(s, targets, diagnostics);
@@ -107,7 +107,7 @@ void check_request_duration(const MaintenanceSpec& s, const DrainTargetFacts& ta
   }
   if (!std::isfinite(key->mean())) {
     diagnostics.add_error(key.value_span, "'request_duration' must have a finite mean",
-                          "write exponential(mean=1h)");
+                          write_hint("exponential(mean=1h)"));
   }
   if (s.deadline && s.deadline->abort_after_s) {
     diagnostics.add_error(

@@ -23,7 +23,7 @@ void read_experiments(Topology& topology, NameResolver& names, Diagnostics& diag
     }
     if (const CountOrShare victims = *s.victims; !victims.is_share && victims.value == 0) {
       diagnostics.add_error(s.victims.value_span, "'victims' is \"0\"; expected at least 1",
-                            "write 1");
+                            write_hint("1"));
     }
     if (!experiment.components_by_target.empty())
       topology.chaos_experiments.push_back(std::move(experiment));

@@ -316,7 +316,7 @@ void warn_about_failover_votes(const TopologyGroup& group, Diagnostics& diagnost
       Message(
           "'{}' never fails over: if one of its two members fails, the survivor is not a majority",
           group.declared_name()),
-      "write quorum: false; to keep the quorum, add a third member or a 'witness'");
+      Message("write {}; to keep the quorum, add a third member or a 'witness'", "quorum: false"));
 }
 
 void warn_about_instant_switchover(const Topology& topology, const TopologyGroup& group,
@@ -338,7 +338,7 @@ void warn_about_instant_switchover(const Topology& topology, const TopologyGroup
       Message("maintenance '{}' switches '{}' over without any downtime: a planned switchover "
               "takes the 'failover' time, not 'manual_failover'",
               work->name, group.declared_name()),
-      s.detection.is_explicit() ? "write failover: 30s"
+      s.detection.is_explicit() ? write_hint("failover: 30s")
                                 : "write failover: 30s and detection: perfect");
 }
 

@@ -41,7 +41,7 @@ void check_self_dependent_repairs(const Topology& topology, Diagnostics& diagnos
           span,
           Message("the repair of '{}' depends on '{}' itself, so it can never start",
                   component.name, component.name),
-          "write or_after: 4h; the repair then starts after that time anyway");
+          Message("write {}; the repair then starts after that time anyway", "or_after: 4h"));
     }
   }
 }
@@ -198,7 +198,7 @@ void check_repairs(const Topology& topology, Diagnostics& diagnostics) {
         diagnostics.add_error(
             mode.repair.key_span,
             "the repair crew is set twice: in 'repair' and in 'time_to_repair'",
-            Message("write time_to_repair: {}", strip_crew_wrapper(mode.time_to_repair.text)));
+            write_hint("time_to_repair: {}", strip_crew_wrapper(mode.time_to_repair.text)));
       }
       for (const SpecKey& key : SpecKeys{mode.repair_starts, mode.replaced}) {
         if (mode.strike) {
@@ -212,7 +212,7 @@ void check_repairs(const Topology& topology, Diagnostics& diagnostics) {
             mode.renews.key_span,
             "'renews: false' requires a time to failure with no upper bound; otherwise a worn-out "
             "component would fail again immediately after each repair",
-            "write time_to_failure: weibull(shape=2 mean=3y)");
+            write_hint("time_to_failure: weibull(shape=2 mean=3y)"));
       }
     }
   }

@@ -37,7 +37,7 @@ bool add_scripted_fault(Topology& topology, const ResolvedEntry& entry, const Fa
     diagnostics.add_error(
         entry.name.span,
         "a fault without 'mode' requires 'for', the time until the fault is repaired",
-        "write for: 10min");
+        write_hint("for: 10min"));
     return false;
   }
   if (imitated != nullptr && imitated->strike) {
@@ -63,7 +63,7 @@ void read_scripted_faults(Topology& topology, NameResolver& names, Diagnostics& 
             {setting.key_span.begin, setting.value_span.end},
             Message("'{}' is a group; expected the name of a component, link or domain",
                     setting.text),
-            Message("write of: {}", setting.text));
+            write_hint("of: {}", setting.text));
       }
     }
     if (!s.when.has_value_or_is_invalid() && !s.older_schedule.at_s.has_value_or_is_invalid() &&

@@ -105,7 +105,7 @@ void check_group(const Topology& topology, const TopologyGroup& group, Diagnosti
     diagnostics.add_error(group.spec.min_healthy.value_span,
                           Message("'min_healthy' is {}, but 'active' is only {}",
                                   *group.spec.min_healthy, *group.spec.active),
-                          Message("write active: {}", *group.spec.min_healthy));
+                          write_hint("active: {}", *group.spec.min_healthy));
   }
 }
 

@@ -168,11 +168,12 @@ void check_muted_heartbeats_are_monitored(const Topology& topology, Diagnostics&
 void warn_about_uncounted_probes(const TopologyGroup& group, Diagnostics& diagnostics) {
   const GroupSpec& s = group.spec;
   if (!s.detection || !s.detection->passive || s.retries.value_or(1) > 0) return;
-  diagnostics.add_warning(s.retries.key_span,
-                          Message("the failed requests of '{}' are too few: with 'detection: "
-                                  "passive', a failed probe is always retried",
-                                  group.declared_name()),
-                          "write retries: 1; without retries, each probe fails one request");
+  diagnostics.add_warning(
+      s.retries.key_span,
+      Message("the failed requests of '{}' are too few: with 'detection: "
+              "passive', a failed probe is always retried",
+              group.declared_name()),
+      Message("write {}; without retries, each probe fails one request", "retries: 1"));
 }
 
 void compile_balancer_checks(const Topology& topology, const NetworkGraph& graph,

@@ -74,15 +74,16 @@ class InitialHostPlacement {
 Message hint_to_raise_host_capacity(const HostResources& demand, const HostResources& capacity,
                                     const HostResources& suggested) {
   constexpr std::array kKeys{"components", "cpu", "memory"};
-  std::string keys;
+  std::vector<std::string> keys;
   for (std::size_t k = 0; k < kKeys.size(); ++k) {
     if (demand[k] <= capacity[k]) continue;
     const double amount = suggested[k] > 0 ? suggested[k] : capacity[k];
-    keys +=
-        fmt::format("{}{}: {}", keys.empty() ? "" : " and ", kKeys[k],
-                    k == 2 ? fmt::format("{:.10g}GB", amount / 1e9) : fmt::format("{}", amount));
+    keys.push_back(
+        fmt::format("{}: {}", kKeys[k],
+                    k == 2 ? fmt::format("{:.10g}GB", amount / 1e9) : fmt::format("{}", amount)));
   }
-  return keys.empty() ? Message() : Message("write {}", keys);
+  if (keys.size() < 2) return keys.empty() ? Message() : write_hint(keys.front());
+  return {"write {} and {}", keys.front(), join(std::span(keys).subspan(1), " and ")};
 }
 
 bool has_capacity_limits(const Topology& topology) {

@@ -23,7 +23,7 @@ void check_human_error(const Topology& topology, Diagnostics& diagnostics) {
       diagnostics.add_error(mistakes.takes.value_span,
                             "a mistake with 'strikes: all' is reverted everywhere at once, so "
                             "'takes' cannot name a crew",
-                            Message("write {}", strip_crew_wrapper(mistakes.takes.text)));
+                            write_hint(strip_crew_wrapper(mistakes.takes.text)));
     }
     if (std::ranges::none_of(group.members, &ComponentOrGroupRef::is_group)) continue;
     diagnostics.add_error(group.spec.mistakes.key_span,

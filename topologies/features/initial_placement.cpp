@@ -315,7 +315,7 @@ void warn_about_blocked_live_migration(const Topology& topology, Diagnostics& di
           guest.spec->runs_on->live_migration.value_span,
           Message("a drain of '{}' may never finish: no other host can take '{}' by live migration",
                   topology.components[cluster.hosts[h]].name, guest.name),
-          "write live_migration: false");
+          write_hint("live_migration: false"));
     }
   }
 }

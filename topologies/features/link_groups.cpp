@@ -87,7 +87,7 @@ void check_link_group(const Topology& topology, std::size_t group_index, Diagnos
     diagnostics.add_error(
         spec.detection.value_span,
         Message("the links of group '{}' cannot send heartbeats to each other", group.name),
-        "write perfect");
+        write_hint("perfect"));
   }
 }
 

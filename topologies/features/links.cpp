@@ -24,7 +24,7 @@ Message link_ends_hint(const Topology& topology, const std::vector<LocatedName>&
     if (other.is_network_node() && (names.empty() || other.name != names[0]))
       names.push_back(other.name);
   }
-  return names.size() < 2 ? "" : Message("write between: [{}, {}]", names[0], names[1]);
+  return names.size() < 2 ? "" : write_hint("between: [{}, {}]", names[0], names[1]);
 }
 
 bool check_link_end(const Topology& topology, std::size_t c, const LocatedName& name,

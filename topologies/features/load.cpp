@@ -43,7 +43,7 @@ void check_workload_settings(const TopologyService& service, Diagnostics& diagno
     if (service.has_workload()) continue;
     diagnostics.add_ineffective_key_error(key,
                                           Message("service '{}' has no workload", service.name),
-                                          "write workload: {reads: 380/s, writes: 20/s}");
+                                          write_hint("workload: {reads: 380/s, writes: 20/s}"));
   }
   const std::vector<WeeklyLevelSpec>& profile = s.profile;
   std::optional<ProfileOverlap> overlap;

@@ -51,18 +51,18 @@ void check_rolling_update_limits(const Topology& topology, const MaintenanceSpec
       diagnostics.add_error(work.rolling.key_span,
                             "'max_surge' must be 0 for members with active and standby roles: "
                             "they are updated in place",
-                            "write rolling: {max_surge: 0}");
+                            write_hint("rolling: {max_surge: 0}"));
     } else if (has_surge && is_host_group(topology, group)) {
       diagnostics.add_error(work.rolling.key_span,
                             "'max_surge' must be 0 for members that host other components: they "
                             "are drained and updated in place",
-                            "write rolling: {max_surge: 0}");
+                            write_hint("rolling: {max_surge: 0}"));
     } else if (has_surge && work.announced.is_explicit() && !work.announced.is(true)) {
       diagnostics.add_error(
           work.announced.key_span,
           "'announced: false' cannot be combined with a 'max_surge' above 0, "
           "because the load balancer then always knows which members are replaced",
-          "write rolling: {max_surge: 0}");
+          write_hint("rolling: {max_surge: 0}"));
     }
   }
 }
@@ -102,7 +102,7 @@ void check_clients_follow_delays_match(const Topology& topology, const PlannedWo
         Message("'clients_follow' must have the same value as in maintenance '{}', which "
                 "targets the same group",
                 other.name),
-        Message("write clients_follow: {}", other.spec.clients_follow_s.text));
+        write_hint("clients_follow: {}", other.spec.clients_follow_s.text));
   }
 }
 
@@ -114,7 +114,7 @@ void check_scheduled_capacity_change(const Topology& topology, const Maintenance
   if (!s.when->at_s) {
     diagnostics.add_error(resize.key_span,
                           "'resizes_to' is a one-off change, but 'when' sets a recurring schedule",
-                          "write when: {at: 30d}");
+                          write_hint("when: {at: 30d}"));
   }
   if (std::ranges::any_of(group.members_across_shards(), [&](ComponentOrGroupRef member) {
         return !topology.components[member.index].spec->capacity_per_s;

@@ -70,8 +70,9 @@ void check_slo_window(const Topology& topology, Diagnostics& diagnostics) {
                             [&](const auto& s) { return has_objective(s, key); }))
       return;
   }
-  diagnostics.add_ineffective_key_error(
-      objectives.window_s, "there is no availability or request SLO", "write availability: 99.9 %");
+  diagnostics.add_ineffective_key_error(objectives.window_s,
+                                        "there is no availability or request SLO",
+                                        write_hint("availability: 99.9 %"));
 }
 
 }  // namespace
@@ -116,13 +117,13 @@ void check_objectives(const Topology& topology, const std::vector<GroupFacts>& f
         })) {
       diagnostics.add_ineffective_key_error(
           key, "it applies only to an 'availability' SLO, and none is set",
-          "write availability: 99.9 %");
+          write_hint("availability: 99.9 %"));
     }
   }
   if (objectives.maintenance && topology.objectives.service_hours->share_of_week() == 0) {
     diagnostics.add_error(objectives.maintenance.value_span,
                           "'maintenance' covers all service hours, so no outage would ever count",
-                          "write hours: 02:00-04:00");
+                          write_hint("hours: 02:00-04:00"));
   }
   const bool has_writes = std::ranges::any_of(
       topology.services, [](const auto& service) { return service.spec.writes_per_s() > 0; });

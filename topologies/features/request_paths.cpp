@@ -53,7 +53,7 @@ Message hint_to_give_group_own_step(const ListField<TaggedNames>& path, const st
   position = std::min(position, steps.size() - 1);
   steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(position),
                TaggedNames{{}, {{group, {}}}, {}});
-  return Message("write {}: {}", path.key_name, format_request_steps(steps));
+  return write_hint("{}: {}", path.key_name, format_request_steps(steps));
 }
 
 bool request_path_includes(const std::vector<TaggedNames>& path, const std::string& group) {
@@ -67,7 +67,7 @@ Message hint_to_insert_request_step(const ListField<TaggedNames>& path, const st
   std::vector<TaggedNames> steps = path;
   if (steps.empty()) return {};
   steps.insert(steps.end() - 1, TaggedNames{{}, {{group, {}}}, {}});
-  return Message("write {}: {}", path.key_name, format_request_steps(steps));
+  return write_hint("{}: {}", path.key_name, format_request_steps(steps));
 }
 
 /// Returns true if `queue` belongs on `path`. Reports a misplaced or useless queue.
@@ -91,7 +91,7 @@ bool check_queue_on_path(const TopologyService& service, const std::string& queu
   }
   if (!has_writes) {
     return reject(Message("queue '{}' has no effect: no workload sets a write rate", queue),
-                  Message("write {}", format_workload_with(service, "writes", "20/s")));
+                  write_hint(format_workload_with(service, "writes", "20/s")));
   }
   if (queue == "reads" || queue == "writes") {
     return reject(
@@ -109,7 +109,7 @@ bool check_queue_on_path(const TopologyService& service, const std::string& queu
       return step.names.size() == 1 && step.names.front().name == queue;
     });
     return reject(Message("queue '{}' has no effect: reads do not go through a queue", queue),
-                  Message("write reads: {}", format_request_steps(reads)));
+                  write_hint("reads: {}", format_request_steps(reads)));
   }
   return path.request_class == RequestClass::writes;
 }
@@ -136,7 +136,7 @@ bool check_cache_on_path(const TopologyService& service, const std::string& cach
   if (!(path.requests_per_s > 0)) {
     if (!is_read_path) return false;
     return reject(Message("cache '{}' has no effect: no workload sets a read rate", cache),
-                  Message("write {}", format_workload_with(service, "reads", "400/s")));
+                  write_hint(format_workload_with(service, "reads", "400/s")));
   }
   const bool is_on_read_path =
       std::ranges::any_of(service.paths, [](const RequestPath& p) { return p.cache.has_value(); });
@@ -147,7 +147,7 @@ bool check_cache_on_path(const TopologyService& service, const std::string& cach
     if (has_reads && request_path_includes(read_path, cache)) return false;
     return reject(Message("cache '{}' has no effect: no reads go through it", cache),
                   has_reads ? hint_to_insert_request_step(read_path, cache)
-                            : Message("write {}", format_workload_with(service, "reads", "400/s")));
+                            : write_hint(format_workload_with(service, "reads", "400/s")));
   }
   return is_read_path;
 }
@@ -278,7 +278,7 @@ void read_request_paths(const Topology& topology, TopologyService& service, cons
   const double writes = s.writes_per_s();
   if (s.workload && !(reads + writes > 0) && !s.workload->sessions.has_value_or_is_invalid()) {
     diagnostics.add_error(s.workload.value_span, "the workload has no reads or writes",
-                          "write {reads: 380/s, writes: 20/s}");
+                          write_hint("{reads: 380/s, writes: 20/s}"));
   }
   for (const SpecKey& key : SpecKeys{s.through, s.reads, s.writes}) {
     if (key.is_invalid()) return;

@@ -75,7 +75,8 @@ void check_ride_through_of(const std::string& name, const DependencySpec& spec,
   const Distribution& time = **spec.reserve;
   if (std::isfinite(time.mean()) && time.cv() == 0 && !time.depends_on_start_time()) return;
   diagnostics.add_error(spec.reserve.value_span,
-                        "with 'recharge', 'ride_through' must be a fixed time", "write 10min");
+                        "with 'recharge', 'ride_through' must be a fixed time",
+                        write_hint("10min"));
 }
 
 /// True if `ref` is the catalogue's UPS, or has the word "ups" or "battery" in its name.

@@ -77,7 +77,7 @@ void check_conflicting_schedule_keys(const Topology& topology, Diagnostics& diag
         when.every_s.value_span,
         Message("'{}' covers several days, which requires 'every: 1d' and a 'phase' below 1d",
                 days.key_name),
-        "write 1d");
+        write_hint("1d"));
   });
 }
 

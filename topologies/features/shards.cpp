@@ -205,7 +205,7 @@ void place_shard(const Topology& topology, TopologyGroup& group, ShardPlacement&
         Message("too few shards: 'shards' ({}) times 'replicas' ({}) is less than the {} "
                 "members of group '{}', so some would be empty",
                 shard.shard_count, replicas, size, group.name),
-        Message("write shards: {}", (size + replicas - 1) / replicas));
+        write_hint("shards: {}", (size + replicas - 1) / replicas));
     return;
   }
   const Policy& policy = *group.policy;

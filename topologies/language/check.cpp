@@ -159,7 +159,7 @@ bool SchemaChecker::check_name(const YamlValue& node) {
     std::ranges::replace_if(
         sanitised, [](char c) { return kForbiddenInNames.find(c) != kForbiddenInNames.npos; }, '-');
     diagnostics_.add_error(node.span, Message("{} is not a valid name", node.describe()),
-                           sanitised.empty() ? "write db-1" : Message("write {}", sanitised));
+                           sanitised.empty() ? write_hint("db-1") : write_hint(sanitised));
     return false;
   }
   return true;
@@ -196,7 +196,7 @@ bool SchemaChecker::check_quantity(const YamlValue& node, const Parameter& p, Se
     const bool is_alias = out.key_span.begin > node.span.begin;  // value is at an earlier anchor
     diagnostics_.add_error(is_alias ? node.span : SourceSpan{out.key_span.begin, node.span.end},
                            Message("'{}' is {}; expected a duration", p.key, node.describe()),
-                           Message("write {}: {}", key, node.text));
+                           write_hint("{}: {}", key, node.text));
     return false;
   }
   if (!store_number(node, p, parsed, out)) return false;
@@ -216,7 +216,7 @@ bool SchemaChecker::check_quantity(const YamlValue& node, const Parameter& p, Se
 
 bool SchemaChecker::check_number_list(const YamlValue& node, const Parameter& p, Setting& out) {
   if (node.kind != YamlValue::Kind::sequence || node.items.empty()) {
-    return report_invalid_value(node, p, "write [3, 1, 1]");
+    return report_invalid_value(node, p, write_hint("[3, 1, 1]"));
   }
   std::vector<double> numbers;
   for (const YamlValue& item : node.items) {
@@ -242,7 +242,7 @@ bool SchemaChecker::check_distribution(const YamlValue& node, const Parameter& p
         surplus->range_count > 1
             ? Message("'{}' has several uncertainty ranges; expected at most one", p.key)
             : Message("'{}' has an uncertainty range on a value that is not a time", p.key),
-        Message("write {}", surplus->text_without_them));
+        write_hint(surplus->text_without_them));
     return false;
   }
   ParsedDistribution& result = distribution_cache_[text];
@@ -259,7 +259,7 @@ bool SchemaChecker::check_distribution(const YamlValue& node, const Parameter& p
     if (p.allows_crew) return true;
     diagnostics_.add_error(node.span,
                            Message("'{}' cannot be assigned to a crew with by(…)", p.key),
-                           Message("write {}", strip_crew_wrapper(node.text)));
+                           write_hint(strip_crew_wrapper(node.text)));
     return false;
   }
   if (result.error.message.empty()) return report_invalid_value(node, p, result.error.hint);
@@ -338,7 +338,7 @@ bool SchemaChecker::check_layout_positions(const YamlValue& node, Setting& out) 
     const bool is_pair = position.kind == YamlValue::Kind::sequence && position.items.size() == 2 &&
                          parse_number(position.items[0].text).value &&
                          parse_number(position.items[1].text).value;
-    if (!is_pair) report_invalid_value(position, key.text, "[x, y]", "write [120, 40]");
+    if (!is_pair) report_invalid_value(position, key.text, "[x, y]", write_hint("[120, 40]"));
     ok = ok && is_pair;
   }
   out.value = true;
@@ -360,9 +360,9 @@ bool SchemaChecker::check_keyword(const YamlValue& node, const Parameter& p, Set
 bool SchemaChecker::check_number(const YamlValue& node, const Parameter& p, Setting& out) {
   if (node.kind != YamlValue::Kind::scalar) return report_invalid_value(node, p, {});
   if (node.is_quoted) {
-    return report_invalid_value(
-        node, p.key, Message("{} without quotes", describe_expected_value(p)),
-        parse_number(node.text).value ? Message("write {}", node.text) : "");
+    return report_invalid_value(node, p.key,
+                                Message("{} without quotes", describe_expected_value(p)),
+                                parse_number(node.text).value ? write_hint(node.text) : "");
   }
   return store_number(node, p, (p.type == ValueType::count ? parse_count : parse_number)(node.text),
                       out);
@@ -473,7 +473,7 @@ ParseResult<double> SchemaChecker::parse_quantity_with_uncertainty(const YamlVal
     return {{},
             Message("{} within its uncertainty range low..high, where low is above 0",
                     Message(describe_dimension(dimension))),
-            "write 90d (60d..150d)"};
+            write_hint("90d (60d..150d)")};
   }
   uncertainty_range_by_offset_[node.span.begin] = {
       node.span, std::string(range_text->value), dimension, *value.value, *low.value, *high.value};
@@ -615,7 +615,7 @@ Settings SchemaChecker::check_map(const YamlValue& node, const MapSchema& schema
   if (node.kind != YamlValue::Kind::map && node.kind != YamlValue::Kind::null) {
     const std::string map = node.is_quoted ? std::string() : suggest_flow_map(node.text);
     diagnostics_.add_error(node.span, Message("{} is {}; expected a map", label, node.describe()),
-                           map.empty() ? Message() : Message("write {}", map));
+                           map.empty() ? Message() : write_hint(map));
     return settings;
   }
   std::vector<std::string> given;

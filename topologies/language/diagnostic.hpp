@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "engine/base/message.hpp"
+#include "models/declarations/write_hint.hpp"
 #include "models/specs/field.hpp"
 #include "topologies/language/yaml_value.hpp"
 

@@ -29,8 +29,8 @@ Message hint_for_everyday_words(const Parameter& parameter, const std::string& v
   if (parameter.key == "failover" && value == "manual")
     return "for a manual failover, replace it with automatic: 0 % and manual_failover: 30min";
   const std::string_view period = length_of_named_period(value);
-  if (!period.empty() && parameter.key == "when") return Message("write {{every: {}}}", period);
-  if (!period.empty() && accepts_a_duration(parameter)) return Message("write {}", period);
+  if (!period.empty() && parameter.key == "when") return write_hint("{{every: {}}}", period);
+  if (!period.empty() && accepts_a_duration(parameter)) return write_hint(period);
   // An SLO with its window: "99.9% per quarter", "99.9 % monthly".
   const std::size_t percent = value.find('%');
   const std::string_view window = length_of_named_period(value.substr(value.rfind(' ') + 1));

@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "engine/base/message.hpp"
 #include "models/declarations/declaration.hpp"
+#include "models/declarations/write_hint.hpp"
 
 namespace nines {
 

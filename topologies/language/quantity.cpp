@@ -105,9 +105,9 @@ Message range_midpoint_hint(std::string_view low, std::string_view high, Dimensi
   const ParseResult<double> to = parse_quantity(high, dimension);
   const std::string_view unit = trim_spaces(low.substr(number_prefix_length(low)));
   const ParseResult<double> unit_value = parse_quantity(fmt::format("1{}", unit), dimension);
-  if (!from.value || !to.value || !unit_value.value) return "write 90d (60d..150d)";
-  return Message("write {:.4g}{} ({}..{})", (*from.value + *to.value) / 2.0 / *unit_value.value,
-                 unit, low, high);
+  if (!from.value || !to.value || !unit_value.value) return write_hint("90d (60d..150d)");
+  return write_hint("{:.4g}{} ({}..{})", (*from.value + *to.value) / 2.0 / *unit_value.value, unit,
+                    low, high);
 }
 
 }  // namespace
@@ -141,7 +141,7 @@ ParseResult<double> parse_number(std::string_view text) {
     return {{}, "a number", is_number ? digit_separator_hint(number, *plain) : Message()};
   }
   if (has_leading_zero(number)) {
-    return {{}, "a number without leading zeros", Message("write {}", strip_leading_zeros(number))};
+    return {{}, "a number without leading zeros", write_hint(strip_leading_zeros(number))};
   }
   const auto value = to_double(number);
   if (!value) return {{}, "a number within floating-point range", {}};
@@ -186,19 +186,19 @@ ParseResult<double> parse_quantity(std::string_view text, Dimension dimension) {
   const auto row = std::ranges::find(units, unit, &UnitDefinition::symbol);
   if (length == 0 || (row == units.end() && !unit.empty())) {
     const std::string corrected = respell_quantity(input, dimension);
-    if (!corrected.empty()) return failure(Message("write {}", corrected));
+    if (!corrected.empty()) return failure(write_hint(corrected));
     if (length == 0) return failure(Message("write {}", Message(example_values(dimension))));
   }
   if (has_leading_zero(number)) {
     return {{},
             Message("{} without leading zeros", noun()),
-            Message("write {}{}", strip_leading_zeros(number), input.substr(length))};
+            write_hint("{}{}", strip_leading_zeros(number), input.substr(length))};
   }
   if (unit.empty()) {
     const auto plain = to_double(number);
     if (dimension == Dimension::fraction && plain && *plain > 0 && *plain <= 1) {
       // The user who writes 0.9995 means 99.95 %, not 0.9995 %.
-      return {{}, Message("{} with a unit", noun()), Message("write {:.10g} %", *plain * 100.0)};
+      return {{}, Message("{} with a unit", noun()), write_hint("{:.10g} %", *plain * 100.0)};
     }
     if (dimension == Dimension::duration) {
       return {{},

@@ -5,8 +5,8 @@
 #include <string>
 #include <string_view>
 
-#include "engine/base/message.hpp"
 #include "models/declarations/units.hpp"
+#include "models/declarations/write_hint.hpp"
 
 namespace nines {
 

@@ -347,7 +347,7 @@ class YamlTreeBuilder final : public YAML::EventHandler {
     previous.span.end = rest.span.end;
     if (count_open_parentheses(previous.text) == 0) {
       diagnostics_.add_error(previous.span, "a comma between arguments; expected a space",
-                             Message("write {}", previous.text));
+                             write_hint(previous.text));
     }
     return true;
   }
@@ -365,8 +365,7 @@ class YamlTreeBuilder final : public YAML::EventHandler {
     if (!number) return false;
     previous.text = *number;
     previous.span.end = rest.span.end;
-    diagnostics_.add_error(previous.span, "a comma inside a number",
-                           Message("write {}", previous.text));
+    diagnostics_.add_error(previous.span, "a comma inside a number", write_hint(previous.text));
     return true;
   }
 

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "engine/base/message.hpp"
+#include "models/declarations/write_hint.hpp"
 
 namespace nines {
 

@@ -116,7 +116,7 @@ Diagnostic unclosed_quote_error(const SourceText& source, std::uint32_t begin,
     span.end = to_offset(begin + colon);
   }
   return {span, "missing closing quote",
-          Message("write {}{}", source.text_at(span), source.text()[begin])};
+          write_hint("{}{}", source.text_at(span), source.text()[begin])};
 }
 
 /// Detects a quoted scalar that never ends, or that swallows later lines that start with a key.
@@ -150,7 +150,7 @@ MaybeDiagnostic diagnose_c_comment_at(const SourceText& source, std::uint32_t po
   if (line.starts_with("//")) {
     return Diagnostic{{pos, to_offset(pos + line.size())},
                       "'//' does not start a comment in YAML; expected '#'",
-                      Message("write #{}", line.substr(2))};
+                      write_hint("#{}", line.substr(2))};
   }
   if (!line.starts_with("/*")) return {};
   const std::size_t end = std::min(rest.find("*/"), rest.size() - 2) + 2;
@@ -158,7 +158,7 @@ MaybeDiagnostic diagnose_c_comment_at(const SourceText& source, std::uint32_t po
                                                    std::string_view::npos;
   return Diagnostic{{pos, to_offset(pos + end)},
                     "'/*' does not start a comment in YAML; expected '#'",
-                    ends_line && end <= line.size() ? Message("write #{}", line.substr(2, end - 4))
+                    ends_line && end <= line.size() ? write_hint("#{}", line.substr(2, end - 4))
                                                     : "leave it out"};
 }
 
@@ -218,7 +218,7 @@ MaybeDiagnostic diagnose_unquoted_glob(const SourceText& source, const YamlSynta
   const std::size_t end = std::min(text.find_first_of(" \t\n,]}", begin), text.size());
   return Diagnostic{{to_offset(begin), to_offset(end)},
                     "a leading '*' is a YAML alias, not a pattern",
-                    Message("write {}", double_quoted(text.substr(begin, end - begin)))};
+                    write_hint(double_quoted(text.substr(begin, end - begin)))};
 }
 
 MaybeDiagnostic diagnose_bad_escape(const SourceText& source, const YamlSyntaxError& failure) {
@@ -228,7 +228,7 @@ MaybeDiagnostic diagnose_bad_escape(const SourceText& source, const YamlSyntaxEr
   const SourceSpan span{to_offset(begin), to_offset(begin + 2)};
   return Diagnostic{
       span, Message("invalid escape sequence '{}' in a double-quoted string", source.text_at(span)),
-      Message("write \\{}", source.text_at(span))};
+      write_hint("\\{}", source.text_at(span))};
 }
 
 MaybeDiagnostic diagnose_reserved_char(const SourceText& source, const YamlSyntaxError& failure) {
@@ -237,7 +237,7 @@ MaybeDiagnostic diagnose_reserved_char(const SourceText& source, const YamlSynta
   const SourceSpan span =
       span_of_value_at(text, failure.offset, is_inside_brackets(source, failure.offset));
   return Diagnostic{span, Message("'{}' cannot begin a value in YAML", text[failure.offset]),
-                    Message("write {}", double_quoted(source.text_at(span)))};
+                    write_hint(double_quoted(source.text_at(span)))};
 }
 
 /// Detects a quoted key without a colon, as in {"min_healthy" = 2} or {"min_healthy" 2}.
@@ -250,10 +250,10 @@ MaybeDiagnostic diagnose_missing_colon(const SourceText& source, const YamlSynta
     return {};
   if (text[failure.offset] == '=') {
     return Diagnostic{
-        {failure.offset, failure.offset + 1}, "'=' after a key; expected ':'", "write :"};
+        {failure.offset, failure.offset + 1}, "'=' after a key; expected ':'", write_hint(":")};
   }
   return Diagnostic{failure.last_scalar.span, "missing colon after the key",
-                    Message("write {}:", source.text_at(failure.last_scalar.span))};
+                    write_hint("{}:", source.text_at(failure.last_scalar.span))};
 }
 
 /// Detects text right after a closing quote. Either an earlier quote was left open, or this quote
@@ -293,8 +293,7 @@ MaybeDiagnostic diagnose_text_after_quote(const SourceText& source,
     std::ranges::copy_if(written, std::back_inserter(corrected),
                          [&](char c) { return c != quoted.front(); });
   }
-  return Diagnostic{value_span, "unexpected text after the closing quote",
-                    Message("write {}", corrected)};
+  return Diagnostic{value_span, "unexpected text after the closing quote", write_hint(corrected)};
 }
 
 /// Detects "key:value". Also checks the lines above, as the parser fails only at the next colon.
@@ -333,7 +332,7 @@ MaybeDiagnostic diagnose_unquoted_colon_in_value(const SourceText& source,
       is_title ? span_of_value_at(source.text(), failure.last_scalar.span.begin, false)
                : SourceSpan{failure.offset, failure.offset + 1};
   return Diagnostic{span, "second colon on this line; a value that contains a colon needs quotes",
-                    is_title ? Message("write {}", double_quoted(source.text_at(span))) : ""};
+                    is_title ? write_hint(double_quoted(source.text_at(span))) : ""};
 }
 
 /// Detects a name range without quotes in flow style, as in {web-[1..4]: …}.
@@ -356,7 +355,7 @@ MaybeDiagnostic diagnose_unquoted_name_range(const SourceText& source,
   }
   return Diagnostic{{to_offset(begin), to_offset(end)},
                     "a range inside {…} or […] needs quotes",
-                    Message("write {}", double_quoted(text.substr(begin, end - begin)))};
+                    write_hint(double_quoted(text.substr(begin, end - begin)))};
 }
 
 char closing_bracket(char bracket) { return bracket == '{' ? '}' : ']'; }
@@ -379,7 +378,7 @@ MaybeDiagnostic unclosed_bracket_error(const SourceText& source,
   const std::string_view written = source.text_at({open.front(), end});
   return Diagnostic{{open.front(), ends_here ? end : open.front() + 1},
                     Message("'{}' is not closed", source.text()[open.front()]),
-                    ends_here ? Message("write {}{}", written, closers) : ""};
+                    ends_here ? write_hint("{}{}", written, closers) : ""};
 }
 
 MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxError& failure) {
@@ -399,7 +398,7 @@ MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxErro
     }
     return Diagnostic{{pos, pos + 1},
                       Message("'{}' where '{}' is expected", text[pos], closers[0]),
-                      Message("write {}{}", closers, text[pos])};
+                      write_hint("{}{}", closers, text[pos])};
   }
   if (failure.message.find("flow not found") == std::string::npos) return {};
   if (const OpenDelimiters end = open_delimiters_at(text, text.size()); !end.brackets.empty()) {
@@ -413,7 +412,7 @@ MaybeDiagnostic diagnose_brackets(const SourceText& source, const YamlSyntaxErro
   const SourceSpan span{to_offset(begin), to_offset(end)};
   if (begin == end) return {};
   return Diagnostic{span, Message("missing comma before {}", source.text_at(span)),
-                    Message("write ,{}", source.text_at(span))};
+                    write_hint(",{}", source.text_at(span))};
 }
 
 MaybeDiagnostic diagnose_indent(const SourceText& source, const YamlSyntaxError& failure) {
@@ -489,7 +488,7 @@ Diagnostic missing_space_error(const SourceText& source, SourceSpan span) {
   const std::string_view text = source.text_at(span);
   const std::size_t length = length_of_key_missing_space_after_colon(text);
   return {span, Message("missing space after '{}'", text.substr(0, length)),
-          Message("write {} {}", text.substr(0, length), text.substr(length))};
+          write_hint("{} {}", text.substr(0, length), text.substr(length))};
 }
 
 std::string suggest_flow_map(std::string_view text) {

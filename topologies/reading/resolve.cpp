@@ -63,14 +63,14 @@ std::string format_name_list(const YamlValue& node, const std::vector<std::strin
 /// Returns a hint for a component, link, domain or stream whose value is not a map.
 Message hint_to_write_component_as_map(const std::string& section, const YamlValue& value) {
   if (const std::string corrected = suggest_flow_map(value.text); !corrected.empty())
-    return Message("write {}", corrected);
-  if (section == "components") return "write {kind: node}";
+    return write_hint(corrected);
+  if (section == "components") return write_hint("{kind: node}");
   if (section == "domains") return "write {}; an empty map declares a domain that never fails";
   if (section == "links" && value.items.size() == 2) {
-    return Message("write {{between: {}}}", format_name_list(value, {}));
+    return write_hint("{{between: {}}}", format_name_list(value, {}));
   }
   const bool is_stream = section == "streams" && value.kind == YamlValue::Kind::scalar;
-  return is_stream ? Message("write {{to: {}}}", value.text) : "";
+  return is_stream ? write_hint("{{to: {}}}", value.text) : "";
 }
 
 /// Returns the first component kind that belongs in `section`, or null if there is none.
@@ -252,14 +252,13 @@ class DocumentResolver {
 
   Message hint_to_write_group_as_map(const YamlValue& value) const {
     if (const std::string corrected = suggest_flow_map(value.text); !corrected.empty())
-      return Message("write {}", corrected);
+      return write_hint(corrected);
     std::vector<std::string> members;
     for (const ResolvedEntry& map : resolved_.section_entries("components")) {
       if (map.kind == nullptr || map.kind->role != NetworkRole::client)
         members.push_back(map.name.name);
     }
-    return Message("write {{policy: active_active, members: {}}}",
-                   format_name_list(value, members));
+    return write_hint("{{policy: active_active, members: {}}}", format_name_list(value, members));
   }
 
   const YamlValue& root_;

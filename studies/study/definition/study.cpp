@@ -169,7 +169,7 @@ class StudyReader {
           table->span,
           Message("'factors' is {}; expected a map of named entries",
                   table->kind == YamlValue::Kind::map ? "empty" : table->describe()),
-          Message("write {{{}}}", example_factor_yaml(loaded_study_.base_topology->root)));
+          write_hint("{{{}}}", example_factor_yaml(loaded_study_.base_topology->root)));
     }
     // A factor's name becomes a column title, so it must differ from the fixed columns.
     static const std::set<std::string> reserved_names{
@@ -314,7 +314,7 @@ class StudyReader {
       if (parameter == nullptr) return {};
     }
     const std::string values = example_factor_values_yaml(parameter);
-    return values.empty() ? Message() : Message("write {}", values);
+    return values.empty() ? Message() : write_hint(values);
   }
 
   /// Returns the items of `values`, or the expanded `range`. Returns none after an error.
@@ -492,7 +492,7 @@ class StudyReader {
           choices.span,
           Message("'choices' is {}; expected a map from names to changes",
                   choices.kind == YamlValue::Kind::map ? "empty" : choices.describe()),
-          "write {as it is: {}}");
+          write_hint("{as it is: {}}"));
       return;
     }
     for (const MapEntry& choice : choices.entries) {
@@ -548,7 +548,7 @@ class StudyReader {
     } else if (s.has("precision_of")) {
       diagnostics_.add_error(s.at("precision_of").key_span,
                              "'precision_of' has no effect without 'precision'",
-                             "write precision: 5 %");
+                             write_hint("precision: 5 %"));
     }
     // Round up to whole blocks, so that all blocks have equal weight in paired differences.
     campaign.runs = (campaign.runs + kRunsPerBlock - 1) / kRunsPerBlock * kRunsPerBlock;

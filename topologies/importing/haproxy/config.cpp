@@ -184,7 +184,7 @@ class HaproxyParser {
     diagnostics_.add_error(
         line.back().span,
         Message("no 'defaults' section named '{}' is defined above this line", line.back().text),
-        suggestion.empty() ? "" : Message("write {}", suggestion));
+        suggestion.empty() ? "" : write_hint(suggestion));
     return {};
   }
 
@@ -272,7 +272,7 @@ class HaproxyParser {
       diagnostics_.add_error({line[value_index].span.begin, line[value_index + 1].span.end},
                              Message("expected a time such as 3s, but found '{} {}'",
                                      line[value_index].text, line[value_index + 1].text),
-                             Message("write {}", joined));
+                             write_hint(joined));
       return;
     }
     if (const auto time_s = value_parser_.parse_time_s(line, value_index, -1.0))

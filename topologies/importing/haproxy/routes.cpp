@@ -222,7 +222,7 @@ void HaproxyRouteFinder::follow_frontend(const HaproxyProxySection& section,
       for (const auto& [name, candidate] : backend_by_name_) names.push_back(name);
       const std::string suggestion = closest_name(rule.backend.text, names);
       warnings_.add(rule.backend.span, "unknown backend {}", rule.backend.text,
-                    suggestion.empty() ? "" : Message("write {}", suggestion));
+                    suggestion.empty() ? "" : write_hint(suggestion));
       continue;
     }
     const std::optional<ServersUpAclCondition> condition =

@@ -40,7 +40,7 @@ bool HaproxyValueParser::check_has_value(const ConfigLine& line, std::size_t ind
   warnings_.add(line[index].span,
                 "environment variable {} has no value in this file: the setting keeps its default",
                 line[index].unset_env_variable,
-                Message("write \"${{{}-{}}}\"", line[index].unset_env_variable, example));
+                write_hint("\"${{{}-{}}}\"", line[index].unset_env_variable, example));
   return false;
 }
 
@@ -52,8 +52,9 @@ std::optional<int> HaproxyValueParser::parse_integer(const ConfigLine& line, std
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), value);
   if (error == std::errc() && end == text.data() + text.size() && value >= min_value) return value;
   diagnostics_.add_error(line[index].span,
-                         Message("expected a whole number{}, but found '{}'",
-                                 min_value > 0 ? fmt::format(" >= {}", min_value) : "", text));
+                         Message({min_value > 0, "expected a whole number >= {1}, but found '{0}'",
+                                  "expected a whole number, but found '{0}'"},
+                                 text, min_value));
   return std::nullopt;
 }
 
@@ -80,11 +81,11 @@ std::optional<double> HaproxyValueParser::parse_time_s(const ConfigLine& line, s
     // Ignore extra letters after the unit, as HAProxy's `parse_time_err` does with a warning.
     const std::string interpreted = fmt::format("{}{}", digits, found->suffix);
     warnings_.add(token.span, Message("{{}} is read as {}", interpreted), token.text,
-                  Message("write {}", interpreted));
+                  write_hint(interpreted));
     return value * unit_s;
   }
   Message hint;
-  if (is_time) hint = Message("write {:.0f}ms", std::ceil(value * unit_s * 1000.0));
+  if (is_time) hint = write_hint("{:.0f}ms", std::ceil(value * unit_s * 1000.0));
   diagnostics_.add_error(token.span, Message("expected a time such as 3s, but found '{}'", text),
                          hint);
   return std::nullopt;
