@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "engine/base/lists.hpp"
-#include "models/policies/policy_keys.hpp"
 #include "topologies/structure/quorum_roles.hpp"
 
 namespace nines {
@@ -20,22 +19,43 @@ std::vector<ConditionCircuit::Input> with_weights(const std::vector<ConditionCir
 
 }  // namespace
 
-std::uint32_t ConditionCircuit::Condition::total_weight() const {
-  std::uint32_t total = 0;
-  for (const Input& input : inputs) total += input.weight;
-  return total;
+ConditionCircuit::ConditionCircuit(const StructureFunction& function, std::size_t element_count)
+    : function_(function),
+      topology_(function.topology()),
+      conditions_(element_count + 2, {.kind = Condition::Kind::element_is_up}),
+      always_(static_cast<Id>(element_count)),
+      up_with_domains_by_component_(topology_.components.size(), kNotAdded),
+      usable_by_component_(topology_.components.size(), kNotAdded),
+      usable_by_host_list_(function.wiring().host_lists.size(), kNotAdded) {
+  conditions_[always()] = {.threshold = 0};
+  conditions_[never()] = {.threshold = 1};
 }
+
+ConditionCircuit::ConditionCircuit(const StructureFunction& function)
+    : ConditionCircuit(function, function.topology().components.size()) {}
 
 ConditionCircuit::ConditionCircuit(const StructureFunction& function,
                                    const ComponentsByElement& elements)
-    : function_(function),
-      topology_(function.topology()),
-      conditions_(elements.size(), {.kind = Condition::Kind::element_is_up}),
-      always_(static_cast<Id>(elements.size())) {
-  conditions_.push_back({.threshold = 0});
-  conditions_.push_back({.threshold = 1});
+    : ConditionCircuit(function, elements.size()) {
+  elements_by_component_.emplace();
   for (Id e = 0; e < elements.size(); ++e) {
-    for (const std::size_t c : elements[e]) elements_by_component_[c].push_back(e);
+    for (const std::size_t c : elements[e]) (*elements_by_component_)[c].push_back(e);
+  }
+}
+
+/// Starts at the input that decided the gate last time: a search for cut sets takes most hosts
+/// down, and then asks for a usable one for every hosted component.
+bool ConditionCircuit::holds(Id id, const std::vector<std::uint8_t>& up) const {
+  if (id <= never()) return id < always() ? up[id] != 0 : id == always();
+  const Condition& gate = conditions_[id];
+  std::int64_t missing_weight = gate.threshold;
+  std::int64_t spare_weight = gate.total_weight - gate.threshold;
+  for (std::uint32_t i = gate.last_decisive_input;; i = i + 1 < gate.inputs.size() ? i + 1 : 0) {
+    const auto [input, weight] = gate.inputs[i];
+    const bool is_true = input < always() ? up[input] != 0 : holds(input, up);
+    if (is_true ? (missing_weight -= weight) > 0 : (spare_weight -= weight) >= 0) continue;
+    gate.last_decisive_input = i;
+    return is_true;
   }
 }
 
@@ -52,10 +72,11 @@ ConditionCircuit::Id ConditionCircuit::at_least(std::size_t threshold,
       threshold -= std::min<std::size_t>(threshold, input.weight);
     } else if (input.condition != never() && input.weight > 0) {
       gate.inputs.push_back(input);
+      gate.total_weight += input.weight;
     }
   }
   if (threshold == 0) return always();
-  if (threshold > gate.total_weight()) return never();
+  if (threshold > gate.total_weight) return never();
   if (gate.inputs.size() == 1) return gate.inputs[0].condition;
   gate.threshold = static_cast<std::uint32_t>(threshold);
   conditions_.push_back(std::move(gate));
@@ -70,9 +91,13 @@ ConditionCircuit::Id ConditionCircuit::any_of(const std::vector<Id>& conditions)
   return at_least(1, with_weights(conditions));
 }
 
+/// Decision diagrams order their variables like the inputs. A pool reads what members share first.
+void ConditionCircuit::add_own_condition(Id own, std::vector<Id>& shared) const {
+  shared.insert(is_for_whole_service_ ? shared.begin() : shared.end(), own);
+}
+
 ConditionCircuit::Id ConditionCircuit::is_up_with_its_domains(std::size_t c) {
-  const auto known = up_with_domains_by_component_.find(c);
-  if (known != up_with_domains_by_component_.end()) return known->second;
+  if (up_with_domains_by_component_[c] != kNotAdded) return up_with_domains_by_component_[c];
   const TopologyComponent& component = topology_.components[c];
   std::vector<Id> needed;
   for (const std::size_t domain : component.failure_domains)
@@ -80,39 +105,60 @@ ConditionCircuit::Id ConditionCircuit::is_up_with_its_domains(std::size_t c) {
   for (const AnyOfDependency& clause : component.dependencies) {
     if (function_.is_domain_dependency(c, clause)) needed.push_back(is_any_usable(clause));
   }
-  const auto elements = elements_by_component_.find(c);
-  if (elements != elements_by_component_.end()) append(needed, elements->second);
+  if (!elements_by_component_) {
+    add_own_condition(static_cast<Id>(c), needed);
+  } else if (elements_by_component_->contains(c)) {
+    for (const Id element : elements_by_component_->at(c)) add_own_condition(element, needed);
+  }
   return up_with_domains_by_component_[c] = all_of(needed);
 }
 
 ConditionCircuit::Id ConditionCircuit::is_up_with_local_dependencies(std::size_t c) {
+  if (usable_by_component_[c] != kNotAdded) return usable_by_component_[c];
   const TopologyComponent& component = topology_.components[c];
   if (component.candidate_hosts.empty() && component.dependencies.empty())
-    return is_up_with_its_domains(c);
-  const auto known = usable_by_component_.find(c);
-  if (known != usable_by_component_.end()) return known->second;
+    return usable_by_component_[c] = is_up_with_its_domains(c);
   std::vector<Id> needed;
-  if (!component.candidate_hosts.empty()) {
-    AnyOfDependency hosts;
-    for (const std::size_t host : component.candidate_hosts) hosts.push_back({false, host});
-    needed.push_back(component.spec->runs_on->moves.is(true)
-                         ? is_any_usable(hosts)
-                         : is_usable(hosts[component.initial_host_index]));
-  }
+  if (!component.candidate_hosts.empty()) needed.push_back(has_usable_host(c));
   for (const AnyOfDependency& clause : component.dependencies) {
     if (!function_.is_domain_dependency(c, clause) && !function_.needs_network_path(c, clause))
       needed.push_back(is_any_usable(clause));
   }
-  needed.push_back(is_up_with_its_domains(c));
+  add_own_condition(is_up_with_its_domains(c), needed);
   return usable_by_component_[c] = all_of(needed);
 }
 
+ConditionCircuit::Id ConditionCircuit::has_usable_host(std::size_t c) {
+  const std::size_t list = function_.wiring().host_list_by_component[c];
+  if (usable_by_host_list_[list] != kNotAdded) return usable_by_host_list_[list];
+  std::vector<Id> hosts;
+  for (const std::size_t host : function_.wiring().host_lists[list])
+    hosts.push_back(is_up_with_local_dependencies(host));
+  return usable_by_host_list_[list] = any_of(hosts);
+}
+
 ConditionCircuit::Id ConditionCircuit::is_client_usable() {
+  if (client_usable_ != kNotAdded) return client_usable_;
   const TopologyService& service = function_.service();
   std::vector<Id> needed{is_up_with_local_dependencies(service.client_component)};
   for (const AnyOfDependency& clause : service.dependencies) {
     if (!function_.needs_network_path(service.client_component, clause))
       needed.push_back(is_any_usable(clause));
+  }
+  return client_usable_ = all_of(needed);
+}
+
+ConditionCircuit::Id ConditionCircuit::is_service_available() {
+  is_for_whole_service_ = true;
+  std::vector<Id> needed{is_client_usable()};
+  for (const RequestPath& path : function_.service().paths) {
+    if (!carries_load(function_.service(), path)) continue;
+    for (const RequestStep& step : path.steps) {
+      std::vector<Id> groups;
+      for (const std::size_t g : step.groups)
+        groups.push_back(is_group_usable(g, path.request_class == RequestClass::reads));
+      needed.push_back(step.kind == RequestStep::Kind::any ? any_of(groups) : all_of(groups));
+    }
   }
   return all_of(needed);
 }
@@ -129,33 +175,57 @@ ConditionCircuit::Id ConditionCircuit::is_any_usable(const AnyOfDependency& clau
   return usable_by_clause_[clause] = any_of(options);
 }
 
-ConditionCircuit::Id ConditionCircuit::is_group_usable(std::size_t g) {
-  const auto known = usable_by_group_.find(g);
+ConditionCircuit::Id ConditionCircuit::is_group_usable(std::size_t g, bool for_reads) {
+  const auto known = usable_by_group_.find({g, for_reads});
   if (known != usable_by_group_.end()) return known->second;
   const TopologyGroup& group = topology_.groups[g];
-  if ((group.shard && group.shard->key_placement) || group.spec.dynamic_quorum ||
-      restricts_quorum_leaders(group)) {
-    is_valid_ = false;
-    return always();
-  }
   std::vector<Id> members;
-  for (const ComponentOrGroupRef ref : group.members) members.push_back(is_usable(ref));
+  for (const ComponentOrGroupRef ref : function_.serving_members(g))
+    members.push_back(is_usable(ref));
   std::vector<Id> needed;
-  const std::size_t required = function_.required_votes(g);
+  const std::size_t required = function_.required_votes(g, for_reads);
   if (const auto size = static_cast<std::ptrdiff_t>(group.cut_set_model.members_per_set);
       size > 0) {
     for (auto first = members.begin(); first != members.end(); first += size)
       needed.push_back(at_least(required, with_weights({first, first + size})));
+  } else if (group.shard && group.shard->key_placement) {
+    needed.push_back(has_quorum_for_every_key(*group.shard->key_placement, members, required));
   } else {
     needed.push_back(at_least(required, with_weights(members, function_.member_votes(g))));
   }
-  std::vector<Input> voters = with_weights(members, member_votes(group.spec, members.size()));
-  if (group.quorum_witness) voters.push_back({is_usable({false, *group.quorum_witness}), 1});
-  needed.push_back(at_least(group.cut_set_model.majority_votes, voters));
+  const MajorityRule majority = majority_rule(group, members.size());
+  std::vector<Input> voters = with_weights(members, majority.member_votes);
+  if (group.quorum_witness)
+    voters.push_back({is_usable({false, *group.quorum_witness}), majority.witness_votes});
+  needed.push_back(at_least(majority.required_votes, voters));
+  if (restricts_quorum_leaders(group))
+    needed.push_back(at_least(1, with_weights(members, votes_of_leaders(topology_, group))));
   for (const AnyOfDependency& clause : group.dependencies) {
     if (!function_.group_needs_network_path(clause)) needed.push_back(is_any_usable(clause));
   }
-  return usable_by_group_[g] = all_of(needed);
+  return usable_by_group_[{g, for_reads}] = all_of(needed);
+}
+
+/// The gates for `StructureFunction::available_votes`: the worst-hit key loses a replica in each
+/// rack with a missing member, and its surplus replicas if it has more than there are racks.
+ConditionCircuit::Id ConditionCircuit::has_quorum_for_every_key(const ShardKeyPlacement& keys,
+                                                                const std::vector<Id>& members,
+                                                                std::size_t required) {
+  const std::size_t spare_replicas = keys.replication_factor - required;
+  std::vector<Id> options;
+  if (keys.rack_count < keys.replication_factor) {
+    options.push_back(at_least(members.size() - spare_replicas, with_weights(members)));
+    // The probability counts only members, as the compiled model of a service without load does.
+    if (is_for_whole_service_) return options.front();
+  }
+  std::vector<std::vector<Id>> racks(keys.rack_count);
+  for (std::size_t m = 0; m < members.size(); ++m)
+    racks[keys.rack_of_member[m]].push_back(members[m]);
+  std::vector<Id> intact_racks;
+  for (const std::vector<Id>& rack : racks) intact_racks.push_back(all_of(rack));
+  options.push_back(at_least(std::max(keys.rack_count, keys.replication_factor) - spare_replicas,
+                             with_weights(intact_racks)));
+  return any_of(options);
 }
 
 }  // namespace nines

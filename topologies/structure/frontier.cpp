@@ -383,7 +383,7 @@ BddResult FrontierBdd::evaluate(const std::vector<double>& down_probability,
   if (root >= kPrunedLeaf) return result;
   node_mass[0] = {1.0};
   std::vector<double> down_by_level(n + 1, 0.0);  // P(reaching kDownLeaf) up to each level
-  std::vector<double> pruned_mass(n + 1, 0.0);    // P(reaching kPrunedLeaf) up to each level
+  double pruned_mass = 0.0;                       // P(reaching kPrunedLeaf)
   for (std::size_t level = 0; level < n; ++level) {
     throw_if_interrupted(limits.interrupted);
     const double q = down_probability[tables_.variable_order[level]];
@@ -392,7 +392,6 @@ BddResult FrontierBdd::evaluate(const std::vector<double>& down_probability,
     key.resize(std::max<std::size_t>(1, state_key_bytes(level + 1)));
     std::vector<double>& next_mass = node_mass[level + 1];
     down_by_level[level + 1] = down_by_level[level];
-    pruned_mass[level + 1] = pruned_mass[level];
     nodes[level].resize(table.size());
     for (std::uint32_t i = 0; i < table.size(); ++i) {
       for (const bool up : {false, true}) {
@@ -418,7 +417,7 @@ BddResult FrontierBdd::evaluate(const std::vector<double>& down_probability,
     const std::size_t keep_count = std::min(static_cast<std::size_t>(significant), max_per_level);
     if (next_table.size() > keep_count) {
       prune_level(keep_count, state_key_bytes(level + 1), next_table, next_mass, nodes[level],
-                  pruned_mass[level + 1]);
+                  pruned_mass);
     }
     result.node_count += nodes[level].size();
     table = std::move(next_table);
@@ -426,7 +425,7 @@ BddResult FrontierBdd::evaluate(const std::vector<double>& down_probability,
   }
   CHECK(table.size() == 0, "{} states are open though all is known", table.size());
   result.unavailability_low = down_by_level[n];
-  result.unavailability_high = down_by_level[n] + pruned_mass[n];
+  result.unavailability_high = down_by_level[n] + pruned_mass;
   compute_importance(down_probability, nodes, node_mass, down_by_level, result);
   return result;
 }

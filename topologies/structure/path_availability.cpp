@@ -358,15 +358,6 @@ bool StructureFunction::is_path_available(const RequestPath& path, const Termina
   return evaluator.is_available(path, service_.client_component, reason);
 }
 
-namespace {
-
-/// True if the path receives requests. In a service without a workload, every path counts.
-bool carries_load(const TopologyService& service, const RequestPath& path) {
-  return !service.has_workload() || path.requests_per_s > 0;
-}
-
-}  // namespace
-
 /// True if all paths are available or, with `serves_at_least`, enough of both reads and writes.
 bool StructureFunction::are_paths_available(const TerminalPredicates& state) const {
   const SpecKey& min_served_setting = service_.spec.serves_at_least;

@@ -119,8 +119,7 @@ std::optional<Pool> describe_as_pool(const StructureFunction& function,
   }
   constexpr std::size_t kMaxTotalVotes = 1'000'000;  // the analysis has tables by number of votes
   const std::size_t required = function.required_votes(*g, for_reads);
-  if (!pool.circuit.is_valid() || required > total_votes || total_votes > kMaxTotalVotes)
-    return std::nullopt;
+  if (required > total_votes || total_votes > kMaxTotalVotes) return std::nullopt;
   pool.spare_votes = static_cast<std::uint32_t>(total_votes - required);
   return pool;
 }
@@ -130,7 +129,7 @@ std::vector<std::int64_t> unusable_votes_by_element(const Pool& pool) {
   std::vector<std::vector<ConditionCircuit::Input>> readers(circuit.size());
   std::vector<std::int64_t> spare_weight(circuit.size());
   for (ConditionCircuit::Id id = 0; id < circuit.size(); ++id) {
-    spare_weight[id] = std::int64_t{circuit[id].total_weight()} - circuit[id].threshold;
+    spare_weight[id] = std::int64_t{circuit[id].total_weight} - circuit[id].threshold;
     for (const ConditionCircuit::Input& input : circuit[id].inputs)
       readers[input.condition].push_back({id, input.weight});
   }

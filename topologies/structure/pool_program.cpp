@@ -251,7 +251,7 @@ class PoolCompiler {
     if (condition.kind == ConditionCircuit::Condition::Kind::element_is_up)
       return steps_.push_back({.operation = Operation::read_element, .target = id, .operand = id});
     // Count the true or the false inputs, whichever decide the gate with fewer distinct counts.
-    const std::uint32_t fatal_weight = condition.total_weight() + 1 - condition.threshold;
+    const std::uint32_t fatal_weight = condition.total_weight + 1 - condition.threshold;
     const bool counts_true = condition.threshold <= fatal_weight;
     const std::uint32_t decisive_weight = std::min(condition.threshold, fatal_weight);
     const auto limit = static_cast<std::uint8_t>(decisive_weight);

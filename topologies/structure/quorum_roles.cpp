@@ -1,6 +1,9 @@
 #include "topologies/structure/quorum_roles.hpp"
 
 #include <algorithm>
+#include <functional>
+#include <numeric>
+#include <utility>
 
 #include "models/policies/failover_targets.hpp"
 #include "models/policies/policy_keys.hpp"
@@ -16,24 +19,27 @@ bool never_leads_quorum(const Topology& topology, const TopologyGroup& group,
   return restricts_quorum_leaders(group) && is_never_promoted(group.spec, topology.name_of(member));
 }
 
-bool has_possible_leader(const Topology& topology, const TopologyGroup& group,
-                         const std::vector<std::uint8_t>& member_up) {
-  if (!restricts_quorum_leaders(group)) return true;
-  const std::vector<int> votes = member_votes(group.spec, member_up.size());
-  for (std::size_t m = 0; m < member_up.size(); ++m) {
-    if (member_up[m] != 0 && votes[m] > 0 && !never_leads_quorum(topology, group, group.members[m]))
-      return true;
+std::vector<int> votes_of_leaders(const Topology& topology, const TopologyGroup& group) {
+  std::vector<int> votes = member_votes(group.spec, group.members.size());
+  for (std::size_t m = 0; m < votes.size(); ++m) {
+    if (never_leads_quorum(topology, group, group.members[m])) votes[m] = 0;
   }
-  return false;
+  return votes;
 }
 
-bool has_majority_of_full_view(const TopologyGroup& group,
-                               const std::vector<std::uint8_t>& member_up, bool witness_up) {
-  const QuorumRule rule = dynamic_quorum_rule(group.spec, member_up.size());
-  VoterSet present = witness_up ? rule.witness : 0;
-  for (std::size_t m = 0; m < member_up.size(); ++m)
-    present |= member_up[m] != 0 ? voter_bit(m) : 0;
-  return rule.has_majority(present, rule.all_voters());
+MajorityRule majority_rule(const TopologyGroup& group, std::size_t member_count) {
+  if (!group.spec.dynamic_quorum)
+    return {member_votes(group.spec, member_count), 1, group.cut_set_model.majority_votes};
+  // All votes are doubled, so that one more for the witness or the first voter only breaks a tie.
+  QuorumRule rule = dynamic_quorum_rule(group.spec, member_count);
+  std::vector<int>& votes = rule.votes;
+  const auto total = static_cast<std::size_t>(std::reduce(votes.begin(), votes.end()));
+  for (int& vote : votes) vote *= 2;
+  if (rule.breaks_ties)
+    ++(rule.witness != 0 ? votes.back() : *std::ranges::find_if(votes, std::identity()));
+  const auto witness_votes = static_cast<std::uint32_t>(rule.witness != 0 ? votes.back() : 0);
+  votes.resize(member_count);
+  return {std::move(votes), witness_votes, total + 1};
 }
 
 std::string quorum_role_signature(const Topology& topology, const TopologyGroup& group,

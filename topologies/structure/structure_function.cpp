@@ -3,17 +3,12 @@
 #include <algorithm>
 #include <map>
 
-#include "engine/base/check.hpp"
 #include "models/policies/policy_keys.hpp"
+#include "topologies/structure/condition_circuit.hpp"
 #include "topologies/structure/connectivity.hpp"
 #include "topologies/structure/quorum_roles.hpp"
 
 namespace nines {
-namespace {
-
-constexpr int kMaxDependencyDepth = 64;
-
-}  // namespace
 
 StructureFunction::StructureFunction(const Topology& topology, std::size_t service,
                                      TopologyStructureIndexPtr wiring)
@@ -22,7 +17,7 @@ StructureFunction::StructureFunction(const Topology& topology, std::size_t servi
       wiring_(wiring ? std::move(wiring)
                      : std::make_shared<const TopologyStructureIndex>(topology)),
       terminal_index_(topology.components.size(), -1),
-      last_usable_host_by_list_(wiring_->host_lists.size()) {
+      circuit_(std::make_unique<ConditionCircuit>(*this)) {
   add_terminal(service_.client_component);
   add_dependency_terminals(service_.client_component, service_.dependencies);
   for (const RequestPath& path : service_.paths) {
@@ -149,13 +144,16 @@ const std::vector<ComponentOrGroupRef>& StructureFunction::serving_members(std::
 bool StructureFunction::has_majority(std::size_t g, const std::vector<std::uint8_t>& member_up,
                                      bool witness_up) const {
   const TopologyGroup& group = topology_.groups[g];
-  if (!has_possible_leader(topology_, group, member_up)) return false;
-  if (group.spec.dynamic_quorum) return has_majority_of_full_view(group, member_up, witness_up);
-  const std::vector<int> votes_by_member = nines::member_votes(group.spec, member_up.size());
-  std::size_t votes = witness_up ? 1 : 0;
-  for (std::size_t m = 0; m < member_up.size(); ++m)
-    votes += member_up[m] != 0 ? static_cast<std::size_t>(votes_by_member[m]) : 0;
-  return votes >= group.cut_set_model.majority_votes;
+  const auto count = [&](const std::vector<int>& votes) {
+    std::size_t sum = 0;
+    for (std::size_t m = 0; m < member_up.size(); ++m)
+      sum += member_up[m] != 0 ? static_cast<std::size_t>(votes[m]) : 0;
+    return sum;
+  };
+  if (restricts_quorum_leaders(group) && count(votes_of_leaders(topology_, group)) == 0)
+    return false;
+  const MajorityRule rule = majority_rule(group, member_up.size());
+  return count(rule.member_votes) + (witness_up ? rule.witness_votes : 0) >= rule.required_votes;
 }
 
 std::size_t StructureFunction::available_votes(std::size_t g,
@@ -196,97 +194,16 @@ std::size_t StructureFunction::available_votes(std::size_t g,
 }
 
 bool StructureFunction::is_up_with_its_domains(std::size_t c, const ComponentStates& up) const {
-  const TopologyComponent& component = topology_.components[c];
-  if (up[c] == 0) return false;
-  for (const std::size_t domain : component.failure_domains) {
-    if (!is_up_with_its_domains(domain, up)) return false;
-  }
-  for (const AnyOfDependency& clause : component.dependencies) {
-    if (!is_domain_dependency(c, clause)) continue;
-    if (std::none_of(clause.begin(), clause.end(), [&](ComponentOrGroupRef ref) {
-          return ref.is_group ? is_group_usable(ref.index, up, 0)
-                              : is_usable_recursive(ref.index, up, 0);
-        })) {
-      return false;
-    }
-  }
-  return true;
+  return up[c] != 0 && circuit_->holds(circuit_->is_up_with_its_domains(c), up);
 }
 
 bool StructureFunction::is_up_with_local_dependencies(std::size_t c,
                                                       const ComponentStates& up) const {
-  return is_usable_recursive(c, up, 0);
-}
-
-bool StructureFunction::is_usable_recursive(std::size_t c, const ComponentStates& up,
-                                            int depth) const {
-  CHECK(depth < kMaxDependencyDepth, "dependency cycle");
-  const TopologyComponent& component = topology_.components[c];
-  if (!is_up_with_its_domains(c, up)) return false;
-  if (component.has_network_role(NetworkRole::domain)) return true;
-  if (!component.candidate_hosts.empty() && !has_usable_host(c, up, depth)) return false;
-  for (const AnyOfDependency& clause : component.dependencies) {
-    if (needs_network_path(c, clause)) continue;
-    if (std::none_of(clause.begin(), clause.end(), [&](ComponentOrGroupRef ref) {
-          return ref.is_group ? is_group_usable(ref.index, up, depth + 1)
-                              : is_usable_recursive(ref.index, up, depth + 1);
-        })) {
-      return false;
-    }
-  }
-  return true;
-}
-
-/// Tries the host that was usable last time first: a search for cut sets takes most hosts down, and
-/// then asks this for every hosted component.
-bool StructureFunction::has_usable_host(std::size_t c, const ComponentStates& up, int depth) const {
-  const std::size_t list = wiring_->host_list_by_component[c];
-  const std::vector<std::size_t>& hosts = wiring_->host_lists[list];
-  for (std::size_t i = 0, at = last_usable_host_by_list_[list]; i < hosts.size(); ++i) {
-    if (is_usable_recursive(hosts[at], up, depth + 1)) {
-      last_usable_host_by_list_[list] = at;
-      return true;
-    }
-    at = (at + 1) % hosts.size();
-  }
-  return false;
-}
-
-/// True if enough members of the group are usable, regardless of network paths.
-bool StructureFunction::is_group_usable(std::size_t g, const ComponentStates& up, int depth) const {
-  const TopologyGroup& group = topology_.groups[g];
-  std::vector<std::uint8_t> member_up;
-  for (const ComponentOrGroupRef ref : serving_members(g)) {
-    const bool is_up = ref.is_group ? is_group_usable(ref.index, up, depth + 1)
-                                    : is_usable_recursive(ref.index, up, depth + 1);
-    member_up.push_back(is_up ? 1 : 0);
-  }
-  if (available_votes(g, member_up) < required_votes(g)) return false;
-  if (!has_majority(
-          g, member_up,
-          group.quorum_witness && is_usable_recursive(*group.quorum_witness, up, depth + 1)))
-    return false;
-  return std::all_of(
-      group.dependencies.begin(), group.dependencies.end(), [&](const AnyOfDependency& clause) {
-        return group_needs_network_path(clause) ||
-               std::any_of(clause.begin(), clause.end(), [&](ComponentOrGroupRef ref) {
-                 return ref.is_group ? is_group_usable(ref.index, up, depth + 1)
-                                     : is_usable_recursive(ref.index, up, depth + 1);
-               });
-      });
+  return up[c] != 0 && circuit_->holds(circuit_->is_up_with_local_dependencies(c), up);
 }
 
 bool StructureFunction::is_client_usable(const ComponentStates& up) const {
-  for (const AnyOfDependency& clause : service_.dependencies) {
-    if (needs_network_path(service_.client_component, clause)) continue;
-    if (std::none_of(clause.begin(), clause.end(), [&](ComponentOrGroupRef ref) {
-          return ref.is_group ? is_group_usable(ref.index, up, 0)
-                              : is_up_with_local_dependencies(ref.index, up);
-        })) {
-      return false;
-    }
-  }
-  return is_up_with_local_dependencies(service_.client_component, up);
+  return circuit_->holds(circuit_->is_client_usable(), up);
 }
 
 void StructureFunction::collect_dependency_components(const AnyOfDependency& clause,

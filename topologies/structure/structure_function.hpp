@@ -18,7 +18,13 @@ namespace nines {
 
 /// Indexed by component: non-zero if the component is up.
 using ComponentStates = std::vector<std::uint8_t>;
+class ConditionCircuit;
 class ServiceConnectivity;
+
+/// True if the path receives requests. In a service without a workload, every path counts.
+inline bool carries_load(const TopologyService& service, const RequestPath& path) {
+  return !service.has_workload() || path.requests_per_s > 0;
+}
 
 class StructureFunction {
  public:
@@ -95,9 +101,6 @@ class StructureFunction {
 
  private:
   struct TerminalPredicates;
-  bool is_usable_recursive(std::size_t component, const ComponentStates& up, int depth) const;
-  bool has_usable_host(std::size_t component, const ComponentStates& up, int depth) const;
-  bool is_group_usable(std::size_t group, const ComponentStates& up, int depth) const;
   bool is_network_target(ComponentOrGroupRef target) const;
   bool must_reach_over_network(std::size_t source, ComponentOrGroupRef target) const;
   using VisitedComponentMap = std::map<std::size_t, bool>;  ///< true if visited recursively
@@ -120,10 +123,10 @@ class StructureFunction {
   TopologyStructureIndexPtr wiring_;
   std::vector<std::size_t> terminals_;
   std::vector<std::int32_t> terminal_index_;      ///< by component; -1: not a terminal
+  std::unique_ptr<ConditionCircuit> circuit_;     ///< grows as conditions are first asked for
   std::unique_ptr<ServiceConnectivity> network_;  ///< null if the topology has no links
   /// By request path: true if it is one group in which every usable, reachable member can serve.
   std::vector<bool> is_single_group_path_;
-  mutable std::vector<std::size_t> last_usable_host_by_list_;  ///< only affects speed
 };
 
 }  // namespace nines
