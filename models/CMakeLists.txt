@@ -5,7 +5,8 @@ file(GLOB sources CONFIGURE_DEPENDS catalogue/*.cpp components/*.cpp declaration
 add_library(nines_policies OBJECT ${sources})
 target_link_libraries(nines_policies PRIVATE nines_engine nines_quick)
 
-file(GLOB_RECURSE sources CONFIGURE_DEPENDS compiled/*.cpp measures/*.cpp mechanisms/*.cpp)
+file(GLOB_RECURSE sources CONFIGURE_DEPENDS compiled/*.cpp measures/*.cpp mechanisms/*.cpp
+  services/*.cpp serving/*.cpp)
 add_library(nines_models STATIC ${sources} $<TARGET_OBJECTS:nines_policies>)
 target_link_libraries(nines_models PUBLIC nines_engine PRIVATE nines_hot)
 set_target_properties(nines_models nines_policies PROPERTIES UNITY_BUILD_BATCH_SIZE 0)

@@ -1,6 +1,6 @@
 // The compiled form of a topology: its components and groups, with their signals and state
-// variables. Policies, mechanisms and measures build on these structs, so start here. service.hpp
-// adds services, and serving.hpp computes their availability and throughput in a given state.
+// variables. Policies, mechanisms and measures build on these structs, so start here. ../services
+// adds services, and ../serving computes their availability and throughput in a given state.
 #pragma once
 
 #include <algorithm>

@@ -1,8 +1,8 @@
 // State measures of autoscaling: the number of members, and the time spent at the scaling limit.
 #include <algorithm>
 
-#include "models/compiled/serving.hpp"
 #include "models/measures/state_measures.hpp"
+#include "models/serving/serving.hpp"
 
 namespace nines {
 namespace {

@@ -11,11 +11,11 @@
 
 #include <boost/dynamic_bitset.hpp>
 
-#include "models/compiled/service.hpp"
 #include "models/measures/abnormal_signals.hpp"
 #include "models/measures/cut_set_inputs.hpp"
 #include "models/measures/sequence_map.hpp"
 #include "models/measures/what_if_signals.hpp"
+#include "models/services/service.hpp"
 
 namespace nines {
 

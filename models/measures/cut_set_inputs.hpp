@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
-#include "models/compiled/service.hpp"
 #include "models/measures/abnormal_signals.hpp"
 #include "models/measures/what_if_signals.hpp"
+#include "models/services/service.hpp"
 
 namespace nines {
 

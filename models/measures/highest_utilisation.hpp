@@ -5,9 +5,9 @@
 #include <cstdint>
 #include <vector>
 
-#include "models/compiled/service.hpp"
-#include "models/compiled/serving_pools.hpp"
 #include "models/measures/sequence_map.hpp"
+#include "models/services/service.hpp"
+#include "models/serving/serving_pools.hpp"
 
 namespace nines {
 

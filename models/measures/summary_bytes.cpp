@@ -5,7 +5,7 @@
 
 #include "engine/base/bytes.hpp"
 #include "engine/base/check.hpp"
-#include "models/compiled/serving.hpp"
+#include "models/serving/serving.hpp"
 
 namespace nines {
 namespace {

@@ -1,6 +1,6 @@
 #include "models/mechanisms/write_rate.hpp"
 
-#include "models/compiled/serving.hpp"
+#include "models/serving/serving.hpp"
 
 namespace nines {
 namespace {

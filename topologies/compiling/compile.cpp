@@ -8,7 +8,6 @@
 
 #include "engine/base/lists.hpp"
 #include "models/catalogue/catalogue.hpp"
-#include "models/compiled/service_gates.hpp"
 #include "models/mechanisms/failover/detection.hpp"
 #include "models/mechanisms/hosting/provisioning.hpp"
 #include "models/mechanisms/load/autoscaling.hpp"
@@ -16,6 +15,7 @@
 #include "models/mechanisms/maintenance/maintenance.hpp"
 #include "models/mechanisms/maintenance/release.hpp"
 #include "models/mechanisms/operators/crew.hpp"
+#include "models/services/service_gates.hpp"
 #include "topologies/compiling/components.hpp"
 #include "topologies/compiling/longest_recovery.hpp"
 #include "topologies/compiling/member_classes.hpp"

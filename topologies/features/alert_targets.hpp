@@ -5,8 +5,8 @@
 #include <set>
 #include <vector>
 
-#include "models/compiled/relevant_components.hpp"
 #include "models/mechanisms/operators/alerts.hpp"
+#include "models/services/relevant_components.hpp"
 #include "topologies/document/topology.hpp"
 #include "topologies/features/system.hpp"
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "models/compiled/service_parts.hpp"
+#include "models/serving/large/service_parts.hpp"
 #include "topologies/document/topology.hpp"
 #include "topologies/features/system.hpp"
 

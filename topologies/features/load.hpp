@@ -1,7 +1,7 @@
 // Load that varies over time: profiles, surges and growth.
 #pragma once
 
-#include "models/compiled/service.hpp"
+#include "models/services/service.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines {

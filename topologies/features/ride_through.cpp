@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "models/compiled/service.hpp"
 #include "models/mechanisms/failures/failure_modes.hpp"
+#include "models/services/service.hpp"
 
 namespace nines {
 namespace {

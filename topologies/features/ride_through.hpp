@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "models/compiled/reachability.hpp"
 #include "models/mechanisms/failures/reserve.hpp"
+#include "models/serving/reachability.hpp"
 #include "topologies/document/topology.hpp"
 #include "topologies/features/system.hpp"
 

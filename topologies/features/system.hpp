@@ -7,8 +7,8 @@
 #include <memory>
 #include <vector>
 
-#include "models/compiled/service.hpp"
 #include "models/measures/costs.hpp"
+#include "models/services/service.hpp"
 
 namespace nines {
 

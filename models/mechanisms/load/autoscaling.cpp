@@ -10,10 +10,10 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "models/compiled/serving.hpp"
 #include "models/mechanisms/load/member_billing.hpp"
 #include "models/mechanisms/load/profile.hpp"
 #include "models/mechanisms/watch_lists.hpp"
+#include "models/serving/serving.hpp"
 
 namespace nines {
 namespace {

@@ -6,7 +6,7 @@
 #include <limits>
 #include <memory>
 
-#include "models/compiled/serving.hpp"
+#include "models/serving/serving.hpp"
 
 namespace nines {
 namespace {

@@ -4,8 +4,8 @@
 
 #include <optional>
 
-#include "models/compiled/service.hpp"
 #include "models/declarations/declaration.hpp"
+#include "models/services/service.hpp"
 
 namespace nines {
 

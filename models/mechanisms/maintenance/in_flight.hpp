@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "models/compiled/service.hpp"
 #include "models/declarations/declaration.hpp"
+#include "models/services/service.hpp"
 #include "models/specs/maintenance_spec.hpp"
 
 namespace nines {

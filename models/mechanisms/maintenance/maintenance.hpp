@@ -6,9 +6,9 @@
 #include <vector>
 
 #include "models/compiled/compiled.hpp"
-#include "models/compiled/service.hpp"
 #include "models/declarations/declaration.hpp"
 #include "models/mechanisms/maintenance/release.hpp"
+#include "models/services/service.hpp"
 #include "models/specs/maintenance_spec.hpp"
 
 namespace nines {

@@ -1,0 +1,408 @@
+#include "models/services/service.hpp"
+
+#include <algorithm>
+#include <cstdint>
+#include <map>
+#include <memory>
+#include <optional>
+#include <set>
+#include <tuple>
+
+#include <fmt/format.h>
+
+#include "models/services/relevant_components.hpp"
+#include "models/services/service_could_serve.hpp"
+#include "models/services/service_gates.hpp"
+#include "models/services/shared_capacity.hpp"
+#include "models/serving/large/service_attachment.hpp"
+#include "models/serving/large/service_parts.hpp"
+#include "models/serving/large/service_parts_evaluator.hpp"
+#include "models/serving/large/serving_hub.hpp"
+#include "models/serving/large/serving_incremental.hpp"
+#include "models/serving/service_graph_builder.hpp"
+
+namespace nines {
+namespace {
+
+/// Adds the signal functions of a finalised `ServingGraphBuilder` to the model.
+class ServiceFunctionCompiler {
+ public:
+  ServiceFunctionCompiler(const ServingGraphBuilder& builder,
+                          const RelevantComponentFinder& network, ModelBuilder& model)
+      : builder_(builder), network_components_(network), model_(model) {}
+
+  /// Returns the services in the order of the graph.
+  std::vector<CompiledService> compile(CouldServeSignals& could_serve) {
+    PartKind part_kind = choose_part_kind(builder_);
+    ClientAttachment attachment;
+    std::optional<HubGraph> hub;
+    if (graph_->has_network && part_kind == PartKind::stage) {
+      attachment = compile_client_attachment("service/" + specs_.front()->name, *graph_, model_);
+      hub = HubGraph::make_if_small(*graph_, attachment);
+      if (hub) part_kind = PartKind::none;
+    }
+    // Add could-serve signals first, so that failover moves roles before availability is computed.
+    // Without a network none are needed, because a member then only has to be usable.
+    if (graph_->has_network)
+      compile_could_serve(builder_, part_kind, attachment, hub, model_, could_serve);
+    SignalFunctionSpec function = whole_graph_function();
+    if (hub) hub->use_for_services(responses_, function);
+    if (part_kind != PartKind::none)
+      evaluate_by_parts(split_into_parts(builder_, part_kind, attachment), responses_, function);
+    const std::vector<SignalId> outputs = model_.add_signal_function(std::move(function));
+    auto output = outputs.begin();
+    std::uint32_t number = 0;
+    std::vector<CompiledService> services;
+    for (std::size_t i = 0; i < specs_.size(); ++i) {
+      CompiledService service = describe_service(i, services);
+      const bool has_instant_output = graph_->services[i].tracks_active_members;
+      service.available = service.available_with_instant_failover = *output++;
+      if (has_instant_output) service.available_with_instant_failover = *output++;
+      if (specs_[i]->counts_overload_as_downtime) {
+        service.available_and_not_overloaded = service.serves_load_with_instant_failover =
+            *output++;
+        if (has_instant_output) service.serves_load_with_instant_failover = *output++;
+      }
+      if (service.has_load) {
+        service.metrics_source = model_.last_added_signal_function();
+        service.metrics_offset = number;
+        service.serving_graph = graph_;
+        number += ServiceStateMetrics::kFieldCount;
+      }
+      services.push_back(std::move(service));
+    }
+    set_group_usage_offsets(number, services);
+    return services;
+  }
+
+ private:
+  SignalFunctionSpec whole_graph_function() const {
+    SignalFunctionSpec function;
+    function.output_names = output_signal_names();
+    function.name = function.output_names.front();
+    function.inputs = graph_->input_signals();
+    function.numeric_output_count = graph_->numeric_output_count();
+    function.compute = [graph = graph_, responses = responses_](
+                           const std::uint64_t* bits, std::uint8_t* outputs, double* numbers) {
+      graph->evaluate(bits, outputs, numbers, *responses);
+    };
+    function.make_incremental_evaluator = serving_evaluator_factory(graph_, responses_);
+
+    return function;
+  }
+
+  /// Returns service `i` without its signals and numeric outputs.
+  CompiledService describe_service(std::size_t i, const std::vector<CompiledService>& earlier) {
+    const ServiceWiring& spec = *specs_[i];
+    CompiledService service;
+    service.name = spec.name;
+    service.parent_service_index = spec.parent_service_index;
+    service.has_load = spec.has_load;
+    service.failed_requests_count_against_slo =
+        spec.has_load && !spec.allows_partial_outage && !spec.parent_service_index;
+    service.may_serve_stale_reads = graph_->services[i].may_serve_stale_reads;
+    service.has_response_times = spec.has_load && spec.paths.size() == 1 && !spec.starts_at_queue;
+    service.response_time_registry = responses_;
+    // Services on the same routes, such as merged shards, depend on the same things.
+    const auto [first, is_new] = first_service_by_routes_.emplace(graph_->services[i].routes, i);
+    if (is_new) {
+      if (spec.has_load) service.path_component_by_vertex = components_on_paths(spec);
+      service.relevant_components = relevant_components_of(spec);
+      service.downtime_phases = collect_downtime_phases(spec);
+    } else {
+      service.path_component_by_vertex = earlier[first->second].path_component_by_vertex;
+      service.relevant_components = earlier[first->second].relevant_components;
+      service.downtime_phases = earlier[first->second].downtime_phases;
+    }
+    return service;
+  }
+
+  /// Tells each service where the usage of each group is, starting at numeric output `number`.
+  void set_group_usage_offsets(std::uint32_t number, std::vector<CompiledService>& services) const {
+    std::vector<std::pair<const CompiledGroup*, std::uint32_t>> offsets;
+    for (const CompiledGroup* const group : builder_.usage_groups()) {
+      offsets.emplace_back(group, number);
+      number += GroupUsage::kFieldCount;
+    }
+    const SharedList shared(std::move(offsets));
+    for (CompiledService& service : services) service.group_usage_offsets = shared;
+  }
+
+  std::vector<std::string> output_signal_names() const {
+    std::vector<std::string> names;
+    for (std::size_t i = 0; i < specs_.size(); ++i) {
+      const std::string name = "service/" + specs_[i]->name;
+      const bool has_ideal = graph_->services[i].tracks_active_members;
+      names.push_back(name);
+      if (has_ideal) names.push_back(name + "/could-be");
+      if (!specs_[i]->counts_overload_as_downtime) continue;
+      names.push_back(name + "/keeps-up");
+      if (has_ideal) names.push_back(name + "/could-keep-up");
+    }
+    return names;
+  }
+
+  /// Returns, by vertex, the component if it is a member of a group on the paths; otherwise null.
+  std::vector<const CompiledComponent*> components_on_paths(const ServiceWiring& spec) const {
+    std::vector<const CompiledComponent*> passed(graph_->vertices.size(), nullptr);
+    for (const ServiceWiring::Path& path : spec.paths) {
+      for (const ServiceWiring::Step& step : path.steps) {
+        for (const CompiledGroup* const group : step.groups) {
+          for (const CompiledGroup::Member& member : group->members) {
+            for (const CompiledComponent* const leaf : leaf_components(member)) {
+              passed[static_cast<std::size_t>(builder_.vertex_of(leaf))] = leaf;
+            }
+          }
+        }
+      }
+    }
+    return passed;
+  }
+
+  RelevantComponents relevant_components_of(const ServiceWiring& spec) const {
+    const auto& component_by_vertex = builder_.component_by_vertex();
+    ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
+    for (const ServiceWiring::Path& path : spec.paths) {
+      for (const ServiceWiring::Step& step : path.steps) {
+        for (const CompiledGroup* group : step.groups) add_with_dependencies(group, support);
+      }
+    }
+    add_with_dependencies(spec.network_dependencies, support);
+    if (graph_->has_network && !graph_->uses_shared_reachability) {
+      for (std::size_t v = 0; v < component_by_vertex.size(); ++v) {
+        if (graph_->vertices[v].is_relevant && graph_->vertices[v].forwards_traffic) {
+          add_with_dependencies(component_by_vertex[v], support);
+        }
+      }
+      std::set<SignalId> kept;
+      for (const ServingGraph::Edge& edge : graph_->edges) kept.insert(edge.signal);
+      for (const NetworkGraph::Link& link : builder_.network().links) {
+        if (kept.count(link.component->usable) != 0) add_with_dependencies(link.component, support);
+      }
+    }
+    if (graph_->uses_shared_reachability)
+      return network_components_.components_for_service(component_by_vertex, std::move(support));
+    return RelevantComponents(fallible_components(support));
+  }
+
+  const ServingGraphBuilder& builder_;
+  const RelevantComponentFinder& network_components_;
+  ModelBuilder& model_;
+  const std::vector<const ServiceWiring*>& specs_ = builder_.specs();
+  std::shared_ptr<const ServingGraph> graph_ = builder_.graph();
+
+  std::shared_ptr<ResponseDistributionRegistry> responses_ =
+      std::make_shared<ResponseDistributionRegistry>();
+  std::map<std::vector<int>, std::size_t> first_service_by_routes_;
+};
+
+/// Adds one cached function for the reachability of all component pairs that the builders need. A
+/// network failure then costs one search, and re-evaluates only services whose pairs it changes.
+void compile_shared_reachability(const NetworkGraph& graph,
+                                 const std::vector<ServingGraphBuilder*>& builders,
+                                 ModelBuilder& model) {
+  if (builders.empty()) return;
+  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
+  for (ServingGraphBuilder* const builder : builders) {
+    const auto builder_pairs = builder->required_reachability_pairs();
+    pairs.insert(pairs.end(), builder_pairs.begin(), builder_pairs.end());
+  }
+  const std::vector<SignalId> signals = compile_reachability("network", graph, pairs, model);
+  std::size_t next = 0;
+  for (ServingGraphBuilder* const builder : builders) {
+    for (const auto& pair : builder->required_reachability_pairs())
+      builder->set_reachability_signal(pair, signals[next++]);
+  }
+}
+
+bool has_latency(const NetworkGraph& graph) {
+  const auto takes_time = [](const CompiledComponent* c) { return c->latency_s > 0; };
+  return std::ranges::any_of(graph.vertices, takes_time) ||
+         std::ranges::any_of(graph.links, [&](const NetworkGraph::Link& link) {
+           return takes_time(link.component);
+         });
+}
+
+/// Combines the signals by OR: a member could serve if it could on any route to its group.
+void merge_could_serve_over_routes(const CouldServeSignals& per_route, ModelBuilder& model,
+                                   CouldServeSignals& could_serve) {
+  for (const auto& [group, signals] : per_route) {
+    const std::size_t size = group->members.size();
+    for (std::size_t m = 0; m < size; ++m) {
+      std::vector<SignalId> any;
+      for (std::size_t k = m; k < signals.size(); k += size) any.push_back(signals[k]);
+      could_serve[group].push_back(model.any_of(
+          fmt::format("{}/could-serve/{}", group->name, group->members[m].name()), any));
+    }
+  }
+}
+
+bool passes_many_groups(const std::vector<ServiceWiring>& specs,
+                        const std::vector<std::size_t>& set) {
+  constexpr std::size_t kMaxFewGroups = 8;
+  std::set<const CompiledGroup*> groups;
+  for (const std::size_t i : set) {
+    for (const ServiceWiring::Path& path : specs[i].paths) {
+      for (const ServiceWiring::Step& step : path.steps)
+        groups.insert(step.groups.begin(), step.groups.end());
+    }
+  }
+  return groups.size() > kMaxFewGroups;
+}
+
+enum class PairSignals : std::uint8_t { never, preferred, required };
+
+/// Returns a finalised builder for each of the `sets` of indices into `specs`.
+std::vector<std::unique_ptr<ServingGraphBuilder>> build_serving_graphs(
+    const std::vector<ServiceWiring>& specs, const std::vector<std::vector<std::size_t>>& sets,
+    const NetworkGraph& graph, PairSignals pair_signals, ConditionGates& gates,
+    ModelBuilder& model) {
+  std::vector<std::unique_ptr<ServingGraphBuilder>> builders;
+  std::vector<ServingGraphBuilder*> with_pair_signals;
+  for (const std::vector<std::size_t>& set : sets) {
+    std::unique_ptr<ServingGraphBuilder>& builder = builders.emplace_back();
+    const auto build = [&](bool use_pair_signals) {
+      builder = std::make_unique<ServingGraphBuilder>(graph, gates, model, use_pair_signals);
+      for (const std::size_t i : set) builder->add_service(specs[i], i);
+    };
+    // Stages can be evaluated separately only with a copy of the network.
+    if (pair_signals == PairSignals::never ||
+        (pair_signals == PairSignals::preferred && passes_many_groups(specs, set))) {
+      build(false);
+      builder->finalize();
+      if (pair_signals == PairSignals::never || choose_part_kind(*builder) == PartKind::stage)
+        continue;
+    }
+    build(true);
+    with_pair_signals.push_back(builder.get());
+  }
+  compile_shared_reachability(graph, with_pair_signals, model);
+  for (ServingGraphBuilder* const builder : with_pair_signals) builder->finalize();
+  return builders;
+}
+
+/// Compiles the specs at the indices `simple_specs` into `services`. `client_pairs` holds one pair
+/// of client and member for each member of their groups, in order.
+void compile_simple_services(
+    const std::vector<ServiceWiring>& specs, const std::vector<std::size_t>& simple_specs,
+    const std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>>& client_pairs,
+    const NetworkGraph& graph, const RelevantComponentFinder& network, ModelBuilder& model,
+    std::vector<CompiledService>& services) {
+  if (simple_specs.empty()) return;
+  const std::vector<SignalId> reached = compile_reachability("clients", graph, client_pairs, model);
+  auto next = reached.begin();
+  for (const std::size_t i : simple_specs) {
+    const CompiledGroup& group = *sole_group_of_simple_service(specs[i]);
+    const auto end = next + static_cast<std::ptrdiff_t>(group.members.size());
+    services[i] = compile_single_group_service(specs[i], group, {next, end}, network, model);
+    next = end;
+  }
+}
+
+/// Returns, by spec, an earlier sub-service of the same parent with the same paths and load.
+std::vector<std::optional<std::size_t>> find_equal_sub_services(
+    const std::vector<ServiceWiring>& specs) {
+  using PathKey = std::tuple<bool, double, std::vector<ServiceWiring::Step>>;
+  std::map<std::pair<std::size_t, PathKey>, std::size_t> first_by_path;
+  std::vector<std::optional<std::size_t>> equal(specs.size());
+  for (std::size_t i = 0; i < specs.size(); ++i) {
+    const ServiceWiring& spec = specs[i];
+    if (!spec.parent_service_index || spec.starts_at_queue || spec.paths.size() != 1) continue;
+    const ServiceWiring::Path& path = spec.paths.front();
+    const auto [first, is_new] = first_by_path.try_emplace(
+        {*spec.parent_service_index, {path.is_read, path.offered_per_s, path.steps}}, i);
+    if (!is_new) equal[i] = first->second;
+  }
+  return equal;
+}
+
+/// Fills in the sub-services that equal an earlier one, whose request rates they share.
+void copy_equal_sub_services(const std::vector<ServiceWiring>& specs,
+                             const std::vector<std::optional<std::size_t>>& equal,
+                             std::vector<CompiledService>& services, ModelBuilder& model) {
+  std::optional<std::size_t> parent_with_copies;
+  for (std::size_t i = 0; i < specs.size(); ++i) {
+    if (equal[i]) {
+      services[i] = services[*equal[i]];
+      services[i].name = specs[i].name;
+      services[i].equal_service_index = equal[i];
+      parent_with_copies = specs[i].parent_service_index;
+    }
+    if (!parent_with_copies || specs[i].parent_service_index != parent_with_copies) continue;
+    // Observers identify a service by this signal, and are notified in the order of signal ids.
+    services[i].available =
+        model.add_gate("service/" + specs[i].name, 1, std::vector{services[i].available});
+  }
+}
+
+}  // namespace
+
+std::vector<CompiledService> compile_services(const std::vector<ServiceWiring>& specs,
+                                              const NetworkGraph& graph, ModelBuilder& model,
+                                              CouldServeSignals& could_serve) {
+  const std::vector<std::size_t> set_of = shared_capacity_set_ids(specs);
+  std::vector<CompiledService> services(specs.size());
+  // Each service gets its own copy of the network if that is affordable or latencies are modelled.
+  // Otherwise all share per-pair reachability signals, which are all recomputed at each failure.
+  const bool any_latency = has_latency(graph);
+  const bool is_large =
+      graph.has_network && !any_latency &&
+      graph.vertices.size() > graph.size_thresholds.max_vertices_without_uplink_gates;
+  PairSignals pair_signals = PairSignals::never;
+  if (is_large && std::ranges::all_of(specs, needs_few_reachability_pairs))
+    pair_signals = PairSignals::preferred;
+  if (graph.has_network && !any_latency &&
+      specs.size() * graph.vertices.size() > graph.size_thresholds.max_services_times_vertices) {
+    pair_signals = PairSignals::required;
+  }
+
+  // In a large network, simple services only need to know which members their client reaches.
+  std::vector<std::size_t> simple_specs;
+  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> client_pairs;
+
+  const RelevantComponentFinder network(graph);
+
+  std::map<std::size_t, std::size_t> builder_of;  ///< by id of the shared-capacity set
+  std::vector<std::vector<std::size_t>> specs_of_builder;
+  const std::vector<std::optional<std::size_t>> equal = find_equal_sub_services(specs);
+  for (std::size_t i = 0; i < specs.size(); ++i) {
+    if (equal[i]) continue;
+    if (!graph.has_network && !specs[i].has_load && !tracks_active_members(specs[i])) {
+      services[i] = compile_service_as_gates(specs[i], model);
+      continue;
+    }
+    if (const CompiledGroup* const group =
+            is_large ? sole_group_of_simple_service(specs[i]) : nullptr) {
+      simple_specs.push_back(i);
+      for (const auto& member : group->members) {
+        client_pairs.emplace_back(specs[i].client, member.component);
+      }
+      continue;
+    }
+    const auto [it, inserted] = builder_of.emplace(set_of[i], specs_of_builder.size());
+    if (inserted) specs_of_builder.emplace_back();
+    specs_of_builder[it->second].push_back(i);
+  }
+  compile_simple_services(specs, simple_specs, client_pairs, graph, network, model, services);
+  ConditionGates condition_gates(model);
+  const auto builders =
+      build_serving_graphs(specs, specs_of_builder, graph, pair_signals, condition_gates, model);
+  CouldServeSignals per_route;
+  for (std::size_t b = 0; b < builders.size(); ++b) {
+    std::vector<CompiledService> compiled =
+        ServiceFunctionCompiler(*builders[b], network, model).compile(per_route);
+    for (std::size_t k = 0; k < specs_of_builder[b].size(); ++k) {
+      services[specs_of_builder[b][k]] = std::move(compiled[k]);
+    }
+  }
+  copy_equal_sub_services(specs, equal, services, model);
+  for (const CompiledService& service : services) {
+    model.mark_observed(service.available);
+    if (service.available_and_not_overloaded != kNone<SignalId>)
+      model.mark_observed(service.available_and_not_overloaded);
+  }
+  merge_could_serve_over_routes(per_route, model, could_serve);
+  return services;
+}
+
+}  // namespace nines
