@@ -10,45 +10,34 @@
 
 #include <fmt/format.h>
 
+#include "models/services/evaluation_plan.hpp"
 #include "models/services/relevant_components.hpp"
 #include "models/services/service_could_serve.hpp"
 #include "models/services/service_gates.hpp"
-#include "models/services/shared_capacity.hpp"
-#include "models/serving/large/service_attachment.hpp"
-#include "models/serving/large/service_parts.hpp"
 #include "models/serving/large/service_parts_evaluator.hpp"
-#include "models/serving/large/serving_hub.hpp"
 #include "models/serving/large/serving_incremental.hpp"
-#include "models/serving/service_graph_builder.hpp"
 
 namespace nines {
 namespace {
 
-/// Adds the signal functions of a finalised `ServingGraphBuilder` to the model.
+/// Adds the signal functions of a plan that has a `ServingGraph` to the model.
 class ServiceFunctionCompiler {
  public:
-  ServiceFunctionCompiler(const ServingGraphBuilder& builder,
-                          const RelevantComponentFinder& network, ModelBuilder& model)
-      : builder_(builder), network_components_(network), model_(model) {}
+  ServiceFunctionCompiler(const EvaluationPlan& plan, const RelevantComponentFinder& network,
+                          ModelBuilder& model)
+      : plan_(plan), network_components_(network), model_(model) {}
 
   /// Returns the services in the order of the graph.
   std::vector<CompiledService> compile(CouldServeSignals& could_serve) {
-    PartKind part_kind = choose_part_kind(builder_);
-    ClientAttachment attachment;
-    std::optional<HubGraph> hub;
-    if (graph_->has_network && part_kind == PartKind::stage) {
-      attachment = compile_client_attachment("service/" + specs_.front()->name, *graph_, model_);
-      hub = HubGraph::make_if_small(*graph_, attachment);
-      if (hub) part_kind = PartKind::none;
-    }
     // Add could-serve signals first, so that failover moves roles before availability is computed.
     // Without a network none are needed, because a member then only has to be usable.
-    if (graph_->has_network)
-      compile_could_serve(builder_, part_kind, attachment, hub, model_, could_serve);
+    if (graph_->has_network) compile_could_serve(plan_, model_, could_serve);
     SignalFunctionSpec function = whole_graph_function();
-    if (hub) hub->use_for_services(responses_, function);
-    if (part_kind != PartKind::none)
-      evaluate_by_parts(split_into_parts(builder_, part_kind, attachment), responses_, function);
+    if (plan_.method == EvaluationMethod::hub) plan_.hub->use_for_services(responses_, function);
+    if (plan_.method == EvaluationMethod::parts) {
+      evaluate_by_parts(split_into_parts(builder_, plan_.part_kind, plan_.attachment), responses_,
+                        function);
+    }
     const std::vector<SignalId> outputs = model_.add_signal_function(std::move(function));
     auto output = outputs.begin();
     std::uint32_t number = 0;
@@ -76,6 +65,7 @@ class ServiceFunctionCompiler {
   }
 
  private:
+  /// Uses pools if the graph has any. A hub and parts fall back on this function.
   SignalFunctionSpec whole_graph_function() const {
     SignalFunctionSpec function;
     function.output_names = output_signal_names();
@@ -185,7 +175,8 @@ class ServiceFunctionCompiler {
     return RelevantComponents(fallible_components(support));
   }
 
-  const ServingGraphBuilder& builder_;
+  const EvaluationPlan& plan_;
+  const ServingGraphBuilder& builder_ = *plan_.builder;
   const RelevantComponentFinder& network_components_;
   ModelBuilder& model_;
   const std::vector<const ServiceWiring*>& specs_ = builder_.specs();
@@ -195,33 +186,6 @@ class ServiceFunctionCompiler {
       std::make_shared<ResponseDistributionRegistry>();
   std::map<std::vector<int>, std::size_t> first_service_by_routes_;
 };
-
-/// Adds one cached function for the reachability of all component pairs that the builders need. A
-/// network failure then costs one search, and re-evaluates only services whose pairs it changes.
-void compile_shared_reachability(const NetworkGraph& graph,
-                                 const std::vector<ServingGraphBuilder*>& builders,
-                                 ModelBuilder& model) {
-  if (builders.empty()) return;
-  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> pairs;
-  for (ServingGraphBuilder* const builder : builders) {
-    const auto builder_pairs = builder->required_reachability_pairs();
-    pairs.insert(pairs.end(), builder_pairs.begin(), builder_pairs.end());
-  }
-  const std::vector<SignalId> signals = compile_reachability("network", graph, pairs, model);
-  std::size_t next = 0;
-  for (ServingGraphBuilder* const builder : builders) {
-    for (const auto& pair : builder->required_reachability_pairs())
-      builder->set_reachability_signal(pair, signals[next++]);
-  }
-}
-
-bool has_latency(const NetworkGraph& graph) {
-  const auto takes_time = [](const CompiledComponent* c) { return c->latency_s > 0; };
-  return std::ranges::any_of(graph.vertices, takes_time) ||
-         std::ranges::any_of(graph.links, [&](const NetworkGraph::Link& link) {
-           return takes_time(link.component);
-         });
-}
 
 /// Combines the signals by OR: a member could serve if it could on any route to its group.
 void merge_could_serve_over_routes(const CouldServeSignals& per_route, ModelBuilder& model,
@@ -237,66 +201,28 @@ void merge_could_serve_over_routes(const CouldServeSignals& per_route, ModelBuil
   }
 }
 
-bool passes_many_groups(const std::vector<ServiceWiring>& specs,
-                        const std::vector<std::size_t>& set) {
-  constexpr std::size_t kMaxFewGroups = 8;
-  std::set<const CompiledGroup*> groups;
-  for (const std::size_t i : set) {
-    for (const ServiceWiring::Path& path : specs[i].paths) {
-      for (const ServiceWiring::Step& step : path.steps)
-        groups.insert(step.groups.begin(), step.groups.end());
-    }
+/// Compiles the services of a plan with `EvaluationMethod::single_group_gates`.
+std::vector<CompiledService> compile_single_group_services(const EvaluationPlan& plan,
+                                                           const std::vector<ServiceWiring>& specs,
+                                                           const NetworkGraph& graph,
+                                                           const RelevantComponentFinder& network,
+                                                           ModelBuilder& model) {
+  const auto group_of = [&](std::size_t i) { return specs[i].paths[0].steps[0].groups[0]; };
+  std::vector<ServingGraphBuilder::ComponentPair> pairs;
+  for (const std::size_t i : plan.services) {
+    for (const CompiledGroup::Member& member : group_of(i)->members)
+      pairs.emplace_back(specs[i].client, member.component);
   }
-  return groups.size() > kMaxFewGroups;
-}
-
-enum class PairSignals : std::uint8_t { never, preferred, required };
-
-/// Returns a finalised builder for each of the `sets` of indices into `specs`.
-std::vector<std::unique_ptr<ServingGraphBuilder>> build_serving_graphs(
-    const std::vector<ServiceWiring>& specs, const std::vector<std::vector<std::size_t>>& sets,
-    const NetworkGraph& graph, PairSignals pair_signals, ConditionGates& gates,
-    ModelBuilder& model) {
-  std::vector<std::unique_ptr<ServingGraphBuilder>> builders;
-  std::vector<ServingGraphBuilder*> with_pair_signals;
-  for (const std::vector<std::size_t>& set : sets) {
-    std::unique_ptr<ServingGraphBuilder>& builder = builders.emplace_back();
-    const auto build = [&](bool use_pair_signals) {
-      builder = std::make_unique<ServingGraphBuilder>(graph, gates, model, use_pair_signals);
-      for (const std::size_t i : set) builder->add_service(specs[i], i);
-    };
-    // Stages can be evaluated separately only with a copy of the network.
-    if (pair_signals == PairSignals::never ||
-        (pair_signals == PairSignals::preferred && passes_many_groups(specs, set))) {
-      build(false);
-      builder->finalize();
-      if (pair_signals == PairSignals::never || choose_part_kind(*builder) == PartKind::stage)
-        continue;
-    }
-    build(true);
-    with_pair_signals.push_back(builder.get());
-  }
-  compile_shared_reachability(graph, with_pair_signals, model);
-  for (ServingGraphBuilder* const builder : with_pair_signals) builder->finalize();
-  return builders;
-}
-
-/// Compiles the specs at the indices `simple_specs` into `services`. `client_pairs` holds one pair
-/// of client and member for each member of their groups, in order.
-void compile_simple_services(
-    const std::vector<ServiceWiring>& specs, const std::vector<std::size_t>& simple_specs,
-    const std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>>& client_pairs,
-    const NetworkGraph& graph, const RelevantComponentFinder& network, ModelBuilder& model,
-    std::vector<CompiledService>& services) {
-  if (simple_specs.empty()) return;
-  const std::vector<SignalId> reached = compile_reachability("clients", graph, client_pairs, model);
+  const std::vector<SignalId> reached = compile_reachability("clients", graph, pairs, model);
+  std::vector<CompiledService> services;
   auto next = reached.begin();
-  for (const std::size_t i : simple_specs) {
-    const CompiledGroup& group = *sole_group_of_simple_service(specs[i]);
-    const auto end = next + static_cast<std::ptrdiff_t>(group.members.size());
-    services[i] = compile_single_group_service(specs[i], group, {next, end}, network, model);
+  for (const std::size_t i : plan.services) {
+    const auto end = next + std::ssize(group_of(i)->members);
+    services.push_back(
+        compile_single_group_service(specs[i], *group_of(i), {next, end}, network, model));
     next = end;
   }
+  return services;
 }
 
 /// Returns, by spec, an earlier sub-service of the same parent with the same paths and load.
@@ -340,59 +266,28 @@ void copy_equal_sub_services(const std::vector<ServiceWiring>& specs,
 std::vector<CompiledService> compile_services(const std::vector<ServiceWiring>& specs,
                                               const NetworkGraph& graph, ModelBuilder& model,
                                               CouldServeSignals& could_serve) {
-  const std::vector<std::size_t> set_of = shared_capacity_set_ids(specs);
-  std::vector<CompiledService> services(specs.size());
-  // Each service gets its own copy of the network if that is affordable or latencies are modelled.
-  // Otherwise all share per-pair reachability signals, which are all recomputed at each failure.
-  const bool any_latency = has_latency(graph);
-  const bool is_large =
-      graph.has_network && !any_latency &&
-      graph.vertices.size() > graph.size_thresholds.max_vertices_without_uplink_gates;
-  PairSignals pair_signals = PairSignals::never;
-  if (is_large && std::ranges::all_of(specs, needs_few_reachability_pairs))
-    pair_signals = PairSignals::preferred;
-  if (graph.has_network && !any_latency &&
-      specs.size() * graph.vertices.size() > graph.size_thresholds.max_services_times_vertices) {
-    pair_signals = PairSignals::required;
-  }
-
-  // In a large network, simple services only need to know which members their client reaches.
-  std::vector<std::size_t> simple_specs;
-  std::vector<std::pair<const CompiledComponent*, const CompiledComponent*>> client_pairs;
-
-  const RelevantComponentFinder network(graph);
-
-  std::map<std::size_t, std::size_t> builder_of;  ///< by id of the shared-capacity set
-  std::vector<std::vector<std::size_t>> specs_of_builder;
   const std::vector<std::optional<std::size_t>> equal = find_equal_sub_services(specs);
+  std::vector<std::size_t> distinct;
   for (std::size_t i = 0; i < specs.size(); ++i) {
-    if (equal[i]) continue;
-    if (!graph.has_network && !specs[i].has_load && !tracks_active_members(specs[i])) {
-      services[i] = compile_service_as_gates(specs[i], model);
-      continue;
-    }
-    if (const CompiledGroup* const group =
-            is_large ? sole_group_of_simple_service(specs[i]) : nullptr) {
-      simple_specs.push_back(i);
-      for (const auto& member : group->members) {
-        client_pairs.emplace_back(specs[i].client, member.component);
-      }
-      continue;
-    }
-    const auto [it, inserted] = builder_of.emplace(set_of[i], specs_of_builder.size());
-    if (inserted) specs_of_builder.emplace_back();
-    specs_of_builder[it->second].push_back(i);
+    if (!equal[i]) distinct.push_back(i);
   }
-  compile_simple_services(specs, simple_specs, client_pairs, graph, network, model, services);
-  ConditionGates condition_gates(model);
-  const auto builders =
-      build_serving_graphs(specs, specs_of_builder, graph, pair_signals, condition_gates, model);
+  const RelevantComponentFinder network(graph);
+  ConditionGates conditions(model);
   CouldServeSignals per_route;
-  for (std::size_t b = 0; b < builders.size(); ++b) {
-    std::vector<CompiledService> compiled =
-        ServiceFunctionCompiler(*builders[b], network, model).compile(per_route);
-    for (std::size_t k = 0; k < specs_of_builder[b].size(); ++k) {
-      services[specs_of_builder[b][k]] = std::move(compiled[k]);
+  std::vector<CompiledService> services(specs.size());
+  for (const EvaluationPlan& plan : plan_evaluation(specs, distinct, graph, conditions, model)) {
+    std::vector<CompiledService> compiled;
+    if (plan.method == EvaluationMethod::gates) {
+      for (const std::size_t i : plan.services)
+        compiled.push_back(compile_service_as_gates(specs[i], model));
+    } else if (plan.method == EvaluationMethod::single_group_gates) {
+      compiled = compile_single_group_services(plan, specs, graph, network, model);
+    } else {
+      compiled = ServiceFunctionCompiler(plan, network, model).compile(per_route);
+    }
+    for (std::size_t k = 0; k < plan.services.size(); ++k) {
+      compiled[k].evaluation_method = plan.method;
+      services[plan.services[k]] = std::move(compiled[k]);
     }
   }
   copy_equal_sub_services(specs, equal, services, model);

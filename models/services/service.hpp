@@ -16,6 +16,7 @@
 namespace nines {
 
 class ServiceHours;
+enum class EvaluationMethod : std::uint8_t;
 
 /// An immutable list whose copies share their items. Thousands of shards may have the same list.
 template <class T>
@@ -76,6 +77,7 @@ struct CompiledService {
   /// An earlier sub-service that always has the same availability and request rates, such as a
   /// shard with the same replicas.
   std::optional<std::size_t> equal_service_index;
+  EvaluationMethod evaluation_method{};
   SignalId available{};
   /// Ignores failover delays. Cut sets are minimised against this signal.
   SignalId available_with_instant_failover{};
@@ -130,9 +132,7 @@ struct CompiledService {
 
 using CouldServeSignals = std::map<const CompiledGroup*, std::vector<SignalId>, GroupNameLess>;
 
-/// Compiles all services. One with no network, load or standbys becomes a tree of logic gates. The
-/// others use a `ServingGraph`, one for each set of services that share capacity. In a large
-/// network, reachability is computed once for all of them. Fills `could_serve`, by group and
+/// Compiles all services, as evaluation_plan.hpp describes. Fills `could_serve`, by group and
 /// member, for the groups that track which members are active.
 std::vector<CompiledService> compile_services(const std::vector<ServiceWiring>& specs,
                                               const NetworkGraph& graph, ModelBuilder& model,

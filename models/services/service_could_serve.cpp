@@ -229,19 +229,19 @@ class CouldServeByStage {
 
 }  // namespace
 
-void compile_could_serve(const ServingGraphBuilder& builder, PartKind part_kind,
-                         const ClientAttachment& attachment, const std::optional<HubGraph>& hub,
-                         ModelBuilder& model, CouldServeSignals& signals) {
+void compile_could_serve(const EvaluationPlan& plan, ModelBuilder& model,
+                         CouldServeSignals& signals) {
+  const ServingGraphBuilder& builder = *plan.builder;
   if (builder.could_serve_queries().empty()) return;
-  if (part_kind == PartKind::stage)
-    return CouldServeByStage(builder, attachment, model).compile(signals);
+  if (plan.part_kind == PartKind::stage)
+    return CouldServeByStage(builder, plan.attachment, model).compile(signals);
   for (const auto& [group, queries] : builder.could_serve_queries()) {
     const auto add = [&list = signals[group], &model](SignalFunctionSpec function) {
       append(list, model.add_signal_function(std::move(function)));
     };
-    if (part_kind == PartKind::none) {
+    if (plan.part_kind == PartKind::none) {
       SignalFunctionSpec function = could_serve_function(*group, 0, builder.graph(), queries);
-      if (hub) hub->use_for_could_serve(queries, function);
+      if (plan.hub) plan.hub->use_for_could_serve(queries, function);
       add(std::move(function));
       continue;
     }

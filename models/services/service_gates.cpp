@@ -1,20 +1,11 @@
 #include "models/services/service_gates.hpp"
 
-#include <algorithm>
 #include <utility>
 
 #include <fmt/format.h>
 
 namespace nines {
 namespace {
-
-/// True if `group`, or a group nested in it, tracks which members are active or in rotation.
-bool group_tracks_active_members(const CompiledGroup& group) {
-  return std::ranges::any_of(group.members, [](const CompiledGroup::Member& member) {
-    return member.active != kNone<VariableId> ||
-           (member.group != nullptr && group_tracks_active_members(*member.group));
-  });
-}
 
 /// Returns a service that is available while all `required` signals are true.
 CompiledService make_and_gate_service(const ServiceWiring& spec,
@@ -45,16 +36,6 @@ SignalId add_min_healthy_gate(const std::string& name, const CompiledGroup& grou
   return model.all_of(name, sets);
 }
 
-bool tracks_active_members(const ServiceWiring& spec) {
-  return std::ranges::any_of(spec.paths, [](const ServiceWiring::Path& path) {
-    return std::ranges::any_of(path.steps, [](const ServiceWiring::Step& step) {
-      return std::ranges::any_of(step.groups, [](const CompiledGroup* group) {
-        return group_tracks_active_members(*group);
-      });
-    });
-  });
-}
-
 CompiledService compile_service_as_gates(const ServiceWiring& spec, ModelBuilder& model) {
   std::vector<SignalId> required = spec.availability_conditions;
   ComponentSet support(spec.depends_on.begin(), spec.depends_on.end());
@@ -76,46 +57,6 @@ CompiledService compile_service_as_gates(const ServiceWiring& spec, ModelBuilder
   }
   return make_and_gate_service(spec, required, RelevantComponents(fallible_components(support)),
                                model);
-}
-
-const CompiledGroup* sole_group_of_simple_service(const ServiceWiring& spec) {
-  const bool is_single = spec.paths.size() == 1 && spec.paths[0].steps.size() == 1 &&
-                         spec.paths[0].steps[0].groups.size() == 1;
-  if (!is_single || spec.has_load || spec.starts_at_queue || !spec.network_dependencies.empty() ||
-      tracks_active_members(spec)) {
-    return nullptr;
-  }
-  const CompiledGroup* const group = spec.paths[0].steps[0].groups[0];
-  const bool is_simple =
-      group->network_dependencies.empty() && group->self_recovering_conditions.empty() &&
-      !group->group_for_reads && group->required_acks == 1 && !group->needs_could_serve_signals &&
-      group->key_placement.replicas == 0 &&
-      std::ranges::all_of(group->members, [](const CompiledGroup::Member& member) {
-        return member.component != nullptr && member.component->network_dependencies.empty() &&
-               !member.component->forwards_traffic;
-      });
-  return is_simple ? group : nullptr;
-}
-
-bool needs_few_reachability_pairs(const ServiceWiring& spec) {
-  constexpr std::size_t kMaxPairs = 2'500;
-  constexpr std::size_t kMaxPairsPerMember = 8;
-  std::size_t members = 0;
-  std::size_t pairs = 0;
-  for (const ServiceWiring::Path& path : spec.paths) {
-    std::size_t senders = 1;
-    for (const ServiceWiring::Step& step : path.steps) {
-      std::size_t receivers = 0;
-      for (const CompiledGroup* group : step.groups) {
-        const std::size_t size = leaf_components({nullptr, group, {}, {}, {}}).size();
-        receivers += size;
-        if (group->key_placement.replicas > 0) pairs += size * (size - 1) / 2;
-      }
-      members += receivers;
-      pairs += std::exchange(senders, receivers) * receivers;
-    }
-  }
-  return pairs <= std::max(kMaxPairs, kMaxPairsPerMember * members);
 }
 
 CompiledService compile_single_group_service(const ServiceWiring& spec, const CompiledGroup& group,
