@@ -48,6 +48,7 @@ add_library(nines_solver STATIC
   solve/explore.cpp
   solve/explorer_events.cpp
   solve/explorer_state.cpp
+  solve/importance.cpp
   solve/interval_distributions.cpp
   solve/fluid_levels.cpp
   solve/loss_cut_sets.cpp

@@ -216,14 +216,8 @@ TEST(TopologyKeys, AreLookedUpByStringOnlyInReadersAndEditors) {
 }
 
 TEST(SizeLimits, HoldForFilesAndFunctions) {
-  // These functions are flat tables or switches, which would be no clearer if split.
-  const std::set<std::string> exempt{"service_measures", "group_measures", "make_study_schema",
-                                     "parse_distribution_call"};
   // These files are older than the limits. Do not add to this list.
   const std::set<std::string> older_files{
-      "engine/contract/builder.cpp",     "engine/run/blocks.cpp",
-      "engine/solve/combine.cpp",        "engine/solve/explorer_state.cpp",
-      "engine/solve/steady_state.cpp",   "engine/solve/transient.cpp",
       "gui/compare/compare_page.cpp",    "gui/editing/document_edit.cpp",
       "gui/forms/property_sheet.cpp",    "gui/main_window_actions.cpp",
       "gui/main_window_lists.cpp",       "gui/main_window_pages.cpp",
@@ -243,7 +237,7 @@ TEST(SizeLimits, HoldForFilesAndFunctions) {
         std::size_t last = i;
         while (last < text.size() && !text[last].starts_with(end)) ++last;
         ++checked;
-        EXPECT_TRUE(last - i < 70 || exempt.count(name) > 0)
+        EXPECT_TRUE(last - i < 70)
             << path << ":" << i + 1 << ": " << name << " has " << last - i + 1 << " lines";
       }
     }

@@ -33,6 +33,110 @@ JaggedArray<T> group_by_key(std::size_t key_count,
   return result;
 }
 
+/// Throws unless every random stream has a unique name and hash.
+void assign_unique_random_streams(Model& m) {
+  std::unordered_map<std::uint64_t, std::string> streams;
+  const auto claim_stream = [&](std::uint64_t stream, const std::string& name) {
+    const auto [it, inserted] = streams.emplace(stream, name);
+    if (!inserted) {
+      throw std::invalid_argument(
+          it->second == name
+              ? fmt::format("two random streams are named '{}'", name)
+              : fmt::format("the random streams '{}' and '{}' have the same hash; rename "
+                            "one of them",
+                            it->second, name));
+    }
+  };
+  for (const FailureMode& mode : m.failure_modes) claim_stream(mode.random_stream, mode.name);
+  for (const ComponentId id : m.restartable_components) {
+    const std::string name = m.components[index(id)].name + "#restart";
+    m.restart_random_streams.push_back(stable_hash(name));
+    claim_stream(m.restart_random_streams.back(), name);
+  }
+  for (const Timer& timer : m.timers) claim_stream(timer.random_stream, timer.name);
+  for (const auto& reaction : m.reactions) claim_stream(reaction.random_stream, reaction.name);
+}
+
+/// A gate may read only earlier signals, which rules out cycles.
+void link_signals_to_readers(Model& m) {
+  std::vector<std::pair<std::size_t, Signal::GateLink>> links;
+  for (std::size_t g = 0; g < m.gates.size(); ++g) {
+    for (const Gate::Input& input : m.gates[g].inputs) {
+      CHECK(input.weight > 0, "gate {}: weight {}", m.signals[index(m.gates[g].output_signal)].name,
+            input.weight);
+      if (index(input.signal) >= index(m.gates[g].output_signal)) {
+        throw std::invalid_argument(
+            fmt::format("gate '{}' reads a signal that is not made before it",
+                        m.signals[index(m.gates[g].output_signal)].name));
+      }
+      links.push_back({index(input.signal), {static_cast<std::uint32_t>(g), input.weight}});
+    }
+  }
+  m.reader_gates_by_signal = group_by_key(m.signals.size(), links);
+
+  std::vector<std::pair<std::size_t, Signal::FunctionLink>> function_links;
+  for (std::size_t e = 0; e < m.signal_functions.size(); ++e) {
+    const std::vector<SignalId>& inputs = m.signal_functions[e].inputs;
+    for (std::size_t i = 0; i < inputs.size(); ++i) {
+      function_links.push_back(
+          {index(inputs[i]), {static_cast<std::uint32_t>(e), static_cast<std::uint32_t>(i)}});
+    }
+  }
+  m.reader_functions_by_signal = group_by_key(m.signals.size(), function_links);
+}
+
+/// All components start up and new.
+void set_initial_state(Model& m, const std::vector<double>& fluid_levels) {
+  State& s = m.initial_state;
+  s.mode_failed.assign(m.failure_modes.size(), 0);
+  s.down_reason_counts.assign(m.components.size(), 0);
+  s.is_restarting.assign(m.components.size(), 0);
+  s.aging_speeds.assign(m.components.size(), 1.0);
+  for (const StateVariable& variable : m.variables) s.variables.push_back(variable.initial_value);
+  s.scheduled_events.assign(m.event_source_count(), ScheduledEvent{});
+  s.clock_speeds.assign(m.event_source_count(), 1.0);
+  s.timers.assign(m.event_source_count() - m.failure_modes.size(), TimerProvenance{});
+  for (const double level : fluid_levels) s.fluids.push_back({.level = level});
+  s.inflow_histories.resize(m.fluids.size());
+  s.signal_values.assign(m.signals.size(), 0);
+  for (std::size_t i = 0; i < m.signals.size(); ++i) {
+    const Signal& signal = m.signals[i];
+    switch (signal.kind) {
+      case Signal::Kind::component:
+      case Signal::Kind::mode:
+        s.signal_values[i] = 1;
+        break;
+      case Signal::Kind::flag:
+        s.signal_values[i] =
+            m.variables[signal.producer_index].flag_signals[signal.output_index].is_true_for(
+                s.variables[signal.producer_index]);
+        break;
+      case Signal::Kind::gate: {
+        std::int32_t sum = 0;
+        for (const Gate::Input& input : m.gates[signal.producer_index].inputs) {
+          if (s.signal_values[index(input.signal)] != 0) sum += input.weight;
+        }
+        s.gate_input_sums.push_back(sum);
+        s.signal_values[i] = sum >= m.gates[signal.producer_index].threshold;
+        break;
+      }
+      case Signal::Kind::signal_function: {
+        const SignalFunction& function = m.signal_functions[signal.producer_index];
+        if (signal.output_index > 0) break;  // the function was evaluated at its first output
+        std::vector<std::uint8_t> outputs(function.outputs.size());
+        std::vector<double> numbers(function.numeric_output_count);
+        const auto input_bits =
+            pack_input_bits(function, [&](SignalId id) { return s.signal_values[index(id)] != 0; });
+        function.compute(input_bits.data(), outputs.data(), numbers.data());
+        for (std::size_t k = 0; k < outputs.size(); ++k) {
+          s.signal_values[index(function.outputs[k])] = outputs[k];
+        }
+        break;
+      }
+    }
+  }
+}
+
 }  // namespace
 
 DistributionId ModelBuilder::add_distribution(DistributionPtr distribution) {
@@ -303,56 +407,8 @@ void ModelBuilder::link_numeric_output_watchers() {
   }
 }
 
-std::shared_ptr<const Model> ModelBuilder::build() {
+void ModelBuilder::link_watchers() {
   Model& m = model_;
-  if (owned_timer_count_ != m.timers.size()) {
-    throw std::invalid_argument(
-        fmt::format("timer '{}' belongs to no reaction", m.timers[owned_timer_count_].name));
-  }
-
-  // Every random stream needs a unique name and hash.
-  std::unordered_map<std::uint64_t, std::string> streams;
-  const auto claim_stream = [&](std::uint64_t stream, const std::string& name) {
-    const auto [it, inserted] = streams.emplace(stream, name);
-    if (!inserted) {
-      throw std::invalid_argument(
-          it->second == name
-              ? fmt::format("two random streams are named '{}'", name)
-              : fmt::format("the random streams '{}' and '{}' have the same hash; rename "
-                            "one of them",
-                            it->second, name));
-    }
-  };
-  for (const FailureMode& mode : m.failure_modes) claim_stream(mode.random_stream, mode.name);
-  for (const ComponentId id : m.restartable_components) {
-    const std::string name = m.components[index(id)].name + "#restart";
-    m.restart_random_streams.push_back(stable_hash(name));
-    claim_stream(m.restart_random_streams.back(), name);
-  }
-  for (const Timer& timer : m.timers) claim_stream(timer.random_stream, timer.name);
-  for (const auto& reaction : m.reactions) claim_stream(reaction.random_stream, reaction.name);
-
-  for (std::size_t i = 0; i < m.restartable_components.size(); ++i) {
-    m.components[index(m.restartable_components[i])].restart_source =
-        EventSourceId(static_cast<std::uint32_t>(m.failure_modes.size() + i));
-  }
-
-  // Link signals to their readers. A gate may read only earlier signals, which rules out cycles.
-  std::vector<std::pair<std::size_t, Signal::GateLink>> links;
-  for (std::size_t g = 0; g < m.gates.size(); ++g) {
-    for (const Gate::Input& input : m.gates[g].inputs) {
-      CHECK(input.weight > 0, "gate {}: weight {}", m.signals[index(m.gates[g].output_signal)].name,
-            input.weight);
-      if (index(input.signal) >= index(m.gates[g].output_signal)) {
-        throw std::invalid_argument(
-            fmt::format("gate '{}' reads a signal that is not made before it",
-                        m.signals[index(m.gates[g].output_signal)].name));
-      }
-      links.push_back({index(input.signal), {static_cast<std::uint32_t>(g), input.weight}});
-    }
-  }
-  m.reader_gates_by_signal = group_by_key(m.signals.size(), links);
-
   std::vector<std::pair<std::size_t, ReactionId>> by_signal;
   std::vector<std::pair<std::size_t, ReactionId>> by_mode;
   std::vector<std::pair<std::size_t, ReactionId>> by_variable;
@@ -374,70 +430,22 @@ std::shared_ptr<const Model> ModelBuilder::build() {
   m.mode_watchers = group_by_key(m.failure_modes.size(), by_mode);
   m.variable_watchers = group_by_key(m.variables.size(), by_variable);
   link_numeric_output_watchers();
+}
 
-  std::vector<std::pair<std::size_t, Signal::FunctionLink>> function_links;
-  for (std::size_t e = 0; e < m.signal_functions.size(); ++e) {
-    const std::vector<SignalId>& inputs = m.signal_functions[e].inputs;
-    for (std::size_t i = 0; i < inputs.size(); ++i) {
-      function_links.push_back(
-          {index(inputs[i]), {static_cast<std::uint32_t>(e), static_cast<std::uint32_t>(i)}});
-    }
+std::shared_ptr<const Model> ModelBuilder::build() {
+  Model& m = model_;
+  if (owned_timer_count_ != m.timers.size()) {
+    throw std::invalid_argument(
+        fmt::format("timer '{}' belongs to no reaction", m.timers[owned_timer_count_].name));
   }
-  m.reader_functions_by_signal = group_by_key(m.signals.size(), function_links);
-
-  // Initial state: all components up and new.
-  State& s = m.initial_state;
-  s.mode_failed.assign(m.failure_modes.size(), 0);
-  s.down_reason_counts.assign(m.components.size(), 0);
-  s.is_restarting.assign(m.components.size(), 0);
-  s.aging_speeds.assign(m.components.size(), 1.0);
-  for (const StateVariable& variable : m.variables) s.variables.push_back(variable.initial_value);
-  s.scheduled_events.assign(m.event_source_count(), ScheduledEvent{});
-  s.clock_speeds.assign(m.event_source_count(), 1.0);
-  s.timers.assign(m.event_source_count() - m.failure_modes.size(), TimerProvenance{});
-  for (std::size_t f = 0; f < m.fluids.size(); ++f) {
-    FluidState fluid;
-    fluid.level = initial_fluid_levels_[f];
-    s.fluids.push_back(fluid);
-    s.inflow_histories.emplace_back();
+  assign_unique_random_streams(m);
+  for (std::size_t i = 0; i < m.restartable_components.size(); ++i) {
+    m.components[index(m.restartable_components[i])].restart_source =
+        EventSourceId(static_cast<std::uint32_t>(m.failure_modes.size() + i));
   }
-  s.signal_values.assign(m.signals.size(), 0);
-  for (std::size_t i = 0; i < m.signals.size(); ++i) {
-    const Signal& signal = m.signals[i];
-    switch (signal.kind) {
-      case Signal::Kind::component:
-      case Signal::Kind::mode:
-        s.signal_values[i] = 1;
-        break;
-      case Signal::Kind::flag:
-        s.signal_values[i] =
-            m.variables[signal.producer_index].flag_signals[signal.output_index].is_true_for(
-                s.variables[signal.producer_index]);
-        break;
-      case Signal::Kind::gate: {
-        std::int32_t sum = 0;
-        for (const Gate::Input& input : m.gates[signal.producer_index].inputs) {
-          if (s.signal_values[index(input.signal)] != 0) sum += input.weight;
-        }
-        s.gate_input_sums.push_back(sum);
-        s.signal_values[i] = sum >= m.gates[signal.producer_index].threshold;
-        break;
-      }
-      case Signal::Kind::signal_function: {
-        const SignalFunction& function = m.signal_functions[signal.producer_index];
-        if (signal.output_index > 0) break;  // the function was evaluated at its first output
-        std::vector<std::uint8_t> outputs(function.outputs.size());
-        std::vector<double> numbers(function.numeric_output_count);
-        const auto input_bits =
-            pack_input_bits(function, [&](SignalId id) { return s.signal_values[index(id)] != 0; });
-        function.compute(input_bits.data(), outputs.data(), numbers.data());
-        for (std::size_t k = 0; k < outputs.size(); ++k) {
-          s.signal_values[index(function.outputs[k])] = outputs[k];
-        }
-        break;
-      }
-    }
-  }
+  link_signals_to_readers(m);
+  link_watchers();
+  set_initial_state(m, initial_fluid_levels_);
   return std::make_shared<const Model>(std::move(model_));
 }
 

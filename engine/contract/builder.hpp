@@ -137,6 +137,7 @@ class ModelBuilder {
   SignalId add_signal(Signal::Kind kind, std::size_t source_index, std::string name,
                       std::size_t sub_index = 0);
   SignalId find_or_add_flag_signal(VariableId, std::optional<int> required_value, std::string name);
+  void link_watchers();
   void link_numeric_output_watchers();
   Model model_;
   std::function<DistributionPtr(DistributionPtr)> distribution_transform_;

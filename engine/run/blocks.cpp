@@ -44,6 +44,39 @@ class TsanSync {
   [[maybe_unused]] static inline char sync_tag = 0;  ///< only its address is used
 };
 
+/// After resuming, precision is checked at the same block counts as in an uninterrupted simulation.
+class PrecisionCheckSchedule {
+ public:
+  explicit PrecisionCheckSchedule(std::uint64_t earlier_blocks) : blocks_(earlier_blocks) {
+    while (next_check_ <= blocks_) next_check_ = next_precision_check_block(next_check_);
+  }
+  /// Returns true if a check is due.
+  bool add_block() {
+    if (++blocks_ != next_check_) return false;
+    next_check_ = next_precision_check_block(next_check_);
+    return true;
+  }
+
+ private:
+  std::uint64_t blocks_;
+  std::uint64_t next_check_ = 0;
+};
+
+void run_pipeline(unsigned threads, std::size_t max_in_flight,
+                  const tbb::filter<void, void>& stages) {
+  std::exception_ptr failure;
+  TsanSync::release();
+  try {
+    const tbb::global_control thread_limit(tbb::global_control::max_allowed_parallelism, threads);
+    tbb::task_arena arena(static_cast<int>(threads));
+    arena.execute([&] { tbb::parallel_pipeline(max_in_flight, stages); });
+  } catch (...) {
+    failure = std::current_exception();
+  }
+  TsanSync::acquire();
+  if (failure) std::rethrow_exception(failure);
+}
+
 }  // namespace
 
 std::uint64_t next_precision_check_block(std::uint64_t blocks) {
@@ -60,18 +93,14 @@ RunBlocksResult run_blocks(const RunBlocksOptions& options,
 
   // Cancellation also aborts the blocks that are in progress.
   CancellationWatchdog deadline(options.interrupted, options.time_limit_s);
-  oneapi::tbb::enumerable_thread_specific<std::unique_ptr<BlockWorker>> workers;
-  std::uint64_t next_task = 0;      // used only by the serial input stage
-  std::uint64_t merged_blocks = 0;  // used only by the serial output stage
-  // When resuming, check precision at the same block counts as an uninterrupted simulation would.
-  const std::uint64_t earlier_blocks = options.first_run / kRunsPerBlock;
-  std::uint64_t next_check = next_precision_check_block(0);
-  while (next_check <= earlier_blocks) next_check = next_precision_check_block(next_check);
+  tbb::enumerable_thread_specific<std::unique_ptr<BlockWorker>> workers;
+  std::uint64_t next_task = 0;  // used only by the serial input stage
+  // These are used only by the serial output stage.
+  PrecisionCheckSchedule precision_checks(options.first_run / kRunsPerBlock);
   bool prefix_ended = false;
   bool is_precise = false;
   RunBlocksResult outcome;
 
-  namespace tbb = oneapi::tbb;
   // A ring buffer: the tasks in flight are consecutive, and never more than its size.
   std::vector<SimulatedBlock> in_flight(static_cast<std::size_t>(threads) * 4);
   const auto produce = [&](tbb::flow_control& control) -> std::uint64_t {
@@ -100,34 +129,16 @@ RunBlocksResult run_blocks(const RunBlocksOptions& options,
       return;
     }
     if (outcome.finished_run_count % kRunsPerBlock != 0 && task + 1 < tasks) return;
-    ++merged_blocks;
-    if (earlier_blocks + merged_blocks == next_check) {
-      next_check = next_precision_check_block(next_check);
-      if (is_precise_enough(outcome.finished_run_count)) {
-        prefix_ended = true;
-        is_precise = true;
-        deadline.cancel();
-      }
+    if (precision_checks.add_block() && is_precise_enough(outcome.finished_run_count)) {
+      prefix_ended = is_precise = true;
+      deadline.cancel();
     }
   };
-
-  std::exception_ptr failure;
-  TsanSync::release();
-  try {
-    const tbb::global_control thread_limit(tbb::global_control::max_allowed_parallelism, threads);
-    tbb::task_arena arena(static_cast<int>(threads));
-    arena.execute([&] {
-      tbb::parallel_pipeline(
-          in_flight.size(),
-          tbb::make_filter<void, std::uint64_t>(tbb::filter_mode::serial_in_order, produce) &
-              tbb::make_filter<std::uint64_t, std::uint64_t>(tbb::filter_mode::parallel, simulate) &
-              tbb::make_filter<std::uint64_t, void>(tbb::filter_mode::serial_in_order, collect));
-    });
-  } catch (...) {
-    failure = std::current_exception();
-  }
-  TsanSync::acquire();
-  if (failure) std::rethrow_exception(failure);
+  run_pipeline(
+      threads, in_flight.size(),
+      tbb::make_filter<void, std::uint64_t>(tbb::filter_mode::serial_in_order, produce) &
+          tbb::make_filter<std::uint64_t, std::uint64_t>(tbb::filter_mode::parallel, simulate) &
+          tbb::make_filter<std::uint64_t, void>(tbb::filter_mode::serial_in_order, collect));
   // A time limit or interrupt that came after the last block was merged does not count.
   outcome.stop_reason = is_precise                                       ? StopReason::precision
                         : outcome.finished_run_count == options.max_runs ? StopReason::run_limit

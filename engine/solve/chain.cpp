@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <limits>
+#include <span>
 
 namespace nines {
 
@@ -65,6 +66,22 @@ MarkovChain with_absorbing_states(const MarkovChain& chain,
   return result;
 }
 
+/// Numbers a strongly connected component, unless a transition leaves it.
+static void add_class_if_closed(const MarkovChain& chain, std::span<const StateId> states,
+                                ClosedClasses& classes) {
+  // Assign the class id provisionally, so that testing membership is one comparison.
+  const auto class_id = static_cast<std::int32_t>(classes.class_count);
+  for (const StateId state : states) classes.class_of_state[state] = class_id;
+  const auto is_in_class = [&](StateId to) { return classes.class_of_state[to] == class_id; };
+  if (std::ranges::all_of(states, [&](StateId state) {
+        return std::ranges::all_of(chain.outgoing_rates[state].column, is_in_class);
+      })) {
+    ++classes.class_count;
+  } else {
+    for (const StateId state : states) classes.class_of_state[state] = -1;
+  }
+}
+
 ClosedClasses find_closed_classes(const MarkovChain& chain) {
   constexpr std::uint32_t kUnvisited = std::numeric_limits<std::uint32_t>::max();
   const std::size_t n = chain.size();
@@ -107,29 +124,13 @@ ClosedClasses find_closed_classes(const MarkovChain& chain) {
             std::min(low_link[dfs_stack.back().state], low_link[state]);
       }
       if (low_link[state] != discovery_index[state]) continue;
-      // Pop the strongly connected component, then check whether any transition leaves it.
+      // Pop the strongly connected component.
       std::size_t first = stack.size();
       do {
         --first;
         on_stack[stack[first]] = 0;
       } while (stack[first] != state);
-      bool is_closed = true;
-      // Assign the class id provisionally, so that testing membership is one comparison.
-      const auto class_id = static_cast<std::int32_t>(result.class_count);
-      for (std::size_t k = first; k < stack.size(); ++k) result.class_of_state[stack[k]] = class_id;
-      for (std::size_t k = first; is_closed && k < stack.size(); ++k) {
-        for (const StateId to : chain.outgoing_rates[stack[k]].column) {
-          if (result.class_of_state[to] != class_id) {
-            is_closed = false;
-            break;
-          }
-        }
-      }
-      if (is_closed) {
-        ++result.class_count;
-      } else {
-        for (std::size_t k = first; k < stack.size(); ++k) result.class_of_state[stack[k]] = -1;
-      }
+      add_class_if_closed(chain, std::span(stack).subspan(first), result);
       stack.resize(first);
     }
   }

@@ -155,7 +155,9 @@ class StateSpaceExplorer final : public ReactionContext {
   void require_in_module(std::size_t element) const;
   const CtmcDelay& ctmc_delay(DistributionId distribution, std::size_t source);
 
+  struct SymmetricSetLayout;
   void locate_units_in_state_key();
+  void add_symmetric_set(SymmetricSetLayout layout);
   std::vector<std::uint8_t> components_that_can_fail_together();
   double state_count_lower_bound();
   void canonicalise_state_key();

@@ -189,10 +189,13 @@ void StateSpaceExplorer::locate_units_in_state_key() {
   assign_offsets(restartable_components_, restart_offsets);
   assign_offsets(timers_, timer_offsets);
   for (const std::uint32_t c : components_) component_offsets[c] = offset++;
+  is_mode_valued_key_byte_.assign(state_key_.size(), 0);
   for (const std::uint32_t k : variables_) {
     variable_offsets[k] = offset;
-    if (!model_.variables[k].failure_mode_by_value.empty())
+    if (!model_.variables[k].failure_mode_by_value.empty()) {
       mode_valued_variables_.push_back({offset, k});
+      is_mode_valued_key_byte_[offset] = is_mode_valued_key_byte_[offset + 1] = 1;
+    }
     offset += 2;
   }
   for (const std::uint32_t f : fluids_) fluid_offsets[f] = offset++;
@@ -237,44 +240,44 @@ void StateSpaceExplorer::locate_units_in_state_key() {
       layout.key_offsets.push_back(std::move(unit_offsets));
       layout.modes.push_back(std::move(modes));
     }
-    if (layout.key_offsets.size() != set.units.size()) continue;
-    for (std::uint32_t r = 0; r < layout.modes.size(); ++r) {
-      for (std::uint32_t p = 0; p < layout.modes[r].size(); ++p) {
-        unit_position_by_mode_[index(layout.modes[r][p])] = {
-            static_cast<std::int32_t>(symmetric_set_layouts_.size()), r, p};
-      }
-    }
-    for (ModeValuedVariable& reference : mode_valued_variables_) {
-      for (std::uint32_t r = 0; r < layout.key_offsets.size(); ++r) {
-        const auto& unit_offsets = layout.key_offsets[r];
-        const auto it = std::find(unit_offsets.begin(), unit_offsets.end(), reference.key_offset);
-        if (it == unit_offsets.end()) continue;
-        reference.set = static_cast<std::int32_t>(symmetric_set_layouts_.size());
-        reference.unit = r;
-        reference.position = static_cast<std::uint32_t>(it - unit_offsets.begin());
-      }
-    }
-    layout.first_unit = symmetric_set_layouts_.empty()
-                            ? 0
-                            : symmetric_set_layouts_.back().first_unit +
-                                  symmetric_set_layouts_.back().key_offsets.size();
-    for (std::uint32_t r = 0; r < set.units.size(); ++r) {
-      const auto unit = static_cast<std::uint32_t>(layout.first_unit) + r;
-      for (const FailureModeId id : layout.modes[r]) unit_by_event_source_[index(id)] = unit;
-      for (const ComponentId id : set.units[r].components) {
-        const EventSourceId restart = model_.components[index(id)].restart_source;
-        if (restart != kNone<EventSourceId>) unit_by_event_source_[index(restart)] = unit;
-      }
-      for (const TimerId id : set.units[r].timers)
-        unit_by_event_source_[index(model_.event_source(id))] = unit;
-    }
-    symmetric_set_layouts_.push_back(std::move(layout));
+    if (layout.key_offsets.size() == set.units.size()) add_symmetric_set(std::move(layout));
   }
-  is_mode_valued_key_byte_.assign(state_key_.size(), 0);
-  for (const ModeValuedVariable& reference : mode_valued_variables_) {
-    is_mode_valued_key_byte_[reference.key_offset] =
-        is_mode_valued_key_byte_[reference.key_offset + 1] = 1;
+}
+
+/// Stores `layout`, and notes the unit of each of its modes, variables and event sources.
+void StateSpaceExplorer::add_symmetric_set(SymmetricSetLayout layout) {
+  const InterchangeableUnitSet& set = options_.interchangeable_sets[layout.index_in_options];
+  for (std::uint32_t r = 0; r < layout.modes.size(); ++r) {
+    for (std::uint32_t p = 0; p < layout.modes[r].size(); ++p) {
+      unit_position_by_mode_[index(layout.modes[r][p])] = {
+          static_cast<std::int32_t>(symmetric_set_layouts_.size()), r, p};
+    }
   }
+  for (ModeValuedVariable& reference : mode_valued_variables_) {
+    for (std::uint32_t r = 0; r < layout.key_offsets.size(); ++r) {
+      const auto& unit_offsets = layout.key_offsets[r];
+      const auto it = std::find(unit_offsets.begin(), unit_offsets.end(), reference.key_offset);
+      if (it == unit_offsets.end()) continue;
+      reference.set = static_cast<std::int32_t>(symmetric_set_layouts_.size());
+      reference.unit = r;
+      reference.position = static_cast<std::uint32_t>(it - unit_offsets.begin());
+    }
+  }
+  layout.first_unit = symmetric_set_layouts_.empty()
+                          ? 0
+                          : symmetric_set_layouts_.back().first_unit +
+                                symmetric_set_layouts_.back().key_offsets.size();
+  for (std::uint32_t r = 0; r < set.units.size(); ++r) {
+    const auto unit = static_cast<std::uint32_t>(layout.first_unit) + r;
+    for (const FailureModeId id : layout.modes[r]) unit_by_event_source_[index(id)] = unit;
+    for (const ComponentId id : set.units[r].components) {
+      const EventSourceId restart = model_.components[index(id)].restart_source;
+      if (restart != kNone<EventSourceId>) unit_by_event_source_[index(restart)] = unit;
+    }
+    for (const TimerId id : set.units[r].timers)
+      unit_by_event_source_[index(model_.event_source(id))] = unit;
+  }
+  symmetric_set_layouts_.push_back(std::move(layout));
 }
 
 /// Moves unit i to position destination[i] in the state key, and updates references to its modes.

@@ -169,10 +169,9 @@ class MultilevelSolver {
     gauss_seidel_sweep(fine);
   }
 
-  /// Adds a coarser level by aggregating each state with the target of its highest rate, up to 8
-  /// states per aggregate. Returns false if that would remove fewer than 5 % of the states.
-  bool coarsen() {
-    AggregationLevel& fine = levels_.back();
+  /// Aggregates each state with the target of its highest rate, up to 8 states per aggregate.
+  /// Returns the number of aggregates.
+  static StateId aggregate(AggregationLevel& fine) {
     const std::size_t n = fine.incoming_rates.row_count();
     constexpr StateId kUnassigned = 0xFFFFFFFFU;
     // Find the highest outgoing rate of each state.
@@ -207,6 +206,14 @@ class MultilevelSolver {
         aggregate_sizes.push_back(1);
       }
     }
+    return aggregate_count;
+  }
+
+  /// Adds a coarser level. Returns false if that would remove fewer than 5 % of the states.
+  bool coarsen() {
+    AggregationLevel& fine = levels_.back();
+    const std::size_t n = fine.incoming_rates.row_count();
+    const StateId aggregate_count = aggregate(fine);
     if (aggregate_count > n - n / 20) return false;
     // Build the edges of the coarser level; `run_v_cycle` fills in their rates.
     AggregationLevel coarse;

@@ -37,6 +37,58 @@ struct GrowthFactorBounds {
   double max = 0.0;
 };
 
+/// The weights of the state after k jumps, which come at `rate`.
+struct JumpWeights {
+  PoissonWeights poisson;
+  double rate;
+
+  std::size_t end() const { return poisson.left_truncation_point + poisson.probability.size(); }
+  double probability(std::size_t k) const {
+    const std::size_t first = poisson.left_truncation_point;
+    return k >= first ? poisson.probability[k - first] : 0.0;
+  }
+  /// Returns the expected time between jumps k and k + 1, up to the end: P(N > k) / rate.
+  double time_s(std::size_t k) const {
+    const std::size_t first = poisson.left_truncation_point;
+    return (k >= first ? poisson.tail_probability[k - first] : 1.0) / rate;
+  }
+};
+
+/// Adds all jumps after jump `k`, which gave `p`. Non-absorbing states, and their flow into
+/// absorbing ones, change by `growth_factor` per jump.
+void extrapolate(const JumpWeights& jumps, std::size_t k, double growth_factor,
+                 const RateMatrix& incoming, const Vector& exit_rates, const Vector& p,
+                 TransientSolution& result) {
+  double power = 1.0;      // growth_factor ^ (m - k - 1)
+  double power_sum = 0.0;  // sum of the earlier powers
+  double decay_weight = 0.0, decay_weight_s = 0.0, inflow_weight = 0.0, inflow_weight_s = 0.0,
+         total_weight = 0.0, total_weight_s = 0.0;
+  for (std::size_t m = k + 1; m < jumps.end(); ++m) {
+    const double wm = jumps.probability(m);
+    const double sm = jumps.time_s(m);
+    decay_weight += wm * power;
+    decay_weight_s += sm * power;
+    inflow_weight += wm * power_sum;
+    inflow_weight_s += sm * power_sum;
+    total_weight += wm;
+    total_weight_s += sm;
+    power_sum += power;
+    power *= growth_factor;
+  }
+  for (std::size_t j = 0; j < p.size(); ++j) {
+    if (exit_rates[j] > 0) {
+      result.probability[j] += decay_weight * p[j];
+      result.occupation_time_s[j] += decay_weight_s * p[j];
+      continue;
+    }
+    double inflow = 0.0;  // probability absorbed in the next jump
+    const RateMatrix::Row row = incoming[j];
+    for (std::size_t e = 0; e < row.size(); ++e) inflow += p[row.column[e]] * row.rate[e];
+    result.probability[j] += total_weight * p[j] + inflow_weight * inflow;
+    result.occupation_time_s[j] += total_weight_s * p[j] + inflow_weight_s * inflow;
+  }
+}
+
 /// Returns nullopt if the solution would take more than `max_jumps` jumps.
 std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chain, double t_s,
                                                          double rate, double max_jumps,
@@ -51,7 +103,7 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
   const Vector exit_rates = chain.exit_rates();
   Vector stay_probability = exit_rates;
   for (double& entry : stay_probability) entry = 1.0 - entry / rate;
-  const PoissonWeights poisson(rate * t_s);
+  const JumpWeights jumps{PoissonWeights(rate * t_s), rate};
   const std::size_t n = chain.size();
   const bool has_absorbing = std::any_of(exit_rates.begin(), exit_rates.end(),
                                          [](double exit_rate) { return exit_rate == 0; });
@@ -62,22 +114,10 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
   result.occupation_time_s.assign(n, 0.0);
   Vector p = initial_distribution(chain);
   Vector next(n);
-  const std::size_t last = poisson.left_truncation_point + poisson.probability.size();
-  const auto weight = [&](std::size_t k) {
-    return k >= poisson.left_truncation_point
-               ? poisson.probability[k - poisson.left_truncation_point]
-               : 0.0;
-  };
-  // Expected time between jumps k and k + 1 that falls before `t_s`: P(N > k) / rate.
-  const auto time_weight_s = [&](std::size_t k) {
-    return (k >= poisson.left_truncation_point
-                ? poisson.tail_probability[k - poisson.left_truncation_point]
-                : 1.0) /
-           rate;
-  };
+  const std::size_t last = jumps.end();
   for (std::size_t k = 0; k < last; ++k) {
-    const double w = weight(k);
-    const double s = time_weight_s(k);
+    const double w = jumps.probability(k);
+    const double s = jumps.time_s(k);
     for (std::size_t i = 0; i < n; ++i) {
       result.probability[i] += w * p[i];
       result.occupation_time_s[i] += s * p[i];
@@ -99,37 +139,8 @@ std::optional<TransientSolution> solve_by_uniformisation(const MarkovChain& chai
     const auto jumps_left = static_cast<double>(last - k);
     if (is_check_step && growth.max == 0) growth.min = 0.0;  // all probability has been absorbed
     if (is_check_step && (growth.max - growth.min) * jumps_left <= kExtrapolationError) {
-      // Extrapolate: non-absorbing states, and their flow into absorbing ones, change by a constant
-      // factor per jump.
       const double growth_factor = has_absorbing ? 0.5 * (growth.min + growth.max) : 1.0;
-      double power = 1.0;      // growth_factor ^ (m - k - 1)
-      double power_sum = 0.0;  // sum of the earlier powers
-      double decay_weight = 0.0, decay_weight_s = 0.0, inflow_weight = 0.0, inflow_weight_s = 0.0,
-             total_weight = 0.0, total_weight_s = 0.0;
-      for (std::size_t m = k + 1; m < last; ++m) {
-        const double wm = weight(m);
-        const double sm = time_weight_s(m);
-        decay_weight += wm * power;
-        decay_weight_s += sm * power;
-        inflow_weight += wm * power_sum;
-        inflow_weight_s += sm * power_sum;
-        total_weight += wm;
-        total_weight_s += sm;
-        power_sum += power;
-        power *= growth_factor;
-      }
-      for (std::size_t j = 0; j < n; ++j) {
-        if (exit_rates[j] > 0) {
-          result.probability[j] += decay_weight * p[j];
-          result.occupation_time_s[j] += decay_weight_s * p[j];
-          continue;
-        }
-        double inflow = 0.0;  // probability absorbed in the next jump
-        const RateMatrix::Row row = incoming[j];
-        for (std::size_t e = 0; e < row.size(); ++e) inflow += p[row.column[e]] * row.rate[e];
-        result.probability[j] += total_weight * p[j] + inflow_weight * inflow;
-        result.occupation_time_s[j] += total_weight_s * p[j] + inflow_weight_s * inflow;
-      }
+      extrapolate(jumps, k, growth_factor, incoming, exit_rates, p, result);
       result.error_bound = kExtrapolationError;
       return result;
     }

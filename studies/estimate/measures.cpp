@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "engine/base/lists.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "models/measures/service_hours.hpp"
 #include "models/measures/state_measures.hpp"
@@ -88,17 +89,9 @@ ExactValue exact_mean_if_outages_occur(const ExactService& x) {
   return x.outages_per_s > 0 ? std::optional<double>((x.*kMean)()) : std::nullopt;
 }
 
-}  // namespace
-
-std::optional<Estimate> MeasureFieldPointers::estimate() const {
-  if (state == State::deterministic)
-    return Estimate{*max_or_fixed_value, *max_or_fixed_value, *max_or_fixed_value};
-  return state == State::estimated && mean != nullptr ? std::optional(*mean) : std::nullopt;
-}
-
-const std::vector<ServiceMeasure>& service_measures() {
+std::vector<ServiceMeasure> make_outage_measures() {
   using X = ExactService;
-  static const std::vector<ServiceMeasure> measures{
+  return {
       {{"unavailability", "Share of the time that the service is down.", MeasureKind::share},
        full_horizon_measure_fields<&S::unavailability>,
        [](const X& x) { return ExactValue(x.unavailability); }},
@@ -142,7 +135,12 @@ const std::vector<ServiceMeasure>& service_measures() {
          return x.mean_time_to_first_outage_s ? ExactValue(x.mean_time_to_first_outage_s)
                                               : std::nullopt;
        },
-       {nullptr, true}},
+       {nullptr, true}}};
+}
+
+std::vector<ServiceMeasure> make_request_measures() {
+  using X = ExactService;
+  return {
       {{"degraded_per_year_s",
         "Time per year in partial outage: the service is up, but some requests fail.",
         MeasureKind::time_per_year},
@@ -194,12 +192,11 @@ const std::vector<ServiceMeasure>& service_measures() {
        [](const X& x) {
          return x.session_loss_probability ? ExactValue(x.session_loss_probability) : std::nullopt;
        }}};
-  return measures;
 }
 
-const std::vector<GroupMeasure>& group_measures() {
+std::vector<GroupMeasure> make_failover_measures() {
   using X = ExactGroup;
-  static const std::vector<GroupMeasure> measures{
+  return {
       {{"failovers_per_year",
         "Number of failovers or leader elections started per year, completed or not."},
        failover_measure_fields<&G::failovers_per_year>,
@@ -246,7 +243,12 @@ const std::vector<GroupMeasure>& group_measures() {
         MeasureKind::time},
        [](G& g) { return applicable_if(g.has_failover, make_measure_fields(g.recovery_time)); },
        nullptr,
-       {nullptr, true}},
+       {nullptr, true}}};
+}
+
+std::vector<GroupMeasure> make_write_measures() {
+  using X = ExactGroup;
+  return {
       {{"unknown_commits_per_year",
         "Number of writes per year that were in flight when a primary or leader failed, and may or "
         "may not have been committed."},
@@ -298,6 +300,29 @@ const std::vector<GroupMeasure>& group_measures() {
        loss_measure_fields<&L::can_lose_all_data, &L::data_losses_per_year>,
        kExactPerYear<&X::data_losses_per_s>,
        {&GroupSummary::total_data_losses}}};
+}
+
+template <class T>
+std::vector<T> joined_measures(std::vector<T> first, const std::vector<T>& second) {
+  append(first, second);
+  return first;
+}
+
+}  // namespace
+
+std::optional<Estimate> MeasureFieldPointers::estimate() const {
+  if (state == State::deterministic)
+    return Estimate{*max_or_fixed_value, *max_or_fixed_value, *max_or_fixed_value};
+  return state == State::estimated && mean != nullptr ? std::optional(*mean) : std::nullopt;
+}
+
+const std::vector<ServiceMeasure>& service_measures() {
+  static const auto measures = joined_measures(make_outage_measures(), make_request_measures());
+  return measures;
+}
+
+const std::vector<GroupMeasure>& group_measures() {
+  static const auto measures = joined_measures(make_failover_measures(), make_write_measures());
   return measures;
 }
 

@@ -85,10 +85,7 @@ std::shared_ptr<const MapSchema> make_objectives_schema() {
   return schema;
 }
 
-MapSchema make_study_schema() {
-  const Parameter factors = table(
-      "factors", make_factor_schema(),
-      "Settings to vary, by name. Default: none, so the only design is the unchanged topology.");
+Parameter make_sweep_key() {
   Parameter designs =
       count("designs", static_cast<double>(kMaxDesigns), "", "", "Number of designs.");
   designs.min = 2;
@@ -96,20 +93,28 @@ MapSchema make_study_schema() {
   const auto make_sweep = [](const char* name, const char* help, std::vector<Parameter> keys) {
     return map_of(name, std::make_shared<MapSchema>(MapSchema{name, help, std::move(keys)}), help);
   };
-  Parameter precision = quantity("precision", Dimension::fraction,
-                                 "Target precision: simulation of a design stops when the relative "
-                                 "half-width of its confidence interval reaches this value.");
-  precision.min_exclusive = precision.max_exclusive = true;
-  Parameter seed = count("seed", 9007199254740992.0, "1", "any seed works equally well",
-                         "Random seed. All designs share it, so components with the same name fail "
-                         "at the same times.");
-  seed.min = 0;
+  return choice_of(
+      "sweep", "sweep",
+      {make_sweep("full", "Every combination of all levels.", {}),
+       make_sweep("one_at_a_time",
+                  "The unchanged topology, then each level of each factor with the other "
+                  "factors unchanged.",
+                  {}),
+       make_sweep(
+           "latin_hypercube",
+           "Latin hypercube sampling: a fixed number of designs in which each factor covers "
+           "its range evenly, in an independent random order (McKay, Beckman, Conover 1979).",
+           {designs})},
+      "Which combinations of factor levels to simulate. Default: all.");
+}
+
+std::shared_ptr<const MapSchema> make_plan_key_schema() {
   Parameter max_runs = count("runs_at_most", static_cast<double>(kMaxRunsPerDesign), "10000000",
                              "takes hours for most topologies",
                              "Maximum number of runs per design. If this is not enough, the choice "
                              "is reported as undecided.");
   max_runs.min = 1280;
-  auto plan = std::make_shared<MapSchema>(MapSchema{
+  return std::make_shared<MapSchema>(MapSchema{
       "plan",
       "Settings for `nines plan`.",
       {fraction_parameter(
@@ -128,6 +133,20 @@ MapSchema make_study_schema() {
                 "Difference in yearly cost below which two designs count as equally cheap. "
                 "Default: 1 % of the lowest fixed cost of all designs."),
        max_runs}});
+}
+
+MapSchema make_study_schema() {
+  const Parameter factors = table(
+      "factors", make_factor_schema(),
+      "Settings to vary, by name. Default: none, so the only design is the unchanged topology.");
+  Parameter precision = quantity("precision", Dimension::fraction,
+                                 "Target precision: simulation of a design stops when the relative "
+                                 "half-width of its confidence interval reaches this value.");
+  precision.min_exclusive = precision.max_exclusive = true;
+  Parameter seed = count("seed", 9007199254740992.0, "1", "any seed works equally well",
+                         "Random seed. All designs share it, so components with the same name fail "
+                         "at the same times.");
+  seed.min = 0;
   return {
       "study",
       "A study: a parameter sweep that generates designs from one topology, with the measures to "
@@ -143,19 +162,7 @@ MapSchema make_study_schema() {
              "Catalogue of parts to choose from. Each takes the same keys as a type, including "
              "`cost`."),
        parameter("catalogue", ValueType::text, "File with `parts` that several studies share."),
-       choice_of(
-           "sweep", "sweep",
-           {make_sweep("full", "Every combination of all levels.", {}),
-            make_sweep("one_at_a_time",
-                       "The unchanged topology, then each level of each factor with the other "
-                       "factors unchanged.",
-                       {}),
-            make_sweep(
-                "latin_hypercube",
-                "Latin hypercube sampling: a fixed number of designs in which each factor covers "
-                "its range evenly, in an independent random order (McKay, Beckman, Conover 1979).",
-                {designs})},
-           "Which combinations of factor levels to simulate. Default: all."),
+       make_sweep_key(),
        count("runs", static_cast<double>(kMaxRunsPerDesign), "", "",
              "Number of runs per design, in blocks of 64; the maximum if `precision` is set. "
              "Default: up to 10,000, then rare-event sampling if needed."),
@@ -182,7 +189,7 @@ MapSchema make_study_schema() {
        map_of("objectives", make_objectives_schema(),
               "Objectives that a design must meet to be chosen. Default: the availability "
               "objective of the topology."),
-       map_of("plan", plan, "Settings for `nines plan`.")}};
+       map_of("plan", make_plan_key_schema(), "Settings for `nines plan`.")}};
 }
 
 std::filesystem::path studies_folder() {

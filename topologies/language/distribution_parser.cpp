@@ -438,95 +438,110 @@ class DistributionParser {
     return make_page_answer_delay(policy);
   }
 
+  double duration_of(const std::vector<DistributionArgument>& arguments,
+                     std::string_view key) const {
+    return parse_duration(*find_argument(arguments, key), false);
+  }
+  double number_of(const std::vector<DistributionArgument>& arguments, std::string_view key) const {
+    return parse_positive(*find_argument(arguments, key));
+  }
+
+  void require_positional(const std::vector<DistributionArgument>& arguments,
+                          DistributionCallSpan call, std::size_t count) const {
+    const auto has_no_key = [](const DistributionArgument& a) { return a.key.empty(); };
+    if (arguments.size() == count && std::ranges::all_of(arguments, has_no_key)) return;
+    fail(call.begin, call.length,
+         fmt::format("'{}' takes {} positional {}", current_distribution_name_, count,
+                     count == 1 ? "argument" : "arguments"),
+         "write " + current_syntax_example());
+  }
+
+  DistributionPtr parse_weibull(const std::vector<DistributionArgument>& arguments,
+                                DistributionCallSpan call) const {
+    require_one_of_key_sets(arguments, {{"shape", "mean"}, {"shape", "scale"}}, call);
+    const double shape = number_of(arguments, "shape");
+    if (shape < 0.05 || shape > 1000) {
+      fail(call.begin, call.length, "shape must be between 0.05 and 1000", {});
+    }
+    return weibull(shape, find_argument(arguments, "scale") != nullptr
+                              ? duration_of(arguments, "scale")
+                              : duration_of(arguments, "mean") / std::tgamma(1.0 + 1.0 / shape));
+  }
+
+  DistributionPtr parse_lognormal(const std::vector<DistributionArgument>& arguments,
+                                  DistributionCallSpan call) const {
+    require_one_of_key_sets(arguments, {{"median", "p95"}, {"mean", "cv"}, {"median", "sigma"}},
+                            call);
+    if (find_argument(arguments, "p95") != nullptr) {
+      const double spread =
+          std::log(duration_of(arguments, "p95") / duration_of(arguments, "median"));
+      if (!(spread > 0)) {
+        fail(call.begin, call.length, "p95 must be longer than the median", {});
+      }
+      return lognormal(duration_of(arguments, "median"),
+                       spread / arithmetic::normal_quantile(0.95));
+    }
+    if (find_argument(arguments, "cv") != nullptr) {
+      const double variance = std::log1p(number_of(arguments, "cv") * number_of(arguments, "cv"));
+      return lognormal(duration_of(arguments, "mean") * std::exp(-0.5 * variance),
+                       std::sqrt(variance));
+    }
+    return lognormal(duration_of(arguments, "median"), number_of(arguments, "sigma"));
+  }
+
+  DistributionPtr parse_gamma(const std::vector<DistributionArgument>& arguments,
+                              DistributionCallSpan call) const {
+    require_one_of_key_sets(arguments, {{"mean", "cv"}, {"shape", "scale"}}, call);
+    if (find_argument(arguments, "cv") == nullptr)
+      return gamma_distribution(number_of(arguments, "shape"), duration_of(arguments, "scale"));
+    const double shape = 1.0 / (number_of(arguments, "cv") * number_of(arguments, "cv"));
+    return gamma_distribution(shape, duration_of(arguments, "mean") / shape);
+  }
+
+  DistributionPtr parse_triangular(const std::vector<DistributionArgument>& arguments,
+                                   DistributionCallSpan call) const {
+    require_positional(arguments, call, 3);
+    const double low = parse_duration(arguments[0], true);
+    const double mode = parse_duration(arguments[1], true);
+    const double high = parse_duration(arguments[2], true);
+    if (!(low <= mode && mode <= high && low < high)) {
+      fail(call.begin, call.length, "the three times must be in increasing order: min, mode, max",
+           {});
+    }
+    return triangular(low, mode, high);
+  }
+
   DistributionPtr parse_distribution_call(const std::string& name,
                                           const std::vector<DistributionArgument>& arguments,
                                           DistributionCallSpan call, std::size_t depth) {
-    const auto duration_of = [&](std::string_view key) {
-      return parse_duration(*find_argument(arguments, key), false);
-    };
-    const auto number_of = [&](std::string_view key) {
-      return parse_positive(*find_argument(arguments, key));
-    };
-    const auto require_positional = [&](std::size_t count) {
-      const bool is_valid = arguments.size() == count &&
-                            std::ranges::all_of(arguments, [](const DistributionArgument& a) {
-                              return a.key.empty();
-                            });
-      if (!is_valid) {
-        fail(call.begin, call.length,
-             fmt::format("'{}' takes {} positional {}", name, count,
-                         count == 1 ? "argument" : "arguments"),
-             "write " + current_syntax_example());
-      }
-    };
     if (name == "exponential") {
       require_one_of_key_sets(arguments, {{"mean"}}, call);
-      return exponential(duration_of("mean"));
+      return exponential(duration_of(arguments, "mean"));
     }
-    if (name == "weibull") {
-      require_one_of_key_sets(arguments, {{"shape", "mean"}, {"shape", "scale"}}, call);
-      const double shape = number_of("shape");
-      if (shape < 0.05 || shape > 1000) {
-        fail(call.begin, call.length, "shape must be between 0.05 and 1000", {});
-      }
-      return weibull(shape, find_argument(arguments, "scale") != nullptr
-                                ? duration_of("scale")
-                                : duration_of("mean") / std::tgamma(1.0 + 1.0 / shape));
-    }
-    if (name == "lognormal") {
-      require_one_of_key_sets(arguments, {{"median", "p95"}, {"mean", "cv"}, {"median", "sigma"}},
-                              call);
-      if (find_argument(arguments, "p95") != nullptr) {
-        const double spread = std::log(duration_of("p95") / duration_of("median"));
-        if (!(spread > 0)) {
-          fail(call.begin, call.length, "p95 must be longer than the median", {});
-        }
-        return lognormal(duration_of("median"), spread / arithmetic::normal_quantile(0.95));
-      }
-      if (find_argument(arguments, "cv") != nullptr) {
-        const double variance = std::log1p(number_of("cv") * number_of("cv"));
-        return lognormal(duration_of("mean") * std::exp(-0.5 * variance), std::sqrt(variance));
-      }
-      return lognormal(duration_of("median"), number_of("sigma"));
-    }
-    if (name == "gamma") {
-      require_one_of_key_sets(arguments, {{"mean", "cv"}, {"shape", "scale"}}, call);
-      if (find_argument(arguments, "cv") == nullptr)
-        return gamma_distribution(number_of("shape"), duration_of("scale"));
-      const double shape = 1.0 / (number_of("cv") * number_of("cv"));
-      return gamma_distribution(shape, duration_of("mean") / shape);
-    }
+    if (name == "weibull") return parse_weibull(arguments, call);
+    if (name == "lognormal") return parse_lognormal(arguments, call);
+    if (name == "gamma") return parse_gamma(arguments, call);
     if (name == "erlang") {
       require_one_of_key_sets(arguments, {{"k", "mean"}}, call);
-      const double k = number_of("k");
+      const double k = number_of(arguments, "k");
       if (k != std::floor(k)) fail(call.begin, call.length, "k must be a whole number", {});
-      return gamma_distribution(k, duration_of("mean") / k);
+      return gamma_distribution(k, duration_of(arguments, "mean") / k);
     }
     if (name == "deterministic") {
-      require_positional(1);
+      require_positional(arguments, call, 1);
       return deterministic(parse_duration(arguments[0], true));
     }
     if (name == "uniform") {
-      require_positional(2);
+      require_positional(arguments, call, 2);
       const double low = parse_duration(arguments[0], true);
       const double high = parse_duration(arguments[1], true);
       if (!(low < high))
         fail(call.begin, call.length, "the minimum must be less than the maximum", {});
       return uniform(low, high);
     }
-    if (name == "triangular") {
-      require_positional(3);
-      const double low = parse_duration(arguments[0], true);
-      const double mode = parse_duration(arguments[1], true);
-      const double high = parse_duration(arguments[2], true);
-      if (!(low <= mode && mode <= high && low < high)) {
-        fail(call.begin, call.length, "the three times must be in increasing order: min, mode, max",
-             {});
-      }
-      return triangular(low, mode, high);
-    }
+    if (name == "triangular") return parse_triangular(arguments, call);
     if (name == "shifted") {
-      require_positional(2);
+      require_positional(arguments, call, 2);
       const double delay_s = parse_duration(arguments[0], true);
       return shifted(delay_s, parse(arguments[1].offset,
                                     arguments[1].offset + arguments[1].value.size(), depth + 1));
@@ -535,7 +550,7 @@ class DistributionParser {
     if (name == "sum") return parse_sum(arguments, call, depth);
     if (name == "inspection") {
       require_one_of_key_sets(arguments, {{"every"}}, call);
-      return until_next_window(duration_of("every"));
+      return until_next_window(duration_of(arguments, "every"));
     }
     if (name == "alert") return parse_alert_delay(arguments, call);
     if (name == "on_call") return parse_on_call_delay(arguments, call, depth);
