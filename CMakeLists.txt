@@ -16,6 +16,7 @@ option(NINES_GUI "Build the GUI, nines-gui" ${PROJECT_IS_TOP_LEVEL})
 option(NINES_MPI "Run studies on MPI ranks, where MPI is installed" ON)
 option(NINES_PYTHON "Build the Python module, where pybind11 is installed" ${PROJECT_IS_TOP_LEVEL})
 option(NINES_FUZZ "Build the fuzz targets (needs clang)" OFF)
+option(NINES_DCHECKS "Run the slow assertions, for tests" OFF)
 
 # Each file would compile the templates of its headers anew: the files of a target are compiled
 # together, which takes a third of the time. Names that a file keeps to itself must therefore be
@@ -52,6 +53,7 @@ target_compile_options(nines_flags INTERFACE
   # Where files are compiled together, clang takes a local name for the shadow of another file's.
   $<$<AND:$<CXX_COMPILER_ID:Clang>,$<BOOL:${CMAKE_UNITY_BUILD}>>:-Wno-shadow>
   $<$<CXX_COMPILER_ID:GNU>:-Wno-restrict>)  # false alarms of g++ 12: GCC bug 105651
+target_compile_definitions(nines_flags INTERFACE $<$<BOOL:${NINES_DCHECKS}>:NINES_DCHECKS>)
 target_include_directories(nines_flags INTERFACE ${PROJECT_SOURCE_DIR} ${PROJECT_BINARY_DIR}/generated)
 
 # Only the engine gets the full optimisation of a release build; the rest builds faster with less.

@@ -24,6 +24,7 @@ add_library(nines_engine STATIC
   run/simulator_actions.cpp
   run/simulator_fast_path.cpp
   run/simulator_guards.cpp
+  run/simulator_invariants.cpp
   run/simulator_periodic.cpp
   run/simulator_setup.cpp
   run/simulator_transitions.cpp

@@ -9,6 +9,7 @@
 #include <oneapi/tbb/parallel_pipeline.h>
 #include <oneapi/tbb/task_arena.h>
 
+#include "engine/base/check.hpp"
 #include "engine/base/cores.hpp"
 #include "engine/base/deadline.hpp"
 
@@ -88,6 +89,7 @@ RunBlocksResult run_blocks(const RunBlocksOptions& options,
                            const std::function<void(const BlockSummary&, std::uint32_t)>& merge,
                            const std::function<bool(std::uint64_t)>& is_precise_enough) {
   const std::uint64_t task_size = options.runs_per_task;
+  CHECK(task_size > 0 && kRunsPerBlock % task_size == 0, "{} runs per task", task_size);
   const std::uint64_t tasks = (options.max_runs + task_size - 1) / task_size;
   const unsigned threads = options.threads == 0 ? usable_cores() : options.threads;
 
@@ -122,6 +124,7 @@ RunBlocksResult run_blocks(const RunBlocksOptions& options,
     const TsanSync tsan_sync;
     const SimulatedBlock finished = std::move(in_flight[task % in_flight.size()]);
     if (prefix_ended) return;
+    DCHECK(outcome.finished_run_count == task * task_size, "task {} is out of order", task);
     if (finished.summary) merge(*finished.summary, finished.finished_run_count);
     outcome.finished_run_count += finished.finished_run_count;
     if (outcome.finished_run_count < std::min((task + 1) * task_size, options.max_runs)) {

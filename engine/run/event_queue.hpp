@@ -8,6 +8,7 @@
 #include <limits>
 #include <vector>
 
+#include "engine/base/check.hpp"
 #include "engine/base/ids.hpp"
 
 namespace nines {
@@ -70,6 +71,8 @@ class EventQueue {
   }
   /// Like `schedule`, for an event that is known not to be postponed.
   [[gnu::always_inline]] void move(EventSourceId id, double time_s) {
+    DCHECK(time_s >= 0 && postponed_times_[index(id)] == kNotPostponed,
+           "source {} is postponed, or cannot move to {} s", index(id), time_s);
     std::uint64_t* const times = times_.data();
     std::uint32_t* const sources = sources_.data();
     std::size_t node = leaf_count_ + index(id);
@@ -89,6 +92,12 @@ class EventQueue {
     }
   }
 
+  /// Returns the true time of a source's event, even if it is postponed.
+  double scheduled_time_s(EventSourceId id) const {
+    const double postponed_s = postponed_times_[index(id)];
+    if (postponed_s != kNotPostponed) return postponed_s;
+    return std::bit_cast<double>(times_[leaf_count_ + index(id)]);
+  }
   /// Returns the time of the earliest event; infinity if the queue is empty.
   double next_time_s() const { return std::bit_cast<double>(times_[1]); }
   /// Returns the source of the earliest event, whose time must be finite.

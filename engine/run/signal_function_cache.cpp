@@ -5,6 +5,8 @@
 #include <numeric>
 #include <utility>
 
+#include "engine/base/check.hpp"
+
 namespace nines {
 namespace {
 
@@ -59,6 +61,7 @@ SignalFunctionCache::Result SignalFunctionCache::evaluate_incrementally() {
   }
   if (touched.indices().size() > 1) std::ranges::sort(changed);
   touched.clear();
+  DCHECK(evaluated == input_bits_, "an input of {} was changed unnoticed", function_.name);
   FunctionOutputs& outputs = incremental_->outputs;
   if (is_first_call || !changed.empty())
     incremental_->evaluator->update(input_bits_.data(), changed, outputs);

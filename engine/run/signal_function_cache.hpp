@@ -1,4 +1,7 @@
 // SignalFunctionCache: memoises a `SignalFunction` by its inputs. It affects speed, never results.
+//
+// `look_up` always returns what `SignalFunction::compute` gives for the current inputs, bit for
+// bit. An incremental evaluator is told of every input that has changed since its last call.
 #pragma once
 
 #include <algorithm>

@@ -1,11 +1,16 @@
 // SignalFunctionState: one signal function during a run, and what has changed in its outputs.
+//
+// Unless `is_stale`, the stored outputs are those of the current inputs. With an incremental
+// evaluator, each output that differs from the evaluator's is listed as changed or overwritten.
 #pragma once
 
+#include <algorithm>
 #include <bit>
 #include <cstdint>
 #include <span>
 #include <vector>
 
+#include "engine/base/check.hpp"
 #include "engine/base/index_set.hpp"
 #include "engine/run/signal_function_cache.hpp"
 
@@ -23,12 +28,19 @@ class SignalFunctionState {
   /// Evaluates the function for `input_bits`, and treats the outputs as reported.
   void reset(const std::uint64_t* input_bits);
   /// Takes the inputs of `other`, whose changes must all have been reported.
-  void copy_from(const SignalFunctionState& other) { reset(other.cache_.input_bits()); }
+  void copy_from(const SignalFunctionState& other) {
+    DCHECK(!other.is_stale, "{} is copied in the middle of an event", function_.name);
+    reset(other.input_bits());
+  }
 
+  const std::uint64_t* input_bits() const { return cache_.input_bits(); }
   void flip_input(std::uint32_t i) { cache_.flip_input(i); }
   /// Returns whether the current inputs give the current output signals. Only for a function with
   /// fewer than 64 signals and no numeric outputs.
-  bool has_same_signals() { return cache_.look_up().output_bits[0] == output_bits_[0]; }
+  bool has_same_signals() {
+    DCHECK(output_bits_.size() == 1 && numbers_.empty(), "{} has more outputs", function_.name);
+    return cache_.look_up().output_bits[0] == output_bits_[0];
+  }
   /// Evaluates the function, and calls `on_flip(SignalId, bool)` for each signal that changed.
   template <class OnFlip>
   void evaluate(OnFlip on_flip);
@@ -85,6 +97,8 @@ void SignalFunctionState::evaluate(OnFlip on_flip) {
     for (const std::uint32_t w : overwritten_words_.indices()) compare_word(w);
     outputs->forget_changes();
     overwritten_words_.clear();
+    DCHECK(std::equal(output_bits_.begin(), output_bits_.end(), result.output_bits),
+           "a changed signal of {} was not listed", function_.name);
   } else {
     for (std::size_t w = 0; w < output_bits_.size(); ++w) compare_word(w);
   }

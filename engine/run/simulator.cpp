@@ -58,6 +58,7 @@ double Simulator::draw_timer_s(EventSourceId source) {
 
 void Simulator::schedule_event(EventSourceId source, DistributionId distribution, double duration_s,
                                double speed) {
+  DCHECK(duration_s >= 0, "{} takes {} s", model_.event_source_name(source), duration_s);
   ScheduledEvent& s = state_.scheduled_events[index(source)];
   s.updated_at_s = state_.now_s;
   s.age_s = 0.0;
@@ -88,6 +89,8 @@ void Simulator::apply_aging_speed(std::uint32_t component) {
 // ---- Events and their propagation ----
 
 void Simulator::flip_signal(std::uint32_t signal, bool value) {
+  DCHECK((state_.signal_values[signal] != 0) != value && !is_replaying_,
+         "signal {} is set to {} twice", model_.signals[signal].name, value);
   state_.signal_values[signal] = value ? 1 : 0;
   flip_log_.record(signal);
   if (is_recording_) record_.changes[StateChange::kSignal].push_back({signal, value ? 1 : -1});
@@ -281,6 +284,8 @@ void Simulator::on_component_up(std::uint32_t component) {
 }
 
 void Simulator::fire_event(EventSourceId source) {
+  DCHECK(state_.scheduled_events[index(source)].is_pending(), "{} fires after it was cancelled",
+         model_.event_source_name(source));
   ++event_count_;
   ++current_event_serial_;
   const std::size_t i = index(source);
@@ -497,9 +502,11 @@ void Simulator::resync_observers_with_state() {
 }
 
 bool Simulator::process_next_instant(double until_s) {
+  if (invariant_checks_.is_due()) check_invariants();
   must_notify_observers_ = must_notify_observers_ || run_control_.instant_end_subscriber_count > 0;
   const double t = next_event_time_s();
   if (!(t < until_s)) return false;
+  DCHECK(t >= state_.now_s, "time runs back from {} s to {} s", state_.now_s, t);
   if (t > state_.now_s) events_and_wakes_this_instant_ = 0;
   state_.now_s = t;
   do {

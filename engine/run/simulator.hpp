@@ -1,6 +1,15 @@
 // Simulator: executes one run of a model, event by event. It is optimised for speed;
 // tests/engine/run/reference_simulator.hpp is the simple version that it must agree with.
 //
+// Between instants, the following holds; simulator_invariants.cpp checks it.
+//  - No wake, flip or stale function is queued.
+//  - A component's down reasons are its failed modes that take it down, or else its restart. Its
+//    working modes age only while it has none.
+//  - Every signal, gate sum and numeric output equals what a new evaluation would give. The sum of
+//    a guarded gate is an exception while its guard is false.
+//  - `state_hash_` is the hash of the discrete state.
+//  - The event queue holds the fire time of every source, and none lies in the past.
+//
 // In this folder, start here, then read blocks.hpp, which spreads many runs over threads.
 #pragma once
 
@@ -12,6 +21,7 @@
 #include <stdexcept>
 #include <vector>
 
+#include "engine/base/check.hpp"
 #include "engine/contract/model.hpp"
 #include "engine/random/simd_kernels.hpp"
 #include "engine/run/draw_addresses.hpp"
@@ -311,6 +321,12 @@ class Simulator final : public ReactionContext {
   void replay(EventSourceId source, const TransitionCache::Entry& entry);
   void perform(const RecordedAction& action);
 
+  // The invariants.
+  void check_invariants() const;
+  void check_component(std::uint32_t component) const;
+  void check_signal(std::uint32_t signal) const;
+  void check_function(std::uint32_t function) const;
+
   const Model& model_;
   SimulatorOptions options_;
   std::vector<Observer*> observers_;
@@ -398,6 +414,7 @@ class Simulator final : public ReactionContext {
   std::vector<std::uint32_t> unreported_functions_;
 
   std::vector<std::vector<TimerId>> level_timers_by_fluid_;  ///< timers waiting for a level
+  SlowCheckSchedule invariant_checks_;
 };
 
 }  // namespace nines

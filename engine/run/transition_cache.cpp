@@ -2,6 +2,8 @@
 
 #include <utility>
 
+#include "engine/base/check.hpp"
+
 namespace nines {
 namespace {
 
@@ -52,6 +54,7 @@ bool TransitionCache::review() {
 }
 
 void TransitionCache::insert(const Entry& entry) {
+  DCHECK(find(entry.key).kind == Entry::Kind::empty, "key {} is stored twice", entry.key);
   if (kSlotsPerEntry * ++entry_count_ > entries_.size()) {
     position_mask_ = 2 * entries_.size() - 1;
     for (const Entry& old : std::exchange(entries_, std::vector<Entry>(2 * entries_.size()))) {
@@ -63,6 +66,7 @@ void TransitionCache::insert(const Entry& entry) {
 }
 
 void TransitionCache::add(std::uint64_t key, const TransitionRecord& record) {
+  CHECK(is_enabled(), "a record for a disabled cache");
   if (review()) return;
   const auto size_of = [](const auto& list) { return static_cast<std::uint32_t>(list.size()); };
   for (const RecordedChoice& choice : record.choices) {
@@ -71,6 +75,9 @@ void TransitionCache::add(std::uint64_t key, const TransitionRecord& record) {
       choices_.push_back(choice);
       byte_count_ += sizeof(choice) + choice.weights.size() * sizeof(double);
     }
+    DCHECK(!record.is_repeatable || (find(key).kind == Entry::Kind::choice &&
+                                     choice_of(find(key)).weights == choice.weights),
+           "reaction {} offers other choices in the same state", index(choice.reaction));
     key = key_after_choice(key, choice.outcome);
   }
   if (find(key).kind != Entry::Kind::empty) return;

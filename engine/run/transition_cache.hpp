@@ -1,5 +1,12 @@
 // TransitionCache: remembers what an event did in a discrete state, so that its reactions need not
 // run again, and its signals need not be propagated again.
+//
+// Always:
+//  - Replaying an entry leaves the state that running the reactions would; the Simulator's
+//    invariants check this. Clearing or disabling the cache therefore changes no result.
+//  - A key is stored once, and never replaced. All records under a key begin with the same choice.
+//  - A record holds net changes, so each signal in it flips exactly once.
+//  - The table is at most a quarter full, so a probe ends.
 #pragma once
 
 #include <array>

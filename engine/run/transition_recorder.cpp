@@ -4,6 +4,8 @@
 #include <tuple>
 #include <vector>
 
+#include "engine/base/check.hpp"
+
 namespace nines {
 namespace {
 
@@ -60,6 +62,8 @@ const TransitionRecord& Simulator::TransitionRecorder::finish(std::size_t wake_c
 
 void Simulator::TransitionRecorder::add_effects_of_flip(StateChange flip) {
   const Model& model = simulator_.model_;
+  DCHECK(flip.amount == 1 || flip.amount == -1, "signal {} changes by {}",
+         model.signals[flip.index].name, flip.amount);
   for (const Signal::GateLink link : model.reader_gates_by_signal[flip.index])
     record_.changes[StateChange::kGateSum].push_back({link.gate, flip.amount * link.weight});
   for (const Signal::FunctionLink link : model.reader_functions_by_signal[flip.index]) {

@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <span>
 
+#include "engine/base/check.hpp"
 #include "models/serving/serving_internal.hpp"
 
 namespace nines {
@@ -51,6 +52,7 @@ class SpanningForestEvaluator final : public IncrementalEvaluator {
     }
     needs_search_ = false;
     changed_vertices_.clear();
+    if (forest_checks_.is_due()) check_forest();
   }
 
  private:
@@ -129,6 +131,20 @@ class SpanningForestEvaluator final : public IncrementalEvaluator {
     }
   }
 
+  void check_forest() {
+    for (const int v : tables_.forwarders) {
+      if (!node(v).works) continue;
+      bool has_parent = false;
+      for (const Link& link : links_of(v)) {
+        if (!leads_to_segment(link)) continue;
+        const Node& other = node(link.other);
+        CHECK(other.root == node(v).root, "the link {} joins two segments", link.edge);
+        if (link.edge == node(v).parent_edge) has_parent = other.depth < node(v).depth;
+      }
+      CHECK(has_parent != (node(v).root == v), "vertex {} has lost its path to the root", v);
+    }
+  }
+
   /// True if `v` is in the segment `root`, or has a working link to it.
   bool touches_segment(int v, int root) {
     if (node(v).works) return node(v).root == root;
@@ -158,6 +174,7 @@ class SpanningForestEvaluator final : public IncrementalEvaluator {
   std::vector<int>
       changed_vertices_;  ///< only their pairs can have changed, unless `needs_search_`
   std::vector<int> queue_;
+  SlowCheckSchedule forest_checks_;
 };
 
 }  // namespace

@@ -1,4 +1,8 @@
 // Updates the reachability of pairs of vertices after a failure or repair, without a new search.
+//
+// After each update, the working switches and routers form a spanning forest:
+//  - Each is a root, or has a working link to a shallower parent with the same root.
+//  - Two that are joined by a working link have the same root.
 #pragma once
 
 #include <memory>

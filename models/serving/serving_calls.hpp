@@ -88,7 +88,7 @@ struct DependencyCallPass : FlowPass {
           std::find(first, last, shares_[callee.members.begin].id) == last)
         success *= 1.0 - std::min(1.0, share) * callee.error_share;
     }
-    return success > 1.0 - kRoundingTolerance ? 1.0 : success;
+    return success > 1.0 - kShareTolerance ? 1.0 : success;
   }
 
   /// Returns each serving member's share of the requests to a group.
@@ -173,7 +173,7 @@ struct DependencyCallPass : FlowPass {
     for (std::size_t i = first_call; i < end; ++i) {
       const auto [id, share] = calls_[i];
       Callee& callee = callees_[to_index(id)];
-      if (share <= callee.share + kRoundingTolerance) continue;
+      if (share <= callee.share + kShareTolerance) continue;
       if (callee.share == 0.0) called_.push_back(id);
       callee.share = share;
       const MemberShares members = members_of_callee(id);

@@ -89,7 +89,7 @@ struct ServiceOutputPass : ResponseTimePass {
     const auto serves_enough = [&](const RouteFlow& flow) {
       return flow.served_per_s > 0 && flow.served_per_s >= service.min_served_share *
                                                                flow.offered_per_s *
-                                                               (1.0 - kRoundingTolerance);
+                                                               (1.0 - kShareTolerance);
     };
     for (std::size_t i = 0; i < service.routes.size(); ++i) {
       const auto r = to_index(service.routes[i]);

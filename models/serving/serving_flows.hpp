@@ -1,4 +1,10 @@
 // Second pass: distributes the requests over the members, and computes how many are served.
+//
+// Always:
+//  - The shares of a group's members are not negative, and add up to 1 unless none is in rotation.
+//  - Even with retries, a group's serving members get at most the requests that reach the group.
+//  - Only routes that carry requests have a `StepGroup`, and each serves between none and all of
+//  them.
 #pragma once
 
 #include <algorithm>
@@ -9,6 +15,7 @@
 #include <span>
 #include <vector>
 
+#include "engine/base/check.hpp"
 #include "models/serving/least_connections.hpp"
 #include "models/serving/redispatch_outcome.hpp"
 #include "models/serving/serving_reachability.hpp"
@@ -296,12 +303,27 @@ struct FlowPass : ReachabilityPass {
     Split nested = {};
   };
 
+  /// Returns the total share of the members that serve or, if `serves` is false, of the others.
+  static double total_share(MemberTrafficShares shares, bool serves) {
+    double total = 0.0;
+    for (const MemberTrafficShare& share : shares) {
+      DCHECK(share.weight >= 0, "a member has the share {}", share.weight);
+      if (share.serves == serves) total += share.weight * share.count;
+    }
+    return total;
+  }
+
   /// Computes the split of group `g`, and of the groups in it that get requests.
   Split add_split(int g, std::size_t first_leaf) {
     const Group& group = group_at(g);
     const MemberTrafficShares shares(member_shares.data(), group.members.size());
     set_member_traffic_shares(group, first_leaf, shares);
+    DCHECK(std::fabs(std::remainder(total_share(shares, true) + total_share(shares, false), 1.0)) <
+               1e-9,
+           "the shares of group {} do not add up", g);
     Split split{branches.size(), 0, apply_retries(group, shares, nullptr)};
+    DCHECK(total_share(shares, true) * split.retry_boost < 1.0 + 1e-9,
+           "group {} serves more requests than it gets", g);
     for (std::size_t m = 0; m < shares.size(); ++m) {
       if (!shares[m].serves || shares[m].weight == 0.0) continue;
       branches.push_back({group.members[m].vertex, group.members[m].group, shares[m].weight,
@@ -348,6 +370,7 @@ struct FlowPass : ReachabilityPass {
   }
   /// Returns the first `StepGroup` of route `r`, which must carry requests. The others follow it.
   const StepGroup* step_groups_of(std::size_t r) const {
+    DCHECK(carries_requests(r), "route {} has no splits", r);
     return step_groups.data() + first_step_group_by_route[r];
   }
 
@@ -447,8 +470,9 @@ struct FlowPass : ReachabilityPass {
       groups += step.groups.size();
     }
     rate *= response_ratio * key_share_by_route[r];
+    DCHECK(rate >= 0, "route {} serves {} requests per second", r, rate);
     flow.served_per_s =
-        rate > flow.offered_per_s * (1.0 - kRoundingTolerance) ? flow.offered_per_s : rate;
+        rate > flow.offered_per_s * (1.0 - kShareTolerance) ? flow.offered_per_s : rate;
   }
 
   /// True if vertex `v` has a backlog, and so works at full capacity.

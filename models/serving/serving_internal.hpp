@@ -11,7 +11,8 @@
 
 namespace nines {
 
-inline constexpr double kRoundingTolerance = 1e-12;
+/// Shares this close to 1 count as 1.
+inline constexpr double kShareTolerance = 1e-12;
 
 inline std::size_t to_index(int i) { return static_cast<std::size_t>(i); }
 

@@ -362,7 +362,7 @@ struct ResponseTimePass : DependencyCallPass {
     for (const StageQueue& queue : stage_) total += queue.weight;
     response_.add_stage(stage_.size());
     for (const auto& [key, weight] : stage_) {
-      const double share = total < 1.0 - kRoundingTolerance ? weight / total : weight;
+      const double share = total < 1.0 - kShareTolerance ? weight / total : weight;
       if (key[2] == 0.0) {
         response_.add_instant_member(share);
       } else {

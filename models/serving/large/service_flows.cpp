@@ -5,6 +5,7 @@
 #include <tuple>
 #include <utility>
 
+#include "engine/base/check.hpp"
 #include "engine/base/hash.hpp"
 
 namespace nines {
@@ -61,6 +62,8 @@ RouteFlows::RouteFlows(const ServiceParts& parts, FailoverTiming failover)
 }
 
 void RouteFlows::set_stage(std::uint32_t stage, const StageShares& shares) {
+  DCHECK(shares.queues.size() == parts_.stages[stage].queues.size(),
+         "stage {} gets the shares of another shape", stage);
   stages_[stage].shares = &shares;
   if (parts_.stages[stage].is_callee) return set_passage(stage, passage_of_calls(shares));
   if (tracks_loads_ && !shares.queues.empty()) {
@@ -95,6 +98,24 @@ void RouteFlows::update() {
     }
     while (!stale_routes_.empty()) update_route(stale_routes_.take());
   }
+  if (invariant_checks_.is_due()) check_invariants();
+}
+
+void RouteFlows::check_invariants() const {
+  CHECK(stale_queues_.empty() && stale_passages_.empty(), "an update has stopped early");
+  for (std::uint32_t s = 0; s < stages_.size(); ++s) {
+    CHECK(stages_[s].shares != nullptr && stages_[s].passage == passage_through_queues(s),
+          "stage {} has missed a change", s);
+  }
+  int needing_whole_graph = 0;
+  for (const RouteState& route : routes_) {
+    const Flow& flow = route.flow;
+    CHECK(flow.served_per_s >= 0 && flow.served_per_s <= flow.offered_per_s,
+          "a route serves {} of {} requests per second", flow.served_per_s, flow.offered_per_s);
+    needing_whole_graph += flow.passage.needs_whole_graph ? 1 : 0;
+  }
+  CHECK(needing_whole_graph == routes_needing_whole_graph_,
+        "{} routes need the whole graph, not {}", needing_whole_graph, routes_needing_whole_graph_);
 }
 
 void RouteFlows::update_route(std::uint32_t r) {

@@ -1,5 +1,11 @@
 // Combines the stages of `ServiceParts` into the flow on each route and the load of each queue.
 // After a change, it updates only what depends on the change.
+//
+// After `RouteFlows::update`:
+//  - Nothing is stale: each stage's passage and each route's flow follow from the current loads.
+//  - The flows depend only on the current stages and demands, bit for bit, not on the order of the
+//    changes. Sums are therefore kept in `SumTree`s, and never corrected by a difference.
+//  - A route serves between none and all of its offered requests.
 #pragma once
 
 #include <algorithm>
@@ -7,6 +13,7 @@
 #include <cstdint>
 #include <vector>
 
+#include "engine/base/check.hpp"
 #include "engine/random/response.hpp"
 #include "models/serving/large/service_part_cache.hpp"
 #include "models/serving/large/service_parts.hpp"
@@ -24,6 +31,7 @@ class SumTree {
   const T& sum() const { return nodes_[1]; }
   /// Returns whether the sum has changed.
   bool set(std::size_t term, T value) {
+    DCHECK(term < nodes_.size() / 2, "term {} of {}", term, nodes_.size() / 2);
     for (std::size_t node = nodes_.size() / 2 + term; !(nodes_[node] == value); node /= 2) {
       nodes_[node] = value;
       if (node == 1) return true;
@@ -107,6 +115,7 @@ class RouteFlows {
   };
 
   void update_route(std::uint32_t route);
+  void check_invariants() const;
   double update_offered_rate(std::uint32_t route, bool is_available);
   void set_inflow(std::uint32_t segment, double per_s);
   void update_loads(std::uint32_t stage);
@@ -128,6 +137,7 @@ class RouteFlows {
   StaleSet stale_passages_{parts_.stages.size()};
   StaleSet changed_routes_{parts_.routes.size()};
   StaleSet changed_usages_{parts_.graph->utilisation_group_indices.size()};
+  SlowCheckSchedule invariant_checks_;
 };
 
 }  // namespace nines

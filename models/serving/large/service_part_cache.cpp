@@ -3,6 +3,7 @@
 #include <bit>
 #include <utility>
 
+#include "engine/base/check.hpp"
 #include "engine/base/hash.hpp"
 #include "models/serving/route_shares.hpp"
 
@@ -27,6 +28,8 @@ void add_leaves(const ServingGraph& graph, const std::vector<int>& queue_vertice
       continue;
     }
     const auto position = std::ranges::lower_bound(queue_vertices, leaf.vertex);
+    CHECK(position != queue_vertices.end() && *position == leaf.vertex,
+          "vertex {} is not a queue of its stage", leaf.vertex);
     StageShares::Queue& queue =
         stage.queues[static_cast<std::size_t>(position - queue_vertices.begin())];
     queue.share += leaf.share;
@@ -36,6 +39,7 @@ void add_leaves(const ServingGraph& graph, const std::vector<int>& queue_vertice
     queue.hash =
         hash_with(hash_with(hash_with(0, vertex.concurrency), leaf.capacity_per_s), queue.share);
   }
+  DCHECK(passed_share >= 0 && passed_share < 1.0 + 1e-9, "a stage passes on {}", passed_share);
   stage.passage.passed_share = round_up_to_one(passed_share);
 }
 
@@ -112,6 +116,8 @@ const PartResults& PartCache::evaluate_and_store(const std::uint64_t* input_bits
   // Another part may track active members, so this result is needed even if it is the same.
   results[1] = evaluate_part(shape_, input_bits, FailoverTiming::instant);
   const std::size_t slot = find_slot(input_bits);
+  CHECK(slots_[slot] == nullptr && 2 * results_.size() <= slots_.size(),
+        "a result is stored twice, or in a full table");
   std::copy_n(input_bits, word_count_, keys_.data() + slot * word_count_);
   slots_[slot] = &results;
   byte_count_ += sizeof(PartResults) + 4 * (word_count_ + 1) * sizeof(std::uint64_t);

@@ -1,4 +1,11 @@
 // Evaluates the parts of one shape (see service_parts.hpp), and caches the results by their inputs.
+//
+// Always:
+//  - A result depends only on the shape and the input bits, so all parts of a shape can share it.
+//  - A result never moves or changes before `clear`, because `RouteFlows` points into it.
+//  - Each member with a capacity is among its stage's queues, and a stage passes on a share of 0
+//  to 1.
+//  - The table is at most half full, so a probe ends.
 #pragma once
 
 #include <algorithm>
@@ -10,11 +17,10 @@
 
 #include "engine/random/response.hpp"
 #include "models/serving/large/service_parts.hpp"
+#include "models/serving/serving_internal.hpp"
 
 namespace nines {
 
-/// Shares this close to 1 count as 1, as they do in `ServingGraph::evaluate`.
-inline constexpr double kShareTolerance = 1e-12;
 inline double round_up_to_one(double share) { return share > 1.0 - kShareTolerance ? 1.0 : share; }
 
 /// What happens to the requests that pass one or more stages.

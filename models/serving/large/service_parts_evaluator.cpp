@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <cstddef>
 #include <cstdint>
 #include <limits>
@@ -12,6 +13,7 @@
 #include <utility>
 #include <vector>
 
+#include "engine/base/check.hpp"
 #include "engine/run/signal_function_cache.hpp"
 #include "models/serving/large/service_flows.hpp"
 #include "models/serving/large/service_part_cache.hpp"
@@ -97,6 +99,7 @@ class PartsEvaluator final : public IncrementalEvaluator {
     }
     StaleSet& usages = variants_.front().flows.changed_usages();
     while (!usages.empty()) write_usage(usages.take(), input_bits, outputs);
+    if (whole_graph_checks_.is_due()) check_against_whole_graph(input_bits, outputs);
   }
 
  private:
@@ -287,6 +290,26 @@ class PartsEvaluator final : public IncrementalEvaluator {
     outputs.set_number(first + 2, usage.up_member_count);
   }
 
+  void check_against_whole_graph(const std::uint64_t* input_bits,
+                                 const FunctionOutputs& outputs) const {
+    std::vector<std::uint8_t> signals(function_->whole.outputs.size());
+    std::vector<double> numbers(function_->whole.numeric_output_count);
+    ResponseDistributionRegistry unused;
+    graph_.evaluate(input_bits, signals.data(), numbers.data(), unused);
+    for (std::size_t s = 0; s < graph_.services.size(); ++s) {
+      const std::size_t signal = first_signal_by_service_[s];
+      CHECK(is_input_on(outputs.bits(), static_cast<int>(signal)) == (signals[signal] != 0),
+            "parts give service {} of {} the wrong availability", s, function_->whole.name);
+      if (!graph_.services[s].has_load) continue;
+      const std::size_t first = s * ServiceStateMetrics::kFieldCount;
+      const auto whole = ServiceStateMetrics::read(&numbers[first]);
+      const double served_per_s = ServiceStateMetrics::read(outputs.numbers() + first).served_per_s;
+      CHECK(std::fabs(served_per_s - whole.served_per_s) <= 1e-9 * whole.offered_per_s,
+            "parts of {} serve {} requests per second instead of {}", function_->whole.name,
+            served_per_s, whole.served_per_s);
+    }
+  }
+
   void evaluate_whole_graph(const std::uint64_t* input_bits, FunctionOutputs& outputs) {
     const SignalFunction& whole = function_->whole;
     if (!whole_graph_cache_) whole_graph_cache_.emplace(whole);
@@ -317,6 +340,7 @@ class PartsEvaluator final : public IncrementalEvaluator {
   std::unordered_map<std::uint64_t, ResponseTime> response_times_;
   std::optional<std::pair<std::uint64_t, ResponseTime>> last_response_time_;
   std::optional<SignalFunctionCache> whole_graph_cache_;
+  SlowCheckSchedule whole_graph_checks_;
 };
 
 /// Computes a function through its incremental evaluators, one per concurrent call.

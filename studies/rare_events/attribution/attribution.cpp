@@ -1,7 +1,10 @@
 #include "studies/rare_events/attribution/attribution.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
+
+#include "engine/base/check.hpp"
 
 namespace nines {
 
@@ -76,6 +79,7 @@ void ImpactAttribution::begin_branch(const ImpactAttribution& trunk, Simulator& 
   const ObserverRunView snapshot = branch.snapshot();
   own_impacts_.clear();
   ledger_.cause_finder.on_run_begin();  // forgets the faults of the previous branch
+  DCHECK(weight >= 0 && std::isfinite(weight), "a branch begins with the weight {}", weight);
   counting_ = trunk.counting_;
   counting_.counted_cause_time = cause_time;
   counting_.sampling_weight = weight;
@@ -103,6 +107,7 @@ void ImpactAttribution::end_instant(const ObserverRunView& snapshot) {
 }
 
 void ImpactAttribution::set_weight(double t_s, double weight) {
+  DCHECK(weight >= 0 && std::isfinite(weight), "the weight becomes {} at {} s", weight, t_s);
   outage_attribution_.accumulate_downtime(t_s);
   request_attribution_.accumulate_failed_requests(t_s);
   counting_.sampling_weight = weight;

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "engine/base/check.hpp"
+
 namespace nines {
 
 ImpairedElements::ImpairedElements(const System& system, const RareEventSourceList& sources)
@@ -59,6 +61,7 @@ std::optional<std::uint32_t> ImpairedElements::component_in_maintenance(SignalId
 }
 
 void ImpairedElements::add(const Impairment& element) {
+  DCHECK(!cause_time_of(element.id), "element {} is impaired twice", element.id);
   cause_time_by_element_[element.id] = element.cause_time;
   elements_.push_back(element);
 }
@@ -105,6 +108,8 @@ std::size_t ImpairedElements::add_newly_impaired(const ObserverRunView& snapshot
 }
 
 void ImpairedElements::blame_on_earlier_cause(std::size_t i, CauseTime cause_time) {
+  DCHECK(cause_time <= elements_[i].cause_time, "element {} is blamed on a later cause",
+         elements_[i].id);
   elements_[i].is_blamed_on_earlier_cause = true;
   cause_time_by_element_[elements_[i].id] = elements_[i].cause_time = cause_time;
 }

@@ -1,8 +1,11 @@
 #include "studies/rare_events/attribution/ledger.hpp"
 
 #include <algorithm>
+#include <cmath>
 #include <numeric>
 #include <utility>
+
+#include "engine/base/check.hpp"
 
 namespace nines {
 
@@ -51,6 +54,7 @@ void DowntimeAndLossLedger::clear() {
 
 void DowntimeAndLossLedger::add_impact(std::size_t impact_index,
                                        const ImpactCountingState& counting, double amount) {
+  DCHECK(amount >= 0 && std::isfinite(amount), "impact {} grows by {}", impact_index, amount);
   const double weight = counting.sampling_weight;
   impact_totals[impact_index] += weight * amount;
   if (counting.own_impacts == nullptr || !(weight * amount > 0)) return;

@@ -6,6 +6,7 @@
 #include <deque>
 #include <utility>
 
+#include "engine/base/check.hpp"
 #include "studies/estimate/cpu_time.hpp"
 #include "studies/rare_events/estimates/branch_summary.hpp"
 #include "studies/rare_events/sampling/forcing.hpp"
@@ -215,6 +216,8 @@ class RareEventBlockWorker final : public BlockWorker {
     trunk.seed = hash_mix(hash_mix(run_number), campaign_.seed);
     trunk.attribution.start_counting_impact(warm_up_.length_s, trunk_end_s());
     simulate_period(trunk);
+    CHECK(depth_ == 0 && trunk.weight == 1.0 && trunk.simulator.current_state().branch_id == 0,
+          "a branch has changed the trunk of run {}", run_number);
     trunk.attribution.end_run(trunk_end_s());
     excursion_budget_.add_run(ledger_.impact_totals, ns_to_us(total_cpu_ns() - cpu_before_ns));
     return !is_cancelled();
@@ -256,6 +259,7 @@ class RareEventBlockWorker final : public BlockWorker {
       excursion_starts_.emplace_back(ledger_, simulator_options());
     }
     ExcursionStart& start = excursion_starts_[depth_];
+    CHECK(start.copies_left == 0, "{} copies of an excursion are lost", start.copies_left);
     const CauseTime excursion = branch_attribution_.counted_cause_time();
     start.deviations.clear();
     for (const auto& [counter, count, cause_time] : branch_attribution_.excursions().deviations()) {
@@ -412,6 +416,8 @@ class RareEventBlockWorker final : public BlockWorker {
     if (!impairment_type) return;
     const double now_s = trunk.now_s();
     const double branches = branch_plan_->allocation.mean_branch_counts[*impairment_type];
+    DCHECK(branches > 0 && std::isfinite(branches), "impairment type {} has {} branches",
+           *impairment_type, branches);
     const std::uint64_t seed = hash_mix(
         trunk.seed,
         *impairment_type < model_.failure_modes.size()

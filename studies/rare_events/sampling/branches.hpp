@@ -20,6 +20,13 @@
 // state behind continues as a trunk (attribution/excursions.hpp). combine.hpp merges the result
 // with that of the plain runs.
 //
+// The estimates are unbiased because the following always holds:
+//  - A trunk forces nothing. The original run has weight 1, and keeps its own random numbers.
+//  - Every impairment type has a positive mean number of branches, whatever the pilot found.
+//  - A forcing step has 0 < d < 1, and a failure that it forces has I_i = 1.
+//  - Weights and counted impact are finite and not negative. An element has one cause at a time.
+//  - Every excursion that survives the roulette is followed once, before its run ends.
+//
 // [1] Nicola, Shahabuddin and Nakayama, "Techniques for fast simulation of models of highly
 //     dependable systems", IEEE Transactions on Reliability 50(3), 2001.
 // [2] Hesterberg, "Weighted average importance sampling and defensive mixture distributions",

@@ -2,6 +2,9 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
+
+#include "engine/base/check.hpp"
 
 namespace nines {
 namespace {
@@ -170,6 +173,8 @@ bool FailureSets::share_set(std::uint32_t a, std::uint32_t b) const {
 }
 
 void FailureSets::add(std::size_t impact_index, const CutSet& elements) {
+  DCHECK(std::ranges::adjacent_find(elements, std::greater_equal()) == elements.end(),
+         "a failure set is not in ascending order");
   if (elements.size() == 1) single_element_impacts_.emplace(impact_index, elements.front());
   if (elements.size() < 2 || elements.size() > kMaxSetSize) return;
   auto entry = set_index_by_elements_.find(elements);

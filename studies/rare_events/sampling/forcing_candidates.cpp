@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "engine/base/check.hpp"
 #include "engine/random/conditional.hpp"
 
 namespace nines {
@@ -29,6 +30,7 @@ bool ForcingCandidates::can_fail_now(const ForcibleFailure& mode) const {
 }
 
 void ForcingCandidates::add(const ForcibleFailure& mode, double window_s, double pick_weight) {
+  DCHECK(fallback_pick_weight_ == 0, "a candidate after the fallback");
   if (!(pick_weight > 0) || !can_fail_now(mode)) return;
   total_pick_weight_ += pick_weight;
   candidates_.push_back({&mode, window_s, pick_weight});
@@ -102,6 +104,8 @@ void ForcingCandidates::redraw_all_lifetimes(std::uint64_t seed) {
 }
 
 double ForcingCandidates::force_at_most_one(double unforced_probability, std::uint64_t seed) {
+  DCHECK(unforced_probability > 0 && unforced_probability < 1, "forces nothing with probability {}",
+         unforced_probability);
   if (!(total_pick_weight_ > 0)) return 1.0;
   if (const double excess = to_uniform(hash_mix(seed, 1)) - unforced_probability; excess > 0) {
     const Candidate candidate =
@@ -113,6 +117,8 @@ double ForcingCandidates::force_at_most_one(double unforced_probability, std::ui
       simulator_.set_remaining_time(mode.failure_event,
                                     draw_residual_within(lifetime_of(mode), age_s(mode), window_s,
                                                          to_uniform(hash_mix(seed, 2))));
+      DCHECK(inverse_likelihood_ratio_term({&mode, candidate.window_s, 1.0}) > 0,
+             "{} was forced outside its window", model_.event_source_name(mode.failure_event));
     }
   }
   double sum = 0.0;

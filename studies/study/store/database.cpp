@@ -205,8 +205,10 @@ std::int64_t Database::query_int(const std::string& query) const {
   return statement.step() ? statement.column_int(0) : 0;
 }
 
+bool Database::is_in_transaction() const { return sqlite3_get_autocommit(connection_) == 0; }
+
 void Database::in_transaction(const std::function<void()>& work) const {
-  if (sqlite3_get_autocommit(connection_) == 0) return work();
+  if (is_in_transaction()) return work();
   execute("BEGIN IMMEDIATE");
   try {
     work();

@@ -93,6 +93,7 @@ class Database {
   std::int64_t query_int(const std::string& query) const;
   /// Runs `work` in a transaction. A nested call joins the enclosing transaction.
   void in_transaction(const std::function<void()>& work) const;
+  bool is_in_transaction() const;
   /// Chooses the fastest journal mode that is safe on this file system.
   void choose_journal_mode() const;
 

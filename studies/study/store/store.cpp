@@ -13,6 +13,9 @@
 
 #include <fmt/format.h>
 
+#include "engine/base/check.hpp"
+#include "engine/base/lists.hpp"
+#include "engine/run/blocks.hpp"
 #include "studies/study/store/schema.hpp"
 #include "studies/version/version.hpp"
 
@@ -198,6 +201,7 @@ std::string Store::setting(const char* key) const {
 }
 
 void Store::set_setting(const std::string& key, const std::string& value) {
+  CHECK(file_->database.is_in_transaction(), "setting {} is saved outside a transaction", key);
   file_->database.prepare(insert_sql("REPLACE", "study", "?, ?")).bind_all(key, value).step();
 }
 
@@ -239,6 +243,8 @@ StoreShard Store::shard() const {
 }
 
 void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
+  CHECK(archive_number_ == 0, "archive {} cannot take a new study", archive_number_);
+  CHECK(shard.number >= 1 && shard.number <= shard.count, "shard {}/{}", shard.number, shard.count);
   const Database& database = file_->database;
   const Study& study = *loaded.study;
   const StudySourceTexts& texts = loaded.texts;
@@ -260,6 +266,8 @@ void Store::set_study(const LoadedStudy& loaded, const StoreShard& shard) {
     if (texts.plan_seed) set_setting("plan", fmt::format("{}", *texts.plan_seed));
     add_data_files(texts.data_files);
     database.prepare("DELETE FROM design WHERE id > ?").bind_all(study.designs.size()).step();
+    DCHECK(database.query_int("SELECT max(id) >> 32 FROM block") <= std::ssize(study.designs),
+           "the blocks of a removed design were not archived");
     Statement design = database.prepare(
         "INSERT INTO design(id, label) VALUES(?1, ?2) ON CONFLICT(id) DO UPDATE SET label = ?2");
     Statement level = database.prepare("INSERT INTO level VALUES(?, ?, ?)");
@@ -307,6 +315,10 @@ std::optional<StoredDesignMetadata> Store::find_design(std::uint32_t index) cons
 }
 
 void Store::save_design(const StoredDesignMetadata& design) {
+  CHECK(file_->database.is_in_transaction(), "design {} is saved outside a transaction",
+        design.index);
+  DCHECK(design.stop_reason || saved_estimates(design.index).empty(),
+         "design {} has estimates but is not finished", design.index);
   file_->database.prepare(insert_sql("REPLACE", "design", "?, ?, ?, ?, ?"))
       .bind_all(design.index + 1, design.label,
                 design.stop_reason ? std::string_view(*design.stop_reason) : std::string_view(),
@@ -330,6 +342,9 @@ void Store::add_blocks(const std::vector<SerializedBlockResult>& blocks) {
   in_transaction([&] {
     std::optional<StoredDesignMetadata> last;
     for (const SerializedBlockResult& block : blocks) {
+      DCHECK(block.runs <= kRunsPerBlock &&
+                 (block.runs == 0) == (block.block_index >= kFirstRareEventBlock),
+             "block {} has {} runs", block.block_index, block.runs);
       insert
           .bind_all(block_row_id(block.design_index, block.block_index), block.runs,
                     Blob{block.serialized_summary})
@@ -511,6 +526,7 @@ Store Store::create_archive(const Store& source) {
 }
 
 void Store::delete_archives(const std::vector<std::uint32_t>& numbers) {
+  CHECK(!contains(numbers, 0U), "number 0 is the current study, not an archive");
   in_transaction([&] {
     for (const std::uint32_t number : numbers) {
       Store deleted = open_archive(number);

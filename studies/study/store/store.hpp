@@ -1,6 +1,12 @@
 // Store: a crash-safe SQLite file that holds a study and its simulated blocks.
 //
 // Start at `Store`. schema.hpp has the tables, and database.hpp wraps SQLite.
+//
+// Always, even after a crash:
+//  - Every write is in a transaction that leaves these rules true. Only one process writes.
+//  - Every block belongs to a design of its study or archive. A stored block never changes.
+//  - A plain block has 1 to `kRunsPerBlock` runs, and a rare-event block has 0.
+//  - A design has estimates only while it is finished.
 #pragma once
 
 #include <cstdint>
