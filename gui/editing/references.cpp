@@ -23,9 +23,9 @@ void collect_reference_keys(const MapSchema& schema, std::set<const MapSchema*>&
                             ElementReferenceYamlKeys& keys) {
   for (const Parameter& p : schema.parameters) {
     if ((p.type == ValueType::names || p.type == ValueType::tagged_names) &&
-        !is_inheritance_key(p.referenced_kinds)) {
-      auto& key_set = p.referenced_kinds == "domain" ? keys.keys_referring_to_domains
-                                                     : keys.keys_referring_to_non_domains;
+        !p.refers_to(NameKind::type) && !p.refers_to(NameKind::part)) {
+      auto& key_set = p.refers_only_to(NameKind::domain) ? keys.keys_referring_to_domains
+                                                         : keys.keys_referring_to_non_domains;
       key_set.insert(p.key);
       key_set.insert(p.allowed_keywords.begin(), p.allowed_keywords.end());
     }

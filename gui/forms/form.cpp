@@ -95,28 +95,26 @@ bool has_children(const Parameter& parameter) {
 QStringList autocomplete_names(const Parameter& parameter, const Document& document,
                                const QStringList& selection) {
   const Topology& topology = document.displayed_topology();
-  const auto accepts = [&](const char* kind) {
-    return parameter.referenced_kinds.find(kind) != std::string::npos;
-  };
   const auto is_candidate = [&](const TopologyComponent& c) {
-    if (c.has_network_role(NetworkRole::link)) return accepts("link");
+    if (c.has_network_role(NetworkRole::link)) return parameter.refers_to(NameKind::link);
     if (c.has_network_role(NetworkRole::stream)) return false;
     if (c.has_network_role(NetworkRole::client))
-      return accepts("client") || parameter.key == "between";
+      return parameter.refers_to(NameKind::client) || parameter.key == "between";
     // Where components are expected, "domain:rack-a" means all components in that domain.
-    return accepts("component") ? !c.has_network_role(NetworkRole::domain) ||
-                                      !parameter.takes_single_name || accepts("domain")
-                                : c.has_network_role(NetworkRole::domain) && accepts("domain");
+    return parameter.refers_to(NameKind::component)
+               ? !c.has_network_role(NetworkRole::domain) || !parameter.takes_single_name ||
+                     parameter.refers_to(NameKind::domain)
+               : c.has_network_role(NetworkRole::domain) && parameter.refers_to(NameKind::domain);
   };
   QStringList names;
   for (const TopologyComponent& c : topology.components) {
-    const bool omits_prefix = parameter.referenced_kinds == "domain" ||
+    const bool omits_prefix = parameter.refers_only_to(NameKind::domain) ||
                               (parameter.key == "of" && c.has_network_role(NetworkRole::domain));
     if (is_candidate(c)) names << (omits_prefix ? display_name(c.name) : to_qstring(c.name));
   }
   for (const TopologyGroup& g : topology.groups) {
-    if (accepts("group")) names << to_qstring(g.declared_name());
-    if (parameter.referenced_kinds != "member" ||
+    if (parameter.refers_to(NameKind::group)) names << to_qstring(g.declared_name());
+    if (!parameter.refers_to(NameKind::member) ||
         !selection.contains(to_qstring(g.declared_name())))
       continue;
     for (const ComponentOrGroupRef member : g.members_across_shards()) {
@@ -125,20 +123,20 @@ QStringList autocomplete_names(const Parameter& parameter, const Document& docum
     }
   }
   for (const TopologyService& s : topology.services) {
-    if (accepts("service")) names << to_qstring(s.name);
+    if (parameter.refers_to(NameKind::service)) names << to_qstring(s.name);
   }
   for (const TopologyCrew& c : topology.crews) {
-    if (accepts("crew")) names << to_qstring(c.name);
+    if (parameter.refers_to(NameKind::crew)) names << to_qstring(c.name);
   }
   if (const YamlValue* const types = document.load_result().root.find("types");
-      types && accepts("type")) {
+      types && parameter.refers_to(NameKind::type)) {
     for (const MapEntry& type : types->entries) names << to_qstring(type.key.text);
   }
   for (const PartsCatalogueEntry& entry : catalogue_entries()) {
-    if (parameter.referenced_kinds == "part") names << to_qstring(entry.name);
+    if (parameter.refers_only_to(NameKind::part)) names << to_qstring(entry.name);
   }
   names.removeDuplicates();
-  const QString prefix = parameter.referenced_kinds == "domain" ? "domain:" : "";
+  const QString prefix = parameter.refers_only_to(NameKind::domain) ? "domain:" : "";
   names.removeIf([&](const QString& name) { return selection.contains(prefix + name); });
   return names;
 }

@@ -16,7 +16,7 @@ ComponentKind domain_kind() {
       failable_component_keys()};
   for (Parameter& p : kind.schema.parameters) {
     if (p.key != "domain") continue;
-    p = names("in", "domain", "Larger domains that contain this one.");
+    p = names("in", {NameKind::domain}, "Larger domains that contain this one.");
   }
   kind.compile = compile_failable_component;
   return kind;

@@ -10,7 +10,7 @@ ComponentKind link_kind() {
                  failable_component_keys()};
   kind.schema.parameters.insert(
       kind.schema.parameters.begin(),
-      names("between", "component",
+      names("between", {NameKind::component},
             "The two ends of the link. One end must be a single component. The other end can also "
             "be a name pattern or a set such as `domain:rack-a`. Each matching component then gets "
             "its own link.")

@@ -17,12 +17,12 @@ ComponentKind stream_kind() {
   });
   std::vector<Parameter>& keys = kind.schema.parameters;
   keys.insert(keys.begin(),
-              {names("to", "component",
+              {names("to", {NameKind::component},
                      "Name of the replica that receives the writes. It must be a member of a "
                      "`primary_replica` group.")
                    .required()
                    .single_name(),
-               names("from", "component",
+               names("from", {NameKind::component},
                      "Name of the member that sends the writes. Default: the current primary.")
                    .single_name()});
   for (Parameter& key : replication_stream_keys()) {

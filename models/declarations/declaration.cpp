@@ -1,5 +1,9 @@
 #include "models/declarations/declaration.hpp"
 
+#include <array>
+
+#include "engine/base/lists.hpp"
+
 namespace nines {
 
 const Parameter* find_parameter(const MapSchema& schema, const std::string& key) {
@@ -7,6 +11,30 @@ const Parameter* find_parameter(const MapSchema& schema, const std::string& key)
     if (parameter.key == key) return &parameter;
   }
   return nullptr;
+}
+
+std::string describe_kinds(const NameKinds& kinds) {
+  static constexpr std::array kNouns{"component",    "client",
+                                     "member",       "link",
+                                     "domain",       "group",
+                                     "service",      "crew",
+                                     "type",         "part",
+                                     "failure mode", "experiment",
+                                     "value",        "range of components",
+                                     "measure",      "block of the results"};
+  static_assert(kNouns.size() == static_cast<std::size_t>(NameKind::result_block) + 1);
+  std::string text;
+  for (const NameKind kind : kinds) {
+    if (!text.empty()) text += kind == kinds.back() ? " or " : ", ";
+    text += kNouns[static_cast<std::size_t>(kind)];
+  }
+  return text;
+}
+
+bool Parameter::refers_to(NameKind kind) const { return contains(referenced_kinds, kind); }
+
+bool Parameter::refers_only_to(NameKind kind) const {
+  return referenced_kinds.size() == 1 && refers_to(kind);
 }
 
 Parameter Parameter::by_default(std::string text, std::string source) && {
@@ -89,11 +117,19 @@ Parameter member_count_or_share(std::string key, std::string help) {
 }
 
 Parameter component_selection_key(std::string key, std::string help) {
-  return names(std::move(key), "component, link, domain or group", std::move(help)).required();
+  return names(std::move(key),
+               {NameKind::component, NameKind::link, NameKind::domain, NameKind::group},
+               std::move(help))
+      .required();
+}
+
+Parameter dependency_key(std::string key, std::string help) {
+  return names(std::move(key), {NameKind::component, NameKind::group, NameKind::domain},
+               std::move(help));
 }
 
 Parameter crew_name_key(std::string key, std::string help) {
-  return names(std::move(key), "crew", std::move(help)).single_name().required();
+  return names(std::move(key), {NameKind::crew}, std::move(help)).single_name().required();
 }
 
 Parameter keyword(std::string key, std::vector<std::string> keywords, std::string help) {
@@ -110,13 +146,13 @@ Parameter numbers(std::string key, std::string help) {
   return parameter(std::move(key), ValueType::numbers, std::move(help));
 }
 
-Parameter names(std::string key, std::string referenced_kinds, std::string help) {
+Parameter names(std::string key, NameKinds referenced_kinds, std::string help) {
   Parameter p = parameter(std::move(key), ValueType::names, std::move(help));
   p.referenced_kinds = std::move(referenced_kinds);
   return p;
 }
 
-Parameter tagged_names_key(std::string key, std::string referenced_kinds,
+Parameter tagged_names_key(std::string key, NameKinds referenced_kinds,
                            std::vector<std::string> keywords, std::string help) {
   Parameter p = names(std::move(key), std::move(referenced_kinds), std::move(help));
   p.type = ValueType::tagged_names;

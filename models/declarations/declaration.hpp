@@ -38,6 +38,31 @@ enum class ValueType : unsigned char {
   any,           ///< unchecked; the consumer reads the value from the YAML document
 };
 
+/// What a name in the value of a key may refer to.
+enum class NameKind : unsigned char {
+  component,
+  client,
+  member,  ///< a member of the group that has the key
+  link,
+  domain,
+  group,
+  service,
+  crew,
+  type,
+  part,
+  failure_mode,
+  experiment,
+  // Only in studies and lessons:
+  value,
+  component_range,
+  measure,
+  result_block,
+};
+using NameKinds = std::vector<NameKind>;  ///< distinct, in the order in which messages list them
+
+/// Returns the kinds for a message: "component, group or domain".
+std::string describe_kinds(const NameKinds& kinds);
+
 /// Declares one key: its type, range, default and help text.
 struct Parameter {
   std::string key;
@@ -50,7 +75,7 @@ struct Parameter {
   bool min_exclusive = false;
   bool max_exclusive = false;
   std::vector<std::string> allowed_keywords;
-  std::string referenced_kinds;
+  NameKinds referenced_kinds;
   bool takes_single_name = false;  ///< accepts exactly one name, not a list
   bool allows_crew = false;        ///< the distribution may name a crew with `by(…)`
   /// The key describes events that operators or the load cause, so `--failures-only` omits it.
@@ -63,6 +88,9 @@ struct Parameter {
   std::string replaced_by;        ///< if not empty, this key is an older form of that sibling key
   /// If not empty, the key is rejected for this reason, and `help` says what to write instead.
   std::string unimplemented_feature;
+
+  bool refers_to(NameKind kind) const;
+  bool refers_only_to(NameKind kind) const;
 
   // Modifiers, to be chained after one of the factory functions below.
   Parameter by_default(std::string text, std::string source) &&;
@@ -99,13 +127,15 @@ Parameter random_time_key(std::string key, std::string help);
 Parameter member_count_or_share(std::string key, std::string help);
 /// Declares a required list of components, links, domains or groups, by name, pattern or set.
 Parameter component_selection_key(std::string key, std::string help);
+/// Declares a list of components, groups or domains whose state matters to the key's owner.
+Parameter dependency_key(std::string key, std::string help);
 /// Declares the required name of one crew.
 Parameter crew_name_key(std::string key, std::string help);
 Parameter keyword(std::string key, std::vector<std::string> keywords, std::string help);
 Parameter boolean(std::string key, std::string help);
 Parameter numbers(std::string key, std::string help);
-Parameter names(std::string key, std::string referenced_kinds, std::string help);
-Parameter tagged_names_key(std::string key, std::string referenced_kinds,
+Parameter names(std::string key, NameKinds referenced_kinds, std::string help);
+Parameter tagged_names_key(std::string key, NameKinds referenced_kinds,
                            std::vector<std::string> keywords, std::string help);
 Parameter table(std::string key, std::shared_ptr<const MapSchema> schema, std::string help);
 Parameter map_of(std::string key, std::shared_ptr<const MapSchema> schema, std::string help);

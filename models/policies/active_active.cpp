@@ -549,7 +549,7 @@ std::vector<Parameter> active_active_keys() {
                 "`balance: weighted`.")
             .above_zero(),
         skew,
-        names("backup", "member",
+        names("backup", {NameKind::member},
               "Backup members, used only while all other members are marked down. If there are "
               "several, only the first available one serves (HAProxy Configuration Manual, "
               "`backup`)."),

@@ -395,7 +395,7 @@ std::vector<Parameter> active_role_keys() {
   keys.push_back(boolean("goes_on",
                          "Whether an active member keeps serving after it loses the majority of "
                          "the votes, as a Redis master under Sentinel does. Requires `quorum`."));
-  keys.push_back(names("witness", "component",
+  keys.push_back(names("witness", {NameKind::component},
                        "Name of a tie-breaker component that votes but does not run the service. "
                        "Requires `heartbeat` detection and implies `quorum: true`.")
                      .single_name());

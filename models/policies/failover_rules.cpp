@@ -126,10 +126,11 @@ void compile_fence_devices(CompiledGroup& group, const PolicyInputs& inputs, con
 std::vector<Parameter> failover_rule_keys() {
   return {
       failover_to_key(ManualTargets::yes),
-      names("failover_depends_on", "component, group or domain",
-            "Components, groups or failure domains that a failover needs, such as an orchestrator "
-            "or a cloud control plane. While one is down, the active member keeps serving, but no "
-            "standby takes over automatically."),
+      dependency_key(
+          "failover_depends_on",
+          "Components, groups or failure domains that a failover needs, such as an orchestrator "
+          "or a cloud control plane. While one is down, the active member keeps serving, but no "
+          "standby takes over automatically."),
       random_time_key("fence_timeout",
                       "Time spent on a fencing level that does not work, before the next level "
                       "in the member's `fenced_by` is tried. Default: 60 s (Pacemaker: "

@@ -21,12 +21,12 @@ Parameter failover_to_key(ManualTargets manual_targets) {
   std::vector<Parameter> lists;
   if (manual_targets == ManualTargets::yes) {
     lists.push_back(
-        names("manual", "component or group",
+        names("manual", {NameKind::component, NameKind::group},
               "Members that only an operator promotes, after the `manual_failover` time (SQL "
               "Server: `FAILOVER_MODE = MANUAL`). The operator does so only if no other standby "
               "is ready."));
   }
-  lists.push_back(names("never", "component or group",
+  lists.push_back(names("never", {NameKind::component, NameKind::group},
                         "Members that vote, replicate and serve reads, but never lead (Patroni: "
                         "`nofailover`; Redis: `replica-priority 0`; MongoDB: `priority: 0`)."));
   return map_of("failover_to", std::move(lists),

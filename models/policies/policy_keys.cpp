@@ -28,7 +28,7 @@ std::shared_ptr<const MapSchema> disruption_budget_schema() {
 }  // namespace
 
 std::vector<Parameter> common_group_keys() {
-  Parameter members = names("members", "component or group", "").required();
+  Parameter members = names("members", {NameKind::component, NameKind::group}, "").required();
   members.help =
       "Members of the group, in order: component names or patterns, sets such as `domain:rack-a`, "
       "or other groups.";
@@ -37,8 +37,8 @@ std::vector<Parameter> common_group_keys() {
       keyword("policy", {}, "Redundancy policy of the group.").required(),
       members,
       detection_key(),
-      names("depends_on", "component, group or domain",
-            "Components, groups or failure domains that every member depends on."),
+      dependency_key("depends_on",
+                     "Components, groups or failure domains that every member depends on."),
       human_error_key(),
       map_of("budget", disruption_budget_schema(),
              "Disruption budget: how many members must stay healthy when hosts are drained. "
@@ -112,7 +112,7 @@ Parameter backup_key() {
       "backup",
       {random_time_key("every", "Interval between backups.").required(),
        random_time_key("restore", "Time to restore the latest backup.").required().allow_crew(),
-       names("by", "component",
+       names("by", {NameKind::component},
              "Component that takes the backups. No backups are taken while it is down, so the "
              "latest backup gets older.")
            .single_name()},

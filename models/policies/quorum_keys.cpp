@@ -142,7 +142,7 @@ MapSchema quorum_schema() {
           .allow_crew());
   keys.push_back(backup_key());
   keys.push_back(
-      names("witness", "component",
+      names("witness", {NameKind::component},
             "Name of a component that votes in elections but stores no data and acknowledges no "
             "writes (like a MongoDB arbiter or Galera's `garbd`). Only for groups with a leader or "
             "a `dynamic_quorum`.")

@@ -67,17 +67,18 @@ std::shared_ptr<const MapSchema> step_schema() {
        keyword("judged_by", std::move(deciding_metrics),
                "Metric that decides which answer is correct."),
        boolean("run", "Simulates 10,000 years."),
-       names("show", "block of the results",
+       names("show", {NameKind::result_block},
              "Blocks of the results that the step's text refers to. They are shown below the "
              "headline, in place of the whole summary: " +
                  join(result_block_names(), ", ") + "."),
        boolean("points", "Highlights the single points of failure."),
-       names("fail", "component, link, domain or group", "Components to fail during playback."),
+       names("fail", {NameKind::component, NameKind::link, NameKind::domain, NameKind::group},
+             "Components to fail during playback."),
        apart,
        parameter("compare_with", ValueType::text,
                  "Second topology. Both are simulated with the same random numbers."),
        design_goals_parameter(),
-       names("find", "component, link, domain or group",
+       names("find", {NameKind::component, NameKind::link, NameKind::domain, NameKind::group},
              "Exercise: students select the single points of failure (single_points), the largest "
              "cause of downtime (largest_cause), or the listed components."),
        keyword("calculate", {"availability", "downtime", "mtbf", "mttr"},

@@ -32,21 +32,21 @@ std::shared_ptr<const MapSchema> make_factor_schema() {
   schema->name = "factor";
   schema->help = "A factor: a setting that varies between designs. Its values are called levels.";
   schema->parameters = {
-      names("path", "value",
+      names("path", {NameKind::value},
             "Key path of the topology value to vary, such as groups.web.min_healthy. If several "
             "paths are listed, all get the same value."),
-      names("count", "range of components",
+      names("count", {NameKind::component_range},
             "Component range to resize, as written in the topology, such as web-[1..4]. Every "
             "reference to the range is resized.")
           .single_name(),
-      names("part", "type",
+      names("part", {NameKind::type},
             "Types to replace with each part listed in `of`, such as types.small-server."),
       parameter("choices", ValueType::any,
                 "Named levels, each a map from key paths to values, such as {near: "
                 "{groups.db.replication.delay: 1ms}}. The key `title` names a level in reports."),
       parameter("values", ValueType::any, "List of values to try, in order."),
       map_of("range", range, "Range of values to try, such as {from: 30d, to: 1y, steps: 5}."),
-      names("of", "part", "Names of the entries in `parts` to choose from."),
+      names("of", {NameKind::part}, "Names of the entries in `parts` to choose from."),
       parameter("title", ValueType::text, "Name of the factor in reports. Default: its key.")};
   schema->exactly_one_of_keys = {{"path", "count", "part", "choices"}};
   return schema;
@@ -174,11 +174,11 @@ MapSchema make_study_schema() {
        boolean("failures_only",
                "Whether to simulate only failures, without maintenance, human error, load surges "
                "or growth."),
-       names("experiment", "experiment",
+       names("experiment", {NameKind::experiment},
              "Name of a chaos experiment in the topology. Only this experiment is simulated, once "
              "per run.")
            .single_name(),
-       names("measures", "measure", "Measures to report. Default: all."),
+       names("measures", {NameKind::measure}, "Measures to report. Default: all."),
        map_of("objectives", make_objectives_schema(),
               "Objectives that a design must meet to be chosen. Default: the availability "
               "objective of the topology."),

@@ -24,27 +24,18 @@ void add_missing_keys(MapSchema& into, const MapSchema& from) {
   }
 }
 
-Parameter make_reference_parameter(std::string key, std::string refers_to, std::string help,
-                                   bool required) {
-  Parameter p = names(std::move(key), std::move(refers_to), std::move(help));
-  p.is_required = required;
-  p.takes_single_name = p.referenced_kinds != "group";
-  return p;
-}
-
 Parameter make_type_reference_parameter() {
-  return make_reference_parameter("type", "type",
-                                  "Type to inherit keys from. Nested maps are merged, and the "
-                                  "value `none` removes an inherited key.",
-                                  false);
+  return names("type", {NameKind::type},
+               "Type to inherit keys from. Nested maps are merged, and the "
+               "value `none` removes an inherited key.")
+      .single_name();
 }
 
 Parameter make_catalogue_part_parameter() {
-  return make_reference_parameter(
-      "part", "part",
-      "Entry of the parts catalogue to take failure modes from (list them with `nines sources "
-      "--parts`). Keys of the type and of the component override it.",
-      false);
+  return names("part", {NameKind::part},
+               "Entry of the parts catalogue to take failure modes from (list them with `nines "
+               "sources --parts`). Keys of the type and of the component override it.")
+      .single_name();
 }
 
 /// Returns the keys of all component kinds. `in_components_only` omits links, domains and streams.
@@ -84,8 +75,8 @@ MapSchema make_component_schema() {
 MapSchema make_component_type_schema() {
   MapSchema schema = merge_component_kind_schemas(
       "type", "Reusable settings that several components share.", false);
-  schema.parameters.push_back(make_reference_parameter(
-      "like", "type", "Another type that this type inherits from.", false));
+  schema.parameters.push_back(
+      names("like", {NameKind::type}, "Another type that this type inherits from.").single_name());
   schema.parameters.push_back(make_catalogue_part_parameter());
   return schema;
 }
@@ -129,17 +120,18 @@ MapSchema make_service_schema() {
   MapSchema schema{
       "service",
       "A service handles requests from a client by passing them through a chain of groups.",
-      {make_reference_parameter("from", "client", "Name of the client that sends the requests.",
-                                true),
+      {names("from", {NameKind::client}, "Name of the client that sends the requests.")
+           .single_name()
+           .required(),
        tagged_names_key(
-           "through", "group", {"all", "any", "shards"},
+           "through", {NameKind::group}, {"all", "any", "shards"},
            "Request path: the groups that a request passes through, in order. A step in the path "
            "can combine groups. With `{all: [a, b]}`, a request needs both groups. With `{any: [a, "
            "b]}`, either group is enough. With `{shards: [a, b]}`, each group holds an equal share "
            "of the keys. Each group must be reachable from the previous one."),
-       tagged_names_key("reads", "group", {"all", "any", "shards"},
+       tagged_names_key("reads", {NameKind::group}, {"all", "any", "shards"},
                         "Request path for reads, if it differs from `through`."),
-       tagged_names_key("writes", "group", {"all", "any", "shards"},
+       tagged_names_key("writes", {NameKind::group}, {"all", "any", "shards"},
                         "Request path for writes, if it differs from `through`."),
        map_of("workload", workload, "Request rates and sessions that the clients generate."),
        table("profile", load_profile_schema(),
@@ -150,9 +142,10 @@ MapSchema make_service_schema() {
                 "and writes must each reach this share. If you omit this key, a sharded service is "
                 "up only while all of its shards are up.")
            .by_default("0 %", "a slow or overloaded service is degraded, not down"),
-       names("depends_on", "component, group or domain",
-             "Dependencies outside the request path: components, groups or domains that must also "
-             "be available to the client."),
+       dependency_key(
+           "depends_on",
+           "Dependencies outside the request path: components, groups or domains that must also "
+           "be available to the client."),
        quantity("downtime_cost", Dimension::money_rate,
                 "Cost of service downtime per unit of time."),
        keyword("downtime_cost_in", {"all_hours", "service_hours"},

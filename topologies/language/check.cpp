@@ -28,8 +28,7 @@ std::string format_list(const std::vector<std::string>& words,
 /// after an error. The ends of a link stay as they are, because a range there is one of two ends.
 bool expand_selected_ranges(std::vector<LocatedName>& names, const Parameter& p,
                             Diagnostics& diagnostics) {
-  const bool selects =
-      p.referenced_kinds.starts_with("component") || p.referenced_kinds == "domain";
+  const bool selects = p.refers_to(NameKind::component) || p.refers_to(NameKind::domain);
   if (!selects || p.takes_single_name || p.key == "between") return true;
   std::vector<LocatedName> expanded;
   for (const LocatedName& name : names) {
@@ -45,8 +44,9 @@ bool expand_selected_ranges(std::vector<LocatedName>& names, const Parameter& p,
   return true;
 }
 
-/// Turns "component, group or domain" into "components, groups or domains".
-std::string pluralise(const std::string& nouns) {
+/// Returns, for example, "components, groups or domains".
+std::string pluralise(const NameKinds& kinds) {
+  const std::string nouns = describe_kinds(kinds);
   std::string out;
   for (std::size_t i = 0; i < nouns.size(); ++i) {
     if (nouns[i] == ',' || nouns.compare(i, 4, " or ") == 0) out += 's';
@@ -106,7 +106,7 @@ std::string describe_expected_value(const Parameter& p) {
       return "a string";
     case ValueType::names:
       return p.takes_single_name
-                 ? fmt::format("the name of a {}", p.referenced_kinds)
+                 ? fmt::format("the name of a {}", describe_kinds(p.referenced_kinds))
                  : fmt::format("a name or a list of names of {}", pluralise(p.referenced_kinds));
     case ValueType::boolean:
       return "true or false";
@@ -510,8 +510,8 @@ bool SchemaChecker::check_tagged_names(const YamlValue& node, const Parameter& p
   if (names.kind == YamlValue::Kind::scalar) tagged.names.push_back({names.text, names.span});
   for (const YamlValue& item : names.items) {
     if (item.kind != YamlValue::Kind::scalar) {
-      return report_invalid_value(item, *tag, fmt::format("the name of a {}", p.referenced_kinds),
-                                  {});
+      return report_invalid_value(
+          item, *tag, fmt::format("the name of a {}", describe_kinds(p.referenced_kinds)), {});
     }
     tagged.names.push_back({item.text, item.span});
   }

@@ -30,13 +30,18 @@ void collect_scalars(const YamlValue* node, NameSet& names) {
   for (const YamlValue& item : node->items) collect_scalars(&item, names);
 }
 
-bool can_refer_to(const Parameter& parameter, const Parameter& section) {
-  const auto mentions = [&](const std::string& noun) {
-    return parameter.referenced_kinds.find(noun) != std::string::npos;
-  };
-  const bool holds_components = section.key == "components" || section.key == "links";
-  return mentions(section.nested_schema->name) ||
-         (holds_components && (mentions("component") || mentions("client") || mentions("member")));
+bool can_refer_to(const Parameter& parameter, const std::string& section) {
+  using enum NameKind;
+  static const std::map<std::string, NameKinds> kinds_by_section{
+      {"components", {component, client, member}},
+      {"links", {link, component, client, member}},
+      {"domains", {domain}},
+      {"groups", {group}},
+      {"services", {service}},
+      {"crews", {crew}}};
+  const auto it = kinds_by_section.find(section);
+  return it != kinds_by_section.end() &&
+         std::ranges::any_of(it->second, [&](NameKind kind) { return parameter.refers_to(kind); });
 }
 
 class CascadingEntryRemover {
@@ -150,7 +155,7 @@ class CascadingEntryRemover {
     bool any_removed = false;
     bool any_left = false;
     for_each_section([&](const Parameter& section, const YamlValue& node) {
-      if (!can_refer_to(p, section)) return;
+      if (!can_refer_to(p, section.key)) return;
       const std::string pattern = section.key + "." + reference;
       const bool is_pattern = reference.find('*') != std::string::npos;
       any_removed = any_removed || removed_names_.contains(pattern) ||
@@ -248,7 +253,7 @@ class CascadingEntryRemover {
                  : effect;
     }
     if (p.type != ValueType::names && p.type != ValueType::tagged_names) return RemovalEffect::keep;
-    if (p.referenced_kinds == "group" && p.type == ValueType::tagged_names &&
+    if (p.refers_only_to(NameKind::group) && p.type == ValueType::tagged_names &&
         is_request_path_broken(value))
       return RemovalEffect::remove_entry;
     const std::size_t count_before = value.items.size();

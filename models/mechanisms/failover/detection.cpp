@@ -247,7 +247,7 @@ Parameter vrrp_option() {
   priorities.min = 1;
   priorities.max = 255;
   const Parameter tracks =
-      names("tracks", "failure mode",
+      names("tracks", {NameKind::failure_mode},
             "Failure modes that the VRRP tracking script detects. If you set this key, an unlisted "
             "failure mode goes undetected if it leaves the host running (`crash`, `hang`). "
             "Write `none` if there is no such script. Default: any failure stops the "
@@ -269,7 +269,7 @@ Parameter vrrp_option() {
        boolean("preempt",
                "Whether a higher-priority member takes the virtual IP back when it recovers.")
            .by_default("true", "RFC 5798, section 6.1"),
-       names("nopreempt", "member",
+       names("nopreempt", {NameKind::member},
              "Members that never take the virtual IP from a running master, although `preempt` is "
              "on (keepalived.conf(5), `nopreempt`)."),
        quantity("preempt_delay", Dimension::duration,
@@ -312,7 +312,7 @@ Parameter heartbeat_option() {
          p.type = ValueType::number;
          return p;
        }(),
-       names("over", "component",
+       names("over", {NameKind::component},
              "Switches of a dedicated heartbeat network. Default: heartbeats use any path."),
        quantity("agreement", Dimension::duration,
                 "Time from the heartbeat timeout until the other members agree that the member is "

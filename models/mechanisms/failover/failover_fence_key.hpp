@@ -7,7 +7,7 @@ namespace nines {
 
 inline Parameter fenced_by_key() {
   return tagged_names_key(
-      "fenced_by", "component, group or domain", {"all", "spread"},
+      "fenced_by", {NameKind::component, NameKind::group, NameKind::domain}, {"all", "spread"},
       "Fence device (STONITH device) that powers this component off, in a group with `fencing`. No "
       "standby takes over while the device is down. Name a domain for a device that shares its "
       "power, such as IPMI. A list gives fencing levels, which are tried in order. `{all: [a, b]}` "

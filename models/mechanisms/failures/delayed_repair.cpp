@@ -56,13 +56,15 @@ class DelayedRepair final : public Reaction {
 Parameter repair_starts_key() {
   return map_of(
       "repair_starts",
-      {names("depends_on", "component, group or domain",
-             "Components, groups or domains that must be up before the repair can start, such as "
-             "monitoring, tooling or remote access."),
-       names("once_down", "component, group or domain",
-             "Makes this a hidden failure: its repair starts only when one of the listed "
-             "components, groups or domains goes down. For example, a broken standby is discovered "
-             "only when the active server fails."),
+      {dependency_key(
+           "depends_on",
+           "Components, groups or domains that must be up before the repair can start, such as "
+           "monitoring, tooling or remote access."),
+       dependency_key(
+           "once_down",
+           "Makes this a hidden failure: its repair starts only when one of the listed "
+           "components, groups or domains goes down. For example, a broken standby is discovered "
+           "only when the active server fails."),
        random_time_key("or_after",
                        "Time after which the repair starts even if `depends_on` and `once_down` "
                        "are not satisfied. Use it to model a workaround, or use `inspection(…)` "

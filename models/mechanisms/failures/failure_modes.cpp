@@ -216,18 +216,19 @@ std::vector<Parameter> failable_component_keys() {
        random_time_key("restart",
                        "Time from the end of a repair until the component is up again. The "
                        "component does not age during the restart."),
-       tagged_names_key("domain", "domain", {"spread"},
+       tagged_names_key("domain", {NameKind::domain}, {"spread"},
                         "Failure domains that contain the component. If you give a list, the "
                         "component is in all of those domains. With `{spread: […]}`, the "
                         "components of a range such as `web-[1..4]` are assigned to the listed "
                         "domains round-robin. `spread` also accepts patterns such as `az-*`."),
-       names("depends_on", "component, group or domain",
-             "Components, groups or domains that must all be up for this component to work. If "
-             "the topology has links, this component also needs a network path to those "
-             "components and groups. Links, network devices and domains need no such path."),
-       names("depends_on_any", "component, group or domain",
-             "Redundant dependencies, such as two power feeds: at least one of these "
-             "components, groups or domains must be up."),
+       dependency_key(
+           "depends_on",
+           "Components, groups or domains that must all be up for this component to work. If "
+           "the topology has links, this component also needs a network path to those "
+           "components and groups. Links, network devices and domains need no such path."),
+       dependency_key("depends_on_any",
+                      "Redundant dependencies, such as two power feeds: at least one of these "
+                      "components, groups or domains must be up."),
        map_of("cost", component_cost_schema(), "Costs of one component.")});
 }
 

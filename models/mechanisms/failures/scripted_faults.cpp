@@ -65,7 +65,7 @@ std::shared_ptr<const MapSchema> scripted_fault_schema() {
          schedule_key(
              "the fault",
              "Time window for the fault. The fault occurs at the beginning of the window."),
-         names("component", "component, link or domain",
+         names("component", {NameKind::component, NameKind::link, NameKind::domain},
                "Name of the component, link or domain that fails.")
              .single_name()
              .legacy_alias_of("of"),

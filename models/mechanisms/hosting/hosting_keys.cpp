@@ -13,11 +13,11 @@ namespace {
 Parameter placement_rule_key(const std::string& key, const std::vector<Parameter>& if_required,
                              std::string help) {
   const std::vector<Parameter> scope{
-      names("across", "domain",
+      names("across", {NameKind::domain},
             "Failure domains that the rule compares, such as `zone-*` (Kubernetes: `topologyKey`). "
             "Each host must be in exactly one of them. Default: the rule compares hosts."),
       names(
-          "peers", "component or group",
+          "peers", {NameKind::component, NameKind::group},
           "Hosted components that the rule counts. Default: the component's replicas, whose names "
           "differ from its own only in the last number; if there are none, the members of its "
           "groups.")};
@@ -66,7 +66,7 @@ std::vector<Parameter> placement_keys() {
       boolean("preempt",
               "Whether the component evicts components of lower `priority` if no host can take it, "
               "as Kubernetes does by default. Default: false, as in vSphere HA."),
-      names("preferred_hosts", "component",
+      names("preferred_hosts", {NameKind::component},
             "Hosts, among `hosts`, that the component chooses first (Proxmox HA groups, vSphere "
             "\"should run on\" rules, Kubernetes preferred node affinity)."),
       random_time_key("failback_after",
@@ -87,8 +87,8 @@ Parameter runs_on_key() {
       "Host placement: the component runs on one of several hosts, and moves to another if its "
       "host fails.";
   schema->parameters = {
-      names("hosts", "component", "Hosts on which the component may run.").required(),
-      names("first_host", "component",
+      names("hosts", {NameKind::component}, "Hosts on which the component may run.").required(),
+      names("first_host", {NameKind::component},
             "Host on which the component runs at the start of a simulation. Default: the first "
             "entry of `hosts`. The components of a range such as `pod-[1..3]` are assigned to the "
             "hosts round-robin, unless placement rules or `room` call for other hosts.")
@@ -109,7 +109,7 @@ Parameter runs_on_key() {
               "Whether the component can move to another host. If `false`, it waits for its own "
               "host to recover, as with a local volume.")
           .by_default("true", "like the pods of a Kubernetes Deployment"),
-      names("scheduler", "group",
+      names("scheduler", {NameKind::group},
             "Name of the group that does the scheduling, such as a control plane. The component "
             "can move to another host only while this group is up.")
           .single_name(),

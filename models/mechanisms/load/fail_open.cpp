@@ -162,10 +162,11 @@ Parameter fail_open_key() {
 }
 
 Parameter check_dependencies_key() {
-  return names("check_depends_on", "component, group or domain",
-               "Components, groups or failure domains that the members' health checks test (a deep "
-               "health check). While one of them is down, the members fail their checks but can "
-               "still serve requests.");
+  return dependency_key(
+      "check_depends_on",
+      "Components, groups or failure domains that the members' health checks test (a deep "
+      "health check). While one of them is down, the members fail their checks but can "
+      "still serve requests.");
 }
 
 bool can_fail_open(const GroupSpec& group) {

@@ -170,7 +170,7 @@ Parameter sessions_key() {
   return choice_of(
       "sessions", "sessions",
       {map_of("sticky", sticky, sticky->help), replicas,
-       names("store", "group",
+       names("store", {NameKind::group},
              "Name of the group that acts as an external session store. Sessions then "
              "survive the failure of a server.")
            .single_name()},

@@ -271,7 +271,7 @@ std::shared_ptr<const MapSchema> alert_schema() {
   static const auto schema = std::make_shared<const MapSchema>(MapSchema{
       "alert",
       "An alerting rule: what it monitors, and which crew it pages.",
-      {names("watches", "component, group, domain or service",
+      {names("watches", {NameKind::component, NameKind::group, NameKind::domain, NameKind::service},
              "Components, groups, domains or services to monitor. The alert fires while any of "
              "them is down.")
            .required(),
@@ -293,9 +293,10 @@ std::shared_ptr<const MapSchema> alert_schema() {
        quantity("for", Dimension::duration,
                 "How long the alert condition must hold before the alert fires.")
            .by_default("0s", "Prometheus 3.14, rules"),
-       names("depends_on", "component, group or domain",
-             "Components, groups or domains that the monitoring itself depends on. While any of "
-             "them is down, the alert does not fire and no notification is sent."),
+       dependency_key(
+           "depends_on",
+           "Components, groups or domains that the monitoring itself depends on. While any of "
+           "them is down, the alert does not fire and no notification is sent."),
        fraction_key("ignored",
                     "Fraction of notifications that are ignored or silenced. An ignored "
                     "notification is sent again after `repeat_interval`.")

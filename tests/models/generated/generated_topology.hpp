@@ -105,7 +105,8 @@ class GeneratedTopology {
     auto& [key, value] = map.entries[static_cast<std::size_t>(
         random_int(0, static_cast<int>(map.entries.size()) - 1))];
     const Parameter* const p = find_parameter(*map.schema, key);
-    if (p == nullptr || p->referenced_kinds == "component or group" || key == "policy")
+    if (p == nullptr || p->referenced_kinds == NameKinds{NameKind::component, NameKind::group} ||
+        key == "policy")
       return false;
     const std::string before = value.to_yaml();
     value = random_value(*p);
@@ -392,22 +393,21 @@ class GeneratedTopology {
   /// Returns a random name that parameter `p` may refer to, or "users" if there is none.
   std::string random_name_reference(const Parameter& p) {
     std::vector<std::string> names;
-    const auto add_names_from = [&](const char* noun, const char* section) {
-      if (p.referenced_kinds.find(noun) == std::string::npos || !root_.has(section)) return;
+    const auto add_names_from = [&](NameKind kind, const char* section) {
+      if (!p.refers_to(kind) || !root_.has(section)) return;
       for (const auto& [name, value] : root_[section].entries) names.push_back(name);
     };
-    for (const auto& [noun, section] :
-         {std::pair("group", "groups"), std::pair("domain", "domains"), std::pair("crew", "crews"),
-          std::pair("service", "services"), std::pair("link", "links"),
-          std::pair("experiment", "experiments")}) {
-      add_names_from(noun, section);
+    for (const auto& [kind, section] :
+         {std::pair(NameKind::group, "groups"), std::pair(NameKind::domain, "domains"),
+          std::pair(NameKind::crew, "crews"), std::pair(NameKind::service, "services"),
+          std::pair(NameKind::link, "links"), std::pair(NameKind::experiment, "experiments")}) {
+      add_names_from(kind, section);
     }
-    if (p.referenced_kinds.find("component") != std::string::npos ||
-        p.referenced_kinds.find("member") != std::string::npos) {
+    if (p.refers_to(NameKind::component) || p.refers_to(NameKind::member)) {
       for (const TopologyComponent& c : topology_components()) names.push_back(c.name);
       names.emplace_back("a-*");
     }
-    if (p.referenced_kinds.find("failure mode") != std::string::npos) names.emplace_back("f");
+    if (p.refers_to(NameKind::failure_mode)) names.emplace_back("f");
     return names.empty() ? "users" : pick(names);
   }
   const std::vector<TopologyComponent>& topology_components() const {
