@@ -17,12 +17,6 @@ target_link_libraries(nines_charts PUBLIC nines_report Qt6::Widgets Qt6::Charts 
 # The words signals and slots belong to the floors below.
 target_compile_definitions(nines_charts PUBLIC QT_NO_KEYWORDS)
 
-# What a person changes by drawing, as edits of the document: without Qt.
-file(GLOB sources CONFIGURE_DEPENDS editing/*.cpp)
-add_library(nines_editing STATIC ${sources})
-target_link_libraries(nines_editing PUBLIC nines_layout PRIVATE nines_quick)
-set_target_properties(nines_editing PROPERTIES AUTOMOC OFF AUTORCC OFF)
-
 # Headers are listed for the sake of moc.
 file(GLOB sources CONFIGURE_DEPENDS main_window*.?pp canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
   diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp style/*.?pp plan/*.?pp playback/*.?pp

@@ -142,7 +142,8 @@ nines_test(models_tests LABEL models TESTS models manual
 foreach(name models_tests agreement_tests)
   target_compile_options(${name} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-stringop-overflow>)
 endforeach()
-take_tests(layout_tests topologies/layout)
+nines_test(editing_tests AT_ONCE LABEL gui TESTS topologies/editing/text topologies/layout
+  LIBRARIES nines_editing)
 nines_test(topologies_tests AT_ONCE LABEL topologies TESTS topologies SOURCES support/apply_hint.cpp
   LIBRARIES nines_import)
 # Imported configurations that are simulated, and the commands that take them.
@@ -211,8 +212,6 @@ add_dependencies(cli_tests nines)
 
 if(NINES_GUI)
   nines_test(report_tests LABEL reports TESTS gui/charts/report)
-  nines_test(editing_tests AT_ONCE LABEL gui TESTS gui/editing SOURCES ${layout_tests}
-    LIBRARIES nines_editing)
   add_library(nines_driver STATIC gui/driver.cpp gui/screens.cpp)
   target_link_libraries(nines_driver PUBLIC nines_gui nines_quick Qt6::Test GTest::gtest)
   # The window for the scripts of snapshots/generated_inputs.py.

@@ -193,7 +193,7 @@ std::string function_name_at(const std::vector<std::string>& text, std::size_t l
 /// keys.
 bool may_look_up_keys(const std::string& path) {
   static const std::regex allowed(
-      "(topologies/(language|document|reading|loading|editing|importing)|gui/forms|gui/editing)/.*"
+      "(topologies/(language|document|reading|loading|editing|importing)|gui/forms)/.*"
       "|studies/(study/definition/study|lesson/(read_lesson|homework))\\.cpp");
   return std::regex_match(path, allowed);
 }
@@ -224,7 +224,7 @@ TEST(SizeLimits, HoldForFilesAndFunctions) {
       "engine/contract/builder.cpp",     "engine/run/blocks.cpp",
       "engine/solve/combine.cpp",        "engine/solve/explorer_state.cpp",
       "engine/solve/steady_state.cpp",   "engine/solve/transient.cpp",
-      "gui/compare/compare_page.cpp",    "gui/editing/document_edit.cpp",
+      "gui/compare/compare_page.cpp",    "topologies/editing/text/document_edit.cpp",
       "gui/forms/property_sheet.cpp",    "gui/main_window_actions.cpp",
       "gui/main_window_lists.cpp",       "gui/main_window_pages.cpp",
       "gui/playback/playback_panel.cpp", "gui/playback/timeline.cpp",

@@ -7,11 +7,11 @@
 #include "engine/base/lists.hpp"
 #include "gui/canvas/canvas.hpp"
 #include "gui/document/problem_text.hpp"
-#include "gui/editing/clipboard.hpp"
-#include "gui/editing/compound_edits.hpp"
-#include "gui/editing/default_settings.hpp"
-#include "gui/editing/redundancy.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/clipboard.hpp"
+#include "topologies/editing/text/compound_edits.hpp"
+#include "topologies/editing/text/default_settings.hpp"
+#include "topologies/editing/text/redundancy.hpp"
 
 namespace nines::gui {
 namespace {

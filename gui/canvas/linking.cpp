@@ -6,8 +6,8 @@
 #include <QGraphicsLineItem>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/editing/replication_edits.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/replication_edits.hpp"
 
 namespace nines::gui {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "gui/document/document.hpp"
 #include "gui/document/problems.hpp"
-#include "gui/editing/next_step.hpp"
 #include "gui/style/style.hpp"
+#include "topologies/editing/text/next_step.hpp"
 
 namespace nines::gui {
 

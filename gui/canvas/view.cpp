@@ -10,8 +10,8 @@
 #include <QStyleOptionGraphicsItem>
 
 #include "gui/canvas/canvas.hpp"
-#include "gui/editing/clipboard.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/clipboard.hpp"
 
 namespace nines::gui {
 namespace {

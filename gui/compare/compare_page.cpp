@@ -12,12 +12,12 @@
 
 #include "engine/base/cores.hpp"
 #include "gui/compare/comparison_summary.hpp"
-#include "gui/editing/alternatives.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/work/configuration_path.hpp"
 #include "topologies/compiling/compile.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
 namespace {

@@ -8,9 +8,9 @@
 #include "engine/base/lists.hpp"
 #include "gui/charts/result_charts.hpp"
 #include "gui/compare/design_changes.hpp"
-#include "gui/editing/alternatives.hpp"
 #include "gui/results/summary_sections.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
 namespace {

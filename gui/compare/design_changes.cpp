@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <map>
 
-#include "gui/editing/alternatives.hpp"
 #include "gui/style/formatting.hpp"
 #include "studies/report/summary/localiser.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
 namespace {

@@ -6,9 +6,9 @@
 #include <QCoreApplication>
 
 #include "engine/base/lists.hpp"
-#include "gui/editing/alternatives.hpp"
 #include "gui/style/formatting.hpp"
 #include "topologies/document/parts.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
 namespace {

@@ -10,7 +10,7 @@
 #include <QGraphicsScene>
 
 #include "gui/diagram/items.hpp"
-#include "gui/editing/positions.hpp"
+#include "topologies/editing/text/positions.hpp"
 
 namespace nines::gui {
 

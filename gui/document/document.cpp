@@ -8,8 +8,8 @@
 #include <QSaveFile>
 #include <QUndoCommand>
 
-#include "gui/editing/line_wrapping.hpp"
-#include "gui/editing/redundancy.hpp"
+#include "topologies/editing/text/line_wrapping.hpp"
+#include "topologies/editing/text/redundancy.hpp"
 
 namespace nines::gui {
 namespace {

@@ -10,7 +10,7 @@
 #include <QString>
 #include <QUndoStack>
 
-#include "gui/editing/topology_edits.hpp"
+#include "topologies/editing/text/topology_edits.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {

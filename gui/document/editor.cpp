@@ -10,8 +10,8 @@
 #include <QTextBlock>
 #include <QToolTip>
 
-#include "gui/editing/line_wrapping.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/line_wrapping.hpp"
 
 namespace nines::gui {
 namespace {

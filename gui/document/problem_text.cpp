@@ -5,9 +5,9 @@
 #include <QCoreApplication>
 #include <QRegularExpression>
 
-#include "gui/editing/element_entries.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/phrases.hpp"
+#include "topologies/editing/text/element_entries.hpp"
 
 namespace nines::gui {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/document/problem_text.hpp"
-#include "gui/editing/next_step.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/next_step.hpp"
 
 namespace nines::gui {
 

@@ -2,8 +2,8 @@
 #pragma once
 
 #include "gui/document/document.hpp"
-#include "gui/editing/quick_fixes.hpp"
 #include "gui/work/task.hpp"
+#include "topologies/editing/text/quick_fixes.hpp"
 
 namespace nines::gui {
 

@@ -14,12 +14,12 @@
 
 #include "gui/charts/result_charts.hpp"
 #include "gui/document/problem_text.hpp"
-#include "gui/editing/cited_values.hpp"
 #include "gui/forms/form.hpp"
 #include "gui/forms/value_delegate.hpp"
 #include "gui/style/formatting.hpp"
 #include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
+#include "topologies/editing/text/cited_values.hpp"
 #include "topologies/language/check.hpp"
 #include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/quantity.hpp"

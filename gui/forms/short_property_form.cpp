@@ -10,13 +10,13 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/document/problem_text.hpp"
-#include "gui/editing/cited_values.hpp"
-#include "gui/editing/compound_edits.hpp"
-#include "gui/editing/prices.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "gui/style/typed_values.hpp"
+#include "topologies/editing/text/cited_values.hpp"
+#include "topologies/editing/text/compound_edits.hpp"
+#include "topologies/editing/text/prices.hpp"
 #include "topologies/language/names.hpp"
 
 namespace nines::gui {

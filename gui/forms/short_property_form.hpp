@@ -13,7 +13,7 @@
 #include <QScrollArea>
 
 #include "gui/document/document.hpp"
-#include "gui/editing/replication_edits.hpp"
+#include "topologies/editing/text/replication_edits.hpp"
 
 namespace nines::gui {
 

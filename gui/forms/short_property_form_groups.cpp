@@ -7,13 +7,13 @@
 #include "engine/base/lists.hpp"
 #include "gui/diagram/diagram.hpp"
 #include "gui/document/problem_text.hpp"
-#include "gui/editing/cited_values.hpp"
-#include "gui/editing/default_settings.hpp"
 #include "gui/forms/short_property_form.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "models/mechanisms/failover/detection.hpp"
 #include "topologies/document/inputs.hpp"
+#include "topologies/editing/text/cited_values.hpp"
+#include "topologies/editing/text/default_settings.hpp"
 
 namespace nines::gui {
 namespace {

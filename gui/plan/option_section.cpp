@@ -6,12 +6,12 @@
 #include <QHBoxLayout>
 #include <QMouseEvent>
 
-#include "gui/editing/prices.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/typed_values.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "topologies/document/readable_name.hpp"
+#include "topologies/editing/text/prices.hpp"
 
 namespace nines::gui {
 namespace {

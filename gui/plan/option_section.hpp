@@ -6,8 +6,8 @@
 
 #include <QMenu>
 
-#include "gui/editing/purchase_study_request.hpp"
 #include "gui/plan/plan_section.hpp"
+#include "gui/plan/purchase_study_request.hpp"
 
 namespace nines::gui {
 

@@ -8,7 +8,6 @@
 #include <QFileDialog>
 #include <QMessageBox>
 
-#include "gui/editing/alternatives.hpp"
 #include "gui/plan/plan_form.hpp"
 #include "gui/plan/purchase_view.hpp"
 #include "gui/style/flow_layout.hpp"
@@ -17,6 +16,7 @@
 #include "gui/work/configuration_path.hpp"
 #include "studies/report/output.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 
 namespace nines::gui {
 

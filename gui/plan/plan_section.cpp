@@ -6,10 +6,10 @@
 #include <QPainter>
 #include <QVBoxLayout>
 
-#include "gui/editing/cited_values.hpp"
-#include "gui/editing/prices.hpp"
 #include "gui/plan/planning_text.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/cited_values.hpp"
+#include "topologies/editing/text/prices.hpp"
 
 namespace nines::gui {
 

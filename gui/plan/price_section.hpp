@@ -5,8 +5,8 @@
 #include <string>
 #include <vector>
 
-#include "gui/editing/prices.hpp"
 #include "gui/plan/plan_section.hpp"
+#include "topologies/editing/text/prices.hpp"
 
 namespace nines::gui {
 

@@ -11,7 +11,7 @@
 #include <QVBoxLayout>
 
 #include "engine/base/lists.hpp"
-#include "gui/editing/network_cuts.hpp"
+#include "gui/playback/network_cuts.hpp"
 #include "gui/playback/trace_text.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"

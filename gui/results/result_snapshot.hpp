@@ -4,11 +4,11 @@
 #include <array>
 #include <memory>
 
-#include "gui/editing/positions.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/work/task.hpp"
 #include "studies/report/summary/headline.hpp"
 #include "studies/report/summary/key_figures.hpp"
+#include "topologies/editing/text/positions.hpp"
 #include "topologies/loading/load.hpp"
 #include "topologies/loading/trim.hpp"
 

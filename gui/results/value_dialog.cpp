@@ -7,8 +7,8 @@
 #include <QDialogButtonBox>
 #include <QVBoxLayout>
 
-#include "gui/editing/cited_values.hpp"
 #include "gui/style/formatting.hpp"
+#include "topologies/editing/text/cited_values.hpp"
 
 namespace nines::gui {
 

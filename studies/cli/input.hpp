@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "studies/cli/command.hpp"
+#include "topologies/editing/what_if.hpp"
 #include "topologies/importing/import.hpp"
-#include "topologies/loading/what_if.hpp"
 
 namespace nines::cli {
 

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "studies/cli/command.hpp"
-#include "topologies/loading/what_if.hpp"
+#include "topologies/editing/what_if.hpp"
 
 namespace nines::cli {
 

@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "engine/statistics/confidence_interval.hpp"
+#include "topologies/editing/what_if.hpp"
 #include "topologies/importing/common/import_result.hpp"
-#include "topologies/loading/what_if.hpp"
 
 namespace nines {
 

@@ -8,9 +8,9 @@
 #include "engine/base/stable_sort.hpp"
 #include "engine/random/random.hpp"
 #include "studies/study/definition/study.hpp"
+#include "topologies/editing/removal.hpp"
+#include "topologies/editing/what_if.hpp"
 #include "topologies/language/names.hpp"
-#include "topologies/loading/removal.hpp"
-#include "topologies/loading/what_if.hpp"
 
 namespace nines {
 namespace {

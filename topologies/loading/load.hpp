@@ -1,8 +1,7 @@
 // Loads a topology from text, and returns either a topology ready to simulate or the errors.
 //
-// This folder is the entry point for reading a topology; start at `load_topology`. It also makes
-// variants of a loaded topology: what_if.hpp (`--set`, `--without`) and trim.hpp
-// (`--failures-only`).
+// This folder is the entry point for reading a topology; start at `load_topology`. trim.hpp makes
+// the variant of a loaded topology that `--failures-only` simulates.
 #pragma once
 
 #include <optional>

@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "topologies/reading/document_paths.hpp"
+#include "topologies/editing/document_paths.hpp"
 
 namespace nines {
 

@@ -13,11 +13,11 @@
 #include "studies/study/definition/bounds.hpp"
 #include "studies/study/definition/read_study.hpp"
 #include "studies/study/definition/study_hints.hpp"
+#include "topologies/editing/range_edits.hpp"
 #include "topologies/language/check.hpp"
 #include "topologies/language/quantity.hpp"
 #include "topologies/language/reader.hpp"
 #include "topologies/language/standard_spellings.hpp"
-#include "topologies/reading/range_edits.hpp"
 #include "topologies/reading/types.hpp"
 
 namespace nines {

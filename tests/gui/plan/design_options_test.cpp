@@ -1,7 +1,7 @@
 // Tests that the Plan form's options produce the designs that they promise.
-#include "gui/editing/alternatives.hpp"
-#include "gui/editing/purchase_study_request.hpp"
+#include "gui/plan/purchase_study_request.hpp"
 #include "tests/gui/plan/user_input.hpp"
+#include "topologies/editing/text/alternatives.hpp"
 
 #include <QMessageBox>
 #include <QTimer>

@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "topologies/loading/what_if.hpp"
+#include "topologies/editing/what_if.hpp"
 
 namespace nines::test::spellings_test {
 namespace {

@@ -11,7 +11,7 @@
 #include "tests/support/paths.hpp"
 #include "topologies/document/parts.hpp"
 #include "topologies/document/write.hpp"
-#include "topologies/loading/what_if.hpp"
+#include "topologies/editing/what_if.hpp"
 
 namespace nines::test::sources_test {
 namespace {

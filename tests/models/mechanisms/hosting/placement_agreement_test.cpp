@@ -7,7 +7,7 @@
 #include "studies/playback/tracer.hpp"
 #include "tests/models/hosts_at.hpp"
 #include "topologies/compiling/symmetry.hpp"
-#include "topologies/loading/what_if.hpp"
+#include "topologies/editing/what_if.hpp"
 #include "topologies/structure/structural_analysis.hpp"
 
 namespace nines::test::placement_agreement_test {

@@ -1,0 +1,414 @@
+// Tests that edits of a YAML document change only their target and preserve all other text.
+#include <algorithm>
+#include <functional>
+
+#include <gtest/gtest.h>
+
+#include "topologies/editing/text/clipboard.hpp"
+#include "topologies/editing/text/document_edit.hpp"
+#include "topologies/editing/text/positions.hpp"
+#include "topologies/editing/text/topology_edits.hpp"
+#include "topologies/loading/load.hpp"
+
+namespace nines::document_edit_test {
+namespace {
+
+const char* const kShopYaml = R"(# A shop.
+nines: 1
+
+components:
+  users:      {kind: client}   # who buys
+  web-[1..4]: {kind: node, capacity: 10/s}
+  db-1:
+    kind: node     # the first
+    failures:
+      disk: {mttf: 6y, mttr: 12h}
+
+groups:
+  web: {policy: active_active, members: web-*, need: 2}
+  db:  {policy: active_standby, members: [db-1]}
+
+services:
+  shop: {from: users, through: [web, db]}
+)";
+
+/// Returns a diff of the range of lines that differ, prefixed "-" for `a` and "+" for `b`.
+std::string line_diff(const std::string& a, const std::string& b) {
+  const auto split_lines = [](const std::string& text) {
+    std::vector<std::string> out;
+    std::size_t begin = 0;
+    while (begin < text.size()) {
+      const std::size_t end = std::min(text.find('\n', begin), text.size());
+      out.push_back(text.substr(begin, end - begin));
+      begin = end + 1;
+    }
+    return out;
+  };
+  const auto before = split_lines(a);
+  const auto after = split_lines(b);
+  std::size_t common_prefix = 0;
+  while (common_prefix < before.size() && common_prefix < after.size() &&
+         before[common_prefix] == after[common_prefix])
+    ++common_prefix;
+  std::size_t common_suffix = 0;
+  while (common_suffix < before.size() - common_prefix &&
+         common_suffix < after.size() - common_prefix &&
+         before[before.size() - 1 - common_suffix] == after[after.size() - 1 - common_suffix]) {
+    ++common_suffix;
+  }
+  std::string out;
+  for (std::size_t i = common_prefix; i < before.size() - common_suffix; ++i)
+    out += "-" + before[i] + "\n";
+  for (std::size_t i = common_prefix; i < after.size() - common_suffix; ++i)
+    out += "+" + after[i] + "\n";
+  return out;
+}
+
+std::string diff_from_shop_yaml(const EditableYamlText& edit) {
+  return line_diff(kShopYaml, edit.text());
+}
+
+TEST(DocumentEdit, ChangesAValueInPlace) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(edit.set({"components", "db-1", "failures", "disk", "mttf"}, "3y"));
+  EXPECT_EQ(diff_from_shop_yaml(edit),
+            "-      disk: {mttf: 6y, mttr: 12h}\n+      disk: {mttf: 3y, mttr: 12h}\n");
+}
+
+TEST(DocumentEdit, AddsAKeyInTheStyleOfItsMap) {
+  EditableYamlText block(kShopYaml);
+  ASSERT_TRUE(block.set({"components", "db-1", "capacity"}, "500/s"));
+  EXPECT_EQ(diff_from_shop_yaml(block), "+    capacity: 500/s\n");
+  EditableYamlText flow(kShopYaml);
+  ASSERT_TRUE(flow.set({"components", "users", "age"}, "1y"));
+  EXPECT_EQ(
+      diff_from_shop_yaml(flow),
+      "-  users:      {kind: client}   # who buys\n+  users:      {kind: client, age: 1y}   # "
+      "who buys\n");
+}
+
+TEST(DocumentEdit, CreatesMissingParentMaps) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(edit.set({"layout", "db-1"}, "[10, 20]"));
+  EXPECT_EQ(diff_from_shop_yaml(edit), "+\n+layout:\n+  db-1: [10, 20]\n");
+  ASSERT_TRUE(edit.set({"links", "a"}, "{between: [users, web-1]}"));
+  EXPECT_EQ(diff_from_shop_yaml(edit),
+            "+\n+links:\n+  a: {between: [users, web-1]}\n+\n+layout:\n+  db-1: [10, 20]\n");
+  ASSERT_TRUE(edit.set({"services", "shop", "workload", "reads"}, "5/s"));
+  EXPECT_NE(edit.text().find("through: [web, db], workload: {reads: 5/s}}"), std::string::npos);
+}
+
+TEST(DocumentEdit, BuildsADocumentFromEmptyText) {
+  EditableYamlText edit("");
+  ASSERT_TRUE(edit.set({"nines"}, "1"));
+  ASSERT_TRUE(edit.set({"components", "web-1"}, "{kind: node}"));
+  ASSERT_TRUE(edit.set({"components", "web-2"}, "{kind: node}"));
+  EXPECT_EQ(edit.text(), "nines: 1\n\ncomponents:\n  web-1: {kind: node}\n  web-2: {kind: node}\n");
+  ASSERT_TRUE(edit.erase({"components", "web-1"}));
+  ASSERT_TRUE(edit.erase({"components", "web-2"}));
+  EXPECT_EQ(edit.text(), "nines: 1\n");
+}
+
+TEST(DocumentEdit, ErasesAKeyAndParentsThatBecomeEmpty) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(edit.erase({"components", "db-1", "failures", "disk"}));
+  EXPECT_EQ(diff_from_shop_yaml(edit), "-    failures:\n-      disk: {mttf: 6y, mttr: 12h}\n");
+  ASSERT_TRUE(edit.erase({"components", "db-1", "kind"}));
+  EXPECT_EQ(edit.text().find("db-1: {}") == std::string::npos, false);
+  EditableYamlText flow(kShopYaml);
+  ASSERT_TRUE(flow.erase({"groups", "web", "policy"}));
+  EXPECT_NE(flow.text().find("  web: {members: web-*, need: 2}"), std::string::npos);
+  ASSERT_TRUE(flow.erase({"groups", "web", "min_healthy"}));
+  EXPECT_NE(flow.text().find("  web: {members: web-*}"), std::string::npos);
+}
+
+TEST(DocumentEdit, RefusesToEditInvalidYaml) {
+  EditableYamlText edit("components: {a: [");
+  EXPECT_FALSE(edit.is_valid_yaml());
+  EXPECT_FALSE(edit.set({"nines"}, "1"));
+  EXPECT_EQ(edit.text(), "components: {a: [");
+}
+
+TEST(DocumentEdit, RefusesToWriteIntoAnAlias) {
+  EditableYamlText edit("components:\n  a: &x {kind: node}\n  b: *x\n");
+  EXPECT_FALSE(edit.set({"components", "b", "capacity"}, "1/s"));
+  EXPECT_FALSE(edit.set({"components", "b"}, "{}"));
+}
+
+/// Edits of awkward YAML, such as anchors, must keep it valid, and change nothing if they fail.
+TEST(DocumentEdit, KeepsTheYamlValidAndChangesNothingOnFailure) {
+  struct Case {
+    const char* text;
+    std::function<bool(EditableYamlText&)> edit;
+  };
+  const std::vector<Case> cases{
+      {"w: {capacity: &c 5/s}\nx: {capacity: *c}\n",
+       [](EditableYamlText& e) {
+         return e.set({"w", "capacity"}, "6/s");
+       }},
+      {"x: {domain: &d rack}\ny: {domain: [other, *d]}\nz: 1\n",
+       [](EditableYamlText& e) {
+         return e.erase({"y", "domain", "1"});
+       }},
+      {"c: {n: &n {k: 1}, x: *n, y: {k: 2}}\n",
+       [](EditableYamlText& e) {
+         return e.erase({"c", "y"});
+       }},
+      {"a: [&x 1, *x, 2]\n",
+       [](EditableYamlText& e) {
+         return e.erase({"a", "2"});
+       }},
+      {"w: &n {kind: node}\nv: 1\n",
+       [](EditableYamlText& e) {
+         return e.set({"w", "capacity"}, "5/s");
+       }},
+      {"a: &x {b: 1}\nc: 2\n", [](EditableYamlText& e) { return e.set({"a"}, "7"); }},
+      {"{\"b\":1}", [](EditableYamlText& e) { return e.rename_key({"b"}, "c"); }},
+      {"a:\n  - - 1\n    - 2\n",
+       [](EditableYamlText& e) {
+         return e.erase({"a", "0", "0"});
+       }},
+      {"a: {b: 1}\n", [](EditableYamlText& e) { return e.set({"c"}, "[1, 2"); }},
+  };
+  for (const Case& c : cases) {
+    EditableYamlText edit(c.text);
+    ASSERT_TRUE(edit.is_valid_yaml()) << c.text;
+    const bool succeeded = c.edit(edit);
+    EXPECT_TRUE(edit.is_valid_yaml()) << c.text << " -> " << edit.text();
+    EXPECT_TRUE(succeeded || edit.text() == c.text) << c.text << " -> " << edit.text();
+  }
+}
+
+TEST(DocumentEdit, WritesIntoFlowMapsThatAreEmptyOrHaveNullValues) {
+  EditableYamlText flow("a: {b, c: 1}\n");
+  ASSERT_TRUE(flow.set({"a", "b"}, "3"));
+  EXPECT_EQ(flow.text(), "a: {b: 3, c: 1}\n");
+  EditableYamlText null_value("a: {b: }\n");
+  ASSERT_TRUE(null_value.set({"a", "c"}, "3"));
+  EXPECT_EQ(null_value.find({"a", "c"})->text, "3");
+  EXPECT_EQ(null_value.find({"a", "b"})->kind, YamlValue::Kind::null);
+  EditableYamlText root("{nines: 1, components: {a: {kind: node}}}\n");
+  ASSERT_TRUE(root.set({"layout", "a"}, "[1, 2]"));
+  EXPECT_EQ(root.text(), "{nines: 1, components: {a: {kind: node}}, layout: {a: [1, 2]}}\n");
+  EditableYamlText empty("{}\n");
+  ASSERT_TRUE(empty.set({"a", "b"}, "1"));
+  EXPECT_EQ(empty.find({"a", "b"})->text, "1");
+}
+
+TEST(YamlScalar, QuotesOnlyTextThatYamlWouldMisparse) {
+  EXPECT_EQ(yaml_scalar("web-1", true), "web-1");
+  EXPECT_EQ(yaml_scalar("lognormal(median=3h p95=9h)", true), "lognormal(median=3h p95=9h)");
+  EXPECT_EQ(yaml_scalar("web-[1..4]", true), "\"web-[1..4]\"");
+  EXPECT_EQ(yaml_scalar("web-[1..4]", false), "web-[1..4]");
+  EXPECT_EQ(yaml_scalar("*-a", false), "\"*-a\"");
+  EXPECT_EQ(yaml_scalar("a: b", false), "\"a: b\"");
+  EXPECT_EQ(yaml_scalar("", false), "\"\"");
+  EXPECT_EQ(yaml_scalar("say \"hi\"", false), "say \"hi\"");
+}
+
+TEST(TopologyEdits, RemovingOneComponentSplitsItsNameRange) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(remove_elements(edit, {"web-2"}));
+  EXPECT_EQ(diff_from_shop_yaml(edit),
+            "-  web-[1..4]: {kind: node, capacity: 10/s}\n+  web-1: {kind: node, capacity: 10/s}\n"
+            "+  web-[3..4]: {kind: node, capacity: 10/s}\n");
+}
+
+TEST(TopologyEdits, RemovingAComponentRemovesAllReferencesToIt) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(add_link(edit, "users", "db-1"));
+  ASSERT_TRUE(remove_elements(edit, {"db-1"}));
+  EXPECT_EQ(edit.text().find("db-1"), std::string::npos) << edit.text();
+  EXPECT_NE(edit.text().find("  db:  {policy: active_standby}"), std::string::npos);
+}
+
+TEST(TopologyEdits, RenamingACrewUpdatesDistributionsAndAlerts) {
+  EditableYamlText edit(
+      "nines: 1\ncomponents:\n  n: {kind: node, failures: {f: {mttf: 1d, time_to_repair: by(ops "
+      "1h)}}}\n"
+      "groups:\n  g: {policy: active_standby, members: n, otherwise: \"by(ops 10min)\"}\n"
+      "alerts: {down: {watches: g, calls: ops}}\ncrews: {ops: {size: 1}}\n");
+  ASSERT_TRUE(rename_element(edit, "ops", "night-team"));
+  EXPECT_EQ(
+      edit.text(),
+      "nines: 1\ncomponents:\n  n: {kind: node, failures: {f: {mttf: 1d, time_to_repair: "
+      "by(night-team 1h)}}}\n"
+      "groups:\n  g: {policy: active_standby, members: n, otherwise: \"by(night-team 10min)\"}\n"
+      "alerts: {down: {watches: g, calls: night-team}}\ncrews: {night-team: {size: 1}}\n");
+}
+
+TEST(TopologyEdits, RenamingUpdatesAllReferences) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(rename_element(edit, "db", "store"));
+  ASSERT_TRUE(rename_element(edit, "db-1", "postgres"));
+  EXPECT_NE(edit.text().find("  store:  {policy: active_standby, members: [postgres]}"),
+            std::string::npos)
+      << edit.text();
+  EXPECT_NE(edit.text().find("through: [web, store]"), std::string::npos);
+  EXPECT_TRUE(load_topology("x.yaml", edit.text(), "").errors.empty() ||
+              edit.text().find("db-1") == std::string::npos);
+}
+
+TEST(TopologyEdits, AddsADomainToPartOfANameRange) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(add_domain(edit, "rack-a", {"web-1", "web-2"}));
+  ASSERT_TRUE(add_domain(edit, "zone", {"web-1"}));
+  const LoadResult loaded = load_topology("x.yaml", edit.text(), "");
+  ASSERT_TRUE(loaded.partial_topology || loaded.topology);
+  EXPECT_NE(edit.text().find("web-1: {kind: node, capacity: 10/s, domain: [rack-a, zone]}"),
+            std::string::npos)
+      << edit.text();
+  EXPECT_NE(edit.text().find("web-2: {kind: node, capacity: 10/s, domain: rack-a}"),
+            std::string::npos);
+}
+
+TEST(TopologyEdits, CopyAndPasteKeepsNestedBlocksAndOffsetsThePosition) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(set_positions(edit, {{"db-1", {100, 50}}}));
+  const auto pasted_names =
+      paste_yaml(edit, components_to_clipboard_yaml(edit, {"db-1"}, {{"db-1", {100, 50}}}));
+  ASSERT_EQ(pasted_names, std::vector<std::string>{"db-2"});
+  const LoadResult loaded = load_topology("x.yaml", edit.text(), "");
+  const YamlValue* original = loaded.root.find("components")->find("db-1");
+  const YamlValue* copy = loaded.root.find("components")->find("db-2");
+  ASSERT_NE(copy, nullptr) << edit.text();
+  EXPECT_EQ(copy->find("failures")->find("disk")->find("mttr")->text,
+            original->find("failures")->find("disk")->find("mttr")->text);
+  EXPECT_EQ(read_layout_positions(loaded.root).at("db-2"), (Position{140, 90}));
+}
+
+TEST(TopologyEdits, CopyAndPasteIncludesLinksBetweenTheCopiedComponents) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(add_component(edit, "s", "{kind: switch}", {0, 0}));
+  ASSERT_TRUE(add_link(edit, "s", "db-1"));
+  const auto pasted_names = paste_yaml(edit, components_to_clipboard_yaml(edit, {"db-1", "s"}, {}));
+  ASSERT_EQ(pasted_names, (std::vector<std::string>{"db-2", "s-1"}));
+  EXPECT_NE(edit.text().find("  s--db-2: {between: [s-1, db-2]}"), std::string::npos)
+      << edit.text();
+}
+
+TEST(TopologyEdits, CopyAndPasteIncludesLinksInBlockStyle) {
+  EditableYamlText edit(
+      "nines: 1\ncomponents: {a: {kind: node}, b: {kind: node}}\n"
+      "links:\n    l:\n        between: [a, b]\n        latency: 1ms\n");
+  ASSERT_EQ(paste_yaml(edit, components_to_clipboard_yaml(edit, {"a", "b"}, {}), {}).size(), 2u);
+  const YamlValue* const link = edit.find({"links", "l-1"});
+  ASSERT_NE(link, nullptr) << edit.text();
+  EXPECT_EQ(link->find("between")->items.front().text, "a-1");
+  EXPECT_EQ(link->find("latency")->text, "1ms");
+}
+
+TEST(TopologyEdits, DistinguishesADottedLinkNameFromLinksExpandedFromAPattern) {
+  const std::string text =
+      "components: {s: {kind: switch}, a: {kind: node}, b-1: {kind: node}}\n"
+      "links:\n  up: {between: [s, b-*]}\n  up.a: {between: [s, a]}\n";
+  EditableYamlText edit(text);
+  EXPECT_EQ(locate_entry(edit.root(), "up.b-1").value_or(YamlEntryLocation{}).key, "up");
+  EXPECT_EQ(locate_entry(edit.root(), "up.a").value_or(YamlEntryLocation{}).key, "up.a");
+  ASSERT_FALSE(locate_entry(edit.root(), "up.a-1"));  // a match would hang paste_yaml()
+  paste_yaml(edit, text);
+  EXPECT_NE(edit.find({"links", "up.a-1"}), nullptr) << edit.text();
+}
+
+TEST(KeyPathAt, ReturnsTheKeysEnclosingATextOffset) {
+  const EditableYamlText edit(kShopYaml);
+  const auto path_of = [&](const char* text) {
+    return key_path_at(edit.root(), static_cast<std::uint32_t>(edit.text().find(text)));
+  };
+  EXPECT_EQ(path_of("6y"), (KeyPath{"components", "db-1", "failures", "disk", "mttf"}));
+  EXPECT_EQ(path_of("web-[1"), (KeyPath{"components", "web-[1..4]"}));
+  EXPECT_EQ(path_of("db]}"), (KeyPath{"services", "shop", "through", "1"}));
+}
+
+TEST(TopologyEdits, EditingADomainLeavesAComponentOfTheSameNameUnchanged) {
+  const char* const text =
+      "nines: 1\ncomponents:\n  u: {kind: client}\n  w: {kind: node, domain: w}\n"
+      "domains:\n  w: {in: dc}\n  dc: {}\ngroups:\n  g: {policy: active_active, members: [w]}\n"
+      "services:\n  s: {from: u, through: g}\n";
+  EditableYamlText edit(text);
+  ASSERT_TRUE(rename_element(edit, "domain:w", "rack"));
+  ASSERT_TRUE(rename_element(edit, "domain:dc", "site"));
+  EXPECT_NE(edit.text().find("w: {kind: node, domain: rack}"), std::string::npos) << edit.text();
+  EXPECT_NE(edit.text().find("rack: {in: site}"), std::string::npos) << edit.text();
+  EXPECT_NE(edit.text().find("members: [w]"), std::string::npos) << edit.text();
+  EXPECT_TRUE(load_topology("x.yaml", edit.text(), "").topology);
+  EditableYamlText removal(text);
+  ASSERT_TRUE(remove_elements(removal, {"domain:w"}));
+  EXPECT_NE(removal.text().find("members: [w]"), std::string::npos) << removal.text();
+}
+
+TEST(TopologyEdits, RenamedComponentStaysInAGroupWhosePatternNoLongerMatches) {
+  EditableYamlText edit(kShopYaml);
+  ASSERT_TRUE(rename_element(edit, "web-2", "apache"));
+  EXPECT_NE(edit.text().find("members: [web-1, apache, web-3, web-4]"), std::string::npos)
+      << edit.text();
+  EXPECT_FALSE(rename_element(edit, "apache", "db-1"));
+  EXPECT_TRUE(rename_element(edit, "apache", "apache"));
+}
+
+TEST(TopologyEdits, PastesComponentsWithoutAPositionSideBySide) {
+  EditableYamlText edit("nines: 1\ncomponents: {a: {kind: node}}\nlayout: {a: [0, 0]}\n");
+  paste_yaml(edit, "components: {b: {kind: node}, c: {kind: node}, d: {kind: node}}\n");
+  auto positions = read_layout_positions(edit.root());
+  EXPECT_GT(positions["c"].x, positions["b"].x);
+  EXPECT_EQ(positions["d"].x - positions["c"].x, positions["c"].x - positions["b"].x);
+}
+
+TEST(TopologyEdits, ReindentsAPastedBlockToMatchTheDocument) {
+  EditableYamlText edit("nines: 1\ncomponents:\n    a: {kind: node}\n");
+  ASSERT_EQ(
+      paste_yaml(edit, "components:\n  b:\n    kind: node\n    failures:\n      x: {mttf: 1y}\n")
+          .size(),
+      1u);
+  ASSERT_NE(edit.find({"components", "b", "failures", "x", "mttf"}), nullptr) << edit.text();
+}
+
+TEST(DraftTopology, KeepsTheComponentsOfADocumentWithErrors) {
+  const LoadResult loaded =
+      load_topology("x.yaml",
+                    "nines: 1\ncomponents:\n  a: {kind: node, capacty: 3/s}\n  b: {kind: node}\n"
+                    "links:\n  l: {between: [a, b]}\n",
+                    "");
+  ASSERT_FALSE(loaded.topology);
+  ASSERT_TRUE(loaded.partial_topology);
+  EXPECT_EQ(loaded.partial_topology->components.size(), 3u);
+  EXPECT_FALSE(loaded.errors.empty());
+}
+
+TEST(Positions, ComeFromTheLayoutSectionOrAreComputed) {
+  LoadResult loaded = load_topology_file(library_topology_path("web-shop"));
+  ASSERT_TRUE(loaded.topology);
+  EXPECT_TRUE(compute_free_layout_positions(*loaded.topology, loaded.root).empty()) << "a table";
+  const auto positions = positions_from_table_layout(*loaded.topology);
+  EXPECT_EQ(positions.size(), 9u);
+  EXPECT_LT(positions.at("users").y, positions.at("lb-1").y);
+  EXPECT_LT(positions.at("web-1").y, positions.at("db-1").y);
+  EditableYamlText edit(loaded.source.text());
+  ASSERT_TRUE(set_positions(edit, {{"users", {-100, 33}}}));
+  const LoadResult reloaded = load_topology("web-shop.yaml", edit.text(), "");
+  ASSERT_TRUE(reloaded.topology) << format_diagnostics(reloaded.errors, reloaded.source);
+  EXPECT_EQ(reloaded.topology->input_hash, loaded.topology->input_hash);
+  const auto moved = compute_free_layout_positions(*reloaded.topology, reloaded.root);
+  EXPECT_EQ(moved.at("users"), (Position{-100, 33}));
+  EXPECT_GT(moved.at("db-2").y, 33);
+}
+
+/// Adding a key to every component and erasing it again must restore each library file exactly.
+TEST(DocumentEdit, SetThenEraseRestoresEveryLibraryFile) {
+  for (const std::string& name : library_topology_names()) {
+    const LoadResult loaded = load_topology_file(library_topology_path(name));
+    ASSERT_TRUE(loaded.topology) << name;
+    EditableYamlText edit(loaded.source.text());
+    for (const auto& [key, value] : loaded.root.find("components")->entries) {
+      ASSERT_TRUE(edit.set({"components", key.text, "age"}, "1d")) << name << " " << key.text;
+    }
+    for (const auto& [key, value] : loaded.root.find("components")->entries) {
+      if (value.find("age") != nullptr) continue;
+      ASSERT_TRUE(edit.erase({"components", key.text, "age"})) << name << " " << key.text;
+    }
+    EXPECT_EQ(edit.text(), loaded.source.text()) << name;
+  }
+}
+
+}  // namespace
+}  // namespace nines::document_edit_test

@@ -1,0 +1,232 @@
+#include "topologies/editing/text/alternatives.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <map>
+#include <utility>
+
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
+#include "models/declarations/title.hpp"
+#include "topologies/document/write.hpp"
+#include "topologies/editing/text/cited_values.hpp"
+#include "topologies/editing/text/compound_edits.hpp"
+#include "topologies/editing/text/redundancy.hpp"
+#include "topologies/editing/text/replication_edits.hpp"
+#include "topologies/editing/what_if.hpp"
+
+namespace nines {
+namespace {
+
+using FlatSettings = std::map<std::string, std::string>;
+
+void flatten_settings(FlatSettings& values, const std::string& prefix, const Settings& settings) {
+  for (const auto& [key, setting] : settings.values) {
+    const std::string name = prefix + key;
+    // Skip `members`: a change of membership already shows as added or removed components.
+    if (setting.is_default || key == "source" || key == "members" || key == "type" ||
+        key == kTitleKey)
+      continue;
+    // Skip request paths and dependencies, whose text differs between `db` and `[db]`.
+    if (std::holds_alternative<std::vector<TaggedNames>>(setting.value)) continue;
+    if (const auto* const nested = std::get_if<Settings>(&setting.value)) {
+      flatten_settings(values, name + " ", *nested);
+    } else if (const auto* const entries = std::get_if<std::vector<TableEntry>>(&setting.value)) {
+      for (const TableEntry& entry : *entries)
+        flatten_settings(values, entry.name.name + " ", entry.settings);
+    } else if (!setting.source_text.empty() && key != "domain") {
+      values[name] = setting.source_text;
+    }
+  }
+}
+
+std::map<std::string, FlatSettings> settings_by_element(const Topology& topology) {
+  std::map<std::string, FlatSettings> by_element;
+  for (const TopologyComponent& c : topology.components) {
+    flatten_settings(by_element[c.name], "", *c.source);
+    if (!c.failure_domains.empty())
+      by_element[c.name]["domain"] = topology.components[c.failure_domains.front()].declared_name();
+  }
+  for (const TopologyGroup& group : topology.groups)
+    flatten_settings(by_element[group.declared_name()], "", *group.source);
+  for (const TopologyService& service : topology.services)
+    flatten_settings(by_element[service.name], "", *service.source);
+  for (const PlannedWork& maintenance : topology.planned_work)
+    flatten_settings(by_element[maintenance.name], "", *maintenance.source);
+  for (const TopologyCrew& crew : topology.crews)
+    flatten_settings(by_element[crew.name], "", *crew.source);
+  return by_element;
+}
+
+LoadResult load_edited_design(const LoadResult& design, const EditableYamlText& edit) {
+  return load_topology(design.source.path(), edit.text(), design.data_files);
+}
+
+/// Returns `variant` loaded from a text of its own: the design's text after `edit` if that gives
+/// the same topology, or else the expanded text.
+LoadResult with_own_text(const LoadResult& design, LoadResult variant,
+                         const std::function<bool(EditableYamlText&)>& edit) {
+  if (!variant.topology) return variant;
+  if (EditableYamlText text(design.source.text()); edit(text)) {
+    LoadResult edited = load_edited_design(design, text);
+    if (edited.topology && diff_designs(*variant.topology, *edited.topology).empty()) return edited;
+  }
+  return load_edited_design(design, EditableYamlText(expanded_text_of_variant(design, variant)));
+}
+
+/// Key paths with their new values.
+using SettingAssignments = std::vector<std::pair<KeyPath, std::string>>;
+
+LoadResult with_changes(const LoadResult& design, const SettingAssignments& assignments,
+                        const std::vector<std::string>& removals) {
+  WhatIf what_if{.assignments = {}, .removals = removals};
+  for (const auto& [path, value] : assignments)
+    what_if.assignments.push_back(join(path, ".") + "=" + value);
+  return with_own_text(design, apply_what_if(design, what_if).loaded, [&](EditableYamlText& edit) {
+    return (removals.empty() || remove_elements(edit, removals)) &&
+           std::ranges::all_of(assignments, [&](const auto& assignment) {
+             return edit.set(assignment.first, assignment.second);
+           });
+  });
+}
+
+bool use_catalogue_entry(EditableYamlText& edit, const std::vector<std::string>& components,
+                         const std::string& entry_name) {
+  return std::ranges::all_of(components, [&](const std::string& name) {
+    const auto location =
+        split_from_name_range(edit, name) ? locate_entry(edit.root(), name) : std::nullopt;
+    if (!location) return false;
+    edit.erase({location->section, location->key, "failures"});
+    return edit.set({location->section, location->key, "part"}, entry_name);
+  });
+}
+
+}  // namespace
+
+LoadResult design_without_element(const LoadResult& design, const std::string& name) {
+  LoadResult reduced = with_changes(design, {}, {name});
+  if (reduced.topology || !reduced.partial_topology) return reduced;
+  SettingAssignments lowered;
+  for (const TopologyGroup& group : reduced.partial_topology->groups) {
+    if (!group.source->is_explicit("min_healthy") ||
+        group.source->at("min_healthy").source_text == "all")
+      continue;
+    const auto remaining = static_cast<double>(group.members_across_shards().size());
+    if (std::strtod(group.source->at("min_healthy").source_text.c_str(), nullptr) > remaining) {
+      lowered.emplace_back(KeyPath{"groups", group.declared_name(), "min_healthy"},
+                           fmt::format("{}", remaining));
+    }
+  }
+  return lowered.empty() ? reduced : with_changes(design, lowered, {name});
+}
+
+LoadResult with_cloned_component(const LoadResult& design, const std::string& component) {
+  EditableYamlText edit(design.source.text());
+  // A plain clone serves where the usual settings do not fit, or else shows what is wrong.
+  const bool is_added = !add_one_more(edit, component, design.data_files).empty() ||
+                        !clone_element(edit, component).empty();
+  return is_added ? load_edited_design(design, edit) : LoadResult{design.source};
+}
+
+LoadResult with_doubled_workload(const LoadResult& design) {
+  SettingAssignments doubled;
+  for (const TopologyService& service : design.topology->services) {
+    for (const char* const key : {"reads", "writes"}) {
+      if (!service.has_workload() || !service.source->map("workload").is_explicit(key)) continue;
+      doubled.emplace_back(
+          KeyPath{"services", service.name, "workload", key},
+          fmt::format("{:.6g}/s", 2 * service.source->map("workload").number(key)));
+    }
+  }
+  return with_changes(design, doubled, {});
+}
+
+LoadResult with_replication_mode(const LoadResult& design, const std::string& group,
+                                 const std::string& mode, const std::string& lag) {
+  const Topology& topology = *design.topology;
+  const auto found = std::ranges::find(topology.groups, group, &TopologyGroup::declared_name);
+  EditableYamlText edit(design.source.text());
+  if (found == topology.groups.end() || !set_replication_mode(edit, group, mode))
+    return {design.source};
+  const auto set = [&](const char* key, const std::string& value) {
+    return set_uncited_value(edit, {"groups", group, "replication", key}, yaml_scalar(value, true));
+  };
+  // Waiting for all of several replicas would make each of them a single point of failure.
+  const bool waits_for_one =
+      mode == "synchronous" && found->members.size() > 2 &&
+      replication_modes(topology, *found) == std::vector<std::string>{"asynchronous"};
+  if ((waits_for_one && !set("acknowledged_by", "1")) ||
+      (mode == "asynchronous" && !lag.empty() && !set("lag", lag)))
+    return {design.source};
+  return load_edited_design(design, edit);
+}
+
+LoadResult with_failure_modes_from_catalogue(const LoadResult& design,
+                                             const std::vector<std::string>& components,
+                                             const std::string& entry_name) {
+  const auto use_entry = [&](EditableYamlText& edit) {
+    return use_catalogue_entry(edit, components, entry_name);
+  };
+  // Only the expanded text is sure to drop the failure modes that the components inherit.
+  EditableYamlText expanded(expanded_text_of_variant(design, design));
+  if (!use_entry(expanded)) return {design.source};
+  LoadResult variant = load_edited_design(design, expanded);
+  EditableYamlText edit(design.source.text());
+  if (!variant.topology || !use_entry(edit)) return variant;
+  LoadResult edited = load_edited_design(design, edit);
+  const bool is_same = edited.topology && diff_designs(*variant.topology, *edited.topology).empty();
+  return is_same ? std::move(edited) : std::move(variant);
+}
+
+std::string expanded_text_of_variant(const LoadResult& design, const LoadResult& variant) {
+  EditableYamlText edit(to_expanded_yaml_text(*variant.topology, variant.data_files));
+  // `apply_what_if` appends its command-line options to the title.
+  const YamlValue* const title = design.root.find("title");
+  title != nullptr ? edit.set({"title"}, yaml_scalar(title->text, false)) : edit.erase({"title"});
+  std::vector<std::pair<std::string, std::string>> positions;
+  for (const TopologyComponent& component : variant.topology->components) {
+    if (const YamlValue* const position = find_node(design.root, {"layout", component.name}))
+      positions.emplace_back(component.name, to_flow_yaml(*position));
+  }
+  if (!positions.empty()) edit.set_map_entries({"layout"}, positions);
+  return edit.text();
+}
+
+std::vector<std::string> replication_modes(const Topology& topology, const TopologyGroup& group) {
+  std::vector<std::string> modes;
+  for (const ReplicaFeed& feed : replica_feeds(topology, group)) add_unique(modes, feed.mode());
+  return modes;
+}
+
+std::vector<DesignChange> diff_designs(const Topology& from, const Topology& to) {
+  std::map<std::string, FlatSettings> before = settings_by_element(from);
+  std::map<std::string, FlatSettings> after = settings_by_element(to);
+  std::vector<DesignChange> differences{{DesignChange::Kind::removed, {}},
+                                        {DesignChange::Kind::added, {}}};
+  const auto add_difference = [&](const std::string& name, const std::string& key,
+                                  const std::string& old_value, const std::string& new_value) {
+    if (old_value == new_value) return;
+    const auto same_change = std::ranges::find_if(differences, [&](const DesignChange& a) {
+      return a.setting_key == key && a.old_value == old_value && a.new_value == new_value;
+    });
+    same_change == differences.end()
+        ? differences.push_back({DesignChange::Kind::changed, {name}, key, old_value, new_value})
+        : same_change->element_names.push_back(name);
+  };
+  for (auto& [name, values] : before) {
+    if (!after.contains(name)) {
+      differences[0].element_names.push_back(name);
+      continue;
+    }
+    for (const auto& [key, value] : after[name]) values.try_emplace(key);
+    for (const auto& [key, value] : values) add_difference(name, key, value, after[name][key]);
+  }
+  for (const auto& [name, values] : after) {
+    if (!before.contains(name)) differences[1].element_names.push_back(name);
+  }
+  std::erase_if(differences, [](const DesignChange& a) { return a.element_names.empty(); });
+  return differences;
+}
+
+}  // namespace nines

@@ -1,0 +1,62 @@
+// Multi-step edits that keep a design valid: routing requests through a new group, adding a rack or
+// data centre, moving a component, and cloning a component or domain.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "topologies/document/topology.hpp"
+#include "topologies/editing/text/topology_edits.hpp"
+
+namespace nines {
+
+/// Inserts `group` into the first service's path, before `next_group` or else at the end. Adds a
+/// client and a service if there is no service, and links if the design uses links.
+bool add_to_request_path(EditableYamlText& edit, const std::string& group,
+                         const std::string& next_group);
+
+/// Links the unlinked components on request paths to the network device with the most links.
+/// Without a device, links each step of a service to the next, and the members of clusters.
+bool add_missing_links(EditableYamlText& edit);
+
+/// Adds a rack that can lose power and moves `members` into it. They keep their other domains.
+bool add_rack(EditableYamlText& edit, const std::string& name,
+              const std::vector<std::string>& members);
+/// Returns the components for a new rack: those of one zone that have no rack or, if all have one,
+/// an equal share of each group's members, taken from the fullest racks.
+std::vector<std::string> choose_components_for_new_rack(const Topology& topology);
+
+/// Returns true for a domain named "rack…". Racks have no type of their own.
+bool is_rack(const TopologyComponent& domain);
+
+/// Adds a data centre with the failure data of the catalogue's `zone`, and moves `contents` into
+/// it: components, and domains such as "domain:rack-1".
+bool add_data_centre(EditableYamlText& edit, const std::string& name,
+                     const std::vector<std::string>& contents);
+/// Returns the contents for a new data centre: all racks and components that are in no larger
+/// domain. If there are none, half of the racks of the fullest site, or else some members of each
+/// group.
+std::vector<std::string> choose_contents_for_new_data_centre(const Topology& topology);
+
+/// Replaces the first domain of `component` with `domain`, or removes it if `domain` is empty.
+/// `component` may itself be a domain, such as "domain:rack-1".
+bool move_to_domain(EditableYamlText& edit, const std::string& component,
+                    const std::string& domain);
+/// Moves `component` from the group in which the diagram shows it to `group` (empty: no group).
+/// Fails if it is the last member of its group.
+bool move_to_group(EditableYamlText& edit, const std::string& component, const std::string& group);
+
+inline bool can_be_cloned(const TopologyComponent& component) {
+  return component.has_network_role(NetworkRole::domain) ||
+         (component.is_network_node() && !component.has_network_role(NetworkRole::client));
+}
+/// Clones a component with its memberships and links, or a domain with its contents. Dependants
+/// then accept either the original or the clone. Returns the clone's name, or "" on failure.
+std::string clone_element(EditableYamlText& edit, const std::string& original);
+/// Clones like `clone_element`. Returns the name of each clone by the name of its original, for a
+/// domain also those of its contents; empty on failure.
+std::map<std::string, std::string> clone_with_contents(EditableYamlText& edit,
+                                                       const std::string& original);
+
+}  // namespace nines

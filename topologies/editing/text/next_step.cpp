@@ -1,0 +1,176 @@
+#include "topologies/editing/text/next_step.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "topologies/editing/text/compound_edits.hpp"
+#include "topologies/editing/text/default_settings.hpp"
+#include "topologies/editing/text/redundancy.hpp"
+#include "topologies/layout/rows.hpp"
+#include "topologies/loading/load.hpp"
+
+namespace nines {
+namespace {
+
+bool never_fails(const TopologyComponent& c) { return c.source && c.failure_modes().empty(); }
+
+/// Returns the names of all failure domains if none can fail and no fault is scripted; else empty.
+std::vector<std::string> domain_names_if_none_can_fail(const Topology& topology) {
+  std::vector<std::string> names;
+  for (const TopologyComponent& c : topology.components) {
+    if (!c.has_network_role(NetworkRole::domain)) continue;
+    if (!never_fails(c) || !c.dependencies.empty() || !topology.scripted_faults.empty()) return {};
+    names.push_back(c.name);
+  }
+  return names;
+}
+
+bool set_failure_modes(EditableYamlText& edit, const std::vector<std::string>& names,
+                       const char* failures) {
+  std::set<KeyPath> paths;
+  for (const std::string& name : names) {
+    if (const auto location = locate_entry(edit.root(), name))
+      paths.insert({location->section, location->key, "failures"});
+  }
+  return std::ranges::all_of(paths, [&](const KeyPath& path) { return edit.set(path, failures); });
+}
+
+/// Returns a position to the right (`direction` = 1) or left (-1) of all positioned components.
+Position position_left_or_right_of_diagram(const EditableYamlText& edit, double direction) {
+  Position outermost;
+  for (const auto& [name, position] : read_layout_positions(edit.root())) {
+    if (direction * position.x >= direction * outermost.x) outermost = position;
+  }
+  return {outermost.x + direction * 180.0, outermost.y};
+}
+
+bool add_server(EditableYamlText& edit) {
+  return add_component(edit, unused_name(edit.root(), "server"),
+                       std::string("{kind: node, failures: ") + kDefaultServerFailures + "}",
+                       position_left_or_right_of_diagram(edit, 1.0));
+}
+
+/// Puts the servers into one `active_active` group for each name stem, such as "web".
+bool put_servers_into_groups(EditableYamlText& edit, const Topology& topology) {
+  std::vector<std::pair<std::string, std::vector<std::string>>> groups;
+  const bool has_servers = std::ranges::any_of(topology.components, [](const auto& c) {
+    return c.has_network_role(NetworkRole::end_point);
+  });
+  for (const TopologyComponent& c : topology.components) {
+    if (has_servers ? !c.has_network_role(NetworkRole::end_point)
+                    : !c.is_network_node() || c.has_network_role(NetworkRole::client))
+      continue;
+    const std::string stem = name_without_numbering(c.name);
+    const auto it = std::ranges::find_if(groups, [&](const auto& g) { return g.first == stem; });
+    (it == groups.end() ? groups.emplace_back(stem, std::vector<std::string>{}) : *it)
+        .second.push_back(c.name);
+  }
+  return std::ranges::all_of(groups, [&](const auto& group) {
+    const std::string name = locate_entry(edit.root(), group.first)
+                                 ? unused_name(edit.root(), group.first + "-group")
+                                 : group.first;
+    return add_group(edit, name, "active_active", group.second);
+  });
+}
+
+bool add_all_groups_to_request_path(EditableYamlText& edit, const Topology& topology) {
+  return std::ranges::all_of(assign_rows(topology), [&](const DiagramRowContents& row) {
+    return !row.group || add_to_request_path(edit, row.collapse_key, {});
+  });
+}
+
+bool has_no_spare_member(const TopologyGroup& group) {
+  return !group.shard && !group.spec.votes && !group.quorum_witness && group.members.size() > 1 &&
+         group.component_members().size() == group.members.size() &&
+         std::max(group.cut_set_model.min_healthy, group.cut_set_model.majority_votes) ==
+             group.members.size();
+}
+
+}  // namespace
+
+const TopologyGroup* find_group_without_spare(const Topology& topology) {
+  for (const TopologyService& service : topology.services) {
+    for (const std::size_t g : service.groups()) {
+      if (has_no_spare_member(topology.groups[g])) return &topology.groups[g];
+    }
+  }
+  return nullptr;
+}
+
+bool can_lower_min_healthy(const TopologyGroup& group) {
+  return group.spec.min_healthy.is_explicit() &&
+         *group.spec.min_healthy == static_cast<double>(group.members.size());
+}
+
+bool lower_min_healthy(EditableYamlText& edit, const TopologyGroup& group) {
+  return split_from_name_range(edit, group.name) &&
+         edit.set({"groups", group.name, "min_healthy"}, std::to_string(group.members.size() - 1));
+}
+
+SuggestedDesignStep suggest_next_step(const Topology& topology) {
+  bool has_client = false;
+  bool has_server = false;
+  bool can_fail = !topology.scripted_faults.empty();
+  for (const TopologyComponent& c : topology.components) {
+    has_client = has_client || c.has_network_role(NetworkRole::client);
+    has_server = has_server || (c.is_network_node() && !c.has_network_role(NetworkRole::client));
+    can_fail = can_fail || (c.source && !c.failure_modes().empty());
+  }
+  if (!has_client && !has_server) return SuggestedDesignStep::add_client_and_server;
+  if (!has_client) return SuggestedDesignStep::add_client;
+  if (!has_server) return SuggestedDesignStep::add_server;
+  if (topology.groups.empty()) return SuggestedDesignStep::add_group;
+  if (topology.services.empty()) return SuggestedDesignStep::add_service;
+  if (!can_fail) return SuggestedDesignStep::add_failures;
+  if (find_group_without_spare(topology) != nullptr) return SuggestedDesignStep::add_spare_member;
+  if (!domain_names_if_none_can_fail(topology).empty())
+    return SuggestedDesignStep::add_power_failures;
+  return topology.objectives.any_set() ? SuggestedDesignStep::none
+                                       : SuggestedDesignStep::add_objective;
+}
+
+bool apply_next_step(EditableYamlText& edit, SuggestedDesignStep step,
+                     const ReferencedDataFiles& data_files) {
+  const Topology topology = parse_topology(edit);
+  switch (step) {
+    case SuggestedDesignStep::none:
+      break;
+    case SuggestedDesignStep::add_client_and_server:
+      return apply_next_step(edit, SuggestedDesignStep::add_client) &&
+             apply_next_step(edit, SuggestedDesignStep::add_server);
+    case SuggestedDesignStep::add_client:
+      return add_component(
+          edit, locate_entry(edit.root(), "users") ? unused_name(edit.root(), "users") : "users",
+          "{kind: client}", position_left_or_right_of_diagram(edit, -1.0));
+    case SuggestedDesignStep::add_server:
+      return add_server(edit) && apply_next_step(edit, SuggestedDesignStep::add_group) &&
+             apply_next_step(edit, SuggestedDesignStep::add_service);
+    case SuggestedDesignStep::add_group:
+      return put_servers_into_groups(edit, topology);
+    case SuggestedDesignStep::add_service:
+      return add_all_groups_to_request_path(edit, topology);
+    case SuggestedDesignStep::add_failures: {
+      std::vector<std::string> names;
+      for (const TopologyComponent& c : topology.components) {
+        if (c.is_network_node() && !c.has_network_role(NetworkRole::client))
+          names.push_back(c.name);
+      }
+      return set_failure_modes(edit, names, kDefaultServerFailures);
+    }
+    case SuggestedDesignStep::add_spare_member: {
+      const LoadResult loaded = load_topology({}, edit.text(), data_files, ComputeHash::no);
+      const TopologyGroup* const group =
+          loaded.topology ? find_group_without_spare(*loaded.topology) : nullptr;
+      return group != nullptr &&
+             !make_redundant(edit, loaded.topology->name_of(group->members.back()), data_files)
+                  .empty();
+    }
+    case SuggestedDesignStep::add_power_failures:
+      return set_failure_modes(edit, domain_names_if_none_can_fail(topology), kDefaultRackFailures);
+    case SuggestedDesignStep::add_objective:
+      return edit.set({"objectives", "availability"}, "99.9 %");
+  }
+  return false;
+}
+
+}  // namespace nines

@@ -1,0 +1,213 @@
+#include "topologies/editing/text/quick_fixes.hpp"
+
+#include <algorithm>
+#include <functional>
+#include <regex>
+#include <string_view>
+
+#include "engine/base/lists.hpp"
+#include "models/catalogue/catalogue.hpp"
+#include "topologies/editing/text/cited_values.hpp"
+#include "topologies/editing/text/compound_edits.hpp"
+
+namespace nines {
+namespace {
+
+struct FixCandidate {
+  QuickFix::Kind kind;
+  std::string written_or_removed_text;
+  std::function<bool(EditableYamlText&)> apply;
+};
+using FixCandidates = std::vector<FixCandidate>;
+
+bool message_contains(const Diagnostic& problem, const char* phrase) {
+  return problem.message.find(phrase) != std::string::npos;
+}
+
+KeyPath path_prefix(const KeyPath& path, std::size_t length) {
+  return {path.begin(), path.begin() + static_cast<std::ptrdiff_t>(length)};
+}
+
+const TopologyGroup* group_at_path(const Topology& topology, const KeyPath& path) {
+  if (path.size() < 2 || path[0] != "groups") return nullptr;
+  const auto it = std::ranges::find(topology.groups, path[1], &TopologyGroup::declared_name);
+  return it == topology.groups.end() ? nullptr : &*it;
+}
+
+/// Changes a group's policy to `active_active`. Drops the failover and keys that the policy lacks.
+bool convert_to_active_active(EditableYamlText& edit, const KeyPath& group) {
+  const MapSchema& active_active_schema =
+      std::ranges::find(all_policies(), "active_active", [](const Policy& p) {
+        return p.schema.name;
+      })->schema;
+  const std::vector<MapEntry> entries = edit.find(group)->entries;
+  for (const MapEntry& entry : entries) {
+    const std::string& key = entry.key.text;
+    const bool keep = key == "policy" || key == "members" || key.starts_with("depends_on") ||
+                      key == "source" ||
+                      (key != "detection" && key != "failover" &&
+                       find_parameter(active_active_schema, key) != nullptr);
+    if (!keep && !erase_value_and_citation(edit, {group[0], group[1], key})) return false;
+  }
+  return edit.set({group[0], group[1], "policy"}, "active_active");
+}
+
+void add_group_fixes(FixCandidates& candidates, const Topology& topology, const KeyPath& path,
+                     const Diagnostic& problem) {
+  const TopologyGroup* const group = group_at_path(topology, path);
+  if (group == nullptr) return;
+  const std::size_t member_count = group->members_across_shards().size();
+  if (member_count == 1 && group->policy != nullptr && group->policy->has_active_standby_roles &&
+      (message_contains(problem, "only one member") || message_contains(problem, "has 1 member"))) {
+    candidates.push_back({QuickFix::Kind::drop_failover, path[1], [=](EditableYamlText& edit) {
+                            return convert_to_active_active(edit, path_prefix(path, 2));
+                          }});
+  }
+  const bool counts_members =
+      path.size() == 3 && group->policy != nullptr && !group->source->has("votes") &&
+      (path[2] == "replicas" ||
+       std::ranges::any_of(group->policy->keys_capped_by_member_count,
+                           [&](auto field) { return (group->spec.*field).key_name == path[2]; }));
+  if (counts_members && member_count > 0 &&
+      group->source->number_or(path[2], 0.0) > static_cast<double>(member_count)) {
+    const std::string count = std::to_string(member_count);
+    candidates.push_back({QuickFix::Kind::set_value, path.back() + ": " + count,
+                          [=](EditableYamlText& edit) { return edit.set(path, count); }});
+  }
+}
+
+/// Derives fixes from hints: "did you mean 'web'?", "write 4h or 90d", "write drains: 100/s".
+void add_fixes_from_diagnostic_hint(FixCandidates& candidates, const KeyPath& path,
+                                    const Diagnostic& problem) {
+  static const std::regex kSuggestionPattern("^did you mean '([^']+)'");
+  static const std::regex kKeyValuePattern(
+      "^write ([\\w.-]+): (.+?)(?:, or .*|; .*|, as .*| in (\\w+)(?: '(.+)')?| in .*)?$");
+  static const std::regex kValuePattern("^write (.+?)(?:, .*| or .*)?$");
+  std::smatch match;
+  if (std::regex_search(problem.hint, match, kKeyValuePattern)) {
+    const std::string key = match[1];
+    const std::string value = match[2];
+    std::vector<KeyPath> map_paths;
+    if (match[3].matched) {
+      map_paths.push_back(match[4].matched ? KeyPath{match[3].str() + "s", match[4]}
+                                           : KeyPath{match[3]});
+    }
+    for (std::size_t length = path.size() + 1; length-- > 0;)
+      map_paths.push_back(path_prefix(path, length));
+    const std::string subject = key + ": " + value;
+    for (KeyPath& key_path : map_paths) {
+      key_path.push_back(key);
+      candidates.push_back({QuickFix::Kind::set_value, subject,
+                            [=](EditableYamlText& edit) { return edit.set(key_path, value); }});
+    }
+  } else if (std::regex_search(problem.hint, match, kSuggestionPattern) ||
+             std::regex_search(problem.hint, match, kValuePattern)) {
+    const std::string replacement = match[1];
+    candidates.push_back(
+        {QuickFix::Kind::set_value, replacement, [=, span = problem.span](EditableYamlText& edit) {
+           return edit.replace_text_range(span.begin, span.end, replacement);
+         }});
+  }
+}
+
+/// Adds fixes that remove the invalid YAML value, or its parent. Removing a whole top-level section
+/// is offered only if it is unknown or unused.
+void add_removal_fixes(FixCandidates& candidates, const KeyPath& path, const YamlValue& root,
+                       const Diagnostic& problem) {
+  const std::size_t min_length =
+      message_contains(problem, "unknown key") || problem.is_unused_entry ? 1 : 2;
+  for (std::size_t length = path.size(); length >= min_length; --length) {
+    const KeyPath removed_path = path_prefix(path, length);
+    // Never remove a whole element because one of its values is wrong, except a group that has no
+    // valid members.
+    const bool removes_element =
+        length == 2 && path.size() > 2 &&
+        (path[0] == "components" || (path[0] == "groups" && path[2] != "members"));
+    if (length + 1 < path.size() || removes_element) return;
+    const YamlValue* const node = find_node(root, removed_path);
+    const bool is_list_item =
+        node != nullptr && node->kind == YamlValue::Kind::scalar &&
+        find_node(root, path_prefix(removed_path, length - 1))->kind == YamlValue::Kind::sequence;
+    candidates.push_back(
+        {QuickFix::Kind::remove_entry, is_list_item ? node->text : removed_path.back(),
+         [removed_path](EditableYamlText& edit) {
+           const auto location =
+               removed_path.size() == 2 ? locate_entry(edit.root(), removed_path[1]) : std::nullopt;
+           return location && location->section == removed_path[0]
+                      ? remove_elements(edit, {removed_path[1]})
+                      : erase_value_and_citation(edit, removed_path);
+         }});
+  }
+}
+
+bool has_message(const std::vector<Diagnostic>& problems, const std::string& message) {
+  return std::ranges::find(problems, message, &Diagnostic::message) != problems.end();
+}
+
+/// Returns true if `edit` removed `problem` and caused no new error. Also erases any YAML keys that
+/// the loader reports as having no effect after the edit.
+bool erase_ineffective_keys_and_verify_fix(EditableYamlText& edit, const LoadResult& before,
+                                           const Diagnostic& problem) {
+  constexpr int kMaxIneffectiveKeys = 12;
+  for (int round = 0; round < kMaxIneffectiveKeys; ++round) {
+    const LoadResult after =
+        load_topology(before.source.path(), edit.text(), before.data_files, ComputeHash::no);
+    if (has_message(after.errors, problem.message) || has_message(after.warnings, problem.message))
+      return false;
+    const auto new_error = std::ranges::find_if(
+        after.errors, [&](const Diagnostic& d) { return !has_message(before.errors, d.message); });
+    if (new_error == after.errors.end()) return true;
+    if (!message_contains(*new_error, "has no effect") ||
+        !erase_value_and_citation(edit, key_path_at(after.root, new_error->span.begin)))
+      return false;
+  }
+  return false;
+}
+
+/// Applies the hint of a syntax error, such as a missing bracket, if the design is then valid.
+std::optional<QuickFix> fix_syntax_error(const LoadResult& loaded, const Diagnostic& problem) {
+  constexpr std::string_view kPrefix = "write ";
+  if (!problem.hint.starts_with(kPrefix)) return std::nullopt;
+  const std::string replacement = problem.hint.substr(kPrefix.size());
+  EditableYamlText edit(loaded.source.text());
+  if (!edit.replace_text_range(problem.span.begin, problem.span.end, replacement))
+    return std::nullopt;
+  if (!load_topology(loaded.source.path(), edit.text(), loaded.data_files, ComputeHash::no)
+           .topology)
+    return std::nullopt;
+  return QuickFix{QuickFix::Kind::set_value, replacement, edit.text()};
+}
+
+/// Returns true if the hint lists examples that have nothing to do with what the user typed.
+bool hint_only_lists_examples(const LoadResult& loaded, const Diagnostic& problem) {
+  static const std::regex kExamples("^write [^:]* or [^:]*$");
+  return std::regex_match(problem.hint, kExamples) &&
+         loaded.source.text_at(problem.span).find_first_of("0123456789") == std::string_view::npos;
+}
+
+}  // namespace
+
+std::optional<QuickFix> find_quick_fix(const LoadResult& loaded, const Diagnostic& problem) {
+  if (loaded.root.kind != YamlValue::Kind::map) return fix_syntax_error(loaded, problem);
+  if (hint_only_lists_examples(loaded, problem)) return std::nullopt;
+  const KeyPath path = key_path_at(loaded.root, problem.span.begin);
+  FixCandidates candidates;
+  if (message_contains(problem, "has no link") || message_contains(problem, "not reached"))
+    candidates.push_back({QuickFix::Kind::add_links, {}, add_missing_links});
+  if (loaded.topology) add_group_fixes(candidates, *loaded.topology, path, problem);
+  if (loaded.partial_topology) add_group_fixes(candidates, *loaded.partial_topology, path, problem);
+  add_fixes_from_diagnostic_hint(candidates, path, problem);
+  // A warning may describe an intended design, so offer removal only if the entry is unused.
+  if (!problem.is_warning || problem.is_unused_entry)
+    add_removal_fixes(candidates, path, loaded.root, problem);
+  const EditableYamlText unchanged(loaded.source.text());
+  for (const FixCandidate& candidate : candidates) {
+    EditableYamlText edit = unchanged;
+    if (candidate.apply(edit) && edit.is_valid_yaml() && edit.text() != unchanged.text() &&
+        erase_ineffective_keys_and_verify_fix(edit, loaded, problem))
+      return QuickFix{candidate.kind, candidate.written_or_removed_text, edit.text()};
+  }
+  return std::nullopt;
+}
+
+}  // namespace nines

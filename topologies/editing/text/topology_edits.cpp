@@ -1,0 +1,272 @@
+#include "topologies/editing/text/topology_edits.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include <fmt/format.h>
+
+#include "models/catalogue/catalogue.hpp"
+#include "topologies/document/document.hpp"
+#include "topologies/editing/text/default_settings.hpp"
+#include "topologies/editing/text/reference_edits.hpp"
+#include "topologies/language/names.hpp"
+#include "topologies/loading/load.hpp"
+
+namespace nines {
+
+Topology parse_topology(const EditableYamlText& edit) {
+  LoadResult loaded = load_topology({}, edit.text(), {});
+  if (loaded.topology) return *std::move(loaded.topology);
+  return loaded.partial_topology ? *std::move(loaded.partial_topology) : Topology{};
+}
+
+std::string unused_name(const YamlValue& root, const std::string& stem) {
+  for (std::size_t i = 1;; ++i) {
+    std::string name = fmt::format("{}-{}", stem, i);
+    if (!locate_entry(root, name)) return name;
+  }
+}
+
+std::string validation_error_for_new_name(const YamlValue& root, const std::string& name) {
+  if (name.empty()) return "the name must not be empty";
+  if (name.find_first_of(" \t\n/\\:*?[]{},#'\"") != std::string::npos) {
+    return "a name must not contain spaces, quotes or any of / \\ : * ? [ ] { } , #";
+  }
+  if (locate_entry(root, name)) return fmt::format("the name '{}' is already in use", name);
+  return {};
+}
+
+bool add_component(EditableYamlText& edit, const std::string& name, const std::string& value,
+                   const Position& position) {
+  if (edit.text().find_first_not_of(" \n") == std::string::npos && !edit.set({"nines"}, "1")) {
+    return false;
+  }
+  return edit.set({"components", name}, value) &&
+         (read_layout_positions(edit.root()).empty() || set_positions(edit, {{name, position}}));
+}
+
+bool set_positions(EditableYamlText& edit, const std::map<std::string, Position>& positions) {
+  std::vector<std::pair<std::string, std::string>> values;
+  for (const auto& [name, position] : positions)
+    values.emplace_back(name, format_position(position));
+  return values.empty() || edit.set_map_entries({"layout"}, values);
+}
+
+bool add_link(EditableYamlText& edit, const std::string& a, const std::string& b) {
+  std::string name = a + "--" + b;
+  if (locate_entry(edit.root(), name)) name = unused_name(edit.root(), name);
+  return edit.set({"links", name}, "{between: " + yaml_list({a, b}) + "}");
+}
+
+bool add_links(EditableYamlText& edit, const std::vector<std::string>& from,
+               const std::vector<std::string>& to) {
+  std::set<std::pair<std::string, std::string>> linked;
+  const auto insert_pair = [&](const std::string& a, const std::string& b) {
+    return linked.emplace(std::min(a, b), std::max(a, b)).second;
+  };
+  const Topology topology = parse_topology(edit);
+  for (const TopologyComponent& c : topology.components) {
+    if (c.link_end_components.size() != 2) continue;
+    insert_pair(topology.components[c.link_end_components[0]].name,
+                topology.components[c.link_end_components[1]].name);
+  }
+  for (const std::string& a : from) {
+    for (const std::string& b : to) {
+      if (a != b && insert_pair(a, b) && !add_link(edit, a, b)) return false;
+    }
+  }
+  return true;
+}
+
+namespace {
+
+/// Returns the required keys of `schema` with example values: ", replication: {conflicts: 1 %}".
+std::string required_keys_yaml(const MapSchema& schema) {
+  static const std::map<std::string, std::string> kExampleValues{
+      {"conflicts", "1 %"}, {"hit_ratio", "90 %"}, {"drains", "100/s"},
+      {"rebuild", "8h"},    {"restore", "1d"},     {"level", "1"}};
+  std::string text;
+  const auto add_key = [&](const Parameter& p) {
+    const auto example = kExampleValues.find(p.key);
+    if (example != kExampleValues.end()) text += ", " + p.key + ": " + example->second;
+    if (p.type != ValueType::map) return;
+    const std::string nested = required_keys_yaml(*p.nested_schema);
+    text += ", " + p.key + ": {" + (nested.empty() ? "" : nested.substr(2)) + "}";
+  };
+  for (const Parameter& p : schema.parameters) {
+    if (p.is_required) add_key(p);
+  }
+  for (const auto& keys : schema.exactly_one_of_keys)
+    add_key(*find_parameter(schema, keys.front()));
+  return text;
+}
+
+}  // namespace
+
+bool add_group(EditableYamlText& edit, const std::string& name, const std::string& policy,
+               const std::vector<std::string>& members) {
+  std::string extra_keys;
+  for (const Policy& candidate : all_policies()) {
+    if (candidate.schema.name == policy) extra_keys = required_keys_yaml(candidate.schema);
+  }
+  return edit.set({"groups", name},
+                  "{policy: " + policy + ", members: " + yaml_list(members) + extra_keys + "}") &&
+         add_default_failover_settings(edit, name);
+}
+
+bool add_domain(EditableYamlText& edit, const std::string& name,
+                const std::vector<std::string>& members) {
+  if (!locate_entry(edit.root(), "domain:" + name) && !edit.set({"domains", name}, "{}"))
+    return false;
+  for (const std::string& member : members) {
+    if (!split_from_name_range(edit, member)) return false;
+    const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), member);
+    if (!location) return false;
+    const YamlValue* current_domains = edit.find({location->section, location->key, "domain"});
+    if (current_domains != nullptr && contains_name(*current_domains, name)) continue;
+    if (!edit.append({location->section, location->key, "domain"}, yaml_scalar(name, true)))
+      return false;
+    const YamlValue* domain_list = edit.find({location->section, location->key, "domain"});
+    // Write a single domain as a scalar, without brackets.
+    if (domain_list != nullptr && domain_list->items.size() == 1 &&
+        !edit.set({location->section, location->key, "domain"}, yaml_scalar(name, true))) {
+      return false;
+    }
+  }
+  return true;
+}
+
+bool add_service(EditableYamlText& edit, const std::string& name, const std::string& from,
+                 const std::vector<std::string>& through) {
+  return edit.set({"services", name},
+                  "{from: " + yaml_scalar(from, true) + ", through: " + yaml_list(through) + "}");
+}
+
+bool add_replication_stream(EditableYamlText& edit, const std::string& from,
+                            const std::string& to) {
+  const auto is_same_stream = [&](const MapEntry& stream) {
+    const YamlValue* const stream_from = stream.value.find("from");
+    const YamlValue* const stream_to = stream.value.find("to");
+    return stream_from != nullptr && stream_to != nullptr && stream_from->text == from &&
+           stream_to->text == to;
+  };
+  const YamlValue* const streams = edit.find({"streams"});
+  if (streams != nullptr &&
+      std::any_of(streams->entries.begin(), streams->entries.end(), is_same_stream)) {
+    return true;
+  }
+  const std::string name = unused_name(edit.root(), "stream-" + to);
+  return edit.set({"streams", name}, fmt::format("{{from: {}, to: {}}}", yaml_scalar(from, true),
+                                                 yaml_scalar(to, true)));
+}
+
+namespace {
+
+std::vector<std::string> group_member_names(const Topology& topology, const std::string& key) {
+  std::vector<std::string> names;
+  std::string range_error;
+  // `key` may declare a range of groups. They all have the same members, so use the first.
+  const std::vector<std::string> groups = expand_name_range(key, range_error);
+  for (const TopologyGroup& g : topology.groups) {
+    if (groups.empty() || g.declared_name() != groups.front() || !names.empty()) continue;
+    for (const ComponentOrGroupRef member : g.members_across_shards()) {
+      names.push_back(member.is_group ? topology.groups[member.index].declared_name()
+                                      : topology.components[member.index].name);
+    }
+  }
+  return names;
+}
+
+/// Removes the values of deleted group members from a per-member list, such as `weights`.
+void erase_list_items_of_removed_members(EditableYamlText& edit, const KeyPath& list_path,
+                                         const std::vector<std::string>& members) {
+  const YamlValue* const numbers = edit.find(list_path);
+  if (numbers == nullptr || numbers->items.size() != members.size()) return;
+  for (std::size_t i = members.size(); i-- > 0;) {
+    KeyPath item_path = list_path;
+    item_path.push_back(std::to_string(i));
+    if (!locate_entry(edit.root(), members[i])) edit.erase(item_path);
+  }
+}
+
+}  // namespace
+
+bool remove_elements(EditableYamlText& edit, const std::vector<std::string>& names) {
+  if (!edit.is_valid_yaml()) return false;
+  const std::vector<KeyPath> number_lists = find_per_member_number_lists(edit);
+  const Topology before = number_lists.empty() ? Topology{} : parse_topology(edit);
+  bool removed_any = false;
+  // One-to-many links are removed last, because most disappear along with their endpoints.
+  std::map<std::string, std::vector<std::string>> one_to_many_removals;
+  for (const std::string& name : names) {
+    const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), name);
+    if (!location) continue;
+    if (is_one_to_many_link(*location)) {
+      one_to_many_removals[location->key].push_back(name);
+      continue;
+    }
+    const std::set<std::string> keys = keys_that_may_refer_to(
+        edit.root(), location->section == "domains", strip_domain_prefix(name));
+    if (!erase_from_entry(edit, *location)) continue;
+    removed_any = true;
+    const std::string bare_name = strip_domain_prefix(name);
+    remove_references(edit, bare_name, keys);
+    if (location->section == "domains") {
+      remove_references(edit, "domain:" + bare_name, non_domain_reference_keys());
+    } else if (edit.find({"layout", bare_name}) != nullptr) {
+      edit.erase({"layout", bare_name});
+    }
+  }
+  for (const auto& [key, link_names] : one_to_many_removals) {
+    if (!erase_from_one_to_many_link(edit, key, link_names)) continue;
+    removed_any = true;
+    for (const std::string& name : link_names)
+      remove_references(edit, name, keys_that_may_refer_to(edit.root(), false, name));
+  }
+  for (const KeyPath& list_path : number_lists)
+    erase_list_items_of_removed_members(edit, list_path, group_member_names(before, list_path[1]));
+  return removed_any;
+}
+
+bool rename_element(EditableYamlText& edit, const std::string& name, const std::string& new_name) {
+  const std::string bare_name = strip_domain_prefix(name);
+  if (bare_name == new_name) return true;
+  if (!validation_error_for_new_name(edit.root(), new_name).empty() ||
+      !split_from_name_range(edit, name))
+    return false;
+  const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), name);
+  if (!location) return false;
+  const std::set<std::string> keys =
+      keys_that_may_refer_to(edit.root(), location->section == "domains", bare_name);
+  if (!edit.rename_key({location->section, location->key}, new_name)) return false;
+  return rename_references(edit, location->section, bare_name, new_name, keys);
+}
+
+KeyPath key_path_at(const YamlValue& root, std::uint32_t offset) {
+  KeyPath path;
+  const YamlValue* node = &root;
+  for (bool descended = true; descended;) {
+    descended = false;
+    for (std::size_t i = 0; i < node->entries.size(); ++i) {
+      const MapEntry& entry = node->entries[i];
+      const std::uint32_t end = std::max(entry.key.span.end, entry.value.span.end);
+      if (offset < entry.key.span.begin || offset > end) continue;
+      // An offset on the boundary of two map entries belongs to the later entry.
+      if (i + 1 < node->entries.size() && offset >= node->entries[i + 1].key.span.begin) continue;
+      path.push_back(entry.key.text);
+      node = &entry.value;
+      descended = true;
+      break;
+    }
+    for (std::size_t i = 0; !descended && i < node->items.size(); ++i) {
+      const YamlValue& item = node->items[i];
+      if (offset < item.span.begin || offset > item.span.end) continue;
+      path.push_back(std::to_string(i));
+      node = &item;
+      descended = true;
+    }
+  }
+  return path;
+}
+
+}  // namespace nines

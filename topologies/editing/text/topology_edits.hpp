@@ -1,0 +1,53 @@
+// Edits of a topology's elements (components, links, groups, domains, services): add, rename and
+// remove. This folder edits a topology's text and keeps its comments, as the GUI must. Start with
+// document_edit.hpp, which changes the YAML text; compound_edits.hpp builds on this file.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "topologies/document/topology.hpp"
+#include "topologies/editing/text/document_edit.hpp"
+#include "topologies/editing/text/element_entries.hpp"
+#include "topologies/editing/text/positions.hpp"
+
+namespace nines {
+
+/// Returns the topology of the current text: incomplete if it has errors, empty if unreadable.
+Topology parse_topology(const EditableYamlText& edit);
+
+/// Returns the first of "stem-1", "stem-2", … that no element uses.
+std::string unused_name(const YamlValue& root, const std::string& stem);
+/// Returns an error message if `name` is invalid or already in use, and "" otherwise.
+std::string validation_error_for_new_name(const YamlValue& root, const std::string& name);
+
+/// Each edit below returns false if it cannot be applied. Discard `edit` then: it may be half done.
+
+/// Adds a component. `position` is ignored unless the document already has positions.
+bool add_component(EditableYamlText& edit, const std::string& name, const std::string& value,
+                   const Position& position);
+bool set_positions(EditableYamlText& edit, const std::map<std::string, Position>& positions);
+bool add_link(EditableYamlText& edit, const std::string& a, const std::string& b);
+/// Links each of `from` to each of `to`, skipping pairs that are already linked.
+bool add_links(EditableYamlText& edit, const std::vector<std::string>& from,
+               const std::vector<std::string>& to);
+/// Adds a group with typical detection and failover times, and the keys that its policy requires.
+bool add_group(EditableYamlText& edit, const std::string& name, const std::string& policy,
+               const std::vector<std::string>& members);
+bool add_domain(EditableYamlText& edit, const std::string& name,
+                const std::vector<std::string>& members);
+bool add_service(EditableYamlText& edit, const std::string& name, const std::string& from,
+                 const std::vector<std::string>& through);
+/// Adds a replication stream, unless it already exists.
+bool add_replication_stream(EditableYamlText& edit, const std::string& from, const std::string& to);
+
+/// Removes the named elements and all references to them. Returns false if none was removed.
+bool remove_elements(EditableYamlText& edit, const std::vector<std::string>& names);
+/// Renames an element and updates all references to it.
+bool rename_element(EditableYamlText& edit, const std::string& name, const std::string& new_name);
+
+/// Returns the path of keys, from the root, to the value that contains the byte `offset`.
+KeyPath key_path_at(const YamlValue& root, std::uint32_t offset);
+
+}  // namespace nines

@@ -1,0 +1,28 @@
+// What-if analysis: applies `--set` and `--without` to a loaded topology without editing its file.
+//
+// This folder changes topology documents. Its files edit the parsed tree, for the command line and
+// for studies; text/ edits the YAML text, for the GUI. Both follow the rules of range_edits.hpp.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "topologies/loading/load.hpp"
+
+namespace nines {
+
+struct WhatIf {
+  std::vector<std::string> assignments;  ///< e.g. "web-*.failures.crash.mttf=30d"
+  std::vector<std::string> removals;     ///< names or patterns of the entries to remove
+  bool empty() const { return assignments.empty() && removals.empty(); }
+};
+
+struct WhatIfResult {
+  LoadResult loaded;  ///< the options are appended to its source text and its title
+  std::vector<std::string> removed_labels = {};  ///< includes dependants: "web-2", "work 'patch'"
+  bool has_invalid_option = false;               ///< an option is malformed or matches nothing
+};
+
+WhatIfResult apply_what_if(LoadResult loaded, const WhatIf& what_if);
+
+}  // namespace nines
