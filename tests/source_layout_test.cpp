@@ -193,7 +193,9 @@ std::string function_name_at(const std::vector<std::string>& text, std::size_t l
 /// keys.
 bool may_look_up_keys(const std::string& path) {
   static const std::regex allowed(
-      "(topologies/(language|document|reading|loading|editing|importing)|gui/forms)/.*"
+      "topologies/(language|document|reading|importing)/.*|topologies/loading/trim\\.cpp"
+      "|topologies/editing/text/(alternatives|prices|quick_fixes|replication_edits)\\.cpp"
+      "|gui/forms/short_property_form(_groups)?\\.cpp"
       "|studies/(study/definition/study|lesson/(read_lesson|homework))\\.cpp");
   return std::regex_match(path, allowed);
 }

@@ -100,8 +100,7 @@ void mark_as_overridden(YamlValue& node) {
 /// Replaces `keys` with the member of one of their ranges that is closest to `name`, if any.
 void suggest_closest_member(const std::string& name, std::vector<std::string>& keys) {
   for (const std::string& key : keys) {
-    std::string ignored;
-    std::string closest = closest_name(name, expand_name_range(key, ignored));
+    std::string closest = closest_name(name, members_of(key));
     if (closest.empty()) continue;
     keys = {std::move(closest)};
     return;
@@ -395,18 +394,14 @@ bool is_none_in_group_or_service(const DocumentChange& change) {
 
 /// Turns `names`, one name or a list, into a list in which patterns are replaced by their domains.
 void expand_domain_patterns(YamlValue& names, const YamlValue& root) {
-  const YamlValue* const domains = root.find("domains");
-  if (domains == nullptr || names.kind == YamlValue::Kind::map) return;
+  if (root.find("domains") == nullptr || names.kind == YamlValue::Kind::map) return;
   std::vector<YamlValue> expanded;
   for (const YamlValue& name :
        names.kind == YamlValue::Kind::scalar ? std::vector{names} : names.items) {
     const std::size_t count_before = expanded.size();
-    for (const MapEntry& entry : domains->entries) {
-      std::string error;
-      for (const std::string& domain : expand_name_range(entry.key.text, error)) {
-        if (matches_glob(name.text, domain))
-          expanded.push_back({YamlValue::Kind::scalar, domain, false, name.span});
-      }
+    for (const std::string& domain : names_in_section(root, "domains")) {
+      if (matches_glob(name.text, domain))
+        expanded.push_back({YamlValue::Kind::scalar, domain, false, name.span});
     }
     if (expanded.size() == count_before) expanded.push_back(name);  // the loader reports it
   }

@@ -22,12 +22,6 @@ using MemberNames = std::set<std::string>;
 
 bool is_range(const std::string& key) { return key.find('[') != std::string::npos; }
 
-/// Returns no names for a malformed range, which the loader reports.
-std::vector<std::string> members_of(const std::string& key) {
-  std::string ignored;
-  return expand_name_range(key, ignored);
-}
-
 MemberNames to_member_set(const std::vector<std::string>& names) {
   return {names.begin(), names.end()};
 }
@@ -41,31 +35,6 @@ std::string subrange_of(const std::string& key, const std::string& first, const 
     return name.substr(open, name.size() - open - suffix.size());
   };
   return fmt::format("{}[{}..{}]{}", key.substr(0, open), number(first), number(last), suffix);
-}
-
-struct RangePiece {
-  std::string key;
-  std::uint32_t offset = 0;  ///< number of members in earlier pieces
-  bool is_selected = false;
-};
-
-/// Cuts `key` into pieces whose members are either all in `selected` or all outside it.
-std::vector<RangePiece> cut_range(const std::string& key, const MemberNames& selected) {
-  const std::vector<std::string> names = members_of(key);
-  const auto is_selected = [&](const std::string& name) { return selected.contains(name); };
-  if (std::ranges::none_of(names, is_selected)) return {{key, 0, false}};
-  if (std::ranges::all_of(names, is_selected)) return {{key, 0, true}};
-  // A part of a name with several ranges may not be a range itself, so it is cut into single names.
-  const bool can_join = std::ranges::count(key, '[') == 1;
-  std::vector<RangePiece> pieces;
-  for (std::size_t begin = 0, end = 0; begin < names.size(); begin = end) {
-    const bool is_in = is_selected(names[begin]);
-    for (end = begin + 1; can_join && end < names.size() && is_selected(names[end]) == is_in;)
-      ++end;
-    pieces.push_back(
-        {subrange_of(key, names[begin], names[end - 1]), static_cast<std::uint32_t>(begin), is_in});
-  }
-  return pieces;
 }
 
 /// Splits the ranges of `section` that are partly in `selected`. Returns the selected keys.
@@ -222,13 +191,11 @@ const YamlValue& section_or_empty(const YamlValue& root, const std::string& name
   return section != nullptr ? *section : kNoEntries;
 }
 
-Diagnostic unknown_original_error(const YamlValue& section, const std::string& section_name,
+Diagnostic unknown_original_error(const YamlValue& root, const std::string& section,
                                   const YamlValue& like) {
-  std::vector<std::string> names;
-  for (const MapEntry& entry : section.entries) append(names, members_of(entry.key.text));
-  const std::string& noun = find_parameter(document_schema(), section_name)->nested_schema->name;
+  const std::string& noun = find_parameter(document_schema(), section)->nested_schema->name;
   return {like.span, fmt::format("no {} is named '{}'", noun, like.text),
-          suggestion_for(like.text, names)};
+          suggestion_for(like.text, names_in_section(root, section))};
 }
 
 std::optional<Diagnostic> find_resize_error(const DocumentChange& change,
@@ -252,6 +219,36 @@ std::optional<Diagnostic> find_resize_error(const DocumentChange& change,
 }
 
 }  // namespace
+
+std::vector<std::string> members_of(const std::string& key) {
+  std::string ignored;
+  return expand_name_range(key, ignored);
+}
+
+std::vector<std::string> names_in_section(const YamlValue& root, const std::string& section) {
+  std::vector<std::string> names;
+  for (const MapEntry& entry : section_or_empty(root, section).entries)
+    append(names, members_of(entry.key.text));
+  return names;
+}
+
+std::vector<RangePiece> cut_range(const std::string& key, const MemberNames& selected) {
+  const std::vector<std::string> names = members_of(key);
+  const auto is_selected = [&](const std::string& name) { return selected.contains(name); };
+  if (std::ranges::none_of(names, is_selected)) return {{key, 0, false}};
+  if (std::ranges::all_of(names, is_selected)) return {{key, 0, true}};
+  // A part of a name with several ranges may not be a range itself, so it is cut into single names.
+  const bool can_join = std::ranges::count(key, '[') == 1;
+  std::vector<RangePiece> pieces;
+  for (std::size_t begin = 0, end = 0; begin < names.size(); begin = end) {
+    const bool is_in = is_selected(names[begin]);
+    for (end = begin + 1; can_join && end < names.size() && is_selected(names[end]) == is_in;)
+      ++end;
+    pieces.push_back(
+        {subrange_of(key, names[begin], names[end - 1]), static_cast<std::uint32_t>(begin), is_in});
+  }
+  return pieces;
+}
 
 bool allows_name_ranges(const std::string& section) {
   return section == "components" || section == "links" || section == "domains" ||
@@ -319,7 +316,7 @@ std::optional<Diagnostic> find_range_edit_error(const DocumentChange& change,
   const std::vector<std::string> names = members_of(key);
   const MapEntry* const original = find_entry_to_copy(section, change, names.front());
   if (const YamlValue* const like = change.value.find("like"); like != nullptr && !original)
-    return unknown_original_error(section, change.path[0], *like);
+    return unknown_original_error(root, change.path[0], *like);
   if (!change.value.entries.empty() || original == nullptr ||
       !select_members(section, names).undeclared.empty())
     return std::nullopt;

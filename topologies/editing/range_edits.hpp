@@ -3,6 +3,7 @@
 #pragma once
 
 #include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -13,6 +14,21 @@ namespace nines {
 
 /// True for the sections whose entries may be name ranges: components, links, domains and streams.
 bool allows_name_ranges(const std::string& section);
+
+/// Returns the names that a name or range stands for; none if it is malformed, as the loader
+/// reports.
+std::vector<std::string> members_of(const std::string& key);
+/// Returns the names that `section` of a document declares, in order and with ranges expanded.
+std::vector<std::string> names_in_section(const YamlValue& root, const std::string& section);
+
+struct RangePiece {
+  std::string key;
+  std::uint32_t offset = 0;  ///< number of members in earlier pieces
+  bool is_selected = false;
+};
+/// Cuts `key` into pieces whose members are either all in `selected` or all outside it:
+/// `web-[1..4]` with web-2 selected gives `web-1`, `web-2` and `web-[3..4]`.
+std::vector<RangePiece> cut_range(const std::string& key, const std::set<std::string>& selected);
 
 /// The members of one entry of a section that a name or name range selects.
 struct SelectedMembers {

@@ -7,8 +7,8 @@
 
 #include <fmt/format.h>
 
-#include "models/catalogue/catalogue.hpp"
 #include "topologies/document/document.hpp"
+#include "topologies/editing/references.hpp"
 #include "topologies/language/names.hpp"
 
 namespace nines {
@@ -44,6 +44,24 @@ bool can_refer_to(const Parameter& parameter, const std::string& section) {
          std::ranges::any_of(it->second, [&](NameKind kind) { return parameter.refers_to(kind); });
 }
 
+/// Applies the changes for one entry, which must stay, to its parsed value.
+void apply_to_entry(const ReferenceChanges& changes, YamlValue& entry) {
+  for (auto change = changes.rbegin(); change != changes.rend(); ++change) {
+    const KeyPath& path = change->path;
+    // The cast is safe, because `entry` is not const.
+    auto& parent = const_cast<YamlValue&>(*find_node(entry, {path.begin() + 2, path.end() - 1}));
+    const auto child = std::ranges::find(parent.entries, path.back(),
+                                         [](const MapEntry& e) { return e.key.text; });
+    if (child == parent.entries.end()) {
+      parent.items.erase(parent.items.begin() + std::stol(path.back()));
+    } else if (change->new_text.empty()) {
+      parent.entries.erase(child);
+    } else {
+      child->value.text = change->new_text;
+    }
+  }
+}
+
 class CascadingEntryRemover {
  public:
   explicit CascadingEntryRemover(YamlValue& root) : root_(root) {}
@@ -75,7 +93,6 @@ class CascadingEntryRemover {
 
   std::vector<std::string> remove_all() {
     names_to_remove_.insert(requested_removals_.begin(), requested_removals_.end());
-    requested_or_orphaned_names_ = names_to_remove_;
     for (std::size_t count_before = 0;
          count_before != removed_labels_.size() + names_to_remove_.size();) {
       count_before = removed_labels_.size() + names_to_remove_.size();
@@ -93,9 +110,6 @@ class CascadingEntryRemover {
   }
 
  private:
-  /// What happens to a key, or to the entry that contains it, when names in its value are removed.
-  enum class RemovalEffect : unsigned char { keep, drop_key, remove_entry };
-
   void for_each_section(const std::function<void(const Parameter&, YamlValue&)>& visit) {
     for (auto& [key, node] : root_.entries) {
       if (key.text == kCitationKey) continue;
@@ -107,13 +121,11 @@ class CascadingEntryRemover {
   void remove_entries_in_section(const Parameter& section, YamlValue& node) {
     const auto try_remove = [&](const std::string& name, YamlValue& map) {
       const std::string qualified_name = section.key + "." + name;
-      if (!names_to_remove_.contains(qualified_name) &&
-          drop_removed_references_in_map(map, *section.nested_schema, true) == RemovalEffect::keep)
-        return false;
+      const bool is_requested = names_to_remove_.contains(qualified_name);
+      if (!is_requested && drop_removed_references(section, name, map)) return false;
       removed_labels_.push_back(entry_label(section, name));
       removed_names_.insert(qualified_name);
-      if (requested_or_orphaned_names_.contains(qualified_name))
-        collect_scalars(map.find("members"), members_of_removed_groups_);
+      if (is_requested) collect_scalars(map.find("members"), members_of_removed_groups_);
       return true;
     };
     // Decide first and erase afterwards, because `try_remove` matches patterns against the entries.
@@ -136,10 +148,8 @@ class CascadingEntryRemover {
       collect_scalars(group.find("members"), grouped_members);
     for (const std::string& name : std::exchange(members_of_removed_groups_, {})) {
       if (grouped_members.contains(name)) continue;
-      for (const char* section : {"components.", "groups."}) {
-        names_to_remove_.insert(section + name),
-            requested_or_orphaned_names_.insert(section + name);
-      }
+      for (const char* section : {"components.", "groups."})
+        names_to_remove_.insert(section + name);
     }
   }
 
@@ -171,24 +181,11 @@ class CascadingEntryRemover {
     return cached->second = any_removed && !any_left;
   }
 
-  /// Drops removed entries from a name, name list or request path. Returns false if none remains.
-  bool drop_removed_names(YamlValue& names, const Parameter& p) {
-    if (names.kind == YamlValue::Kind::scalar) return !matches_only_removed_entries(names.text, p);
-    if (names.kind == YamlValue::Kind::map)
-      return drop_removed_names(names.entries.front().value, p);
-    std::vector<YamlValue> kept;
-    for (YamlValue& item : names.items) {
-      if (drop_removed_names(item, p)) kept.push_back(std::move(item));
-    }
-    names.items = std::move(kept);
-    return !names.items.empty();
-  }
-
   /// Returns true if `path` cannot avoid a group that was removed because it lost all its members.
   bool is_request_path_broken(const YamlValue& path) const {
     if (path.kind == YamlValue::Kind::scalar) {
       return removed_names_.contains("groups." + path.text) &&
-             !requested_or_orphaned_names_.contains("groups." + path.text);
+             !names_to_remove_.contains("groups." + path.text);
     }
     const auto is_broken = [&](const YamlValue& step) { return is_request_path_broken(step); };
     if (const YamlValue* const any = path.find("any"))
@@ -197,93 +194,36 @@ class CascadingEntryRemover {
                                is_broken);
   }
 
-  /// Drops the removed members' items from per-member lists such as weights, votes and priorities.
-  void drop_values_of_removed_members(YamlValue& map, const MapSchema& schema,
-                                      const std::vector<bool>& is_kept) const {
-    for (auto& [key, value] : map.entries) {
-      const Parameter* const p = find_parameter(schema, key.text);
-      if (p != nullptr && p->nested_schema)
-        drop_values_of_removed_members(value, *p->nested_schema, is_kept);
-      if (p == nullptr || p->type != ValueType::numbers || value.items.size() != is_kept.size())
-        continue;
-      for (std::size_t m = is_kept.size(); m-- > 0;) {
-        if (!is_kept[m]) value.items.erase(value.items.begin() + static_cast<std::ptrdiff_t>(m));
-      }
+  /// Drops the removed names from `entry`. Returns false instead if the entry must go too.
+  bool drop_removed_references(const Parameter& section, const std::string& name,
+                               YamlValue& entry) {
+    const IsRemovedName is_removed = [this](const std::string& text, const Reference& reference) {
+      return reference.crew().empty() ? matches_only_removed_entries(text, *reference.parameter)
+                                      : removed_names_.contains("crews." + text);
+    };
+    const References references = references_of_entry(section, name, entry);
+    std::vector<bool> is_member_kept;
+    for (const Reference& reference : references) {
+      const Parameter& p = *reference.parameter;
+      if (p.type == ValueType::tagged_names && p.refers_only_to(NameKind::group) &&
+          is_request_path_broken(*reference.value))
+        return false;
+      if (p.key != "members") continue;
+      for (const YamlValue& member : reference.value->items)
+        is_member_kept.push_back(!is_removed(member.text, reference));
     }
-  }
-
-  RemovalEffect drop_removed_references_in_map(YamlValue& map, const MapSchema& schema,
-                                               bool is_entry) {
-    if (const YamlValue* const members = map.find("members");
-        members != nullptr && &schema == group_schema_) {
-      std::vector<bool> is_kept;
-      for (const YamlValue& member : members->items) {
-        is_kept.push_back(
-            !matches_only_removed_entries(member.text, *find_parameter(schema, "members")));
-      }
-      drop_values_of_removed_members(map, schema, is_kept);
-    }
-    for (std::size_t i = 0; i < map.entries.size(); ++i) {
-      const Parameter* const p = find_declaration(map, schema, map.entries[i].key.text);
-      const RemovalEffect effect =
-          p == nullptr ? RemovalEffect::keep
-                       : drop_removed_references_in_value(map.entries[i].value, *p, is_entry);
-      if (effect == RemovalEffect::keep) continue;
-      // Without its peers or domains, a placement rule would mean something else, so drop the rule.
-      const bool defines_rule = p->key == "peers" || p->key == "across";
-      if (effect == RemovalEffect::remove_entry || p->is_required || defines_rule) return effect;
-      map.entries.erase(map.entries.begin() + static_cast<std::ptrdiff_t>(i--));
-    }
-    return RemovalEffect::keep;
-  }
-
-  RemovalEffect drop_removed_references_in_value(YamlValue& value, const Parameter& p,
-                                                 bool in_entry) {
-    if (p.type == ValueType::distribution && value.text.starts_with("by(")) {
-      const std::size_t begin = value.text.find_first_not_of(' ', 3);
-      const std::string crew = value.text.substr(begin, value.text.find(' ', begin) - begin);
-      if (removed_names_.contains("crews." + crew)) value.text = strip_crew_wrapper(value.text);
-    } else if (p.type == ValueType::table) {
-      for (auto& [name, entry] : value.entries)
-        drop_removed_references_in_map(entry, *p.nested_schema, false);
-    } else if (p.nested_schema && value.kind == YamlValue::Kind::map) {
-      const RemovalEffect effect = drop_removed_references_in_map(value, *p.nested_schema, false);
-      return effect == RemovalEffect::keep && p.type == ValueType::choice && value.entries.empty()
-                 ? RemovalEffect::drop_key
-                 : effect;
-    }
-    if (p.type != ValueType::names && p.type != ValueType::tagged_names) return RemovalEffect::keep;
-    if (p.refers_only_to(NameKind::group) && p.type == ValueType::tagged_names &&
-        is_request_path_broken(value))
-      return RemovalEffect::remove_entry;
-    const std::size_t count_before = value.items.size();
-    const bool any_left = drop_removed_names(value, p);
-    // Remove the entry if a `needs_all` key lost any name, or a `needs_one` key lost every name.
-    static const NameSet needs_all{"domain", "in", "depends_on", "between", "to", "from"};
-    static const NameSet needs_one{"depends_on_any", "hosts", "members",
-                                   "through",        "reads", "writes"};
-    const bool lost_any = !any_left || value.items.size() < count_before;
-    if ((in_entry && lost_any && needs_all.contains(p.key)) ||
-        (!any_left && needs_one.contains(p.key))) {
-      return RemovalEffect::remove_entry;
-    }
-    return any_left ? RemovalEffect::keep : RemovalEffect::drop_key;
-  }
-
-  /// Returns the declaration of `key`, or null. For a group, looks in the schema of its policy.
-  const Parameter* find_declaration(const YamlValue& map, const MapSchema& schema,
-                                    const std::string& key) const {
-    const YamlValue* const policy_name = &schema == group_schema_ ? map.find("policy") : nullptr;
-    const Policy* const policy = policy_name != nullptr ? find_policy(policy_name->text) : nullptr;
-    return find_parameter(policy != nullptr ? policy->schema : schema, key);
+    const ReferenceChanges changes =
+        changes_for_removed_names(references, is_removed, Dependants::remove);
+    if (!changes.empty() && changes.front().removes_entry()) return false;
+    apply_to_entry(changes_for_removed_members(references, is_member_kept), entry);
+    apply_to_entry(changes, entry);
+    return true;
   }
 
   YamlValue& root_;
-  const MapSchema* group_schema_ = find_parameter(document_schema(), "groups")->nested_schema.get();
   // Entry names are qualified with their section, e.g. "groups.web".
   std::vector<std::string> requested_removals_;
-  NameSet requested_or_orphaned_names_;  ///< requested entries and their orphaned members
-  NameSet names_to_remove_;
+  NameSet names_to_remove_;  ///< requested entries and their orphaned members
   NameSet removed_names_;
   NameSet members_of_removed_groups_;  ///< plain names, without the section prefix
   std::map<std::pair<std::string, const Parameter*>, bool> matches_only_removed_entries_cache_;

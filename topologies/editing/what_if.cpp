@@ -150,11 +150,9 @@ class WhatIfEditor {
     const std::string pattern = rest.substr(0, rest.find('.'));
     return std::ranges::all_of(
         current_load_result().root.find("components")->entries, [&](const MapEntry& entry) {
-          std::string error;
-          return std::ranges::all_of(
-              expand_name_range(entry.key.text, error), [&](const std::string& name) {
-                return matches_glob(pattern, name) == matches_glob(pattern, entry.key.text);
-              });
+          return std::ranges::all_of(members_of(entry.key.text), [&](const std::string& name) {
+            return matches_glob(pattern, name) == matches_glob(pattern, entry.key.text);
+          });
         });
   }
 

@@ -1,7 +1,8 @@
 // What-if analysis: applies `--set` and `--without` to a loaded topology without editing its file.
 //
 // This folder changes topology documents. Its files edit the parsed tree, for the command line and
-// for studies; text/ edits the YAML text, for the GUI. Both follow the rules of range_edits.hpp.
+// for studies; text/ edits the YAML text, for the GUI. Both follow the rules of range_edits.hpp and
+// references.hpp.
 #pragma once
 
 #include <string>

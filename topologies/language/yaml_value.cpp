@@ -1,6 +1,7 @@
 #include "topologies/language/yaml_value.hpp"
 
 #include <algorithm>
+#include <charconv>
 
 #include "engine/base/text.hpp"
 #include "engine/base/utf8.hpp"
@@ -57,6 +58,18 @@ const YamlValue* YamlValue::find(std::string_view key) const {
     if (name.text == key) return &value;
   }
   return nullptr;
+}
+
+const YamlValue* find_node(const YamlValue& root, const KeyPath& path) {
+  const YamlValue* node = &root;
+  for (const std::string& key : path) {
+    std::size_t index = 0;
+    const auto [end, error] = std::from_chars(key.data(), key.data() + key.size(), index);
+    const bool is_index = error == std::errc() && end == key.data() + key.size();
+    node = is_index && index < node->items.size() ? &node->items[index] : node->find(key);
+    if (node == nullptr) return nullptr;
+  }
+  return node;
 }
 
 std::string YamlValue::describe() const {

@@ -84,4 +84,7 @@ std::string format_inline_yaml(const YamlValue& node);
 /// list item is identified by its index: {"faults", "0", "at"}.
 using KeyPath = std::vector<std::string>;
 
+/// Returns the value at `path`, or null.
+const YamlValue* find_node(const YamlValue& root, const KeyPath& path);
+
 }  // namespace nines

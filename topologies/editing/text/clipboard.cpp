@@ -135,11 +135,9 @@ void rename_conflicting_elements(EditableYamlText& edit, const YamlValue& target
       while (locate_entry(target_root, candidate_name()) ||
              locate_entry(edit.root(), candidate_name()))
         ++number;
-      // Do not rename references to a domain called `name`: it belongs to the target document.
       const std::string new_name = candidate_name();
-      if (edit.rename_key({section, name}, new_name)) {
-        rename_references(edit, section, name, new_name, non_domain_reference_keys());
-      }
+      if (edit.rename_key({section, name}, new_name))
+        rename_references(edit, section, name, new_name);
     }
   }
 }

@@ -26,20 +26,6 @@ Names component_names(const Topology& topology, const std::vector<std::size_t>& 
   return names;
 }
 
-/// Returns the member names of each group, keyed by the group's name in the file.
-std::map<std::string, Names> members_by_group(const Topology& topology) {
-  std::map<std::string, Names> by_group;
-  for (const TopologyGroup& group : topology.groups) {
-    if (group.shard && group.shard->index > 0) continue;
-    Names& members = by_group[group.declared_name()];
-    for (const ComponentOrGroupRef member : group.members_across_shards()) {
-      members.push_back(member.is_group ? topology.groups[member.index].declared_name()
-                                        : topology.name_of(member));
-    }
-  }
-  return by_group;
-}
-
 /// Writes a group's `members`, unless its wildcards already match `new_members`. Also updates
 /// per-member lists such as `weights`, where a new member copies the last member's value.
 bool set_group_members(EditableYamlText& edit, const std::string& group, const Names& old_members,

@@ -20,16 +20,6 @@ const MapEntry* find_map_entry(const YamlValue& node, const std::string& key) {
   return it == node.entries.end() ? nullptr : &*it;
 }
 
-const YamlValue* find_child(const YamlValue& node, const std::string& key) {
-  if (node.kind == YamlValue::Kind::sequence) {
-    std::size_t index = 0;
-    const auto [end, error] = std::from_chars(key.data(), key.data() + key.size(), index);
-    if (error != std::errc() || end != key.data() + key.size()) return nullptr;
-    return index < node.items.size() ? &node.items[index] : nullptr;
-  }
-  return node.find(key);
-}
-
 KeyPath parent_path(const KeyPath& path) { return {path.begin(), path.end() - 1}; }
 
 /// Compares two YAML trees, ignoring the node of `a` at `ignored_span` and that node's aliases.
@@ -106,6 +96,22 @@ std::string prefix_value_with_colon(const std::string& value) {
   return (value.starts_with('\n') ? ":" : ": ") + value;
 }
 
+std::string block_entry(const KeyValues::value_type& entry) {
+  return yaml_scalar(entry.first, false) + prefix_value_with_colon(entry.second);
+}
+
+/// Returns each of `values` on a line of its own, after a newline.
+std::string indented_entries(const KeyValues& values, std::size_t indent) {
+  const std::string line_start = "\n" + std::string(indent, ' ');
+  return line_start + join(values, line_start, block_entry);
+}
+
+std::string flow_entries(const KeyValues& values) {
+  return join(values, ", ", [](const auto& entry) {
+    return yaml_scalar(entry.first, true) + ": " + entry.second;
+  });
+}
+
 }  // namespace
 
 EditableYamlText::EditableYamlText(std::string text) : source_("", std::move(text)) {
@@ -115,15 +121,6 @@ EditableYamlText::EditableYamlText(std::string text) : source_("", std::move(tex
   // A syntax error leaves no tree; lesser errors, such as a duplicate key, leave a usable one.
   is_valid_yaml_ = root_.kind == YamlValue::Kind::map ||
                    (root_.kind == YamlValue::Kind::null && diagnostics.empty());
-}
-
-const YamlValue* find_node(const YamlValue& root, const KeyPath& path) {
-  const YamlValue* node = &root;
-  for (const std::string& key : path) {
-    node = find_child(*node, key);
-    if (node == nullptr) return nullptr;
-  }
-  return node;
 }
 
 const YamlValue* EditableYamlText::find(const KeyPath& path) const {
@@ -142,7 +139,7 @@ bool EditableYamlText::path_has_no_alias(const KeyPath& path) const {
         return false;
       }
     }
-    node = find_child(*node, key);
+    node = find_node(*node, {key});
     if (node == nullptr) return true;
   }
   return true;
@@ -208,8 +205,7 @@ bool EditableYamlText::set(const KeyPath& path, const std::string& value) {
   return set_map_entries(parent_path(path), {{path.back(), value}});
 }
 
-bool EditableYamlText::set_map_entries(
-    const KeyPath& map_path, const std::vector<std::pair<std::string, std::string>>& values) {
+bool EditableYamlText::set_map_entries(const KeyPath& map_path, const KeyValues& values) {
   KeyPath changed_path = map_path;
   if (values.size() == 1) changed_path.push_back(values.front().first);
   const bool is_blank = text().find_first_not_of(" \r\n") == std::string::npos;
@@ -218,147 +214,107 @@ bool EditableYamlText::set_map_entries(
                         changed_path, [&] { return set_map_entries_unchecked(map_path, values); });
 }
 
-bool EditableYamlText::set_map_entries_unchecked(
-    const KeyPath& map_path, const std::vector<std::pair<std::string, std::string>>& values) {
+bool EditableYamlText::set_map_entries_unchecked(const KeyPath& map_path, const KeyValues& values) {
   if (!is_valid_yaml_ || !path_has_no_alias(map_path)) return false;
-  // Replace existing values first, from last to first, so that earlier offsets stay valid.
-  const YamlValue* node = find(map_path);
-  std::vector<std::pair<std::string, std::string>> new_entries;
-  if (node != nullptr && !is_empty(*node)) {
-    if (node->kind != YamlValue::Kind::map) return false;
-    struct Splice {
-      std::size_t begin, end;
-      std::string replacement;
-    };
-    std::vector<Splice> splices;
-    for (const auto& [key, value] : values) {
-      const MapEntry* entry = find_map_entry(*node, key);
-      if (entry == nullptr) {
-        new_entries.emplace_back(key, value);
-        continue;
-      }
-      // A value located before its key is a YAML alias: its text belongs to the anchor.
-      if (entry->value.span.begin < entry->key.span.end) return false;
-      const bool has_no_value = entry->value.span.begin == entry->value.span.end;
-      const std::size_t begin = entry->value.span.begin;
-      const std::size_t colon = colon_offset_after_key(*entry);
-      if (colon == std::string::npos) {
-        splices.push_back(
-            {entry->key.span.end, entry->key.span.end, prefix_value_with_colon(value)});
-      } else if (has_no_value) {
-        splices.push_back({colon, colon + 1, prefix_value_with_colon(value)});
-      } else if (!is_flow_style(entry->value) && (entry->value.kind == YamlValue::Kind::map ||
-                                                  entry->value.kind == YamlValue::Kind::sequence)) {
-        splices.push_back({colon, entry->value.span.end, prefix_value_with_colon(value)});
-      } else {
-        splices.push_back({begin, entry->value.span.end, value});
-      }
-    }
-    std::sort(splices.begin(), splices.end(),
-              [](const Splice& a, const Splice& b) { return a.begin > b.begin; });
-    if (!splices.empty()) {
-      std::string changed = text();
-      for (const Splice& c : splices) changed.replace(c.begin, c.end - c.begin, c.replacement);
-      *this = EditableYamlText(std::move(changed));
-      if (!is_valid_yaml_) return false;
-      node = find(map_path);
-    }
-  } else {
-    new_entries = values;
-  }
-  if (new_entries.empty()) return true;
+  const YamlValue* const map = find(map_path);
+  if (map == nullptr || is_empty(*map)) return values.empty() || create_map(map_path, values);
+  if (map->kind != YamlValue::Kind::map) return false;
+  KeyValues existing;
+  KeyValues added;
+  for (const auto& pair : values)
+    (map->find(pair.first) != nullptr ? existing : added).push_back(pair);
+  if (!existing.empty() && !replace_values(*map, existing)) return false;
+  return added.empty() || append_to_map(map_path, added);
+}
 
-  if (node != nullptr && node->kind == YamlValue::Kind::map && !node->entries.empty()) {
-    const MapEntry& last = node->entries.back();
-    if (last.value.span.begin < last.key.span.end && last.value.kind != YamlValue::Kind::null) {
-      return false;
+/// Replaces the values of keys that `map` has.
+bool EditableYamlText::replace_values(const YamlValue& map, const KeyValues& values) {
+  struct Splice {
+    std::size_t begin, end;
+    std::string replacement;
+  };
+  std::vector<Splice> splices;
+  for (const auto& [key, value] : values) {
+    const MapEntry& entry = *find_map_entry(map, key);
+    const SourceSpan old = entry.value.span;
+    // A value located before its key is a YAML alias: its text belongs to the anchor.
+    if (old.begin < entry.key.span.end) return false;
+    const bool is_block =
+        !is_flow_style(entry.value) &&
+        (entry.value.kind == YamlValue::Kind::map || entry.value.kind == YamlValue::Kind::sequence);
+    const std::size_t colon = colon_offset_after_key(entry);
+    if (colon == std::string::npos) {
+      splices.push_back({entry.key.span.end, entry.key.span.end, prefix_value_with_colon(value)});
+    } else if (old.begin == old.end) {
+      splices.push_back({colon, colon + 1, prefix_value_with_colon(value)});
+    } else if (is_block) {
+      splices.push_back({colon, old.end, prefix_value_with_colon(value)});
+    } else {
+      splices.push_back({old.begin, old.end, value});
     }
-    std::size_t end = std::max(last.key.span.end, last.value.span.end);
-    if (last.value.kind == YamlValue::Kind::null && last.value.span.end <= last.key.span.end) {
-      const std::size_t colon = colon_offset_after_key(last);
-      if (colon != std::string::npos) end = colon + 1;
-    }
-    std::string added;
-    if (is_flow_style(*node)) {
-      for (const auto& [key, value] : new_entries) {
-        added += ", " + yaml_scalar(key, true) + ": " + value;
-      }
-      return replace_text_range(end, end, added);
-    }
-    const std::string indent(source_.position(node->entries.front().key.span.begin).column - 1,
-                             ' ');
-    std::size_t insert_at = line_end(end);
-    if (map_path.empty()) {
-      // Add a new section after a blank line, but before `layout`, which stays last.
-      for (const auto& [key, value] : new_entries) {
-        added += (added.empty() ? "" : "\n") + yaml_scalar(key, false) +
-                 prefix_value_with_colon(value) + "\n";
-      }
-      if (const MapEntry* layout = find_map_entry(*node, "layout")) {
-        std::size_t layout_begin = line_begin(layout->key.span.begin);
-        // Keep the comments above `layout` attached to it.
-        while (layout_begin > 0 && text()[line_begin(layout_begin - 1)] == '#')
-          layout_begin = line_begin(layout_begin - 1);
-        return replace_text_range(layout_begin, layout_begin, added + "\n");
-      }
-      return replace_text_range(insert_at, std::min(insert_at + 1, text().size()), "\n\n" + added);
-    }
-    for (const auto& [key, value] : new_entries) {
-      added.append("\n")
-          .append(indent)
-          .append(yaml_scalar(key, false))
-          .append(prefix_value_with_colon(value));
-    }
-    return replace_text_range(insert_at, insert_at, added);
   }
+  std::ranges::sort(splices, std::greater(), &Splice::begin);  // backwards keeps offsets valid
+  std::string changed = text();
+  for (const Splice& c : splices) changed.replace(c.begin, c.end - c.begin, c.replacement);
+  return replace_text_range(0, text().size(), changed);
+}
 
-  // From here on, the map is missing or empty.
-  std::string entries_text;
+/// Adds new keys to the map at `map_path`, which is not empty.
+bool EditableYamlText::append_to_map(const KeyPath& map_path, const KeyValues& values) {
+  const YamlValue* const map = find(map_path);
+  if (map == nullptr || map->entries.empty()) return false;  // a replaced value has broken the map
+  const MapEntry& last = map->entries.back();
+  const bool has_value = last.value.kind != YamlValue::Kind::null;
+  if (has_value && last.value.span.begin < last.key.span.end) return false;
+  std::size_t end = std::max(last.key.span.end, last.value.span.end);
+  if (!has_value && last.value.span.end <= last.key.span.end) {
+    const std::size_t colon = colon_offset_after_key(last);
+    if (colon != std::string::npos) end = colon + 1;
+  }
+  if (is_flow_style(*map)) return replace_text_range(end, end, ", " + flow_entries(values));
+  end = line_end(end);
+  if (!map_path.empty()) {
+    const std::size_t indent = source_.position(map->entries.front().key.span.begin).column - 1;
+    return replace_text_range(end, end, indented_entries(values, indent));
+  }
+  // Add a new section after a blank line, but before `layout`, which stays last.
+  const std::string sections = join(values, "\n\n", block_entry) + "\n";
+  const MapEntry* const layout = find_map_entry(*map, "layout");
+  if (layout == nullptr)
+    return replace_text_range(end, std::min(end + 1, text().size()), "\n\n" + sections);
+  std::size_t begin = line_begin(layout->key.span.begin);
+  // Keep the comments above `layout` attached to it.
+  while (begin > 0 && text()[line_begin(begin - 1)] == '#') begin = line_begin(begin - 1);
+  return replace_text_range(begin, begin, sections + "\n");
+}
+
+/// Writes the map at `map_path`, which is missing or empty.
+bool EditableYamlText::create_map(const KeyPath& map_path, const KeyValues& values) {
   if (map_path.empty()) {
-    for (const auto& [key, value] : new_entries) {
-      entries_text += yaml_scalar(key, false) + prefix_value_with_colon(value) + "\n";
-    }
+    const std::string sections = join(values, "\n", block_entry) + "\n";
     const bool has_empty_root = root_.span.end > root_.span.begin;  // written as {} or ~
-    if (has_empty_root) return replace_text_range(root_.span.begin, root_.span.end, entries_text);
-    std::string old_text = text();
-    if (!old_text.empty() && old_text.back() != '\n') old_text += '\n';
-    return replace_text_range(0, text().size(), old_text + entries_text);
+    if (has_empty_root) return replace_text_range(root_.span.begin, root_.span.end, sections);
+    const char* const line_break = text().empty() || text().ends_with('\n') ? "" : "\n";
+    return replace_text_range(text().size(), text().size(), line_break + sections);
   }
-  const YamlValue* parent = find(parent_path(map_path));
-  const MapEntry* own_entry = parent == nullptr || parent->kind != YamlValue::Kind::map
-                                  ? nullptr
-                                  : find_map_entry(*parent, map_path.back());
-  if (own_entry != nullptr && own_entry->value.kind != YamlValue::Kind::null &&
-      !is_empty(own_entry->value))
-    return false;
-  const bool is_section = map_path.size() == 1 && !is_flow_style(root_);
-  const bool has_written_value = own_entry != nullptr &&
-                                 own_entry->value.span.begin >= own_entry->key.span.end &&
-                                 own_entry->value.span.end > own_entry->value.span.begin;
-  if (is_section) {
-    for (const auto& [key, value] : new_entries) {
-      entries_text += "\n" + std::string(kIndent, ' ') + yaml_scalar(key, false) +
-                      prefix_value_with_colon(value);
-    }
-    if (own_entry == nullptr)
-      return set_map_entries_unchecked({}, {{map_path.back(), entries_text}});
-    const std::size_t colon = colon_offset_after_key(*own_entry);
+  if (map_path.size() == 1 && !is_flow_style(root_)) {
+    const std::string block = indented_entries(values, kIndent);
+    const MapEntry* const section = find_map_entry(root_, map_path.front());
+    if (section == nullptr) return set_map_entries_unchecked({}, {{map_path.front(), block}});
+    const std::size_t colon = colon_offset_after_key(*section);
     if (colon == std::string::npos) return false;
-    if (has_written_value)
-      return replace_text_range(colon + 1, own_entry->value.span.end, entries_text);
-    const std::size_t insert_at = line_end(colon);
-    return replace_text_range(insert_at, insert_at, entries_text);
+    const SourceSpan old = section->value.span;
+    const bool has_written_value = old.begin >= section->key.span.end && old.end > old.begin;
+    return has_written_value ? replace_text_range(colon + 1, old.end, block)
+                             : replace_text_range(line_end(colon), line_end(colon), block);
   }
-  for (const auto& [key, value] : new_entries) {
-    entries_text += (entries_text.empty() ? "{" : ", ") + yaml_scalar(key, true) + ": " + value;
-  }
-  entries_text += "}";
-  if (parent != nullptr && parent->kind == YamlValue::Kind::sequence) {
-    // The map is an empty list item, `{}`: replace it.
-    return node != nullptr && node->span.begin < node->span.end &&
-           replace_text_range(node->span.begin, node->span.end, entries_text);
-  }
-  return set_map_entries_unchecked(parent_path(map_path), {{map_path.back(), entries_text}});
+  const std::string flow_map = "{" + flow_entries(values) + "}";
+  const YamlValue* const parent = find(parent_path(map_path));
+  if (parent == nullptr || parent->kind != YamlValue::Kind::sequence)
+    return set_map_entries_unchecked(parent_path(map_path), {{map_path.back(), flow_map}});
+  const YamlValue* const item = find(map_path);  // an empty list item, `{}`
+  return item != nullptr && item->span.begin < item->span.end &&
+         replace_text_range(item->span.begin, item->span.end, flow_map);
 }
 
 bool EditableYamlText::erase(const KeyPath& path) {
@@ -376,8 +332,8 @@ KeyPath EditableYamlText::outermost_path_emptied_by_erase(KeyPath path) const {
   return path;
 }
 
-/// Erases `path` even inside an anchor, which also removes it from all aliases of that anchor.
-bool EditableYamlText::erase_from_anchored_value(const KeyPath& path) {
+bool EditableYamlText::erase_also_from_aliases(const KeyPath& path) {
+  if (erase(path)) return true;
   const KeyPath erased_path = outermost_path_emptied_by_erase(path);
   constexpr std::size_t kMinDepthInEntry = 3;
   if (!is_valid_yaml_ || erased_path.size() < kMinDepthInEntry || find(erased_path) == nullptr)
@@ -395,7 +351,7 @@ bool EditableYamlText::erase_unchecked(const KeyPath& path) {
   const YamlValue* parent = find(owner_path);
   if (parent == nullptr) return false;
   if (parent->kind == YamlValue::Kind::sequence) {
-    const YamlValue* item = find_child(*parent, path.back());
+    const YamlValue* item = find_node(*parent, {path.back()});
     if (item == nullptr) return false;
     if (parent->items.size() == 1) return erase_unchecked(owner_path);
     const auto index = static_cast<std::size_t>(item - parent->items.data());
@@ -496,16 +452,14 @@ bool EditableYamlText::append_unchecked(const KeyPath& path, const std::string& 
 bool EditableYamlText::remove_list_item(const KeyPath& path, const std::string& item) {
   const YamlValue* node = find(path);
   if (!is_valid_yaml_ || node == nullptr) return false;
-  const auto erase_item = [&](const KeyPath& target_path) {
-    return erase(target_path) || erase_from_anchored_value(target_path);
-  };
-  if (node->kind == YamlValue::Kind::scalar) return node->text == item && erase_item(path);
+  if (node->kind == YamlValue::Kind::scalar)
+    return node->text == item && erase_also_from_aliases(path);
   if (node->kind != YamlValue::Kind::sequence) return false;
   for (std::size_t i = 0; i < node->items.size(); ++i) {
     if (node->items[i].kind != YamlValue::Kind::scalar || node->items[i].text != item) continue;
     KeyPath item_path = path;
     item_path.push_back(std::to_string(i));
-    return erase_item(item_path);
+    return erase_also_from_aliases(item_path);
   }
   return false;
 }

@@ -11,8 +11,8 @@
 
 namespace nines {
 
-/// Returns the value at `path`, or null. List items are addressed by index.
-const YamlValue* find_node(const YamlValue& root, const KeyPath& path);
+/// Keys, each with the YAML text of its value.
+using KeyValues = std::vector<std::pair<std::string, std::string>>;
 
 /// YAML text under a sequence of edits; it is parsed again after each. An edit returns false and
 /// changes nothing if it would affect other values (through an anchor with aliases), or if it does
@@ -38,10 +38,11 @@ class EditableYamlText {
   /// Fails if a parent is not a map or is an alias.
   bool set(const KeyPath& path, const std::string& value);
   /// Sets several keys of the map at `map_path`, in order.
-  bool set_map_entries(const KeyPath& map_path,
-                       const std::vector<std::pair<std::string, std::string>>& values);
+  bool set_map_entries(const KeyPath& map_path, const KeyValues& values);
   /// Removes a key and its value, and any top-level section or nested map that becomes empty.
   bool erase(const KeyPath& path);
+  /// Like `erase`, but also inside an anchor, whose aliases then lose the value too.
+  bool erase_also_from_aliases(const KeyPath& path);
   bool rename_key(const KeyPath& path, const std::string& new_key);
   /// Appends an item to a list. A scalar becomes a list of two items.
   bool append(const KeyPath& path, const std::string& value);
@@ -54,10 +55,11 @@ class EditableYamlText {
  private:
   bool path_has_no_alias(const KeyPath& path) const;
   bool apply_if_confined_to_path(const KeyPath& path, const std::function<bool()>& edit);
-  bool set_map_entries_unchecked(const KeyPath& map_path,
-                                 const std::vector<std::pair<std::string, std::string>>& values);
+  bool set_map_entries_unchecked(const KeyPath& map_path, const KeyValues& values);
+  bool replace_values(const YamlValue& map, const KeyValues& values);
+  bool append_to_map(const KeyPath& map_path, const KeyValues& values);
+  bool create_map(const KeyPath& map_path, const KeyValues& values);
   bool erase_unchecked(const KeyPath& path);
-  bool erase_from_anchored_value(const KeyPath& path);
   KeyPath outermost_path_emptied_by_erase(KeyPath path) const;
   bool append_unchecked(const KeyPath& path, const std::string& value);
   std::size_t colon_offset_after_key(const MapEntry& entry) const;

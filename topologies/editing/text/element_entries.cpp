@@ -5,9 +5,8 @@
 #include <iterator>
 #include <utility>
 
-#include <fmt/format.h>
-
 #include "engine/base/lists.hpp"
+#include "topologies/editing/range_edits.hpp"
 #include "topologies/editing/text/topology_edits.hpp"
 #include "topologies/language/names.hpp"
 
@@ -16,37 +15,6 @@ namespace {
 
 constexpr std::array<const char*, 7> kSections{"components", "domains",  "links", "streams",
                                                "groups",     "services", "crews"};
-
-/// Returns keys that declare only the names flagged in `keep`, joining neighbours into ranges:
-/// `web-[1..4]` without its second name gives `web-1` and `web-[3..4]`.
-std::vector<std::string> name_ranges_for_subset(const std::string& key,
-                                                const std::vector<std::string>& names,
-                                                const std::vector<bool>& keep) {
-  const std::size_t open_bracket = key.find('[');
-  const std::size_t close_bracket = key.find(']');
-  const std::size_t dots = key.find("..");
-  const bool has_one_range =
-      open_bracket != std::string::npos && key.find('[', open_bracket + 1) == std::string::npos;
-  std::vector<std::string> keys;
-  const long first_number =
-      has_one_range ? std::stol(key.substr(open_bracket + 1, dots - open_bracket - 1)) : 0;
-  for (std::size_t i = 0; i < names.size(); ++i) {
-    if (!keep[i]) continue;
-    std::size_t end = i + 1;
-    while (has_one_range && end < names.size() && keep[end]) ++end;
-    if (end == i + 1) {
-      keys.push_back(names[i]);
-    } else {
-      const std::string low_number = names[i].substr(
-          open_bracket, names[i].size() - open_bracket - (key.size() - close_bracket - 1));
-      keys.push_back(fmt::format("{}[{}..{}]{}", key.substr(0, open_bracket), low_number,
-                                 first_number + static_cast<long>(end) - 1,
-                                 key.substr(close_bracket + 1)));
-    }
-    i = end - 1;
-  }
-  return keys;
-}
 
 /// Replaces a YAML map entry with one copy for each of `keys`, or erases it if `keys` is empty.
 bool replace_entry_with_copy_per_key(EditableYamlText& edit, const std::string& section,
@@ -79,16 +47,13 @@ bool replace_entry_with_copy_per_key(EditableYamlText& edit, const std::string& 
 std::vector<std::string> round_robin_domain_names(const YamlValue& root, const YamlValue& domain) {
   std::vector<std::string> names;
   const YamlValue* const spread = domain.find("spread");
-  const YamlValue* const domains = root.find("domains");
-  if (spread == nullptr || domains == nullptr) return names;
+  if (spread == nullptr) return names;
+  const std::vector<std::string> domains = names_in_section(root, "domains");
   for (const YamlValue& item :
        spread->kind == YamlValue::Kind::scalar ? std::vector{*spread} : spread->items) {
-    std::string error;
-    for (const std::string& pattern : expand_name_range(item.text, error)) {
-      for (const MapEntry& entry : domains->entries) {
-        std::ranges::copy_if(expand_name_range(entry.key.text, error), std::back_inserter(names),
-                             [&](const std::string& name) { return matches_glob(pattern, name); });
-      }
+    for (const std::string& pattern : members_of(item.text)) {
+      std::ranges::copy_if(domains, std::back_inserter(names),
+                           [&](const std::string& name) { return matches_glob(pattern, name); });
     }
   }
   return names;
@@ -132,25 +97,24 @@ std::string domain_yaml_for_subrange(const YamlValue& root, const YamlValue& dom
   return "[" + list + "]";
 }
 
-/// Replaces an entry such as `web-[1..4]` with entries for `keys`. Components keep their domains.
+/// Replaces an entry such as `web-[1..4]` with entries for `pieces`. The text has no place for the
+/// offset of a piece, so its `spread` list is rotated to keep each component in its domain.
 bool split_name_range_entry(EditableYamlText& edit, const YamlEntryLocation& location,
-                            const std::vector<std::string>& range_names,
-                            const std::vector<std::string>& keys) {
+                            const std::vector<RangePiece>& pieces) {
   const EditableYamlText before = edit;
+  std::vector<std::string> keys;
+  for (const RangePiece& piece : pieces) keys.push_back(piece.key);
   bool succeeded = replace_entry_with_copy_per_key(edit, location.section, location.key, keys);
-  for (const std::string& key : keys) {
-    const YamlValue* const entry_value = succeeded ? edit.find({location.section, key}) : nullptr;
+  for (const RangePiece& piece : pieces) {
+    const YamlValue* const entry_value =
+        succeeded ? edit.find({location.section, piece.key}) : nullptr;
     const YamlValue* const domain =
         entry_value == nullptr ? nullptr : find_round_robin_domain_value(edit.root(), *entry_value);
     if (domain == nullptr) continue;
-    std::string range_error;
-    const std::vector<std::string> names = expand_name_range(key, range_error);
-    const bool is_single = names.size() == 1;
-    const auto first_index = static_cast<std::size_t>(
-        std::find(range_names.begin(), range_names.end(), names.front()) - range_names.begin());
-    if (first_index == 0 && !is_single) continue;
-    succeeded = edit.set({location.section, key, "domain"},
-                         domain_yaml_for_subrange(edit.root(), *domain, first_index, is_single));
+    const bool is_single = members_of(piece.key).size() == 1;
+    if (piece.offset == 0 && !is_single) continue;
+    succeeded = edit.set({location.section, piece.key, "domain"},
+                         domain_yaml_for_subrange(edit.root(), *domain, piece.offset, is_single));
   }
   if (!succeeded) edit = before;
   return succeeded;
@@ -203,22 +167,18 @@ std::optional<YamlEntryLocation> locate_entry(const YamlValue& root, const std::
     const YamlValue* map = root.find(section);
     if (map == nullptr) continue;
     for (const auto& [key, value] : map->entries) {
-      if (key.text == bare_name) return YamlEntryLocation{section, key.text, 0, 1};
+      if (key.text == bare_name) return YamlEntryLocation{section, key.text, 1};
       if (key.text.find('[') == std::string::npos) {
         // Only one-to-many links are named "<key>.<component>", e.g. "uplink.web-1".
         const bool is_one_to_many =
             std::string_view(section) == "links" && bare_name.starts_with(key.text + ".") &&
             value.find("between") != nullptr && map->find(bare_name) == nullptr &&
             locate_entry(root, bare_name.substr(key.text.size() + 1));
-        if (is_one_to_many) return YamlEntryLocation{section, key.text, 0, 2};
+        if (is_one_to_many) return YamlEntryLocation{section, key.text, 2};
         continue;
       }
-      std::string range_error;
-      const std::vector<std::string> names = expand_name_range(key.text, range_error);
-      const auto it = std::find(names.begin(), names.end(), bare_name);
-      if (it == names.end()) continue;
-      return YamlEntryLocation{section, key.text, static_cast<std::size_t>(it - names.begin()),
-                               names.size()};
+      const std::vector<std::string> names = members_of(key.text);
+      if (contains(names, bare_name)) return YamlEntryLocation{section, key.text, names.size()};
     }
   }
   return std::nullopt;
@@ -238,33 +198,20 @@ bool split_from_name_range(EditableYamlText& edit, const std::string& name) {
   const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), name);
   if (!location) return false;
   if (location->name_range_size == 1) return true;
-  std::string range_error;
-  const std::vector<std::string> range_names = expand_name_range(location->key, range_error);
   if (is_one_to_many_link(*location)) {
     return split_one_to_many_link_entry(edit, location->key,
                                         expand_one_to_many_link(edit, location->key));
   }
-  std::vector<bool> is_before(range_names.size(), false);
-  std::vector<bool> is_after(range_names.size(), false);
-  for (std::size_t i = 0; i < range_names.size(); ++i) {
-    is_before[i] = i < location->index_in_name_range;
-    is_after[i] = i > location->index_in_name_range;
-  }
-  std::vector<std::string> keys = name_ranges_for_subset(location->key, range_names, is_before);
-  keys.push_back(range_names[location->index_in_name_range]);
-  for (std::string& key : name_ranges_for_subset(location->key, range_names, is_after))
-    keys.push_back(std::move(key));
-  return split_name_range_entry(edit, *location, range_names, keys);
+  return split_name_range_entry(edit, *location,
+                                cut_range(location->key, {strip_domain_prefix(name)}));
 }
 
-bool erase_from_entry(EditableYamlText& edit, const YamlEntryLocation& location) {
+bool erase_from_entry(EditableYamlText& edit, const YamlEntryLocation& location,
+                      const std::string& name) {
   if (location.name_range_size == 1) return edit.erase({location.section, location.key});
-  std::string range_error;
-  const std::vector<std::string> range_names = expand_name_range(location.key, range_error);
-  std::vector<bool> keep(range_names.size(), true);
-  keep[location.index_in_name_range] = false;
-  return split_name_range_entry(edit, location, range_names,
-                                name_ranges_for_subset(location.key, range_names, keep));
+  std::vector<RangePiece> pieces = cut_range(location.key, {name});
+  std::erase_if(pieces, [](const RangePiece& piece) { return piece.is_selected; });
+  return split_name_range_entry(edit, location, pieces);
 }
 
 bool erase_from_one_to_many_link(EditableYamlText& edit, const std::string& key,

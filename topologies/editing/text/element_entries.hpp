@@ -14,7 +14,6 @@ namespace nines {
 struct YamlEntryLocation {
   std::string section;
   std::string key;
-  std::size_t index_in_name_range = 0;
   std::size_t name_range_size = 1;  ///< number of elements that `key` declares
 };
 /// Finds the entry that declares `name`. A domain may be given as "domain:rack-a" or "rack-a".
@@ -30,8 +29,9 @@ bool is_spread_over_domains(const YamlValue& root, const YamlEntryLocation& loca
 
 /// Gives `name` its own YAML entry if a range such as `web-[1..4]` declares it, to edit it alone.
 bool split_from_name_range(EditableYamlText& edit, const std::string& name);
-/// Erases the element at `location`, and keeps the rest of its name range. References remain.
-bool erase_from_entry(EditableYamlText& edit, const YamlEntryLocation& location);
+/// Erases `name`, which is at `location`, and keeps the rest of its name range. References remain.
+bool erase_from_entry(EditableYamlText& edit, const YamlEntryLocation& location,
+                      const std::string& name);
 /// Erases `names` from the one-to-many link `key`, by giving each remaining link its own entry.
 bool erase_from_one_to_many_link(EditableYamlText& edit, const std::string& key,
                                  const std::vector<std::string>& names);

@@ -9,7 +9,6 @@
 #include "topologies/document/document.hpp"
 #include "topologies/editing/text/default_settings.hpp"
 #include "topologies/editing/text/reference_edits.hpp"
-#include "topologies/language/names.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines {
@@ -46,7 +45,7 @@ bool add_component(EditableYamlText& edit, const std::string& name, const std::s
 }
 
 bool set_positions(EditableYamlText& edit, const std::map<std::string, Position>& positions) {
-  std::vector<std::pair<std::string, std::string>> values;
+  KeyValues values;
   for (const auto& [name, position] : positions)
     values.emplace_back(name, format_position(position));
   return values.empty() || edit.set_map_entries({"layout"}, values);
@@ -160,41 +159,23 @@ bool add_replication_stream(EditableYamlText& edit, const std::string& from,
                                                  yaml_scalar(to, true)));
 }
 
-namespace {
-
-std::vector<std::string> group_member_names(const Topology& topology, const std::string& key) {
-  std::vector<std::string> names;
-  std::string range_error;
-  // `key` may declare a range of groups. They all have the same members, so use the first.
-  const std::vector<std::string> groups = expand_name_range(key, range_error);
-  for (const TopologyGroup& g : topology.groups) {
-    if (groups.empty() || g.declared_name() != groups.front() || !names.empty()) continue;
-    for (const ComponentOrGroupRef member : g.members_across_shards()) {
-      names.push_back(member.is_group ? topology.groups[member.index].declared_name()
-                                      : topology.components[member.index].name);
+std::map<std::string, std::vector<std::string>> members_by_group(const Topology& topology) {
+  std::map<std::string, std::vector<std::string>> by_group;
+  for (const TopologyGroup& group : topology.groups) {
+    if (group.shard && group.shard->index > 0) continue;
+    std::vector<std::string>& members = by_group[group.declared_name()];
+    for (const ComponentOrGroupRef member : group.members_across_shards()) {
+      members.push_back(member.is_group ? topology.groups[member.index].declared_name()
+                                        : topology.name_of(member));
     }
   }
-  return names;
+  return by_group;
 }
-
-/// Removes the values of deleted group members from a per-member list, such as `weights`.
-void erase_list_items_of_removed_members(EditableYamlText& edit, const KeyPath& list_path,
-                                         const std::vector<std::string>& members) {
-  const YamlValue* const numbers = edit.find(list_path);
-  if (numbers == nullptr || numbers->items.size() != members.size()) return;
-  for (std::size_t i = members.size(); i-- > 0;) {
-    KeyPath item_path = list_path;
-    item_path.push_back(std::to_string(i));
-    if (!locate_entry(edit.root(), members[i])) edit.erase(item_path);
-  }
-}
-
-}  // namespace
 
 bool remove_elements(EditableYamlText& edit, const std::vector<std::string>& names) {
   if (!edit.is_valid_yaml()) return false;
-  const std::vector<KeyPath> number_lists = find_per_member_number_lists(edit);
-  const Topology before = number_lists.empty() ? Topology{} : parse_topology(edit);
+  const auto former_members = members_by_group(
+      find_per_member_number_lists(edit).empty() ? Topology{} : parse_topology(edit));
   bool removed_any = false;
   // One-to-many links are removed last, because most disappear along with their endpoints.
   std::map<std::string, std::vector<std::string>> one_to_many_removals;
@@ -205,26 +186,19 @@ bool remove_elements(EditableYamlText& edit, const std::vector<std::string>& nam
       one_to_many_removals[location->key].push_back(name);
       continue;
     }
-    const std::set<std::string> keys = keys_that_may_refer_to(
-        edit.root(), location->section == "domains", strip_domain_prefix(name));
-    if (!erase_from_entry(edit, *location)) continue;
-    removed_any = true;
     const std::string bare_name = strip_domain_prefix(name);
-    remove_references(edit, bare_name, keys);
-    if (location->section == "domains") {
-      remove_references(edit, "domain:" + bare_name, non_domain_reference_keys());
-    } else if (edit.find({"layout", bare_name}) != nullptr) {
+    if (!erase_from_entry(edit, *location, bare_name)) continue;
+    removed_any = true;
+    remove_references(edit, location->section, bare_name);
+    if (location->section != "domains" && edit.find({"layout", bare_name}) != nullptr)
       edit.erase({"layout", bare_name});
-    }
   }
   for (const auto& [key, link_names] : one_to_many_removals) {
     if (!erase_from_one_to_many_link(edit, key, link_names)) continue;
     removed_any = true;
-    for (const std::string& name : link_names)
-      remove_references(edit, name, keys_that_may_refer_to(edit.root(), false, name));
+    for (const std::string& name : link_names) remove_references(edit, "links", name);
   }
-  for (const KeyPath& list_path : number_lists)
-    erase_list_items_of_removed_members(edit, list_path, group_member_names(before, list_path[1]));
+  remove_numbers_of_removed_members(edit, former_members);
   return removed_any;
 }
 
@@ -235,11 +209,8 @@ bool rename_element(EditableYamlText& edit, const std::string& name, const std::
       !split_from_name_range(edit, name))
     return false;
   const std::optional<YamlEntryLocation> location = locate_entry(edit.root(), name);
-  if (!location) return false;
-  const std::set<std::string> keys =
-      keys_that_may_refer_to(edit.root(), location->section == "domains", bare_name);
-  if (!edit.rename_key({location->section, location->key}, new_name)) return false;
-  return rename_references(edit, location->section, bare_name, new_name, keys);
+  return location && edit.rename_key({location->section, location->key}, new_name) &&
+         rename_references(edit, location->section, bare_name, new_name);
 }
 
 KeyPath key_path_at(const YamlValue& root, std::uint32_t offset) {

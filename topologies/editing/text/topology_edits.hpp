@@ -17,6 +17,9 @@ namespace nines {
 /// Returns the topology of the current text: incomplete if it has errors, empty if unreadable.
 Topology parse_topology(const EditableYamlText& edit);
 
+/// Returns the member names of each group, keyed by the group's name in the file.
+std::map<std::string, std::vector<std::string>> members_by_group(const Topology& topology);
+
 /// Returns the first of "stem-1", "stem-2", … that no element uses.
 std::string unused_name(const YamlValue& root, const std::string& stem);
 /// Returns an error message if `name` is invalid or already in use, and "" otherwise.

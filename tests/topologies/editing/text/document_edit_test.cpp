@@ -222,6 +222,73 @@ TEST(TopologyEdits, RemovingAComponentRemovesAllReferencesToIt) {
   EXPECT_NE(edit.text().find("  db:  {policy: active_standby}"), std::string::npos);
 }
 
+const char* const kReferencesYaml = R"(nines: 1
+domains:
+  rack: {}
+components:
+  users: {kind: client}
+  a: {kind: node, domain: rack}  # the first
+  b: {kind: node, failures: {a: {mttf: 1d, time_to_repair: by(ops 1h)}}}
+  vm:
+    kind: node
+    # placement
+    runs_on: {hosts: [a, b], anti_affinity: {required: {peers: a}}}
+links:
+  ab: {between: [a, b]}
+groups:
+  g:
+    policy: active_standby
+    members: [a, b]
+    detection: {vrrp: {priorities: [9, 8], tracks: a}}
+services:
+  s: {from: users, through: g}
+crews:
+  ops: {size: 1}
+maintenance:
+  patch: {of: [a, b], when: {every: 30d}, takes: 5min}
+faults:
+  # the cable
+  - {of: ab, when: {at: 1d}, for: 1h}
+  - {component: b, at: 2d, for: 1h}
+)";
+
+/// Returns `kReferencesYaml` without the text of each `from`, and with its `to` in that place.
+std::string references_yaml_with(const KeyValues& replacements) {
+  std::string text = kReferencesYaml;
+  for (const auto& [from, to] : replacements) text.replace(text.find(from), from.size(), to);
+  return text;
+}
+
+std::string references_yaml_after_removing(const std::string& name) {
+  EditableYamlText edit(kReferencesYaml);
+  EXPECT_TRUE(remove_elements(edit, {name}));
+  return edit.text();
+}
+
+/// The failure mode `a`, which `tracks` names, has nothing to do with the component `a`.
+TEST(TopologyEdits, RemovingAComponentRemovesOnlyWhatIsMeaninglessWithoutIt) {
+  EXPECT_EQ(references_yaml_after_removing("a"),
+            references_yaml_with({{"  a: {kind: node, domain: rack}  # the first\n", ""},
+                                  {"[a, b], anti_affinity: {required: {peers: a}}", "[b]"},
+                                  {"links:\n  ab: {between: [a, b]}\n", ""},
+                                  {"members: [a, b]", "members: [b]"},
+                                  {"[9, 8]", "[8]"},
+                                  {"of: [a, b]", "of: [b]"},
+                                  {"  - {of: ab, when: {at: 1d}, for: 1h}\n", ""}}));
+}
+
+TEST(TopologyEdits, RemovingADomainOrAClientKeepsItsDependants) {
+  EXPECT_EQ(references_yaml_after_removing("domain:rack"),
+            references_yaml_with({{"domains:\n  rack: {}\n", ""}, {", domain: rack", ""}}));
+  EXPECT_EQ(references_yaml_after_removing("users"),
+            references_yaml_with({{"  users: {kind: client}\n", ""}, {"from: users, ", ""}}));
+}
+
+TEST(TopologyEdits, RemovingACrewKeepsItsRepairTimes) {
+  EXPECT_EQ(references_yaml_after_removing("ops"),
+            references_yaml_with({{"crews:\n  ops: {size: 1}\n", ""}, {"by(ops 1h)", "1h"}}));
+}
+
 TEST(TopologyEdits, RenamingACrewUpdatesDistributionsAndAlerts) {
   EditableYamlText edit(
       "nines: 1\ncomponents:\n  n: {kind: node, failures: {f: {mttf: 1d, time_to_repair: by(ops "
