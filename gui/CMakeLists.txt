@@ -18,9 +18,9 @@ target_link_libraries(nines_charts PUBLIC nines_report Qt6::Widgets Qt6::Charts 
 target_compile_definitions(nines_charts PUBLIC QT_NO_KEYWORDS)
 
 # Headers are listed for the sake of moc.
-file(GLOB sources CONFIGURE_DEPENDS main_window*.?pp canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
+file(GLOB sources CONFIGURE_DEPENDS canvas/*.?pp charts/chart_grid.cpp compare/*.?pp
   diagram/*.?pp document/*.?pp forms/*.?pp lessons/*.?pp style/*.?pp plan/*.?pp playback/*.?pp
-  results/*.?pp review/*.?pp start/*.?pp work/*.?pp)
+  results/*.?pp review/*.?pp start/*.?pp window/*.?pp work/*.?pp)
 list(FILTER sources EXCLUDE REGEX "/style/(phrases|theme|formatting)\\.")  # of the charts
 add_library(nines_gui STATIC ${sources} icons.qrc)
 target_link_libraries(nines_gui PUBLIC nines_charts nines_report nines_editing PRIVATE nines_quick)

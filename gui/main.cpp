@@ -11,8 +11,8 @@
 #include <QFontMetrics>
 
 #include "engine/base/text.hpp"
-#include "gui/main_window.hpp"
 #include "gui/style/icons.hpp"
+#include "gui/window/main_window.hpp"
 #include "gui/work/configuration_path.hpp"
 #include "gui/work/export.hpp"
 #include "studies/version/version.hpp"
@@ -86,9 +86,10 @@ int run_main_window(int& argc, char** argv, QStringList files) {
   }
   MainWindow window;
   window.show();
-  const bool recovered = window.offer_crash_recovery();
+  const bool recovered = window.files().offer_crash_recovery();
   // A recovered document takes precedence over the start page and the FILE arguments.
-  if (!recovered) files.isEmpty() ? window.show_start_page() : void(window.open_files(files));
+  if (!recovered)
+    files.isEmpty() ? window.workspace().show_start_page() : void(window.files().open_files(files));
   return QApplication::exec();
 }
 

@@ -226,10 +226,6 @@ TEST(SizeLimits, HoldForFilesAndFunctions) {
       "engine/contract/builder.cpp",     "engine/run/blocks.cpp",
       "engine/solve/combine.cpp",        "engine/solve/explorer_state.cpp",
       "engine/solve/steady_state.cpp",   "engine/solve/transient.cpp",
-      "gui/compare/compare_page.cpp",    "topologies/editing/text/document_edit.cpp",
-      "gui/forms/property_sheet.cpp",    "gui/main_window_actions.cpp",
-      "gui/main_window_lists.cpp",       "gui/main_window_pages.cpp",
-      "gui/playback/playback_panel.cpp", "gui/playback/timeline.cpp",
       "gui/results/estimates_table.cpp", "gui/results/exact_view.cpp",
       "gui/results/structure_panel.cpp"};
   std::size_t checked = 0;

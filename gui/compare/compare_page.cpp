@@ -127,36 +127,16 @@ QWidget* ComparePage::make_toolbar() {
     run_count_box_->setAccessibleName(tr("Number of runs"));
   });
   const auto attach_menu = [this](const QPushButton* button,
-                                  const std::function<void(QMenu&)>& populate) {
+                                  void (ComparePage::*populate)(QMenu&)) {
     connect(button, &QPushButton::clicked, this, [this, button, populate] {
       auto* menu = new QMenu(this);
       menu->setAttribute(Qt::WA_DeleteOnClose);
-      populate(*menu);
+      std::invoke(populate, this, *menu);
       menu->popup(button->mapToGlobal(button->rect().bottomLeft()));
     });
   };
-  attach_menu(add_button, [this](QMenu& menu) {
-    menu.addAction(tr("Add current design"), this, &ComparePage::add_current_design);
-    menu.addAction(tr("Add a file…"), this, [this] {
-      add_files_and_compare(QFileDialog::getOpenFileNames(this, tr("Add files"), {},
-                                                          tr("Topologies (*.yaml *.yml *.json)")));
-    });
-    menu.addAction(tr("Add from the library…"), this, [this] {
-      QStringList names;
-      for (const std::string& name : library_topology_names()) names << to_qstring(name);
-      bool accepted = false;
-      const QString name = QInputDialog::getItem(this, tr("Add from the library"), tr("Topology:"),
-                                                 names, 0, false, &accepted);
-      if (accepted) add_files_and_compare({to_qstring(library_topology_path(name.toStdString()))});
-    });
-  });
-  attach_menu(remove_button, [this](QMenu& menu) {
-    for (std::size_t i = 0; i < designs_.size(); ++i) {
-      menu.addAction(QString(designs_[i].name).replace("&", "&&"), this,
-                     [this, i] { remove_design(i); });
-    }
-    menu.addAction(tr("All designs"), this, &ComparePage::clear);
-  });
+  attach_menu(add_button, &ComparePage::fill_add_menu);
+  attach_menu(remove_button, &ComparePage::fill_remove_menu);
   connect(&view_buttons_, &QButtonGroup::idClicked, this, [this](int view) {
     view_stack_->setCurrentIndex(view);
     update_charts_and_differences_table();
@@ -164,6 +144,30 @@ QWidget* ComparePage::make_toolbar() {
   connect(start_button_, &QPushButton::clicked, this,
           [this] { is_running() ? comparison_task_.cancel() : start_comparison(); });
   return toolbar;
+}
+
+void ComparePage::fill_add_menu(QMenu& menu) {
+  menu.addAction(tr("Add current design"), this, &ComparePage::add_current_design);
+  menu.addAction(tr("Add a file…"), this, [this] {
+    add_files_and_compare(QFileDialog::getOpenFileNames(this, tr("Add files"), {},
+                                                        tr("Topologies (*.yaml *.yml *.json)")));
+  });
+  menu.addAction(tr("Add from the library…"), this, [this] {
+    QStringList names;
+    for (const std::string& name : library_topology_names()) names << to_qstring(name);
+    bool accepted = false;
+    const QString name = QInputDialog::getItem(this, tr("Add from the library"), tr("Topology:"),
+                                               names, 0, false, &accepted);
+    if (accepted) add_files_and_compare({to_qstring(library_topology_path(name.toStdString()))});
+  });
+}
+
+void ComparePage::fill_remove_menu(QMenu& menu) {
+  for (std::size_t i = 0; i < designs_.size(); ++i) {
+    menu.addAction(QString(designs_[i].name).replace("&", "&&"), this,
+                   [this, i] { remove_design(i); });
+  }
+  menu.addAction(tr("All designs"), this, &ComparePage::clear);
 }
 
 void ComparePage::changeEvent(QEvent* event) {

@@ -59,6 +59,8 @@ class ComparePage final : public QWidget {
     TranslatableText translatable_name = {};  ///< empty once the user renames the design
   };
   QWidget* make_toolbar();
+  void fill_add_menu(QMenu& menu);
+  void fill_remove_menu(QMenu& menu);
   /// Adds the files and starts comparing. A lone file is compared with the open design.
   void add_files_and_compare(const QStringList& paths);
   void remove_design(std::size_t index);

@@ -12,6 +12,7 @@
 #include <QSplitter>
 #include <QVBoxLayout>
 
+#include "engine/base/lists.hpp"
 #include "gui/charts/result_charts.hpp"
 #include "gui/document/problem_text.hpp"
 #include "gui/forms/form.hpp"
@@ -52,14 +53,16 @@ const Settings* nested_settings(const Settings* settings, const std::string& key
   return std::get_if<Settings>(&settings->at(key).value);
 }
 
-const Settings* table_entry_settings(const Settings* settings, const std::string& key,
-                                     const std::string& name) {
-  if (settings == nullptr || !settings->has(key)) return nullptr;
-  const auto* entries = std::get_if<std::vector<TableEntry>>(&settings->at(key).value);
+const Settings* settings_of_entry(const std::vector<TableEntry>* entries, const std::string& name) {
   if (entries == nullptr) return nullptr;
-  const auto it = std::find_if(entries->begin(), entries->end(),
-                               [&](const TableEntry& e) { return e.name.name == name; });
+  const auto it =
+      std::ranges::find_if(*entries, [&](const TableEntry& e) { return e.name.name == name; });
   return it == entries->end() ? nullptr : &it->settings;
+}
+
+KeyPath path_to_child(KeyPath path, const std::string& key) {
+  path.push_back(key);
+  return path;
 }
 
 QString format_allowed_range(const Parameter& p) {
@@ -100,20 +103,7 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
   title_label_->setTextFormat(Qt::RichText);
   title_label_->setMargin(kSpacing);
   title_label_->setWordWrap(true);
-  tree_ = new QTreeWidget;
-  tree_->setColumnCount(2);
-  tree_->setObjectName("properties");
-  tree_->setRootIsDecorated(true);
-  tree_->setIndentation(12);
-  tree_->setUniformRowHeights(true);
-  tree_->setAlternatingRowColors(true);
-  tree_->setFrameShape(QFrame::NoFrame);
-  tree_->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed |
-                         QAbstractItemView::AnyKeyPressed);
-  tree_->setSelectionBehavior(QAbstractItemView::SelectItems);
-  tree_->installEventFilter(this);
-  tree_->setItemDelegate(new ValueDelegate(*this));
-  tree_->setContextMenuPolicy(Qt::CustomContextMenu);
+  make_tree();
   help_browser_ = new QTextBrowser;
   help_browser_->setFrameShape(QFrame::NoFrame);
   help_browser_->setObjectName("help");
@@ -138,6 +128,26 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
   layout->addWidget(title_label_);
   layout->addWidget(main_splitter);
   connect(&document_, &Document::changed, this, &PropertySheet::rebuild);
+  connect(title_label_, &QLabel::linkActivated, this,
+          [this] { Q_EMIT rename_requested(shown_element_name_); });
+  retranslate();
+}
+
+void PropertySheet::make_tree() {
+  tree_ = new QTreeWidget;
+  tree_->setColumnCount(2);
+  tree_->setObjectName("properties");
+  tree_->setRootIsDecorated(true);
+  tree_->setIndentation(12);
+  tree_->setUniformRowHeights(true);
+  tree_->setAlternatingRowColors(true);
+  tree_->setFrameShape(QFrame::NoFrame);
+  tree_->setEditTriggers(QAbstractItemView::DoubleClicked | QAbstractItemView::EditKeyPressed |
+                         QAbstractItemView::AnyKeyPressed);
+  tree_->setSelectionBehavior(QAbstractItemView::SelectItems);
+  tree_->installEventFilter(this);
+  tree_->setItemDelegate(new ValueDelegate(*this));
+  tree_->setContextMenuPolicy(Qt::CustomContextMenu);
   connect(tree_, &QTreeWidget::currentItemChanged, this,
           [this](QTreeWidgetItem* row, QTreeWidgetItem*) { show_help(row); });
   connect(tree_, &QTreeWidget::itemActivated, this, [this](QTreeWidgetItem* row, int) {
@@ -161,9 +171,6 @@ PropertySheet::PropertySheet(Document& document, QWidget* parent)
     });
     menu.exec(tree_->viewport()->mapToGlobal(click_pos));
   });
-  connect(title_label_, &QLabel::linkActivated, this,
-          [this] { Q_EMIT rename_requested(shown_element_name_); });
-  retranslate();
 }
 
 void PropertySheet::changeEvent(QEvent* event) {
@@ -320,101 +327,100 @@ QTreeWidgetItem* PropertySheet::add_row(QTreeWidgetItem* parent, const QString& 
 
 void PropertySheet::add_rows(QTreeWidgetItem* parent, const MapSchema& schema, const KeyPath& path,
                              const Settings* settings) {
-  const Theme theme = theme_of(palette());
   for (const Parameter& p : schema.parameters) {
     if (!p.unimplemented_feature.empty() || p.type == ValueType::positions) continue;
-    KeyPath key_path = path;
-    key_path.push_back(p.key);
-    const QString value = source_text(key_path);
-    if (value.isEmpty() && !should_list_unset_key(p, schema, settings)) continue;
+    const KeyPath key_path = path_to_child(path, p.key);
+    if (source_text(key_path).isEmpty() && !should_list_unset_key(p, schema, settings)) continue;
     QTreeWidgetItem* row = add_row(parent, to_qstring(p.key), {key_path, &p, nullptr});
     const Setting* setting =
         settings != nullptr && settings->has(p.key) ? &settings->at(p.key) : nullptr;
-    const bool is_nested = has_children(p);
-    if (!is_nested && has_mixed_values(key_path)) {
-      row->setText(1, tr("mixed values"));
-      row->setForeground(1, theme.warning);
-      row->setFlags(row->flags() | Qt::ItemIsEditable);
-    } else if (!value.isEmpty() && !is_nested) {
-      row->setText(1, editor_text(key_path).simplified());
-      row->setFlags(row->flags() | Qt::ItemIsEditable);
-    } else if (!is_nested) {
-      // The key is not set here, so show the value inherited from the type, or the default.
-      const bool is_inherited =
-          setting != nullptr && !setting->is_default && !setting->source_text.empty();
-      row->setText(1, is_inherited ? to_qstring(setting->source_text) : to_qstring(p.default_text));
-      row->setForeground(1, is_inherited ? theme.accent : theme.muted_text);
-      QFont font = row->font(1);
-      font.setItalic(true);
-      row->setFont(1, font);
-      row->setFlags(row->flags() | Qt::ItemIsEditable);
-    }
-    if (!value.isEmpty()) {
-      QFont font = row->font(0);
-      font.setBold(true);
-      row->setFont(0, font);
-    }
-    if (p.is_required && value.isEmpty() && setting == nullptr) {
-      row->setText(1, tr("required"));
-      row->setForeground(1, theme.bad);
-    }
+    show_value(*row, p, key_path, setting);
     if (p.type == ValueType::map) {
       add_rows(row, *p.nested_schema, key_path, nested_settings(settings, p.key));
     } else if (p.type == ValueType::choice) {
-      row->setFlags(row->flags() | Qt::ItemIsEditable);
-      const Settings* chosen = nested_settings(settings, p.key);
-      for (const Parameter& choice : p.nested_schema->parameters) {
-        KeyPath child_path = key_path;
-        child_path.push_back(choice.key);
-        const bool is_chosen = chosen != nullptr && chosen->has(choice.key);
-        if (!is_chosen && source_text(child_path).isEmpty()) continue;
-        row->setText(1, to_qstring(choice.key));
-        if (choice.nested_schema) {
-          add_rows(row, *choice.nested_schema, child_path, nested_settings(chosen, choice.key));
-        } else {  // a choice with one value, such as `{after: 2h}`
-          schemas_.push_back(std::make_shared<const MapSchema>(MapSchema{"", "", {choice}}));
-          add_rows(row, *schemas_.back(), key_path, chosen);
-        }
-      }
+      add_choice_rows(*row, p, key_path, nested_settings(settings, p.key));
     } else if (p.type == ValueType::table || p.type == ValueType::list) {
-      std::vector<std::string> names;
-      if (settings != nullptr && settings->has(p.key)) {
-        if (const auto* entries =
-                std::get_if<std::vector<TableEntry>>(&settings->at(p.key).value)) {
-          for (std::size_t i = 0; i < entries->size(); ++i) {
-            names.push_back(p.type == ValueType::list ? std::to_string(i)
-                                                      : (*entries)[i].name.name);
-          }
-        }
-      }
-      if (const YamlValue* node = find_node(document_.load_result().root, key_path)) {
-        for (const auto& [key, entry] : node->entries) {
-          if (std::find(names.begin(), names.end(), key.text) == names.end()) {
-            names.push_back(key.text);
-          }
-        }
-        for (std::size_t i = names.size(); i < node->items.size(); ++i) {
-          names.push_back(std::to_string(i));
-        }
-      }
-      for (const std::string& name : names) {
-        KeyPath child_path = key_path;
-        child_path.push_back(name);
-        QTreeWidgetItem* entry = add_row(row, to_qstring(name), {child_path, nullptr, nullptr});
-        bool is_number = false;
-        const int number = to_qstring(name).toInt(&is_number);
-        if (p.type == ValueType::list && is_number) entry->setText(0, QString::number(number + 1));
-        add_rows(entry, *p.nested_schema, child_path, table_entry_settings(settings, p.key, name));
-        entry->setExpanded(true);
-      }
-      QTreeWidgetItem* add_button_row =
-          add_row(row, tr("+ add %1").arg(translate_message(p.nested_schema->name)),
-                  {key_path, &p, p.nested_schema.get()});
-      add_button_row->setForeground(0, theme.accent);
-      row->setText(1, names.empty() ? QString() : QString::number(names.size()));
-      row->setExpanded(!names.empty());
+      add_entry_rows(*row, p, key_path, setting);
     }
   }
+}
+
+void PropertySheet::show_value(QTreeWidgetItem& row, const Parameter& p, const KeyPath& path,
+                               const Setting* setting) const {
+  const Theme theme = theme_of(palette());
+  const bool is_written = !source_text(path).isEmpty();
+  if (!has_children(p)) {
+    row.setFlags(row.flags() | Qt::ItemIsEditable);
+    if (has_mixed_values(path)) {
+      row.setText(1, tr("mixed values"));
+      row.setForeground(1, theme.warning);
+    } else if (is_written) {
+      row.setText(1, editor_text(path).simplified());
+    } else {
+      const bool is_inherited =
+          setting != nullptr && !setting->is_default && !setting->source_text.empty();
+      row.setText(1, to_qstring(is_inherited ? setting->source_text : p.default_text));
+      row.setForeground(1, is_inherited ? theme.accent : theme.muted_text);
+      QFont font = row.font(1);
+      font.setItalic(true);
+      row.setFont(1, font);
+    }
+  }
+  if (is_written) {
+    QFont font = row.font(0);
+    font.setBold(true);
+    row.setFont(0, font);
+  } else if (p.is_required && setting == nullptr) {
+    row.setText(1, tr("required"));
+    row.setForeground(1, theme.bad);
+  }
+}
+
+void PropertySheet::add_choice_rows(QTreeWidgetItem& row, const Parameter& p, const KeyPath& path,
+                                    const Settings* chosen) {
+  row.setFlags(row.flags() | Qt::ItemIsEditable);
+  for (const Parameter& choice : p.nested_schema->parameters) {
+    const KeyPath choice_path = path_to_child(path, choice.key);
+    const bool is_chosen = chosen != nullptr && chosen->has(choice.key);
+    if (!is_chosen && source_text(choice_path).isEmpty()) continue;
+    row.setText(1, to_qstring(choice.key));
+    if (choice.nested_schema) {
+      add_rows(&row, *choice.nested_schema, choice_path, nested_settings(chosen, choice.key));
+    } else {  // a choice with one value, such as `{after: 2h}`
+      schemas_.push_back(std::make_shared<const MapSchema>(MapSchema{"", "", {choice}}));
+      add_rows(&row, *schemas_.back(), path, chosen);
+    }
+  }
+}
+
+/// Adds the entries of a table or list: those that were resolved, then any others in the file.
+void PropertySheet::add_entry_rows(QTreeWidgetItem& row, const Parameter& p, const KeyPath& path,
+                                   const Setting* setting) {
+  const bool is_list = p.type == ValueType::list;
+  const auto* const resolved =
+      setting != nullptr ? std::get_if<std::vector<TableEntry>>(&setting->value) : nullptr;
+  std::vector<std::string> names;
+  for (std::size_t i = 0; resolved != nullptr && i < resolved->size(); ++i)
+    names.push_back(is_list ? std::to_string(i) : (*resolved)[i].name.name);
+  if (const YamlValue* node = find_node(document_.load_result().root, path)) {
+    for (const MapEntry& entry : node->entries) add_unique(names, entry.key.text);
+    for (std::size_t i = names.size(); i < node->items.size(); ++i)
+      names.push_back(std::to_string(i));
+  }
+  for (const std::string& name : names) {
+    const KeyPath entry_path = path_to_child(path, name);
+    QTreeWidgetItem* entry = add_row(&row, to_qstring(name), {entry_path, nullptr, nullptr});
+    bool is_number = false;
+    const int number = to_qstring(name).toInt(&is_number);
+    if (is_list && is_number) entry->setText(0, QString::number(number + 1));
+    add_rows(entry, *p.nested_schema, entry_path, settings_of_entry(resolved, name));
+    entry->setExpanded(true);
+  }
+  add_row(&row, tr("+ add %1").arg(translate_message(p.nested_schema->name)),
+          {path, &p, p.nested_schema.get()})
+      ->setForeground(0, theme_of(palette()).accent);
+  row.setText(1, names.empty() ? QString() : QString::number(names.size()));
+  row.setExpanded(!names.empty());
 }
 
 void PropertySheet::rebuild() {
@@ -428,80 +434,77 @@ void PropertySheet::rebuild() {
   tree_->clear();
   row_infos_.clear();
   schemas_.clear();
-  const YamlValue& root = document_.load_result().root;
-  const Topology& topology = document_.displayed_topology();
   narrow_selection_to_one_section();
-  const auto location = shown_element_name_.isEmpty()
-                            ? std::nullopt
-                            : locate_entry(root, shown_element_name_.toStdString());
-  if (!location) {
-    shown_element_name_.clear();
-    selected_names_.clear();
-    MapSchema schema = document_schema();
-    std::erase_if(schema.parameters, [](const Parameter& p) {
-      return p.key != "title" && p.key != "objectives" && p.key != "crews" && p.key != "faults" &&
-             p.key != "maintenance" && p.key != "services" && p.key != "alerts" &&
-             p.key != "experiments";
-    });
-    title_label_->setText(QStringLiteral("<b>%1</b>").arg(tr("Topology")));
-    schemas_.push_back(std::make_shared<const MapSchema>(std::move(schema)));
-    add_rows(nullptr, *schemas_.back(), {}, nullptr);
-  } else {
-    const KeyPath path{location->section, location->key};
-    const ElementFormSpec form = make_form_spec(topology, location->section, selected_names_);
-    schemas_.push_back(form.schema);
-    QString title =
-        QStringLiteral("<b>%1</b> &nbsp;%2 &nbsp;<a href=\"rename\" style=\"color:%4\">%3</a>")
-            .arg(shown_element_name_.toHtmlEscaped().remove("domain:"),
-                 form.element_kind_label.toHtmlEscaped(), tr("rename"),
-                 theme_of(palette()).accent.name());
-    if (location->name_range_size > 1) {
-      title += QStringLiteral("<br/><small>%1</small>")
-                   .arg(tr("one of %n defined by %1", nullptr,
-                           static_cast<int>(location->name_range_size))
-                            .arg(to_qstring(location->key).toHtmlEscaped()));
-    }
-    if (!other_selected_element_paths_.empty()) {
-      QStringList names = selected_names_;
-      for (QString& name : names) name = name.remove("domain:").toHtmlEscaped();
-      title = QStringLiteral("<b>%1</b><br/><small>%2</small>")
-                  .arg(names.join(", "), tr("changes apply to all selected items"));
-    }
-    title_label_->setText(title);
-    add_rows(nullptr, *form.schema, path, form.settings);
-  }
-  // Show each error on the deepest row whose path contains it.
-  const Theme theme = theme_of(palette());
-  for (const Diagnostic& d : document_.load_result().errors) {
-    QTreeWidgetItem* const best_row = deepest_row_on(key_path_at(root, d.span.begin));
-    if (best_row == nullptr) continue;
-    const QString hint = problem_hint(document_.load_result(), d);
-    const QString message = translate_message(d.message) + (hint.isEmpty() ? "" : "\n" + hint);
-    for (int column : {0, 1}) {
-      best_row->setForeground(column, theme.bad);
-      best_row->setToolTip(column, message);
-    }
-    if (best_row->text(1).isEmpty()) best_row->setText(1, translate_message(d.message));
-  }
+  const auto location =
+      shown_element_name_.isEmpty()
+          ? std::nullopt
+          : locate_entry(document_.load_result().root, shown_element_name_.toStdString());
+  location ? show_element_form(*location) : show_topology_form();
+  mark_errors();
   tree_->resizeColumnToContents(0);
   tree_->setColumnWidth(0, std::clamp(tree_->columnWidth(0), scaled_px(110), scaled_px(150)));
-  QTreeWidgetItem* restored_row = nullptr;
-  for (int i = 0; i < current_keys.size(); ++i) {
-    QTreeWidgetItem* next = nullptr;
-    const int count =
-        restored_row == nullptr ? tree_->topLevelItemCount() : restored_row->childCount();
-    for (int k = 0; k < count && next == nullptr; ++k) {
-      QTreeWidgetItem* row =
-          restored_row == nullptr ? tree_->topLevelItem(k) : restored_row->child(k);
-      if (row->text(0) == current_keys[i]) next = row;
-    }
-    if (next == nullptr) break;
-    restored_row = next;
-  }
+  // Return to the row that was current, or to the innermost row that is left of its path.
+  while (!current_keys.isEmpty() && find_row(current_keys) == nullptr) current_keys.removeLast();
+  QTreeWidgetItem* const restored_row = find_row(current_keys);
   if (restored_row != nullptr)
     tree_->setCurrentItem(restored_row, 1, QItemSelectionModel::NoUpdate);
   show_help(restored_row);
   is_rebuilding_ = false;
+}
+
+void PropertySheet::show_topology_form() {
+  shown_element_name_.clear();
+  selected_names_.clear();
+  MapSchema schema = document_schema();
+  std::erase_if(schema.parameters, [](const Parameter& p) {
+    return p.key != "title" && p.key != "objectives" && p.key != "crews" && p.key != "faults" &&
+           p.key != "maintenance" && p.key != "services" && p.key != "alerts" &&
+           p.key != "experiments";
+  });
+  title_label_->setText(QStringLiteral("<b>%1</b>").arg(tr("Topology")));
+  schemas_.push_back(std::make_shared<const MapSchema>(std::move(schema)));
+  add_rows(nullptr, *schemas_.back(), {}, nullptr);
+}
+
+void PropertySheet::show_element_form(const YamlEntryLocation& location) {
+  const ElementFormSpec form =
+      make_form_spec(document_.displayed_topology(), location.section, selected_names_);
+  schemas_.push_back(form.schema);
+  QString title =
+      QStringLiteral("<b>%1</b> &nbsp;%2 &nbsp;<a href=\"rename\" style=\"color:%4\">%3</a>")
+          .arg(shown_element_name_.toHtmlEscaped().remove("domain:"),
+               form.element_kind_label.toHtmlEscaped(), tr("rename"),
+               theme_of(palette()).accent.name());
+  if (location.name_range_size > 1) {
+    title +=
+        QStringLiteral("<br/><small>%1</small>")
+            .arg(tr("one of %n defined by %1", nullptr, static_cast<int>(location.name_range_size))
+                     .arg(to_qstring(location.key).toHtmlEscaped()));
+  }
+  if (!other_selected_element_paths_.empty()) {
+    QStringList names = selected_names_;
+    for (QString& name : names) name = name.remove("domain:").toHtmlEscaped();
+    title = QStringLiteral("<b>%1</b><br/><small>%2</small>")
+                .arg(names.join(", "), tr("changes apply to all selected items"));
+  }
+  title_label_->setText(title);
+  add_rows(nullptr, *form.schema, {location.section, location.key}, form.settings);
+}
+
+/// Shows each error on the deepest row whose path contains it.
+void PropertySheet::mark_errors() {
+  const LoadResult& loaded = document_.load_result();
+  for (const Diagnostic& d : loaded.errors) {
+    QTreeWidgetItem* const row = deepest_row_on(key_path_at(loaded.root, d.span.begin));
+    if (row == nullptr) continue;
+    const QString hint = problem_hint(document_.load_result(), d);
+    const QString message = translate_message(d.message) + (hint.isEmpty() ? "" : "\n" + hint);
+    for (int column : {0, 1}) {
+      row->setForeground(column, theme_of(palette()).bad);
+      row->setToolTip(column, message);
+    }
+    if (row->text(1).isEmpty()) row->setText(1, translate_message(d.message));
+  }
 }
 
 QTreeWidgetItem* PropertySheet::deepest_row_on(const KeyPath& path) const {
@@ -601,8 +604,7 @@ void PropertySheet::add_table_or_list_entry(QTreeWidgetItem* row) {
     help_browser_->setHtml(translate_message(error).toHtmlEscaped());
     return;
   }
-  KeyPath path = info.path;
-  path.push_back(name.toStdString());
+  const KeyPath path = path_to_child(info.path, name.toStdString());
   const std::vector<KeyPath> all_paths = path_in_each_selected_element(path);
   const auto key_exists = [&](const KeyPath& key_path) {
     return find_node(document_.load_result().root, key_path) != nullptr;

@@ -55,10 +55,20 @@ class PropertySheet final : public QWidget {
   enum class Direction : unsigned char { next, previous };
   /// Opens the editor of the next or previous editable row. If there is none, leaves the tree.
   void edit_adjacent_row(Direction direction);
+  void make_tree();
   void rebuild();
+  void show_topology_form();
+  void show_element_form(const YamlEntryLocation& location);
+  void mark_errors();
   void retranslate();
   void add_rows(QTreeWidgetItem* parent, const MapSchema& schema, const KeyPath& path,
                 const Settings* settings);
+  void show_value(QTreeWidgetItem& row, const Parameter& p, const KeyPath& path,
+                  const Setting* setting) const;
+  void add_choice_rows(QTreeWidgetItem& row, const Parameter& p, const KeyPath& path,
+                       const Settings* chosen);
+  void add_entry_rows(QTreeWidgetItem& row, const Parameter& p, const KeyPath& path,
+                      const Setting* setting);
   QTreeWidgetItem* add_row(QTreeWidgetItem* parent, const QString& key, const RowInfo& info);
   QTreeWidgetItem* deepest_row_on(const KeyPath& path) const;
   void show_help(QTreeWidgetItem* row);

@@ -44,36 +44,9 @@ void wrap_event_row(QListWidgetItem& row, const QListWidget& list) {
 PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView& view,
                              QWidget* parent)
     : QWidget(parent), document_(document), scene_(scene), view_(view) {
-  toggle_playback_mode_button_ = new QPushButton;
-  toggle_playback_mode_button_->setCheckable(true);
-  toggle_playback_mode_button_->setObjectName("begin");
-  play_button_ = new QToolButton;
-  play_button_->setObjectName("play");
-  back_button_ = new QToolButton;
-  back_button_->setObjectName("back");
-  step_button_ = new QToolButton;
-  step_button_->setObjectName("step");
-  speed_slider_ = new QSlider(Qt::Horizontal);
-  speed_slider_->setRange(0, 1000);
-  speed_slider_->setValue(620);
-  speed_slider_->setMaximumWidth(150);
-  speed_label_ = new QLabel;
-  speed_label_->setMinimumWidth(104);
-  skip_idle_time_box_ = new QCheckBox;
-  skip_idle_time_box_->setChecked(true);
-  run_number_box_ = new QSpinBox;
-  run_number_box_->setRange(0, 999'999'999);
-  find_outage_button_ = new QPushButton;
-  clock_label_ = new QLabel;
-  QFont font;
-  font.setBold(true);
-  clock_label_->setFont(font);
-  status_label_ = new QLabel;
   status_label_->setTextFormat(Qt::RichText);
   status_label_->setSizePolicy(QSizePolicy::Ignored, QSizePolicy::Preferred);
   status_label_->setWordWrap(true);
-  timeline_ = new Timeline;
-  event_list_ = new QListWidget;
   event_list_->setObjectName("events");
   event_list_->setFrameShape(QFrame::NoFrame);
   event_list_->setTextElideMode(Qt::ElideNone);
@@ -81,16 +54,6 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
   event_list_->setHorizontalScrollBarPolicy(Qt::ScrollBarAlwaysOff);
   event_list_->viewport()->installEventFilter(this);
 
-  run_number_label_ = new QLabel;
-  run_number_label_->setBuddy(run_number_box_);
-  auto* toolbar = new FlowLayout;
-  for (QWidget* widget : std::initializer_list<QWidget*>{
-           toggle_playback_mode_button_, run_number_label_, run_number_box_, find_outage_button_,
-           back_button_, play_button_, step_button_, speed_slider_, speed_label_,
-           skip_idle_time_box_}) {
-    toolbar->addWidget(widget);
-  }
-  toolbar->addWidget(clock_label_);
   auto* splitter = new QSplitter(Qt::Horizontal);
   splitter->addWidget(timeline_);
   splitter->addWidget(event_list_);
@@ -101,33 +64,48 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
   auto* layout = new QVBoxLayout(this);
   layout->setContentsMargins(2 * kSpacing, kSpacing, kSpacing, 0);
   layout->setSpacing(4);
-  layout->addLayout(toolbar);
+  layout->addLayout(make_toolbar());
   layout->addWidget(status_label_);
   layout->addWidget(splitter, 1);
 
-  retranslator_.add_text_setter([this] {
-    toggle_playback_mode_button_->setText(is_in_playback_mode() ? tr("End playback")
-                                                                : tr("Start playback"));
-    find_outage_button_->setText(tr("Find an outage"));
-    find_outage_button_->setToolTip(tr("Jump to the next run in which a service goes down"));
-    run_number_label_->setText(tr("run"));
-    run_number_box_->setAccessibleName(tr("Run number"));
-    skip_idle_time_box_->setText(tr("skip idle time"));
-    play_button_->setToolTip(tr("Play or pause (F10)"));
-    play_button_->setAccessibleName(tr("Play or pause"));
-    back_button_->setToolTip(tr("Previous event (,)"));
-    back_button_->setAccessibleName(tr("Previous event"));
-    step_button_->setToolTip(tr("Next event (.)"));
-    step_button_->setAccessibleName(tr("Next event"));
-    speed_slider_->setAccessibleName(tr("Speed"));
-    timeline_->setAccessibleName(tr("Timeline"));
-    event_list_->setAccessibleName(tr("Event log"));
-    update_speed_label(speed());
-    next_trace_line_index_ = 0;
-    event_list_->clear();
-    update_view();
+  retranslate();
+  connect(timeline_, &Timeline::seek_requested, this, &PlaybackPanel::seek);
+  connect(event_list_, &QListWidget::itemActivated, this,
+          [this](QListWidgetItem* item) { seek(item->data(Qt::UserRole).toDouble()); });
+  connect(&outage_search_task_, &BackgroundTask::failed, this, &PlaybackPanel::status_message);
+  update_icons();
+  frame_timer_.setInterval(kFrame_ms);
+  connect(&frame_timer_, &QTimer::timeout, this, &PlaybackPanel::on_frame);
+  connect(&document_, &Document::changed, this, [this] {
+    outage_search_task_.cancel();
+    if (is_in_playback_mode()) end_playback();
   });
+  connect(&scene_, &CanvasScene::rebuilt, this, [this] { update_marks_and_status(); });
+}
 
+QLayout* PlaybackPanel::make_toolbar() {
+  toggle_playback_mode_button_->setCheckable(true);
+  toggle_playback_mode_button_->setObjectName("begin");
+  play_button_->setObjectName("play");
+  back_button_->setObjectName("back");
+  step_button_->setObjectName("step");
+  speed_slider_->setRange(0, 1000);
+  speed_slider_->setValue(620);
+  speed_slider_->setMaximumWidth(150);
+  speed_label_->setMinimumWidth(104);
+  skip_idle_time_box_->setChecked(true);
+  run_number_box_->setRange(0, 999'999'999);
+  QFont font;
+  font.setBold(true);
+  clock_label_->setFont(font);
+  run_number_label_->setBuddy(run_number_box_);
+  auto* toolbar = new FlowLayout;
+  for (QWidget* widget : std::initializer_list<QWidget*>{
+           toggle_playback_mode_button_, run_number_label_, run_number_box_, find_outage_button_,
+           back_button_, play_button_, step_button_, speed_slider_, speed_label_,
+           skip_idle_time_box_, clock_label_}) {
+    toolbar->addWidget(widget);
+  }
   connect(toggle_playback_mode_button_, &QPushButton::clicked, this,
           [this] { is_in_playback_mode() ? end_playback() : void(begin_playback()); });
   connect(play_button_, &QToolButton::clicked, this, [this] { is_playing() ? pause() : play(); });
@@ -143,22 +121,34 @@ PlaybackPanel::PlaybackPanel(Document& document, CanvasScene& scene, CanvasView&
   connect(run_number_box_, &QSpinBox::valueChanged, this, [this] {
     if (is_in_playback_mode()) begin_playback();
   });
-  connect(timeline_, &Timeline::seek_requested, this, &PlaybackPanel::seek);
-  connect(event_list_, &QListWidget::itemActivated, this,
-          [this](QListWidgetItem* item) { seek(item->data(Qt::UserRole).toDouble()); });
-  connect(&outage_search_task_, &BackgroundTask::failed, this, &PlaybackPanel::status_message);
-  update_icons();
-  frame_timer_.setInterval(kFrame_ms);
-  connect(&frame_timer_, &QTimer::timeout, this, &PlaybackPanel::on_frame);
-  connect(&document_, &Document::changed, this, [this] {
-    outage_search_task_.cancel();
-    if (is_in_playback_mode()) end_playback();
-  });
-  connect(&scene_, &CanvasScene::rebuilt, this, [this] { update_marks_and_status(); });
+  return toolbar;
+}
+
+void PlaybackPanel::retranslate() {
+  toggle_playback_mode_button_->setText(is_in_playback_mode() ? tr("End playback")
+                                                              : tr("Start playback"));
+  find_outage_button_->setText(tr("Find an outage"));
+  find_outage_button_->setToolTip(tr("Jump to the next run in which a service goes down"));
+  run_number_label_->setText(tr("run"));
+  run_number_box_->setAccessibleName(tr("Run number"));
+  skip_idle_time_box_->setText(tr("skip idle time"));
+  play_button_->setToolTip(tr("Play or pause (F10)"));
+  play_button_->setAccessibleName(tr("Play or pause"));
+  back_button_->setToolTip(tr("Previous event (,)"));
+  back_button_->setAccessibleName(tr("Previous event"));
+  step_button_->setToolTip(tr("Next event (.)"));
+  step_button_->setAccessibleName(tr("Next event"));
+  speed_slider_->setAccessibleName(tr("Speed"));
+  timeline_->setAccessibleName(tr("Timeline"));
+  event_list_->setAccessibleName(tr("Event log"));
+  update_speed_label(speed());
+  next_trace_line_index_ = 0;
+  event_list_->clear();
+  update_view();
 }
 
 void PlaybackPanel::changeEvent(QEvent* event) {
-  if (event->type() == QEvent::LanguageChange) retranslator_.retranslate();
+  if (event->type() == QEvent::LanguageChange) retranslate();
   if (event->type() == QEvent::LanguageChange || event->type() == QEvent::PaletteChange ||
       event->type() == QEvent::FontChange) {
     update_icons();

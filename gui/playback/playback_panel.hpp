@@ -17,7 +17,6 @@
 #include "gui/canvas/canvas.hpp"
 #include "gui/playback/playback_marks.hpp"
 #include "gui/playback/timeline.hpp"
-#include "gui/style/retranslator.hpp"
 #include "gui/work/task.hpp"
 
 namespace nines::gui {
@@ -72,6 +71,8 @@ class PlaybackPanel final : public QWidget {
   bool eventFilter(QObject* watched, QEvent* event) override;
 
  private:
+  QLayout* make_toolbar();
+  void retranslate();
   void on_frame();
   void advance_at_selected_speed();
   void advance_scenario_segment();
@@ -89,7 +90,6 @@ class PlaybackPanel final : public QWidget {
   Document& document_;
   CanvasScene& scene_;
   CanvasView& view_;
-  Retranslator retranslator_;
   std::unique_ptr<Playback> playback_;
   std::shared_ptr<const Topology> topology_;
   QTimer frame_timer_;
@@ -106,20 +106,20 @@ class PlaybackPanel final : public QWidget {
   std::optional<IntervalBetweenShownEvents> current_scenario_segment_;
   PlaybackStatusMarker diagram_status_marks_;
 
-  QPushButton* toggle_playback_mode_button_;
-  QToolButton* play_button_;
-  QToolButton* back_button_;
-  QToolButton* step_button_;
-  QSlider* speed_slider_;
-  QLabel* speed_label_;
-  QCheckBox* skip_idle_time_box_;
-  QLabel* run_number_label_;
-  QSpinBox* run_number_box_;
-  QPushButton* find_outage_button_;
-  QLabel* clock_label_;
-  QLabel* status_label_;
-  Timeline* timeline_;
-  QListWidget* event_list_;
+  QPushButton* toggle_playback_mode_button_ = new QPushButton;
+  QToolButton* play_button_ = new QToolButton;
+  QToolButton* back_button_ = new QToolButton;
+  QToolButton* step_button_ = new QToolButton;
+  QSlider* speed_slider_ = new QSlider(Qt::Horizontal);
+  QLabel* speed_label_ = new QLabel;
+  QCheckBox* skip_idle_time_box_ = new QCheckBox;
+  QLabel* run_number_label_ = new QLabel;
+  QSpinBox* run_number_box_ = new QSpinBox;
+  QPushButton* find_outage_button_ = new QPushButton;
+  QLabel* clock_label_ = new QLabel;
+  QLabel* status_label_ = new QLabel;
+  Timeline* timeline_ = new Timeline;
+  QListWidget* event_list_ = new QListWidget;
 };
 
 }  // namespace nines::gui

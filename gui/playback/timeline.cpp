@@ -103,7 +103,21 @@ void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
   QFont font = painter.font();
   font.setPixelSize(scaled_px(12));
   painter.setFont(font);
-  // The time axis, with ticks at round times.
+  paint_time_axis(painter, size, theme);
+  painter.setClipRect(0, 0, width, size.height());
+  for (std::size_t r = 0; r < rows_.size(); ++r) paint_row(painter, r, width, theme);
+  const double x = time_to_x(playback_->now_s(), width);
+  painter.setPen(QPen(theme.accent, 2));
+  painter.drawLine(QPointF(x, header_height() - 6), QPointF(x, size.height()));
+  painter.setBrush(theme.accent);
+  painter.drawPolygon(QPolygonF{{x - 5, header_height() - 10.0},
+                                {x + 5, header_height() - 10.0},
+                                {x, header_height() - 3.0}});
+}
+
+/// Paints ticks at round times.
+void Timeline::paint_time_axis(QPainter& painter, QSize size, const Theme& theme) const {
+  const int width = size.width();
   const double span_s = view_end_s_ - view_start_s_;
   double step_s = 1.0;
   for (const double s : {0.1,      1.0,      5.0,       10.0,      30.0,       60.0,      300.0,
@@ -128,50 +142,42 @@ void Timeline::paint(QPainter& painter, QSize size, const Theme& theme) const {
     painter.drawText(QRectF(x - scaled_px(60), 0, scaled_px(120), header_height() - 4),
                      Qt::AlignCenter, label);
   }
-  painter.setClipRect(0, 0, width, size.height());
-  const auto& changes = playback_->status_changes();
-  for (std::size_t r = 0; r < rows_.size(); ++r) {
-    const Row& row = rows_[r];
-    const double top = header_height() + row_height() * static_cast<double>(r);
-    const std::string& name = row.is_service ? playback_->system().services[row.index].name
-                                             : playback_->topology().components[row.index].name;
-    font.setBold(row.is_service);
-    painter.setFont(font);
-    painter.setPen(theme.text);
-    const QString label = display_name(name);
-    painter.drawText(QRectF(8, top, label_width() - 14, row_height()), Qt::AlignVCenter,
-                     painter.fontMetrics().elidedText(label, Qt::ElideMiddle, label_width() - 16));
-    ComponentStatus status = ComponentStatus::up;
-    double since_s = 0.0;
-    const auto paint_bar = [&](double until_s) {
-      const double a = std::max(time_to_x(since_s, width), static_cast<double>(label_width()));
-      const double b = std::min(time_to_x(until_s, width), static_cast<double>(width));
-      if (b < a) return;
-      QColor color = theme.color_of(status);
-      if (status == ComponentStatus::up) color.setAlpha(row.is_service ? 110 : 60);
-      // Any status other than up gets a taller bar, and a minimum width so that it stays visible.
-      const double min_width = status == ComponentStatus::up ? 0.0 : 2.0;
-      const double bar_height =
-          status == ComponentStatus::up ? row_height() - 12 : row_height() - 5;
-      painter.fillRect(
-          QRectF(a, top + (row_height() - bar_height) / 2, std::max(b - a, min_width), bar_height),
-          color);
-    };
-    for (const Playback::StatusChange& change : changes) {
-      if (change.is_service != row.is_service || change.component_or_service != row.index) continue;
-      paint_bar(change.t_s);
-      status = change.new_status;
-      since_s = change.t_s;
-    }
-    paint_bar(playback_->now_s());
+}
+
+void Timeline::paint_row(QPainter& painter, std::size_t r, int width, const Theme& theme) const {
+  const Row& row = rows_[r];
+  const double top = header_height() + row_height() * static_cast<double>(r);
+  const std::string& name = row.is_service ? playback_->system().services[row.index].name
+                                           : playback_->topology().components[row.index].name;
+  QFont font = painter.font();
+  font.setBold(row.is_service);
+  painter.setFont(font);
+  painter.setPen(theme.text);
+  const QString label = display_name(name);
+  painter.drawText(QRectF(8, top, label_width() - 14, row_height()), Qt::AlignVCenter,
+                   painter.fontMetrics().elidedText(label, Qt::ElideMiddle, label_width() - 16));
+  ComponentStatus status = ComponentStatus::up;
+  double since_s = 0.0;
+  const auto paint_bar = [&](double until_s) {
+    const double a = std::max(time_to_x(since_s, width), static_cast<double>(label_width()));
+    const double b = std::min(time_to_x(until_s, width), static_cast<double>(width));
+    if (b < a) return;
+    QColor color = theme.color_of(status);
+    if (status == ComponentStatus::up) color.setAlpha(row.is_service ? 110 : 60);
+    // Any status other than up gets a taller bar, and a minimum width so that it stays visible.
+    const double min_width = status == ComponentStatus::up ? 0.0 : 2.0;
+    const double bar_height = status == ComponentStatus::up ? row_height() - 12 : row_height() - 5;
+    painter.fillRect(
+        QRectF(a, top + (row_height() - bar_height) / 2, std::max(b - a, min_width), bar_height),
+        color);
+  };
+  for (const Playback::StatusChange& change : playback_->status_changes()) {
+    if (change.is_service != row.is_service || change.component_or_service != row.index) continue;
+    paint_bar(change.t_s);
+    status = change.new_status;
+    since_s = change.t_s;
   }
-  const double x = time_to_x(playback_->now_s(), width);
-  painter.setPen(QPen(theme.accent, 2));
-  painter.drawLine(QPointF(x, header_height() - 6), QPointF(x, size.height()));
-  painter.setBrush(theme.accent);
-  painter.drawPolygon(QPolygonF{{x - 5, header_height() - 10.0},
-                                {x + 5, header_height() - 10.0},
-                                {x, header_height() - 3.0}});
+  paint_bar(playback_->now_s());
 }
 
 void Timeline::mousePressEvent(QMouseEvent* event) {

@@ -37,6 +37,8 @@ class Timeline final : public QAbstractScrollArea {
     bool operator==(const Row&) const = default;
   };
   void rebuild_rows();
+  void paint_time_axis(QPainter& painter, QSize size, const Theme& theme) const;
+  void paint_row(QPainter& painter, std::size_t r, int width, const Theme& theme) const;
   double time_to_x(double t_s, int width) const;
   double x_to_time(double x) const;
 

@@ -3038,134 +3038,10 @@
     </message>
 </context>
 <context>
-    <name>nines::gui::MainWindow</name>
+    <name>nines::gui::Actions</name>
     <message>
         <source>Li&amp;brary</source>
         <translation>라이브러리(&amp;B)</translation>
-    </message>
-    <message>
-        <source>Library</source>
-        <translation>라이브러리</translation>
-    </message>
-    <message>
-        <source>Ask next time</source>
-        <translation>다음에 다시 묻기</translation>
-    </message>
-    <message>
-        <source>Discard changes</source>
-        <translation>변경 내용 버리기</translation>
-    </message>
-    <message>
-        <source>Restore</source>
-        <translation>복구</translation>
-    </message>
-    <message>
-        <source>Changed by another program</source>
-        <translation>다른 프로그램이 바꾼 파일</translation>
-    </message>
-    <message>
-        <source>%1 has been changed by another program, and differs from the design in this window.</source>
-        <translation>다른 프로그램이 %1 파일을 바꾸어 이 창의 설계와 내용이 다릅니다.</translation>
-    </message>
-    <message>
-        <source>Reload</source>
-        <translation>다시 불러오기</translation>
-    </message>
-    <message>
-        <source>Save as…</source>
-        <translation>다른 이름으로 저장…</translation>
-    </message>
-    <message>
-        <source>Overwrite</source>
-        <translation>덮어쓰기</translation>
-    </message>
-    <message>
-        <source>%1 was reloaded, because another program changed it.</source>
-        <translation>다른 프로그램이 %1 파일을 바꾸어 다시 불러왔습니다.</translation>
-    </message>
-    <message>
-        <source>Unsaved changes</source>
-        <translation>저장하지 않은 변경</translation>
-    </message>
-    <message>
-        <source>Do not save</source>
-        <translation>저장 안 함</translation>
-    </message>
-    <message>
-        <source>%1 has unsaved changes.</source>
-        <translation>%1에 저장하지 않은 변경이 있습니다.</translation>
-    </message>
-    <message>
-        <source>Name:</source>
-        <translation>이름:</translation>
-    </message>
-    <message>
-        <source>Design</source>
-        <translation>설계</translation>
-    </message>
-    <message>
-        <source>Results</source>
-        <translation>결과</translation>
-    </message>
-    <message>
-        <source>Compare</source>
-        <translation>비교</translation>
-    </message>
-    <message>
-        <source>Lessons</source>
-        <translation>실습</translation>
-    </message>
-    <message>
-        <source>YAML</source>
-        <translation>YAML 텍스트</translation>
-    </message>
-    <message>
-        <source>Outline</source>
-        <translation>개요</translation>
-    </message>
-    <message>
-        <source>Playback</source>
-        <translation>재생</translation>
-    </message>
-    <message>
-        <source>Structure</source>
-        <translation>구조</translation>
-    </message>
-    <message>
-        <source>line</source>
-        <translation>줄</translation>
-    </message>
-    <message>
-        <source>problem</source>
-        <translation>문제</translation>
-    </message>
-    <message>
-        <source>Problems</source>
-        <translation>문제</translation>
-    </message>
-    <message>
-        <source>kind</source>
-        <translation>종류</translation>
-    </message>
-    <message>
-        <source>name</source>
-        <translation>이름</translation>
-    </message>
-    <message>
-        <source>related to</source>
-        <translation>소속</translation>
-    </message>
-    <message>
-        <source>problems</source>
-        <translation>문제</translation>
-    </message>
-    <message>
-        <source>Outline: a table of all elements</source>
-        <translation>개요: 전체 구성을 보여 주는 표</translation>
-    </message>
-    <message>
-        <source>Canvas; the Outline panel shows the same content as a table</source>
-        <translation>캔버스. 같은 내용이 개요에 표로 있습니다</translation>
     </message>
     <message>
         <source>&amp;New</source>
@@ -3182,14 +3058,6 @@
     <message>
         <source>Save &amp;as…</source>
         <translation>다른 이름으로 저장(&amp;A)…</translation>
-    </message>
-    <message>
-        <source>Save topology</source>
-        <translation>토폴로지 저장</translation>
-    </message>
-    <message>
-        <source>Topologies (*.yaml)</source>
-        <translation>토폴로지 (*.yaml)</translation>
     </message>
     <message>
         <source>Save &amp;diagram…</source>
@@ -3420,6 +3288,250 @@
         <translation>nines 정보(&amp;A)</translation>
     </message>
     <message>
+        <source>Saved.</source>
+        <translation>저장했습니다.</translation>
+    </message>
+    <message>
+        <source>About nines</source>
+        <translation>nines 정보</translation>
+    </message>
+    <message>
+        <source>How many nines will it have? A simulator of high-availability topologies.</source>
+        <translation>가용성은 몇 나인일까요? 고가용성 토폴로지 시뮬레이터입니다.</translation>
+    </message>
+    <message>
+        <source>The GUI is licensed under GPL 3 because it uses Qt Charts.</source>
+        <translation>이 GUI는 Qt Charts를 사용하므로 GPL 3 라이선스를 따릅니다.</translation>
+    </message>
+    <message>
+        <source>&amp;Presentation</source>
+        <translation>발표 모드(&amp;P)</translation>
+    </message>
+    <message>
+        <source>S&amp;tart page</source>
+        <translation>시작 페이지(&amp;T)</translation>
+    </message>
+    <message>
+        <source>&amp;Import…</source>
+        <translation>가져오기(&amp;I)…</translation>
+    </message>
+    <message>
+        <source>&amp;Print…</source>
+        <translation>인쇄(&amp;P)…</translation>
+    </message>
+    <message>
+        <source>&amp;Manual layout</source>
+        <translation>자유 배치(&amp;M)</translation>
+    </message>
+    <message>
+        <source>Bas&amp;ics</source>
+        <translation>주요 속성(&amp;I)</translation>
+    </message>
+    <message>
+        <source>Pl&amp;an</source>
+        <translation>구매 계획(&amp;A)</translation>
+    </message>
+    <message>
+        <source>Make red&amp;undant</source>
+        <translation>이 구성 요소 이중화(&amp;U)</translation>
+    </message>
+    <message>
+        <source>Save as &amp;one file…</source>
+        <translation>파일 하나로 저장(&amp;O)…</translation>
+    </message>
+    <message>
+        <source>Save the &amp;handout…</source>
+        <translation>유인물 저장(&amp;H)…</translation>
+    </message>
+    <message>
+        <source>Save teacher's &amp;notes…</source>
+        <translation>교사용 해설 저장(&amp;N)…</translation>
+    </message>
+    <message>
+        <source>Import a &amp;folder…</source>
+        <translation>폴더 가져오기(&amp;F)…</translation>
+    </message>
+    <message>
+        <source>Re&amp;view</source>
+        <translation>검토(&amp;V)</translation>
+    </message>
+    <message>
+        <source>Re&amp;view the imported files</source>
+        <translation>가져온 파일 검토(&amp;V)</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::DesignViews</name>
+    <message>
+        <source>Name:</source>
+        <translation>이름:</translation>
+    </message>
+    <message>
+        <source>Canvas; the Outline panel shows the same content as a table</source>
+        <translation>캔버스. 같은 내용이 개요에 표로 있습니다</translation>
+    </message>
+    <message>
+        <source>Rename %1</source>
+        <translation>%1 이름 바꾸기</translation>
+    </message>
+    <message>
+        <source>Rename %1 to %2</source>
+        <translation>이름 바꾸기: %1 → %2</translation>
+    </message>
+    <message>
+        <source>%1: cannot apply this edit automatically. Make it in the YAML tab.</source>
+        <translation>%1: 자동으로 적용할 수 없습니다. YAML 텍스트에서 직접 고치세요.</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::FileController</name>
+    <message>
+        <source>Ask next time</source>
+        <translation>다음에 다시 묻기</translation>
+    </message>
+    <message>
+        <source>Discard changes</source>
+        <translation>변경 내용 버리기</translation>
+    </message>
+    <message>
+        <source>Restore</source>
+        <translation>복구</translation>
+    </message>
+    <message>
+        <source>Changed by another program</source>
+        <translation>다른 프로그램이 바꾼 파일</translation>
+    </message>
+    <message>
+        <source>%1 has been changed by another program, and differs from the design in this window.</source>
+        <translation>다른 프로그램이 %1 파일을 바꾸어 이 창의 설계와 내용이 다릅니다.</translation>
+    </message>
+    <message>
+        <source>Reload</source>
+        <translation>다시 불러오기</translation>
+    </message>
+    <message>
+        <source>Save as…</source>
+        <translation>다른 이름으로 저장…</translation>
+    </message>
+    <message>
+        <source>Overwrite</source>
+        <translation>덮어쓰기</translation>
+    </message>
+    <message>
+        <source>%1 was reloaded, because another program changed it.</source>
+        <translation>다른 프로그램이 %1 파일을 바꾸어 다시 불러왔습니다.</translation>
+    </message>
+    <message>
+        <source>Unsaved changes</source>
+        <translation>저장하지 않은 변경</translation>
+    </message>
+    <message>
+        <source>Do not save</source>
+        <translation>저장 안 함</translation>
+    </message>
+    <message>
+        <source>%1 has unsaved changes.</source>
+        <translation>%1에 저장하지 않은 변경이 있습니다.</translation>
+    </message>
+    <message>
+        <source>Save topology</source>
+        <translation>토폴로지 저장</translation>
+    </message>
+    <message>
+        <source>Topologies (*.yaml)</source>
+        <translation>토폴로지 (*.yaml)</translation>
+    </message>
+    <message>
+        <source>Save</source>
+        <translation>저장</translation>
+    </message>
+    <message>
+        <source>Saved.</source>
+        <translation>저장했습니다.</translation>
+    </message>
+    <message>
+        <source>an untitled topology</source>
+        <translation>저장한 적 없는 토폴로지</translation>
+    </message>
+    <message>
+        <source>Recovery</source>
+        <translation>복구</translation>
+    </message>
+    <message>
+        <source>nines exited with unsaved changes to %1 (autosaved %2). Restore them?</source>
+        <translation>프로그램이 저장하지 않고 종료되었습니다: %1(%2). 복구할까요?</translation>
+    </message>
+    <message>
+        <source>Import a configuration</source>
+        <translation>설정 파일 가져오기</translation>
+    </message>
+    <message>
+        <source>Open a topology, a configuration or a lesson</source>
+        <translation>토폴로지, 설정 파일 또는 실습 열기</translation>
+    </message>
+    <message>
+        <source>Topologies, configurations and lessons (*.yaml *.yml *.json *.conf *.cfg);;All files (*)</source>
+        <translation>토폴로지, 설정 파일, 실습 (*.yaml *.yml *.json *.conf *.cfg);;모든 파일 (*)</translation>
+    </message>
+    <message>
+        <source>%1 was not reloaded, because it is now a configuration.</source>
+        <translation>%1: 설정 파일로 바뀌어 다시 불러오지 않았습니다.</translation>
+    </message>
+    <message>
+        <source>%1 is a configuration, which nines never overwrites. Save the topology under another name.</source>
+        <translation>%1: 설정 파일은 덮어쓰지 않습니다. 토폴로지를 다른 이름으로 저장하세요.</translation>
+    </message>
+    <message>
+        <source>Import a folder</source>
+        <translation>폴더 가져오기</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::LessonController</name>
+    <message>
+        <source>Lesson</source>
+        <translation>실습</translation>
+    </message>
+    <message>
+        <source>The lesson %1 has errors.</source>
+        <translation>%1: 실습 파일에 오류가 있습니다.</translation>
+    </message>
+    <message>
+        <source>Select a component in the diagram first.</source>
+        <translation>먼저 구성도에서 구성 요소를 클릭하세요.</translation>
+    </message>
+    <message>
+        <source>Save as one file</source>
+        <translation>파일 하나로 저장</translation>
+    </message>
+    <message>
+        <source>Lessons (*.yaml)</source>
+        <translation>실습 (*.yaml)</translation>
+    </message>
+    <message>
+        <source>Save the handout</source>
+        <translation>유인물 저장</translation>
+    </message>
+    <message>
+        <source>PDF (*.pdf);;Web page (*.html)</source>
+        <translation>PDF (*.pdf);;웹 페이지 (*.html)</translation>
+    </message>
+    <message>
+        <source>Save teacher's notes</source>
+        <translation>교사용 해설 저장</translation>
+    </message>
+    <message>
+        <source>Your answers have not been saved or handed in. You can do that at the end of the lesson. End the lesson anyway?</source>
+        <translation>푼 문제를 저장하거나 제출하지 않았습니다. 마지막 페이지에서 할 수 있습니다. 그래도 실습을 끝낼까요?</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Menus</name>
+    <message>
+        <source>&amp;Run</source>
+        <translation>실행(&amp;R)</translation>
+    </message>
+    <message>
         <source>&amp;File</source>
         <translation>파일(&amp;F)</translation>
     </message>
@@ -3456,28 +3568,104 @@
         <translation>도움말(&amp;H)</translation>
     </message>
     <message>
-        <source>Save</source>
-        <translation>저장</translation>
+        <source>Text si&amp;ze</source>
+        <translation>글자 크기(&amp;Z)</translation>
     </message>
     <message>
-        <source>Saved.</source>
-        <translation>저장했습니다.</translation>
+        <source>%1: the resulting design is invalid. %2</source>
+        <translation>%1: 변경한 설계가 올바르지 않습니다. %2</translation>
     </message>
     <message>
-        <source>an untitled topology</source>
-        <translation>저장한 적 없는 토폴로지</translation>
+        <source>Run</source>
+        <translation>실행</translation>
     </message>
     <message>
-        <source>Recovery</source>
-        <translation>복구</translation>
+        <source>&amp;Lesson</source>
+        <translation>실습(&amp;L)</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::PanelLayout</name>
+    <message>
+        <source>YAML</source>
+        <translation>YAML 텍스트</translation>
     </message>
     <message>
-        <source>nines exited with unsaved changes to %1 (autosaved %2). Restore them?</source>
-        <translation>프로그램이 저장하지 않고 종료되었습니다: %1(%2). 복구할까요?</translation>
+        <source>Basics</source>
+        <translation>주요 속성</translation>
+    </message>
+    <message>
+        <source>All properties</source>
+        <translation>모든 속성</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::StatusBar</name>
+    <message>
+        <source>Outline</source>
+        <translation>개요</translation>
+    </message>
+    <message>
+        <source>Playback</source>
+        <translation>재생</translation>
+    </message>
+    <message>
+        <source>Structure</source>
+        <translation>구조</translation>
     </message>
     <message>
         <source>Problems (%1)</source>
         <translation>문제 (%1)</translation>
+    </message>
+    <message>
+        <source>No problems</source>
+        <translation>문제 없음</translation>
+    </message>
+    <message>
+        <source>%1 components, %2 collapsed</source>
+        <translation>구성 요소 %1개, 그중 %2개는 겹쳐 표시</translation>
+    </message>
+    <message>
+        <source>%1; 95 % confidence intervals</source>
+        <translation>%1, 범위는 95% 신뢰 구간</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::ProblemsTable</name>
+    <message>
+        <source>line</source>
+        <translation>줄</translation>
+    </message>
+    <message>
+        <source>problem</source>
+        <translation>문제</translation>
+    </message>
+    <message>
+        <source>Problems</source>
+        <translation>문제</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Outline</name>
+    <message>
+        <source>kind</source>
+        <translation>종류</translation>
+    </message>
+    <message>
+        <source>name</source>
+        <translation>이름</translation>
+    </message>
+    <message>
+        <source>related to</source>
+        <translation>소속</translation>
+    </message>
+    <message>
+        <source>problems</source>
+        <translation>문제</translation>
+    </message>
+    <message>
+        <source>Outline: a table of all elements</source>
+        <translation>개요: 전체 구성을 보여 주는 표</translation>
     </message>
     <message>
         <source>component</source>
@@ -3496,196 +3684,43 @@
         <translation>수리 인력</translation>
     </message>
     <message>
-        <source>Rename %1</source>
-        <translation>%1 이름 바꾸기</translation>
+        <source>maintenance</source>
+        <translation>계획된 작업</translation>
     </message>
     <message>
-        <source>Rename %1 to %2</source>
-        <translation>이름 바꾸기: %1 → %2</translation>
+        <source>alert</source>
+        <translation>경보</translation>
+    </message>
+</context>
+<context>
+    <name>nines::gui::Workspace</name>
+    <message>
+        <source>Library</source>
+        <translation>라이브러리</translation>
     </message>
     <message>
-        <source>About nines</source>
-        <translation>nines 정보</translation>
+        <source>Design</source>
+        <translation>설계</translation>
     </message>
     <message>
-        <source>How many nines will it have? A simulator of high-availability topologies.</source>
-        <translation>가용성은 몇 나인일까요? 고가용성 토폴로지 시뮬레이터입니다.</translation>
+        <source>Results</source>
+        <translation>결과</translation>
     </message>
     <message>
-        <source>The GUI is licensed under GPL 3 because it uses Qt Charts.</source>
-        <translation>이 GUI는 Qt Charts를 사용하므로 GPL 3 라이선스를 따릅니다.</translation>
+        <source>Compare</source>
+        <translation>비교</translation>
+    </message>
+    <message>
+        <source>Lessons</source>
+        <translation>실습</translation>
     </message>
     <message>
         <source>The topology has errors. See the Problems panel.</source>
         <translation>토폴로지에 오류가 있습니다. 문제 목록을 확인하세요.</translation>
     </message>
     <message>
-        <source>%1: cannot apply this edit automatically. Make it in the YAML tab.</source>
-        <translation>%1: 자동으로 적용할 수 없습니다. YAML 텍스트에서 직접 고치세요.</translation>
-    </message>
-    <message>
-        <source>&amp;Presentation</source>
-        <translation>발표 모드(&amp;P)</translation>
-    </message>
-    <message>
-        <source>Text si&amp;ze</source>
-        <translation>글자 크기(&amp;Z)</translation>
-    </message>
-    <message>
-        <source>Lesson</source>
-        <translation>실습</translation>
-    </message>
-    <message>
-        <source>The lesson %1 has errors.</source>
-        <translation>%1: 실습 파일에 오류가 있습니다.</translation>
-    </message>
-    <message>
-        <source>S&amp;tart page</source>
-        <translation>시작 페이지(&amp;T)</translation>
-    </message>
-    <message>
-        <source>maintenance</source>
-        <translation>계획된 작업</translation>
-    </message>
-    <message>
-        <source>&amp;Import…</source>
-        <translation>가져오기(&amp;I)…</translation>
-    </message>
-    <message>
-        <source>Import a configuration</source>
-        <translation>설정 파일 가져오기</translation>
-    </message>
-    <message>
-        <source>alert</source>
-        <translation>경보</translation>
-    </message>
-    <message>
-        <source>%1: the resulting design is invalid. %2</source>
-        <translation>%1: 변경한 설계가 올바르지 않습니다. %2</translation>
-    </message>
-    <message>
-        <source>&amp;Print…</source>
-        <translation>인쇄(&amp;P)…</translation>
-    </message>
-    <message>
-        <source>&amp;Manual layout</source>
-        <translation>자유 배치(&amp;M)</translation>
-    </message>
-    <message>
-        <source>Bas&amp;ics</source>
-        <translation>주요 속성(&amp;I)</translation>
-    </message>
-    <message>
-        <source>Run</source>
-        <translation>실행</translation>
-    </message>
-    <message>
-        <source>No problems</source>
-        <translation>문제 없음</translation>
-    </message>
-    <message>
-        <source>%1 components, %2 collapsed</source>
-        <translation>구성 요소 %1개, 그중 %2개는 겹쳐 표시</translation>
-    </message>
-    <message>
-        <source>Basics</source>
-        <translation>주요 속성</translation>
-    </message>
-    <message>
-        <source>All properties</source>
-        <translation>모든 속성</translation>
-    </message>
-    <message>
-        <source>%1; 95 % confidence intervals</source>
-        <translation>%1, 범위는 95% 신뢰 구간</translation>
-    </message>
-    <message>
-        <source>Pl&amp;an</source>
-        <translation>구매 계획(&amp;A)</translation>
-    </message>
-    <message>
         <source>Plan</source>
         <translation>구매 계획</translation>
-    </message>
-    <message>
-        <source>Make red&amp;undant</source>
-        <translation>이 구성 요소 이중화(&amp;U)</translation>
-    </message>
-    <message>
-        <source>&amp;Lesson</source>
-        <translation>실습(&amp;L)</translation>
-    </message>
-    <message>
-        <source>Select a component in the diagram first.</source>
-        <translation>먼저 구성도에서 구성 요소를 클릭하세요.</translation>
-    </message>
-    <message>
-        <source>Save as &amp;one file…</source>
-        <translation>파일 하나로 저장(&amp;O)…</translation>
-    </message>
-    <message>
-        <source>Save as one file</source>
-        <translation>파일 하나로 저장</translation>
-    </message>
-    <message>
-        <source>Lessons (*.yaml)</source>
-        <translation>실습 (*.yaml)</translation>
-    </message>
-    <message>
-        <source>Save the &amp;handout…</source>
-        <translation>유인물 저장(&amp;H)…</translation>
-    </message>
-    <message>
-        <source>Save the handout</source>
-        <translation>유인물 저장</translation>
-    </message>
-    <message>
-        <source>PDF (*.pdf);;Web page (*.html)</source>
-        <translation>PDF (*.pdf);;웹 페이지 (*.html)</translation>
-    </message>
-    <message>
-        <source>Save teacher's &amp;notes…</source>
-        <translation>교사용 해설 저장(&amp;N)…</translation>
-    </message>
-    <message>
-        <source>Save teacher's notes</source>
-        <translation>교사용 해설 저장</translation>
-    </message>
-    <message>
-        <source>Your answers have not been saved or handed in. You can do that at the end of the lesson. End the lesson anyway?</source>
-        <translation>푼 문제를 저장하거나 제출하지 않았습니다. 마지막 페이지에서 할 수 있습니다. 그래도 실습을 끝낼까요?</translation>
-    </message>
-    <message>
-        <source>Open a topology, a configuration or a lesson</source>
-        <translation>토폴로지, 설정 파일 또는 실습 열기</translation>
-    </message>
-    <message>
-        <source>Topologies, configurations and lessons (*.yaml *.yml *.json *.conf *.cfg);;All files (*)</source>
-        <translation>토폴로지, 설정 파일, 실습 (*.yaml *.yml *.json *.conf *.cfg);;모든 파일 (*)</translation>
-    </message>
-    <message>
-        <source>%1 was not reloaded, because it is now a configuration.</source>
-        <translation>%1: 설정 파일로 바뀌어 다시 불러오지 않았습니다.</translation>
-    </message>
-    <message>
-        <source>%1 is a configuration, which nines never overwrites. Save the topology under another name.</source>
-        <translation>%1: 설정 파일은 덮어쓰지 않습니다. 토폴로지를 다른 이름으로 저장하세요.</translation>
-    </message>
-    <message>
-        <source>Import a &amp;folder…</source>
-        <translation>폴더 가져오기(&amp;F)…</translation>
-    </message>
-    <message>
-        <source>Import a folder</source>
-        <translation>폴더 가져오기</translation>
-    </message>
-    <message>
-        <source>Re&amp;view</source>
-        <translation>검토(&amp;V)</translation>
-    </message>
-    <message>
-        <source>Re&amp;view the imported files</source>
-        <translation>가져온 파일 검토(&amp;V)</translation>
     </message>
     <message>
         <source>Review</source>

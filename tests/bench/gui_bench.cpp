@@ -16,7 +16,7 @@
 #include <QTemporaryDir>
 #include <QTest>
 
-#include "gui/main_window.hpp"
+#include "gui/window/main_window.hpp"
 #include "tests/bench/rack_network.hpp"
 
 namespace nines::gui {
@@ -134,7 +134,7 @@ bool report_playback(MainWindow& window, int frames) {
 /// Uses a topology of 500 components as a user would. Returns false if a step failed.
 bool report_event_loop_stalls(MainWindow& window, const QString& path) {
   std::ofstream(path.toStdString()) << test::rack_network_yaml(500);
-  window.new_document();
+  window.files().new_document();
   EventLoopStallMeter meter;
   if (!window.open(path) || !window.document().validated_topology()) return false;
   QTest::qWait(100);
@@ -146,10 +146,10 @@ bool report_event_loop_stalls(MainWindow& window, const QString& path) {
     QTest::qWait(20);
   }
   meter.report("panning");
-  window.show_page(MainWindow::Page::results);
+  window.show_page(Page::results);
   QTest::qWait(700);
   meter.report("results");
-  window.show_page(MainWindow::Page::design);
+  window.show_page(Page::design);
   window.scene().select({"s1-1"});
   QTest::qWait(50);
   meter.report("selecting");
@@ -159,7 +159,7 @@ bool report_event_loop_stalls(MainWindow& window, const QString& path) {
   }
   meter.report("typing");
   if (!stop_simulation(window)) return false;
-  window.show_bottom_panel(MainWindow::BottomPanel::playback);
+  window.workspace().show_bottom_panel(BottomPanel::playback);
   window.playback_panel().set_speed(86400.0);
   window.playback_panel().play();
   QTest::qWait(600);
@@ -179,7 +179,7 @@ int main(int argc, char** argv) {
   const int frames = argc > 1 ? std::atoi(argv[1]) : 300;
   QTemporaryDir folder;
   MainWindow window(folder.path());
-  window.ask_about_changes = [] { return MainWindow::SaveChoice::discard; };
+  window.files().ask_about_changes = [] { return SaveChoice::discard; };
   window.resize(1600, 1000);
   window.show();
   for (const int component_count : {10, 100, 1000}) {

@@ -40,11 +40,10 @@ class ScriptedWindowDriver final : public MainWindowTest {
   explicit ScriptedWindowDriver(const DriverFolders& folders)
       : MainWindowTest(folders.output), input_folder_(folders.input) {
     MainWindowTest::SetUp();
-    window().ask_about_changes = [this] {
-      return queued_dialog_answers_.isEmpty() ? MainWindow::SaveChoice::discard
-                                              : original_save_prompt_();
+    window().files().ask_about_changes = [this] {
+      return queued_dialog_answers_.isEmpty() ? SaveChoice::discard : original_save_prompt_();
     };
-    window().show_side_tab(MainWindow::SideTab::properties);
+    window().workspace().show_side_tab(SideTab::properties);
     document().now_ms = [this] { return fake_clock_ms_; };
     QObject::connect(&dialog_poll_timer_, &QTimer::timeout, &window(),
                      [this] { answer_menu_or_dialog(); });
@@ -384,7 +383,7 @@ class ScriptedWindowDriver final : public MainWindowTest {
   std::map<QString, std::function<void()>> command_handlers() {
     MainWindow& w = window();
     return {
-        {"open", [&] { w.open_as_unsaved_copy(input_folder_ + command_args_[0]); }},
+        {"open", [&] { w.files().open_as_unsaved_copy(input_folder_ + command_args_[0]); }},
         {"start", [&] { w.open(input_folder_ + command_args_[0]); }},
         {"do", [&] { w.action(command_args_[0])->trigger(); }},
         {"select", [&] { w.scene().select(command_args_); }},
@@ -414,15 +413,16 @@ class ScriptedWindowDriver final : public MainWindowTest {
         {"write", [&] { write_file_from_arguments(); }},
         {"save",
          [&] {
-           std::ranges::for_each(command_args_, [&](auto& name) { w.save_as(path_in_home(name)); });
+           std::ranges::for_each(command_args_,
+                                 [&](auto& name) { w.files().save_as(path_in_home(name)); });
          }},
         {"import",
          [&] {
            for (QString& name : command_args_) name.prepend(input_folder_);
-           w.import_configuration(command_args_);
+           w.files().import_configuration(command_args_);
          }},
         {"picture", [&] { w.grab().save(path_in_home(command_args_[0])); }},
-        {"recover", [&] { w.offer_crash_recovery(); }},
+        {"recover", [&] { w.files().offer_crash_recovery(); }},
         {"beside",
          [&] {
            second_window_document_.set_text_from_editor(to_utf8(command_args_[0])),
@@ -506,7 +506,7 @@ class ScriptedWindowDriver final : public MainWindowTest {
         {"text",
          [&] { output_lines_ += to_qstring(document().text()).split('\n', Qt::SkipEmptyParts); }},
         {"ask-about", [&] { open_canvas_context_menu(); }},
-        {"lesson", [&] { w.begin_lesson(input_folder_ + command_args_[0]); }},
+        {"lesson", [&] { w.lessons().begin_lesson(input_folder_ + command_args_[0]); }},
         {"activate",
          [&] {
            Q_EMIT w.property_sheet().tree()->itemActivated(property_row_from_arguments(), 0);

@@ -160,7 +160,7 @@ TEST_F(Korean, UnsavedChangesDialogLabelsDiscardAsDontSave) {
     button_text = box->button(QMessageBox::Discard)->text();
     box->button(QMessageBox::Discard)->click();
   });
-  EXPECT_EQ(fresh.ask_about_changes(), MainWindow::SaveChoice::discard);
+  EXPECT_EQ(fresh.files().ask_about_changes(), SaveChoice::discard);
   EXPECT_EQ(button_text.toStdString(), "저장 안 함");
 }
 

@@ -65,13 +65,13 @@ TEST_F(Robustness, OpensMalformedFilesAndListsTheirProblems) {
     ++opened;
     ASSERT_TRUE(window().open(QString::fromStdString(bad_files[i]))) << bad_files[i];
     EXPECT_FALSE(document().validated_topology()) << bad_files[i];
-    EXPECT_GT(window().problems_table().rowCount(), 0) << bad_files[i];
+    EXPECT_GT(window().workspace().design.problems_table.table.rowCount(), 0) << bad_files[i];
     window().canvas().grab();
     window().canvas().switch_to_table_layout();
     if (document().validated_topology()) continue;  // the switch replaced a bad `layout` section
-    window().run_simulation();
+    window().workspace().run_simulation();
     EXPECT_EQ(window().results_page().job().state(), SimulationJob::State::idle) << bad_files[i];
-    Q_EMIT window().problems_table().cellActivated(0, 0);
+    Q_EMIT window().workspace().design.problems_table.table.cellActivated(0, 0);
   }
   EXPECT_GE(opened, 40u);
   EXPECT_FALSE(window().open(path_in_home("there is no such file.yaml")));

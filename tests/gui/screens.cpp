@@ -19,7 +19,7 @@ void wait_until_idle(const MainWindow& window) {
 }
 
 void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
-  w.new_document();
+  w.files().new_document();
   on_screen("empty");
   for (const char* palette_entry :
        {"part:load-balancer-pair", "part:web-servers", "part:database-pair", "rack", "rack"})
@@ -45,24 +45,24 @@ void visit_design_screens(MainWindow& w, const ScreenCallback& on_screen) {
   on_screen("thousand");
   w.open_library_topology("web-shop-two-racks");
   w.scene().select({"web-1"});
-  w.show_side_tab(MainWindow::SideTab::properties);
+  w.workspace().show_side_tab(SideTab::properties);
   on_screen("properties");
-  w.show_side_tab(MainWindow::SideTab::brief);
+  w.workspace().show_side_tab(SideTab::brief);
   w.scene().clearSelection();
-  w.show_bottom_panel(MainWindow::BottomPanel::playback);
+  w.workspace().show_bottom_panel(BottomPanel::playback);
   w.playback_panel().begin_playback();
   w.playback_panel().seek(3600.0);
   w.playback_panel().inject_failure("db-1");
   w.playback_panel().seek(3610.0);
   on_screen("playback");
   w.playback_panel().end_playback();
-  w.close_bottom_panel();
+  w.workspace().panels.close_bottom_panel();
 }
 
 void visit_result_screens(MainWindow& w, const ScreenCallback& on_screen) {
   using View = ResultsPage::View;
   w.open_library_topology("web-shop-in-use");
-  w.show_page(MainWindow::Page::results);
+  w.show_page(Page::results);
   w.results_page().start_simulation(640, "1y", 1);
   for (const auto& [view, name] :
        {std::pair(View::summary, "results"), std::pair(View::estimates, "figures"),
@@ -70,14 +70,14 @@ void visit_result_screens(MainWindow& w, const ScreenCallback& on_screen) {
     w.results_page().show_view(view);
     on_screen(name);
   }
-  w.set_presentation_mode(true);
+  w.workspace().set_presentation_mode(true);
   for (int page = 0; page < w.slide_view().slide_count(); ++page) {
     w.slide_view().go_to_slide(page);
     on_screen(QStringLiteral("room-%1").arg(page + 1));
   }
-  w.set_presentation_mode(false);
+  w.workspace().set_presentation_mode(false);
   QMenu menu;
-  w.add_what_if_actions(menu, "db-2");
+  w.menus().add_what_if_actions(menu, "db-2");
   w.compare_page().set_run_count(640);
   menu.actions().front()->trigger();
   on_screen("comparison");
@@ -85,7 +85,7 @@ void visit_result_screens(MainWindow& w, const ScreenCallback& on_screen) {
   on_screen("comparison-of-three");
   w.compare_page().clear();
   w.open_library_topology("san-hidden-spof");
-  w.run_simulation();
+  w.workspace().run_simulation();
   w.results_page().show_view(View::spofs);
   on_screen("single-points");
   w.results_page().show_view(View::summary);
@@ -111,14 +111,14 @@ services:
 costs: {lifetime: 5y}
 )",
                                        "shop.yaml");
-  w.show_page(MainWindow::Page::plan);
+  w.show_page(Page::plan);
   on_screen("question");
   w.plan_page().start_cheapest_design_search();
   on_screen("plan");
 }
 
 void visit_exercise_screens(MainWindow& w, const ScreenCallback& on_screen) {
-  w.begin_lesson(lesson_paths_for_ui_language()[11]);
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[11]);
   while (w.lesson_panel().progress().step_index + 1 < w.lesson_panel().lesson().steps.size())
     w.lesson_panel().next_step();
   w.scene().select({"lb-1"});
@@ -134,15 +134,15 @@ void visit_review_screens(MainWindow& w, const QString& folder, const ScreenCall
     QFile file(folder + "/" + name);
     if (file.open(QIODevice::WriteOnly)) file.write(text);
     file.close();
-    w.import_configuration({file.fileName()});
+    w.files().import_configuration({file.fileName()});
   };
   import_text("haproxy.cfg",
               "listen shop :80\n  server web-1 10.0.0.1:80\n  server web-2 10.0.0.2:80\n");
   on_screen("import");
   import_text("shop.yaml", sample_manifests());
   wait_until_idle(w);
-  w.review_page().review_effort = 0.3;
-  w.review_page().start_review();
+  w.workspace().review.review_effort = 0.3;
+  w.workspace().review.start_review();
   on_screen("review");
 }
 
@@ -157,19 +157,20 @@ QString WindowAppearance::name() const {
 
 void WindowAppearance::apply_to(MainWindow& window) const {
   if (is_korean_ui() != (language == "ko")) window.set_language(language);
-  if (window.is_dark() != dark) window.set_dark_theme(dark);
+  if (window.appearance().is_dark() != dark) window.appearance().set_dark_theme(dark);
   window.setWindowState({});
   // `size` includes the title bar, which the window manager draws outside the widget.
   constexpr int kTitleBarHeight_px = 24;
   const bool text_size_changes =
       !window.action(QStringLiteral("text-size-%1").arg(text_scale_percent))->isChecked();
-  if (text_size_changes) window.set_text_size_percent(text_scale_percent);
+  if (text_size_changes) window.appearance().set_text_size_percent(text_scale_percent);
   for (int round = 0; round < 3; ++round) {
     window.resize(size - QSize(0, kTitleBarHeight_px));
     QTest::qWait(1);
   }
   if (text_size_changes)
-    window.set_text_size_percent(text_scale_percent);  // fit the panels to the new size
+    window.appearance().set_text_size_percent(
+        text_scale_percent);  // fit the panels to the new size
   QTest::qWait(1);
 }
 
@@ -192,16 +193,16 @@ void visit_screens(MainWindow& w, const QString& folder, const ScreenCallback& o
     on_screen(name);
   };
   w.open_library_topology("web-shop");
-  w.save_as(folder + "/new-office.yaml");
-  w.show_start_page();
+  w.files().save_as(folder + "/new-office.yaml");
+  w.workspace().show_start_page();
   when_ready("start");
   visit_design_screens(w, when_ready);
   visit_result_screens(w, when_ready);
   visit_planning_screens(w, when_ready);
-  w.show_page(MainWindow::Page::library);
+  w.show_page(Page::library);
   QTest::qWait(300);  // wait for the gallery's first thumbnails
   when_ready("gallery");
-  w.begin_lesson(lesson_paths_for_ui_language()[2]);
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[2]);
   when_ready("lesson");
   w.lesson_panel().end_lesson();
   visit_exercise_screens(w, when_ready);

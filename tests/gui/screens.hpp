@@ -5,7 +5,7 @@
 #include <functional>
 #include <vector>
 
-#include "gui/main_window.hpp"
+#include "gui/window/main_window.hpp"
 
 namespace nines::gui::test {
 

@@ -49,7 +49,7 @@ void save_lesson_frames(MainWindow& window, const QString& folder,
     save_frame();
   };
   for (const QString& path : lessons) {
-    window.begin_lesson(path);
+    window.lessons().begin_lesson(path);
     while (button("next")->isVisible()) {
       const LessonStep& step = window.lesson_panel().step();
       save_frame();
@@ -78,7 +78,7 @@ int main(int argc, char** argv) {
   const QTemporaryDir settings;
   qputenv("HOME", settings.path().toUtf8());  // keeps local paths out of screenshots
   MainWindow window(settings.path());
-  window.ask_about_changes = [] { return MainWindow::SaveChoice::discard; };
+  window.files().ask_about_changes = [] { return SaveChoice::discard; };
   window.show();
   if (arguments.value(1) == "film") {
     gui::test::WindowAppearance{arguments.value(2, "en")}.apply_to(window);

@@ -11,8 +11,8 @@
 #include <QRegularExpression>
 #include <QTextDocumentFragment>
 
-#include "gui/main_window.hpp"
 #include "gui/style/formatting.hpp"
+#include "gui/window/main_window.hpp"
 
 namespace nines::gui::test {
 

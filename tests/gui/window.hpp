@@ -15,7 +15,7 @@
 
 #include <gtest/gtest.h>
 
-#include "gui/main_window.hpp"
+#include "gui/window/main_window.hpp"
 
 namespace nines::gui::test {
 
@@ -54,7 +54,7 @@ class MainWindowTest : public ::testing::Test {
     window_ = std::make_unique<MainWindow>(home_folder_);
     if (is_first_start) window_->set_language("en");
     original_save_prompt_ =
-        std::exchange(window_->ask_about_changes, [] { return MainWindow::SaveChoice::discard; });
+        std::exchange(window_->files().ask_about_changes, [] { return SaveChoice::discard; });
     window_->resize(1280, 800);
     window_->show();
     EXPECT_TRUE(QTest::qWaitForWindowExposed(window_.get()));
@@ -112,7 +112,7 @@ class MainWindowTest : public ::testing::Test {
   QTemporaryDir temp_folder_;
   QString home_folder_;
   std::unique_ptr<MainWindow> window_;
-  std::function<MainWindow::SaveChoice()> original_save_prompt_;  ///< the window's own prompt
+  std::function<SaveChoice()> original_save_prompt_;  ///< the window's own prompt
 };
 
 }  // namespace nines::gui::test

@@ -93,8 +93,8 @@ LostNames erase_removed_names(const YamlValue& value, KeyPath& path, const Refer
 /// Returns the length of the prefix of the reference's path that must be erased; 0: none of it.
 std::size_t length_to_erase(const Reference& reference, LostNames lost, Dependants dependants) {
   using Keys = std::set<std::string>;
-  // An entry stands for a connection between, or an event of, the entries that these keys name.
-  static const Keys subjects{"between", "to", "from", "component"};
+  // An entry is a connection between the entries that these keys name.
+  static const Keys ends{"between", "to", "from"};
   // An entry works only with all the entries that these keys name, or with at least one.
   static const Keys needs_all{"domain", "in", "depends_on"};
   static const Keys needs_one{"depends_on_any", "hosts", "members", "through", "reads", "writes"};
@@ -102,8 +102,9 @@ std::size_t length_to_erase(const Reference& reference, LostNames lost, Dependan
   const KeyPath& path = reference.path;
   const bool is_key_of_entry = path.size() == kEntryPathLength + 1;
   std::size_t length = lost == LostNames::all ? reference.dependent_length : 0;
-  if (is_key_of_entry && subjects.contains(path.back())) length = kEntryPathLength;
+  if (is_key_of_entry && ends.contains(path.back())) length = kEntryPathLength;
   if (dependants == Dependants::keep) {
+    if (path.back() == "component") return kEntryPathLength;  // the older form of a fault's `of`
     const bool is_kept = path[0] == "groups" || path[0] == "services" || path[0] == "types";
     return is_kept && length == kEntryPathLength ? length + 1 : length;
   }

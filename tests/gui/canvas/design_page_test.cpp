@@ -28,7 +28,7 @@ class DesignPage : public MainWindowTest {
   }
   void expect_no_problems() {
     wait_until_idle();
-    EXPECT_EQ(window().problems_table().rowCount(), 0)
+    EXPECT_EQ(window().workspace().design.problems_table.table.rowCount(), 0)
         << to_utf8(window().next_step_bar().message()) << "\n"
         << document().text();
   }
@@ -125,7 +125,8 @@ TEST_F(DesignPage, SelectedArrowEditsOneReplicaAndStaysSelected) {
       window().canvas().mapFromScene(to_qrect(arrow->second->stream_arrow().label).center()));
   control<QComboBox>("Mode").setCurrentText("Asynchronous");
   wait_until_idle();
-  EXPECT_EQ(window().problems_table().rowCount(), 1);  // pg-3 is never promoted, until set below
+  EXPECT_EQ(window().workspace().design.problems_table.table.rowCount(),
+            1);  // pg-3 is never promoted, until set below
   EXPECT_EQ(window().scene().selected_names(), QStringList{"to-pg-3"});
   type("Lag", "2s");
   choose("Promote", "At once");
@@ -254,7 +255,7 @@ TEST_F(DesignPage, FileWithAMissingBraceOpensAtTheErrorInAWideTextView) {
   wait_until_idle();
   window().next_step_bar().button()->click();
   EXPECT_TRUE(document().validated_topology()) << "the button adds the brace";
-  window().show_side_tab(MainWindow::SideTab::brief);
+  window().workspace().show_side_tab(SideTab::brief);
   EXPECT_LT(window().findChild<ShortPropertyForm*>()->width(), 400);
 }
 

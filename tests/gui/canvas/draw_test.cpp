@@ -23,9 +23,9 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
   drop_from_palette("switch", {-220, 160});
   drop_from_palette("storage", {200, -50});
   // Add a component by pressing Enter in the palette.
-  w.component_palette().setCurrentRow(7);
-  w.component_palette().setFocus();
-  QTest::keyClick(&w.component_palette(), Qt::Key_Return);
+  w.workspace().design.palette.setCurrentRow(7);
+  w.workspace().design.palette.setFocus();
+  QTest::keyClick(&w.workspace().design.palette, Qt::Key_Return);
   EXPECT_EQ(w.scene().component_items().size(), 10u);
   EXPECT_NE(w.scene().find_component_item("users"), nullptr);
   EXPECT_NE(w.scene().find_component_item("lb-2"), nullptr);
@@ -75,7 +75,7 @@ TEST_F(CanvasEditing, DrawsSavesAndReopensATopologyOfTenComponents) {
   ASSERT_TRUE(document().validated_topology())
       << format_diagnostics(document().load_result().errors, document().load_result().source);
   const QString path = path_in_home("drawn.yaml");
-  ASSERT_TRUE(w.save_as(path));
+  ASSERT_TRUE(w.files().save_as(path));
   EXPECT_FALSE(document().is_modified());
   const std::string text = document().text();
   const std::string hash = document().validated_topology()->input_hash;
@@ -139,7 +139,7 @@ TEST_F(CanvasEditing, UndoAndRedoRestoreTheTextByteForByte) {
   w.action("service")->trigger();
   w.scene().select({"node-3"});
   w.canvas().remove_selected();
-  w.ask_name = [](const QString&, const QString&) { return QString("web-1"); };
+  w.workspace().design.ask_name = [](const QString&, const QString&) { return QString("web-1"); };
   w.scene().select({"node-1"});
   w.action("rename")->trigger();
   w.editor().selectAll();
@@ -199,7 +199,7 @@ TEST_F(CanvasEditing, DeletesOneComponentOfANameRangeAndKeepsTheOthers) {
 TEST_F(CanvasEditing, MarksAnErrorAtItsLineInTheTextEditor) {
   MainWindow& w = window();
   w.open_library_topology("web-shop");
-  w.show_side_tab(MainWindow::SideTab::text);
+  w.workspace().show_side_tab(SideTab::text);
   EXPECT_TRUE(w.editor().error_lines().empty());
   // Make the first `mttr` value invalid by typing into it.
   const QString text = w.editor().toPlainText();
@@ -211,12 +211,12 @@ TEST_F(CanvasEditing, MarksAnErrorAtItsLineInTheTextEditor) {
   w.editor().setTextCursor(cursor);
   QTest::keyClicks(&w.editor(), "apples");
   ASSERT_EQ(w.editor().error_lines(), std::vector<int>{line});
-  EXPECT_EQ(w.problems_table().rowCount(), 1);
-  EXPECT_EQ(w.problems_table().item(0, 0)->text(), QString::number(line));
+  EXPECT_EQ(w.workspace().design.problems_table.table.rowCount(), 1);
+  EXPECT_EQ(w.workspace().design.problems_table.table.item(0, 0)->text(), QString::number(line));
   // The canvas keeps the diagram. Activating the problem's row moves the cursor to its line.
   EXPECT_NE(w.scene().find_component_item("web-1"), nullptr);
   w.editor().moveCursor(QTextCursor::Start);
-  Q_EMIT w.problems_table().cellActivated(0, 0);
+  Q_EMIT w.workspace().design.problems_table.table.cellActivated(0, 0);
   EXPECT_EQ(w.editor().textCursor().blockNumber() + 1, line);
   // Undoing the typing clears the error and restores the text.
   while (document().undo_stack().canUndo()) w.action("undo")->trigger();
@@ -265,10 +265,10 @@ TEST_F(CanvasEditing, PropertySheetShowsInheritedValuesAndErrors) {
   ASSERT_NE(policy, nullptr);
   EXPECT_EQ(policy->text(1).toStdString(), "active_active");
   w.property_sheet().set_value(w.property_sheet().find_row({"min_healthy"}), "four apples");
-  EXPECT_EQ(w.problems_table().rowCount(), 1);
+  EXPECT_EQ(w.workspace().design.problems_table.table.rowCount(), 1);
   EXPECT_FALSE(w.property_sheet().find_row({"min_healthy"})->toolTip(1).isEmpty());
   w.property_sheet().set_value(w.property_sheet().find_row({"min_healthy"}), "3");
-  EXPECT_EQ(w.problems_table().rowCount(), 0)
+  EXPECT_EQ(w.workspace().design.problems_table.table.rowCount(), 0)
       << format_diagnostics(document().load_result().errors, document().load_result().source);
   w.property_sheet().set_value(w.property_sheet().find_row({"min_healthy"}), "");
   EXPECT_EQ(document().text().find("min_healthy"), std::string::npos);
@@ -316,9 +316,9 @@ TEST_F(CanvasEditing, StartPageOffersExamplesRecentFilesLessonsAndANewDesign) {
   MainWindow& w = window();
   const QString path = path_in_home("mine.yaml");
   w.open_library_topology("web-shop");
-  ASSERT_TRUE(w.save_as(path));
-  w.show_start_page();
-  StartPage& start = w.start_page();
+  ASSERT_TRUE(w.files().save_as(path));
+  w.workspace().show_start_page();
+  StartPage& start = w.workspace().start;
   EXPECT_TRUE(start.isVisible());
   // Each of the three example buttons shows its simulated availability in nines.
   std::vector<double> nines;
@@ -336,7 +336,7 @@ TEST_F(CanvasEditing, StartPageOffersExamplesRecentFilesLessonsAndANewDesign) {
   EXPECT_FALSE(start.isVisible());
   for (const auto& [button_name, page] :
        {std::pair("begin-page-lessons", 5), std::pair("begin-new", 0)}) {
-    w.show_start_page();
+    w.workspace().show_start_page();
     start.findChild<QAbstractButton*>(button_name)->click();
     EXPECT_FALSE(start.isVisible()) << button_name;
     EXPECT_EQ(w.findChild<QTabWidget*>("pages")->currentIndex(), page);
@@ -366,10 +366,10 @@ TEST_F(CanvasEditing, OpeningAFieldWithoutTypingLeavesTheDocumentUnchanged) {
 TEST_F(CanvasEditing, SaveIncludesTheFieldBeingEdited) {
   MainWindow& w = window();
   ASSERT_TRUE(w.open(QString::fromStdString(library_topology_path("web-shop"))));
-  ASSERT_TRUE(w.save_as(path_in_home("a.yaml")));
+  ASSERT_TRUE(w.files().save_as(path_in_home("a.yaml")));
   w.property_sheet().show_element("web");
   w.property_sheet().tree()->setCurrentItem(w.property_sheet().find_row({"min_healthy"}), 1);
-  w.show_side_tab(MainWindow::SideTab::properties);
+  w.workspace().show_side_tab(SideTab::properties);
   w.property_sheet().tree()->setFocus();
   QTest::keyClick(w.property_sheet().tree(), Qt::Key_F2);
   auto* field = w.property_sheet().tree()->findChild<QLineEdit*>();
@@ -384,7 +384,7 @@ TEST_F(CanvasEditing, SaveIncludesTheFieldBeingEdited) {
 TEST_F(CanvasEditing, SaveIncludesTheFieldBeingEditedInAnInactiveWindow) {
   MainWindow& w = window();
   ASSERT_TRUE(w.open(QString::fromStdString(library_topology_path("web-shop"))));
-  ASSERT_TRUE(w.save_as(path_in_home("a.yaml")));
+  ASSERT_TRUE(w.files().save_as(path_in_home("a.yaml")));
   w.property_sheet().show_element("web");
   QWidget other;
   other.show();
@@ -420,7 +420,7 @@ TEST_F(CanvasEditing, SavePreservesCrlfLineEndings) {
                    "nines: 1\r\ncomponents:\r\n  a: {kind: node}\r\n");
   ASSERT_TRUE(window().open(path_in_home("windows.yaml")));
   ASSERT_FALSE(window().canvas().add_palette_entry_to_design("node").isEmpty());
-  ASSERT_TRUE(window().save());
+  ASSERT_TRUE(window().files().save());
   const QByteArray saved = read_file_bytes(path_in_home("windows.yaml"));
   EXPECT_EQ(saved.count('\n'), saved.count("\r\n"));
   EXPECT_TRUE(saved.contains("  a: {kind: node}\r\n"));
@@ -443,13 +443,13 @@ TEST_F(CanvasEditing, EscapeCancelsTheLinkBeingDrawn) {
 TEST_F(CanvasEditing, SelectingAnOutlineRowSelectsTheComponentOnTheCanvas) {
   MainWindow& w = window();
   w.open_library_topology("web-shop-two-racks");
-  EXPECT_GT(w.outline_table().rowCount(), 10);
+  EXPECT_GT(w.workspace().design.outline.table.rowCount(), 10);
   int row = -1;
-  for (int i = 0; i < w.outline_table().rowCount(); ++i) {
-    if (w.outline_table().item(i, 1)->text() == "web-3") row = i;
+  for (int i = 0; i < w.workspace().design.outline.table.rowCount(); ++i) {
+    if (w.workspace().design.outline.table.item(i, 1)->text() == "web-3") row = i;
   }
   ASSERT_GE(row, 0);
-  w.outline_table().setCurrentCell(row, 1);
+  w.workspace().design.outline.table.setCurrentCell(row, 1);
   EXPECT_EQ(w.scene().selected_names(), QStringList{"web-3"});
   EXPECT_EQ(w.property_sheet().shown_element_name(), "web-3");
 }
@@ -485,23 +485,23 @@ TEST_F(CanvasEditing, PromptsBeforeDiscardingUnsavedChanges) {
   MainWindow& w = window();
   drop_from_palette("node", {0, 0});
   int prompts = 0;
-  w.ask_about_changes = [&] {
+  w.files().ask_about_changes = [&] {
     ++prompts;
-    return MainWindow::SaveChoice::cancel;
+    return SaveChoice::cancel;
   };
   w.action("new")->trigger();
   EXPECT_EQ(prompts, 1);
   EXPECT_EQ(w.scene().component_items().size(), 1u);
   EXPECT_FALSE(w.close());
   EXPECT_EQ(prompts, 2);
-  w.ask_about_changes = [&] { return MainWindow::SaveChoice::discard; };
+  w.files().ask_about_changes = [&] { return SaveChoice::discard; };
   w.action("new")->trigger();
   EXPECT_TRUE(w.scene().component_items().empty());
   // A library topology is closed without a prompt unless the user has edited it.
   prompts = 0;
-  w.ask_about_changes = [&] {
+  w.files().ask_about_changes = [&] {
     ++prompts;
-    return MainWindow::SaveChoice::cancel;
+    return SaveChoice::cancel;
   };
   w.open_library_topology("web-shop");
   EXPECT_TRUE(w.open_library_topology("one-server"));

@@ -121,7 +121,7 @@ TEST_F(ReplicationDrawing, StreamsFollowAComponentThatIsMovedByHand) {
 
 TEST_F(ReplicationDrawing, WrapsLongLinesOfTheEventLog) {
   window().open_library_topology("two-data-centres");
-  window().show_bottom_panel(MainWindow::BottomPanel::playback);
+  window().workspace().show_bottom_panel(BottomPanel::playback);
   auto* const log = window().playback_panel().findChild<QListWidget*>("events");
   log->setFixedWidth(200);
   fail_after_a_minute("near-1").seek(120.0);

@@ -8,7 +8,7 @@
 namespace nines::gui::test::file_on_disk_test {
 namespace {
 
-using Conflict = MainWindow::FileConflictChoice;
+using Conflict = FileConflictChoice;
 
 constexpr const char* kOriginal = "nines: 1\n";
 constexpr const char* kOurs = "nines: 1\ntitle: ours\n";
@@ -26,7 +26,7 @@ class FileOnDisk : public MainWindowTest {
     MainWindowTest::SetUp();
     window().activateWindow();
     ASSERT_TRUE(QTest::qWaitForWindowActive(&window()));
-    window().ask_about_conflict = [this] {
+    window().files().ask_about_conflict = [this] {
       ++conflict_prompt_count_;
       return conflict_answer_;
     };
@@ -47,7 +47,7 @@ class FileOnDisk : public MainWindowTest {
           ->button(QMessageBox::Yes)
           ->click();
     });
-    ASSERT_TRUE(window().offer_crash_recovery());
+    ASSERT_TRUE(window().files().offer_crash_recovery());
     EXPECT_EQ(document().text(), kOurs);
   }
 
@@ -74,15 +74,15 @@ TEST_F(FileOnDisk, ModifiedDocumentPromptsWhenTheFileChangesAndAgainOnSave) {
   document().set_text_from_editor(kOurs);
   write_file_bytes(path_, kTheirs);
   ASSERT_TRUE(wait_for([&] { return conflict_prompt_count_ == 1; }));
-  EXPECT_FALSE(window().save());
+  EXPECT_FALSE(window().files().save());
   EXPECT_EQ(conflict_prompt_count_, 2);
   EXPECT_EQ(read_file_bytes(path_), kTheirs);
   EXPECT_EQ(document().text(), kOurs);
   conflict_answer_ = Conflict::overwrite;
-  EXPECT_TRUE(window().save());
+  EXPECT_TRUE(window().files().save());
   EXPECT_EQ(read_file_bytes(path_), kOurs);
   document().set_text_from_editor(kOriginal);
-  EXPECT_TRUE(window().save());
+  EXPECT_TRUE(window().files().save());
   EXPECT_EQ(conflict_prompt_count_, 3);
 }
 
@@ -101,14 +101,14 @@ TEST_F(FileOnDisk, RecoveredDocumentPromptsIfTheFileHasChanged) {
   document().set_text_from_editor(kOurs);
   crash_and_recover([&] { write_file_bytes(path_, kTheirs); });
   EXPECT_EQ(conflict_prompt_count_, 1);
-  EXPECT_FALSE(window().save());
+  EXPECT_FALSE(window().files().save());
   EXPECT_EQ(read_file_bytes(path_), kTheirs);
 }
 
 TEST_F(FileOnDisk, RecoveredDocumentSavesWithoutAPromptIfTheFileIsUnchanged) {
   document().set_text_from_editor(kOurs);
   crash_and_recover([] {});
-  EXPECT_TRUE(window().save());
+  EXPECT_TRUE(window().files().save());
   EXPECT_EQ(conflict_prompt_count_, 0);
   EXPECT_EQ(read_file_bytes(path_), kOurs);
 }

@@ -70,7 +70,7 @@ class Keyboard : public MainWindowTest {
   /// Selects the named component, group, domain or service in the outline table, by keyboard.
   void select_in_outline(const QString& name) {
     press(Qt::Key_2, Qt::AltModifier);
-    QTableWidget& outline = window().outline_table();
+    QTableWidget& outline = window().workspace().design.outline.table;
     tab_to("outline");
     press(Qt::Key_Home, Qt::ControlModifier);
     const auto current = [&] {
@@ -269,7 +269,7 @@ TEST_F(Keyboard, AnswerFieldHasTheFocusInEveryCalculationExercise) {
     if (std::ranges::count(lesson.steps, StepAction::calculation_exercise, &LessonStep::action) ==
         0)
       continue;
-    window().begin_lesson(path);
+    window().lessons().begin_lesson(path);
     LessonPanel& panel = window().lesson_panel();
     for (std::size_t step = 0; step < lesson.steps.size(); ++step) {
       if (step > 0) panel.next_step();

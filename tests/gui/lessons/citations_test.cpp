@@ -113,7 +113,7 @@ TEST_F(LessonCitations, EverythingThatABundledLessonCitesIsVisibleAtItsStep) {
         if (citations_in(introduction + step.explanation).empty()) continue;
         SCOPED_TRACE(lesson.title + ": " + step.title);
         citation_count += citations_in(introduction + step.explanation).size();
-        window().begin_lesson(path);
+        window().lessons().begin_lesson(path);
         while (panel().progress().step_index < s) panel().next_step();
         EXPECT_EQ(missing_citations(introduction), "");
         if (citations_in(step.explanation).empty()) continue;
@@ -146,7 +146,7 @@ TEST_F(LessonCitations, ShowBringsBlocksIntoViewOnlyForItsOwnStep) {
   panel().next_step();
   finish_step();
   panel().end_lesson();
-  window().show_page(MainWindow::Page::results);
+  window().show_page(Page::results);
   EXPECT_TRUE(summary_has_causes());
 }
 

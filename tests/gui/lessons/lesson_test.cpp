@@ -62,9 +62,9 @@ TEST_F(LessonUi, BundledLessonsRunFromTheFirstToTheLastStep) {
   for (std::size_t l = 0; l < correct_answers.size(); ++l) {
     const bool is_slow = l == 7 || l == 9;  // these two take as long as all other lessons together
     if (nines::test::quick_or_long(is_slow, false)) continue;
-    w.begin_lesson(paths[l]);
+    w.lessons().begin_lesson(paths[l]);
     ASSERT_TRUE(panel.is_active()) << paths[l].toStdString();
-    EXPECT_TRUE(w.is_presenting());
+    EXPECT_TRUE(w.workspace().panels.is_presenting);
     ASSERT_EQ(panel.lesson().steps.size(), correct_answers[l].size());
     for (std::size_t s = 0; s < correct_answers[l].size(); ++s) {
       const LessonStep step = panel.step();
@@ -94,13 +94,13 @@ TEST_F(LessonUi, BundledLessonsRunFromTheFirstToTheLastStep) {
     }
     press("close-lesson");
     EXPECT_FALSE(panel.is_active());
-    EXPECT_FALSE(w.is_presenting());
+    EXPECT_FALSE(w.workspace().panels.is_presenting);
   }
 }
 
 TEST_F(LessonUi, FailoverDemonstrationCanBeReplayed) {
   MainWindow& w = window();
-  w.begin_lesson(lesson_paths_for_ui_language()[3]);
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[3]);
   LessonPanel& panel = w.lesson_panel();
   panel.select_answer(1);
   auto* action_button = panel.findChild<QPushButton*>("deed");
@@ -117,13 +117,13 @@ TEST_F(LessonUi, EndingALessonRestoresThePreviouslyOpenDocument) {
   MainWindow& w = window();
   w.open_library_topology("web-shop");
   const QString path = path_in_home("own.yaml");
-  ASSERT_TRUE(w.save_as(path));
+  ASSERT_TRUE(w.files().save_as(path));
   int prompts = 0;
-  w.ask_about_changes = [&] {
+  w.files().ask_about_changes = [&] {
     ++prompts;
-    return MainWindow::SaveChoice::cancel;
+    return SaveChoice::cancel;
   };
-  w.begin_lesson(lesson_paths_for_ui_language()[0]);
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[0]);
   // An edit made during a lesson step is discarded at the next step.
   w.canvas().add_palette_entry_to_design("node");
   w.lesson_panel().next_step();
@@ -137,7 +137,7 @@ TEST_F(LessonUi, EndingALessonRestoresThePreviouslyOpenDocument) {
 TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
   MainWindow& w = window();
   w.resize(1366, 744);
-  w.begin_lesson(lesson_paths_for_ui_language()[13]);
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[13]);
   auto* answer_field = w.findChild<QLineEdit*>("figure");
   answer_field->setText("3 h");
   press("check");
@@ -176,9 +176,9 @@ TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
   EXPECT_EQ(w.size(), QSize(1366, 744));
   press("next");
   w.findChild<QLineEdit*>("pupil")->setText("Kim <b>");
-  w.lesson_score_page().save_homework(path_in_home("kim.yaml"));
-  w.lesson_score_page().save_score_sheet(path_in_home("kim.html"));
-  w.lesson_score_page().save_score_sheet(path_in_home("kim.pdf"));
+  w.workspace().score.save_homework(path_in_home("kim.yaml"));
+  w.workspace().score.save_score_sheet(path_in_home("kim.html"));
+  w.workspace().score.save_score_sheet(path_in_home("kim.pdf"));
   EXPECT_TRUE(text_of_widget("last-page").contains("3 of 5 correct"));
   EXPECT_TRUE(read_file_bytes(path_in_home("kim.html")).contains("Kim &lt;b&gt;: 3 of 5 correct"));
   EXPECT_EQ(read_file_bytes(path_in_home("kim.html")).count("src=\"data:image/png"), 2);
@@ -192,7 +192,7 @@ TEST_F(LessonUi, StudentCompletesTheExercisesAndSavesTheHomework) {
 
 TEST_F(LessonUi, SinglePointsOfFailureAreSelectedAndFixedWithTheMouse) {
   MainWindow& w = window();
-  w.begin_lesson(lesson_paths_for_ui_language()[12]);
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[12]);
   for (int step = 1; step < 4; ++step) w.lesson_panel().next_step();
   wait_until_idle();
   const auto click = [&](QPointF at, Qt::KeyboardModifiers keys) {
@@ -216,7 +216,7 @@ TEST_F(LessonUi, SinglePointsOfFailureAreSelectedAndFixedWithTheMouse) {
 
 TEST_F(LessonUi, KeepsTheFirstAnswerAndPromptsBeforeDiscardingExercises) {
   MainWindow& w = window();
-  w.begin_lesson(lesson_paths_for_ui_language()[12]);
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[12]);
   w.lesson_panel().select_answer(0);
   w.findChild<QPushButton*>("deed")->click();
   w.lesson_panel().next_step();
@@ -247,9 +247,9 @@ TEST_F(LessonUi, CustomLessonStaysAvailableAfterItsFilesAreDeleted) {
   for (const char* name : {"own.yaml", "school.yaml", "our room.png"})
     QFile::remove(path_in_home(name));
   SetUp();  // restarts the GUI with the same settings folder
-  QListWidgetItem* const first = window().lessons_page().lesson_list()->item(0);
+  QListWidgetItem* const first = window().workspace().lessons.lesson_list()->item(0);
   EXPECT_EQ(first->text(), "Our school");
-  Q_EMIT window().lessons_page().lesson_list()->itemClicked(first);
+  Q_EMIT window().workspace().lessons.lesson_list()->itemClicked(first);
   wait_until_idle();
   EXPECT_EQ(document().text(), kSchoolYaml);
   auto* text = window().findChild<QTextBrowser*>("lesson");
@@ -294,7 +294,7 @@ TEST_F(LessonUi, AddingARedundantSwitchKeepsComponentsInTheirRows) {
 
 TEST_F(LessonUi, ReportsAnObjectiveMetInMostYearsAsMissedOnAverage) {
   document().open_text_as_unmodified(kSchoolYaml, "school.yaml");
-  window().run_simulation();
+  window().workspace().run_simulation();
   wait_until_idle();
   const QString summary =
       window().results_page().painted_summary().screen_reader_texts().join("\n");
@@ -302,7 +302,7 @@ TEST_F(LessonUi, ReportsAnObjectiveMetInMostYearsAsMissedOnAverage) {
 }
 
 TEST_F(LessonUi, ExactResultOfTwoOutOfThreeGivesEachPairAThirdOfTheDowntime) {
-  window().open_as_unsaved_copy(
+  window().files().open_as_unsaved_copy(
       to_qstring(nines::test::source_path("studies/lessons/designs/two-of-three.yaml")));
   window().results_page().solve_markov_chain();
   const auto* table = window().findChild<QTableWidget*>("exact");

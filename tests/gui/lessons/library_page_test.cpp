@@ -20,7 +20,7 @@ class LibraryUi : public MainWindowTest {
     window().action("page-library")->trigger();
     QTest::qWait(1);
   }
-  CardList& gallery() { return window().library_page().gallery(); }
+  CardList& gallery() { return window().workspace().library.gallery(); }
   QLineEdit& search_field() { return *window().findChild<QLineEdit*>("library-search"); }
   QString name_in_row(int row) { return gallery().item(row)->data(Qt::UserRole).toString(); }
   std::string selected_name() { return to_utf8(name_in_row(gallery().currentRow())); }
@@ -94,7 +94,7 @@ TEST_F(LibraryUi, DescriptionsNameNoShellCommand) {
 TEST_F(LibraryUi, SearchWithoutMatchesOffersAWayBack) {
   auto* widen = window().findChild<QPushButton*>("widen-search");
   EXPECT_TRUE(search("<b>mainframe").empty());
-  EXPECT_TRUE(contains_text(window().library_page(), "Nothing found for “<b>mainframe”"));
+  EXPECT_TRUE(contains_text(window().workspace().library, "Nothing found for “<b>mainframe”"));
   press(Qt::Key_Return);
   EXPECT_TRUE(widen->isVisible());
   widen->click();
@@ -109,7 +109,7 @@ TEST_F(LibraryUi, SearchWithoutMatchesOffersAWayBack) {
 }
 
 TEST_F(LibraryUi, IsReachedFromTheStartPageAndWorksByKeyboard) {
-  window().show_start_page();
+  window().workspace().show_start_page();
   QTest::keyClick(window().findChild<QPushButton*>("begin-page-library"), Qt::Key_Space);
   ASSERT_EQ(QApplication::focusWidget(), &search_field());
   press(Qt::Key_Down);
@@ -141,7 +141,7 @@ TEST_F(LibraryUi, DrawsThumbnailsOnlyForTheCardsInView) {
   const QRect view = gallery().viewport()->rect();
   EXPECT_GE(count_cards([&](const QRect& card) { return view.contains(card); }), 12U);
   const std::size_t in_view = count_cards([&](const QRect& card) { return view.intersects(card); });
-  const ThumbnailCache& thumbnails = window().library_page().thumbnails();
+  const ThumbnailCache& thumbnails = window().workspace().library.thumbnails();
   EXPECT_LT(thumbnails.count(), in_view);
   ASSERT_TRUE(wait_for([&] { return thumbnails.count() >= in_view; }));
   gallery().viewport()->repaint();

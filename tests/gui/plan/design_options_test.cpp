@@ -63,7 +63,7 @@ TEST_F(PurchaseOptions, KeepAsksBeforeItOverwritesEditsAndIsNotOfferedForAnother
   document().open_text_as_unmodified(to_qstring(yaml), "shop.yaml");
   window().compare_page().set_run_count(640);
   QMenu menu;
-  window().add_what_if_actions(menu, "");
+  window().menus().add_what_if_actions(menu, "");
   menu.actions().back()->trigger();
   wait_until_idle();
   document().replace_text("Edit", yaml + "title: Edited\n");

@@ -50,7 +50,7 @@ class PurchasePlanning : public UserInputTest {
   void open_design(const QByteArray& yaml) {
     write_file_bytes(path_in_home("shop.yaml"), yaml);
     ASSERT_TRUE(window().open(path_in_home("shop.yaml")));
-    window().show_page(MainWindow::Page::plan);
+    window().show_page(Page::plan);
     wait_until_idle();
   }
   void open_design_with(const char* servers) {
@@ -146,7 +146,7 @@ TEST_F(PurchasePlanning, SavedStudyGivesTheSameResultOnTheCommandLine) {
   type("availability", "99.9 %");
   click("start-plan");
   wait_until_idle();
-  ASSERT_TRUE(window().save());
+  ASSERT_TRUE(window().files().save());
   page().save_report(path_in_home("window.html"));
   page().save_study(path_in_home("buy.yaml"));
   EXPECT_THROW(page().save_study(path_in_home("shop.yaml")), std::runtime_error);
@@ -161,9 +161,9 @@ TEST_F(PurchasePlanning, SavedStudyGivesTheSameResultOnTheCommandLine) {
   };
   EXPECT_TRUE(first_page("window.html").contains("Signature"));
   EXPECT_EQ(to_utf8(first_page("window.html")), to_utf8(first_page("command.html")));
-  window().new_document();
+  window().files().new_document();
   page().use_study_file(path_in_home("buy.yaml"));
-  window().show_page(MainWindow::Page::plan);
+  window().show_page(Page::plan);
   stop_at_recommendation();
   EXPECT_EQ(chosen_design_labels(), "2;");
 }
@@ -229,7 +229,7 @@ TEST_F(PurchasePlanning, PricesAndObjectivesAreStoredInTheDesignAndCanBeUndone) 
   EXPECT_EQ(document().text(), original);
   EXPECT_EQ(text_of("buy db") + text_of("rpo"), "1,000");
   QTest::keyClicks(&visible<QLineEdit>("run db"), "7");  // saving must not lose pending text
-  ASSERT_TRUE(window().save());
+  ASSERT_TRUE(window().files().save());
   EXPECT_TRUE(read_file_bytes(path_in_home("shop.yaml")).contains("run: 7 USD/month"));
 }
 
@@ -331,7 +331,7 @@ TEST_F(PurchasePlanning, KeepThisOneTakesTheDesignOverInOneUndoStep) {
         {"What if: without db-2", "Without db-2", "db-1: "},
         {"What if: synchronous replication", "Synchronous replication", "mode: synchronous"}}) {
     QMenu menu;
-    window().add_what_if_actions(menu, "db-2");
+    window().menus().add_what_if_actions(menu, "db-2");
     menu.popup({});
     click_menu_item(what_if);
     wait_until_idle();

@@ -19,7 +19,7 @@ TEST_F(ClassroomDisplay, LessonsUseLargeTextAndFitAProjector) {
   w.resize(1366, 768);
   const int default_font_px = QFontInfo(QApplication::font()).pixelSize();
   for (const QString& path : lesson_paths_for_ui_language()) {
-    w.begin_lesson(path);
+    w.lessons().begin_lesson(path);
     QTest::qWait(50);
     ASSERT_TRUE(w.lesson_panel().is_active());
     EXPECT_LE(w.width(), 1366) << path.toStdString();
@@ -32,7 +32,7 @@ TEST_F(ClassroomDisplay, LessonsUseLargeTextAndFitAProjector) {
         zoom * font_readable_at_zoom(FontSize::body, FontWeight::normal, zoom, 32).pixelSize(),
         15.0)
         << path.toStdString();
-    EXPECT_FALSE(w.component_palette().isVisible());
+    EXPECT_FALSE(w.workspace().design.palette.isVisible());
     EXPECT_FALSE(w.property_sheet().isVisible());
   }
   w.lesson_panel().findChild<QPushButton*>("end-lesson")->click();
@@ -43,7 +43,7 @@ TEST_F(ClassroomDisplay, InjectingAFailureSwitchesToRealTimeAndZoomsTheTimeline)
   MainWindow& w = window();
   w.open_library_topology("web-shop");
   PlaybackPanel& panel = w.playback_panel();
-  w.show_bottom_panel(MainWindow::BottomPanel::playback);
+  w.workspace().show_bottom_panel(BottomPanel::playback);
   ASSERT_TRUE(panel.begin_playback());
   panel.seek(90 * 86400.0);
   panel.inject_failure("db-1");
@@ -58,7 +58,7 @@ TEST_F(ClassroomDisplay, InjectingAFailureSwitchesToRealTimeAndZoomsTheTimeline)
   EXPECT_GT(seek_target_s, 90 * 86400.0 - 2.0);
   EXPECT_LT(seek_target_s, 90 * 86400.0 + 3600.0);
   // The "." and "," keys step forward and back even if another widget has the focus.
-  w.component_palette().setFocus();
+  w.workspace().design.palette.setFocus();
   const double before_s = panel.playback()->now_s();
   QTest::keyClick(&w, Qt::Key_Period);
   EXPECT_GT(panel.playback()->now_s(), before_s);
@@ -84,7 +84,7 @@ TEST_F(ClassroomDisplay, ReportsThatADesignWithoutFailureModesIsNeverDown) {
   EXPECT_TRUE(contains_text(w.results_page(), "is never down"));
   EXPECT_FALSE(contains_text(w.results_page(), "above 100 %"));
   // One click on the next-step button adds the default failure modes.
-  w.show_page(MainWindow::Page::design);
+  w.show_page(Page::design);
   ASSERT_TRUE(w.next_step_bar().button()->isVisible());
   w.next_step_bar().button()->click();
   EXPECT_NE(document().text().find("failures"), std::string::npos);

@@ -30,7 +30,7 @@ class DesignReview : public MainWindowTest {
   }
   void expect_no_problems() {
     wait_until_idle();
-    EXPECT_EQ(window().problems_table().rowCount(), 0)
+    EXPECT_EQ(window().workspace().design.problems_table.table.rowCount(), 0)
         << to_utf8(window().next_step_bar().message());
   }
   void draw_web_shop() {
@@ -40,7 +40,7 @@ class DesignReview : public MainWindowTest {
   }
   void simulate_library_topology(const char* name, std::uint64_t runs = 640) {
     window().open_library_topology(name);
-    window().show_page(MainWindow::Page::results);
+    window().show_page(Page::results);
     window().results_page().start_simulation(runs, "1y", 1);
     wait_until_idle();
   }
@@ -211,7 +211,7 @@ TEST_F(DesignReview, SummaryTextMatchesTheCommandLineOutput) {
   for (const char* name : {"one-server", "web-shop-in-use", "redis-min-replicas", "spof-moved",
                            "web-shop-two-racks"}) {
     window().open(to_qstring(library_topology_path(name)));
-    window().run_simulation();
+    window().workspace().run_simulation();
     wait_until_idle();
     QProcess nines;
     nines.setWorkingDirectory(to_qstring(library_topology_path(name)).section('/', 0, -2));
@@ -275,7 +275,7 @@ TEST_F(DesignReview, SlidesFlagAStaleResultAndShowTheSimulatedTopology) {
   const QImage fresh = w.slide_view().grab().toImage();
   w.results_page().findChild<QCheckBox*>("untouched")->setChecked(true);
   EXPECT_NE(w.slide_view().grab().toImage(), fresh);
-  w.run_simulation();
+  w.workspace().run_simulation();
   wait_until_idle();
   EXPECT_TRUE(w.results_page().snapshot().diagram_content.topology->planned_work.empty());
   EXPECT_TRUE(w.results_page().snapshot().stale_reason.isEmpty());
@@ -285,7 +285,7 @@ TEST_F(DesignReview, ComparedDesignsAreRestoredAfterALesson) {
   MainWindow& w = window();
   w.open_library_topology("web-shop");
   w.compare_page().add_current_design();
-  w.begin_lesson(lesson_paths_for_ui_language()[0]);
+  w.lessons().begin_lesson(lesson_paths_for_ui_language()[0]);
   w.compare_page().add_design_from_file(to_qstring(library_topology_path("one-server")));
   w.lesson_panel().end_lesson();
   const auto* designs = w.compare_page().findChild<QTableWidget*>("designs");

@@ -51,7 +51,7 @@ TEST_F(KeyFigures, DoNotReportZeroLostWritesUnlessTheyWereCounted) {
 
 TEST_F(KeyFigures, AreMarkedAsPreliminaryWhileTheSimulationRuns) {
   document().open_text_as_unmodified(to_qstring(one_server_yaml("server")), "a.yaml");
-  window().show_page(MainWindow::Page::results);
+  window().show_page(Page::results);
   page().start_simulation(2'000'000'000, "1y", 1);
   EXPECT_TRUE(wait_for([&] { return summary_texts().contains("Downtime, so far"); }));
   page().job().stop_with_partial_result();

@@ -50,7 +50,7 @@ class ResultsTest : public MainWindowTest {
   void simulate_text(const std::string& yaml, std::uint64_t runs = 256) {
     document().open_text_as_unmodified(QString::fromStdString(yaml), "design.yaml");
     ASSERT_TRUE(document().validated_topology()) << yaml;
-    window().show_page(MainWindow::Page::results);
+    window().show_page(Page::results);
     page().start_simulation(runs, "1y", 1);
     wait_until_idle();
   }

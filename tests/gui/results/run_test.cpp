@@ -45,7 +45,7 @@ TEST_F(SimulationRun, ResultsMatchTheCommandLineExactly) {
       options = {"--json", "--runs", "1280"};
     }
     ASSERT_TRUE(w.open(QString::fromStdString(library_topology_path(name))));
-    w.run_simulation();
+    w.workspace().run_simulation();
     ASSERT_TRUE(
         wait_for([&] { return w.results_page().job().state() == SimulationJob::State::idle; }));
     QProcess nines;
@@ -113,7 +113,7 @@ TEST_F(SimulationRun, CanBePausedResumedAndStopped) {
   MainWindow& w = window();
   w.open_library_topology("web-shop");
   ResultsPage& page = w.results_page();
-  w.show_page(MainWindow::Page::results);
+  w.show_page(Page::results);
   page.start_simulation(50'000'000, "1y", 1);
   ASSERT_TRUE(wait_for([&] { return page.result_without_symmetry_averaging() != nullptr; }));
   QTest::mouseClick(button(page, "pause"), Qt::LeftButton);
@@ -148,7 +148,7 @@ TEST_F(SimulationRun, WindowClosesPromptlyDuringASimulation) {
 TEST_F(SimulationRun, ContinuesWhenTheUiLanguageChanges) {
   MainWindow& w = window();
   w.open_library_topology("web-shop-two-racks");
-  w.show_page(MainWindow::Page::results);
+  w.show_page(Page::results);
   w.results_page().start_simulation(2'000'000, "1y", 1);
   ASSERT_TRUE(
       wait_for([&] { return w.results_page().result_without_symmetry_averaging() != nullptr; }));

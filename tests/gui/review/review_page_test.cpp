@@ -29,7 +29,7 @@ QByteArray damaged_secret() {
 
 class ConfigurationImport : public MainWindowTest {
  protected:
-  ReviewPage& page() { return window().review_page(); }
+  ReviewPage& page() { return window().workspace().review; }
   QString page_text() { return page().painted_summary().screen_reader_texts().join('\n'); }
   bool page_says(const char* text) { return page_text().contains(text); }
   template <class Widget>
@@ -39,7 +39,7 @@ class ConfigurationImport : public MainWindowTest {
     return *found;
   }
   bool has_review_tab() {
-    return child<QTabWidget>("pages").isTabVisible(static_cast<int>(MainWindow::Page::review));
+    return child<QTabWidget>("pages").isTabVisible(static_cast<int>(Page::review));
   }
   bool document_has(const char* text) { return document().text().find(text) != std::string::npos; }
 
@@ -58,8 +58,8 @@ class ConfigurationImport : public MainWindowTest {
   }
   void edit_design() { document().set_text_from_editor(document().text() + "# edited\n"); }
   /// Makes the window's next questions about unsaved changes get `answer`, and counts them.
-  void answer_about_changes(MainWindow::SaveChoice answer) {
-    window().ask_about_changes = [this, answer] { return ++question_count_, answer; };
+  void answer_about_changes(SaveChoice answer) {
+    window().files().ask_about_changes = [this, answer] { return ++question_count_, answer; };
   }
 
   int question_count_ = 0;
@@ -108,7 +108,7 @@ TEST_F(ConfigurationImport, ADamagedManifestShowsItsErrorAndNeverBecomesTheDocum
 
 TEST_F(ConfigurationImport, DoesNotReloadATopologyThatBecameAManifest) {
   window().open_library_topology("web-shop");
-  window().save_as(path_in_home("shop.yaml"));
+  window().files().save_as(path_in_home("shop.yaml"));
   write("shop.yaml", sample_manifests());
   EXPECT_TRUE(wait_for([&] { return contains_text(window(), "was not reloaded"); }, 10'000));
   EXPECT_FALSE(document_has(kSamplePassword));
@@ -118,10 +118,10 @@ TEST_F(ConfigurationImport, SavingNeverOverwritesAConfiguration) {
   const QString path = write("shop.yaml", sample_manifests());
   open_and_wait(path);
   QTimer::singleShot(0, &window(), [] { QApplication::activeModalWidget()->close(); });
-  EXPECT_FALSE(window().save_as(path));
+  EXPECT_FALSE(window().files().save_as(path));
   EXPECT_EQ(read_file_bytes(path), sample_manifests());
-  EXPECT_TRUE(window().save_as(path_in_home("topology.yaml")));
-  EXPECT_TRUE(window().save());
+  EXPECT_TRUE(window().files().save_as(path_in_home("topology.yaml")));
+  EXPECT_TRUE(window().files().save());
   EXPECT_TRUE(has_review_tab());
 }
 
@@ -148,7 +148,7 @@ TEST_F(ConfigurationImport, ImportsDroppedFilesAndFoldersTogether) {
 
 TEST_F(ConfigurationImport, ImportsAgainWithTheAnswersAndAsksOnlyIfEditsWouldBeLost) {
   open_and_wait(write("shop.yaml", sample_manifests()));
-  answer_about_changes(MainWindow::SaveChoice::cancel);
+  answer_about_changes(SaveChoice::cancel);
   child<QSpinBox>("import-nodes").setValue(6);
   child<QSpinBox>("import-zones").setValue(2);
   child<QLineEdit>("import-optional").setText("ratings, nothing");
@@ -188,7 +188,7 @@ TEST_F(ConfigurationImport, ARunningImportYieldsToWhatTheUserDoesMeanwhile) {
   wait_until_idle();
   EXPECT_FALSE(document_has("storefront") || has_review_tab());
   EXPECT_TRUE(window().canvas().isVisible());
-  answer_about_changes(MainWindow::SaveChoice::cancel);
+  answer_about_changes(SaveChoice::cancel);
   window().open(path);
   edit_design();
   wait_until_idle();
@@ -282,7 +282,7 @@ TEST_F(ConfigurationReview, StopsOnRequestAndWhenAnotherDocumentIsOpened) {
   click_and_wait("start-review");
   EXPECT_TRUE(page().review() == nullptr || !page().review()->is_complete);
   page().start_review();
-  window().new_document();
+  window().files().new_document();
   EXPECT_FALSE(page().is_running());
 }
 

@@ -1,0 +1,175 @@
+#include "gui/window/workspace.hpp"
+
+#include <QMenuBar>
+#include <QStatusBar>
+#include <QTabBar>
+
+#include "gui/style/formatting.hpp"
+
+namespace nines::gui {
+
+Workspace::Workspace(QMainWindow& window, Document& document, RecentLessons recent_lessons,
+                     std::function<bool()> confirm_discard_changes)
+    : design(document),
+      results(*new ResultsPage(document)),
+      compare(*new ComparePage(document)),
+      plan(*new PlanPage(document)),
+      review(*new ReviewPage(document, std::move(confirm_discard_changes))),
+      lessons(*new LessonsPage(std::move(recent_lessons))),
+      panels(window, design, lesson_panel, page_tabs),
+      window_(window),
+      document_(document) {
+  page_tabs.setObjectName("pages");
+  page_tabs.setDocumentMode(true);
+  for (QWidget* page : std::initializer_list<QWidget*>{&panels.design_page, &results, &compare,
+                                                       &plan, &review, &lessons, &library})
+    page_tabs.addTab(page, {});
+  for (QWidget* screen :
+       std::initializer_list<QWidget*>{&panels.lesson_and_pages, &start, &slides, &score})
+    screens_->addWidget(screen);
+  window.setCentralWidget(screens_);
+  connect_pages();
+  retranslate();
+  update_review_tab();
+}
+
+Workspace::~Workspace() {
+  delete screens_;  // the pages refer to the members of `design`, so they must be destroyed first
+}
+
+void Workspace::connect_pages() {
+  connect(&page_tabs, &QTabWidget::currentChanged, this, &Workspace::view_changed);
+  connect(&panels, &PanelLayout::bottom_panel_changed, this, &Workspace::view_changed);
+  connect(&design, &DesignViews::side_tab_requested, this, &Workspace::show_side_tab);
+  connect(&design.playback, &PlaybackPanel::active_changed, this, [this](bool active) {
+    Q_EMIT view_changed();
+    design.next_step_bar.set_suppressed(active || panels.is_presenting);
+    if (panels.is_presenting)
+      active ? show_bottom_panel(BottomPanel::playback) : panels.close_bottom_panel();
+  });
+  connect(&results, &ResultsPage::snapshot_changed, this,
+          [this] { slides.show_snapshot(results.snapshot()); });
+  connect(&results, &ResultsPage::edit_element_requested, this,
+          [this](const QString& name, bool in_all_properties) {
+            show_page(Page::design);
+            design.canvas.select_and_show(name);
+            show_side_tab(in_all_properties ? SideTab::properties : SideTab::brief);
+          });
+  connect(&slides, &SlideView::exit_requested, this, [this] { set_presentation_mode(false); });
+  connect(&review, &ReviewPage::state_changed, this, &Workspace::update_review_tab);
+  connect(&library, &LibraryPage::compare_topology_requested, this, [this](const QString& name) {
+    compare.add_design_from_file(to_qstring(library_topology_path(to_utf8(name))));
+    show_page(Page::compare);
+  });
+}
+
+void Workspace::retranslate() {
+  const QStringList titles{tr("Design"), tr("Results"), tr("Compare"), tr("Plan"),
+                           tr("Review"), tr("Lessons"), tr("Library")};
+  for (int i = 0; i < titles.size(); ++i) page_tabs.setTabText(i, titles[i]);
+  panels.retranslate();
+  design.retranslate();
+}
+
+/// The Review tab exists only while there is an import.
+void Workspace::update_review_tab() {
+  if (review.is_empty() && current_page() == Page::review)
+    page_tabs.setCurrentIndex(static_cast<int>(Page::design));
+  page_tabs.setTabVisible(static_cast<int>(Page::review), !review.is_empty());
+}
+
+void Workspace::show_page(Page page) {
+  if (screens_->currentWidget() == &slides) set_presentation_mode(false);
+  screens_->setCurrentWidget(&panels.lesson_and_pages);
+  page_tabs.setCurrentIndex(static_cast<int>(page));
+  Q_EMIT view_changed();
+}
+
+void Workspace::show_start_page() {
+  if (screens_->currentWidget() == &slides) set_presentation_mode(false);
+  screens_->setCurrentWidget(&start);
+  Q_EMIT view_changed();
+}
+
+void Workspace::show_score_page() {
+  screens_->setCurrentWidget(&score);
+  score.setFocus();
+  Q_EMIT view_changed();
+}
+
+void Workspace::show_bottom_panel(BottomPanel panel) {
+  show_page(Page::design);
+  panels.show_bottom_panel(panel);
+}
+
+void Workspace::show_side_tab(SideTab tab) {
+  show_page(Page::design);
+  panels.show_side_tab(tab);
+}
+
+bool Workspace::is_on_design_page() const {
+  return screens_->currentWidget() == &panels.lesson_and_pages && current_page() == Page::design;
+}
+
+void Workspace::set_presentation_mode(bool enabled) {
+  Q_EMIT presentation_toggled(enabled);
+  // The results page has its own full-screen view; other pages only hide their controls.
+  if (enabled ? !panels.is_presenting && current_page() == Page::results
+              : screens_->currentWidget() == &slides)
+    return set_slides_full_screen(enabled);
+  panels.is_presenting = enabled;
+  for (QWidget* widget : std::initializer_list<QWidget*>{&design.palette, page_tabs.cornerWidget(),
+                                                         page_tabs.tabBar(), window_.statusBar()}) {
+    widget->setVisible(!enabled);
+  }
+  design.next_step_bar.set_suppressed(enabled || design.playback.is_in_playback_mode());
+  design.playback.set_advanced_controls_visible(!enabled);
+  results.set_controls_visible(!enabled);
+  compare.set_controls_visible(!enabled);
+  design.scene.clearSelection();
+  Q_EMIT text_scale_changed();
+  design.playback.is_in_playback_mode() ? show_bottom_panel(BottomPanel::playback)
+                                        : panels.close_bottom_panel();
+  design.canvas.zoom_to_fit_legibly();
+}
+
+void Workspace::set_slides_full_screen(bool enabled) {
+  if (screens_->currentWidget() != &slides) state_before_full_screen_ = window_.windowState();
+  screens_->setCurrentWidget(enabled ? static_cast<QWidget*>(&slides) : &panels.lesson_and_pages);
+  window_.menuBar()->setVisible(!enabled);
+  window_.statusBar()->setVisible(!enabled);
+  window_.setWindowState(enabled ? state_before_full_screen_ | Qt::WindowFullScreen
+                                 : state_before_full_screen_);
+  slides.go_to_slide(0);
+  if (enabled) slides.setFocus();
+}
+
+void Workspace::commit_pending_edits() {
+  design.property_sheet.commit_pending_edit();
+  design.short_form.commit_pending_edit();
+  plan.commit_pending_edit();
+}
+
+void Workspace::run_simulation() {
+  commit_pending_edits();
+  if (!document_.validated_topology()) {
+    show_page(Page::design);
+    Q_EMIT status_message(design.problems.diagnostics().empty()
+                              ? design.next_step_bar.message()
+                              : tr("The topology has errors. See the Problems panel."));
+    if (design.problems.diagnostics().size() > 1) show_bottom_panel(BottomPanel::problems);
+    return;
+  }
+  show_page(Page::results);
+  results.start_simulation();
+}
+
+bool Workspace::is_busy() const {
+  return results.job().state() != SimulationJob::State::idle ||
+         results.result_diagram().is_busy() || results.is_writing_report() ||
+         compare.is_running() || plan.is_running() || review.is_running() ||
+         design.playback.is_searching_for_outage() || design.structure.is_running() ||
+         design.problems.is_searching_for_fixes() || start.is_simulating_examples();
+}
+
+}  // namespace nines::gui
