@@ -13,7 +13,7 @@
 
 #include "gui/main_window.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 
 namespace nines::gui {
 namespace {

@@ -155,7 +155,7 @@ nines_test(estimate_tests LABEL experiments TESTS studies/estimate studies/fit
   LIBRARIES nines_cli nines_library nines_reference nlohmann_json::nlohmann_json)
 add_dependencies(estimate_tests nines)
 nines_test(purchase_tests LABEL reference TESTS studies/purchase studies/plan/plan_command
-  LIBRARIES nines_cli)
+  studies/report/purchase studies/report/run/run_report LIBRARIES nines_cli)
 # Whole programs, killed and started again: with sanitizers they are killed before they begin.
 nines_test(survival_tests LABEL survival TESTS studies/study/resume studies/study/end_to_end
   studies/study/store_identity

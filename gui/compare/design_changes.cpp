@@ -5,7 +5,7 @@
 
 #include "gui/editing/alternatives.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 
 namespace nines::gui {
 namespace {

@@ -5,8 +5,8 @@
 
 #include "engine/base/lists.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/diagram_state.hpp"
-#include "studies/report/diagram_text.hpp"
+#include "studies/report/diagram/diagram_state.hpp"
+#include "studies/report/diagram/diagram_text.hpp"
 
 namespace nines::gui {
 namespace {

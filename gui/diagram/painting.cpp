@@ -4,7 +4,7 @@
 
 #include "gui/diagram/items.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 
 namespace nines::gui {
 

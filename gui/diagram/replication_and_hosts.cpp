@@ -4,7 +4,7 @@
 
 #include "gui/diagram/diagram.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/diagram_text.hpp"
+#include "studies/report/diagram/diagram_text.hpp"
 
 namespace nines::gui {
 

@@ -10,7 +10,7 @@
 #include "gui/results/result_snapshot.hpp"
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 
 namespace nines::gui {
 

@@ -12,7 +12,7 @@
 
 #include "gui/diagram/diagram.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 #include "topologies/loading/load.hpp"
 
 namespace nines::gui {

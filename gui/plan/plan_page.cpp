@@ -15,7 +15,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/style.hpp"
 #include "gui/work/configuration_path.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 #include "studies/report/purchase/purchase_html.hpp"
 
 namespace nines::gui {

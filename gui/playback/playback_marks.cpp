@@ -7,7 +7,7 @@
 
 #include "gui/playback/trace_text.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/diagram_state.hpp"
+#include "studies/report/diagram/diagram_state.hpp"
 
 namespace nines::gui {
 namespace {

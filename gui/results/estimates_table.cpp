@@ -12,7 +12,7 @@
 #include "gui/style/formatting.hpp"
 #include "gui/style/theme.hpp"
 #include "studies/estimate/measures.hpp"
-#include "studies/report/cause_label.hpp"
+#include "studies/report/format/cause_label.hpp"
 
 namespace nines::gui {
 namespace {

@@ -9,8 +9,8 @@
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/cause_label.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/format/cause_label.hpp"
+#include "studies/report/format/text.hpp"
 
 namespace nines::gui {
 

@@ -12,8 +12,8 @@
 #include "gui/results/result_summary.hpp"
 #include "gui/style/flow_layout.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/run_report.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/run/run_report.hpp"
 
 namespace nines::gui {
 

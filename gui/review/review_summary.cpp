@@ -10,7 +10,7 @@
 #include "gui/results/summary_sections.hpp"
 #include "gui/review/import_form.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/review_text.hpp"
+#include "studies/report/review/review_text.hpp"
 #include "studies/report/summary/summary.hpp"
 
 namespace nines::gui {

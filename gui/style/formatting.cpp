@@ -7,7 +7,7 @@
 #include <QLocale>
 
 #include "gui/style/phrases.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 
 namespace nines::gui {
 namespace {

@@ -6,7 +6,7 @@
 #include <QMetaObject>
 #include <QPointer>
 
-#include "studies/report/report.hpp"
+#include "studies/report/run/report.hpp"
 #include "studies/run/simulate.hpp"
 
 namespace nines::gui {

@@ -10,7 +10,7 @@
 #include <string>
 #include <vector>
 
-#include "studies/report/output_options.hpp"
+#include "studies/report/format/output_options.hpp"
 
 namespace CLI {
 class App;

@@ -9,7 +9,7 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 #include "studies/study/design_cache.hpp"
 #include "topologies/importing/input_format.hpp"
 

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "studies/cli/input.hpp"
-#include "studies/report/config_comparison.hpp"
-#include "studies/report/study_output.hpp"
+#include "studies/report/study/config_comparison.hpp"
+#include "studies/report/study/study_output.hpp"
 #include "studies/run/compare.hpp"
 
 namespace nines::cli {

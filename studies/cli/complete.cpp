@@ -5,8 +5,8 @@
 #include <fmt/format.h>
 
 #include "studies/cli/options.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/report.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/run/report.hpp"
 #include "studies/study/definition/study.hpp"
 
 namespace nines::cli {

@@ -7,9 +7,9 @@
 #include "studies/cli/options.hpp"
 #include "studies/fit/format.hpp"
 #include "studies/fit/table.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/survival_plot.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/charts/survival_plot.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/format/text.hpp"
 
 namespace nines::cli {
 namespace {

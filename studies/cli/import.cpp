@@ -4,7 +4,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/cli/input.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines::cli {

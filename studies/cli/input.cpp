@@ -9,8 +9,8 @@
 #include "engine/base/text.hpp"
 #include "studies/cli/heap.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/report/import_summary.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/review/import_summary.hpp"
 #include "topologies/importing/input_format.hpp"
 #include "topologies/language/reader.hpp"
 

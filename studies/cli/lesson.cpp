@@ -10,9 +10,9 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/estimate/rows.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/format/text.hpp"
 #include "studies/report/lesson/step_text.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/text.hpp"
 #include "topologies/language/reader.hpp"
 
 namespace nines::cli {

@@ -11,8 +11,8 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/text.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/format/text.hpp"
 #include "topologies/document/library_search.hpp"
 #include "topologies/language/diagnostic.hpp"
 

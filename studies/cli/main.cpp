@@ -13,8 +13,8 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/lesson.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/report.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/run/report.hpp"
 #include "studies/study/replay.hpp"
 
 namespace nines::cli {

@@ -5,7 +5,7 @@
 #include <fmt/format.h>
 
 #include "studies/cli/options.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 #include "topologies/document/timer_location.hpp"
 
 namespace nines::cli {

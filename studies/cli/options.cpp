@@ -7,8 +7,8 @@
 #include <fmt/ranges.h>
 
 #include "engine/base/text.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/format/text.hpp"
 #include "topologies/language/quantity.hpp"
 
 namespace nines::cli {

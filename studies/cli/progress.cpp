@@ -8,8 +8,8 @@
 
 #include <fmt/format.h>
 
-#include "studies/report/output.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/format/text.hpp"
 
 namespace nines::cli {
 

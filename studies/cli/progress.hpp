@@ -6,7 +6,7 @@
 #include <string>
 
 #include "studies/estimate/campaign.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/format/text.hpp"
 
 namespace nines::cli {
 

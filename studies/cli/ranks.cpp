@@ -8,7 +8,7 @@
 #include "engine/base/bytes.hpp"
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
-#include "studies/report/output.hpp"
+#include "studies/report/format/output.hpp"
 #include "studies/study/replay.hpp"
 #include "studies/version/version.hpp"
 

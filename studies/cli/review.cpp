@@ -10,8 +10,8 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/cli/progress.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/review_output.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/review/review_output.hpp"
 
 namespace nines::cli {
 namespace {

@@ -19,9 +19,9 @@
 #include "studies/estimate/objectives.hpp"
 #include "studies/estimate/rows.hpp"
 #include "studies/exact/exact.hpp"
-#include "studies/report/cause_label.hpp"
-#include "studies/report/output.hpp"
-#include "studies/report/report.hpp"
+#include "studies/report/format/cause_label.hpp"
+#include "studies/report/format/output.hpp"
+#include "studies/report/run/report.hpp"
 #include "topologies/compiling/symmetry.hpp"
 #include "topologies/language/quantity.hpp"
 

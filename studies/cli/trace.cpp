@@ -9,7 +9,7 @@
 #include "studies/cli/interruption.hpp"
 #include "studies/cli/options.hpp"
 #include "studies/playback/playback.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/format/text.hpp"
 #include "topologies/compiling/compile.hpp"
 
 namespace nines::cli {

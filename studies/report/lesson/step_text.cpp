@@ -6,8 +6,8 @@
 
 #include "engine/base/lists.hpp"
 #include "studies/lesson/schema.hpp"
+#include "studies/report/format/text.hpp"
 #include "studies/report/summary/summary_context.hpp"
-#include "studies/report/text.hpp"
 
 namespace nines::report {
 namespace {

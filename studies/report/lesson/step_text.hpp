@@ -3,7 +3,7 @@
 #pragma once
 
 #include "studies/lesson/grading.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 
 namespace nines::report {
 

@@ -9,6 +9,7 @@
 #include "studies/purchase/break_even.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/sections.hpp"
+#include "studies/version/version.hpp"
 
 namespace nines::report::purchase {
 namespace {

@@ -7,9 +7,9 @@
 #include "models/mechanisms/load/scaling_keys.hpp"
 #include "studies/plan/plan_design.hpp"
 #include "studies/purchase/break_even.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/purchase/names.hpp"
 #include "studies/report/purchase/sections.hpp"
-#include "studies/report/summary/objective_label.hpp"
 
 namespace nines::report::purchase {
 namespace {

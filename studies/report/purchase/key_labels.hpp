@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 
 namespace nines::report::purchase {
 

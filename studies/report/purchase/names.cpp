@@ -8,9 +8,9 @@
 #include <sstream>
 
 #include "engine/base/lists.hpp"
+#include "studies/report/format/text.hpp"
 #include "studies/report/purchase/key_labels.hpp"
 #include "studies/report/summary/similar_components.hpp"
-#include "studies/report/text.hpp"
 #include "topologies/document/readable_name.hpp"
 #include "topologies/language/distribution_parser.hpp"
 #include "topologies/language/quantity.hpp"

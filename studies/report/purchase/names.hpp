@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "studies/purchase/purchase.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 
 namespace nines::report::purchase {
 

@@ -9,7 +9,7 @@
 #include "engine/base/lists.hpp"
 #include "studies/purchase/lifetime_costs.hpp"
 #include "studies/report/purchase/names.hpp"
-#include "studies/report/study_output.hpp"
+#include "studies/report/study/study_output.hpp"
 #include "topologies/document/readable_name.hpp"
 
 namespace nines::report::purchase {

@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "studies/purchase/purchase.hpp"
-#include "studies/report/markup.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
+#include "studies/report/format/markup.hpp"
 
 namespace nines::report::purchase {
 

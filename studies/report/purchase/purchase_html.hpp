@@ -5,7 +5,7 @@
 #include <string>
 
 #include "studies/purchase/purchase.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 
 namespace nines::report {
 

@@ -1,7 +1,7 @@
 #include "studies/report/purchase/purchase_text.hpp"
 
 #include "engine/base/lists.hpp"
-#include "studies/report/report.hpp"
+#include "studies/report/format/json_fields.hpp"
 
 namespace nines::report {
 namespace {

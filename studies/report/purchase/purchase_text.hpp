@@ -3,7 +3,7 @@
 
 #include "engine/base/json.hpp"
 #include "studies/purchase/purchase.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/format/text.hpp"
 
 namespace nines::report {
 

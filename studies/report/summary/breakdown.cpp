@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "studies/report/summary/cause_phrases.hpp"
+#include "studies/report/format/cause_phrases.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
 namespace nines::report {

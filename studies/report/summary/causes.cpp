@@ -6,7 +6,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/hosting/hosting_keys.hpp"
-#include "studies/report/summary/cause_phrases.hpp"
+#include "studies/report/format/cause_phrases.hpp"
 #include "studies/report/summary/similar_components.hpp"
 #include "studies/report/summary/summary_context.hpp"
 #include "topologies/document/readable_name.hpp"

@@ -8,7 +8,7 @@
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
 #include "models/mechanisms/schedule.hpp"
-#include "studies/report/cause_label.hpp"
+#include "studies/report/format/cause_label.hpp"
 #include "studies/report/summary/findings.hpp"
 #include "studies/report/summary/summary_context.hpp"
 #include "studies/run/stopping.hpp"

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "studies/report/summary/objective_label.hpp"
+#include "studies/report/format/objective_label.hpp"
 
 namespace nines::report {
 namespace {

@@ -6,8 +6,8 @@
 #include <optional>
 #include <string>
 
-#include "studies/report/report.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
+#include "studies/report/summary/run_report_data.hpp"
 
 namespace nines::report {
 

@@ -3,7 +3,7 @@
 #include <array>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/text.hpp"
+#include "studies/report/format/text.hpp"
 #include "topologies/structure/blind_spots.hpp"
 
 namespace nines::report {

@@ -2,7 +2,7 @@
 
 #include <cctype>
 
-#include "studies/report/text.hpp"
+#include "studies/report/format/text.hpp"
 #include "topologies/document/readable_name.hpp"
 
 namespace nines::report {

@@ -4,7 +4,7 @@
 #include <map>
 
 #include "models/compiled/cause.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 #include "topologies/document/topology.hpp"
 
 namespace nines::report {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "studies/report/report.hpp"
-#include "studies/report/summary/localiser.hpp"
+#include "studies/report/format/localiser.hpp"
 #include "studies/report/summary/remedy.hpp"
+#include "studies/report/summary/run_report_data.hpp"
 #include "topologies/importing/common/import_result.hpp"
 
 namespace nines::report {

@@ -3,7 +3,7 @@
 
 #include "engine/base/lists.hpp"
 #include "engine/base/stable_sort.hpp"
-#include "studies/report/summary/objective_label.hpp"
+#include "studies/report/format/objective_label.hpp"
 #include "studies/report/summary/summary_context.hpp"
 
 namespace nines::report {

@@ -3,9 +3,9 @@
 #include <QListWidget>
 
 #include "gui/style/formatting.hpp"
-#include "studies/report/diagram_state.hpp"
-#include "studies/report/diagram_text.hpp"
-#include "studies/report/topology_svg.hpp"
+#include "studies/report/diagram/diagram_state.hpp"
+#include "studies/report/diagram/diagram_text.hpp"
+#include "studies/report/diagram/topology_svg.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/topologies/layout/unusual_topologies.hpp"
 

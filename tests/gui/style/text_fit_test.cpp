@@ -5,7 +5,7 @@
 
 #include "gui/results/estimates_table.hpp"
 #include "gui/style/formatting.hpp"
-#include "studies/report/topology_svg.hpp"
+#include "studies/report/diagram/topology_svg.hpp"
 #include "tests/gui/screens.hpp"
 #include "tests/gui/window.hpp"
 #include "tests/support/test_size.hpp"

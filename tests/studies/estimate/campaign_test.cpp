@@ -14,7 +14,7 @@
 #include "studies/exact/exact.hpp"
 #include "studies/nines.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
-#include "studies/report/report.hpp"
+#include "studies/report/run/report.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "tests/engine/run/reference_simulator.hpp"
 #include "tests/support/files.hpp"

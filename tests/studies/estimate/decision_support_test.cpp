@@ -8,8 +8,8 @@
 
 #include "models/measures/summary_bytes.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
+#include "studies/report/format/text.hpp"
 #include "studies/report/summary/summary.hpp"
-#include "studies/report/text.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "studies/study/bottleneck.hpp"
 #include "studies/study/sensitivity.hpp"

@@ -5,7 +5,7 @@
 
 #include "studies/estimate/measures.hpp"
 #include "studies/estimate/named_estimates.hpp"
-#include "studies/report/report.hpp"
+#include "studies/report/run/report.hpp"
 #include "tests/support/support.hpp"
 
 namespace nines::test::rate_basis_test {

@@ -8,7 +8,7 @@
 
 #include "studies/estimate/undersampled.hpp"
 #include "studies/rare_events/estimates/combine.hpp"
-#include "studies/report/report.hpp"
+#include "studies/report/run/report.hpp"
 #include "studies/run/run_campaign.hpp"
 #include "tests/support/support.hpp"
 #include "topologies/structure/structural_analysis.hpp"

@@ -2,7 +2,7 @@
 #include <cmath>
 #include <regex>
 
-#include "tests/studies/purchase/report_text.hpp"
+#include "tests/studies/report/purchase/report_text.hpp"
 #include "topologies/document/write.hpp"
 
 namespace nines::purchase_test {

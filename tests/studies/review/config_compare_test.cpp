@@ -6,7 +6,7 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/json.hpp"
-#include "studies/report/markdown.hpp"
+#include "studies/report/format/markdown.hpp"
 #include "tests/studies/review/config_commands.hpp"
 #include "tests/topologies/importing/terraform/terraform_plans.hpp"
 

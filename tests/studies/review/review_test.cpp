@@ -15,8 +15,8 @@
 #include <gtest/gtest.h>
 
 #include "engine/base/lists.hpp"
-#include "studies/report/review_output.hpp"
-#include "studies/report/review_text.hpp"
+#include "studies/report/review/review_output.hpp"
+#include "studies/report/review/review_text.hpp"
 #include "studies/review/variant_runs.hpp"
 
 namespace nines::review_test {

@@ -1,0 +1,19 @@
+// The phrases for downtime phases, incident phases and cause categories, in each language.
+#pragma once
+
+#include <string>
+
+#include "models/compiled/cause.hpp"
+#include "models/mechanisms/operators/queueing_crew.hpp"
+#include "studies/report/format/localiser.hpp"
+
+namespace nines::report {
+
+/// Returns "db failover" or "web-1 maintenance".
+std::string downtime_phase_text(const Localiser& i18n, DowntimePhase phase,
+                                const std::string& subject);
+std::string incident_phase_text(const Localiser& i18n, IncidentPhase phase);
+/// Returns "maintenance" or "human error", or "" for a category that the user has named.
+std::string built_in_category_text(const Localiser& i18n, const CauseCategory& category);
+
+}  // namespace nines::report

@@ -1,0 +1,44 @@
+#include "studies/report/format/markup.hpp"
+
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
+
+namespace nines::report {
+
+std::string escape_html(std::string_view text) {
+  std::string out;
+  for (const char c : text) {
+    out += c == '&'   ? "&amp;"
+           : c == '<' ? "&lt;"
+           : c == '>' ? "&gt;"
+           : c == '"' ? "&quot;"
+                      : std::string(1, c);
+  }
+  return out;
+}
+
+std::string svg_text(Point at, std::string_view html, std::string_view attributes) {
+  return fmt::format(R"(<text x="{:.1f}" y="{:.1f}" {}>{}</text>)", at.x, at.y, attributes, html);
+}
+
+std::string svg_rect(const Box& box, std::string_view attributes) {
+  return fmt::format(R"(<rect x="{:.1f}" y="{:.1f}" width="{:.1f}" height="{:.1f}" {}/>)", box.x,
+                     box.y, box.width, box.height, attributes);
+}
+
+std::string svg_circle(Point centre, double radius, std::string_view attributes) {
+  return fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="{}" {}/>)", centre.x, centre.y, radius,
+                     attributes);
+}
+
+std::string svg_polyline(const Polyline& points, std::string_view attributes) {
+  const auto format_point = [](Point at) { return fmt::format("{},{}", at.x, at.y); };
+  return fmt::format(R"(<polyline points="{}" {}/>)", join(points, " ", format_point), attributes);
+}
+
+std::string svg_path(std::string_view path_data, std::string_view attributes) {
+  return fmt::format(R"(<path d="{}" {}/>)", path_data, attributes);
+}
+
+}  // namespace nines::report

@@ -1,0 +1,298 @@
+#include "studies/report/format/text.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <cstdlib>
+#include <map>
+#include <string_view>
+
+#include <unistd.h>
+
+#include <fmt/format.h>
+
+#include "engine/base/lists.hpp"
+#include "engine/base/utf8.hpp"
+#include "models/declarations/units.hpp"
+#include "studies/estimate/estimates.hpp"
+
+namespace nines::report {
+namespace {
+
+std::string without_ansi_escapes(const std::string& text) {
+  std::string out;
+  bool in_escape = false;
+  for (const char c : text) {
+    if (c == '\x1b') in_escape = true;
+    if (!in_escape) out += c;
+    if (in_escape && c == 'm') in_escape = false;
+  }
+  return out;
+}
+
+/// The text before and after the value of a measure.
+struct MeasureLineWording {
+  std::string label;
+  std::string suffix;
+};
+
+/// Returns the wording for a measure. By default, the label is its key without the unit.
+MeasureLineWording measure_line_wording(std::string_view key) {
+  static const std::map<std::string_view, MeasureLineWording> kWordings{
+      {"time_at_risk", {"at risk", "of the time, one more failure would cause an outage"}},
+      {"time_in_work", {"in maintenance", "of the time"}},
+      {"utilisation", {"utilisation", "on the busiest member"}},
+      {"utilisation_in_busiest_hour", {"peak utilisation", "in the busiest hour of the week"}},
+      {"utilisation_with_one_lost", {"N-1 utilisation", "at peak, after the worst single failure"}},
+      {"members", {"members", "on average"}},
+      {"time_at_scaling_limit", {"at scaling limit", "of the time"}},
+      {"availability_in_service_hours", {"availability", "in service hours"}},
+      {"fail_opens_per_year", {"fails open", ""}},
+      {"pauses_per_year", {"member pauses", ""}},
+      {"victims_per_year", {"members stopped", ""}},
+      {"work_left_over_per_year", {"rollout overruns", ""}},
+      {"releases_undone_per_year", {"rollbacks", ""}}};
+  if (const auto found = kWordings.find(key); found != kWordings.end()) return found->second;
+  std::string label(key);
+  for (const std::string_view unit : {"_per_year", "_s"}) {
+    if (label.ends_with(unit)) label.resize(label.size() - unit.size());
+  }
+  std::ranges::replace(label, '_', ' ');
+  return {label, ""};
+}
+
+}  // namespace
+
+AnsiStyle::AnsiStyle(const OutputOptions& options)
+    : enabled_(wants_color(options.color, STDOUT_FILENO)) {}
+
+bool wants_color(ColorChoice choice, int file_descriptor) {
+  if (choice != ColorChoice::automatic) return choice == ColorChoice::always;
+  const char* no_color = std::getenv("NO_COLOR");
+  if (no_color != nullptr && *no_color != '\0') return false;
+  const char* term = std::getenv("TERM");
+  if (term != nullptr && std::string_view(term) == "dumb") return false;
+  return isatty(file_descriptor) != 0;
+}
+
+std::string format_count(std::uint64_t count, const std::string& noun) {
+  return format_integer(count) + " " + noun + (count == 1 ? "" : "s");
+}
+
+std::string format_number(double value) {
+  if (std::isinf(value)) return "∞";
+  const double magnitude = std::fabs(value);
+  if (magnitude == 0) return "0";
+  if (magnitude >= 99.95 && magnitude < 1e15)
+    return format_integer(static_cast<std::uint64_t>(std::llround(magnitude)));
+  return magnitude >= 1e15 ? ">999,999,999,999,999" : format_decimal(value, 3);
+}
+
+std::string format_nines(double nines, int decimals) {
+  return nines > kMaxNines ? ">9" : fmt::format("{:.{}f}", nines > 0 ? nines : 0.0, decimals);
+}
+
+std::string format_decimal(double value, int digits) {
+  const double magnitude = std::fabs(value);
+  if (magnitude == 0 || !std::isfinite(magnitude))
+    return fmt::format("{}", magnitude == 0 ? 0.0 : value);
+  if (magnitude < 1e-9) return "<0.000000001";
+  const int decimals =
+      std::max(0, digits - 1 - static_cast<int>(std::floor(std::log10(magnitude))));
+  std::string text = fmt::format("{:.{}f}", value, decimals);
+  if (text.find('.') != std::string::npos) {
+    while (text.back() == '0') text.pop_back();
+    if (text.back() == '.') text.pop_back();
+  }
+  return text;
+}
+
+std::string strip_failure_domain_prefix(std::string name) {
+  constexpr std::string_view kPrefix = "domain:";
+  for (std::size_t at = 0; (at = name.find(kPrefix, at)) != std::string::npos;) {
+    name.erase(at, kPrefix.size());
+  }
+  return name;
+}
+
+std::string format_duration(double seconds) {
+  if (std::isinf(seconds)) return "∞";
+  if (seconds == 0) return "0 s";
+  if (seconds < 1e-9) return "<0.001 µs";
+  if (seconds > 1e9 * kYear_s) return ">1,000,000,000 y";
+  if (seconds < 999.5e-6) return format_number(seconds * 1e6) + " µs";
+  if (seconds < 0.9995) return format_number(seconds * 1e3) + " ms";
+  if (seconds < 59.5) return fmt::format("{:.{}f} s", seconds, seconds < 9.95 ? 1 : 0);
+  struct MajorMinorTimeUnits {
+    double major_s;
+    const char* major_name;
+    double minor_s;
+    const char* minor_name;
+  };
+  constexpr std::array<MajorMinorTimeUnits, 4> kUnitPairs{
+      MajorMinorTimeUnits{60, "min", 1, "s"}, MajorMinorTimeUnits{3600, "h", 60, "min"},
+      MajorMinorTimeUnits{86400, "d", 3600, "h"}, MajorMinorTimeUnits{kYear_s, "y", 86400, "d"}};
+  std::size_t i = 0;
+  while (i + 1 < kUnitPairs.size() &&
+         seconds >= kUnitPairs[i + 1].major_s - 0.5 * kUnitPairs[i].minor_s)
+    ++i;
+  const MajorMinorTimeUnits& units = kUnitPairs[i];
+  const auto minor_count = static_cast<std::uint64_t>(std::llround(seconds / units.minor_s));
+  const auto minor_per_major =
+      static_cast<std::uint64_t>(std::llround(units.major_s / units.minor_s));
+  if (minor_count / minor_per_major >= 100)
+    return fmt::format("{} {}", format_integer(minor_count / minor_per_major), units.major_name);
+  if (minor_count % minor_per_major == 0)
+    return fmt::format("{} {}", minor_count / minor_per_major, units.major_name);
+  return fmt::format("{} {} {} {}", minor_count / minor_per_major, units.major_name,
+                     minor_count % minor_per_major, units.minor_name);
+}
+
+std::string format_period(double seconds) {
+  const auto in_whole_units = [&](double unit, const char* singular,
+                                  const char* plural) -> std::string {
+    const double count = seconds / unit;
+    if (count < 1 || std::fabs(count - std::round(count)) > 1e-9) return {};
+    const auto n = static_cast<std::uint64_t>(std::llround(count));
+    return fmt::format("{} {}", format_integer(n), n == 1 ? singular : plural);
+  };
+  if (auto text = in_whole_units(kYear_s, "year", "years"); !text.empty()) return text;
+  if (auto text = in_whole_units(86400, "day", "days"); !text.empty()) return text;
+  if (auto text = in_whole_units(3600, "h", "h"); !text.empty()) return text;
+  return format_duration(seconds);
+}
+
+std::string format_integer(std::uint64_t value) {
+  std::string digits = std::to_string(value);
+  for (auto i = static_cast<std::ptrdiff_t>(digits.size()) - 3; i > 0; i -= 3) {
+    digits.insert(static_cast<std::size_t>(i), ",");
+  }
+  return digits;
+}
+
+std::string format_money(double value) {
+  return format_integer(static_cast<std::uint64_t>(std::llround(std::max(0.0, value))));
+}
+
+std::string format_availability_digits(double unavailability) {
+  const double percent_lost = std::clamp(100.0 * unavailability, 1e-10, 100.0);
+  const int decimals = std::max(0, 1 - static_cast<int>(std::floor(std::log10(2 * percent_lost))));
+  const double scale = std::pow(10.0, decimals);
+  const double units_lost = std::ceil(percent_lost * scale - 1e-6);  // ignores rounding error
+  return fmt::format("{:.{}f}", 100.0 - units_lost / scale, decimals);
+}
+
+std::string format_percent_digits(double share, double half_width) {
+  // Show enough decimals for two significant digits of the half-width.
+  int decimals = 4;
+  if (half_width > 0 && std::isfinite(half_width)) {
+    decimals = 1 - static_cast<int>(std::floor(std::log10(half_width * 100.0)));
+  }
+  std::string text = fmt::format("{:.{}f}", share * 100.0, std::clamp(decimals, 0, 12));
+  // Add decimals until a share below 1 no longer rounds to 100.
+  while (share < 1.0 && text.starts_with("100") && decimals < 12) {
+    text = fmt::format("{:.{}f}", share * 100.0, std::clamp(++decimals, 0, 12));
+  }
+  return text;
+}
+
+std::size_t display_width(const std::string& text) {
+  return terminal_width(without_ansi_escapes(text));
+}
+
+std::size_t character_count(const std::string& text) {
+  return count_code_points(without_ansi_escapes(text));
+}
+
+std::string pad_right(const std::string& text, std::size_t width) {
+  const std::size_t used = display_width(text);
+  return used >= width ? text : text + std::string(width - used, ' ');
+}
+
+std::string truncate_text(const std::string& text, std::size_t width) {
+  if (character_count(text) <= width) return text;
+  std::size_t end = 0;
+  for (std::size_t kept = 0; kept + 1 < width; ++kept) decode_code_point(text, end);
+  return text.substr(0, end) + "…";
+}
+
+std::string wrap_text(const std::string& text, std::size_t width, const std::string& indent) {
+  std::string out;
+  std::size_t used = 0;
+  for (std::size_t begin = 0; begin < text.size();) {
+    std::size_t end = std::min(text.find(' ', begin), text.size());
+    if (text.compare(end, 2, " %") == 0)  // keep a percent sign with its number
+      end = std::min(text.find(' ', end + 1), text.size());
+    const std::string word = text.substr(begin, end - begin);
+    if (used > 0 && used + 1 + display_width(word) > width) {
+      out += "\n" + indent;
+      used = display_width(indent);
+    } else if (used > 0) {
+      out += ' ';
+      ++used;
+    }
+    out += word;
+    used += display_width(word);
+    begin = end + 1;
+  }
+  return out;
+}
+
+std::string labelled_line(const std::string& label, const std::string& text) {
+  return "  " + pad_right(label, kLabelWidth) + (display_width(label) < kLabelWidth ? "" : " ") +
+         text + "\n";
+}
+
+std::string format_rate(const Estimate& e, const std::string& period, const AnsiStyle& style) {
+  if (!(e.value > 0))
+    return fmt::format("none seen; fewer than {} {}", format_number(e.high), period);
+  return style.estimate_text(e, format_number, period);
+}
+
+std::string extra_measures_text(const std::vector<MeasureEstimate>& estimates,
+                                const std::string& period, const AnsiStyle& style) {
+  constexpr std::size_t kMaxComponents = 3;
+  std::string out;
+  for (const MeasureEstimate& measured : estimates) {
+    const Estimate& e = measured.estimate;
+    const Measure::Kind kind = measured.measure->kind;
+    const MeasureLineWording wording = measure_line_wording(measured.measure->key);
+    const bool is_uninformative = kind == Measure::Kind::share && spans_all_shares(e);
+    const auto with_interval = [&](const auto& format) {
+      const std::string value =
+          format(e.value) + (wording.suffix.empty() ? "" : " ") + wording.suffix;
+      if (is_uninformative) return value + style.too_few_samples_note();
+      return e.low < e.high ? value + style.interval_text(e, format) : value;
+    };
+    // The half-width sets the decimals shown; its floor allows about four significant digits.
+    const double half_width = is_uninformative || lacks_upper_limit(e)
+                                  ? 0.1 * e.value
+                                  : std::max(0.5 * (e.high - e.low), 0.002 * e.value);
+    const auto as_percent = [&](double x) { return format_percent_digits(x, half_width) + " %"; };
+    const bool is_yearly = kind == Measure::Kind::time_per_year;
+    const auto as_time = [&](double s) {
+      return format_duration(s) + (is_yearly ? " " + period : "");
+    };
+    const std::string value_text =
+        !(e.value > 0)                             ? std::string("none seen")
+        : kind == Measure::Kind::share             ? with_interval(as_percent)
+        : is_yearly || kind == Measure::Kind::time ? with_interval(as_time)
+        : kind == Measure::Kind::amount ? with_interval([](double x) { return format_number(x); })
+                                        : format_rate(e, period, style);
+    out += labelled_line(wording.label, value_text);
+    std::string breakdown;
+    for (std::size_t i = 0; i < std::min(measured.by_component.size(), kMaxComponents); ++i) {
+      if (!(measured.by_component[i].second.value > 0)) break;
+      breakdown += fmt::format("{}{} {}", i > 0 ? ", " : "",
+                               strip_failure_domain_prefix(measured.by_component[i].first),
+                               as_percent(measured.by_component[i].second.value));
+    }
+    if (measured.by_component.size() > kMaxComponents) {
+      breakdown += fmt::format(" and {} more", measured.by_component.size() - kMaxComponents);
+    }
+    if (!breakdown.empty()) out += labelled_line("", style.faint(breakdown));
+  }
+  return out;
+}
+
+}  // namespace nines::report

@@ -1,0 +1,514 @@
+#include "studies/report/purchase/plan_output.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "engine/base/json.hpp"
+#include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
+#include "models/measures/service_hours.hpp"
+#include "studies/report/format/json_fields.hpp"
+#include "studies/report/format/objective_label.hpp"
+#include "studies/report/purchase/purchase_text.hpp"
+#include "studies/report/study/study_output.hpp"
+
+namespace nines::report {
+namespace {
+
+const char* verdict_name(nines::DesignVerdict verdict) {
+  constexpr std::array kVerdictNames{"open", "meets", "misses", "costs_more"};
+  return kVerdictNames.at(static_cast<std::size_t>(verdict));
+}
+
+/// Returns `d.cost_per_year` with the cost's confidence interval, widened to contain that value.
+Estimate yearly_cost(const DesignAssessment& d) {
+  const Estimate cost = d.estimates.costs ? d.estimates.costs->total : Estimate{0.0, 0.0, 0.0};
+  return {d.cost_per_year, std::min(cost.low, d.cost_per_year),
+          std::max(cost.high, d.cost_per_year)};
+}
+
+/// Returns the bounds that apply to all services, each followed by its per-service overrides.
+std::vector<MeasureBound> bounds_and_service_overrides(const PlanSettings& plan) {
+  std::vector<MeasureBound> all;
+  for (const MeasureBound& bound : plan.bounds) {
+    if (!bound.applies_only_to_listed_services()) all.push_back(bound);
+    append(all, bound.service_overrides);
+  }
+  return all;
+}
+
+/// Returns the tolerance, which all bounds share, as a percentage of the limit (or of 1 - limit).
+double bound_tolerance_percent(const PlanSettings& plan) {
+  if (plan.bounds.empty()) return 0.0;
+  const MeasureBound& first = plan.bounds.front();
+  const MeasureBound& bound =
+      first.service_overrides.empty() ? first : first.service_overrides.front();
+  const bool is_min_share = bound.is_minimum && bound.limit < 1.0;
+  return 100.0 * bound.tolerance / (is_min_share ? 1.0 - bound.limit : bound.limit);
+}
+
+std::string price_text(const Estimates& estimates, double value) {
+  return format_money(value) + (estimates.costs ? " " + estimates.costs->currency : "");
+}
+
+Json objectives_json(const DesignAssessment& d) {
+  Json all = Json::array();
+  for (const ObjectiveResult& o : d.objectives) {
+    Json entry = {{"measure", o.measure}, {o.is_minimum ? "at_least" : "at_most", o.limit}};
+    if (o.mean) entry["mean"] = estimate_json(*o.mean);
+    if (o.share_of_years_met) entry["met_in_years"] = estimate_json(*o.share_of_years_met);
+    if (o.share_of_lifetimes_met)
+      entry["met_in_lifetimes"] = estimate_json(*o.share_of_lifetimes_met);
+    if (o.share_of_windows_met) {
+      entry["window_s"] = o.window_s;
+      entry["met_in_windows"] = estimate_json(*o.share_of_windows_met);
+    }
+    if (o.share_of_lifetimes_met || o.share_of_windows_met)
+      entry["required_share"] = o.required_share;
+    all.push_back(std::move(entry));
+  }
+  return all;
+}
+
+/// True if the design's availability is judged per SLO window, so that whole years say nothing.
+bool has_availability_windows(const DesignAssessment& d) {
+  return std::ranges::any_of(d.estimates.objectives, [](const Objective& o) {
+    return o.kind == ObjectiveKind::availability && o.window_s;
+  });
+}
+
+/// Returns "79 % of 30-day windows".
+std::string windows_met_text(const ObjectiveResult& o) {
+  const Localiser i18n(Language::english);
+  return i18n.rounded_percent(o.share_of_windows_met->value) + " of " +
+         slo_windows_text(i18n, o.window_s);
+}
+
+/// Returns the share of years that meet the availability objective, or nullopt if there is none.
+std::optional<Estimate> share_of_years_meeting_availability(const DesignAssessment& d) {
+  for (const ObjectiveResult& o : d.objectives) {
+    if (o.mean && o.share_of_years_met) return o.share_of_years_met;
+  }
+  return std::nullopt;
+}
+
+std::string overload_text(const OverloadCause& cause) {
+  if (cause.failures_to_overload == 1) return "overloaded when one server is down";
+  if (cause.failures_to_overload > 1)
+    return fmt::format("overloaded when {} servers are down", cause.failures_to_overload);
+  if (!cause.bottleneck) return "too little capacity for its load";
+  return "too little capacity: " + cause.bottleneck->describe();
+}
+
+/// Returns the user-facing name of the objective on `measure`, such as "RTO" for "rto_s".
+std::string objective_display_name(const std::string& measure) {
+  return measure == "unavailability" ? "availability"
+         : measure == "rto_s"        ? "RTO"
+         : measure == "rpo_writes"   ? "RPO (writes)"
+         : measure == "rpo_s"        ? "RPO (time)"
+                                     : format_measure_name(measure);
+}
+
+/// Formats the probability of a violation: "71 % probability of a violation in 5 years".
+std::string violation_probability_text(const Estimate& met, double lifetime_s) {
+  const bool was_violated = met.value < 1.0;
+  return fmt::format("{}{} % probability of a violation in {}", was_violated ? "" : "less than ",
+                     format_decimal(100 * (1 - (was_violated ? met.value : met.low)), 2),
+                     format_period(lifetime_s));
+}
+
+/// Describes the missed objective: "misses outages a year by 0.31", or how often it is violated.
+std::string missed_objective_text(const DesignAssessment& d, double lifetime_s) {
+  const std::string objective = objective_display_name(d.missed_objective);
+  if (d.missed_objective == "request_availability" &&
+      std::ranges::count(d.objectives, d.missed_objective, &ObjectiveResult::measure) == 0) {
+    return "misses availability: failed requests count against it unless the service sets "
+           "serves_at_least";
+  }
+  for (const ObjectiveResult& o : d.objectives) {
+    if (o.measure != d.missed_objective) continue;
+    if (o.share_of_windows_met)
+      return fmt::format("misses {}: met in only {}", objective, windows_met_text(o));
+    if (o.share_of_lifetimes_met) {
+      return fmt::format("misses {}: {}", objective,
+                         violation_probability_text(*o.share_of_lifetimes_met, lifetime_s));
+    }
+    if (!o.mean) break;
+    const double shortfall = o.is_minimum ? o.limit - o.mean->value : o.mean->value - o.limit;
+    if (!(shortfall > 0) || !std::isfinite(shortfall)) break;
+    if (d.missed_objective == "unavailability") {
+      return fmt::format("exceeds the allowed downtime by {} a year",
+                         format_duration(shortfall * kYear_s));
+    }
+    return fmt::format("misses {} by {}", objective,
+                       format_measure_value(o.measure, shortfall, 0.01 * shortfall));
+  }
+  return "misses " + objective;
+}
+
+/// Describes overload that is not downtime because `serves_at_least` allows it; "" if negligible.
+std::string allowed_overload_text(const DesignAssessment& d) {
+  for (const ServiceEstimates& s : d.estimates.services) {
+    if (s.parent_service_index || !s.saturated_per_year_s) continue;
+    if (s.saturated_per_year_s->value <= 2.0 * s.downtime_per_year_s.value) continue;
+    return fmt::format("overloaded for {} a year", format_duration(s.saturated_per_year_s->value));
+  }
+  return {};
+}
+
+/// True if the design misses the availability objective, even if another objective eliminated it.
+bool misses_availability(const DesignAssessment& d) {
+  return d.missed_objective == "unavailability" ||
+         std::ranges::any_of(d.objectives, [](const ObjectiveResult& o) {
+           return o.measure == "unavailability" && o.mean && o.mean->low > o.limit;
+         });
+}
+
+/// Explains the verdict on a design in a few words.
+std::string verdict_reason(const DesignAssessment& d, const PlanResult& result, double lifetime_s) {
+  const std::string overload = allowed_overload_text(d);
+  switch (d.verdict) {
+    case nines::DesignVerdict::feasible:
+      if (d.objectives.empty()) return result.is_conclusive ? "the cheapest" : "undecided";
+      return "meets the objectives" + (overload.empty() ? "" : ", " + overload);
+    case nines::DesignVerdict::infeasible:
+      if (!d.invalid_reason.empty()) return "invalid: " + d.invalid_reason;
+      return d.overload_cause && misses_availability(d) ? overload_text(*d.overload_cause)
+                                                        : missed_objective_text(d, lifetime_s);
+    case nines::DesignVerdict::costs_more: {
+      const double extra_cost = d.yearly_cost_above_chosen_design.value_or(0.0);
+      if (extra_cost >=
+          std::max(result.cost_tolerance_per_year, 1e-9 * std::fabs(d.cost_per_year))) {
+        return fmt::format("costs {} more", price_text(d.estimates, extra_cost));
+      }
+      const bool is_down_longer =
+          result.chosen_index &&
+          d.unavailability > result.designs[*result.chosen_index].unavailability;
+      return is_down_longer ? "same cost, more downtime" : "same cost, within the tolerance";
+    }
+    case nines::DesignVerdict::undecided:
+      break;
+  }
+  return result.is_conclusive ? "" : "undecided";
+}
+
+/// States the length of a run, and notes if one-off events occur only once in a multi-year run.
+std::string horizon_text(const PlanHorizon& horizon) {
+  std::string out = fmt::format("  each run: {}{}", format_period(horizon.length_s()),
+                                horizon.spans_asset_lifetime() ? ", the planning horizon" : "");
+  if (horizon.has_one_off_event_in_multi_year_run())
+    out += "; one-off events occur once per run, not every year";
+  return out + "\n";
+}
+
+/// Formats the limit of a bound. A percentage keeps all the digits that the user wrote.
+std::string limit_text(const MeasureBound& bound) {
+  const std::string text = format_measure_value(bound.measure, bound.limit, 1e-6 * bound.limit);
+  return text.ends_with('%') ? fmt::format("{:.13g} %", 100.0 * bound.limit) : text;
+}
+
+std::string plan_header_text(const LoadedStudy& loaded, const PlanResult& result,
+                             const AnsiStyle& style, double elapsed_s) {
+  const Study& study = *loaded.study;
+  std::string out = style.bold(study.title.empty() ? study.name : study.title) + "\n";
+  for (const MeasureBound& bound : bounds_and_service_overrides(study.plan_settings)) {
+    const bool is_availability = bound.measure == "unavailability";
+    out += fmt::format(
+        "  objective{}: {}\n", bound.service_name.empty() ? "" : " for " + bound.service_name,
+        is_availability
+            ? fmt::format("availability of at least {:.13g} % (at most {} of downtime a year)",
+                          100.0 * (1.0 - bound.limit), format_duration(bound.limit * kYear_s))
+            : fmt::format("{} {} {}", bound.is_minimum ? "at least" : "at most", limit_text(bound),
+                          format_measure_name(bound.measure)));
+  }
+  const Objectives& o = loaded.base_topology->topology->objectives;
+  if (o.service_hours && std::ranges::count(study.plan_settings.bounds, "unavailability",
+                                            &MeasureBound::measure) > 0) {
+    out +=
+        "  a study's availability objective covers all hours; for service hours only, write "
+        "availability_in_service_hours\n";
+  }
+  std::vector<std::string> recovery_objectives;
+  if (o.defaults.rto_s) recovery_objectives.push_back("RTO " + format_duration(*o.defaults.rto_s));
+  for (const TopologyService& service : loaded.base_topology->topology->services) {
+    const std::optional<double> rto_s = o.overrides_of(service.name).rto_s;
+    if (rto_s) {
+      recovery_objectives.push_back(
+          fmt::format("RTO {} for {}", format_duration(*rto_s), service.name));
+    }
+  }
+  if (o.rpo_writes)
+    recovery_objectives.push_back("RPO " + format_number(*o.rpo_writes) + " writes");
+  if (o.rpo_s) recovery_objectives.push_back("RPO " + format_duration(*o.rpo_s));
+  if (!recovery_objectives.empty()) {
+    out += fmt::format("  objective: {2}, with {0:.10g} % probability of no violation in {1}\n",
+                       100.0 * study.plan_settings.required_share_of_lifetimes,
+                       format_period(loaded.base_topology->topology->costs.asset_lifetime_s),
+                       join(recovery_objectives, ", "));
+  }
+  out += horizon_text(result.horizon);
+  const std::string tolerance =
+      study.plan_settings.bounds.empty()
+          ? ""
+          : fmt::format(" · results within {:.3g} % of a limit may count as met or missed",
+                        bound_tolerance_percent(study.plan_settings));
+  out += style.faint(fmt::format("  {} · {} runs in {} · seed {}{}\n\n",
+                                 format_count(result.designs.size(), "design"),
+                                 format_integer(result.total_runs), format_duration(elapsed_s),
+                                 study.campaign.seed, tolerance));
+  return out;
+}
+
+std::string chosen_design_text(const Study& study, const PlanResult& result, double lifetime_s,
+                               const AnsiStyle& style) {
+  if (!result.chosen_index && !result.is_conclusive) {
+    return style.warning("Undecided: no design is known to meet the objectives.") + "\n";
+  }
+  if (!result.chosen_index) return style.bad("No design meets the objectives.") + "\n";
+  const DesignAssessment& chosen = result.designs[*result.chosen_index];
+  std::string out = style.good(style.bold(fmt::format("Design {}: {}", chosen.design_index + 1,
+                                                      study.design_title(chosen.design_index)))) +
+                    "\n";
+  const Estimate cost = yearly_cost(chosen);
+  const std::string price = fmt::format(
+      "{} a year{}", price_text(chosen.estimates, cost.value),
+      cost.high > cost.low ? fmt::format(" ({})", format_interval(cost, format_money)) : "");
+  if (result.is_conclusive) {
+    out += fmt::format("  the cheapest{}, with {:.10g} % confidence: {}\n",
+                       chosen.objectives.empty() ? "" : " that meets the objectives",
+                       100.0 * study.plan_settings.confidence, price);
+  } else {
+    out += style.warning("  undecided: best design so far, requested confidence not reached") +
+           fmt::format(": {}\n", price);
+  }
+  for (const ServiceEstimates& s : chosen.estimates.services) {
+    if (s.parent_service_index) continue;
+    out += fmt::format("  {}: down {} a year ({})\n", s.name,
+                       format_duration(s.downtime_per_year_s.value),
+                       format_interval(s.downtime_per_year_s, format_duration));
+    if (may_underestimate_downtime(s)) out += "  " + style.warning(kUndersamplingNote) + "\n";
+  }
+  if (const std::optional<Estimate> met = share_of_years_meeting_availability(chosen);
+      met && !has_availability_windows(chosen)) {
+    out += fmt::format(
+        "  the availability objective is met in {}\n",
+        met->value == 1.0
+            ? std::string("all simulated years")
+            : format_percent_digits(met->value, 0.5 * (met->high - met->low)) + " % of years");
+  }
+  for (const ObjectiveResult& o : chosen.objectives) {
+    if (o.share_of_windows_met)
+      out += fmt::format("  the {} objective is met in {}\n", o.measure, windows_met_text(o));
+    if (o.share_of_lifetimes_met) {
+      out += fmt::format("  {}: {}\n", objective_display_name(o.measure),
+                         violation_probability_text(*o.share_of_lifetimes_met, lifetime_s));
+    }
+  }
+  if (const std::string overload = allowed_overload_text(chosen); !overload.empty()) {
+    out += style.warning("  " + overload + ", which 'serves_at_least' allows") + "\n";
+  }
+  return out;
+}
+
+/// True if the objective needs its own table column. Downtime always has a column already.
+bool needs_own_table_column(const ObjectiveResult& o) {
+  return o.measure != "unavailability" && o.measure != "downtime_per_year_s";
+}
+
+/// Returns a design's table cells: cost, downtime, confidence interval, objectives and runs.
+std::vector<std::string> design_table_cells(const DesignAssessment& d, std::size_t column_count) {
+  if (d.runs == 0) return std::vector<std::string>(column_count, "·");
+  std::vector<std::string> cells{price_text(d.estimates, d.cost_per_year),
+                                 format_duration(d.unavailability * kYear_s)};
+  for (const ServiceEstimates& s : d.estimates.services) {
+    if (s.parent_service_index || s.unavailability.value != d.unavailability) continue;
+    cells.push_back(format_interval(s.downtime_per_year_s, format_duration));
+    break;
+  }
+  for (const ObjectiveResult& o : d.objectives) {
+    if (o.mean && needs_own_table_column(o)) {
+      const double half_width = 0.5 * (o.mean->high - o.mean->low);
+      cells.push_back(format_measure_value(o.measure, o.mean->value, half_width));
+    }
+    if (!o.mean && !o.share_met() && needs_own_table_column(o)) cells.emplace_back("·");
+    if (o.mean && has_availability_windows(d)) continue;
+    if (const auto met = o.share_met()) cells.push_back(fmt::format("{:.0f} %", 100 * met->value));
+  }
+  cells.push_back(format_integer(d.runs));
+  return cells;
+}
+
+/// Returns the most available of the infeasible designs that are cheaper than the chosen design and
+/// not on the Pareto front.
+std::vector<const DesignAssessment*> best_cheaper_infeasible_designs(const PlanResult& result) {
+  constexpr std::size_t kMaxMisses = 3;
+  const double chosen_cost =
+      result.chosen_index ? result.designs[*result.chosen_index].cost_per_year : HUGE_VAL;
+  std::vector<const DesignAssessment*> misses;
+  for (const DesignAssessment& d : result.designs) {
+    const bool is_miss = d.verdict == nines::DesignVerdict::infeasible && d.runs > 0;
+    if (is_miss && !d.is_pareto_optimal && d.cost_per_year < chosen_cost) misses.push_back(&d);
+  }
+  sort_stably(misses, {}, &DesignAssessment::unavailability);
+  misses.resize(std::min(misses.size(), kMaxMisses));
+  return misses;
+}
+
+/// Returns the header of the column that shows how often `o` is met, and its text in the legend.
+std::pair<std::string, std::string> share_met_header_and_meaning(const ObjectiveResult& o,
+                                                                 double lifetime_s) {
+  if (o.share_of_windows_met) {
+    return {"windows meeting " + o.measure,
+            fmt::format("share of {} that meet the SLO; at least half must",
+                        slo_windows_text(Localiser(Language::english), o.window_s))};
+  }
+  if (o.mean)
+    return {"years within SLO", "share of simulated years that meet the availability objective"};
+  const std::string name = objective_display_name(o.measure);
+  const std::string period = format_period(lifetime_s);
+  return {fmt::format("{} met for {}", name, period),
+          fmt::format("probability of no {} violation in the equipment's lifetime", name)};
+}
+
+/// Tabulates all designs or, if many, the chosen one, the Pareto front and the best infeasible.
+std::string designs_table_text(const Study& study, const PlanResult& result, double lifetime_s,
+                               const AnsiStyle& style) {
+  std::vector<const DesignAssessment*> shown;
+  constexpr std::size_t kMaxDesignsToListAll = 12;
+  const bool list_all = result.designs.size() <= kMaxDesignsToListAll;
+  for (const DesignAssessment& d : result.designs) {
+    if (list_all || d.is_pareto_optimal || result.chosen_index == d.design_index)
+      shown.push_back(&d);
+  }
+  const auto misses =
+      list_all ? std::vector<const DesignAssessment*>{} : best_cheaper_infeasible_designs(result);
+  append(shown, misses);
+  sort_stably(shown, [](const DesignAssessment* a, const DesignAssessment* b) {
+    return std::pair(!a->invalid_reason.empty(), a->cost_per_year) <
+           std::pair(!b->invalid_reason.empty(), b->cost_per_year);
+  });
+  std::vector<std::string> headers{"", "design"};
+  for (const Factor& factor : study.factors) headers.push_back(factor.name);
+  const std::size_t text_columns = headers.size();
+  for (const char* header : {"cost a year", "downtime a year", "confidence interval"})
+    headers.emplace_back(header);
+  const auto simulated =
+      std::ranges::find_if(result.designs, [](const DesignAssessment& d) { return d.runs > 0; });
+  std::string legend;
+  if (simulated != result.designs.end()) {
+    for (const ObjectiveResult& o : simulated->objectives) {
+      if (needs_own_table_column(o) && (o.mean || !o.share_met()))
+        headers.push_back(format_measure_name(o.measure));
+      if (o.share_met() && !(o.mean && has_availability_windows(*simulated))) {
+        const auto [header, meaning] = share_met_header_and_meaning(o, lifetime_s);
+        headers.push_back(header);
+        const std::string line = fmt::format("  {}: {}\n", header, meaning);
+        if (legend.find(line) == std::string::npos) legend += line;
+      }
+    }
+  }
+  headers.emplace_back("runs");
+  const std::size_t metric_columns = headers.size() - text_columns;
+  headers.emplace_back("");
+  TextTable table(headers);
+  for (const DesignAssessment* d : shown) {
+    std::vector<std::string> cells{result.chosen_index == d->design_index ? "▶" : "",
+                                   fmt::format("{}", d->design_index + 1)};
+    for (const auto& label : level_labels(study, d->design_index))
+      cells.push_back(label.value_or("·"));
+    for (std::string& cell : design_table_cells(*d, metric_columns))
+      cells.push_back(std::move(cell));
+    cells.push_back(verdict_reason(*d, result, lifetime_s));
+    table.add_row(cells);
+  }
+  const std::string title =
+      list_all
+          ? "\n"
+          : "\n" + style.bold("Designs that no other design beats on both cost and availability") +
+                style.faint(misses.empty() ? " (estimated Pareto front)"
+                                           : " (estimated Pareto front), and near misses") +
+                "\n";
+  return title + table.render(style, text_columns) + (legend.empty() ? "" : style.faint(legend));
+}
+
+}  // namespace
+
+std::string plan_text(const LoadedStudy& loaded, const PlanResult& result,
+                      const PurchaseAnalysis& purchase, const AnsiStyle& style, double elapsed_s) {
+  const Study& study = *loaded.study;
+  const double lifetime_s = loaded.base_topology->topology->costs.asset_lifetime_s;
+  return plan_header_text(loaded, result, style, elapsed_s) +
+         chosen_design_text(study, result, lifetime_s, style) +
+         purchase_text(study, purchase, style) +
+         designs_table_text(study, result, lifetime_s, style);
+}
+
+std::string plan_json(const LoadedStudy& loaded, const PlanResult& result,
+                      const PurchaseAnalysis& purchase) {
+  const Study& study = *loaded.study;
+  Json json = json_header("plan", *loaded.base_topology->topology, Row().add("study", study.name));
+  json["seed"] = study.campaign.seed;
+  json["horizon_s"] = result.horizon.length_s();
+  json["confidence"] = study.plan_settings.confidence;
+  json["sure"] = result.is_conclusive;
+  json["chosen"] = result.chosen_index ? Json(*result.chosen_index + 1) : Json(nullptr);
+  json["runs"] = result.total_runs;
+  json["objectives"] = Json::array();
+  for (const MeasureBound& bound : bounds_and_service_overrides(study.plan_settings)) {
+    Json entry = {{"measure", bound.measure},
+                  {bound.is_minimum ? "at_least" : "at_most", bound.limit},
+                  {"tolerance", bound.tolerance}};
+    if (!bound.service_name.empty()) entry["service"] = bound.service_name;
+    json["objectives"].push_back(std::move(entry));
+  }
+  json["designs"] = Json::array();
+  for (const DesignAssessment& d : result.designs) {
+    Json entry = {
+        {"design", d.design_index + 1},       {"label", study.design_label(d.design_index)},
+        {"verdict", verdict_name(d.verdict)}, {"runs", d.runs},
+        {"on_front", d.is_pareto_optimal},    {"cost_per_year", nullptr},
+        {"unavailability", nullptr}};
+    entry["reason"] =
+        result.chosen_index == d.design_index && result.is_conclusive
+            ? "chosen"
+            : verdict_reason(d, result, loaded.base_topology->topology->costs.asset_lifetime_s);
+    if (!d.invalid_reason.empty()) entry["problem"] = d.invalid_reason;
+    if (!d.missed_objective.empty()) entry["misses"] = d.missed_objective;
+    if (d.yearly_cost_above_chosen_design)
+      entry["costs_more_by_per_year"] = *d.yearly_cost_above_chosen_design;
+    if (d.share_of_runs_meeting_availability)
+      entry["availability_met_in_runs"] = *d.share_of_runs_meeting_availability;
+    if (d.runs > 0 && d.estimates.costs) entry["cost_per_year"] = estimate_json(yearly_cost(d));
+    for (const ServiceEstimates& s : d.estimates.services) {
+      if (s.parent_service_index || s.unavailability.value != d.unavailability) continue;
+      entry["unavailability"] = estimate_json(s.unavailability);
+    }
+    if (d.runs > 0) entry["objectives"] = objectives_json(d);
+    json["designs"].push_back(std::move(entry));
+  }
+  add_purchase_json(purchase, json);
+  return json.dump(2) + "\n";
+}
+
+std::string plan_csv(const LoadedStudy& loaded, const PlanResult& result) {
+  const Study& study = *loaded.study;
+  const auto row_of = [&](const DesignAssessment& d) {
+    const std::optional<Estimate> met = share_of_years_meeting_availability(d);
+    return design_levels_row(study, d.design_index)
+        .add({{{"verdict", verdict_name(d.verdict)},
+               {"chosen", result.chosen_index == d.design_index},
+               {"on_front", d.is_pareto_optimal},
+               {"runs", d.runs},
+               {"cost_per_year", d.cost_per_year},
+               {"unavailability", d.unavailability},
+               {"availability_met_in_years", met ? Json(met->value) : Json()}}});
+  };
+  std::vector<Row> rows{row_of({})};
+  for (const DesignAssessment& d : result.designs) rows.push_back(row_of(d));
+  return format_csv(rows);
+}
+
+}  // namespace nines::report

@@ -1,0 +1,132 @@
+// The output of `nines review --json`, and its JSON Schema.
+#include <array>
+#include <utility>
+
+#include "studies/report/format/json_fields.hpp"
+#include "studies/report/format/schema_builders.hpp"
+#include "studies/report/review/import_summary.hpp"
+#include "studies/report/review/review_output.hpp"
+
+namespace nines::report {
+namespace {
+
+/// In the order of `ChangeVerdict`.
+constexpr std::array kChangeVerdictNames{"advised", "over_limit", "overlaps",    "little_gain",
+                                         "unclear", "worse",      "not_measured"};
+
+Json reviewed_entry_json(const ReviewedEntry& entry) {
+  Json json = {{"name", entry.name}, {"failed_per_year_s", estimate_json(entry.failed_s)}};
+  if (entry.failed_with_changes_s)
+    json["failed_with_changes_per_year_s"] = estimate_json(*entry.failed_with_changes_s);
+  return json;
+}
+
+Json reviewed_change_json(const ReviewedChange& reviewed, const Review& review) {
+  const CandidateChange& change = reviewed.change;
+  Json json = {{"id", change.id},
+               {"verdict", kChangeVerdictNames.at(static_cast<std::size_t>(reviewed.verdict))},
+               {"title", change.title.english},
+               {"finding", change.finding.english},
+               {"write", change.edit.english}};
+  // The text quotes the default inputs, which `--set` may have replaced.
+  if (!change.rests_on.empty() && review.options.what_if.assignments.empty())
+    json["rests_on"] = change.rests_on.english;
+  if (!change.not_counted.empty()) json["not_counted"] = change.not_counted.english;
+  if (!reviewed.prerequisites.empty()) {
+    json["follows"] = change.follows;
+    json["includes_prerequisites"] = reviewed.includes_prerequisites;
+  }
+  json["locations"] = Json::array();
+  for (const ConfigLocation& location : change.locations) {
+    Json place = {{"name", location.name}};
+    if (!location.path.empty()) place["path"] = location.path;
+    if (location.line > 0) place["line"] = location.line;
+    json["locations"].push_back(std::move(place));
+  }
+  if (!reviewed.saved_s.empty()) json["entry"] = review.entries[reviewed.main_entry].name;
+  json["saves_per_year_s"] = Json::object();
+  for (std::size_t entry = 0; entry < reviewed.saved_s.size(); ++entry)
+    json["saves_per_year_s"][review.entries[entry].name] = estimate_json(reviewed.saved_s[entry]);
+  if (!reviewed.error.empty()) json["problem"] = reviewed.error;
+  return json;
+}
+
+Json reviewed_change_schema(const Json& estimate) {
+  const auto text = [](const char* help) { return with_description(kStringType, help); };
+  const Json location = object_schema_of(
+      {{"name", text("Name of the object, or address of the Terraform resource")}},
+      {{"path", text("The file")}, {"line", with_description(kUnsignedType, "Line in the file")}});
+  const Json verdict = with_description(
+      {{"enum", std::vector<std::string>(kChangeVerdictNames.begin(), kChangeVerdictNames.end())}},
+      "advised: worth making. over_limit: five others save more. overlaps: adds little to the "
+      "advised changes. little_gain: saves little or nothing. unclear: the interval is too wide "
+      "to tell. worse: fails more requests. not_measured: stopped, or see `problem`");
+  return object_schema_of(
+      {{"id", text("Identifies the change; the same in each review of the same files")},
+       {"verdict", verdict},
+       {"title", text("The change, in a few words")},
+       {"finding", text("What is wrong now")},
+       {"write", text("What to write in the files")},
+       {"locations", with_description(array_schema_of(location), "Where to make the change")},
+       {"saves_per_year_s",
+        with_description(map_schema_of(estimate),
+                         "By entry: what the change saves if made alone, or on top of the change "
+                         "that it follows. Negative if more requests fail")}},
+      {{"entry", text("The entry whose saving decided the verdict")},
+       {"rests_on", text("The guess or assumption behind the saving; absent with --set")},
+       {"not_counted", text("A cost of the change that the model leaves out")},
+       {"follows", text("The id of the change that must be made first")},
+       {"includes_prerequisites",
+        with_description(kBooleanType, "Whether the saving includes the changes that it follows")},
+       {"problem", text("Why the changed topology is invalid")}});
+}
+
+}  // namespace
+
+std::string review_json(const Review& review, const ImportResult& imported,
+                        const std::string& stopped_by) {
+  Json json = {{"schema_version", 1}, {"command", "review"}, {"version", version()}};
+  json["import"] = import_summary_json(imported.summary);
+  json["seed"] = review.options.seed;
+  json["confidence"] = review.options.confidence;
+  json["runs"] = review.simulated_years;
+  if (!review.is_complete) json["stopped_by"] = stopped_by;
+  json["uncertainty"] = "simulation error only";
+  json["entries"] = Json::array();
+  for (const ReviewedEntry& entry : review.entries)
+    json["entries"].push_back(reviewed_entry_json(entry));
+  json["changes"] = Json::array();
+  for (const ReviewedChange& change : review.changes)
+    json["changes"].push_back(reviewed_change_json(change, review));
+  json["remains"] = Json::array();
+  for (const BilingualText& risk : imported.remaining_risks)
+    json["remains"].push_back(risk.english);
+  return json.dump(2) + "\n";
+}
+
+std::string review_output_schema() {
+  const Json estimate = object_schema_of(schema_properties_of_row(to_row(Estimate{})));
+  const Json entry = object_schema_of(
+      {{"name", with_description(kStringType, "Name of the entry: a service of the topology")},
+       {"failed_per_year_s",
+        with_description(estimate, "Share of failed requests times a year, in seconds")}},
+      {{"failed_with_changes_per_year_s",
+        with_description(estimate, "The same with all advised changes together")}});
+  const Json required = {
+      {"import", import_summary_schema()},
+      {"seed", kUnsignedType},
+      {"confidence", kNumberType},
+      {"runs", with_description(kUnsignedType, "Simulated years of the files as they are")},
+      {"uncertainty", kStringType},
+      {"entries", with_description(array_schema_of(entry), "Where requests come in, worst first")},
+      {"changes", with_description(array_schema_of(reviewed_change_schema(estimate)),
+                                   "All changes that were tried, by verdict and then by saving")},
+      {"remains", with_description(array_schema_of(kStringType),
+                                   "Weak points for which there is no simple change")}};
+  return schema_document_text(
+      "result of nines review",
+      command_output_schema("review", required,
+                            {{"stopped_by", {{"enum", {"time", "interrupt"}}}}}));
+}
+
+}  // namespace nines::report

@@ -1,0 +1,102 @@
+// The lines on objectives in the detailed output of `nines run`: SLO, error budget, RTO and RPO.
+#include <algorithm>
+
+#include <fmt/format.h>
+
+#include "studies/report/run/text_sections.hpp"
+
+namespace nines::report {
+namespace {
+
+const char* objective_kind_label(const ObjectiveEstimate& o) {
+  if (o.is_slo()) return "SLO";
+  if (o.kind == ObjectiveKind::rto) return "RTO";
+  return o.kind == ObjectiveKind::experiments ? "experiments" : "RPO";
+}
+
+std::string objective_requirement_text(const Objective& o) {
+  if (o.kind == ObjectiveKind::experiments) return "hypothesis holds for " + o.subject;
+  const std::string prefix = o.subject.empty() ? "" : o.subject + ": ";
+  if (o.kind == ObjectiveKind::requests)
+    return fmt::format("{}{:.10g} % of requests succeed", prefix, 100.0 * o.target);
+  if (o.kind == ObjectiveKind::availability) {
+    return fmt::format("{}{:.10g} % availability{}", prefix, 100.0 * o.target,
+                       o.service_hours ? " in service hours" : "");
+  }
+  if (o.kind == ObjectiveKind::rto)
+    return prefix + "no outage longer than " + format_duration(o.target);
+  if (o.kind == ObjectiveKind::rpo_time)
+    return fmt::format("{}no more than {} of writes lost", prefix, format_duration(o.target));
+  if (o.target == 0) return prefix + "no acknowledged write lost";
+  return fmt::format("{}no more than {} write{} lost per incident", prefix, format_number(o.target),
+                     o.target == 1 ? "" : "s");
+}
+
+/// Returns the verdict. An objective can count as met although some runs or windows miss it.
+std::string objective_status_text(const ObjectiveEstimate& o, ObjectiveStatus status,
+                                  const char* period, const AnsiStyle& style) {
+  if (status == ObjectiveStatus::met) {
+    const double share = o.effective_met_probability().value;
+    if (share >= 1.0) return style.good("met");
+    return style.good(
+        fmt::format("met in {} {}s", share > 0.5 ? "most" : "the required share of", period));
+  }
+  return style.bad(status == ObjectiveStatus::missed_on_average ? "MISSED on average" : "MISSED");
+}
+
+std::string share_as_percent_digits(double share) {
+  return format_number(100.0 * std::max(0.0, share));
+}
+
+/// Returns how often the objective is met. `period` is "run" or "window".
+std::string objective_frequency_text(const ObjectiveEstimate& o, ObjectiveStatus status,
+                                     const char* period, const AnsiStyle& style) {
+  const Estimate& met = o.met_probability;
+  std::string text = fmt::format("met in {} of {}s", probability_estimate_text(met, style), period);
+  if (o.met_probability_with_requests || status == ObjectiveStatus::missed_by_requests)
+    return text + ", counting only downtime";
+  if (o.is_met_on_average) {
+    return text +
+           (*o.is_met_on_average ? "; the average meets the SLO" : "; the average misses the SLO");
+  }
+  if ((o.kind != ObjectiveKind::rto && !o.is_rpo()) || met.low >= 1.0) return text;
+  return fmt::format("{}, violated in {}{} %", text, met.value < 1.0 ? "" : "less than ",
+                     share_as_percent_digits(1.0 - (met.value < 1.0 ? met.value : met.low)));
+}
+
+std::string error_budget_details_text(const ObjectiveEstimate& o, const ErrorBudget& budget,
+                                      const char* period, const AnsiStyle& style) {
+  const std::string allowance = budget.allowed_downtime_s
+                                    ? format_duration(*budget.allowed_downtime_s) + " of downtime"
+                                    : share_as_percent_digits(1.0 - o.target) + " % of requests";
+  const Estimate breach =
+      map_decreasing(o.effective_met_probability(), [](double met) { return 1.0 - met; });
+  const std::string breach_text =
+      breach.value > 0 ? style.estimate_text(breach, share_as_percent_digits, "%")
+      : breach.high > 0
+          ? fmt::format("below {} % (no breach seen)", share_as_percent_digits(breach.high))
+          : std::string("0 %");
+  return labelled_line("error budget", fmt::format("{} per {} of {}", allowance, period,
+                                                   format_period(budget.window_s))) +
+         labelled_line("", style.estimate_text(budget.share_used, share_as_percent_digits,
+                                               "% used on average")) +
+         labelled_line("", fmt::format("probability of a breach per {}: {}", period, breach_text));
+}
+
+}  // namespace
+
+std::string objective_details_text(const RunReportData& report, const ObjectiveEstimate& o,
+                                   const AnsiStyle& style) {
+  const char* const period = o.window_s ? "window" : "run";
+  const ObjectiveStatus status = objective_status(o, report.required_pass_fraction);
+  std::string out =
+      labelled_line(objective_kind_label(o), objective_requirement_text(o) + ": " +
+                                                 objective_status_text(o, status, period, style));
+  if (status == ObjectiveStatus::missed_by_requests)
+    out += labelled_line("", "failed requests count unless the service sets serves_at_least");
+  out += labelled_line("", objective_frequency_text(o, status, period, style));
+  if (o.error_budget) out += error_budget_details_text(o, *o.error_budget, period, style);
+  return out;
+}
+
+}  // namespace nines::report

@@ -1,0 +1,162 @@
+// JSON Schemas of the `--json` output of `nines compare`, `plan`, `study export` and `trace`.
+
+#include "studies/report/format/schema_builders.hpp"
+#include "studies/report/study/config_comparison.hpp"
+#include "studies/report/study/study_output.hpp"
+
+namespace nines::report {
+namespace {
+
+/// Adds the "estimates" and "differences" lists to the schema properties of a design.
+Json with_estimate_list_schemas(Json design) {
+  const Json difference =
+      Row{schema_properties_of_row(to_row(NamedEstimate{}, "service")).members()}
+          .add("sure", kBooleanType)
+          .to_json();
+  design["estimates"] =
+      array_schema_of(object_schema_of(schema_properties_of_row(to_row(NamedEstimate{}))));
+  design["differences"] =
+      array_schema_of(object_schema_of(difference, {{"variance_saved", kNumberOrNullType}}));
+  return design;
+}
+
+Json lifetime_costs_schema(const Json& estimate) {
+  return object_schema_of(
+      {{"buy", with_description(kNumberType, "Purchase costs, less the residual value")},
+       {"buy_now", with_description(kNumberType, "Purchase costs paid up front")},
+       {"residual_value",
+        with_description(kNumberType,
+                         "Value of the parts at the end, and of those that were replaced")},
+       {"run", with_description(kNumberType, "Running costs")},
+       {"repairs", with_description(estimate, "Cost of repairs")},
+       {"downtime", with_description(estimate, "Cost of downtime")},
+       {"failed_requests", with_description(estimate, "Cost of failed requests")},
+       {"lost_data",
+        with_description(estimate, "Cost of lost acknowledged writes and of data losses")},
+       {"all", with_description(estimate, "Total cost")}});
+}
+
+}  // namespace
+
+std::string compare_output_schema() {
+  Json optional_in_design = design_origin_schemas();
+  optional_in_design["problem"] = kStringType;
+  const Json design =
+      object_schema_of(with_estimate_list_schemas({{"name", kStringType}}), optional_in_design);
+  const Json required = {{"seed", kUnsignedType},
+                         {"confidence", kNumberType},
+                         {"runs", kUnsignedType},
+                         {"designs", array_schema_of(design)}};
+  const Json optional = {{"horizon_s", kNumberType},
+                         {"uncertainty", kStringType},
+                         {"stopped_by", {{"enum", {"time", "interrupt"}}}}};
+  return schema_document_text("result of nines compare",
+                              command_output_schema("compare", required, optional));
+}
+
+std::string study_export_schema() {
+  const Json factor =
+      object_schema_of({{"name", kStringType}, {"levels", array_schema_of(kStringType)}});
+  const Json design =
+      object_schema_of(with_estimate_list_schemas(
+                           {{"design", kUnsignedType},
+                            {"label", kStringType},
+                            {"levels", map_schema_of({{"type", Json::array({"string", "null"})}})},
+                            {"complete", kBooleanType},
+                            {"runs", kUnsignedType}}),
+                       {{"problem", kStringType},
+                        {"simulator", kStringType},
+                        {"stopped_by", {{"enum", Json::array({"runs", "precision", nullptr})}}}});
+  const Json required = {{"seed", kUnsignedType},
+                         {"confidence", kNumberType},
+                         {"study", kStringType},
+                         {"topology", kStringType},
+                         {"complete", kBooleanType},
+                         {"factors", array_schema_of(factor)},
+                         {"designs", array_schema_of(design)}};
+  const Json optional = {{"title", kStringType},
+                         {"input_hash", kStringType},
+                         {"horizon_s", kNumberType},
+                         {"steady_state", kBooleanType},
+                         {"uncertainty", kStringType}};
+  return schema_document_text("result of nines study export",
+                              command_output_schema("study", required, optional));
+}
+
+std::string plan_output_schema() {
+  const Json estimate = nullable(object_schema_of(schema_properties_of_row(to_row(Estimate{}))));
+  const Json bound = object_schema_of(
+      {{"measure", kStringType}, {"tolerance", kNumberType}},
+      {{"at_least", kNumberType}, {"at_most", kNumberType}, {"service", kStringType}});
+  const Json objective =
+      object_schema_of({{"measure", kStringType}}, {{"at_least", kNumberType},
+                                                    {"at_most", kNumberType},
+                                                    {"mean", estimate},
+                                                    {"met_in_years", estimate},
+                                                    {"met_in_lifetimes", estimate},
+                                                    {"window_s", kNumberType},
+                                                    {"met_in_windows", estimate},
+                                                    {"required_share", kNumberType}});
+  const Json chosen = {{"type", Json::array({"integer", "null"})}};
+  const Json costs = lifetime_costs_schema(estimate);
+  const Json year = object_schema_of(
+      {{"paid", with_description(kNumberType, "Mean spending in the year")},
+       {"lost",
+        with_description(kNumberType,
+                         "Mean cost of downtime, failed requests and lost data in the year")},
+       {"downtime_s",
+        with_description(estimate, "Mean downtime of the least available service in the year")}});
+  const Json trial = object_schema_of(
+      {{"path", with_description(kStringType, "Key path of the input")},
+       {"text", with_description(kStringType, "Value of the input as written in the file")},
+       {"tried", with_description(kStringType, "Value that was tested")},
+       {"chosen", chosen},
+       {"sure", kBooleanType}});
+  const Json design = object_schema_of(
+      {{"design", kUnsignedType},
+       {"label", kStringType},
+       {"verdict", {{"enum", {"open", "meets", "misses", "costs_more"}}}},
+       {"runs", kUnsignedType},
+       {"on_front", kBooleanType}},
+      {{"problem", kStringType},
+       {"objectives", array_schema_of(objective)},
+       {"cost_per_year", estimate},
+       {"unavailability", estimate},
+       {"misses", kStringType},
+       {"costs_more_by_per_year", kNumberType},
+       {"availability_met_in_runs", kNumberType},
+       {"reason",
+        with_description(kStringType, "Short explanation of why the design was or was not chosen")},
+       {"lifetime_costs", with_description(costs, "Breakdown of costs over the planning horizon")},
+       {"break_even_per_hour",
+        with_description(
+            estimate,
+            "Hourly cost of downtime at which this design costs the same as the chosen design")},
+       {"years",
+        with_description(array_schema_of(year),
+                         "Year-by-year forecast; only for the chosen design and the runner-up")}});
+  const Json required = {{"seed", kUnsignedType}, {"confidence", kNumberType},
+                         {"study", kStringType},  {"topology", kStringType},
+                         {"sure", kBooleanType},  {"chosen", chosen},
+                         {"runs", kUnsignedType}, {"designs", array_schema_of(design)}};
+  const Json optional = {
+      {"input_hash", kStringType},
+      {"horizon_s", kNumberType},
+      {"objectives", array_schema_of(bound)},
+      {"lifetime_s", with_description(kNumberType, "Equipment lifetime in seconds")},
+      {"currency", kStringType},
+      {"doubts", with_description(array_schema_of(trial),
+                                  "Sensitivity analysis (--sensitivity or --report): the design "
+                                  "chosen when one input is changed")}};
+  return schema_document_text("result of nines plan",
+                              command_output_schema("plan", required, optional));
+}
+
+std::string trace_output_schema() {
+  return schema_document_text(
+      "a line of nines trace",
+      object_schema_of({{"t_s", kNumberType}, {"event", kStringType}, {"name", kStringType}},
+                       {{"detail", kStringType}}));
+}
+
+}  // namespace nines::report

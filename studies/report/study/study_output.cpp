@@ -1,0 +1,590 @@
+#include "studies/report/study/study_output.hpp"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <string_view>
+
+#include <fmt/format.h>
+
+#include "engine/base/json.hpp"
+#include "engine/base/lists.hpp"
+#include "studies/estimate/measures.hpp"
+#include "studies/estimate/named_estimates.hpp"
+#include "studies/report/format/cause_label.hpp"
+#include "studies/report/format/json_fields.hpp"
+
+namespace nines::report {
+namespace {
+
+constexpr std::size_t kMaxTerminalRows = 60;
+
+/// Pairs each difference with a `NamedEstimate` whose key starts with `prefix`. If rates are
+/// reported per run, each yearly rate is followed by its per-run value.
+std::vector<std::pair<NamedEstimate, const DesignDifference*>> differences_as_named_estimates(
+    const std::vector<DesignDifference>& differences, const RateReportingPeriod& basis,
+    const std::string& prefix) {
+  std::vector<std::pair<NamedEstimate, const DesignDifference*>> named;
+  for (const DesignDifference& d : differences) {
+    named.push_back({{d.service, prefix + name_of(d.measure), d.difference}, &d});
+    const auto run_key = per_run_key(name_of(d.measure));
+    if (!basis.is_per_run || !run_key) continue;
+    const Estimate per_run =
+        map_increasing(d.difference, [&](double x) { return x * basis.run_length_years; });
+    named.push_back({{d.service, prefix + *run_key, per_run}, &d});
+  }
+  return named;
+}
+
+Json variance_reduction_json(const DesignDifference& d) {
+  return d.variance_reduction.value_or(std::nan(""));
+}
+
+/// Adds a design's "estimates" and "differences" to `json`. If `study` is not null, only the
+/// measures that it selects are included.
+void add_estimate_lists(Json& json, const Estimates& estimates,
+                        const std::vector<DesignDifference>& differences, const Study* study) {
+  const auto is_reported = [&](const NamedEstimate& f) {
+    return study == nullptr || reports_measure(*study, f.measure);
+  };
+  json["estimates"] = Json::array();
+  for (const NamedEstimate& f : flatten_estimates(estimates)) {
+    if (is_reported(f)) json["estimates"].push_back(to_row(f).to_json());
+  }
+  json["differences"] = Json::array();
+  for (const auto& [f, d] : differences_as_named_estimates(differences, estimates.rate_basis, "")) {
+    Row row = to_row(f, "service")
+                  .add("sure", d->is_significant())
+                  .add("variance_saved", variance_reduction_json(*d));
+    if (is_reported(f)) json["differences"].push_back(row.to_json());
+  }
+}
+
+std::vector<std::string> column_headers(const OptionalTableColumns& columns,
+                                        const RateReportingPeriod& basis) {
+  const std::string period = std::string(" ") + basis.label();
+  std::vector<std::string> headers{"nines", "downtime" + period, "confidence interval",
+                                   "outages" + period};
+  if (columns.has_lost_writes) headers.push_back("lost writes" + period);
+  if (!columns.currency.empty()) headers.push_back(columns.currency + period);
+  return headers;
+}
+
+/// Marks a confidence interval that may be too narrow because rare outages were undersampled.
+constexpr const char* kUndersamplingMark = " !";
+
+/// Returns the default table cells of a service. `estimates` must already be scaled to the period.
+std::vector<std::string> default_table_cells(const Estimates& estimates, const ServiceEstimates& s,
+                                             const OptionalTableColumns& columns) {
+  const Estimate& downtime = s.downtime_per_year_s;
+  std::vector<std::string> cells{
+      std::isinf(s.nines.low) ? "never down"
+      : s.no_downtime_seen    ? "≥ " + fmt::format("{:.2f}", std::min(kMaxNines, s.nines.low))
+                              : format_nines(s.nines.value),
+      format_duration(downtime.value),
+      fmt::format("{} … {}{}", format_duration(downtime.low), format_duration(downtime.high),
+                  may_underestimate_downtime(s) ? kUndersamplingMark : ""),
+      format_number(s.outages_per_year.value)};
+  if (columns.has_lost_writes)
+    cells.push_back(format_number(total_lost_writes(estimates).value_or(Estimate{}).value));
+  if (!columns.currency.empty())
+    cells.push_back(estimates.costs ? format_money(estimates.costs->total.value) : "");
+  return cells;
+}
+
+std::vector<std::string> column_headers(const std::vector<std::string>& measures,
+                                        const RateReportingPeriod& basis) {
+  std::vector<std::string> headers;
+  for (const std::string& measure : measures) {
+    headers.push_back(
+        format_measure_name(basis.is_per_run ? per_run_key(measure).value_or(measure) : measure));
+  }
+  return headers;
+}
+
+/// Returns a table cell per measure: the service's value, else a request class's or a group's.
+std::vector<std::string> selected_measure_cells(const std::vector<NamedEstimate>& estimates,
+                                                const std::vector<std::string>& measures,
+                                                const RateReportingPeriod& basis,
+                                                const ServiceEstimates& service) {
+  constexpr std::array<std::string_view, 4> kDowntimeMeasures{"unavailability", "availability",
+                                                              "nines", "downtime_per_year_s"};
+  std::vector<std::string> cells;
+  for (const std::string& requested : measures) {
+    const std::string measure =
+        basis.is_per_run ? per_run_key(requested).value_or(requested) : requested;
+    // For a service measure, only a request class of this service may supply the value.
+    const bool is_service_measure =
+        std::ranges::count(service_measures(), requested, &Measure::key) > 0;
+    const NamedEstimate* found = nullptr;
+    for (const NamedEstimate& f : estimates) {
+      if (f.measure != measure) continue;
+      const bool applies =
+          !is_service_measure || f.service_or_group.starts_with(service.name + "/");
+      if (f.service_or_group == service.name || (found == nullptr && applies)) found = &f;
+    }
+    if (found == nullptr) {
+      cells.emplace_back("–");
+      continue;
+    }
+    const Estimate& e = found->estimate;
+    const double half_width = 0.5 * (e.high - e.low);
+    std::string cell =
+        std::isfinite(e.value) ? format_measure_value(measure, e.value, half_width) : "no bound";
+    if (e.value > 0 && std::isfinite(half_width)) {
+      cell += half_width > e.value ? std::string(" ±>100 %")
+              : 200.0 * half_width < e.value
+                  ? std::string(" ±<1 %")
+                  : fmt::format(" ±{:.0f} %", 100.0 * half_width / e.value);
+    }
+    cells.push_back(cell +
+                    (contains(kDowntimeMeasures, requested) && may_underestimate_downtime(service)
+                         ? kUndersamplingMark
+                         : ""));
+  }
+  return cells;
+}
+
+/// Returns the footnote on confidence intervals that may be too narrow, naming the undersampled
+/// causes. Returns "" if there is no such interval.
+template <class Designs>
+std::string undersampling_footnote(const Designs& designs, const std::string& service,
+                                   const AnsiStyle& style) {
+  constexpr std::size_t kMaxCausesNamed = 3;
+  std::vector<std::string> undersampled;
+  bool any_narrow = false;
+  const auto add = [&](const std::vector<SamplingWarning>& warnings, const char* prefix) {
+    for (const SamplingWarning& warning : warnings) {
+      any_narrow = true;
+      const std::string name = prefix + format_outage_cause(warning.causes);
+      const auto is_same_cause = [&](const std::string& listed) {
+        return listed.starts_with(name + ",");
+      };
+      if (std::ranges::any_of(undersampled, is_same_cause)) continue;
+      undersampled.push_back(fmt::format("{}, once in {}", name,
+                                         format_duration(warning.mean_time_between_occurrences_s)));
+    }
+  };
+  for (const auto& design : designs) {
+    for (const ServiceEstimates& s : design.estimates.services) {
+      if (s.parent_service_index || (!service.empty() && s.name != service)) continue;
+      any_narrow = any_narrow || may_underestimate_downtime(s);
+      add(s.warnings, "");
+    }
+    for (const GroupEstimates& group : design.estimates.groups)
+      add(sampling_warnings_of(group), "data loss from ");
+  }
+  if (!any_narrow) return {};
+  std::string out = "  " + style.warning(kUndersamplingNote) + "\n";
+  for (const std::string& cause : first_n(undersampled, kMaxCausesNamed)) {
+    out += "    " + style.warning("rarely sampled: " + cause) + "\n";
+  }
+  return out;
+}
+
+/// Reports the variance reduction from common random numbers; "" if the median is below 1.05.
+std::string variance_reduction_text(const std::vector<const DesignDifference*>& differences) {
+  std::vector<double> reductions;
+  for (const DesignDifference* d : differences) {
+    if (d->measure == ComparedMeasure::unavailability && d->variance_reduction) {
+      reductions.push_back(*d->variance_reduction);
+    }
+  }
+  if (reductions.empty()) return {};
+  std::ranges::sort(reductions);
+  if (reductions[reductions.size() / 2] < 1.05) return {};
+  const std::string median = fmt::format("{:.3g}", reductions[reductions.size() / 2]);
+  const std::string lowest = fmt::format("{:.3g}", reductions.front());
+  return fmt::format(
+      "All designs were simulated with the same random failures. Independent simulations would "
+      "need\n{} times as many runs to measure the downtime differences this precisely{}.\n",
+      median, median == lowest ? "" : " (median; lowest " + lowest + ")");
+}
+
+Json comparison_json_header(const Campaign& campaign, std::uint64_t runs) {
+  Json json = {{"schema_version", 1}, {"command", "compare"}, {"version", version()}};
+  json["seed"] = campaign.seed;
+  json["horizon_s"] = campaign.horizon_s;
+  json["confidence"] = campaign.confidence;
+  json["runs"] = runs;
+  return json;
+}
+
+bool was_stopped_early(const Comparison& comparison) {
+  return comparison.designs.front().outcome.stop_reason != StopReason::run_limit;
+}
+
+}  // namespace
+
+const char* significance_text(const DesignDifference& d) {
+  if (d.is_significant())
+    return d.difference.value < 0 ? "significantly less" : "significantly more";
+  return d.uses_separate_intervals ? "no clear difference; more runs may show one"
+                                   : "not significant";
+}
+
+Row design_levels_row(const Study& study, std::size_t design) {
+  Row row = Row().add("design", design + 1);
+  const auto labels = level_labels(study, design);
+  for (std::size_t f = 0; f < labels.size(); ++f) {
+    row.add(study.factors[f].name, labels[f] ? Json(*labels[f]) : Json());
+  }
+  return row;
+}
+
+std::string format_measure_value(const std::string& measure, double value, double half_width) {
+  using Kind = Measure::Kind;
+  std::string key = measure.substr(0, measure.find(':'));
+  for (const char* const quantile : {"_p50", "_p95", "_p99"}) {
+    if (key.ends_with(quantile)) key.resize(key.size() - 4);
+  }
+  if (const std::size_t at = key.find("_per_run"); at != std::string::npos) {
+    key.replace(at, 8, "_per_year");
+  }
+  const Measure* const definition = find_measure(key);
+  // A key with no definition names an objective, whose value is a share.
+  switch (definition == nullptr ? Kind::share : definition->kind) {
+    case Kind::share:
+      return format_percent_digits(value, half_width) + " %";
+    case Kind::time:
+    case Kind::time_per_year:
+      return format_duration(value);
+    case Kind::money_per_year:
+      return format_money(value);
+    case Kind::count_per_year:
+    case Kind::amount:
+      break;
+  }
+  return format_number(value);
+}
+
+std::string format_measure_name(std::string measure) {
+  if (measure.ends_with("_s")) measure.resize(measure.size() - 2);
+  if (measure.ends_with("_per_year")) measure.replace(measure.size() - 9, 9, " a year");
+  if (measure.ends_with("_per_run")) measure.replace(measure.size() - 8, 8, " a run");
+  std::ranges::replace(measure, '_', ' ');
+  return measure;
+}
+
+std::string TextTable::render(const AnsiStyle& style, std::size_t text_columns) const {
+  std::vector<std::size_t> widths;
+  for (const auto& row : rows_) {
+    widths.resize(std::max(widths.size(), row.size()));
+    for (std::size_t c = 0; c < row.size(); ++c)
+      widths[c] = std::max(widths[c], display_width(row[c]));
+  }
+  std::string out;
+  for (std::size_t r = 0; r < rows_.size(); ++r) {
+    std::string line;
+    for (std::size_t c = 0; c < rows_[r].size(); ++c) {
+      const std::string& cell = rows_[r][c];
+      const std::string pad(widths[c] - display_width(cell), ' ');
+      const bool is_last = c + 1 == rows_[r].size();
+      line += "  ";
+      const bool is_text = c < text_columns || (is_last && rows_[0].back().empty());
+      line += is_text ? cell + (is_last ? "" : pad) : pad + cell;
+    }
+    while (line.ends_with(' ')) line.pop_back();
+    out += (r == 0 ? style.faint(line) : line) + "\n";
+  }
+  return out;
+}
+
+std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates) {
+  const Study& study = *loaded.study;
+  Json json = json_header("study", *loaded.base_topology->topology,
+                          {{{"study", study.name}, {"title", study.title}}});
+  json["seed"] = study.campaign.seed;
+  json["horizon_s"] = study.campaign.horizon_s;
+  json["confidence"] = study.campaign.confidence;
+  json["steady_state"] = study.campaign.steady_state;
+  json["uncertainty"] = "simulation error only";
+  json["complete"] = estimates.is_complete;
+  json["factors"] = Json::array();
+  for (const Factor& factor : study.factors) {
+    Json levels = Json::array();
+    for (const FactorLevel& level : factor.levels) levels.push_back(level.label);
+    json["factors"].push_back({{"name", factor.name}, {"levels", levels}});
+  }
+  json["designs"] = Json::array();
+  for (const EstimatedDesign& design : estimates.designs) {
+    Json entry = {{"design", design.index + 1}, {"label", study.design_label(design.index)}};
+    Row levels = design_levels_row(study, design.index);
+    levels.cells.erase(levels.cells.begin());
+    entry["levels"] = levels.to_json();
+    entry["complete"] = design.is_complete;
+    entry["runs"] = design.runs;
+    if (!design.invalid_reason.empty()) entry["problem"] = design.invalid_reason;
+    if (!design.other_simulator_versions.empty())
+      entry["simulator"] = design.other_simulator_versions;
+    entry["stopped_by"] = !design.is_complete || !design.invalid_reason.empty() ? Json(nullptr)
+                          : design.stop_reason == StopReason::precision         ? Json("precision")
+                                                                                : Json("runs");
+    add_estimate_lists(entry, design.estimates, design.differences_from_reference, &study);
+    json["designs"].push_back(std::move(entry));
+  }
+  return json.dump(2) + "\n";
+}
+
+std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates,
+                      bool dataframe_csv) {
+  const Study& study = *loaded.study;
+  std::vector<Row> rows;
+  for (const EstimatedDesign& design : estimates.designs) {
+    Row leading_cells = design_levels_row(study, design.index);
+    // Add each level as a number in SI units, because as text "15d" would sort after "120d".
+    for (std::size_t f = 0; dataframe_csv && f < study.factors.size(); ++f) {
+      const auto& level = study.designs[design.index].level_index_by_factor[f];
+      const auto number = level ? study.factors[f].levels[*level].numeric_value : std::nullopt;
+      leading_cells.add(study.factors[f].name + " (SI)", number ? Json(*number) : Json());
+    }
+    leading_cells.add("runs", design.runs);
+    const auto add = [&](const NamedEstimate& f) {
+      rows.push_back(Row(leading_cells).add(csv_row(f, dataframe_csv, "subject")));
+    };
+    if (rows.empty()) add({});
+    if (design.runs == 0) continue;
+    for (const NamedEstimate& f : flatten_estimates(design.estimates)) {
+      if (reports_measure(study, f.measure)) add(f);
+    }
+    for (const auto& [f, d] : differences_as_named_estimates(design.differences_from_reference,
+                                                             design.estimates.rate_basis, "")) {
+      if (reports_measure(study, f.measure))
+        add({f.service_or_group, "difference:" + f.measure, f.estimate});
+    }
+  }
+  return format_csv(rows);
+}
+
+namespace {
+
+std::string study_header_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
+                              const AnsiStyle& style) {
+  const Study& study = *loaded.study;
+  std::vector<const EstimatedDesign*> valid_designs;
+  for (const EstimatedDesign& design : estimates.designs) {
+    if (design.invalid_reason.empty()) valid_designs.push_back(&design);
+  }
+  if (valid_designs.empty()) valid_designs.push_back(&estimates.designs.front());
+  const auto [fewest_runs, most_runs] =
+      std::ranges::minmax(valid_designs, {}, &EstimatedDesign::runs);
+  std::string out = style.bold(study.title.empty() ? study.name : study.title) + "\n";
+  out += style.faint(fmt::format(
+      "{} of {} · {} runs of {} per design · seed {} · {:.4g} % confidence intervals (simulation "
+      "error only)\n\n",
+      format_count(estimates.designs.size(), "design"), loaded.base_topology->topology->name,
+      fewest_runs->runs == most_runs->runs
+          ? format_integer(most_runs->runs)
+          : format_integer(fewest_runs->runs) + " to " + format_integer(most_runs->runs),
+      format_period(study.campaign.horizon_s), study.campaign.seed,
+      100.0 * study.campaign.confidence));
+  if (const std::string other_releases = estimates.format_other_simulator_versions();
+      !other_releases.empty()) {
+    const bool are_all_from_others = std::ranges::none_of(
+        valid_designs, [](const auto* d) { return d->other_simulator_versions.empty(); });
+    out += fmt::format("  {} results were simulated by nines {}.\n\n",
+                       are_all_from_others ? "These" : "Some", other_releases);
+  }
+  if (!study.campaign.precision) return out;
+  const auto imprecise_count = static_cast<std::uint64_t>(std::ranges::count_if(
+      valid_designs, [](const auto* d) { return d->stop_reason != StopReason::precision; }));
+  if (imprecise_count == 0) return out;
+  return out +
+         style.warning(fmt::format(
+             "  {} hit the run limit before reaching a precision of {:.4g} %.",
+             format_count(imprecise_count, "design"), 100.0 * *study.campaign.precision)) +
+         "\n\n";
+}
+
+std::string designs_table_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
+                               const std::string& service, const AnsiStyle& style) {
+  const Study& study = *loaded.study;
+  const OptionalTableColumns columns = optional_columns_needed_by(estimates.designs);
+  std::vector<std::string> headers{loaded.base_topology->topology->services.size() > 1 ? service
+                                                                                       : "design"};
+  for (const Factor& factor : study.factors) headers.push_back(factor.name);
+  const RateReportingPeriod& basis = estimates.designs.front().estimates.rate_basis;
+  append(headers, study.reported_measures.empty() ? column_headers(columns, basis)
+                                                  : column_headers(study.reported_measures, basis));
+  TextTable table(headers);
+  for (const EstimatedDesign& design : first_n(estimates.designs, kMaxTerminalRows)) {
+    std::vector<std::string> cells{fmt::format("{}", design.index + 1)};
+    for (const auto& label : level_labels(study, design.index))
+      cells.push_back(label.value_or("·"));
+    const Estimates scaled = scale_to_period(design.estimates, basis.period_years());
+    for (const ServiceEstimates& s : scaled.services) {
+      if (s.name != service) continue;
+      append(cells, study.reported_measures.empty()
+                        ? default_table_cells(scaled, s, columns)
+                        : selected_measure_cells(flatten_estimates(design.estimates),
+                                                 study.reported_measures, basis, s));
+    }
+    table.add_row(cells);
+  }
+  return table.render(style, 1 + study.factors.size()) +
+         undersampling_footnote(estimates.designs, service, style) + "\n";
+}
+
+std::string factor_effects_text(const Study& study, const StudyEstimates& estimates,
+                                const std::string& service, const AnsiStyle& style) {
+  constexpr ComparedMeasure kMeasure = ComparedMeasure::unavailability;
+  const DesignDifferenceFormatter formatter(estimates.designs.front().estimates.rate_basis);
+  TextTable table({"factor", formatter.measure_name(kMeasure) + ": lowest change",
+                   "confidence interval", "highest change", "confidence interval"});
+  for (const TornadoBar& bar : make_tornado_bars(study, estimates, kMeasure, service)) {
+    const auto cell = [&](const TornadoBar::BarEnd& end) {
+      return fmt::format("{} ({})", formatter.signed_value_text(kMeasure, end.difference.value),
+                         end.level_label);
+    };
+    const auto interval = [&](const TornadoBar::BarEnd& end) {
+      const Estimate& e = end.difference;
+      return e.low == e.high ? "" : formatter.interval_text(kMeasure, e);
+    };
+    table.add_row(
+        {bar.factor_name, cell(bar.low), interval(bar.low), cell(bar.high), interval(bar.high)});
+  }
+  return table.render(style) + "\n";
+}
+
+}  // namespace
+
+std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
+                       const AnsiStyle& style) {
+  const Study& study = *loaded.study;
+  std::string out = study_header_text(loaded, estimates, style);
+  const auto& services = loaded.base_topology->topology->services;
+  for (const TopologyService& service : services) {
+    out += designs_table_text(loaded, estimates, service.name, style);
+  }
+  if (estimates.designs.size() > kMaxTerminalRows) {
+    out += fmt::format("  … and {} more; `nines study export` lists all designs.\n\n",
+                       estimates.designs.size() - kMaxTerminalRows);
+  }
+  for (const EstimatedDesign& design : estimates.designs) {
+    if (design.invalid_reason.empty()) continue;
+    out += fmt::format("Design {} ({}) is invalid: {}\n\n", design.index + 1,
+                       study.design_title(design.index), design.invalid_reason);
+  }
+  const bool one_at_a_time = study.sweep == SweepKind::one_at_a_time;
+  const bool is_base_valid = estimates.designs.front().invalid_reason.empty();
+  if (one_at_a_time && !is_base_valid) {
+    out += "Cannot estimate the effect of each factor: the base design is invalid.\n\n";
+  }
+  for (const TopologyService& service : services) {
+    if (!one_at_a_time || !is_base_valid) break;
+    const std::string title = "ffect of each factor, relative to the base design\n";
+    out += style.bold(services.size() > 1 ? service.name + ": e" + title : "E" + title);
+    out += factor_effects_text(study, estimates, service.name, style);
+  }
+  std::vector<const DesignDifference*> all_differences;
+  for (const EstimatedDesign& design : estimates.designs) {
+    for (const DesignDifference& d : design.differences_from_reference)
+      all_differences.push_back(&d);
+  }
+  return out + variance_reduction_text(all_differences);
+}
+
+std::string comparison_text(const Comparison& comparison,
+                            const std::vector<SkippedInvalidDesign>& skipped,
+                            const Campaign& campaign, const AnsiStyle& style) {
+  const OptionalTableColumns columns = optional_columns_needed_by(comparison.designs);
+  const auto runs = comparison.designs.front().outcome.summary.runs;
+  std::string out = style.faint(
+      fmt::format("{} · {} runs of {} each, with common random numbers · seed {} · {:.4g} % "
+                  "confidence intervals\n",
+                  format_count(comparison.designs.size(), "design"), format_integer(runs),
+                  format_period(campaign.horizon_s), campaign.seed, 100.0 * campaign.confidence));
+  if (was_stopped_early(comparison)) out += style.bad("interrupted: partial result") + "\n";
+  out += "\n";
+  std::vector<std::string> headers{"design", "service"};
+  const RateReportingPeriod& basis = comparison.designs.front().estimates.rate_basis;
+  for (const std::string& header : column_headers(columns, basis)) headers.push_back(header);
+  TextTable table(headers);
+  const DesignDifferenceFormatter formatter(basis);
+  TextTable differences({"design", "measure", "difference", "confidence interval", ""});
+  std::vector<const DesignDifference*> all_differences;
+  for (const ComparedDesign& design : comparison.designs) {
+    const Estimates scaled = scale_to_period(design.estimates, basis.period_years());
+    for (const ServiceEstimates& s : scaled.services) {
+      if (s.parent_service_index) continue;
+      std::vector<std::string> cells{design.name, s.name};
+      for (const std::string& cell : default_table_cells(scaled, s, columns)) cells.push_back(cell);
+      table.add_row(cells);
+    }
+    for (const DesignDifference& d : design.differences) {
+      all_differences.push_back(&d);
+      if (d.service.find('/') != std::string::npos) continue;
+      differences.add_row(
+          {design.name,
+           (d.service.empty() ? "" : d.service + ", ") + formatter.measure_name(d.measure),
+           formatter.signed_value_text(d.measure, d.difference.value),
+           formatter.interval_text(d.measure, d.difference), significance_text(d)});
+    }
+  }
+  out += table.render(style, 2) + undersampling_footnote(comparison.designs, "", style) + "\n";
+  for (const SkippedInvalidDesign& skipped_design : skipped) {
+    out += fmt::format("{} is invalid: {}\n\n", skipped_design.name, skipped_design.reason);
+  }
+  out += style.bold("Differences from " + comparison.designs.front().name) + "\n";
+  return out + differences.render(style, 2) + "\n" + variance_reduction_text(all_differences);
+}
+
+std::string comparison_json(const Comparison& comparison,
+                            const std::vector<SkippedInvalidDesign>& skipped,
+                            const DesignOrigins& origins, const Campaign& campaign,
+                            const std::string& stopped_by) {
+  Json json = comparison_json_header(campaign, comparison.designs.front().outcome.summary.runs);
+  if (was_stopped_early(comparison)) json["stopped_by"] = stopped_by;
+  json["uncertainty"] = "simulation error only";
+  json["designs"] = Json::array();
+  auto skipped_design = skipped.begin();
+  const auto add_skipped = [&] {
+    for (; skipped_design != skipped.end() &&
+           skipped_design->index == json["designs"].elements().size();
+         ++skipped_design) {
+      json["designs"].push_back({{"name", skipped_design->name},
+                                 {"problem", skipped_design->reason},
+                                 {"estimates", Json::array()},
+                                 {"differences", Json::array()}});
+    }
+  };
+  for (const ComparedDesign& design : comparison.designs) {
+    add_skipped();
+    Json entry = {{"name", design.name}};
+    add_estimate_lists(entry, design.estimates, design.differences, nullptr);
+    json["designs"].push_back(std::move(entry));
+  }
+  add_skipped();
+  add_design_origins_json(json["designs"], origins);
+  return json.dump(2) + "\n";
+}
+
+std::string unsimulated_comparison_json(const DesignOrigins& origins, const Campaign& campaign) {
+  Json json = comparison_json_header(campaign, 0);
+  for (const DesignOrigin& origin : origins) {
+    json["designs"].push_back(
+        {{"name", origin.name}, {"estimates", Json::array()}, {"differences", Json::array()}});
+  }
+  add_design_origins_json(json["designs"], origins);
+  return json.dump(2) + "\n";
+}
+
+std::string comparison_csv(const Comparison& comparison, bool dataframe_csv) {
+  std::vector<Row> rows;
+  const auto add = [&](const std::string& design, const NamedEstimate& f,
+                       const DesignDifference& d) {
+    rows.push_back(Row()
+                       .add("design", design)
+                       .add(csv_row(f, dataframe_csv))
+                       .add("variance_saved", variance_reduction_json(d)));
+  };
+  add("", {}, {});
+  for (const ComparedDesign& design : comparison.designs) {
+    for (const auto& [f, d] : differences_as_named_estimates(
+             design.differences, design.estimates.rate_basis, "difference:"))
+      add(design.name, f, *d);
+  }
+  return format_csv(rows);
+}
+
+}  // namespace nines::report

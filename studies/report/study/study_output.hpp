@@ -1,0 +1,120 @@
+// Formats the results of studies and comparisons as text tables, JSON and CSV.
+#pragma once
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "studies/estimate/rows.hpp"
+#include "studies/report/format/text.hpp"
+#include "studies/report/study/config_comparison.hpp"
+#include "studies/study/study_estimates.hpp"
+
+namespace nines::report {
+
+inline constexpr const char* kUndersamplingNote =
+    "! Rare, long outages may be missing, so the confidence interval may be too narrow. Simulate "
+    "more runs.";
+
+/// Returns reproducible JSON, which does not depend on how the study was split up or resumed.
+std::string study_json(const LoadedStudy& loaded, const StudyEstimates& estimates);
+/// Returns CSV. `dataframe_csv` selects the standard columns, and adds the levels in SI units.
+std::string study_csv(const LoadedStudy& loaded, const StudyEstimates& estimates,
+                      bool dataframe_csv);
+/// Returns a table of the designs and, for a one-at-a-time sweep, the effect of each factor.
+std::string study_text(const LoadedStudy& loaded, const StudyEstimates& estimates,
+                       const AnsiStyle& style);
+
+/// A design that was left out of a comparison because it is invalid.
+struct SkippedInvalidDesign {
+  std::size_t index = 0;  ///< position among all designs, valid or not
+  std::string name;
+  std::string reason;
+};
+/// Returns a table of the designs, and a table of their differences from the first valid design.
+std::string comparison_text(const Comparison& comparison,
+                            const std::vector<SkippedInvalidDesign>& skipped,
+                            const Campaign& campaign, const AnsiStyle& style);
+/// Returns JSON. `stopped_by` ("time" or "interrupt") is included only if the result is partial.
+std::string comparison_json(const Comparison& comparison,
+                            const std::vector<SkippedInvalidDesign>& skipped,
+                            const DesignOrigins& origins, const Campaign& campaign,
+                            const std::string& stopped_by);
+/// Returns the same JSON for designs that were not simulated: no runs, estimates or differences.
+std::string unsimulated_comparison_json(const DesignOrigins& origins, const Campaign& campaign);
+std::string comparison_csv(const Comparison& comparison, bool dataframe_csv);
+
+/// These functions return the JSON Schemas of the outputs that list designs.
+std::string compare_output_schema();
+std::string plan_output_schema();
+std::string study_export_schema();
+
+/// Turns a measure key into plain words: "downtime_per_year_s" becomes "downtime a year".
+std::string format_measure_name(std::string measure);
+/// Formats a value in the unit of `measure`: "99.98 %" or "3 min". `half_width`, half the width of
+/// the confidence interval, sets the decimals of a percentage.
+std::string format_measure_value(const std::string& measure, double value, double half_width);
+
+/// Formats the differences between designs as text, scaled to a year or to a run.
+class DesignDifferenceFormatter {
+ public:
+  explicit DesignDifferenceFormatter(const RateReportingPeriod& basis) : rate_basis_(basis) {}
+
+  std::string absolute_value_text(ComparedMeasure measure, double value) const {
+    const double scaled = std::fabs(value) * rate_basis_.period_years();
+    return measure == ComparedMeasure::unavailability ? format_duration(scaled * kYear_s)
+                                                      : format_number(scaled);
+  }
+  std::string signed_value_text(ComparedMeasure measure, double value) const {
+    return (value < 0 ? "−" : "+") + absolute_value_text(measure, value);
+  }
+  std::string interval_text(ComparedMeasure measure, const Estimate& e) const {
+    if (!std::isfinite(e.low) && !std::isfinite(e.high)) return "cannot be estimated";
+    const auto format_limit = [&](double bound) {
+      return std::isfinite(bound) ? signed_value_text(measure, bound) : std::string("no bound");
+    };
+    return format_limit(e.low) + " … " + format_limit(e.high);
+  }
+  std::string measure_name(ComparedMeasure measure) const {
+    const std::string key =
+        measure == ComparedMeasure::unavailability ? "downtime" : name_of(measure);
+    std::string label = key.substr(0, key.find("_per_year"));
+    std::ranges::replace(label, '_', ' ');
+    return label + " " + rate_basis_.label();
+  }
+
+ private:
+  RateReportingPeriod rate_basis_;
+};
+
+/// A plain-text table with a header row. Each column is as wide as its widest cell.
+class TextTable {
+ public:
+  explicit TextTable(std::vector<std::string> headers) : rows_{std::move(headers)} {}
+  void add_row(std::vector<std::string> cells) { rows_.push_back(std::move(cells)); }
+  /// Left-aligns the first `text_columns` columns, and the last if untitled; right-aligns the rest.
+  std::string render(const AnsiStyle& style, std::size_t text_columns = 1) const;
+
+ private:
+  std::vector<std::vector<std::string>> rows_;
+};
+
+/// The columns that a table of designs needs in addition to those on downtime.
+struct OptionalTableColumns {
+  bool has_lost_writes = false;
+  std::string currency;  ///< empty: no cost column
+};
+OptionalTableColumns optional_columns_needed_by(const auto& designs) {
+  OptionalTableColumns columns;
+  for (const auto& design : designs) {
+    columns.has_lost_writes = columns.has_lost_writes || total_lost_writes(design.estimates);
+    if (design.estimates.costs) columns.currency = design.estimates.costs->currency;
+  }
+  return columns;
+}
+/// Returns whether a difference is significant, in words: "significantly less", "not significant".
+const char* significance_text(const DesignDifference& difference);
+/// Returns a row with the design's 1-based number and its level of each factor.
+Row design_levels_row(const Study& study, std::size_t design);
+
+}  // namespace nines::report
