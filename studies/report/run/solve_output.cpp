@@ -1,0 +1,462 @@
+#include "studies/report/run/solve_output.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+#include <fmt/format.h>
+
+#include "engine/base/json.hpp"
+#include "engine/base/lists.hpp"
+#include "studies/estimate/measures.hpp"
+#include "studies/estimate/objectives.hpp"
+#include "studies/report/format/cause_label.hpp"
+#include "studies/report/format/json_fields.hpp"
+
+namespace nines::report {
+namespace {
+
+constexpr std::size_t kMaxCutSetRows = 8;
+
+/// Whether the steady-state availability meets an objective of the topology or of one service.
+struct AvailabilityObjectiveVerdict {
+  std::string service;  ///< empty: all services, each against its own target if it has one
+  double target = 0.0;
+  bool is_met = true;
+};
+
+std::vector<AvailabilityObjectiveVerdict> check_objectives(const SolutionWithInputs& result) {
+  const Objectives& objectives = result.topology.objectives;
+  std::vector<AvailabilityObjectiveVerdict> verdicts;
+  // The steady-state solution cannot restrict an objective to service hours.
+  if (objectives.service_hours) return verdicts;
+  bool all_met = true;
+  for (const ExactService& s : result.exact.services) {
+    const std::optional<double> target = objectives.for_service(s.name).availability;
+    if (s.parent_service || !target) continue;
+    const auto& services = result.topology.services;
+    const bool counts_requests =
+        s.load && (s.load->degraded_fraction > 0 || s.load->fails_requests_in_flight) &&
+        !std::ranges::find(services, s.name, &TopologyService::name)
+             ->spec.serves_at_least.is_explicit();
+    const bool is_met =
+        s.unavailability <= 1.0 - *target &&
+        !(counts_requests &&
+          is_missed_due_to_failed_requests(*target, s.unavailability, s.load->unserved_fraction));
+    all_met = all_met && is_met;
+    if (objectives.overrides.contains(s.name)) verdicts.push_back({s.name, *target, is_met});
+  }
+  if (objectives.defaults.availability)
+    verdicts.insert(verdicts.begin(), {"", *objectives.defaults.availability, all_met});
+  return verdicts;
+}
+
+/// Returns a message for each metric or objective that the solver could not compute, and why.
+std::vector<std::string> describe_uncomputed_results(const SolutionWithInputs& result) {
+  std::vector<std::string> omissions = result.exact.omitted_metric_notes;
+  for (const ExactGroup& g : result.exact.groups) {
+    if (!g.has_time_dependent_write_loss) continue;
+    omissions.push_back(
+        fmt::format("lost writes of {}: with no backup, a total data loss destroys every write so "
+                    "far, so there is no steady-state rate",
+                    g.name));
+  }
+  if (result.exact.max_fitted_phases > 0 && result.with_doubled_phases == nullptr) {
+    omissions.push_back(result.stopped_by
+                            ? "the error of the phase-type approximation: the solver was stopped"
+                            : fmt::format("the error of the phase-type approximation: doubling the "
+                                          "phases needs more than {} states (--max-states)",
+                                          format_integer(result.request.max_states)));
+  }
+  const Objectives& objectives = result.topology.objectives;
+  if (objectives.find_any(ObjectiveKind::requests))
+    omissions.emplace_back("whether the request SLO is met: use `nines run`");
+  if (objectives.window_s)
+    omissions.emplace_back("the probability of an SLO breach per window: use `nines run`");
+  if (objectives.find_any(ObjectiveKind::rto))
+    omissions.emplace_back("whether the RTO is met: use `nines run`");
+  if (objectives.rpo_writes || objectives.rpo_s) {
+    omissions.push_back("whether the RPO is met: use `nines run`");
+  }
+  return omissions;
+}
+
+// ---- JSON ------------------------------------------------------------------------------------
+
+Json value_json(double x) { return {{"value", Json::finite_or_null(x)}}; }
+
+template <class MeasureType, class ExactType>
+void add_exact_measure_json(Json& json, const MeasureType& measure, const ExactType& exact) {
+  if (measure.get_exact == nullptr) return;
+  if (const ExactValue x = measure.get_exact(exact))
+    json[measure.key] = *x ? value_json(**x) : Json();
+}
+
+void add_metrics_json(Json& json, const std::vector<MeasureEstimate>& metrics) {
+  for (const MeasureEstimate& metric : metrics) {
+    Json& out = json[metric.measure->key] = value_json(metric.estimate.value);
+    if (!metric.by_component.empty()) out["by"] = Json::array();
+    for (const auto& [component, e] : metric.by_component) {
+      out["by"].push_back({{"component", component}, {"value", e.value}});
+    }
+  }
+}
+
+Json horizon_json(const ExactService::HorizonMetrics& metrics) {
+  Json horizon = {{"unavailability", value_json(metrics.unavailability)},
+                  {"availability", value_json(1.0 - metrics.unavailability)},
+                  {"outages", value_json(metrics.expected_outages)},
+                  {"no_outage_probability", value_json(metrics.no_outage_probability)},
+                  {"some_outage_probability", value_json(metrics.outage_probability)}};
+  if (!metrics.outage_count_distribution.empty()) {
+    Json& distribution = horizon["number_of_outages"] = Json::array();
+    for (std::size_t n = 0; n < metrics.outage_count_distribution.size(); ++n) {
+      distribution.push_back(
+          {{"outages", n}, {"probability", value_json(metrics.outage_count_distribution[n])}});
+    }
+  }
+  if (metrics.objective_met_probability)
+    horizon["objective_met_probability"] = value_json(*metrics.objective_met_probability);
+  return horizon;
+}
+
+Json exact_service_json(const ExactService& s, const ExactSolverOptions& request) {
+  Json json;
+  for (const ServiceMeasure& measure : service_measures()) {
+    add_exact_measure_json(json, measure, s);
+    if (measure.key != "time_to_first_outage_s") continue;
+    for (std::size_t k = 0; k < s.point_unavailability.size(); ++k) {
+      json["point_availability"].push_back(
+          {{"at_s", request.time_points_s[k]},
+           {"available", value_json(1.0 - s.point_unavailability[k])},
+           {"unavailable", value_json(s.point_unavailability[k])}});
+    }
+    if (s.horizon) json["horizon"] = horizon_json(*s.horizon);
+  }
+  add_metrics_json(json, s.extra_measures);
+  Json& sets = json["blame_by_set"] = Json::array();
+  for (const ExactService::CutSetShare& share : s.downtime_by_cut_set) {
+    sets.push_back(
+        {{"set", keys_of(share.causes)}, {"downtime_share", value_json(share.downtime_fraction)}});
+  }
+  return json;
+}
+
+Json exact_group_json(const ExactGroup& g) {
+  Json json;
+  for (const GroupMeasure& measure : group_measures()) add_exact_measure_json(json, measure, g);
+  add_metrics_json(json, g.extra_measures);
+  return json;
+}
+
+/// Appends each number in the JSON of a service or group to `metrics`, under its CSV name.
+void flatten_metrics(const Json& json, const std::string& subject, const std::string& prefix,
+                     std::vector<NamedEstimate>& metrics) {
+  const auto add = [&](const std::string& measure, const Json& entry) {
+    if (!entry.is_object() || !entry.contains("value") || entry.at("value").is_null()) return;
+    const double value = entry.at("value").as_number();
+    metrics.push_back({subject, prefix + measure, {value, value, value}});
+  };
+  for (const auto& [key, v] : json.members()) {
+    add(key, v);
+    if (key == "horizon") flatten_metrics(v, subject, prefix + "horizon_", metrics);
+    const Json& list = v.is_object() && v.contains("by") ? v.at("by") : v;
+    for (const Json& e : list.is_array() ? list.elements() : Json::Array()) {
+      if (e.contains("component")) {
+        add(key + ":" + e.at("component").as_string(), e);
+      } else if (e.contains("at_s")) {
+        add(fmt::format("unavailable_at_{}_s", e.at("at_s").as_number()), e.at("unavailable"));
+      } else if (e.contains("outages")) {
+        add(fmt::format("probability_of_{}_outages", e.at("outages").as_number()),
+            e.at("probability"));
+      } else {
+        const std::string set = join(e.at("set").elements(), " + ", &Json::as_string);
+        add("downtime_share of " + set, e.at("downtime_share"));
+      }
+    }
+  }
+}
+
+// ---- Text ------------------------------------------------------------------------------------
+
+/// Formats 1 - `unavailability` in per cent, to four significant digits of the unavailability.
+std::string format_availability(double unavailability) {
+  return format_percent_digits(1.0 - unavailability, 5e-4 * unavailability);
+}
+
+std::string format_horizon_metrics(const ExactService::HorizonMetrics& h, double horizon_s) {
+  const std::string within = "within " + format_period(horizon_s);
+  std::string out = labelled_line(
+      within, fmt::format("available {} % of the time", format_availability(h.unavailability)));
+  out += labelled_line("", fmt::format("{} outages on average", format_number(h.expected_outages)));
+  out += labelled_line("", h.outage_probability < 1e-12 || h.no_outage_probability < 1e-6
+                               ? fmt::format("probability of no outage {}, of at least one {}",
+                                             format_decimal(h.no_outage_probability, 4),
+                                             format_decimal(h.outage_probability, 4))
+                               : fmt::format("{} % probability of no outage",
+                                             format_availability(h.outage_probability)));
+  if (h.objective_met_probability) {
+    out += labelled_line("", fmt::format("{} % probability of meeting the SLO",
+                                         format_availability(1.0 - *h.objective_met_probability)));
+  }
+  return out;
+}
+
+/// Formats a rate per second as a row with the yearly amount. Returns "" if the rate is 0.
+std::string format_per_year_row(const char* label, double per_s,
+                                std::string (*format)(double) = format_number) {
+  return per_s > 0 ? labelled_line(label, format(per_s * kYear_s) + " a year") : "";
+}
+
+std::string format_load_metrics(const ExactService::LoadMetrics& load) {
+  const bool has_response_time = load.mean_response_s && *load.mean_response_s > 0;
+  return labelled_line("requests", format_availability(load.unserved_fraction) + " % served") +
+         format_per_year_row("failed requests", load.failed_requests_per_s) +
+         format_per_year_row("stale reads", load.stale_reads_per_s) +
+         format_per_year_row("partial outages", load.degraded_fraction, format_duration) +
+         (has_response_time ? labelled_line("response time",
+                                            format_duration(*load.mean_response_s) + " on average")
+                            : "") +
+         format_per_year_row("overload", load.saturated_fraction, format_duration);
+}
+
+std::string format_cut_sets(const std::vector<ExactService::CutSetShare>& sets,
+                            const AnsiStyle& style) {
+  if (sets.empty()) return {};
+  std::vector<std::string> names;
+  std::size_t width = kLabelWidth - 2;
+  for (const ExactService::CutSetShare& share : sets) {
+    names.push_back(format_outage_cause(share.causes));
+    if (names.size() <= kMaxCutSetRows) width = std::max(width, display_width(names.back()));
+  }
+  std::string out = style.heading("downtime by cut set", "  what keeps the service down");
+  for (std::size_t i = 0; i < std::min(names.size(), kMaxCutSetRows); ++i) {
+    out += fmt::format("  {}  {:>6.2f} %\n", pad_right(names[i], width),
+                       100.0 * sets[i].downtime_fraction);
+  }
+  if (names.size() > kMaxCutSetRows) {
+    out += "  " + style.faint(fmt::format("and {} more", names.size() - kMaxCutSetRows)) + "\n";
+  }
+  return out;
+}
+
+std::string format_service(const SolutionWithInputs& result, std::size_t service_index,
+                           const AnsiStyle& style, bool show_name) {
+  const ExactService& s = result.exact.services[service_index];
+  std::string out;
+  if (show_name) out += "\n" + style.bold(s.name) + "\n";
+  if (s.unavailability == 0.0) {
+    out += labelled_line("availability", "100 %: no failure takes the service down");
+  } else {
+    out += labelled_line("availability",
+                         style.bold(format_availability(s.unavailability) + " %") + "   " +
+                             style.bold(format_nines(-std::log10(s.unavailability), 4) + " nines"));
+    out += labelled_line("unavailability", format_decimal(s.unavailability, 10));
+    if (is_negligible_unavailability(s.unavailability))
+      out += labelled_line("", kNegligibleDowntimeNote);
+  }
+  if (s.unavailability > 0 && result.with_doubled_phases != nullptr) {
+    const double refined_value = result.with_doubled_phases->services[service_index].unavailability;
+    const double relative_gap = std::abs(refined_value / s.unavailability - 1.0);
+    if (relative_gap < 1e-9) {
+      out += labelled_line("", "doubling the number of phases gives the same result");
+    } else {
+      out += labelled_line("", fmt::format("{} with twice as many phases, a difference of {} %;",
+                                           format_decimal(refined_value, 10),
+                                           format_decimal(100.0 * relative_gap, 2)));
+      out += labelled_line(
+          "", "this only estimates the approximation error; the true error may be larger");
+    }
+  }
+  out += format_per_year_row("downtime", s.unavailability, format_duration) +
+         format_per_year_row("outages", s.outages_per_s);
+  if (s.outages_per_s > 0) {
+    out += labelled_line("", format_duration(s.mean_outage_s()) + " mean duration");
+    out += labelled_line("", format_duration(s.mean_uptime_s()) + " mean time between outages");
+  }
+  if (s.mean_time_to_first_outage_s && s.unavailability > 0) {
+    out += labelled_line(
+        "first outage",
+        std::isfinite(*s.mean_time_to_first_outage_s)
+            ? "after " + format_duration(*s.mean_time_to_first_outage_s) + " on average"
+            : "may never happen");
+  }
+  for (std::size_t k = 0; k < s.point_unavailability.size(); ++k) {
+    out += labelled_line("at " + format_period(result.request.time_points_s[k]),
+                         fmt::format("{} % probability of being up",
+                                     format_availability(s.point_unavailability[k])));
+  }
+  if (s.horizon) out += format_horizon_metrics(*s.horizon, *result.request.horizon_s);
+  if (s.load) out += format_load_metrics(*s.load);
+  if (s.lost_sessions_per_s) {
+    out +=
+        labelled_line("lost sessions", format_number(*s.lost_sessions_per_s * kYear_s) + " a year");
+  }
+  out += extra_measures_text(s.extra_measures, "a year", style);
+  return out + format_cut_sets(s.downtime_by_cut_set, style);
+}
+
+std::string format_group(const ExactGroup& g, const AnsiStyle& style) {
+  const bool shows_failover = g.has_failover || g.false_alarms_per_s > 0;
+  if (!shows_failover && !g.data_losses_per_s && g.extra_measures.empty()) return {};
+  const char* const topic = g.has_failover              ? "failovers"
+                            : !g.extra_measures.empty() ? "members"
+                            : shows_failover            ? "health checks"
+                                                        : "data";
+  std::string out = style.heading(fmt::format("{} of {}", topic, g.name));
+  out += format_per_year_row("started", g.failovers_per_s) +
+         format_per_year_row("not completed", g.failed_failovers_per_s);
+  if (g.failed_failovers_per_s > 0) out += labelled_line("", style.faint(kIncompleteFailoverNote));
+  out += format_per_year_row("false alarms", g.false_alarms_per_s);
+  out += format_per_year_row("failbacks", g.failbacks_per_s) +
+         extra_measures_text(g.extra_measures, "a year", style);
+  out += format_per_year_row("split brain", g.split_brain_fraction, format_duration);
+  if (g.lost_writes_per_s) {
+    out += labelled_line("lost writes", format_number(*g.lost_writes_per_s * kYear_s) + " a year");
+  }
+  if (g.data_losses_per_s && *g.data_losses_per_s > 0) {
+    out +=
+        labelled_line("total data loss", fmt::format("{} a year, once in {}",
+                                                     format_number(*g.data_losses_per_s * kYear_s),
+                                                     format_duration(1.0 / *g.data_losses_per_s)));
+  }
+  return out;
+}
+
+}  // namespace
+
+bool meets_availability_objectives(const SolutionWithInputs& result) {
+  return std::ranges::all_of(check_objectives(result), &AvailabilityObjectiveVerdict::is_met);
+}
+
+std::string format_solution_json(const SolutionWithInputs& result) {
+  const ExactSolution& exact = result.exact;
+  Json json = json_header("solve", result.topology);
+  if (result.stopped_by) json["stopped_by"] = *result.stopped_by;
+  if (result.uses_exponential_distributions) json["memoryless"] = true;
+  if (exact.max_fitted_phases > 0) json["phases"] = exact.max_fitted_phases;
+  if (result.request.horizon_s) json["horizon_s"] = *result.request.horizon_s;
+  json["chain"] = {{"states", exact.state_count},
+                   {"transitions", exact.transition_count},
+                   {"independent_parts", exact.module_count},
+                   {"solved_as_one", exact.is_single_chain},
+                   {"lumped", exact.is_lumped},
+                   {"method", exact.solver_name},
+                   {"residual", exact.residual}};
+  json["services"] = Json::object();
+  for (const ExactService& s : exact.services) {
+    Json service = exact_service_json(s, result.request);
+    if (result.with_doubled_phases != nullptr) {
+      const auto service_index = static_cast<std::size_t>(&s - exact.services.data());
+      service["with_twice_the_phases"] =
+          exact_service_json(result.with_doubled_phases->services[service_index], result.request);
+    }
+    if (!s.parent_service) {
+      json["services"][s.name] = std::move(service);
+      continue;
+    }
+    const std::string& parent_name = exact.services[*s.parent_service].name;
+    json["services"][parent_name]["classes"][s.name.substr(parent_name.size() + 1)] =
+        std::move(service);
+  }
+  json["objectives"] = Json::array();
+  for (const auto& [service, target, is_met] : check_objectives(result)) {
+    Json entry = {{"measure", "availability"}, {"target", target}, {"met_in_the_long_run", is_met}};
+    if (!service.empty()) entry["service"] = service;
+    json["objectives"].push_back(std::move(entry));
+  }
+  json["groups"] = Json::object();
+  for (const ExactGroup& g : exact.groups) json["groups"][g.name] = exact_group_json(g);
+  json["left_out"] = describe_uncomputed_results(result);
+  return json.dump(2) + "\n";
+}
+
+std::string format_solution_csv(const SolutionWithInputs& result, bool as_dataframe) {
+  std::vector<NamedEstimate> metrics{{}};
+  for (std::size_t s = 0; s < result.exact.services.size(); ++s) {
+    const std::string& name = result.exact.services[s].name;
+    flatten_metrics(exact_service_json(result.exact.services[s], result.request), name, "",
+                    metrics);
+    if (result.with_doubled_phases == nullptr) continue;
+    flatten_metrics(exact_service_json(result.with_doubled_phases->services[s], result.request),
+                    name, "with_twice_the_phases_", metrics);
+  }
+  for (const ExactGroup& g : result.exact.groups)
+    flatten_metrics(exact_group_json(g), g.name, "", metrics);
+  for (const AvailabilityObjectiveVerdict& verdict : check_objectives(result)) {
+    const double indicator = verdict.is_met ? 1.0 : 0.0;
+    metrics.push_back({verdict.service,
+                       "availability_objective_met_in_the_long_run",
+                       {indicator, indicator, indicator}});
+  }
+  std::vector<Row> rows;
+  for (const NamedEstimate& metric : metrics) {
+    rows.push_back(csv_row(metric, as_dataframe, "of"));
+    if (!as_dataframe) rows.back().cells.resize(3);  // drop the confidence interval columns
+  }
+  return format_csv(rows);
+}
+
+std::string format_solution_text(const SolutionWithInputs& result, const AnsiStyle& style,
+                                 double elapsed_s) {
+  const ExactSolution& exact = result.exact;
+  std::string out = fmt::format(
+      "{}   exact Markov solution: {}{}   {}\n", style.bold(result.topology.name),
+      exact.state_count == 0
+          ? "nothing fails"
+          : fmt::format("{} {}state{}", format_integer(exact.state_count),
+                        exact.is_lumped ? "lumped " : "", exact.state_count == 1 ? "" : "s"),
+      exact.module_count > 1 && !exact.is_single_chain
+          ? fmt::format(" in {} independent subsystems", exact.module_count)
+          : "",
+      style.faint(fmt::format("{:.1f} s", elapsed_s)));
+  if (!result.topology.title.empty()) out += style.faint(result.topology.title) + "\n";
+  if (result.stopped_by) out += style.bad("interrupted: partial result") + "\n";
+  if (result.uses_exponential_distributions) {
+    out += style.warning(
+        "--memoryless: every distribution is replaced by an exponential one with the same mean\n");
+  }
+  if (exact.max_fitted_phases > 0) {
+    out += style.warning(
+        fmt::format("non-exponential distributions are approximated with up to {} phases\n",
+                    exact.max_fitted_phases));
+  }
+  out += exact.services.size() == 1 ? "\n" : "";
+  for (std::size_t s = 0; s < exact.services.size(); ++s) {
+    out += format_service(result, s, style, exact.services.size() > 1);
+  }
+  for (const ExactGroup& g : exact.groups) out += format_group(g, style);
+  const std::vector<AvailabilityObjectiveVerdict> verdicts = check_objectives(result);
+  if (!verdicts.empty()) out += "\n";
+  for (const auto& [service, target, is_met] : verdicts) {
+    out += labelled_line("SLO", fmt::format("{:.10g} % availability{}: ", target * 100.0,
+                                            service.empty() ? "" : " of " + service) +
+                                    (is_met ? style.good("met in the steady state")
+                                            : style.bad("MISSED in the steady state")));
+  }
+  out += "\n" + style.faint("Steady-state means, computed without simulation");
+  out += style.faint(
+      exact.residual > 0          ? fmt::format("; method: {}, residual in down states: {:.1g}\n",
+                                                exact.solver_name, exact.residual)
+      : exact.solver_name.empty() ? "\n"
+                                  : fmt::format("; method: {}\n", exact.solver_name));
+  constexpr std::size_t kWidth = 78;
+  for (const std::string& omission : describe_uncomputed_results(result)) {
+    out += style.faint(wrap_text("Not computed: " + omission, kWidth, "  ")) + "\n";
+  }
+  const bool has_probability = std::ranges::any_of(exact.services, [](const auto& s) {
+    return s.horizon && s.horizon->objective_met_probability;
+  });
+  const bool has_objective =
+      result.request.horizon_s &&
+      (result.topology.objectives.defaults.availability || result.request.availability_objective);
+  out += style.faint(wrap_text(
+             fmt::format("`nines run` also gives percentiles, largest losses{} and failover times",
+                         has_probability || has_objective
+                             ? ""
+                             : ", the probability of meeting each objective"),
+             kWidth, "  ")) +
+         "\n";
+  return out;
+}
+
+}  // namespace nines::report

@@ -1,0 +1,368 @@
+#include "studies/report/run/spof_output.hpp"
+
+#include <algorithm>
+#include <cmath>
+#include <functional>
+
+#include <fmt/format.h>
+
+#include "engine/base/json.hpp"
+#include "engine/base/lists.hpp"
+#include "engine/base/stable_sort.hpp"
+#include "studies/report/run/report.hpp"
+#include "studies/report/summary/findings.hpp"
+
+namespace nines::report {
+namespace {
+
+constexpr std::size_t kMaxSpofRows = 15;
+
+const std::string& element_name(const StructuralAnalysis& s, std::uint32_t element) {
+  return s.basic_events[element].name;
+}
+
+Json element_names_json(const StructuralAnalysis& s, const ElementSet& set) {
+  Json names = Json::array();
+  for (const std::uint32_t e : set) names.push_back(element_name(s, e));
+  return names;
+}
+
+Json structure_json(const StructuralAnalysis& s) {
+  Json json;
+  json["single_points"] = Json::array();
+  for (const Spof& spof : s.spofs) {
+    json["single_points"].push_back(
+        {{"component", element_name(s, spof.basic_event_index)}, {"why", spof.reason}});
+  }
+  if (!s.risky_maintenance_windows.empty()) json["during_work"] = Json::array();
+  for (const MaintenanceImpact& window : s.risky_maintenance_windows) {
+    json["during_work"].push_back({{"work", window.maintenance_name},
+                                   {"away", window.out_of_service},
+                                   {"stands", window.is_service_available},
+                                   {"single_points", window.new_spofs}});
+  }
+  const bool has_probability = s.why_no_probabilities.empty();
+  Json& cuts = json["minimal_cuts"] = Json::array();
+  for (std::size_t i = 0; i < s.cut_sets.sets.size(); ++i) {
+    Json cut = {{"set", element_names_json(s, s.cut_sets.sets[i])}};
+    if (has_probability) cut["probability"] = s.cut_probability[i];
+    cuts.push_back(cut);
+  }
+  json["minimal_cuts_complete"] = s.cut_sets.is_complete;
+  if (s.cut_sets.was_interrupted || s.cut_sets.is_truncated)
+    json["searched_order"] = s.cut_sets.max_size_fully_searched;
+  if (s.path_sets) {
+    Json& paths = json["minimal_paths"] = Json::array();
+    for (const ElementSet& path : s.path_sets->sets) paths.push_back(element_names_json(s, path));
+    json["minimal_paths_complete"] = s.path_sets->is_complete;
+  }
+  json["not_seen"] = s.outage_causes_outside_analysis;
+  json["no_probability_because"] = s.why_no_probabilities;
+  if (!has_probability) return json;
+  if (s.is_exact()) {
+    json["unavailability"] = {{"value", s.unavailability_low}};
+  } else {
+    json["unavailability"] = {
+        {"value", nullptr}, {"low", s.unavailability_low}, {"high", s.unavailability_high}};
+  }
+  json["outages_per_year"] =
+      s.outages_per_s ? Json{{"value", *s.outages_per_s * kYear_s}} : Json(nullptr);
+  json["sum_of_cuts"] = s.cut_probability_sum;
+  json["cut_upper_bound"] = s.min_cut_upper_bound;
+  json["importance"] = Json::array();
+  for (std::uint32_t i = 0; i < s.importance.size(); ++i) {
+    json["importance"].push_back(
+        Row().add("component", element_name(s, i)).add(importance_measures_row(s, i)).to_json());
+  }
+  return json;
+}
+
+// ---- Text ------------------------------------------------------------------------------------
+
+std::string format_as_percent(double x) {
+  return x > 0 && x < 0.0005 ? "  <0.1 %" : fmt::format("{:>6.1f} %", 100.0 * x);
+}
+
+std::string format_nines_gained(double nines) {
+  if (std::isinf(nines)) return "all";
+  return std::abs(nines) < 0.001   ? "<0.001"
+         : std::abs(nines) < 0.095 ? fmt::format("{:+.1g}", nines)
+                                   : fmt::format("{:+.2f}", nines);
+}
+
+/// Rounds to nine digits, so that rounding errors do not decide the order of equal values.
+double round_for_sorting(double x) { return std::stod(fmt::format("{:.8e}", x)); }
+
+std::string format_element_set(const StructuralAnalysis& s, const ElementSet& set,
+                               const char* separator = " + ") {
+  return join(set, separator,
+              [&](std::uint32_t e) { return strip_failure_domain_prefix(element_name(s, e)); });
+}
+
+std::string cut_set_list_remark(const StructuralAnalysis& s) {
+  const MinimalCutOrPathSets& cuts = s.cut_sets;
+  if (cuts.was_interrupted || cuts.is_truncated) {
+    return fmt::format("  {}; complete up to size {}",
+                       cuts.was_interrupted ? "search stopped" : "too many to list",
+                       cuts.max_size_fully_searched);
+  }
+  if (!s.outage_causes_outside_analysis.empty()) return "  among the causes that were analysed";
+  if (s.basic_events.size() > s.events_with_failure_data_count)
+    return "  among the components that have failure modes";
+  return cuts.is_complete ? "  complete list" : "  larger cut sets were not searched for";
+}
+
+std::string more_sets_line(const MinimalCutOrPathSets& list, const AnsiStyle& style) {
+  return style.and_n_more_line(
+      list.sets.size(), kMaxSpofRows,
+      list.is_truncated ? " in --json; the list is truncated" : "; --json lists all");
+}
+
+std::string format_cut_sets(const SpofResult& result, const StructuralAnalysis& s,
+                            const AnsiStyle& style) {
+  const bool has_probability = s.why_no_probabilities.empty();
+  std::vector<std::size_t> order(s.cut_sets.sets.size());
+  for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
+  if (has_probability) {
+    sort_stably(order, [&](std::size_t a, std::size_t b) {
+      return s.cut_probability[a] > s.cut_probability[b];
+    });
+  }
+  std::string out = style.heading(
+      fmt::format("minimal cut sets up to size {}", result.max_cut_order), cut_set_list_remark(s));
+  if (!order.empty()) {
+    out +=
+        "  " +
+        style.faint(fmt::format("the service is down if all components in any one row are down{}",
+                                has_probability ? " (probability on the left)" : "")) +
+        "\n";
+  }
+  for (const std::size_t i : first_n(order, kMaxSpofRows)) {
+    out += "  " +
+           (has_probability ? fmt::format("{:>13}  ", format_number(s.cut_probability[i]))
+                            : std::string("  ")) +
+           format_element_set(s, s.cut_sets.sets[i]) + "\n";
+  }
+  out += more_sets_line(s.cut_sets, style);
+  if (order.empty()) out += "  none\n";
+  return out;
+}
+
+std::string format_importance(const StructuralAnalysis& s, const AnsiStyle& style) {
+  std::vector<std::uint32_t> order;
+  for (std::uint32_t i = 0; i < s.importance.size(); ++i) {
+    if (s.importance[i].birnbaum > 0) order.push_back(i);
+  }
+  std::vector<double> criticality(s.importance.size());
+  for (const std::uint32_t i : order)
+    criticality[i] = round_for_sorting(s.importance[i].criticality);
+  sort_stably(order, std::greater<>(), [&](std::uint32_t i) { return criticality[i]; });
+  constexpr std::size_t kMaxNameWidth = 24;  // keeps the table within 80 columns
+  std::size_t width = 10;
+  const std::size_t row_count = std::min(order.size(), kMaxSpofRows);
+  for (std::size_t k = 0; k < row_count; ++k) {
+    width = std::clamp(display_width(strip_failure_domain_prefix(element_name(s, order[k]))), width,
+                       kMaxNameWidth);
+  }
+  std::string out = "\n  " + style.bold(pad_right("importance", width)) +
+                    style.bold("  criticality  Birnbaum     outages    nines gained if") + "\n  " +
+                    pad_right("", width) +
+                    style.bold("                          caused  duplicated  MTTR halved") + "\n";
+  for (std::size_t k = 0; k < row_count; ++k) {
+    const Importance& m = s.importance[order[k]];
+    std::string name = strip_failure_domain_prefix(element_name(s, order[k]));
+    if (display_width(name) > width) name = truncate_text(name, width);
+    out += fmt::format("  {}  {}  {:>13}  {}  {:>9}  {:>9}\n", pad_right(name, width),
+                       format_as_percent(m.criticality), format_number(m.birnbaum),
+                       m.barlow_proschan ? format_as_percent(*m.barlow_proschan) : "       -",
+                       format_nines_gained(m.nines_gained_if_duplicated),
+                       format_nines_gained(m.nines_gained_if_mttr_halved));
+  }
+  return out +
+         style.and_n_more_line(order.size(), row_count, "; --json lists all, with more measures") +
+         style.faint(
+             "  criticality: share of the downtime avoided if the component never failed\n"
+             "  Birnbaum: unavailability with the component down, minus that with it up\n");
+}
+
+std::string format_maintenance_risks(const StructuralAnalysis& s, const AnsiStyle& style) {
+  std::string out;
+  std::string maintenance;
+  for (const MaintenanceImpact& window : first_n(s.risky_maintenance_windows, kMaxSpofRows)) {
+    if (window.maintenance_name != maintenance) {
+      maintenance = window.maintenance_name;
+      out += "\n  " +
+             style.warning("single points of failure during maintenance '" + maintenance + "'") +
+             "\n";
+    }
+    const std::string out_of_service =
+        strip_failure_domain_prefix(join(window.out_of_service, " + "));
+    out +=
+        window.is_service_available
+            ? fmt::format("    {}  {}\n", strip_failure_domain_prefix(join(window.new_spofs, ", ")),
+                          style.faint("while " + out_of_service + " is out of service"))
+            : fmt::format("    {}\n", style.bad("the service is down while " + out_of_service +
+                                                " is out of service"));
+  }
+  if (s.risky_maintenance_windows.size() > kMaxSpofRows) {
+    out += style.faint(fmt::format("    and {} more; --json lists all\n",
+                                   s.risky_maintenance_windows.size() - kMaxSpofRows));
+  }
+  return out;
+}
+
+std::string format_availability(const SpofResult& result, const StructuralAnalysis& s,
+                                const AnsiStyle& style) {
+  std::string out;
+  if (!s.why_no_probabilities.empty()) {
+    out += "\n  " +
+           style.warning(
+               "availability not computed: static analysis cannot account for the following") +
+           "\n";
+    for (const std::string& reason : s.why_no_probabilities) out += "    " + reason + "\n";
+    out += style.faint("    use `nines run` or `nines solve`, which model behaviour over time\n");
+  } else if (s.is_exact() && s.unavailability_low == 0.0) {
+    out += s.spofs.empty()
+               ? "\n  no failure takes the service down\n"
+               : "\n  availability not computed: the components above have no failure rates\n";
+  } else if (s.is_exact()) {
+    const double u = s.unavailability_low;
+    out += "\n" + labelled_line(result.evaluation_time.empty() ? "availability"
+                                                               : "at " + result.evaluation_time,
+                                style.bold(format_percent_digits(1.0 - u, 5e-4 * u) + " %") +
+                                    "   " + style.bold(format_nines(-std::log10(u), 4) + " nines"));
+    out += labelled_line("unavailability", format_decimal(u, 10));
+    if (is_negligible_unavailability(u)) out += labelled_line("", kNegligibleDowntimeNote);
+    if (s.outages_per_s) {
+      out += labelled_line("outages", format_number(*s.outages_per_s * kYear_s) + " a year");
+    }
+  } else {
+    out += "\n" +
+           labelled_line("unavailability",
+                         fmt::format("between {} and {}", format_decimal(s.unavailability_low, 6),
+                                     format_decimal(s.unavailability_high, 6)));
+    out += labelled_line(
+        "", style.faint("bounds only: the model has too many states for an exact value"));
+  }
+  return out;
+}
+
+std::string format_service(const SpofResult& result, const StructuralAnalysis& s,
+                           const AnsiStyle& style) {
+  std::string out;
+  if (result.services.size() > 1) out += "\n" + style.bold(s.service) + "\n";
+  if (s.spofs.empty()) {
+    const std::string no_spof_text = "no single point of failure";
+    out +=
+        "  " +
+        (s.was_interrupted ? style.warning(no_spof_text + " found before the search was stopped")
+         : !s.has_spof_outside_analysis ? style.good(no_spof_text)
+                                        : style.warning(no_spof_text + " among the components")) +
+        "\n";
+  } else {
+    out += "  " + style.bad(format_count(s.spofs.size(), "single point") + " of failure") + "\n";
+    std::size_t width = 0;
+    for (const Spof& p : s.spofs) {
+      width = std::max(
+          width, display_width(strip_failure_domain_prefix(element_name(s, p.basic_event_index))));
+    }
+    for (const Spof& p : s.spofs) {
+      out += fmt::format(
+          "  {}  {}\n",
+          style.bold(
+              pad_right(strip_failure_domain_prefix(element_name(s, p.basic_event_index)), width)),
+          style.faint("if it fails, " + p.reason));
+    }
+  }
+  const Localiser english(Language::english);
+  const std::vector<SelfRecoveringOutage>& pauses =
+      result.single_failure_results.at(s.service).self_recovering_outages;
+  if (!pauses.empty())
+    out += "\n  " + style.warning("temporary outages after a single failure") + "\n";
+  for (const std::string& line : describe_transient_outages(english, pauses, kMaxSpofRows))
+    out += "    " + line + "\n";
+  out += format_maintenance_risks(s, style);
+  if (!s.outage_causes_outside_analysis.empty()) {
+    out += "\n  " +
+           style.warning(s.has_spof_outside_analysis
+                             ? "not analysed; each of these may also take the service down"
+                             : "not analysed in combinations of two or more failures") +
+           "\n";
+    for (const std::string& cause : s.outage_causes_outside_analysis) out += "    " + cause + "\n";
+  }
+  out += format_availability(result, s, style);
+  out += format_cut_sets(result, s, style);
+  if (s.path_sets) {
+    out += style.heading(fmt::format("minimal path sets: {}", s.path_sets->sets.size()),
+                         "  the service is up if all components in any one row are up");
+    for (const ElementSet& path : first_n(s.path_sets->sets, kMaxSpofRows))
+      out += "  " + format_element_set(s, path, ", ") + "\n";
+    out += more_sets_line(*s.path_sets, style);
+  }
+  if (!s.importance.empty()) out += format_importance(s, style);
+  return out;
+}
+
+}  // namespace
+
+std::string format_spof_json(const SpofResult& result) {
+  Json json = json_header("spof", result.topology);
+  json["order"] = result.max_cut_order;
+  if (result.was_interrupted()) {
+    json["stopped_by"] = result.stopped_by;
+    json["not_reached"] = result.skipped_services;
+  }
+  json["services"] = Json::object();
+  for (const StructuralAnalysis& s : result.services) {
+    json["services"][s.service] = structure_json(s);
+    add_transient_outages_json(json["services"][s.service],
+                               result.single_failure_results.at(s.service));
+  }
+  return json.dump(2) + "\n";
+}
+
+std::string format_spof_csv(const SpofResult& result) {
+  const auto make_row = [](const std::string& service, const std::string& component, bool is_spof) {
+    return Row{
+        {{"service", service}, {"component", component}, {"single_point", is_spof ? "yes" : "no"}}};
+  };
+  std::vector<Row> rows{make_row("", "", false).add(importance_measures_row({}, 0))};
+  for (const StructuralAnalysis& s : result.services) {
+    std::vector<bool> is_spof(s.basic_events.size());
+    for (const Spof& spof : s.spofs) is_spof[spof.basic_event_index] = true;
+    for (std::uint32_t i = 0; i < s.basic_events.size(); ++i) {
+      rows.push_back(
+          make_row(s.service, element_name(s, i), is_spof[i]).add(importance_measures_row(s, i)));
+      for (auto& [column, cell] : rows.back().cells) {
+        if (cell.is_number() && std::isinf(cell.as_number())) cell = "inf";
+      }
+    }
+  }
+  return format_csv(rows);
+}
+
+std::string format_spof_text(const SpofResult& result, const AnsiStyle& style) {
+  std::string out = style.bold(result.topology.name) + "   single points of failure and cut sets\n";
+  if (!result.topology.title.empty()) out += style.faint(result.topology.title) + "\n";
+  if (result.was_interrupted()) out += style.bad("interrupted: partial result") + "\n";
+  if (!result.skipped_services.empty()) {
+    out += style.faint(
+               fmt::format("services not analysed: '{}'{}", result.skipped_services.front(),
+                           result.skipped_services.size() == 1
+                               ? ""
+                               : fmt::format(" and {} more", result.skipped_services.size() - 1))) +
+           "\n";
+  }
+  if (result.services.size() == 1) out += "\n";
+  for (const StructuralAnalysis& s : result.services) out += format_service(result, s, style);
+  const std::string placement_note =
+      assumed_rack_awareness_warning(Localiser(Language::english), result.topology);
+  if (!placement_note.empty()) out += "\n" + style.warning(placement_note) + "\n";
+  out += "\n" +
+         style.faint(
+             "Single failures are simulated. Cut sets assume that every failover has completed.") +
+         "\n";
+  return out;
+}
+
+}  // namespace nines::report
