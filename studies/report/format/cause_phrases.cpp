@@ -77,14 +77,22 @@ std::string incident_phase_text(const Localiser& i18n, IncidentPhase phase) {
                                            : i18n("repair", "수리 중");
 }
 
+BuiltInCategory built_in_category(const CauseCategory& category) {
+  if (category.is_mode_name) return BuiltInCategory::none;
+  if (category.name == "releases") return BuiltInCategory::deployments;
+  if (category.name == "load") return BuiltInCategory::load;
+  if (category.name == "people") return BuiltInCategory::human_error;
+  if (category.name == "planned work") return BuiltInCategory::maintenance;
+  return category.name == "experiments" ? BuiltInCategory::experiments : BuiltInCategory::none;
+}
+
 std::string built_in_category_text(const Localiser& i18n, const CauseCategory& category) {
-  if (category.is_mode_name) return {};
-  if (category.name == "releases") return i18n("deployments", "배포");
-  if (category.name == "load") return i18n("overload", "과부하");
-  if (category.name == "people") return i18n("human error", "작업 실수");
-  if (category.name == "planned work") return i18n("maintenance", "계획된 작업");
-  if (category.name == "experiments") return i18n("experiments", "실험");
-  return {};
+  const BuiltInCategory kind = built_in_category(category);
+  if (kind == BuiltInCategory::deployments) return i18n("deployments", "배포");
+  if (kind == BuiltInCategory::load) return i18n("overload", "과부하");
+  if (kind == BuiltInCategory::human_error) return i18n("human error", "작업 실수");
+  if (kind == BuiltInCategory::maintenance) return i18n("maintenance", "계획된 작업");
+  return kind == BuiltInCategory::experiments ? i18n("experiments", "실험") : "";
 }
 
 }  // namespace nines::report

@@ -13,6 +13,16 @@ namespace nines::report {
 std::string downtime_phase_text(const Localiser& i18n, DowntimePhase phase,
                                 const std::string& subject);
 std::string incident_phase_text(const Localiser& i18n, IncidentPhase phase);
+
+enum class BuiltInCategory : unsigned char {
+  none,  ///< named by the user, even if with one of the program's own words
+  deployments,
+  load,
+  human_error,
+  maintenance,
+  experiments,
+};
+BuiltInCategory built_in_category(const CauseCategory& category);
 /// Returns "maintenance" or "human error", or "" for a category that the user has named.
 std::string built_in_category_text(const Localiser& i18n, const CauseCategory& category);
 

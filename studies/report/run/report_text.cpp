@@ -55,7 +55,8 @@ std::string share_label(const IncidentPhaseShare& share) {
 std::string share_label(const CategoryShare& share) {
   const std::string label = built_in_category_text(Localiser(Language::english), share.category);
   // Not every outage that the load triggers is an overload.
-  return label.empty() || share.category.name == "load" ? share.category.name : label;
+  const bool is_load = built_in_category(share.category) == BuiltInCategory::load;
+  return label.empty() || is_load ? share.category.name : label;
 }
 
 template <class Share>

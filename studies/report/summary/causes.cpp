@@ -102,16 +102,16 @@ std::vector<CauseShare> with_minor_shares(std::vector<CauseShare> listed,
 std::string cause_category_label(const SummaryContext& context, const ServiceEstimates& service,
                                  const CauseCategory& category) {
   const std::string label = built_in_category_text(context.i18n, category);
-  if (label.empty()) return {};
+  const BuiltInCategory kind = built_in_category(category);
   // The reader of an import did not write its maintenance, and needs to be told which it is.
   const std::vector<PlannedWork>& work = context.report.topology.planned_work;
-  if (category.name == "planned work" && context.is_import() && work.size() == 1) {
+  if (kind == BuiltInCategory::maintenance && context.is_import() && work.size() == 1) {
     return context.i18n("{} ({})", "{}({})", label, work.front().name);
   }
-  const auto load_share = std::ranges::find(service.downtime_by_category, "load",
+  if (kind != BuiltInCategory::load) return label;
+  const auto load_share = std::ranges::find(service.downtime_by_category, category.name,
                                             [](const CategoryShare& b) { return b.category.name; });
-  const bool load_is_incidental = category.name == "load" &&
-                                  !context.leads_with_requests(service) &&
+  const bool load_is_incidental = !context.leads_with_requests(service) &&
                                   load_share != service.downtime_by_category.end() &&
                                   !load_caused_real_overload(service, *load_share);
   return load_is_incidental ? context.i18n("failures", "고장") : label;
