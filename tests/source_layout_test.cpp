@@ -227,9 +227,7 @@ TEST(SizeLimits, HoldForFilesAndFunctions) {
       "gui/compare/compare_page.cpp",    "gui/editing/document_edit.cpp",
       "gui/forms/property_sheet.cpp",    "gui/main_window_actions.cpp",
       "gui/main_window_lists.cpp",       "gui/main_window_pages.cpp",
-      "gui/playback/playback_panel.cpp", "gui/playback/timeline.cpp",
-      "gui/results/estimates_table.cpp", "gui/results/exact_view.cpp",
-      "gui/results/structure_panel.cpp"};
+      "gui/playback/playback_panel.cpp", "gui/playback/timeline.cpp"};
   std::size_t checked = 0;
   for (const char* folder : kLayers) {
     for (const fs::path& path : source_files(folder)) {

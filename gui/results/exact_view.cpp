@@ -115,66 +115,67 @@ void ExactView::update_table() {
       simulation_result_.result && simulation_result_.summaries && current_topology &&
       simulation_result_.diagram_content.topology->input_hash == current_topology->input_hash;
   for (std::size_t i = 0; i < solution->services.size(); ++i) {
-    const ExactService& s = solution->services[i];
-    const ServiceEstimates* const simulated_service =
-        is_comparable && i < simulation_result_.result->estimates.services.size()
-            ? &simulation_result_.result->estimates.services[i]
-            : nullptr;
-    const auto add_row = [&](const QString& measure, double value, const Estimate* estimate,
-                             const std::function<QString(double, int)>& formatter) {
-      const int row = table_->rowCount();
-      table_->setRowCount(row + 1);
-      QStringList cells{to_qstring(s.name), measure, formatter(value, 12)};
-      if (estimate != nullptr) {
-        cells << formatter(estimate->value, 6)
-              << (estimate->low <= value && value <= estimate->high ? tr("yes") : tr("no"));
-      }
-      for (int c = 0; c < cells.size(); ++c) table_->setItem(row, c, make_cell(cells[c]));
-    };
-    const auto add_measure = [&](const char* key, auto... rest) {
-      add_row(measure_label(key), rest...);
-    };
-    const auto simulated_estimate = [&](Estimate ServiceEstimates::*member) {
-      return simulated_service != nullptr ? &(simulated_service->*member) : nullptr;
-    };
-    const auto format_digits = [](double value, int count) {
-      return QString::number(value, 'g', count);
-    };
-    const auto format_time = [](double value, int) { return format_duration(value); };
-    add_measure("unavailability", s.unavailability,
-                simulated_estimate(&ServiceEstimates::unavailability), format_digits);
-    add_measure("availability", 1.0 - s.unavailability,
-                simulated_estimate(&ServiceEstimates::availability), [](double value, int count) {
-                  return QString::number(100.0 * value, 'g', count + 2) + " %";
-                });
-    add_measure("nines", -std::log10(s.unavailability),
-                simulated_estimate(&ServiceEstimates::nines), format_digits);
-    add_measure("downtime_per_year_s", s.unavailability * kYear_s,
-                simulated_estimate(&ServiceEstimates::downtime_per_year_s), format_time);
-    add_measure("outages_per_year", s.outages_per_s * kYear_s,
-                simulated_estimate(&ServiceEstimates::outages_per_year), format_digits);
-    if (s.outages_per_s > 0) {
-      add_measure("time_between_outages_s", (1.0 - s.unavailability) / s.outages_per_s, nullptr,
-                  format_time);
-      add_measure("outage_duration_s", s.unavailability / s.outages_per_s, nullptr, format_time);
-    }
-    if (s.load && simulated_service != nullptr && simulated_service->failed_requests_per_year) {
-      add_measure("failed_requests_per_year", s.load->failed_requests_per_s * kYear_s,
-                  &*simulated_service->failed_requests_per_year, format_digits);
-    }
-    constexpr std::size_t kMaxCutSets = 8;
-    for (const ExactService::CutSetShare& set : first_n(s.downtime_by_cut_set, kMaxCutSets)) {
-      const std::vector<CauseShare> no_shares;
-      const std::vector<CauseShare>& simulated_shares =
-          simulated_service != nullptr ? simulated_service->downtime_by_cut_set : no_shares;
-      const auto same_set = std::ranges::find(simulated_shares, set.causes, &CauseShare::causes);
-      add_row(tr("share of %1").arg(to_qstring(report::format_outage_cause(set.causes))),
-              set.downtime_fraction,
-              same_set == simulated_shares.end() ? nullptr : &same_set->share,
-              [](double value, int) { return QString::number(100.0 * value, 'f', 2) + " %"; });
-    }
+    const bool is_simulated =
+        is_comparable && i < simulation_result_.result->estimates.services.size();
+    add_service_rows(solution->services[i],
+                     is_simulated ? &simulation_result_.result->estimates.services[i] : nullptr);
   }
   table_->resizeColumnsToContents();
+}
+
+void ExactView::add_service_rows(const ExactService& s, const ServiceEstimates* simulated_service) {
+  const auto add_row = [&](const QString& measure, double value, const Estimate* estimate,
+                           const std::function<QString(double, int)>& formatter) {
+    const int row = table_->rowCount();
+    table_->setRowCount(row + 1);
+    QStringList cells{to_qstring(s.name), measure, formatter(value, 12)};
+    if (estimate != nullptr) {
+      cells << formatter(estimate->value, 6)
+            << (estimate->low <= value && value <= estimate->high ? tr("yes") : tr("no"));
+    }
+    for (int c = 0; c < cells.size(); ++c) table_->setItem(row, c, make_cell(cells[c]));
+  };
+  const auto add_measure = [&](const char* key, auto... rest) {
+    add_row(measure_label(key), rest...);
+  };
+  const auto simulated_estimate = [&](Estimate ServiceEstimates::*member) {
+    return simulated_service != nullptr ? &(simulated_service->*member) : nullptr;
+  };
+  const auto format_digits = [](double value, int count) {
+    return QString::number(value, 'g', count);
+  };
+  const auto format_time = [](double value, int) { return format_duration(value); };
+  add_measure("unavailability", s.unavailability,
+              simulated_estimate(&ServiceEstimates::unavailability), format_digits);
+  add_measure("availability", 1.0 - s.unavailability,
+              simulated_estimate(&ServiceEstimates::availability), [](double value, int count) {
+                return QString::number(100.0 * value, 'g', count + 2) + " %";
+              });
+  add_measure("nines", -std::log10(s.unavailability), simulated_estimate(&ServiceEstimates::nines),
+              format_digits);
+  add_measure("downtime_per_year_s", s.unavailability * kYear_s,
+              simulated_estimate(&ServiceEstimates::downtime_per_year_s), format_time);
+  add_measure("outages_per_year", s.outages_per_s * kYear_s,
+              simulated_estimate(&ServiceEstimates::outages_per_year), format_digits);
+  if (s.outages_per_s > 0) {
+    add_measure("time_between_outages_s", (1.0 - s.unavailability) / s.outages_per_s, nullptr,
+                format_time);
+    add_measure("outage_duration_s", s.unavailability / s.outages_per_s, nullptr, format_time);
+  }
+  if (s.load && simulated_service != nullptr && simulated_service->failed_requests_per_year) {
+    add_measure("failed_requests_per_year", s.load->failed_requests_per_s * kYear_s,
+                &*simulated_service->failed_requests_per_year, format_digits);
+  }
+  constexpr std::size_t kMaxCutSets = 8;
+  for (const ExactService::CutSetShare& set : first_n(s.downtime_by_cut_set, kMaxCutSets)) {
+    const std::vector<CauseShare> no_shares;
+    const std::vector<CauseShare>& simulated_shares =
+        simulated_service != nullptr ? simulated_service->downtime_by_cut_set : no_shares;
+    const auto same_set = std::ranges::find(simulated_shares, set.causes, &CauseShare::causes);
+    add_row(tr("share of %1").arg(to_qstring(report::format_outage_cause(set.causes))),
+            set.downtime_fraction, same_set == simulated_shares.end() ? nullptr : &same_set->share,
+            [](double value, int) { return QString::number(100.0 * value, 'f', 2) + " %"; });
+  }
 }
 
 }  // namespace nines::gui

@@ -29,6 +29,8 @@ class ExactView final : public QWidget {
  private:
   void update_controls();
   void update_table();
+  /// `simulated_service` is null if there is no simulation to compare with.
+  void add_service_rows(const ExactService& s, const ServiceEstimates* simulated_service);
 
   Document& document_;
   const DisplayedSimulationResult& simulation_result_;

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numeric>
 
 #include <QEvent>
 #include <QVBoxLayout>
 
+#include "engine/base/stable_sort.hpp"
 #include "gui/results/estimates_table.hpp"
 #include "gui/results/remedies.hpp"
 #include "gui/style/flow_layout.hpp"
@@ -18,6 +20,13 @@ namespace {
 /// Returns the name to mark on the diagram: for a common-cause failure, that of its domain.
 QString diagram_element_name_for_event(const BasicEvent& element) {
   return to_qstring(element.name.substr(0, element.name.find('/')));
+}
+
+std::vector<std::size_t> indices_by_falling_value(std::size_t count, const auto& value_at) {
+  std::vector<std::size_t> order(count);
+  std::iota(order.begin(), order.end(), 0);
+  sort_stably(order, std::greater<>(), value_at);
+  return order;
 }
 
 }  // namespace
@@ -148,86 +157,89 @@ void StructurePanel::update_table() {
            "combination."));
     return;
   }
-  const auto add_row = [&](const QString& a, const QString& b, const QString& c, qulonglong index) {
-    const int row = table_->rowCount();
-    table_->setRowCount(row + 1);
-    const QStringList cells{a, b, c};
-    for (int i = 0; i < 3; ++i) {
-      auto* item = new QTableWidgetItem(cells[i]);
-      item->setFlags(Qt::ItemIsSelectable | Qt::ItemIsEnabled);
-      item->setData(Qt::UserRole, index);
-      table_->setItem(row, i, item);
-    }
-  };
-  const bool has_probabilities = s->why_no_probabilities.empty();
-  if (overlay_ == StructureOverlay::importance) {
-    table_->setHorizontalHeaderLabels(
-        {tr("component"), tr("share of downtime"), tr("nines gained if redundant")});
-    std::vector<std::size_t> order(s->importance.size());
-    for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
-    std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
-      return s->importance[a].criticality > s->importance[b].criticality;
-    });
-    for (const std::size_t i : order) {
-      add_row(display_name(s->basic_events[i].name),
-              format_value(s->importance[i].criticality, DisplayUnit::percent),
-              format_number(s->importance[i].nines_gained_if_duplicated),
-              static_cast<qulonglong>(i));
-    }
-  } else if (overlay_ == StructureOverlay::spofs) {
-    table_->setHorizontalHeaderLabels(
-        {tr("single point of failure"), tr("unavailability"), tr("reason")});
-    for (const Spof& spof : s->spofs) {
-      add_row(display_name(s->basic_events[spof.basic_event_index].name),
-              has_probabilities && spof.basic_event_index < s->events_with_failure_data_count
-                  ? format_number(s->basic_events[spof.basic_event_index].down_probability)
-                  : QString(),
-              tr("if it fails, %1").arg(translate_message(spof.reason)),
-              static_cast<qulonglong>(spof.basic_event_index));
-    }
-  } else {
-    table_->setHorizontalHeaderLabels({tr("cut set"), tr("probability"), tr("size")});
-    std::vector<std::size_t> order(s->cut_sets.sets.size());
-    for (std::size_t i = 0; i < order.size(); ++i) order[i] = i;
-    if (has_probabilities) {
-      std::stable_sort(order.begin(), order.end(), [&](std::size_t a, std::size_t b) {
-        return s->cut_probability[a] > s->cut_probability[b];
-      });
-    }
-    for (const std::size_t i : order) {
-      QStringList names;
-      for (const std::uint32_t e : s->cut_sets.sets[i])
-        names << display_name(s->basic_events[e].name);
-      add_row(names.join(" + "),
-              has_probabilities ? format_number(s->cut_probability[i]) : QString(),
-              QString::number(s->cut_sets.sets[i].size()), static_cast<qulonglong>(i));
-    }
-  }
+  if (overlay_ == StructureOverlay::importance) list_importance(*s);
+  if (overlay_ == StructureOverlay::spofs) list_spofs(*s);
+  if (overlay_ == StructureOverlay::cut_sets) list_cut_sets(*s);
   table_->resizeColumnsToContents();
-  QString note = s->spofs.empty() ? tr("No single point of failure.")
-                                  : tr("Single points of failure: %1.").arg(s->spofs.size());
-  if (has_probabilities && s->is_exact() && s->unavailability_low > 0) {
-    note += "  " + tr("%1 nines if failover were instant.")
-                       .arg(to_qstring(report::format_nines(-std::log10(s->unavailability_low))));
-  }
-  if (!s->outage_causes_outside_analysis.empty()) {
-    note +=
-        "  " +
-        tr("Not analysed: %1.").arg(translate_message(s->outage_causes_outside_analysis.front()));
-  }
-  if (overlay_ == StructureOverlay::importance && s->importance.empty() && !has_probabilities) {
-    note += "  " + tr("Cannot compute importance: %1.")
-                       .arg(translate_message(s->why_no_probabilities.front()));
-  }
-  if (overlay_ == StructureOverlay::cut_sets && s->cut_sets.is_truncated) {
-    note += "  " + tr("Too many cut sets to list; complete up to size %1.")
-                       .arg(s->cut_sets.max_size_fully_searched);
-  }
-  note_label_->setText(note);
+  note_label_->setText(note_text(*s));
   if (table_->rowCount() > 0 && overlay_ == StructureOverlay::cut_sets)
     table_->setCurrentCell(0, 0);
   update_marks();
   update_double_button();
+}
+
+void StructurePanel::add_row(const QStringList& cells, std::size_t index) {
+  const int row = table_->rowCount();
+  table_->setRowCount(row + 1);
+  for (int column = 0; column < cells.size(); ++column) {
+    QTableWidgetItem* const item = make_cell(cells[column]);
+    item->setData(Qt::UserRole, static_cast<qulonglong>(index));
+    table_->setItem(row, column, item);
+  }
+}
+
+void StructurePanel::list_importance(const StructuralAnalysis& s) {
+  table_->setHorizontalHeaderLabels(
+      {tr("component"), tr("share of downtime"), tr("nines gained if redundant")});
+  const auto criticality = [&](std::size_t i) { return s.importance[i].criticality; };
+  for (const std::size_t i : indices_by_falling_value(s.importance.size(), criticality)) {
+    add_row(
+        {display_name(s.basic_events[i].name), format_value(criticality(i), DisplayUnit::percent),
+         format_number(s.importance[i].nines_gained_if_duplicated)},
+        i);
+  }
+}
+
+void StructurePanel::list_spofs(const StructuralAnalysis& s) {
+  table_->setHorizontalHeaderLabels(
+      {tr("single point of failure"), tr("unavailability"), tr("reason")});
+  for (const Spof& spof : s.spofs) {
+    const std::size_t i = spof.basic_event_index;
+    const bool has_probability =
+        s.why_no_probabilities.empty() && i < s.events_with_failure_data_count;
+    add_row({display_name(s.basic_events[i].name),
+             has_probability ? format_number(s.basic_events[i].down_probability) : QString(),
+             tr("if it fails, %1").arg(translate_message(spof.reason))},
+            i);
+  }
+}
+
+void StructurePanel::list_cut_sets(const StructuralAnalysis& s) {
+  table_->setHorizontalHeaderLabels({tr("cut set"), tr("probability"), tr("size")});
+  const bool has_probabilities = s.why_no_probabilities.empty();
+  const auto probability = [&](std::size_t i) {
+    return has_probabilities ? s.cut_probability[i] : 0.0;
+  };
+  for (const std::size_t i : indices_by_falling_value(s.cut_sets.sets.size(), probability)) {
+    QStringList names;
+    for (const std::uint32_t e : s.cut_sets.sets[i]) names << display_name(s.basic_events[e].name);
+    add_row({names.join(" + "), has_probabilities ? format_number(probability(i)) : QString(),
+             QString::number(names.size())},
+            i);
+  }
+}
+
+QString StructurePanel::note_text(const StructuralAnalysis& s) const {
+  const bool has_probabilities = s.why_no_probabilities.empty();
+  QStringList notes{s.spofs.empty() ? tr("No single point of failure.")
+                                    : tr("Single points of failure: %1.").arg(s.spofs.size())};
+  if (has_probabilities && s.is_exact() && s.unavailability_low > 0) {
+    notes << tr("%1 nines if failover were instant.")
+                 .arg(to_qstring(report::format_nines(-std::log10(s.unavailability_low))));
+  }
+  if (!s.outage_causes_outside_analysis.empty()) {
+    notes
+        << tr("Not analysed: %1.").arg(translate_message(s.outage_causes_outside_analysis.front()));
+  }
+  if (overlay_ == StructureOverlay::importance && s.importance.empty() && !has_probabilities) {
+    notes << tr("Cannot compute importance: %1.")
+                 .arg(translate_message(s.why_no_probabilities.front()));
+  }
+  if (overlay_ == StructureOverlay::cut_sets && s.cut_sets.is_truncated) {
+    notes << tr("Too many cut sets to list; complete up to size %1.")
+                 .arg(s.cut_sets.max_size_fully_searched);
+  }
+  return notes.join("  ");
 }
 
 QString StructurePanel::current_element() const {

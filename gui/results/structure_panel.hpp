@@ -35,6 +35,12 @@ class StructurePanel final : public QWidget {
 
  private:
   void update_table();
+  /// `index` is that of the row's basic event or cut set.
+  void add_row(const QStringList& cells, std::size_t index);
+  void list_importance(const StructuralAnalysis& s);
+  void list_spofs(const StructuralAnalysis& s);
+  void list_cut_sets(const StructuralAnalysis& s);
+  QString note_text(const StructuralAnalysis& s) const;
   void update_marks();
   void update_double_button();
   void double_current_element();
